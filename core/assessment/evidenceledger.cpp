@@ -4,10 +4,12 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/carriedevidence.h"
+#include "assessment/deadlinereading.h"
 #include "assessment/groupfacts.h"
 #include "assessment/holderpods.h"
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
+#include "locks/status/serverlineage.h"
 
 #include <algorithm>
 
@@ -45,6 +47,16 @@ HoldIdentity tracedIdentity(const TracedLock& lock, const HoldEvidence& traced)
         .heldSince = traced.heldSince };
 }
 
+QList<TraceFinding> deadlocksOfTracedLock(const TracedLock& lock, const TraceReport& report, SteadyTime seenAt)
+{
+    QList<TraceFinding> deadlocks;
+    for (const TraceFinding& finding : report.findings) {
+        if (ruleOf(finding) == Rule::WaitCycle && finding.names(lock.database, lock.key))
+            deadlocks.emplace_back(finding).seenAt = seenAt;
+    }
+    return deadlocks;
+}
+
 bool isWaitedFor(const LockRecord& record)
 {
     return record.extras->waiters > 0 || (record.extras->doubts && record.extras->doubts->isPolled());
@@ -71,7 +83,29 @@ std::pair<int, qint32> publishedVerdict(const LockRecord& record)
 {
     const Assessment verdict = assess(record);
     const int level = 2 * int(verdict.severity) + (isBlockingUnconfirmed(record, verdict) ? 0 : 1);
-    return { verdict.problem ? 8 * int(*verdict.problem) + level : -1, verdict.waiters };
+    return { verdict.problem ? 16 * int(*verdict.problem) + 2 * level + int(verdict.isPresumed) : -1, verdict.waiters };
+}
+
+/// Adds a reading of the watch to the evidence. A renewal shows only once the deadline has moved by more than the
+/// slack, so the deadline of the last known renewal must remain the one to compare with.
+HoldEvidence withWatchedReading(const HoldEvidence& known, HoldEvidence watched)
+{
+    if (watched.lastSign <= known.lastSign
+        && showsRenewal(DeadlineReading::of(known), DeadlineReading::of(watched), watched.observedUntil))
+        watched.lastSign = unknownTime;
+    HoldEvidence sum = accumulated(watched, known);
+    if (sum.lastSign == unknownTime || sum.lastSign > known.lastSign)
+        return sum;
+
+    sum.lastSign = known.lastSign;
+    sum.isLastSignEstimated = known.isLastSignEstimated;
+    const bool hasCrept = sum.deadline != noDeadline && sum.deadline > known.deadline
+        && !showsRenewal(DeadlineReading::of(known), DeadlineReading::of(sum), sum.observedUntil);
+    if (hasCrept && !isCappedDeadline(sum.deadline, sum.observedUntil)) {
+        sum.deadline = known.deadline;
+        sum.deadlineError = known.deadlineError;
+    }
+    return sum;
 }
 
 } // namespace
@@ -103,9 +137,7 @@ EvidenceLedger::Tracked* EvidenceLedger::entryFor(const LockPlace& place)
 
 void EvidenceLedger::setServers(const QList<ServerIdentity>& servers)
 {
-    QList<ServerIdentity> known = servers;
-    known.removeIf([](const ServerIdentity& server) { return server.runId.isEmpty(); });
-    if (!known.isEmpty())
+    if (const QList<ServerIdentity> known = identifiedServers(servers); !known.isEmpty())
         m_servers = known;
 }
 
@@ -142,6 +174,7 @@ void EvidenceLedger::endHold(const LockPlace& place)
         return;
     m_listed.remove(std::exchange(entry->id, {}));
     entry->tokenIds.clear();
+    entry->ofTrace.reset();
     entry->beforeTrace.reset();
     touch(place, *entry);
     for (const TraceFinding& deadlock : std::exchange(entry->hold.findings, {})) {
@@ -189,10 +222,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     HoldEvidence traced = tracedEvidence(lock, end, report.stop != TraceStop::MonitorRefused);
     // Data changes its value and its TTL, so the warning belongs to the key for as long as it stores data.
     traced.holdsData = traced.holdsData || (lock.hasDataValue && entry->hold.holdsData);
-    for (const TraceFinding& finding : report.findings) {
-        if (ruleOf(finding) == Rule::WaitCycle && finding.names(lock.database, lock.key))
-            traced.findings.emplace_back(finding).seenAt = end.steady;
-    }
+    traced.findings = deadlocksOfTracedLock(lock, report, end.steady);
     if (!entry->tokenIds.isEmpty()) {
         HoldIdentity observed = tracedIdentity(lock, traced);
         observed.servers = m_servers;
@@ -239,6 +269,8 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     // One reader or permit can stay while the others change hands.
     if (hasHandovers)
         entry->hold.heldSince = traced.heldSince;
+    dropRefusedHolders(traced.holders, entry->refused);
+    entry->ofTrace = entry->hold.isPresumed() ? std::make_shared<const HoldEvidence>(std::move(traced)) : nullptr;
     touch(place, *entry);
 }
 
@@ -333,8 +365,15 @@ void EvidenceLedger::merge(const LedgerEntries& stored)
         m_fullUntil = m_clock.now() + threshold::freshWaiters;
     for (auto it = stored.begin(); it != stored.end(); ++it) {
         Tracked* entry = entryFor(it.key());
+        if (!entry)
+            continue;
         // Stored times have a resolution of one millisecond, and the wall clock drifts.
-        if (!entry || (entry->changedAt != unknownTime && it->changedAt <= entry->changedAt + 100ms))
+        const bool isNewer = entry->changedAt == unknownTime || it->changedAt > entry->changedAt + 100ms;
+        // However recent another server's entry is, it must not displace one of this server.
+        const bool isOfThisServer = isSameDeployment(it->servers, m_servers);
+        const bool hasRival
+            = entry->changedAt != unknownTime && isSameDeployment(entry->servers, m_servers) != isOfThisServer;
+        if (hasRival ? !isOfThisServer : !isNewer)
             continue;
         LedgerEntry merged = *it;
         if (entry->id.isValid()
@@ -392,35 +431,74 @@ std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, co
     return carriedEvidence(entry.hold, identityOf({ observed.database, observed.key }, entry), observed, m_clock.now());
 }
 
+std::optional<HoldEvidence> EvidenceLedger::presentEvidence(
+    const Tracked& entry, const HoldEvidence& presumed, const HoldIdentity& observed) const
+{
+    std::optional<HoldEvidence> present;
+    if (entry.ofTrace) {
+        Tracked traced = entry;
+        traced.hold = *entry.ofTrace;
+        if (compareHolds(identityOf({ observed.database, observed.key }, traced), observed) == Sameness::Same)
+            present = traced.hold;
+    }
+    if (!identifiesHold(observed.scope))
+        return present;
+
+    // Whichever hold this is, the token still names its holder.
+    const HoldEvidence holder = holderEvidenceOf(presumed, std::max(observed.heldSince, presumed.presumedFrom));
+    return present ? accumulated(*present, holder) : holder;
+}
+
 SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
 {
     static const Tracked none;
     const auto found = m_entries.constFind({ lock->database, lock->key });
-    const SteadyTime ownerSeenAt = m_owners.seenAt(*lock);
-    if (found == m_entries.cend() && ownerSeenAt == unknownTime)
+    if (found == m_entries.cend() && m_owners.seenAt(*lock) == unknownTime)
         return lock;
     const Tracked* entry = found == m_entries.cend() ? &none : &*found;
-    const SteadyTime now = m_clock.now();
     const HoldIdentity observed = holdIdentityOf(*lock, m_servers);
     const std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
-    const bool hasMistakes = !entry->mistakes.isEmpty() && now - entry->mistakesSeenAt <= threshold::mistakeLifetime
-        && isSameDeployment(entry->servers, m_servers);
-    const bool holdsData = entry->hold.holdsData && hasDataValue(*lock) && isSameDeployment(entry->servers, m_servers);
+    SharedLock known = withEvidence(lock, *entry, own, observed);
+    if (!own || !own->isPresumed())
+        return known;
+
+    // A presumption must not put in doubt what the present observation proves by itself. It stays if it knows a
+    // deadlock or a living holder, because those speak against a release.
+    const SteadyTime now = m_clock.now();
+    const Assessment presumed = assess(*known, now);
+    if (presumed.problem == ProblemKind::Deadlock && own->findings.value(0).seenAt < own->presumedFrom)
+        return known;
+    const SharedLock present = withEvidence(lock, *entry, presentEvidence(*entry, *own, observed), observed);
+    const Assessment proven = assess(*present, now);
+    const bool hidesLife = presumed.mayStillRenew() && !proven.mayStillRenew();
+    return proven.isWarning() && (!proven.finding || proven.rule == Rule::WaitCycle) && !hidesLife ? present : known;
+}
+
+SharedLock EvidenceLedger::withEvidence(const SharedLock& lock, const Tracked& tracked,
+    const std::optional<HoldEvidence>& own, const HoldIdentity& observed) const
+{
+    const SteadyTime now = m_clock.now();
+    // An entry without an identity applies only to the identical hold.
+    const bool isOfThisKey = own || isInherited(ServerLineage { m_servers }.originOf(tracked.servers));
+    const bool hasMistakes
+        = isOfThisKey && !tracked.mistakes.isEmpty() && now - tracked.mistakesSeenAt <= threshold::mistakeLifetime;
+    const bool holdsData = isOfThisKey && tracked.hold.holdsData && hasDataValue(*lock);
+    const SteadyTime ownerSeenAt = m_owners.seenAt(*lock);
     if (!own && !hasMistakes && !holdsData && ownerSeenAt == unknownTime)
         return lock;
     HoldEvidence evidence = own.value_or(HoldEvidence());
     evidence.holdsData = evidence.holdsData || holdsData;
     evidence.ownerSeenAt = std::max(evidence.ownerSeenAt, ownerSeenAt);
     // A deadlock ends with any of its holds. Without a watch, the other holds cannot be checked.
-    if (!entry->id.isValid() && own && now - evidence.observedUntil > threshold::longestPresumption)
+    if (!tracked.id.isValid() && own && now - evidence.observedUntil > threshold::longestPresumption)
         evidence.findings.clear();
     if (hasMistakes)
-        evidence.findings += entry->mistakes;
+        evidence.findings += tracked.mistakes;
     addGroupFacts(evidence, m_account.totalsOf(lock->database, lock->key));
     const QList<quint64>& current = observed.tokenIds;
     // A holder whose token is unknown could be any of those that have left.
     const bool areAllHolding
-        = std::ranges::all_of(entry->tokenIds, [&current](quint64 id) { return current.contains(id); });
+        = std::ranges::all_of(tracked.tokenIds, [&current](quint64 id) { return current.contains(id); });
     evidence.holders.removeIf([&](const TracedHolder& holder) {
         return holder.tokenId == 0 ? !areAllHolding : !current.contains(holder.tokenId);
     });
@@ -489,7 +567,7 @@ void EvidenceLedger::observe(const LockRecord& record)
         entry->tokenIds = observed.tokenIds;
         entry->hold = watched;
     } else if (watched.observedUntil > entry->hold.observedUntil + ledgerSlack) {
-        entry->hold = accumulated(watched, entry->hold);
+        entry->hold = withWatchedReading(entry->hold, watched);
     }
     entry->hold.ownerSeenAt = std::max(entry->hold.ownerSeenAt, m_owners.seenAt(record));
     if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled()) {

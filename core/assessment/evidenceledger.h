@@ -78,6 +78,7 @@ private:
         qint64 traceStartedMs = 0; ///< identifies the latest trace that saw the hold
         SteadyTime firstTracedDeadline = noDeadline; ///< in the first report of that trace, counted from its start
         std::optional<HoldEvidence> beforeTrace {}; ///< what was known before that trace
+        std::shared_ptr<const HoldEvidence> ofTrace {}; ///< what that trace saw by itself, if `hold` is presumed
         std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
     };
 
@@ -92,6 +93,12 @@ private:
     [[nodiscard]] static HoldIdentity identityOf(const LockPlace& place, const Tracked& entry);
     /// The part of the entry's evidence that applies to the observed hold; empty if none does.
     [[nodiscard]] std::optional<HoldEvidence> evidenceFor(const Tracked& entry, const HoldIdentity& observed) const;
+    /// `lock` with the evidence of its own hold, if there is any, and with what the entry knows about the key.
+    [[nodiscard]] SharedLock withEvidence(const SharedLock& lock, const Tracked& entry,
+        const std::optional<HoldEvidence>& own, const HoldIdentity& observed) const;
+    /// What remains of `presumed` without the earlier observation.
+    [[nodiscard]] std::optional<HoldEvidence> presentEvidence(
+        const Tracked& entry, const HoldEvidence& presumed, const HoldIdentity& observed) const;
     void stampServers(Tracked& entry) const;
     [[nodiscard]] Tracked* entryFor(const LockPlace& place);
     void endHold(const LockPlace& place);

@@ -2,7 +2,7 @@
 #include "assessment/expirytally.h"
 
 #include "families/lockrole.h"
-#include "locks/holdend.h"
+#include "locks/expirykind.h"
 
 #include <algorithm>
 
@@ -21,7 +21,7 @@ size_t expiredKeyOf(const LockEvent& event) { return qHash(event.key, size_t(eve
 
 std::optional<ExpiryStreak> ExpiryTally::take(const LockEvent& event, const HoldSummary& hold, SteadyTime now)
 {
-    if (isExpiryUnderHolder(event))
+    if (expiryKindOf(event, hold) == ExpiryKind::Lapsed)
         return noteExpiry(event, hold, now);
     if (m_patterns.isEmpty())
         return {};

@@ -8,6 +8,7 @@
 #include "families/model/valuekind.h"
 #include "families/separatelocks.h"
 #include "locks/evidence/holdevidence.h"
+#include "locks/status/serverlineage.h"
 
 #include <algorithm>
 
@@ -178,9 +179,7 @@ HoldIdentity holdIdentityOf(const LockRecord& record, const QList<ServerIdentity
 
 bool isSameDeployment(const QList<ServerIdentity>& then, const QList<ServerIdentity>& now)
 {
-    return then.isEmpty() || now.isEmpty() || std::ranges::any_of(then, [&now](const ServerIdentity& earlier) {
-        return std::ranges::any_of(now, [&earlier](const ServerIdentity& one) { return isSameServer(earlier, one); });
-    });
+    return ServerLineage { now }.originOf(then) != ServerOrigin::OtherServer;
 }
 
 Sameness compareHolds(const HoldIdentity& earlier, const HoldIdentity& later)

@@ -4,7 +4,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "families/model/lockholders.h"
-#include "locks/holdend.h"
+#include "locks/expirykind.h"
 #include "locks/names/leadername.h"
 
 #include <algorithm>
@@ -223,7 +223,7 @@ void LockAccount::take(const LockEvent& event)
         noteHoldEnding(totals, *ending, event);
     if (event.kind == LockEventKind::Acquired || isExpiryUnderHolder(event))
         noteLeader(event);
-    if (isExpiryUnderHolder(event) && !event.hold.wasShortened)
+    if (expiryKindOf(event) == ExpiryKind::Lapsed)
         noteLapse(totals.lapses, event);
     if (const auto streak = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs)))
         noteShortLease(totals.shortLease, *streak, event);

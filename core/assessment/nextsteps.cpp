@@ -114,10 +114,47 @@ QStringList prerequisitesOf(const CommandTarget& target)
     return texts;
 }
 
+QByteArray firstKeyOf(const Problem& problem)
+{
+    return problem.locks.empty() ? problem.keys.first() : problem.locks.front()->key;
+}
+
+/// Empty after a diagnosis of that key, because `show` would only advise the same diagnosis again.
 QString commandForFirstKey(const char* name, const Problem& problem, const CommandTarget& target)
 {
-    const QByteArray& key = problem.locks.empty() ? problem.keys.first() : problem.locks.front()->key;
-    return SuggestedCommand(name).key(key).database(problem.database).text(target);
+    const QByteArray key = firstKeyOf(problem);
+    return target.hasDiagnosed(key) ? QString()
+                                    : SuggestedCommand(name).key(key).database(problem.database).text(target);
+}
+
+/// Only `show` prints the value.
+QString commandForValue(const Problem& problem, const CommandTarget& target)
+{
+    return SuggestedCommand("show").key(firstKeyOf(problem)).database(problem.database).text(target);
+}
+
+/// An observation that is long enough for every rule needs no presumption.
+NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target)
+{
+    constexpr auto conclusive = std::chrono::duration_cast<std::chrono::minutes>(2 * threshold::oldWithoutTtl);
+    if (target.diagnosedFor >= conclusive) {
+        return { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. Check whether "
+                              "the holder is still running."),
+            {} };
+    }
+    return { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. A longer "
+                          "diagnosis can confirm the problem."),
+        SuggestedCommand("diagnose")
+            .key(firstKeyOf(problem))
+            .option("duration", QByteArray::number(qint64(conclusive.count())) + 'm')
+            .database(problem.database)
+            .text(target) };
+}
+
+bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
+{
+    const bool wasTried = target.wantedTrace && target.hasDiagnosed(firstKeyOf(problem));
+    return !evidenceIn(*problem.locks.front()).isTraced() && !target.isTraceRefused && !wasTried;
 }
 
 QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
@@ -126,11 +163,8 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
         if (const QString advice = dataAdvice(*lock); !advice.isEmpty())
             return { { advice, SuggestedCommand("show").key(lock->key).database(problem.database).text(target) } };
     }
-    if (problem.verdict.isPresumed) {
-        return { { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. Diagnose "
-                                "the lock again in a minute."),
-            commandForFirstKey("diagnose", problem, target) } };
-    }
+    if (problem.verdict.isPresumed)
+        return { stepForPresumedHold(problem, target) };
     // The holders of a deadlock are alive, but they can never finish.
     const auto isSpared
         = [&problem](const SharedLock& lock) { return !adviceInsteadOfRelease(*lock, problem.verdict).isEmpty(); };
@@ -208,10 +242,9 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
             {} } };
     }
     QList<NextStep> steps;
-    if (const HoldEvidence* evidence = problem.locks.front()->extras->evidence.get();
-        !evidence || !evidence->isTraced()) {
+    if (mayAdviseTrace(problem, target)) {
         steps.append({ StepText::tr("Trace the lock to identify its holder and waiters."),
-            commandForFirstKey("diagnose", problem, target) });
+            SuggestedCommand("diagnose").key(firstKeyOf(problem)).database(problem.database).text(target) });
     }
     const auto hasJob = [](const SharedLock& lock) { return jobStateOf(*lock) == JobState::Found; };
     if (problem.verdict.mayStillRenew() || std::ranges::all_of(problem.locks, hasJob)) {
@@ -311,10 +344,12 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
         return { StepText::tr("Make the clients send a TTL that is a positive integer."), {} };
     case Rule::RefusingKey:
         if (problem.verdict.holdsData)
-            return { dataCollisionFix(), commandForFirstKey("show", problem, target) };
+            return { dataCollisionFix(), commandForValue(problem, target) };
         if (!problem.values.mayBeData)
             return { StepText::tr("If the process that wrote this value or entry has stopped, remove what it left."),
                 {} };
+        if (target.hasDiagnosed(firstKeyOf(problem)))
+            return { possibleDataAdvice(), commandForValue(problem, target) };
         return { StepText::tr("This key may also be application data. If it is a lock, diagnose it by name."),
             commandForFirstKey("diagnose", problem, target) };
     case Rule::Saturated:
@@ -359,7 +394,7 @@ QList<NextStep> observedSteps(const Problem& problem, const CommandTarget& targe
     if (!problem.isAboutCurrentHolds())
         return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
     if (problem.verdict.holdsData)
-        return { { dataCollisionFix(), commandForFirstKey("show", problem, target) } };
+        return { { dataCollisionFix(), commandForValue(problem, target) } };
     if (problem.finding && problem.finding->cycle.size() == 1) {
         return { { StepText::tr("If a thread dump confirms the deadlock, restart the holder's process. To prevent it, "
                                 "release a read lock before requesting the write lock."),

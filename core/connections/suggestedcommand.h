@@ -34,6 +34,13 @@ struct CommandTarget {
     bool lacksUser = false; ///< the server needs an ACL user, and the reader of the command has another one
     QString recorder; ///< the value of `--recorder`, for the commands that use a recorder
 
+    // The diagnosis whose report makes the suggestion, which must not lead back to it.
+    QByteArray diagnosedKey {}; ///< its argument; empty if it had none
+    Milliseconds diagnosedFor { 0 }; ///< its `--duration`
+    bool wantedTrace = false; ///< it ran without `--no-trace`
+    bool isTraceRefused = false; ///< by the server, or because of the server's load
+
+    [[nodiscard]] bool hasDiagnosed(const QByteArray& key) const { return !key.isEmpty() && key == diagnosedKey; }
     /// Whether the target says how to connect.
     [[nodiscard]] bool hasServer() const { return !uris.isEmpty() || !kube.isEmpty(); }
     /// Whether the operator has to add a password option to each command.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/engineworker.h"
 
+#include "assessment/thresholds.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/platform/tuning.h"
@@ -13,6 +14,7 @@
 #include "deployment/memory/lockmemory.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "redis/commandflags.h"
 #include "watch/announcements/announcementlistener.h"
 #include "watch/discovery/discoveryround.h"
@@ -38,6 +40,19 @@ bool maySubscribeAgain(const WatchStatus& status)
     };
     return status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking
         || (status.completeness.complete && !isCut(status.notificationsRefusal) && !isCut(status.error));
+}
+
+/// A trace that has just ended read the key's idle time before this inspection did.
+LockRecord withTracedAge(LockRecord lock, EvidenceKeeper& keeper)
+{
+    const SharedLock known = keeper.annotated(lock, {});
+    const HoldEvidence& evidence = evidenceIn(*known);
+    const bool wasJustTraced = lock.verifiedAt - threshold::currentEvidence <= evidence.observedUntil;
+    if (wasJustTraced && evidence.heldSince != unknownTime && evidence.heldSince < lock.surelyHeldSince()) {
+        lock.setIdleSeconds(std::chrono::floor<std::chrono::seconds>(lock.firstSeen - evidence.heldSince).count());
+        lock.ageDoubt = evidence.isPresumed() ? AgeDoubt::Rewritten : AgeDoubt::Unchecked;
+    }
+    return lock;
 }
 
 } // namespace
@@ -243,6 +258,23 @@ void EngineWorker::startMemory()
             m_memory->evidence().forget({ place.database < 0 ? m_specs.first().database : place.database, key });
         });
     m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_memory->apply(impact); });
+    if (m_watch)
+        return;
+
+    // Without a watch, nothing else keeps the ages that these reads erase.
+    m_options.watch.onLockRead = [this](const LockRecord& lock, const ServerIdentity& server) {
+        if (m_memory->noteRead(lock))
+            m_memory->noteServer(server);
+    };
+    m_operations->setInspectionListener([this, isIdentified = false](const LockInspection& seen) mutable {
+        if (!seen.exists || !seen.held)
+            return;
+        if (!m_memory->noteRead(withTracedAge(recordOf(seen), m_memory->evidence()))
+            || std::exchange(isIdentified, true))
+            return;
+        m_operations->identifyMaster(
+            seen.key, { seen.database, {} }, [this](const ServerIdentity& server) { m_memory->noteServer(server); });
+    });
 }
 
 bool EngineWorker::hasDelta() const
@@ -545,6 +577,8 @@ void EngineWorker::shutDown()
     m_flags.reset();
     m_demo.reset();
     m_announcements.reset();
+    if (m_memory)
+        m_memory->finish();
     if (m_watch)
         m_watch->stop();
     if (!m_operations) {

@@ -61,6 +61,18 @@ void EvidenceKeeper::load()
         return;
     m_nextLoad = now + evidenceLoadInterval;
     m_ledger.merge(m_file->takeChanges());
+    for (const std::shared_ptr<EvidenceFile>& other : std::as_const(m_otherFiles))
+        m_ledger.merge(other->takeChanges());
+}
+
+void EvidenceKeeper::readAlso(const QStringList& files)
+{
+    for (const QString& file : files) {
+        if (m_otherFiles.contains(file))
+            continue;
+        m_otherFiles.insert(file, std::make_shared<EvidenceFile>(file));
+        m_nextLoad = {};
+    }
 }
 
 void EvidenceKeeper::onChanged()
@@ -126,9 +138,9 @@ void EvidenceKeeper::apply(LockSnapshot& snapshot)
 
 SharedLock EvidenceKeeper::annotated(const SharedLock& lock, const ServerIdentity& server)
 {
-    load();
     if (!m_watch)
         m_ledger.setServers({ server });
+    load();
     return m_ledger.annotated(lock);
 }
 

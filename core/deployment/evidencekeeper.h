@@ -4,6 +4,7 @@
 #include "assessment/evidenceledger.h"
 #include "base/result.h"
 
+#include <QMap>
 #include <QTimer>
 
 namespace lockscope {
@@ -22,6 +23,8 @@ public:
 
     /// The file contains key names, so it is written only if the operator allows recordings. Initially false.
     void setMaySave(bool maySave) { m_maySave = maySave; }
+    /// Also reads these files from now on, in which other processes keep evidence about the same servers.
+    void readAlso(const QStringList& files);
     /// Also corrects the report by earlier evidence.
     void add(TraceReport& report);
     void applyNames(const HostNames& names);
@@ -50,6 +53,7 @@ private:
 
     WatchEngine* const m_watch;
     const std::shared_ptr<EvidenceFile> m_file; // shared with a running save; null if evidence is not stored
+    QMap<QString, std::shared_ptr<EvidenceFile>> m_otherFiles; // by path
     EvidenceLedger m_ledger;
     QSet<LockPlace> m_discovered;
     QTimer m_review;

@@ -5,7 +5,7 @@
 #include "audit/auditplace.h"
 #include "deployment/auditbook.h"
 #include "deployment/memory/leadfile.h"
-#include "deployment/memory/memoryfiles.h"
+#include "deployment/memory/othernames.h"
 #include "deployment/recordingplace.h"
 #include "recording/announcements/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
@@ -135,11 +135,15 @@ QList<AuditEntry> actionsDuring(const QList<RecordedIncident>& incidents, const 
     return AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
 }
 
-Status addPastIncidents(Incident& incident, const QString& recording, const QString& auditFile)
+Status addPastIncidents(
+    Incident& incident, const QString& recording, const QString& auditFile, const ServerLineage& lineage)
 {
     HistoryQuery query;
     query.sinceMs = incident.diagnosis.takenAtMs - exportedPeriodMs;
-    return recordedIncidents(recording, query, auditFile).map([&incident](QList<RecordedIncident> past) {
+    return recordedIncidents(recording, query, auditFile).map([&](QList<RecordedIncident> past) {
+        for (RecordedIncident& one : past)
+            one.origin = lineage.originOf(one.servers);
+        past.removeIf([](const RecordedIncident& one) { return one.origin == ServerOrigin::OtherServer; });
         const QList<qint32>& databases = incident.diagnosis.databases;
         past.removeIf(
             [&](const RecordedIncident& one) { return !databases.isEmpty() && !databases.contains(one.database); });
@@ -148,6 +152,44 @@ Status addPastIncidents(Incident& incident, const QString& recording, const QStr
             past.begin(), past.end(), [](const auto& a, const auto& b) { return a.lastSeenMs < b.lastSeenMs; });
         incident.past = past.last(std::min(past.size(), mostExportedIncidents));
     });
+}
+
+/// Of the files of other addresses, only the entries about this deployment.
+QList<RecordedIncident> diagnosedUnderAllNames(const QList<ConnectionSpec>& specs, const QString& auditFile,
+    qint64 sinceMs, const ServerLineage& lineage, QList<Error>* unreadable)
+{
+    QList<RecordedIncident> all;
+    const QList<EvidenceFiles> names = filesOfAllNames(specs, lineage);
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const Result<QList<RecordedIncident>> stored = diagnosedIncidents(names[i].events, auditFile, sinceMs);
+        if (!stored && unreadable)
+            unreadable->append(stored.error());
+        QList<RecordedIncident> read = stored.value_or(QList<RecordedIncident>());
+        for (RecordedIncident& one : read) {
+            one.origin = lineage.originOf(one.servers);
+            if (i == 0 || isInherited(one.origin))
+                all += one;
+        }
+    }
+    return all;
+}
+
+void addDiagnosedLeads(
+    QList<DiagnosedLead>& found, const QList<RememberedLead>& leads, ServerOrigin origin, const HistoryQuery& query)
+{
+    for (const RememberedLead& earlier : leads) {
+        const auto isSelected = [&](const QByteArray& key) { return query.selects(key, earlier.database, {}); };
+        if (earlier.lastMs() < query.sinceMs || earlier.lastMs() > query.untilMs
+            || std::ranges::none_of(earlier.keys, isSelected))
+            continue;
+        GroupSummary group;
+        group.database = earlier.database;
+        group.keys = earlier.keys;
+        group.pattern = groupPatternOf(group.keys.first());
+        group.result = GroupResult::Unverified;
+        group.lead = earlier.lead;
+        found.append({ group, origin });
+    }
 }
 
 } // namespace
@@ -174,11 +216,12 @@ Result<QList<RecordedIncident>> diagnosedIncidents(const QString& file, const QS
 }
 
 QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs,
-    const HistoryQuery& query, const QString& auditFile)
+    const HistoryQuery& query, const QString& auditFile, const ServerLineage& lineage, QList<Error>* unreadable)
 {
+    for (RecordedIncident& one : recorded)
+        one.origin = lineage.originOf(one.servers);
     const QList<RecordedIncident> diagnosed
-        = diagnosedIncidents(EvidenceFiles::of(specs).events, auditFile, std::max<qint64>(query.sinceMs, 0))
-              .value_or(QList<RecordedIncident>());
+        = diagnosedUnderAllNames(specs, auditFile, std::max<qint64>(query.sinceMs, 0), lineage, unreadable);
     QList<ProblemIdentity> identities;
     for (qsizetype i = 0; !diagnosed.isEmpty() && i < recorded.size(); ++i)
         identities.append(identityOfIncident(recorded.at(i)));
@@ -187,11 +230,14 @@ QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
         const ProblemIdentity identity = identityOfIncident(one);
         // Without a trace, a recorder sees the locks of a deadlock only as blocking.
         const auto same = std::ranges::find_if(std::as_const(identities), [&](const ProblemIdentity& known) {
-            return isSameProblem(known, identity) && (known.kind == one.kind || one.kind != ProblemKind::Deadlock);
+            const ServerOrigin origin = recorded.at(&known - identities.constData()).origin;
+            return origin == one.origin && isSameProblem(known, identity)
+                && (known.kind == one.kind || one.kind != ProblemKind::Deadlock);
         });
-        if (same == identities.cend() && isSelectedIncident(one, query))
+        if (same == identities.cend() && isSelectedIncident(one, query)) {
             recorded.append(one);
-        else if (same != identities.cend() && one.story.value(0).isTraced) {
+            identities.append(identity); // the files of two names can have the same problem
+        } else if (same != identities.cend() && one.story.value(0).isTraced) {
             LockStory& story = recorded[same - identities.cbegin()].story;
             story = story.value(0).isTraced ? story : one.story;
         }
@@ -201,26 +247,22 @@ QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
     return recorded;
 }
 
-Result<QList<GroupSummary>> diagnosedLeads(const QList<ConnectionSpec>& specs, const HistoryQuery& query)
+Result<QList<DiagnosedLead>> diagnosedLeads(
+    const QList<ConnectionSpec>& specs, const HistoryQuery& query, const ServerLineage& lineage)
 {
     const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
-    return readLeads(EvidenceFiles::of(specs).leads, nowMs).map([&query](const StoredLeads& stored) {
-        QList<GroupSummary> groups;
-        for (const RememberedLead& earlier : stored.leads) {
-            const auto isSelected = [&](const QByteArray& key) { return query.selects(key, earlier.database, {}); };
-            if (earlier.lastMs() < query.sinceMs || earlier.lastMs() > query.untilMs
-                || std::ranges::none_of(earlier.keys, isSelected))
-                continue;
-            GroupSummary group;
-            group.database = earlier.database;
-            group.keys = earlier.keys;
-            group.pattern = groupPatternOf(group.keys.first());
-            group.result = GroupResult::Unverified;
-            group.lead = earlier.lead;
-            groups += group;
+    const QList<EvidenceFiles> names = filesOfAllNames(specs, lineage);
+    QList<DiagnosedLead> found;
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const Result<StoredLeads> stored = readLeads(names[i].leads, nowMs);
+        if (!stored)
+            return fail(stored.error());
+        for (const QList<ServerLeads> sections = stored->all(); const ServerLeads& section : sections) {
+            if (const ServerOrigin origin = lineage.originOf(section.servers); i == 0 || isInherited(origin))
+                addDiagnosedLeads(found, section.leads, origin, query);
         }
-        return groups;
-    });
+    }
+    return found;
 }
 
 Result<QList<RecordedIncident>> recordedIncidents(
@@ -243,12 +285,13 @@ Result<QList<RecordedIncident>> recordedIncidents(
 Status addIncidentHistory(
     Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile, const QString& file)
 {
-    const QString recording = file.isEmpty() ? existingRecording(specs) : file;
+    const ServerLineage lineage = storedLineage(specs, identifiedServers(incident.diagnosis.servers));
+    const QString recording = file.isEmpty() ? existingRecording(specs, lineage) : file;
     Status actionsRead = addIncidentActions(incident, auditFile);
-    const Status pastRead = addPastIncidents(incident, recording, auditFile);
+    const Status pastRead = addPastIncidents(incident, recording, auditFile, lineage);
     for (const auto& [database, key] : timelineLocks(incident)) {
         for (const NotedHold& hold :
-            recordedHolds(recording, key, database, incident.diagnosis.takenAtMs, incident.actions))
+            recordedHolds(recording, key, database, incident.diagnosis.takenAtMs, incident.actions, lineage))
             incident.timeline.append({ key, hold });
     }
     std::ranges::stable_sort(incident.timeline, {}, [](const auto& entry) { return entry.second.fromMs; });

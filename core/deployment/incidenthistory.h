@@ -23,12 +23,19 @@ namespace lockscope {
     const QString& file, const QString& auditFile, qint64 sinceMs);
 
 /// Adds the problems that diagnoses on this computer have reported for the deployment, with their stories.
-/// A recorder has no trace, and can miss them. The result is in the order of the start. Blocks.
+/// A recorder has no trace, and can miss them. The result is in the order of the start, and has the origins that
+/// `lineage` gives. Files that cannot be read are added to `unreadable`, which may be null. Blocks.
 [[nodiscard]] QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
-    const QList<ConnectionSpec>& specs, const HistoryQuery& query, const QString& auditFile);
+    const QList<ConnectionSpec>& specs, const HistoryQuery& query, const QString& auditFile,
+    const ServerLineage& lineage = {}, QList<Error>* unreadable = nullptr);
 
+struct DiagnosedLead {
+    GroupSummary group;
+    ServerOrigin origin = ServerOrigin::ThisServer;
+};
 /// The leads about past events that diagnoses on this computer have reported for the locks and the period of `query`,
-/// the latest first. Blocks; any thread. Errors: as readLeads().
-[[nodiscard]] Result<QList<GroupSummary>> diagnosedLeads(const QList<ConnectionSpec>& specs, const HistoryQuery& query);
+/// the latest of each server first. Blocks; any thread. Errors: as readLeads().
+[[nodiscard]] Result<QList<DiagnosedLead>> diagnosedLeads(
+    const QList<ConnectionSpec>& specs, const HistoryQuery& query, const ServerLineage& lineage);
 
 } // namespace lockscope

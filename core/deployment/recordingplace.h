@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/status/serverlineage.h"
 #include "redis/connectionuri.h"
 
 namespace lockscope {
@@ -12,8 +13,12 @@ class HoldHistory;
 [[nodiscard]] QString standardRecording(const QList<ConnectionSpec>& specs);
 /// Lets existingRecording() find a recording that is not in the standard place. Errors: Storage.
 [[nodiscard]] Status noteRecordingPlace(const QList<ConnectionSpec>& specs, const QString& recording);
-/// standardRecording(), unless it does not exist and noteRecordingPlace() has named a file that does. Blocks.
-[[nodiscard]] QString existingRecording(const QList<ConnectionSpec>& specs);
+/// The one search for recordings. It finds those under this address, that of database 0 if it also covers the database
+/// of `specs`, and those of the servers of `lineage` under other names. The most recent one comes first, unless it is
+/// of another server. Blocks.
+[[nodiscard]] QStringList existingRecordings(const QList<ConnectionSpec>& specs, const ServerLineage& lineage = {});
+/// The first of existingRecordings(), or else standardRecording(), which then does not exist. Blocks.
+[[nodiscard]] QString existingRecording(const QList<ConnectionSpec>& specs, const ServerLineage& lineage = {});
 
 /// Where the usual hold times of a deployment are saved, beside its recording.
 [[nodiscard]] QString holdsFileOf(const QList<ConnectionSpec>& masters);

@@ -8,6 +8,7 @@
 #include "operations/execute/askflow.h"
 #include "operations/inspect/valuereader.h"
 #include "operations/model/operationtext.h"
+#include "operations/model/serveridentity.h"
 #include "operations/release/forcereleasebatch.h"
 #include "operations/restore/restoretask.h"
 #include "redis/serverprobe.h"
@@ -148,8 +149,25 @@ void OperationService::watchKey(const InspectRequest& request, UniqueFunction<vo
 void OperationService::inspect(const InspectRequest& request, Completion<LockInspection> completion)
 {
     watchKey(request, [this, request, completion = std::move(completion)]() mutable {
-        m_router.inspect(request, finishing(std::move(completion)));
+        m_router.inspect(request, [this, completion = std::move(completion)](Result<LockInspection> seen) mutable {
+            if (seen && m_noteInspection)
+                m_noteInspection(*seen);
+            completion.finish(std::move(seen));
+        });
     });
+}
+
+void OperationService::identifyMaster(
+    const QByteArray& key, const LockLocation& place, UniqueFunction<void(const ServerIdentity&)> handler)
+{
+    using Servers = QList<ServerIdentity>;
+    const Act<Servers> ask = [](LockTarget& target, Handler<Servers> answered) {
+        readIdentities({ &target.anyMaster() }, std::move(answered));
+    };
+    m_router.perform<Servers>(
+        m_router.routeTo(key, place), ask, [handler = std::move(handler)](const Result<Servers>& servers) mutable {
+            handler(servers.value_or(Servers()).value(0));
+        });
 }
 
 void OperationService::readValue(const ValueRequest& request, Completion<ValuePage> completion)

@@ -50,6 +50,11 @@ public:
     void keepReady(const QList<int>& databases) { m_router.keepReady(databases); }
     /// `complete` is called with each impact before it is returned, to set ReleaseImpact::known.
     void setEvidenceSource(std::function<void(ReleaseImpact&)> complete) { m_addEvidence = std::move(complete); }
+    /// `note` is called with each inspection before it is returned.
+    void setInspectionListener(std::function<void(const LockInspection&)> note) { m_noteInspection = std::move(note); }
+    /// Asks the master of this key who it is. `handler` is called exactly once, with empty fields if that fails.
+    void identifyMaster(
+        const QByteArray& key, const LockLocation& place, UniqueFunction<void(const ServerIdentity&)> handler);
     /// Other families from now on; they outlive this object.
     void useFamilies(const FamilyRegistry& registry) { m_router.useFamilies(registry); }
     /// Acquires that wait, and whatever waits for the link, end with Cancelled.
@@ -103,6 +108,7 @@ private:
     LockRouter m_router; // outlives the log, which answers to the last
     AuditWriter m_audit;
     std::function<void(ReleaseImpact&)> m_addEvidence;
+    std::function<void(const LockInspection&)> m_noteInspection;
     HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
     QList<qint32> m_databases;

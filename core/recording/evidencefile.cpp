@@ -37,8 +37,10 @@ LedgerEntries EvidenceFile::takeChanges()
     if (!guard || version == Version() || version == m_known)
         return {};
     Result<LedgerEntries> stored = read();
-    if (!stored && stored.error().kind != ErrorKind::NotSupported)
-        m_readError = makeError(ErrorKind::Unreadable, m_path);
+    if (!stored) {
+        const bool isLater = stored.error().kind == ErrorKind::NotSupported;
+        m_readError = makeError(isLater ? ErrorKind::NotSupported : ErrorKind::Unreadable, m_path);
+    }
     // A later version's file must be recognized again before each save.
     if (stored || stored.error().kind != ErrorKind::NotSupported)
         m_known = version;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/historymaker.h"
 
+#include "audit/auditplace.h"
 #include "families/familyregistry.h"
 
 #include <QVarLengthArray>
@@ -45,6 +46,40 @@ void addStatusLimits(LockHistory& history, const WatchStatus& status)
             || spot.kind == Kind::DatabasesLeftOut)
             addServerSpot(history, spot);
     }
+}
+
+void addServerPeriod(LockHistory& history, const ServerPeriod& period)
+{
+    if (history.periods.empty())
+        return history.periods.push_back(period);
+    QList<ServerIdentity>& known = history.periods.back().servers;
+    const bool continues = known.isEmpty() || period.servers.isEmpty()
+        ? known.isEmpty() == period.servers.isEmpty()
+        : ServerLineage { period.servers }.originOf(known) == ServerOrigin::ThisServer;
+    if (continues)
+        known = unitedServers(period.servers, known);
+    else
+        history.periods.push_back(period);
+}
+
+void noteRecordedServers(LockHistory& history, const WatchStatus& status, qint64 atMs)
+{
+    const QList<ServerIdentity> servers = identifiedServers(addressedServers(status));
+    // A server has no identity until it has answered INFO, which it does before the first scan.
+    if (!servers.isEmpty() || status.completeness.complete)
+        addServerPeriod(history, { atMs, servers });
+}
+
+/// `lock` is the last recorded state of the slot, which belongs to an earlier hold if this one was very short.
+bool wasRecordedAsShortened(const RecordedLock& lock, const RecordedEvent& expiry)
+{
+    if (lock.deadlineMs < 0 || expiry.token.value_or(lock.token) != lock.token)
+        return false;
+    LockRecord record;
+    record.firstSeen = pastTime(lock.firstSeenMs);
+    record.deadline = pastTime(lock.deadlineMs);
+    record.lease = Milliseconds(lock.leaseMs);
+    return HoldSummary::of(record, record.deadline).wasShortened;
 }
 
 /// Whether only a scan after a gap found the holder, which may have acquired the lock at any time in the gap.
@@ -142,6 +177,7 @@ void HistoryMaker::onStatus(const WatchStatus& status)
     if (status.link == LinkState::Ready)
         addRecordedDatabases(*m_history, status.databases.isEmpty() ? QList { status.database } : status.databases);
     addStatusLimits(*m_history, status);
+    noteRecordedServers(*m_history, status, m_reader->nowMs());
     for (qsizetype node = 0; node < status.nodes.size(); ++node) {
         const QString& name = status.nodes[node].name;
         if (node == m_history->nodes.size())
@@ -328,9 +364,11 @@ void HistoryMaker::endHolds(quint32 lock, HoldEnd end, const RecordedEvent& even
     // The scan after a gap says only that the release happened in the gap, so the hold is known until its start.
     const bool isUndated = m_outage && end == HoldEnd::Released && isFoundAfterGap(event, false);
     const qint64 knownUntilMs = m_outage ? m_outage->sinceMs : 0;
+    const bool wasShortened = end == HoldEnd::Expired && wasRecordedAsShortened(m_reader->lockIn(event.slot), event);
     while (m_present[lock].firstOpen != none) {
         HeldInterval& held = m_history->intervals[m_open[m_present[lock].firstOpen].place];
         close(lock, m_present[lock].firstOpen, end, event.certain, event.loss);
+        held.wasShortened = wasShortened;
         if (isUndated && held.fromMs <= knownUntilMs) {
             held.untilMs = std::min(held.untilMs, knownUntilMs);
             held.isUncertain = true;
@@ -539,6 +577,8 @@ void HistoryMaker::append(const HistoryMaker& later)
     for (const RecordedName& name : more.locks)
         lockOf.push_back(lockNamed(name));
     joinTakeovers(later);
+    for (const ServerPeriod& period : more.periods)
+        addServerPeriod(history, period);
     joinHolds(later, lockOf);
     join(history.waits, more.waits, beginning.waits, &Present::waiting, beginning.atMs, lockOf,
         [](const WaitingInterval& one, const WaitingInterval& other) { return one.waiters == other.waiters; });

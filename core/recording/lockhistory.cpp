@@ -144,6 +144,37 @@ LockHistory wantedOf(LockHistory history, const HistoryQuery& query)
 
 } // namespace
 
+ServerOrigin LockHistory::originOf(const HeldInterval& held) const
+{
+    if (periods.empty())
+        return ServerOrigin::ThisServer;
+    auto period
+        = std::ranges::upper_bound(periods.begin() + 1, periods.end(), held.untilMs, {}, &ServerPeriod::sinceMs);
+    --period;
+
+    // The end of a hold that the previous server took with it is noticed only on the next one.
+    const bool endedUnseen = held.ended == HoldEnd::Lost || (held.isUncertain && held.ended != HoldEnd::StillHeld);
+    if (period != periods.begin() && endedUnseen && held.fromMs < period->sinceMs)
+        --period;
+    return period->origin;
+}
+
+ServerLineage markOrigins(LockHistory& history, ServerLineage lineage)
+{
+    if (lineage.present.isEmpty() && !history.periods.empty())
+        lineage.present = history.periods.back().servers;
+
+    for (size_t i = history.periods.size(); i-- > 0;) {
+        ServerPeriod& period = history.periods[i];
+        period.origin = lineage.originOf(period.servers);
+        // A server names only the master that it has replaced itself, so several failovers are followed one by one.
+        if (i > 0 && !period.servers.isEmpty()
+            && isInherited(ServerLineage { period.servers }.originOf(history.periods[i - 1].servers)))
+            lineage.inherit(period.servers, history.periods[i - 1].servers);
+    }
+    return lineage;
+}
+
 HistoryQuery HistoryQuery::in(Recording& recording) const
 {
     HistoryQuery query = *this;

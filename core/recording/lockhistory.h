@@ -5,6 +5,7 @@
 #include "base/largevector.h"
 #include "locks/holdend.h"
 #include "locks/status/coverage.h"
+#include "locks/status/serverlineage.h"
 #include "recording/recording.h"
 
 #include <functional>
@@ -34,6 +35,7 @@ struct HeldInterval {
     bool isFromKnown : 1 = false; ///< false: it was there when somebody first looked
     bool isUncertain : 1 = false; ///< it lay across a time of which nothing is known, or its end was concluded
     bool isOnlyEndingUncertain : 1 = false; ///< the hold was observed throughout, but how it ended was inferred
+    bool wasShortened : 1 = false; ///< for an expiry, as HoldSummary::wasShortened
 
     /// Whether the lock may have been free for a part of this time.
     [[nodiscard]] bool isPartlyUnobserved() const { return isUncertain && !isOnlyEndingUncertain; }
@@ -71,6 +73,13 @@ struct RecordedTakeover {
     friend bool operator==(const RecordedTakeover&, const RecordedTakeover&) = default;
 };
 
+/// The servers that were recorded from one moment until the next period.
+struct ServerPeriod {
+    qint64 sinceMs = 0;
+    QList<ServerIdentity> servers {}; ///< empty if they hid their identity, or an older version recorded them
+    ServerOrigin origin = ServerOrigin::ThisServer; ///< set by markOrigins()
+};
+
 struct HistoryHolder {
     TokenPrint token = 0; ///< 0: nobody was named
     QList<OwnerHint> owner;
@@ -87,6 +96,7 @@ struct LockHistory {
     std::vector<HoldOverlap> overlaps; ///< by their beginning
     std::vector<RecordedGap> gaps;
     std::vector<RecordedTakeover> takeovers;
+    std::vector<ServerPeriod> periods; ///< in order; the first one also covers the time before it
     QStringList nodes; ///< by RecordedName::node
     QList<AuditEntry> acts { {} }; ///< the first: none
     qint64 firstMs = 0; ///< what is told begins here; 0: nothing is known
@@ -106,6 +116,8 @@ struct LockHistory {
         return { token, owners.value(token), tokenPrefixes.value(token) };
     }
     [[nodiscard]] HistoryHolder holderOf(const HeldInterval& held) const { return holderOf(held.holder); }
+    /// That of the period in which the hold was last seen.
+    [[nodiscard]] ServerOrigin originOf(const HeldInterval& held) const;
 };
 
 /// What is wanted; all that is set must hold.
@@ -146,6 +158,10 @@ private:
     const QString m_file;
     std::unique_ptr<Progress> m_progress; // null: nothing was read yet
 };
+
+/// Compares the periods with `lineage`, and returns it with the predecessors that the recording shows. If the lineage
+/// has no present servers, those of the last period take their place.
+ServerLineage markOrigins(LockHistory& history, ServerLineage lineage);
 
 /// Notes which holders were ended by force, and by whom, as the audit log tells.
 void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries);

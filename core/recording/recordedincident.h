@@ -6,7 +6,7 @@
 #include "audit/auditentry.h"
 #include "families/model/lockfamily.h"
 #include "locks/holdend.h"
-#include "locks/status/serveridentity.h"
+#include "locks/status/serverlineage.h"
 
 namespace lockscope {
 
@@ -40,6 +40,7 @@ struct RecordedIncident {
     Liveness liveness = Liveness::Unknown; ///< as last seen
 
     QList<ServerIdentity> servers;
+    ServerOrigin origin = ServerOrigin::ThisServer; ///< of `servers`, as its reader has found; not stored
     qint32 database = 0;
     QByteArrayList keys;
     qint64 keyCount = 0; ///< the most at one time

@@ -37,6 +37,15 @@ public:
     void onStatus(const WatchStatus& now) override { status = now; }
 };
 
+class StatusReceiver final : public EntryReceiver {
+public:
+    std::function<bool(const WatchStatus&)> wantsMore;
+    bool isDone = false;
+
+    [[nodiscard]] bool wants(const RecordedName& /*name*/) override { return false; }
+    void onStatus(const WatchStatus& status) override { isDone = isDone || !wantsMore(status); }
+};
+
 PastLocks locksOf(EntryReader& reader, const WatchStatus& status, qint64 atMs)
 {
     PastLocks past;
@@ -151,6 +160,19 @@ PastLocks Recording::at(qint64 atMs, const Clock& clock)
     if (receiver.status.gapOpen)
         past.gap = RecordedGap { receiver.status.gapSinceMs, 0, GapReason::LinkLost };
     return past;
+}
+
+void Recording::visitLastStatuses(const std::function<bool(const WatchStatus&)>& wantsMore)
+{
+    const std::vector<Segment> segments = m_file->segments();
+    if (segments.empty())
+        return;
+
+    StatusReceiver receiver;
+    receiver.wantsMore = wantsMore;
+    EntryReader reader(receiver);
+    std::ignore = m_file->read(segments.back(),
+        [&](QByteArrayView entries) { return reader.read(entries) && !receiver.isDone && isWanted(); });
 }
 
 bool Recording::isWanted()

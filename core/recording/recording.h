@@ -45,6 +45,9 @@ public:
 
     [[nodiscard]] RecordedSpan span(const Clock& clock = SystemClock::instance());
     [[nodiscard]] PastLocks at(qint64 atMs, const Clock& clock = SystemClock::instance());
+    [[nodiscard]] QString path() const { return m_file->path(); }
+    /// Passes the statuses of the last segment to `wantsMore`, until that returns false. Reads no locks.
+    void visitLastStatuses(const std::function<bool(const WatchStatus&)>& wantsMore);
     [[nodiscard]] RecorderTroubles troubles() const { return troublesOfRecording(m_file->path()); }
 
     /// The time around `atMs` that no segment covers, if there is one.

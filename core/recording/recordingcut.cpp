@@ -273,8 +273,10 @@ private:
                 m_servers.append(name);
             name = RecordingText::tr("server %1").arg(m_servers.indexOf(name) + 1);
         };
-        for (NodeStatus& node : m_status.nodes)
+        for (NodeStatus& node : m_status.nodes) {
             hide(node.name);
+            node.identity = {};
+        }
         for (Error& trouble : m_status.troubles)
             hide(trouble.endpoint);
         m_status.followedFrom.clear();

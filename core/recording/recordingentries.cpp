@@ -121,10 +121,13 @@ quint64 changedFields(const LockRecord& now, const LockRecord& before)
 
 QCborMap mapOf(const NodeStatus& node)
 {
-    return { { QStringLiteral("name"), node.name }, { QStringLiteral("link"), int(node.link) },
+    QCborMap map { { QStringLiteral("name"), node.name }, { QStringLiteral("link"), int(node.link) },
         { QStringLiteral("complete"), node.completeness.complete }, { QStringLiteral("member"), node.isMember },
         { QStringLiteral("flavour"), node.flavour }, { QStringLiteral("version"), node.version },
         { QStringLiteral("role"), node.role }, { QStringLiteral("listening"), int(node.listening) } };
+    if (const ServerIdentity& server = node.identity; server != ServerIdentity())
+        map.insert(QStringLiteral("id"), QCborArray { server.runId, server.replicationId, server.formerReplicationId });
+    return map;
 }
 
 QCborMap mapOf(const WatchStatus& status)
@@ -175,6 +178,8 @@ NodeStatus nodeFrom(const QCborMap& map)
     node.version = map.value(QStringLiteral("version")).toByteArray();
     node.role = map.value(QStringLiteral("role")).toByteArray();
     node.listening = enumOf(map.value(QStringLiteral("listening")), ListenMode::Polling);
+    const QCborArray id = map.value(QStringLiteral("id")).toArray();
+    node.identity = { {}, id.at(0).toByteArray(), id.at(1).toByteArray(), id.at(2).toByteArray() };
     return node;
 }
 
@@ -271,6 +276,12 @@ void EntryWriter::setTime(qint64 nowMs)
 void EntryWriter::status(const WatchStatus& status)
 {
     QByteArray bytes = QCborValue(mapOf(status)).toCbor();
+    if (bytes.size() > mostStatusBytes) { // a large cluster is recognized by its first masters
+        WatchStatus brief = status;
+        for (qsizetype i = 8; i < brief.nodes.size(); ++i)
+            brief.nodes[i].identity = {};
+        bytes = QCborValue(mapOf(brief)).toCbor();
+    }
     if (bytes.size() > mostStatusBytes) { // of a deployment with hundreds of nodes the sum is enough
         WatchStatus sum = status;
         sum.nodes.resize(std::min<qsizetype>(sum.nodes.size(), 32));

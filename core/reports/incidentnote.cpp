@@ -195,8 +195,8 @@ AuditQuery incidentActs(const QByteArray& key)
     return query;
 }
 
-QList<NotedHold> recordedHolds(
-    const QString& recording, const QByteArray& key, int database, qint64 nowMs, const QList<AuditEntry>& audited)
+QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, int database, qint64 nowMs,
+    const QList<AuditEntry>& audited, const ServerLineage& lineage)
 {
     Result<Recording> read = Recording::open(recording);
     if (!read)
@@ -206,6 +206,9 @@ QList<NotedHold> recordedHolds(
     query.database = database;
     query.sinceMs = nowMs - notedPeriod.count();
     LockHistory history = historyOf(*read, query);
+    markOrigins(history, lineage);
+    std::erase_if(history.intervals,
+        [&history](const HeldInterval& held) { return history.originOf(held) == ServerOrigin::OtherServer; });
     noteForcedEnds(history, audited);
     noteAnnouncedEnds(history, announcementsBeside(recording));
     QList<NotedHold> holds;
@@ -229,7 +232,8 @@ void addRecordedFacts(IncidentFacts& facts, const QString& recording)
 {
     const LockInspection& seen = facts.impact.seen;
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    facts.holds = recordedHolds(recording, seen.key, seen.database, nowMs);
+    facts.holds
+        = recordedHolds(recording, seen.key, seen.database, nowMs, {}, { identifiedServers({ facts.impact.server }) });
     facts.announced = announcedActionsOn(announcementsBeside(recording), seen.database, seen.key);
     facts.announced.removeIf([nowMs](const AuditEntry& entry) { return entry.atMs < nowMs - notedPeriod.count(); });
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "audit/auditentry.h"
+#include "locks/status/serverlineage.h"
 #include "operations/model/lockoperation.h"
 #include "recording/lockhistory.h"
 #include "redis/environment.h"
@@ -35,8 +36,9 @@ struct IncidentFacts {
 
 /// The latest, the force-released and the longest holds of the last day, oldest first. No recording: none. Blocks while
 /// it reads. Force-releases are recognized from `audited` and from the announcements beside the recording.
-[[nodiscard]] QList<NotedHold> recordedHolds(
-    const QString& recording, const QByteArray& key, int database, qint64 nowMs, const QList<AuditEntry>& audited = {});
+/// Holds on other servers than those of `lineage` are left out.
+[[nodiscard]] QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, int database,
+    qint64 nowMs, const QList<AuditEntry>& audited = {}, const ServerLineage& lineage = {});
 
 /// How far back a note goes.
 inline constexpr Milliseconds notedPeriod = std::chrono::hours(24);

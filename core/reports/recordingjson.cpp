@@ -122,6 +122,8 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
     json.field("audit_id", held.act == 0 || act.isAnnounced ? std::nullopt : std::optional(act.id));
     if (act.isAnnounced)
         json.field("announced", true);
+    if (const QLatin1StringView origin = serverOriginName(history.originOf(held)); !origin.isEmpty())
+        json.field("origin", origin);
     json.endObject();
     return json.take();
 }

@@ -10,6 +10,8 @@
 #include "locks/status/watchstatus.h"
 #include "watch/load/pace.h"
 
+#include <functional>
+
 namespace lockscope {
 
 class FamilyRegistry;
@@ -53,6 +55,9 @@ struct WatchOptions {
     bool receivesAnnouncements = false; ///< subscribes to announcementChannel
     /// Saves CPU time on a busy server by delaying changes a little: see ReadBatching and watchedDeltaInterval().
     bool batchesChanges = false;
+    /// Gets each lock that a discovery has read, with the age that the read may have erased. Engine thread; may be
+    /// empty.
+    std::function<void(const LockRecord&, const ServerIdentity&)> onLockRead {};
 };
 
 } // namespace lockscope

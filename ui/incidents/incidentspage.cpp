@@ -17,6 +17,7 @@
 #include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "deployment/incidenthistory.h"
+#include "deployment/memory/othernames.h"
 #include "families/separatelocks.h"
 #include "incidents/incidentitem.h"
 #include "incidents/incidentstory.h"
@@ -43,6 +44,7 @@ struct IncidentRead {
     HistoryQuery query;
     QString auditFile;
     QList<ConnectionSpec> specs;
+    QList<ServerIdentity> servers;
     Result<QList<RecordedIncident>> incidents {};
 };
 
@@ -50,8 +52,10 @@ void readIncidentList(IncidentRead& job)
 {
     if (!job.recording.isEmpty())
         job.incidents = recordedIncidents(job.recording, job.query, job.auditFile);
-    if (job.incidents && !job.specs.isEmpty())
-        job.incidents = withDiagnosedIncidents(std::move(*job.incidents), job.specs, job.query, job.auditFile);
+    if (job.incidents && !job.specs.isEmpty()) {
+        job.incidents = withDiagnosedIncidents(
+            std::move(*job.incidents), job.specs, job.query, job.auditFile, storedLineage(job.specs, job.servers));
+    }
 }
 
 /// Without a selection, the page shows clients that are blocked now, or else an incident that an operator acted on.
@@ -192,7 +196,7 @@ void IncidentsPage::reload()
     if (!isVisible())
         return;
     showList();
-    IncidentRead job { m_recording, {}, m_auditFile, m_specs };
+    IncidentRead job { m_recording, {}, m_auditFile, m_specs, identifiedServers(m_problems.diagnosis().servers) };
     if (m_period.isSet()) {
         job.query.sinceMs = m_period.fromMs;
         job.query.untilMs = m_period.untilMs;

@@ -67,6 +67,7 @@ private:
     std::optional<LockQuery> m_query;
     bool m_isPassive = false;
     bool m_failsOnFindings = false;
+    bool m_isTraceRefused = false;
 };
 
 DiagnoseCommand::DiagnoseCommand()
@@ -172,6 +173,7 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
         run.period().take(*report);
     if (session.interrupted() || (report && report->stop == TraceStop::None))
         return true;
+    m_isTraceRefused = !report || report->stop == TraceStop::MonitorRefused || report->stop == TraceStop::CheckRefused;
     const QString reason = report       ? report->stopDetail
         : isUnsafeTrace(report.error()) ? Cli::tr("%1 Use --force to accept the risk.").arg(report.error().detail)
                                         : errorMessage(report.error());
@@ -223,6 +225,10 @@ Result<int> DiagnoseCommand::present(
     const DeploymentOptions& deployment = invocation().deployment;
     Incident incident { diagnosis, session.deployment().title(),
         commandTarget(invocation()).orNode(diagnosis.nodes.value(0)), SafetySettings::read().maximumLocksPerAct };
+    incident.target.diagnosedKey = invocation().arguments.isEmpty() ? QByteArray() : invocation().key();
+    incident.target.diagnosedFor = m_limit;
+    incident.target.wantedTrace = !m_isPassive;
+    incident.target.isTraceRefused = m_isTraceRefused;
     incident.answer = answer;
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);

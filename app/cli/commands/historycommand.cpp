@@ -14,6 +14,7 @@
 #include "cli/session/remoterecorder.h"
 #include "deployment/auditbook.h"
 #include "deployment/incidenthistory.h"
+#include "deployment/memory/memoryfiles.h"
 #include "deployment/recordingplace.h"
 #include "locks/lockage.h"
 #include "recording/announcements/announcedhistory.h"
@@ -99,7 +100,7 @@ HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
         held.isUnread          ? Cli::tr("unknown")
             : held.holder == 0 ? QStringLiteral("-")
                                : holderCell(history.holderOf(held)),
-        holdEndText(history, held), QString::number(held.renewals),
+        withOriginMark(holdEndText(history, held), history.originOf(held)), QString::number(held.renewals),
         held.waitersMax < 0 ? QStringLiteral("-") : QString::number(held.waitersMax) };
 }
 
@@ -186,14 +187,28 @@ void writeIncidentText(Session& session, const RecordedIncident& incident)
         session.writeLine(u"   " + fitted(std::exchange(label, {}), labelWidth) + u' ' + line);
 }
 
-void writeDiagnosedLeads(Session& session, const HistoryQuery& query)
+/// Statistics and stories combine holds, so they cannot mark each one.
+void noteOrigins(Session& session, const LockHistory& history)
 {
-    const Result<QList<GroupSummary>> leads = diagnosedLeads(session.invocation().deployment.specs, query);
+    for (size_t i = 0; i < history.periods.size(); ++i) {
+        const ServerPeriod& period = history.periods[i];
+        const qint64 sinceMs = i == 0 ? history.firstMs : period.sinceMs;
+        const qint64 untilMs = i + 1 < history.periods.size() ? history.periods[i + 1].sinceMs : history.lastMs;
+        if (!serverOriginName(period.origin).isEmpty()) {
+            session.note(withOriginMark(
+                Cli::tr("recorded from %1 to %2").arg(wallTimeText(sinceMs), wallTimeText(untilMs)), period.origin));
+        }
+    }
+}
+
+void writeDiagnosedLeads(Session& session, const HistoryQuery& query, const ServerLineage& lineage)
+{
+    const Result<QList<DiagnosedLead>> leads = diagnosedLeads(session.invocation().deployment.specs, query, lineage);
     if (!leads)
-        return session.complain(errorMessage(leads.error()));
-    for (const GroupSummary& lead : *leads) {
-        const LeadText text = leadText(lead, {});
-        session.writeLine(Cli::tr("Unverified: %1").arg(text.subject));
+        return session.complain(unreadableMemorySpot(leads.error()).message);
+    for (const DiagnosedLead& lead : *leads) {
+        const LeadText text = leadText(lead.group, {});
+        session.writeLine(withOriginMark(Cli::tr("Unverified: %1").arg(text.subject), lead.origin));
         for (const QString& line : { text.facts, text.innocent, text.decision })
             session.writeLine(u"   " + line);
     }
@@ -211,6 +226,9 @@ private:
     void tellStory(Session& session, const LockHistory& history, const HistoryQuery& query) const;
     void writeStatistics(Session& session, const LockHistory& history) const;
     [[nodiscard]] Result<QList<RecordedIncident>> knownIncidents(Session& session, const HistoryQuery& query) const;
+    [[nodiscard]] QList<RecordedIncident> withDiagnosed(
+        Session& session, QList<RecordedIncident> recorded, const HistoryQuery& query) const;
+    [[nodiscard]] Result<Recording> open(Session& session, HistoryQuery& query);
     [[nodiscard]] Status writeIncidents(Session& session, const HistoryQuery& query) const;
     [[nodiscard]] Status writeActions(Session& session, const HistoryQuery& query) const;
     void writeWithoutRecording(Session& session, HistoryQuery query) const;
@@ -219,6 +237,8 @@ private:
     [[nodiscard]] QString recordingFile(Session& session) const;
 
     QString m_file;
+    QString m_opened; // the recording that is read
+    ServerLineage m_lineage;
     QString m_out;
     QString m_holder;
     std::optional<QString> m_name;
@@ -290,7 +310,9 @@ QString HistoryCommand::recordingFile(Session& session) const
     if (!m_file.isEmpty())
         return m_file;
     const QString shared = m_incidents ? session.recorder().incidents() : session.recorder().actions();
-    return shared.isEmpty() ? existingRecording(invocation().deployment.specs) : shared;
+    if (!shared.isEmpty())
+        return shared;
+    return invocation().typed.recorder ? existingRecording(invocation().deployment.specs) : m_opened;
 }
 
 void HistoryCommand::noteForced(Session& session, LockHistory& history) const
@@ -333,7 +355,18 @@ Result<QList<RecordedIncident>> HistoryCommand::knownIncidents(Session& session,
     // A file that the operator names may be of any deployment.
     if (!recorded || !m_file.isEmpty())
         return recorded;
-    return withDiagnosedIncidents(std::move(*recorded), deployment.specs, query, deployment.auditFile);
+    return withDiagnosed(session, std::move(*recorded), query);
+}
+
+QList<RecordedIncident> HistoryCommand::withDiagnosed(
+    Session& session, QList<RecordedIncident> recorded, const HistoryQuery& query) const
+{
+    QList<Error> unreadable;
+    recorded = withDiagnosedIncidents(std::move(recorded), invocation().deployment.specs, query,
+        invocation().deployment.auditFile, m_lineage, &unreadable);
+    for (const Error& error : std::as_const(unreadable))
+        session.complain(unreadableMemorySpot(error).message);
+    return recorded;
 }
 
 /// Only a trace knows the clients, so the stories of incidents replace the recording's where they exist.
@@ -441,11 +474,30 @@ void HistoryCommand::writeWithoutRecording(Session& session, HistoryQuery query)
         query.filter = [asked = *asked](
                            const QByteArray& key, const QByteArray&) { return asked.fit(key) >= NameFit::Substring; };
     }
-    for (const auto incidents
-         = withDiagnosedIncidents({}, invocation().deployment.specs, query, invocation().deployment.auditFile);
-         const RecordedIncident& incident : incidents)
+    for (const auto incidents = withDiagnosed(session, {}, query); const RecordedIncident& incident : incidents)
         writeIncidentText(session, incident);
-    writeDiagnosedLeads(session, query);
+    writeDiagnosedLeads(session, query, m_lineage);
+}
+
+Result<Recording> HistoryCommand::open(Session& session, HistoryQuery& query)
+{
+    // A named file may be of any deployment, and a shared recorder has compared the servers itself.
+    const bool isLocal = m_file.isEmpty() && !invocation().typed.recorder;
+    if (isLocal)
+        m_lineage = presentLineage(session);
+    Result<Recording> recording = openRecording(session, m_file, m_since, m_until, m_lineage);
+    if (!recording) {
+        if (troubleOf(recording.error()) == Trouble::NoRecording)
+            writeWithoutRecording(session, query);
+        return recording;
+    }
+
+    m_opened = recording->path();
+    // The recording of another name may have all databases.
+    const QList<ConnectionSpec>& specs = invocation().deployment.specs;
+    if (isLocal && specs.first().database != 0 && m_opened != standardRecording(specs))
+        query.database = specs.first().database;
+    return recording;
 }
 
 Result<int> HistoryCommand::run(Session& session)
@@ -456,12 +508,9 @@ Result<int> HistoryCommand::run(Session& session)
     query.untilMs = m_until.value_or(query.untilMs);
     if (!invocation().arguments.isEmpty())
         query.key = invocation().key();
-    Result<Recording> recording = openRecording(session, m_file, m_since, m_until);
-    if (!recording) {
-        if (troubleOf(recording.error()) == Trouble::NoRecording)
-            writeWithoutRecording(session, query);
+    Result<Recording> recording = open(session, query);
+    if (!recording)
         return fail(recording.error());
-    }
     if (const Status resolved = resolveRecordedNames(*recording, query, invocation().isKeyExact); !resolved)
         return fail(resolved.error());
     const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name);
@@ -474,6 +523,7 @@ Result<int> HistoryCommand::run(Session& session)
         return fail(ErrorKind::Cancelled);
     if (!m_out.isEmpty())
         return selectForExport(query, history).and_then([&] { return cut(session, *recording, query); });
+    m_lineage = markOrigins(history, m_lineage);
     const Coverage coverage = coverageOf(history, query);
     if (m_incidents || m_actions) {
         return (m_actions ? writeActions(session, query) : writeIncidents(session, query)).map([&] {
@@ -494,10 +544,11 @@ Result<int> HistoryCommand::run(Session& session)
         tellStory(session, history, query);
         // The recording may be older than the diagnosis.
         if (history.intervals.empty() && m_file.isEmpty())
-            writeDiagnosedLeads(session, query);
+            writeDiagnosedLeads(session, query, m_lineage);
     }
     for (const RecordedTakeover& takeover : history.takeovers)
         session.note(takeoverText(takeover));
+    noteOrigins(session, history);
     tellOverlaps(session, history);
     noteCoverage(session, history, query, coverage);
     return session.exitStatus(0);

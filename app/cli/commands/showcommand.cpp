@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/applicationdata.h"
 #include "assessment/assessment.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -71,10 +73,15 @@ QString looksStateText(const LockInspection& seen)
 }
 
 /// One read shows neither the client that holds a lock nor the clients that poll it.
-QString nextStepText(const LockInspection& seen, std::optional<KeyMark> mark, const CommandTarget& target)
+QString nextStepText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const CommandTarget& target)
 {
+    const LockInspection& seen = impact.seen;
     const bool isLock = mark ? mark == KeyMark::Lock : verdictAt(seen.confidence) == Verdict::Lock;
-    if (!seen.held || !isLock)
+    // The diagnosis that traced this hold, or doubted that its value is a lock, has sent the operator here.
+    const LockRecord record = assessedRecordOf(impact);
+    const HoldEvidence& evidence = evidenceIn(record);
+    const bool wasJustTraced = evidence.isTraced() && seen.at - evidence.tracedUntil <= threshold::freshWaiters;
+    if (!seen.held || !isLock || wasJustTraced || holdsApplicationData(record) || mayHoldApplicationData(record))
         return {};
     return Cli::tr("to identify the holder and the waiters, run: %1")
         .arg(SuggestedCommand("diagnose").key(seen.key).database(seen.database).text(target.orNode(seen.node)));
@@ -155,7 +162,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key));
     for (const AuxiliaryFound& found : seen.auxiliary)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "next"), nextStepText(seen, mark, target));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "next"), nextStepText(impact, mark, target));
     return text;
 }
 

@@ -87,6 +87,15 @@ private:
     QSet<QString> m_shown;
 };
 
+/// The trace has reset the key's idle time. An inspection makes memory keep the age that the trace found; a trace of
+/// all keys has a watch for that.
+void keepAgeOfTracedKey(Session& session, const TraceRequest& request)
+{
+    constexpr Milliseconds patience { 2000 };
+    if (request.scope.key && !session.interrupted())
+        std::ignore = session.await(session.deployment().inspect({ *request.scope.key }), patience);
+}
+
 class TraceCommand final : public Command {
 public:
     TraceCommand();
@@ -197,7 +206,10 @@ Result<int> TraceCommand::traceServer(Session& session)
     }
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
         const TraceProgress progress(session, m_request.duration);
-        return runTrace(session, m_request);
+        Result<TraceReport> traced = runTrace(session, m_request);
+        if (traced)
+            keepAgeOfTracedKey(session, m_request);
+        return traced;
     });
     if (!report && isUnsafeTrace(report.error()))
         return refuseTrace(session, report.error().detail);

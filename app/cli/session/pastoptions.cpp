@@ -4,19 +4,71 @@
 #include "base/diagnosis.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/remoterecorder.h"
+#include "deployment/memory/othernames.h"
 #include "deployment/recordingplace.h"
 
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace lockscope::cli {
+
+namespace {
+
+/// The first of the deployment's recordings that reaches into the period. The others are named in a note.
+QString localRecording(Session& session, const MirrorPeriod& period, const std::optional<ServerLineage>& lineage)
+{
+    const QList<ConnectionSpec>& specs = session.invocation().deployment.specs;
+    QStringList files = existingRecordings(specs, lineage.value_or(ServerLineage()));
+    if (files.isEmpty() && !lineage)
+        files = existingRecordings(specs, presentLineage(session));
+    if (files.size() <= 1)
+        return files.value(0, standardRecording(specs));
+
+    const QString latest = files.constFirst();
+    files.removeIf([&period](const QString& file) {
+        Result<Recording> recording = Recording::open(file);
+        const RecordedSpan span = recording ? recording->span() : RecordedSpan();
+        return span.firstMs > period.untilMs || (!span.isLive && span.lastMs < period.sinceMs);
+    });
+    for (qsizetype i = 1; i < files.size(); ++i)
+        session.note(Cli::tr("there is another recording for this server. To read it, add --in %1").arg(files.at(i)));
+    return files.value(0, latest);
+}
+
+} // namespace
+
+ServerLineage presentLineage(Session& session)
+{
+    constexpr Milliseconds patience { 2000 };
+    DeploymentOptions options = session.invocation().deployment;
+    const auto isIndirect = [](const ConnectionSpec& spec) {
+        return spec.topology == Topology::Sandbox || spec.passwordProvider || !spec.endpoint().via.isEmpty();
+    };
+    if (std::ranges::any_of(std::as_const(options.specs), isIndirect))
+        return {};
+
+    options.watchLocks = false;
+    options.readOnly = true;
+    options.timeout = std::min(options.timeout, patience);
+    const Result<std::unique_ptr<LiveDeployment>> deployment = LiveDeployment::create(options);
+    if (!deployment)
+        return {};
+    (*deployment)->start();
+    const Result<ServerFacts> facts = session.await((*deployment)->inspectServer(), options.timeout);
+    if (!facts || facts->mode == "sentinel")
+        return {};
+    return storedLineage(
+        options.specs, identifiedServers({ { {}, facts->runId, facts->replicationId, facts->formerReplicationId } }));
+}
 
 Option recordingOption(QString& file)
 {
     return { "in", "FILE", Cli::tr("recording file to read (default: the connection's recording)"), text(file) };
 }
 
-Result<Recording> openRecording(
-    Session& session, const QString& file, std::optional<qint64> sinceMs, std::optional<qint64> untilMs)
+Result<Recording> openRecording(Session& session, const QString& file, std::optional<qint64> sinceMs,
+    std::optional<qint64> untilMs, const std::optional<ServerLineage>& lineage)
 {
     MirrorPeriod period;
     period.sinceMs = sinceMs.value_or(period.sinceMs);
@@ -26,7 +78,7 @@ Result<Recording> openRecording(
     if (session.interrupted())
         return fail(ErrorKind::Cancelled);
     if (path.isEmpty())
-        path = existingRecording(session.invocation().deployment.specs);
+        path = localRecording(session, period, lineage);
     if (file.isEmpty() && !QFileInfo::exists(path)) {
         Error error = makeError(ErrorKind::Unreadable, Cli::tr("file not found (expected at %1)").arg(path));
         error.trouble = Trouble::NoRecording;

@@ -230,16 +230,19 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
     const LeadCause cause = group.lead.cause;
     if (group.keys.isEmpty())
         return {};
-    if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing || cause == LeadCause::JobUnclaimed)
+    if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing || cause == LeadCause::JobUnclaimed) {
+        // `show` would only advise the same diagnosis again.
+        if (target.hasDiagnosed(group.keys.first()))
+            return {};
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
+    }
     if (cause != LeadCause::Expiries && cause != LeadCause::StrayReleases)
         return {};
     // The next hold of the group may have another key.
-    return SuggestedCommand("diagnose")
-        .key(group.glob.isEmpty() ? group.keys.first() : group.glob)
-        .option("duration", "3m")
-        .database(group.database)
-        .text(target);
+    const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
+    if (target.hasDiagnosed(subject) && target.diagnosedFor >= std::chrono::minutes(3))
+        return {};
+    return SuggestedCommand("diagnose").key(subject).option("duration", "3m").database(group.database).text(target);
 }
 
 LeadText commonStopText(const GroupSummary& group)

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/agefile.h"
 
-#include "assessment/holdidentity.h"
+#include "assessment/deadlinereading.h"
 #include "assessment/thresholds.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
 #include "deployment/memory/storedservers.h"
+#include "watch/holds/earlierholds.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -24,6 +25,7 @@ namespace {
 
 constexpr int ageFileVersion = 1;
 constexpr qint64 largestAgeFile = 32LL * 1024 * 1024;
+constexpr qsizetype mostAgedDeployments = 16;
 constexpr qsizetype longestAgedKey = 1024;
 constexpr Milliseconds storedAgeLifetime = std::chrono::hours(7 * 24);
 /// In the order of AgeDoubt.
@@ -33,11 +35,12 @@ constexpr std::array storedDoubtNames { ""_L1, "scripts"_L1, "save"_L1, "former_
 /// A hold is an array, because every command reads the file and objects take three times as long.
 enum AgeColumn : quint8 { Db, Key, Print, Seen, FirstSeen, Idle, Doubt, Acquired, Deadline, Lease, Renewals, Beat };
 
-QJsonArray ageRowOf(const LockRecord& lock, const QByteArray& print, const EvidenceMoment& now)
+/// The token of `lock` is its fingerprint.
+QJsonArray ageRowOf(const LockRecord& lock, const EvidenceMoment& now)
 {
     const bool isExact = lock.acquiredAt != unknownTime && !lock.isAcquiredAtEarliest;
-    return { lock.database, QString::fromLatin1(lock.key.toPercentEncoding(" :/@{}[]|")), QString::fromLatin1(print),
-        now.wallOf(lock.verifiedAt), now.wallOf(lock.firstSeen), lock.idleSeconds(),
+    return { lock.database, QString::fromLatin1(lock.key.toPercentEncoding(" :/@{}[]|")),
+        QString::fromLatin1(lock.token), now.wallOf(lock.verifiedAt), now.wallOf(lock.firstSeen), lock.idleSeconds(),
         storedDoubtNames[size_t(lock.ageDoubt)], isExact ? now.wallOf(lock.acquiredAt) : 0,
         lock.hasDeadline() ? now.wallOf(lock.deadline) : 0, lock.lease.count(), qint64(lock.renewals),
         lock.extras->rhythm ? now.wallOf(lock.extras->rhythm->lastBeat) : 0 };
@@ -75,30 +78,94 @@ std::optional<LockRecord> holdOfAgeRow(const QJsonArray& row, const EvidenceMome
     return lock;
 }
 
-QByteArray ageFileText(const QList<ServerIdentity>& servers, const QJsonArray& rows)
+ServerHolds holdsOfAgeSection(const QJsonObject& section, const EvidenceMoment& now)
 {
-    constexpr qsizetype mostAgedServers = 3;
-    const QJsonArray identities = storedServersJson(servers.mid(0, mostAgedServers));
-    const QJsonObject document { { u"version"_s, ageFileVersion }, { u"servers"_s, identities }, { u"holds"_s, rows } };
-    return QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n';
+    ServerHolds ages { serversOfStoredJson(section[u"servers"].toArray()), {},
+        serversOfStoredJson(section[u"predecessors"].toArray()) };
+    const QJsonArray rows = section[u"holds"].toArray();
+    for (qsizetype i = 0; i < rows.size() && ages.holds.size() < mostStoredAges; ++i) {
+        const QJsonArray row = rows[i].toArray();
+        if (std::optional<LockRecord> hold = row.size() > Beat ? holdOfAgeRow(row, now) : std::nullopt)
+            ages.holds.push_back(std::move(*hold));
+    }
+    return ages;
+}
+
+/// Writes at most `room` holds, and subtracts them from it.
+QJsonObject ageSectionOf(const ServerHolds& ages, size_t& room, const EvidenceMoment& now)
+{
+    QJsonArray rows;
+    for (size_t i = 0; i < ages.holds.size() && room > 0; ++i, --room)
+        rows.append(ageRowOf(ages.holds[i], now));
+
+    QJsonObject section { { u"servers"_s, storedServersJson(ages.servers) }, { u"holds"_s, rows } };
+    if (!ages.predecessors.isEmpty())
+        section.insert(u"predecessors", storedServersJson(ages.predecessors));
+    return section;
+}
+
+SteadyTime lastBeatOf(const LockRecord& lock)
+{
+    return lock.extras->rhythm ? lock.extras->rhythm->lastBeat : unknownTime;
+}
+
+/// A renewal shows only once the deadline has moved by more than the slack. If each of several quick commands stored
+/// its own reading, none would see that much, and the holder would seem to have fallen silent.
+void keepDeadlineOfLastRenewal(LockRecord& lock, const LockRecord& stored, SteadyTime now)
+{
+    const bool hasCrept = lock.hasDeadline() && lock.deadline > stored.deadline
+        && !showsRenewal(DeadlineReading::of(stored), DeadlineReading::of(lock), now);
+    const bool hasNewBeat = lastBeatOf(lock) > lastBeatOf(stored) + Milliseconds(10); // stored times are rounded
+    if (hasCrept && !hasNewBeat && !isCappedDeadline(lock.deadline, now))
+        lock.deadline = stored.deadline;
+}
+
+/// The holder may have renewed the lock since, which a later command can still presume.
+bool mayStillBeHeld(const LockRecord& hold, SteadyTime now)
+{
+    return hold.deadline > now || now - hold.verifiedAt <= threshold::longestPresumedGap;
+}
+
+/// Another process may have stored a greater age since this one read the file.
+std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, const AgeUpdate& update, SteadyTime now)
+{
+    QHash<std::pair<qint32, QByteArray>, const LockRecord*> remaining;
+    for (const LockRecord& hold : stored) {
+        if (!update.ended.contains({ hold.database, hold.key }))
+            remaining.insert({ hold.database, hold.key }, &hold);
+    }
+    EarlierHolds earlier;
+    earlier.replace(stored);
+
+    std::vector<LockRecord> holds;
+    for (LockRecord lock : update.locks) {
+        const LockRecord* before = remaining.take({ lock.database, lock.key });
+        if (before)
+            std::ignore = earlier.recognize(lock, true);
+        lock.token = '#' + tokenFingerprint(lock.token).toLatin1();
+        if (before && before->token == lock.token)
+            keepDeadlineOfLastRenewal(lock, *before, now);
+        holds.push_back(std::move(lock));
+    }
+    for (const LockRecord& hold : stored) {
+        if (remaining.remove({ hold.database, hold.key }) && mayStillBeHeld(hold, now))
+            holds.push_back(hold);
+    }
+    return holds;
 }
 
 } // namespace
 
 Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now)
 {
-    StoredAges ages;
     const Result<QJsonObject> read = readVersionedJson(file, largestAgeFile, { ageFileVersion });
     if (!read)
         return fail(read.error());
-    const QJsonObject& stored = *read;
-    ages.servers = serversOfStoredJson(stored[u"servers"].toArray());
-    const QJsonArray rows = stored[u"holds"].toArray();
-    for (qsizetype i = 0; i < rows.size() && ages.holds.size() < mostStoredAges; ++i) {
-        const QJsonArray row = rows[i].toArray();
-        if (std::optional<LockRecord> hold = row.size() > Beat ? holdOfAgeRow(row, now) : std::nullopt)
-            ages.holds.push_back(std::move(*hold));
-    }
+
+    StoredAges ages { holdsOfAgeSection(*read, now) };
+    const QJsonArray others = read->value(u"others").toArray();
+    for (qsizetype i = 0; i < std::min(others.size(), mostAgedDeployments); ++i)
+        ages.others.push_back(holdsOfAgeSection(others[i].toObject(), now));
     return ages;
 }
 
@@ -117,29 +184,49 @@ std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks)
     return old;
 }
 
-Status saveAges(const QString& file, const QList<ServerIdentity>& servers, const std::vector<SharedLock>& locks,
-    const EvidenceMoment& now)
+Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMoment& now)
 {
     FileLock fileLock(file);
     if (Status ready = makeFolderOf(file).and_then([&fileLock] { return fileLock.take(std::chrono::seconds(1)); });
         !ready)
         return ready;
-    const Result<StoredAges> stored = readAges(file, now);
-    if (!stored && stored.error().kind == ErrorKind::NotSupported)
-        return fail(stored.error());
-    QJsonArray rows;
-    QSet<std::pair<qint32, QByteArray>> places;
-    for (const SharedLock& lock : locks) {
-        places.insert({ lock->database, lock->key });
-        rows.append(ageRowOf(*lock, '#' + tokenFingerprint(lock->token).toLatin1(), now));
+    Result<StoredAges> read = readAges(file, now);
+    if (!read && read.error().kind == ErrorKind::NotSupported)
+        return fail(read.error());
+    StoredAges stored = std::move(read).value_or(StoredAges());
+    std::vector<ServerHolds> sections = std::move(stored.others);
+    sections.insert(sections.begin(), std::move(static_cast<ServerHolds&>(stored)));
+
+    // A process that has not learned the identity must not add its holds to those of an identified server.
+    ServerLineage lineage = update.lineage;
+    if (lineage.present.isEmpty())
+        lineage.present = { ServerIdentity() };
+    ServerHolds own { identifiedServers(lineage.present) };
+    std::vector<ServerHolds> others;
+    for (ServerHolds& section : sections) {
+        lineage.inherit(section.servers, section.predecessors);
+        if (lineage.originOf(section.servers) == ServerOrigin::ThisServer) {
+            own.servers = unitedServers(own.servers, section.servers);
+            std::ranges::move(section.holds, std::back_inserter(own.holds));
+            continue;
+        }
+        std::erase_if(section.holds, [&now](const LockRecord& hold) { return !mayStillBeHeld(hold, now.steady); });
+        if (!section.holds.empty() && std::ssize(others) < mostAgedDeployments)
+            others.push_back(std::move(section));
     }
-    const bool keepsOthers = stored && isSameDeployment(stored->servers, servers);
-    for (size_t i = 0; keepsOthers && i < stored->holds.size() && size_t(rows.size()) < mostStoredAges; ++i) {
-        const LockRecord& other = stored->holds[i];
-        if (!places.contains({ other.database, other.key }) && other.deadline > now.steady)
-            rows.append(ageRowOf(other, other.token, now));
-    }
-    return saveFile(file, ageFileText(servers.isEmpty() && stored ? stored->servers : servers, rows));
+    own.holds = updatedHolds(own.holds, update, now.steady);
+    own.predecessors = lineage.predecessors;
+
+    size_t room = mostStoredAges;
+    QJsonObject document = ageSectionOf(own, room, now);
+    room = mostStoredAges;
+    QJsonArray otherSections;
+    for (const ServerHolds& section : others)
+        otherSections.append(ageSectionOf(section, room, now));
+    if (!otherSections.isEmpty())
+        document.insert(u"others", otherSections);
+    document.insert(u"version", ageFileVersion);
+    return saveFile(file, QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n');
 }
 
 } // namespace lockscope

@@ -3,26 +3,42 @@
 
 #include "assessment/tracedevidence.h"
 #include "base/result.h"
-#include "locks/status/serveridentity.h"
+#include "locks/status/serverlineage.h"
 
-// The file in which a short command leaves the ages of the holds that it saw, because its own read may have reset their
-// idle times. It has fingerprints instead of tokens. Every function blocks on I/O; any thread.
+#include <QSet>
+
+// The file in which a command leaves the ages of the holds that it saw, because its own read may have reset their idle
+// times. It has fingerprints instead of tokens. Every function blocks on I/O; any thread.
 
 namespace lockscope {
 
 inline constexpr size_t mostStoredAges = 10'000;
 
-struct StoredAges {
+/// The holds that were seen on one deployment.
+struct ServerHolds {
     QList<ServerIdentity> servers {};
     std::vector<LockRecord> holds {}; ///< as for EarlierHolds
+    QList<ServerIdentity> predecessors {}; ///< as in ServerLineage
+};
+
+/// The holds of the server that was seen last at one address.
+struct StoredAges : ServerHolds {
+    std::vector<ServerHolds> others {}; ///< of the servers that had the address before
+};
+
+/// What one process has learned.
+struct AgeUpdate {
+    ServerLineage lineage {};
+    std::vector<SharedLock> locks {}; ///< live records
+    QSet<std::pair<qint32, QByteArray>> ended {}; ///< by database and key: the stored hold is over
 };
 
 /// Empty if there is no such file. Errors: Unreadable, and NotSupported for the file of a later version.
 [[nodiscard]] Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now);
 /// The oldest of these live records that are worth storing, at most `mostStoredAges`.
 [[nodiscard]] std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks);
-/// Adds live records to the file, where they replace those of the same keys. Errors: Storage, NotSupported.
-[[nodiscard]] Status saveAges(const QString& file, const QList<ServerIdentity>& servers,
-    const std::vector<SharedLock>& locks, const EvidenceMoment& now);
+/// Adds the update to the file. A hold never becomes younger by it, and the holds of other servers remain. Errors:
+/// Storage, NotSupported.
+[[nodiscard]] Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMoment& now);
 
 } // namespace lockscope

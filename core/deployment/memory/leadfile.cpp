@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/leadfile.h"
 
-#include "assessment/holdidentity.h"
 #include "assessment/lockaccount.h"
 #include "assessment/thresholds.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "deployment/memory/storedservers.h"
+#include "locks/status/serverlineage.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -23,6 +23,7 @@ namespace {
 
 constexpr int leadFileVersion = 1;
 constexpr qsizetype mostStoredLeads = 100;
+constexpr qsizetype mostOtherLeadServers = 4;
 constexpr qsizetype longestLeadKey = 1024;
 constexpr qint64 largestLeadFile = 8LL * 1024 * 1024;
 constexpr qint64 storedLeadLifetimeMs = 24LL * 3600 * 1000;
@@ -71,6 +72,31 @@ std::optional<RememberedLead> leadOfStoredJson(const QJsonObject& json, qint64 n
     return isValid ? std::optional(stored) : std::nullopt;
 }
 
+ServerLeads leadsOfSection(const QJsonObject& section, qint64 nowMs)
+{
+    ServerLeads stored { serversOfStoredJson(section[u"servers"].toArray()) };
+    const QJsonArray leads = section[u"leads"].toArray();
+    for (qsizetype i = 0; i < std::min(leads.size(), mostStoredLeads); ++i) {
+        if (const std::optional<RememberedLead> lead = leadOfStoredJson(leads[i].toObject(), nowMs))
+            stored.leads += *lead;
+    }
+    return stored;
+}
+
+/// Keeps the first lead of each group.
+QJsonObject leadSectionOf(const ServerLeads& section)
+{
+    QJsonArray leads;
+    QSet<LockPlace> groups;
+    for (const RememberedLead& lead : section.leads) {
+        const LockPlace group(lead.database, groupPatternOf(lead.keys.first()));
+        if (leads.size() < mostStoredLeads && !groups.contains(group))
+            leads.append(storedLeadJson(lead));
+        groups += group;
+    }
+    return { { u"servers"_s, storedServersJson(section.servers) }, { u"leads"_s, leads } };
+}
+
 } // namespace
 
 QList<RememberedLead> memorableLeads(const ProblemReport& report)
@@ -94,13 +120,12 @@ Result<StoredLeads> readLeads(const QString& file, qint64 nowMs)
     const Result<QJsonObject> read = readVersionedJson(file, largestLeadFile, { leadFileVersion });
     if (!read)
         return fail(read.error());
-    StoredLeads stored;
-    stored.servers = serversOfStoredJson(read->value(u"servers").toArray());
-    const QJsonArray leads = read->value(u"leads").toArray();
-    for (qsizetype i = 0; i < std::min(leads.size(), mostStoredLeads); ++i) {
-        if (const std::optional<RememberedLead> lead = leadOfStoredJson(leads[i].toObject(), nowMs))
-            stored.leads += *lead;
-    }
+
+    const ServerLeads latest = leadsOfSection(*read, nowMs);
+    StoredLeads stored { latest.servers, latest.leads };
+    const QJsonArray others = read->value(u"others").toArray();
+    for (qsizetype i = 0; i < std::min(others.size(), mostOtherLeadServers); ++i)
+        stored.others += leadsOfSection(others[i].toObject(), nowMs);
     return stored;
 }
 
@@ -112,17 +137,20 @@ Status saveLeads(const QString& file, const StoredLeads& added, qint64 nowMs)
     const Result<StoredLeads> stored = readLeads(file, nowMs);
     if (!stored && stored.error().kind == ErrorKind::NotSupported)
         return fail(stored.error());
-    const bool keepsOthers = stored && isSameDeployment(stored->servers, added.servers);
-    QJsonArray leads;
-    QSet<LockPlace> groups;
-    for (const auto all = keepsOthers ? added.leads + stored->leads : added.leads; const RememberedLead& lead : all) {
-        const LockPlace group(lead.database, groupPatternOf(lead.keys.first()));
-        if (leads.size() < mostStoredLeads && !groups.contains(group))
-            leads.append(storedLeadJson(lead));
-        groups += group;
+
+    ServerLeads own { added.servers, added.leads };
+    QJsonArray others;
+    for (const QList<ServerLeads> all = stored.value_or(StoredLeads()).all(); const ServerLeads& section : all) {
+        if (ServerLineage { added.servers }.originOf(section.servers) == ServerOrigin::ThisServer)
+            own.leads += section.leads;
+        else if (!section.leads.isEmpty() && others.size() < mostOtherLeadServers)
+            others.append(leadSectionOf(section));
     }
-    const QJsonArray servers = storedServersJson(added.servers);
-    const QJsonObject document { { u"version"_s, leadFileVersion }, { u"servers"_s, servers }, { u"leads"_s, leads } };
+
+    QJsonObject document = leadSectionOf(own);
+    if (!others.isEmpty())
+        document.insert(u"others", others);
+    document.insert(u"version", leadFileVersion);
     return saveFile(file, QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n');
 }
 

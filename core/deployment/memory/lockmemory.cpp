@@ -2,6 +2,7 @@
 #include "deployment/memory/lockmemory.h"
 
 #include "assessment/assessment.h"
+#include "assessment/deadlinereading.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
@@ -9,9 +10,10 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/livedeployment.h"
-#include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"
 #include "deployment/memory/leadfile.h"
+#include "deployment/memory/othernames.h"
+#include "deployment/recordingplace.h"
 #include "families/familyregistry.h"
 #include "families/separatelocks.h"
 #include "operations/inspect/inspectionrecord.h"
@@ -25,6 +27,34 @@ namespace {
 constexpr Milliseconds earlierHoldsLifetime = std::chrono::minutes(10);
 /// A running recorder has then outlasted the first read of each lock, which proves that the holds are the same.
 constexpr Milliseconds holdsRereadTime { 10'000 };
+/// Ages are saved while a scan resets the idle times, so that neither another command nor a kill finds them unsaved.
+constexpr Milliseconds firstAgeSaveInterval { 1000 };
+/// Later saves only confirm that the holds continue, which must happen within threshold::longestPresumedGap.
+constexpr Milliseconds shortAgeSaveInterval { 5000 };
+constexpr Milliseconds longAgeSaveInterval { 30'000 };
+/// The pause after collecting the ages of a large table, as a multiple of the time that it took.
+constexpr int restAfterAgeSave = 100;
+
+/// Whether each server has either identified itself, or shown that it will not.
+bool haveServersAnswered(const WatchStatus& status)
+{
+    const auto hasAnswered = [](const NodeStatus& node) {
+        return node.link == LinkState::Lost || node.link == LinkState::Closed || !node.version.isEmpty()
+            || node.completeness.keysScanned > 0 || node.completeness.complete;
+    };
+    return status.nodes.isEmpty() ? status.error.has_value() : std::ranges::all_of(status.nodes, hasAnswered);
+}
+
+bool isFlagHold(const LockRecord& lock) { return !lock.hasDeadline() && lock.idleSeconds() < 0; }
+
+/// An incident of another server, or of an unknown one, applies only through a hold that is still there.
+bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const Problem& problem)
+{
+    if (isInherited(origin))
+        return true;
+    const bool hasHold = !problem.locks.empty();
+    return origin == ServerOrigin::Unidentified ? source.isOfLiveSource || hasHold : source.isOfLiveSource && hasHold;
+}
 
 /// A diagnosis presumes an age through the hold's evidence, so that its advice asks for a check first.
 SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince)
@@ -56,34 +86,108 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
     , m_databases(options.watch.databases)
     , m_hasWindow(options.hasWindow)
     , m_isShort(!watch || !options.watch.follow || options.watch.probesEagerly)
+    , m_follows(options.watch.follow)
     , m_presumesAges(options.presumesAges)
     , m_needsProvenAges(options.needsProvenAges)
     , m_evidence(watch, m_files.evidence)
     , m_places { .specs = options.specs, .auditFile = options.auditFile, .startedMs = options.createdMs }
+    , m_ages(m_files.ages)
+    , m_identityLimit(options.timeout)
 {
     m_places.selection.matches = options.watch.matches;
     for (const FamilyId family : options.watch.families)
         m_places.selection.families.append(QString(FamilyRegistry::instance().name(family)).toUtf8());
     m_evidence.setMaySave(!m_hasWindow);
+    m_ageSave.setSingleShot(true);
+    connect(&m_ageSave, &QTimer::timeout, this, &LockMemory::saveAges);
     if (!watch)
         return;
+
+    connect(&m_identityCheck, &QTimer::timeout, this, &LockMemory::awaitIdentity);
+    m_identityCheck.start(Milliseconds(10));
+    m_ageSave.start(firstAgeSaveInterval);
     // A recording that begins with the deployment is named right after this object is made.
     QTimer::singleShot(0, this, [this] { whenLoaded([] {}); });
-    connect(watch, &WatchEngine::passCompleted, this, [this] {
-        m_holdsNeededUntil = std::min(m_holdsNeededUntil, steadyNow() + holdsRereadTime);
-        useEarlierHolds(watchedServers());
-    });
+    connect(watch, &WatchEngine::passCompleted, this, &LockMemory::onPassCompleted);
     m_holdsExpiry.setSingleShot(true);
     connect(&m_holdsExpiry, &QTimer::timeout, this, [this] { m_holds->earlier().replace({}); });
 }
 
 LockMemory::~LockMemory()
 {
-    if (m_aged.empty() || m_files.ages.isEmpty() || m_hasWindow)
+    if (!m_watch && m_ageSave.isActive())
+        saveAges();
+}
+
+void LockMemory::finish()
+{
+    // A watch that reads each lock once has nothing to add after its scan.
+    if (m_watch && (m_follows || m_ageSave.isActive()))
+        saveAges();
+    if (m_watch)
+        m_ageSave.stop();
+}
+
+void LockMemory::awaitIdentity()
+{
+    if (!m_identityCheck.isActive()
+        || (!m_watch->isSettled() && !haveServersAnswered(m_watch->status()) && !m_identityLimit.hasExpired()))
         return;
-    const Status saved = saveAges(m_files.ages, m_agedServers, m_aged, EvidenceMoment::of(SystemClock::instance()));
-    if (!saved)
-        qCInfo(logDeployment).noquote() << errorMessage(saved.error());
+    m_identityCheck.stop();
+    followServers();
+    if (!m_requests.empty())
+        readNext();
+}
+
+/// A failover, a restart or a forwarded port can put other servers behind the address at any time.
+void LockMemory::followServers()
+{
+    ServerLineage& lineage = m_places.lineage;
+    const QList<ServerIdentity> servers = watchedServers();
+    const bool hasAnswer
+        = !identifiedServers(servers).isEmpty() || (m_watch && m_watch->status().link == LinkState::Ready);
+    if (!hasAnswer)
+        return;
+
+    ServerLineage next { servers };
+    next.inherit(lineage.present, lineage.predecessors);
+    const ServerOrigin origin = next.originOf(lineage.present);
+    if (origin == ServerOrigin::OtherServer)
+        m_replacedServers = unitedServers(lineage.present, lineage.predecessors);
+    // The requests that wait for the first identity have not been read yet.
+    const bool isAboutToRead = lineage.present.isEmpty() && !m_requests.empty() && !m_hasRead;
+    m_isStale = m_isStale || (origin != ServerOrigin::ThisServer && !isAboutToRead);
+    lineage = next;
+}
+
+void LockMemory::onPassCompleted()
+{
+    awaitIdentity();
+    followServers();
+    const bool isNewServer = !m_wasScanned || m_isStale || !m_replacedServers.isEmpty();
+    if (const QList<ServerIdentity> replaced = std::exchange(m_replacedServers, {}); !replaced.isEmpty()) {
+        const auto hasSurvived
+            = [start = serverStart()](const SharedLock& lock) { return hasSurvivedRestart(*lock, start); };
+        if (std::ranges::any_of(m_watch->snapshot().locks, hasSurvived))
+            m_places.lineage.predecessors = unitedServers(m_places.lineage.predecessors, replaced);
+    }
+    m_holdsNeededUntil = std::min(m_holdsNeededUntil, steadyNow() + holdsRereadTime);
+    m_wasScanned = true;
+    useEarlierHolds();
+
+    if (isNewServer)
+        whenLoaded([this] { saveAges(); });
+}
+
+SteadyTime LockMemory::serverStart() const
+{
+    SteadyTime start = unknownTime;
+    for (const NodeStatus& node : m_watch->status().nodes) {
+        if (node.errors.uptimeSeconds >= 0)
+            start = std::max(
+                start, steadyNow() - std::chrono::seconds(std::min(node.errors.uptimeSeconds, maximumTtlMs / 1000)));
+    }
+    return start;
 }
 
 void LockMemory::setRecorder(std::shared_ptr<const LockRecorder> recorder)
@@ -121,22 +225,22 @@ void LockMemory::read(const RecallQuery& query, UniqueFunction<void()> done)
     if (m_files.evidence.isEmpty())
         return done();
     m_requests.push_back({ query, std::move(done) });
-    if (m_requests.size() == 1)
+    if (m_requests.size() == 1 && !m_identityCheck.isActive())
         readNext();
 }
 
 void LockMemory::readNext()
 {
+    m_hasRead = true;
     // A window's recorder waits while another process writes the recording.
     const RecorderStatus own = m_recorder ? m_recorder->status() : RecorderStatus();
     m_places.ownRecording = own.isWriting ? own.file : QString();
     m_places.needsHolds = m_isShort || steadyNow() < m_holdsNeededUntil;
     const auto work = [](Reading& reading) { reading.contents = readMemory(reading.places, reading.query); };
     runInPool<Reading>(this, { m_places, m_requests.front().query }, work, [this](Reading reading) {
-        m_contents = std::move(reading.contents);
-        m_hasNewHolds = reading.places.needsHolds;
+        takeContents(std::move(reading));
         if (m_watch && m_watch->isSettled())
-            useEarlierHolds(watchedServers());
+            useEarlierHolds();
         m_requests.front().done();
         m_requests.pop_front();
         if (!m_requests.empty())
@@ -146,20 +250,48 @@ void LockMemory::readNext()
     });
 }
 
+void LockMemory::takeContents(Reading reading)
+{
+    m_contents = std::move(reading.contents);
+    m_hasNewHolds = reading.places.needsHolds;
+    m_places.lineage.inherit(m_contents.lineage.present, m_contents.lineage.predecessors);
+    m_evidence.readAlso(m_contents.otherEvidence);
+}
+
+/// Without a watch, only the reply that needs the memory names the server.
+void LockMemory::readOtherNamesNow()
+{
+    const ServerLineage& lineage = m_places.lineage;
+    if (m_files.ages.isEmpty()
+        || (filesOfOtherNames(m_places.specs, lineage).isEmpty()
+            && existingRecording(m_places.specs, lineage) == existingRecording(m_places.specs)))
+        return;
+    takeContents({ m_places, {}, readMemory(m_places, {}) });
+}
+
 QList<ServerIdentity> LockMemory::watchedServers() const
 {
     return m_watch ? addressedServers(m_watch->status()) : QList<ServerIdentity>();
 }
 
-/// Stored holds apply only to the server on which they were seen, so they wait until that is known.
-void LockMemory::useEarlierHolds(const QList<ServerIdentity>& servers)
+/// Stored holds wait for the scan, which shows whether the server has their data.
+void LockMemory::useEarlierHolds()
 {
-    if (!std::exchange(m_hasNewHolds, false))
+    if (!m_hasNewHolds)
         return;
-    std::vector<LockRecord> holds = std::exchange(m_contents.recordedHolds, {});
-    if (isSameDeployment(m_contents.storedServers, servers))
-        std::ranges::move(m_contents.storedHolds, std::back_inserter(holds));
-    m_contents.storedHolds = {};
+    const auto find = [this](const LockPlace& place) { return m_watch->find(place.first, place.second); };
+    useEarlierHolds({ find, serverStart() });
+    m_contents.holds = {};
+}
+
+void LockMemory::useEarlierHolds(const PresentServers& present)
+{
+    m_hasNewHolds = false;
+    std::vector<LockRecord> holds = inheritedHolds(m_contents.holds, present, m_places.lineage);
+    for (const LockRecord& hold : holds) {
+        if (isFlagHold(hold) && size_t(m_storedFlags.size()) < mostStoredAges)
+            m_storedFlags.insert({ hold.database, hold.key });
+    }
     m_holds->earlier().replace(std::move(holds), m_needsProvenAges);
     if (!m_isShort)
         m_holdsExpiry.start(earlierHoldsLifetime);
@@ -171,17 +303,15 @@ void LockMemory::useEarlierHolds(const QList<ServerIdentity>& servers)
 LockSnapshot LockMemory::snapshot()
 {
     if (m_watch->isSettled())
-        useEarlierHolds(watchedServers());
+        useEarlierHolds();
     LockSnapshot all = m_watch->snapshot();
     m_evidence.apply(all);
     if (!m_isShort)
         return all;
-    std::vector<SharedLock> presumed = all.locks;
     for (size_t i = 0; !m_holds->earlier().isEmpty() && i < all.locks.size(); ++i) {
         LockRecord aged = *all.locks[i];
         if (!m_holds->earlier().recognize(aged, true))
             continue;
-        presumed[i] = aged;
         // Without a TTL, this doubt would tell the rules that a new write was seen.
         if (aged.ageDoubt == AgeDoubt::Rewritten && !aged.hasDeadline() && all.locks[i]->ageDoubt != aged.ageDoubt)
             aged.ageDoubt = AgeDoubt::Unchecked;
@@ -191,9 +321,106 @@ LockSnapshot LockMemory::snapshot()
         else if (!m_needsProvenAges)
             all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince());
     }
-    m_aged = holdsWorthStoring(presumed);
-    m_agedServers = watchedServers();
     return all;
+}
+
+AgeUpdate LockMemory::watchedAges()
+{
+    LockSnapshot all = m_watch->snapshot();
+    for (size_t i = 0; !m_holds->earlier().isEmpty() && i < all.locks.size(); ++i) {
+        if (LockRecord aged = *all.locks[i]; m_holds->earlier().recognize(aged, true))
+            all.locks[i] = std::move(aged);
+    }
+    AgeUpdate update { m_places.lineage, holdsWorthStoring(all.locks) };
+
+    // The server would have announced the end of a hold, so each one has lasted until now.
+    const WatchStatus& status = all.status;
+    const bool isCurrent = status.isAnswering() && !status.gapOpen && status.verifyBacklog == 0;
+    const bool isPrompt = status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking;
+    for (size_t i = 0; isCurrent && isPrompt && i < update.locks.size(); ++i) {
+        LockRecord confirmed = *update.locks[i];
+        confirmed.verifiedAt = std::max(confirmed.verifiedAt, all.takenAt - threshold::slack);
+        update.locks[i] = std::move(confirmed);
+    }
+
+    // Nothing tells one hold of a flag from the next, so the stored one must go once its end has been seen.
+    const bool seesEveryKey
+        = isCurrent && status.completeness.complete && status.sampledOut == 0 && status.unreadable == 0;
+    for (const LockPlace& place : std::as_const(m_storedFlags)) {
+        const SharedLock lock = m_watch->find(place.first, place.second);
+        const bool isCovered = seesEveryKey && isWatchedDatabase(place.first)
+            && m_places.selection.accepts(place.second, place.first, {});
+        if (lock ? lock->heldBound(all.takenAt) == HeldBound::Exact : isCovered)
+            update.ended.insert(place);
+    }
+    for (const SharedLock& lock : update.locks) {
+        if (isFlagHold(*lock) && size_t(m_storedFlags.size()) < mostStoredAges)
+            m_storedFlags.insert({ lock->database, lock->key });
+    }
+    return update;
+}
+
+void LockMemory::saveAges()
+{
+    m_ageSave.stop();
+    const SteadyTime start = steadyNow();
+    // The file has key names, so a window writes it only if the operator allows recordings.
+    if (!m_files.ages.isEmpty() && (!m_hasWindow || m_recorder)) {
+        followServers();
+        AgeUpdate update = m_watch ? watchedAges() : AgeUpdate { m_places.lineage };
+        for (const LockRecord& lock : std::as_const(m_read))
+            update.locks.emplace_back(lock);
+        if (!update.locks.empty() || !update.ended.isEmpty() || !update.lineage.predecessors.isEmpty())
+            m_ages.save(std::move(update));
+    }
+
+    // After the first scan, a recording confirms the holds by itself.
+    const bool isRecorded = m_recorder && m_recorder->status().isWriting;
+    if (!m_watch || (m_wasScanned && (!m_follows || isRecorded)))
+        return;
+    const Milliseconds usual = !m_wasScanned ? firstAgeSaveInterval
+        : m_isShort                          ? shortAgeSaveInterval
+                                             : longAgeSaveInterval;
+    m_ageSave.start(std::max(usual, std::chrono::duration_cast<Milliseconds>(steadyNow() - start) * restAfterAgeSave));
+}
+
+bool LockMemory::noteRead(LockRecord lock)
+{
+    if (m_watch || m_files.ages.isEmpty())
+        return false;
+
+    // A command that polls a key sees only the idle time since its own previous read.
+    const LockPlace place(lock.database, lock.key);
+    if (const auto known = m_read.constFind(place);
+        known != m_read.cend() && known->token == lock.token && known->surelyHeldSince() < lock.surelyHeldSince()) {
+        LockRecord continued = *known;
+        if (showsRenewal(DeadlineReading::of(continued), DeadlineReading::of(lock), lock.verifiedAt)) {
+            continued.deadline = lock.deadline;
+            continued.ageDoubt = AgeDoubt::Rewritten;
+        }
+        // Without a TTL, nothing shows a new hold with the same token between two distant reads.
+        if (!lock.hasDeadline() && lock.verifiedAt - continued.verifiedAt > threshold::currentEvidence)
+            continued.ageDoubt = AgeDoubt::Rewritten;
+        continued.verifiedAt = lock.verifiedAt;
+        lock = std::move(continued);
+    }
+    if (holdsWorthStoring({ lock }).empty() || (size_t(m_read.size()) >= mostStoredAges && !m_read.contains(place)))
+        return false;
+
+    if (!m_ageSave.isActive())
+        m_ageSave.start(m_read.contains(place) ? shortAgeSaveInterval : firstAgeSaveInterval / 4);
+    m_read.insert(place, lock);
+    return true;
+}
+
+void LockMemory::noteServer(const ServerIdentity& server)
+{
+    QList<ServerIdentity>& present = m_places.lineage.present;
+    const bool isNew = present.isEmpty() || ServerLineage { present }.originOf({ server }) == ServerOrigin::OtherServer;
+    if (m_watch || !isNew)
+        return;
+    present += server;
+    m_hasNewHolds = true;
 }
 
 void LockMemory::apply(ReleaseImpact& impact)
@@ -202,8 +429,17 @@ void LockMemory::apply(ReleaseImpact& impact)
     if (!seen.exists || !seen.held)
         return;
     SharedLock lock = m_watch ? m_watch->find(seen.database, seen.key) : SharedLock();
-    if (!m_watch)
-        useEarlierHolds({ impact.server });
+    if (!m_watch) {
+        noteServer(impact.server);
+        if (m_hasNewHolds) {
+            readOtherNamesNow();
+            const SharedLock read = recordOf(seen);
+            const auto find = [&read](const LockPlace& place) {
+                return place == LockPlace(read->database, read->key) ? read : SharedLock();
+            };
+            useEarlierHolds({ find });
+        }
+    }
     if (!lock || lock->token != seen.token || lock->state == LockState::Stale) {
         LockRecord read = recordOf(seen);
         std::ignore = m_holds->earlier().recognize(read, false);
@@ -217,10 +453,7 @@ void LockMemory::apply(ReleaseImpact& impact)
         seen.heldMs = heldMs;
         seen.heldBound = HeldBound::AtLeast;
     }
-    if (!m_watch) {
-        std::ranges::move(holdsWorthStoring({ shown }), std::back_inserter(m_aged));
-        m_agedServers = { impact.server };
-    }
+    noteRead(shown);
 }
 
 bool LockMemory::isWatchedDatabase(qint32 database) const
@@ -239,13 +472,16 @@ void LockMemory::addProblems(Recall& recall, const RecallQuery& query)
     const bool isComplete = m_watch && m_watch->status().completeness.complete && !m_watch->status().gapOpen;
     PresentLocks present { find, isComplete, watchedServers() };
     for (const SourceIncident& one : std::as_const(m_contents.incidents)) {
-        if (!isWatchedDatabase(one.incident.database)
-            || (!one.isOfLiveSource && !isSameDeployment(one.incident.servers, present.servers)))
+        if (!isWatchedDatabase(one.incident.database))
             continue;
+        RecordedIncident incident = one.incident;
+        const ServerOrigin origin = m_places.lineage.originOf(incident.servers);
+        incident.origin = origin == ServerOrigin::OtherServer ? ServerOrigin::Predecessor : origin;
         present.now = EvidenceMoment::of(SystemClock::instance());
         present.now.wallMs += one.clockOffset.count();
-        Problem problem = problemOfIncident(one.incident, present);
-        if (!problem.hasEnded() || query.extent == RecallQuery::Extent::Everything)
+        Problem problem = problemOfIncident(std::move(incident), present);
+        if (appliesToPresent(one, origin, problem)
+            && (!problem.hasEnded() || query.extent == RecallQuery::Extent::Everything))
             recall.problems.push_back(std::move(problem));
     }
     rankRememberedProblems(recall.problems);
@@ -260,12 +496,12 @@ std::shared_ptr<const Recall> LockMemory::recalled(const RecallQuery& query)
 {
     auto memory = std::make_shared<Recollection>(m_contents.memory);
     memory->groups.removeIf([this](const RememberedGroup& group) { return !isWatchedDatabase(group.database); });
-    const bool areLeadsOfThisServer = isSameDeployment(m_contents.leadServers, watchedServers());
-    memory->leads.removeIf(
-        [&](const RememberedLead& lead) { return !areLeadsOfThisServer || !isWatchedDatabase(lead.database); });
+    memory->leads.removeIf([this](const RememberedLead& lead) { return !isWatchedDatabase(lead.database); });
+    if (const QString failure = m_ages.failure(); !failure.isEmpty() && query.extent == RecallQuery::Extent::Everything)
+        memory->gaps.append({ BlindSpot::Kind::NotRecorded, failure, false });
     if (const std::optional<Error> error = m_evidence.readError())
         memory->gaps.append(unreadableMemorySpot(*error));
-    Recall recall { .memory = std::move(memory), .recording = m_contents.recording };
+    Recall recall { .memory = std::move(memory), .recording = m_contents.recording, .lineage = m_places.lineage };
     if (query.extent != RecallQuery::Extent::Holds)
         addProblems(recall, query);
     std::ranges::copy_if(
@@ -278,11 +514,13 @@ std::shared_ptr<const Recall> LockMemory::recalled(const RecallQuery& query)
 
 void LockMemory::recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion)
 {
-    auto finish = [this, query, completion = std::move(completion)]() mutable { completion.finish(recalled(query)); };
+    if (!m_identityCheck.isActive())
+        followServers();
+    auto reply = [this, query, completion = std::move(completion)]() mutable { completion.finish(recalled(query)); };
     if (query.extent == RecallQuery::Extent::Holds)
-        whenLoaded(std::move(finish));
+        whenLoaded(std::move(reply));
     else
-        read(query, std::move(finish));
+        read(query, std::move(reply));
 }
 
 void LockMemory::memorize(const ProblemReport& report)

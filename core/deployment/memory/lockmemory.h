@@ -4,10 +4,14 @@
 #include "base/async/completion.h"
 #include "base/uniquefunction.h"
 #include "deployment/evidencekeeper.h"
+#include "deployment/memory/agewriter.h"
+#include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/memoryfiles.h"
 #include "locks/status/databasechoice.h"
 
 #include <deque>
+
+#include <QDeadlineTimer>
 
 namespace lockscope {
 
@@ -17,13 +21,13 @@ struct DeploymentOptions;
 struct ReleaseImpact;
 
 /// What is already known about one deployment: the evidence of earlier commands, the local recording and a shared
-/// recorder. It is the only reader of these sources for a live deployment. Files are read in the background. Engine
-/// thread.
+/// recorder. It is the only reader of these sources for a live deployment. Files are read in the background, once
+/// the servers have identified themselves. Engine thread.
 class LockMemory final : public QObject {
 public:
     /// `watch` may be null, and outlives this object.
     LockMemory(WatchEngine* watch, const DeploymentOptions& options);
-    ~LockMemory() override; ///< saves the ages that a short command has seen
+    ~LockMemory() override; ///< blocks until the ages are saved
     Q_DISABLE_COPY_MOVE(LockMemory)
 
     /// The source that traces and deltas also add to.
@@ -38,6 +42,13 @@ public:
     [[nodiscard]] LockSnapshot snapshot();
     /// Sets ReleaseImpact::known, and raises the age in ReleaseImpact::seen.
     void apply(ReleaseImpact& impact);
+    /// Keeps the age of a lock that was read without a watch, because the read may have reset its idle time. Returns
+    /// whether the age is worth keeping.
+    bool noteRead(LockRecord lock);
+    /// Names a server on which such a lock was read.
+    void noteServer(const ServerIdentity& server);
+    /// Saves the latest ages. Call it before the watch stops.
+    void finish();
     void recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion);
     void memorize(const ProblemReport& report);
 
@@ -54,7 +65,16 @@ private:
 
     void read(const RecallQuery& query, UniqueFunction<void()> done);
     void readNext();
-    void useEarlierHolds(const QList<ServerIdentity>& servers);
+    void takeContents(Reading reading);
+    void readOtherNamesNow();
+    void awaitIdentity();
+    void followServers();
+    void onPassCompleted();
+    [[nodiscard]] SteadyTime serverStart() const;
+    void useEarlierHolds();
+    void useEarlierHolds(const PresentServers& present);
+    [[nodiscard]] AgeUpdate watchedAges();
+    void saveAges();
     [[nodiscard]] QList<ServerIdentity> watchedServers() const;
     [[nodiscard]] bool isWatchedDatabase(qint32 database) const;
     [[nodiscard]] std::shared_ptr<const Recall> recalled(const RecallQuery& query);
@@ -66,6 +86,7 @@ private:
     const DatabaseChoice m_databases;
     const bool m_hasWindow;
     const bool m_isShort; // a command that ends after one look
+    const bool m_follows;
     const bool m_presumesAges;
     const bool m_needsProvenAges;
     EvidenceKeeper m_evidence;
@@ -74,11 +95,18 @@ private:
     MemoryContents m_contents; // of the latest read, without its holds once the watch has them
     std::deque<Request> m_requests; // the first one is being read
     std::vector<UniqueFunction<void()>> m_waiting; // for the requests
-    std::vector<SharedLock> m_aged; // to be saved
-    QList<ServerIdentity> m_agedServers;
+    QList<ServerIdentity> m_replacedServers; // until a scan shows whether their data has survived
+    AgeWriter m_ages;
+    QHash<LockPlace, LockRecord> m_read; // the locks that were read without a watch
+    QSet<LockPlace> m_storedFlags; // the stored holds that have neither a TTL nor an idle time
+    QTimer m_ageSave;
+    QTimer m_identityCheck; // runs until the servers have answered or failed
+    QDeadlineTimer m_identityLimit;
     SteadyTime m_holdsNeededUntil = SteadyTime::max(); // until the first scan has ended
     QTimer m_holdsExpiry;
     bool m_isStale = true; // a source has appeared since the latest request
+    bool m_hasRead = false; // a read has begun
+    bool m_wasScanned = false;
     bool m_hasNewHolds = false; // in m_contents
 };
 

@@ -2,13 +2,15 @@
 #include "deployment/memory/memoryfiles.h"
 
 #include "alerts/alertstate.h"
+#include "assessment/lockaccount.h"
 #include "assessment/thresholds.h"
+#include "audit/auditplace.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "deployment/incidenthistory.h"
-#include "deployment/memory/agefile.h"
 #include "deployment/memory/leadfile.h"
+#include "deployment/memory/othernames.h"
 #include "deployment/memory/recordedgroups.h"
 #include "deployment/recordingplace.h"
 #include "recording/announcements/announcedhistory.h"
@@ -56,6 +58,19 @@ LockRecord liveHoldOf(LockRecord lock, SteadyTime::duration shift, SteadyTime wa
     return lock;
 }
 
+/// Diagnoses under different names can each have stored a lead about one group.
+void keepLatestLead(QList<RememberedLead>& leads, const RememberedLead& lead)
+{
+    const auto known = std::ranges::find_if(leads, [&lead](const RememberedLead& other) {
+        return other.database == lead.database
+            && groupPatternOf(other.keys.first()) == groupPatternOf(lead.keys.first());
+    });
+    if (known == leads.end())
+        leads += lead;
+    else if (known->lead.diagnosedMs < lead.lead.diagnosedMs)
+        *known = lead;
+}
+
 /// One pass over all sources.
 class MemoryReader {
 public:
@@ -72,8 +87,10 @@ public:
     [[nodiscard]] MemoryContents read()
     {
         m_contents.memory.sinceMs = m_sinceMs;
-        readEvidence();
-        const QString local = localRecording();
+        m_contents.lineage = m_places.lineage;
+        readAllNames();
+        const QString local = m_places.ownRecording.isEmpty() ? existingRecording(m_places.specs, m_contents.lineage)
+                                                              : m_places.ownRecording;
         m_contents.recording = local;
         // The recorder is the more complete source, so its groups are those that count.
         if (m_places.recorder)
@@ -99,8 +116,10 @@ private:
         if (!m_contents.memory.sources.contains(source))
             m_contents.memory.sources.append(source);
     }
-    [[nodiscard]] QString localRecording() const;
-    void readEvidence();
+    void noteOrigin(ServerOrigin origin);
+    void readAllNames();
+    void readAgeFile(const QString& file);
+    void readEvidence(const EvidenceFiles& files);
     void readEarlierLeads(const QString& file);
     void readRecorder(const RecorderCopy& copy);
     void readLocalRecording(const QString& file);
@@ -120,32 +139,47 @@ private:
     const qint64 m_sinceMs;
     MemoryContents m_contents;
     bool m_hasGroups = false;
+    bool m_hasPredecessor = false;
 };
 
-/// A recorder of several databases writes the recording of database 0.
-QString MemoryReader::localRecording() const
+/// Leads and groups have no mark of their own, unlike incidents.
+void MemoryReader::noteOrigin(ServerOrigin origin)
 {
-    if (!m_places.ownRecording.isEmpty())
-        return m_places.ownRecording;
-    QList<ConnectionSpec> server = m_places.specs;
-    server.first().database = 0;
-    const QString own = existingRecording(m_places.specs);
-    const QString ofServer = QFileInfo::exists(own) ? own : existingRecording(server);
-    return QFileInfo::exists(ofServer) ? ofServer : own;
+    if (origin == ServerOrigin::Predecessor && !std::exchange(m_hasPredecessor, true))
+        addGap(MemoryText::tr("Some earlier observations are from before a restart or failover"), false);
 }
 
-void MemoryReader::readEvidence()
+void MemoryReader::readAllNames()
 {
-    const EvidenceFiles files = EvidenceFiles::of(m_places.specs);
-    if (std::ranges::any_of(QStringList { files.evidence, files.ages, files.events, files.leads },
-            [](const QString& file) { return QFileInfo::exists(file); }))
-        addSource(MemorySource::Evidence);
-    if (Result<StoredAges> ages = m_places.needsHolds ? readAges(files.ages, m_now) : StoredAges()) {
-        m_contents.storedHolds = std::move(ages->holds);
-        m_contents.storedServers = ages->servers;
-    } else {
-        m_contents.memory.gaps.append(unreadableMemorySpot(ages.error()));
+    const QList<EvidenceFiles> names = filesOfAllNames(m_places.specs, m_contents.lineage);
+    // The ages name the predecessors, which decide what applies of the other files.
+    for (qsizetype i = 0; m_places.needsHolds && i < names.size(); ++i)
+        readAgeFile(names[i].ages);
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        readEvidence(names[i]);
+        if (i > 0)
+            m_contents.otherEvidence += names[i].evidence;
     }
+}
+
+void MemoryReader::readAgeFile(const QString& file)
+{
+    Result<StoredAges> ages = readAges(file, m_now);
+    if (!ages)
+        return m_contents.memory.gaps.append(unreadableMemorySpot(ages.error()));
+
+    std::vector<ServerHolds> sections = std::move(ages->others);
+    sections.insert(sections.begin(), std::move(static_cast<ServerHolds&>(*ages)));
+    for (ServerHolds& section : sections) {
+        m_contents.lineage.inherit(section.servers, section.predecessors);
+        m_contents.holds.push_back(std::move(section));
+    }
+}
+
+void MemoryReader::readEvidence(const EvidenceFiles& files)
+{
+    if (std::ranges::any_of(files.all(), [](const QString& file) { return QFileInfo::exists(file); }))
+        addSource(MemorySource::Evidence);
     if (m_query.extent != RecallExtent::Everything)
         return;
     readEarlierLeads(files.leads);
@@ -166,12 +200,18 @@ void MemoryReader::readEarlierLeads(const QString& file)
     const Result<StoredLeads> stored = readLeads(file, m_now.wallMs);
     if (!stored)
         return m_contents.memory.gaps.append(unreadableMemorySpot(stored.error()));
-    m_contents.leadServers = stored->servers;
-    for (const RememberedLead& earlier : stored->leads) {
-        RememberedLead lead = earlier;
-        lead.keys.removeIf([&](const QByteArray& key) { return !m_places.selection.accepts(key, lead.database, {}); });
-        if (lead.lastMs() >= m_sinceMs && !lead.keys.isEmpty())
-            m_contents.memory.leads += lead;
+
+    for (const QList<ServerLeads> sections = stored->all(); const ServerLeads& section : sections) {
+        const ServerOrigin origin = m_contents.lineage.originOf(section.servers);
+        for (qsizetype i = 0; isInherited(origin) && i < section.leads.size(); ++i) {
+            RememberedLead lead = section.leads[i];
+            lead.keys.removeIf(
+                [&](const QByteArray& key) { return !m_places.selection.accepts(key, lead.database, {}); });
+            if (lead.lastMs() < m_sinceMs || lead.keys.isEmpty())
+                continue;
+            keepLatestLead(m_contents.memory.leads, lead);
+            noteOrigin(origin);
+        }
     }
 }
 
@@ -245,10 +285,11 @@ void MemoryReader::readHolds(Recording& recording, const Source& source)
     const ListenMode mode = past.snapshot.status.listening;
     const bool isPrompt = !past.gap && (mode == ListenMode::Notifications || mode == ListenMode::Tracking);
     const SteadyTime watchedUntil = isPrompt ? pastTime(recordedMs) + shift - threshold::slack : unknownTime;
+    m_contents.holds.push_back({ addressedServers(past.snapshot.status) });
     for (const SharedLock& lock : past.snapshot.locks) {
         // Without a TTL, each write may have been a new acquisition.
         if (lock->hasDeadline() || lock->renewals == 0)
-            m_contents.recordedHolds.push_back(liveHoldOf(*lock, shift, watchedUntil));
+            m_contents.holds.back().holds.push_back(liveHoldOf(*lock, shift, watchedUntil));
     }
 }
 
@@ -263,11 +304,24 @@ void MemoryReader::readGroups(const Source& source)
     static_cast<LockSelection&>(query) = m_places.selection;
     query.sinceMs = m_sinceMs + source.offsetMs;
     query.untilMs = m_untilMs + source.offsetMs;
-    const LockHistory history = historyOf(*recording, query);
+    LockHistory history = historyOf(*recording, query);
     if (recording->wasEnded())
         return addGap(MemoryText::tr("The recording is too large to read the activity of the lock groups"), false);
+
+    const RecordedSpan span = recording->span(m_clock);
+    const bool isShared = source.kind == MemorySource::Recorder;
+    if (!m_contents.lineage.present.isEmpty())
+        m_contents.lineage = markOrigins(history, m_contents.lineage);
+    // A running recorder watches this deployment, even if it is too old or not permitted to record an identity.
+    if (!history.periods.empty() && history.periods.back().origin == ServerOrigin::Unidentified
+        && (isShared || span.isLive))
+        history.periods.back().origin = ServerOrigin::ThisServer;
     m_contents.memory.groups = recordedGroups(history, query.sinceMs, query.untilMs, -source.offsetMs);
-    const bool isExpected = source.kind == MemorySource::Recorder || recording->span(m_clock).wasInterrupted;
+    for (const HeldInterval& held : history.intervals)
+        noteOrigin(history.originOf(held));
+
+    const bool isOfOtherServer = !history.periods.empty() && history.periods.back().origin == ServerOrigin::OtherServer;
+    const bool isExpected = isShared || (span.wasInterrupted && !isOfOtherServer);
     addRecordedGaps(history, source, isExpected);
 }
 
@@ -336,7 +390,11 @@ EvidenceFiles EvidenceFiles::of(const QList<ConnectionSpec>& specs)
     QList<ConnectionSpec> server = specs;
     server.first().database = 0;
     const QFileInfo recording(standardRecording(server));
-    const QString base = recording.path() + u'/' + recording.completeBaseName();
+    return at(recording.path() + u'/' + recording.completeBaseName());
+}
+
+EvidenceFiles EvidenceFiles::at(const QString& base)
+{
     return { base + u".evidence.json", base + u".ages.json", base + u".events.json", base + u".leads.json" };
 }
 
@@ -362,9 +420,10 @@ Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents,
 
 BlindSpot unreadableMemorySpot(const Error& error)
 {
-    return { BlindSpot::Kind::NotRecorded,
-        MemoryText::tr("Earlier observations cannot be read: %1")
-            .arg(error.detail.isEmpty() ? errorMessage(error) : error.detail) };
+    const QString text = error.kind == ErrorKind::NotSupported
+        ? MemoryText::tr("Earlier observations cannot be read: %1. Upgrade Lockscope to use them")
+        : MemoryText::tr("Earlier observations cannot be read: %1. Check the file's permissions, or delete it");
+    return { BlindSpot::Kind::NotRecorded, text.arg(error.detail.isEmpty() ? errorMessage(error) : error.detail) };
 }
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "deployment/memory/agefile.h"
 #include "deployment/memory/recall.h"
 #include "recording/recordedincident.h"
 #include "recording/recordedscope.h"
@@ -19,6 +20,9 @@ struct EvidenceFiles {
 
     /// All empty for a sandbox.
     [[nodiscard]] static EvidenceFiles of(const QList<ConnectionSpec>& specs);
+    /// `base` is the path up to and including NAME.
+    [[nodiscard]] static EvidenceFiles at(const QString& base);
+    [[nodiscard]] QStringList all() const { return { ages, leads, events, evidence }; }
 };
 
 /// Where the sources of a deployment are. A value.
@@ -30,21 +34,21 @@ struct MemoryPlaces {
     LockSelection selection {}; ///< the watched locks
     bool needsHolds = true; ///< false once a long watch knows the ages by itself
     qint64 startedMs = 0; ///< wall clock; this process has recorded nothing before then
+    ServerLineage lineage {}; ///< as far as it is known
 };
 
 struct SourceIncident {
     RecordedIncident incident;
     Milliseconds clockOffset { 0 }; ///< of the clock that dated it
-    bool isOfLiveSource = false; ///< its recorder watches this deployment now, whatever the server's identity
+    bool isOfLiveSource = false; ///< its recorder watches this deployment now
 };
 
 /// The contents of the sources, not yet compared with the present. A value.
 struct MemoryContents {
     Recollection memory;
-    std::vector<LockRecord> recordedHolds; ///< as for EarlierHolds
-    std::vector<LockRecord> storedHolds;
-    QList<ServerIdentity> storedServers; ///< on which `storedHolds` were seen
-    QList<ServerIdentity> leadServers; ///< on which the leads in `memory` were seen
+    ServerLineage lineage; ///< with the predecessors that the sources name; `memory` has only what it inherits
+    std::vector<ServerHolds> holds; ///< of all servers
+    QStringList otherEvidence; ///< EvidenceFiles::evidence of the deployment's other names
     QList<SourceIncident> incidents;
     QList<Notice> alerts;
     QList<AuditEntry> takeOvers;

@@ -4,6 +4,7 @@
 #include "alerts/notice.h"
 #include "assessment/problemreport.h"
 #include "audit/auditentry.h"
+#include "locks/status/serverlineage.h"
 
 // The values of Deployment::recall(). Times are ms of the local wall clock.
 
@@ -39,6 +40,7 @@ struct Recall {
     QList<Notice> alerts {}; ///< that fire for the watched locks
     QList<AuditEntry> takeOvers {}; ///< of the watched locks that are still taken over
     QString recording {}; ///< the most complete recording, for timelines and notes; it need not exist
+    ServerLineage lineage {}; ///< of the servers that answer; everything above applies to them
 
     [[nodiscard]] bool has(MemorySource source) const { return memory->sources.contains(source); }
 };

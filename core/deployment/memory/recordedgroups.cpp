@@ -3,6 +3,7 @@
 
 #include "assessment/lockaccount.h"
 #include "families/familyregistry.h"
+#include "locks/expirykind.h"
 
 #include <deque>
 
@@ -32,6 +33,11 @@ qint64 watchedUntil(const LockHistory& history, qint64 ms, qint64 otherwiseMs)
         if (gap.untilMs == 0 || gap.untilMs > ms)
             otherwiseMs = std::min(otherwiseMs, std::max(gap.sinceMs, ms));
     }
+    // While the recorder watched another server, it could not see this one.
+    for (const ServerPeriod& period : history.periods) {
+        if (period.sinceMs > ms && !isInherited(period.origin))
+            otherwiseMs = std::min(otherwiseMs, period.sinceMs);
+    }
     return otherwiseMs;
 }
 
@@ -53,7 +59,7 @@ void addRecordedEnding(RememberedGroup& group, const HeldInterval& held, const Q
         ++group.releases;
         group.lastReleasedMs = std::max(group.lastReleasedMs, held.untilMs);
         group.longestReleasedMs = std::max(group.longestReleasedMs, held.untilMs - held.fromMs);
-    } else if (held.ended == HoldEnd::Expired) {
+    } else if (expiryKindOf(held.ended, !held.isPartlyUnobserved(), held.wasShortened) == ExpiryKind::Lapsed) {
         ++group.expiries;
         group.lastExpiredMs = std::max(group.lastExpiredMs, held.untilMs);
         putKeyFirst(group.expiredKeys, key);
@@ -81,7 +87,7 @@ QList<RememberedGroup> recordedGroups(const LockHistory& history, qint64 sinceMs
     QHash<LockPlace, GroupRecord*> byPattern;
     std::vector<GroupRecord*> byLock(history.locks.size());
     for (const HeldInterval& held : history.intervals) {
-        if (held.fromMs > untilMs || held.untilMs < sinceMs)
+        if (held.fromMs > untilMs || held.untilMs < sinceMs || !isInherited(history.originOf(held)))
             continue;
         const RecordedName& name = history.locks[held.lock];
         GroupRecord*& record = byLock[held.lock];

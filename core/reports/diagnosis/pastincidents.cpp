@@ -149,9 +149,10 @@ QString pastIncidentTitle(const RecordedIncident& incident)
     Problem problem;
     problem.keys = incident.keys;
     problem.keyCount = incident.keyCount;
-    return PastIncidentText::tr("%1: %2").arg(
+    const QString title = PastIncidentText::tr("%1: %2").arg(
         incident.isAlertOnly ? PastIncidentText::tr("Alert") : problemKindTitle(incident.kind),
         problemSubject(problem));
+    return withOriginMark(title, incident.origin);
 }
 
 QString incidentEndingText(const RecordedIncident& incident, const IncidentHold& hold)
@@ -252,6 +253,8 @@ void writePastIncidentFields(
     json.fieldOrNull("certainty", traceCertaintyName(incident.certainty));
     writePastLocks(json, incident);
     json.fieldOrNull("summary", pastIncidentTitle(incident));
+    if (const QLatin1StringView origin = serverOriginName(incident.origin); !origin.isEmpty())
+        json.field("origin", origin);
     json.beginArray("evidence");
     for (const auto& [label, text] : pastIncidentLines(incident))
         json.string(PastIncidentText::tr("%1: %2").arg(label, text));

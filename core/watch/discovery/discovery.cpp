@@ -66,6 +66,7 @@ Discovery::Discovery(const ConnectionSpec& spec, const std::shared_ptr<const Com
           [this](const KeyReading& reading, const ChangeHints& /*hints*/) { handleReading(reading); })
     , m_scanner(m_connection, clock, {})
     , m_examiner(m_registry, {}, false)
+    , m_ages(watch, m_registry, spec.database)
 {
     m_queue.setNameTest([this](QByteArrayView key) { return m_registry.isDeclaredName(key); });
     m_queue.setScreen(&m_selector);
@@ -164,9 +165,11 @@ void Discovery::readClock()
 void Discovery::beginScan(const ServerFacts& facts)
 {
     m_selector.setReadEffect(readEffectOf(facts), false);
-    requestNoTouch(m_connection, facts, [this](bool isOn) {
+    requestNoTouch(m_connection, facts, [this, keepsAges = m_ages.begin(facts)](bool isOn) {
         if (isOn)
             m_selector.setReadEffect(ReadEffect::None, false);
+        else if (keepsAges)
+            m_queue.setKnownTest([](QByteArrayView) { return false; });
     });
     m_server.link = LinkState::Ready;
     m_server.serverFlavour = facts.flavour;
@@ -355,6 +358,7 @@ void Discovery::handleReading(const KeyReading& reading)
         if (match.own == Verdict::Lock && reading.sample.ttlMs < 0)
             m_withoutTtl.insert(match.id, { m_withoutTtl.value(match.id).count + 1, key });
         noteSighting(reading, match);
+        m_ages.take(reading, m_examiner);
         noteGroupSighting(key, reading.sample.ttlMs, match.own == Verdict::Lock);
         // What a library keeps beside its locks says nothing against their names.
         if (match.id != FamilyId::None || !m_registry.isAuxiliary(key, reading.sample.type))

@@ -4,6 +4,7 @@
 #include "locks/status/discovery.h"
 #include "redis/link/connection.h"
 #include "redis/serverfacts.h"
+#include "watch/discovery/discoveredages.h"
 #include "watch/discovery/patterngrouper.h"
 #include "watch/lockexaminer.h"
 #include "watch/scanning/keycounter.h"
@@ -74,6 +75,7 @@ private:
     VerifyQueue m_queue;
     Scanner m_scanner;
     LockExaminer m_examiner;
+    DiscoveredAges m_ages;
     PatternGrouper m_grouper;
     QList<FamilySighting> m_sightings;
     QList<GroupSighting> m_groupSightings;

@@ -31,13 +31,18 @@ HoldIdentity earlierIdentityOf(const LockRecord& earlier, const HoldIdentity& cu
         .isRenewed = earlier.renewals > 0 };
 }
 
-bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& current)
+/// `heldFor` is the age that the earlier hold had reached.
+bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& current, Milliseconds heldFor)
 {
     if (isUntouchedSince(earlier, current))
         return true;
     const auto gap = current.observedAt - earlier.observedAt;
     if (identifiesHold(current.scope))
         return gap <= threshold::longestPresumedGap;
+    // A flag such as `1` has no idle time, so nothing else could ever show that a lock without a TTL stays.
+    const bool isWithoutTtl = earlier.deadline == noDeadline && current.deadline == noDeadline;
+    if (isWithoutTtl && current.touchedAt == unknownTime && !current.wasRewritten && heldFor >= threshold::blockingHold)
+        return gap <= threshold::longestPresumption;
     // Only a running recorder leaves so short a gap.
     return gap <= threshold::currentEvidence && mayContinue(earlier, current)
         && (current.deadline == noDeadline || earlier.isRenewed);
@@ -103,7 +108,9 @@ bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges
     const HoldIdentity current = holdIdentityOf(lock);
     const HoldIdentity before = earlierIdentityOf(earlier, current);
     const Sameness sameness = compareHolds(before, current);
-    if (sameness == Sameness::Different || (sameness == Sameness::CannotTell && !hasProbablyContinued(before, current)))
+    if (sameness == Sameness::Different
+        || (sameness == Sameness::CannotTell
+            && !hasProbablyContinued(before, current, earlier.surelyHeldFor(earlier.verifiedAt))))
         return false;
     // Without a TTL, an age that was presumed once stays presumed. With a TTL, it stays unproven.
     const bool isDoubted = earlier.ageDoubt == AgeDoubt::Rewritten;

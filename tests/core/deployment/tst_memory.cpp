@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "deployment/memory/agefile.h"
 #include "deployment/memory/incidentproblems.h"
+#include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/leadfile.h"
 #include "deployment/memory/recordedgroups.h"
 #include "recording/incidentfile.h"
@@ -77,6 +78,52 @@ LockHistory historyWithStarts(const QList<qint64>& seconds)
     return history;
 }
 
+ServerIdentity serverNamed(const QByteArray& name, const QByteArray& former = {})
+{
+    return { {}, name, "of " + name, former.isEmpty() ? QByteArray() : QByteArray("of " + former) };
+}
+
+/// What a command that sees `lock` knows with the stored ages.
+LockRecord recalledFrom(const QString& file, LockRecord lock, const EvidenceMoment& now)
+{
+    EarlierHolds earlier;
+    earlier.replace(readAges(file, now).value_or(StoredAges()).holds);
+    std::ignore = earlier.recognize(lock, true);
+    return lock;
+}
+
+Problem problemOfLock(AssessedLocks& locks, const QByteArray& key)
+{
+    const LockRecord& lock = locks.shown(key);
+    const Assessment verdict = locks.verdict(key);
+    Problem problem = Problem::of(verdict.rule, verdict.severity, verdict.certainty);
+    problem.verdict = verdict;
+    problem.keys = { key };
+    problem.locks = { lock };
+    return problem;
+}
+
+/// Clients have polled the lock since the watch first saw it, and it has not changed for `duration`.
+void pollFor(AssessedLocks& locks, const QByteArray& key, Milliseconds duration)
+{
+    locks.clock.advance(duration);
+    LockRecord& lock = locks.edit(key);
+    auto doubts = std::make_shared<LockDoubts>();
+    doubts->isPollingKnown = true;
+    doubts->polledSince = lock.firstSeen;
+    doubts->lastPolled = lock.verifiedAt = locks.clock.now();
+    lock.extras.set(&LockExtras::doubts, std::move(doubts));
+    locks.publish();
+}
+
+QString commandsOf(const Problem& problem, const CommandTarget& target)
+{
+    QStringList commands;
+    for (const QList<NextStep> steps = nextSteps(problem, target, 10); const NextStep& step : steps)
+        commands += step.command;
+    return commands.join(u'\n') + u'\n';
+}
+
 } // namespace
 
 /// What memory makes of its sources, on a virtual clock.
@@ -98,6 +145,14 @@ private Q_SLOTS:
     void survivesDamagedAges();
     void keepsTheLatestLeadOfEachGroupForADay();
     void survivesDamagedLeads();
+    void tellsServersApart();
+    void onlyASurvivingHoldProvesARestart();
+    void aConcurrentSaveErasesNoAge();
+    void aFlagAgesAcrossObservationsUntilItsEndIsSeen();
+    void quickCommandsDoNotSilenceARenewingHolder();
+    void anEarlierObservationWithdrawsNoProof();
+    void noStepLeadsBack();
+    void recordedGroupsOmitOtherServersAndShortenedHolds();
 };
 
 /// Each command resets the idle time, as on Redis 7.0, and passes what it knows to the next one.
@@ -120,7 +175,7 @@ void MemoryTest::theSameHoldNeverGetsYounger()
             earlier.replace(readAges(file, locks.now()).value_or(StoredAges()).holds);
             std::ignore = earlier.recognize(lock, true);
             QVERIFY2(lock.heldFor(locks.clock.now()) >= before, token.constData());
-            QVERIFY(saveAges(file, {}, holdsWorthStoring({ lock }), locks.now()));
+            QVERIFY(saveAges(file, { {}, holdsWorthStoring({ lock }) }, locks.now()));
             idle = random.bounded(1, 600);
             before = lock.heldFor(locks.clock.now()) + std::chrono::seconds(idle) - 1s;
             locks.clock.advance(std::chrono::seconds(idle));
@@ -299,7 +354,7 @@ void MemoryTest::keepsTheFileOfALaterVersion()
     const QString file = folder.filePath(u"ages.json"_s);
     AssessedLocks locks;
     QVERIFY(writeFile(file, R"({"version":2})"));
-    QVERIFY(!saveAges(file, {}, { locks.put("lock:a", randomToken, -1) }, locks.now()));
+    QVERIFY(!saveAges(file, { {}, { locks.put("lock:a", randomToken, -1) } }, locks.now()));
     QCOMPARE(fileContents(file), R"({"version":2})");
 }
 
@@ -349,6 +404,7 @@ void MemoryTest::keepsTheLatestLeadOfEachGroupForADay()
     QCOMPARE(stored(nowMs).leads.size(), 2);
     QVERIFY(saveLeads(file, { { { .runId = "another", .replicationId = "server" } }, found }, nowMs));
     QCOMPARE(stored(nowMs).leads.size(), 1);
+    QCOMPARE(stored(nowMs).others.value(0).leads.size(), 2);
 }
 
 void MemoryTest::survivesDamagedLeads()
@@ -366,6 +422,183 @@ void MemoryTest::survivesDamagedLeads()
         for (const StoredLeads all = readLeads(file, nowMs).value_or(StoredLeads()); const auto& one : all.leads)
             QVERIFY2(!one.keys.isEmpty() && one.lead.count >= 0 && one.lastMs() < nowMs + 10'000, text.constData());
     }
+}
+
+void MemoryTest::tellsServersApart()
+{
+    using enum ServerOrigin;
+    const ServerIdentity hidden;
+    const ServerLineage standalone { { serverNamed("a") } };
+    QCOMPARE(standalone.originOf({ serverNamed("a") }), ThisServer);
+    QCOMPARE(standalone.originOf({ serverNamed("b") }), OtherServer);
+    QCOMPARE(standalone.originOf({}), Unidentified);
+    QCOMPARE(ServerLineage { { hidden } }.originOf({ hidden }), ThisServer);
+    QCOMPARE(ServerLineage { { hidden } }.originOf({ serverNamed("a") }), Unidentified);
+    const ServerLineage withoutRunId { { { .replicationId = "of a" } } };
+    QCOMPARE(withoutRunId.originOf({ { .replicationId = "of a" } }), ThisServer);
+    QCOMPARE(withoutRunId.originOf({ { .replicationId = "of b" } }), OtherServer);
+
+    // One master of a cluster or a quorum is down, and another has been replaced.
+    const ServerLineage several { { serverNamed("a"), hidden, serverNamed("d") } };
+    QCOMPARE(several.originOf({ serverNamed("a"), serverNamed("b"), serverNamed("c") }), ThisServer);
+    QCOMPARE(several.originOf({ serverNamed("x"), serverNamed("y"), hidden }), OtherServer);
+
+    ServerLineage twoFailovers { { serverNamed("c", "b") } };
+    QCOMPARE(twoFailovers.originOf({ serverNamed("b") }), Predecessor);
+    twoFailovers.inherit({ serverNamed("x") }, { serverNamed("a") });
+    QCOMPARE(twoFailovers.originOf({ serverNamed("a") }), OtherServer);
+    twoFailovers.inherit({ serverNamed("b") }, { serverNamed("a") });
+    QCOMPARE(twoFailovers.originOf({ serverNamed("a") }), Predecessor);
+}
+
+void MemoryTest::onlyASurvivingHoldProvesARestart()
+{
+    const auto inherited = [](const QByteArray& token, Milliseconds uptime) {
+        AssessedLocks locks;
+        const std::vector<ServerHolds> stored { { { serverNamed("a") },
+            { storedAs(locks.put("lock:a", token, -1)) } } };
+        locks.clock.advance(10min);
+        const SharedLock lock = locks.put("lock:a", token, -1);
+        ServerLineage lineage { { serverNamed("b") } };
+        const auto holds = inheritedHolds(
+            stored, { [lock](const LockPlace&) { return lock; }, locks.clock.now() - uptime }, lineage);
+        return std::pair(lineage.originOf({ serverNamed("a") }), holds);
+    };
+    const auto [origin, holds] = inherited(randomToken, 5min);
+    QCOMPARE(origin, ServerOrigin::Predecessor);
+    QCOMPARE(holds.size(), 1);
+    QVERIFY(!holds.front().isAgeProven());
+
+    QVERIFY(inherited(randomToken, 1h).second.empty());
+    QVERIFY(inherited(processToken, 5min).second.empty());
+    QCOMPARE(inherited("1", 5min).first, ServerOrigin::OtherServer);
+}
+
+/// The second command has read the file before the first one saved it, and the key after the first one touched it.
+void MemoryTest::aConcurrentSaveErasesNoAge()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    AssessedLocks locks;
+    LockRecord first = locks.put("lock:a", randomToken, 3'600'000);
+    const LockRecord second = first;
+    first.setIdleSeconds(5400);
+    QVERIFY(saveAges(file, { {}, { first } }, locks.now()));
+    QVERIFY(saveAges(file, { {}, { second } }, locks.now()));
+    QCOMPARE(recalledFrom(file, second, locks.now()).heldFor(locks.clock.now()), 90min);
+}
+
+void MemoryTest::aFlagAgesAcrossObservationsUntilItsEndIsSeen()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    AssessedLocks locks;
+    const auto observe = [&](Milliseconds duration) {
+        LockRecord lock = locks.put("lock:a", "1", -1);
+        locks.clock.advance(duration);
+        lock.verifiedAt = locks.clock.now();
+        lock = recalledFrom(file, lock, locks.now());
+        std::ignore = saveAges(file, { {}, holdsWorthStoring({ lock }) }, locks.now());
+        const Milliseconds age = lock.heldFor(locks.clock.now());
+        locks.clock.advance(70s);
+        return std::pair(age, lock.isAgeProven());
+    };
+    QCOMPARE(observe(5s), std::pair(5000ms, true));
+    QCOMPARE(observe(45s), std::pair(45'000ms, true)); // the first hold was too short to be presumed
+    QCOMPARE(observe(45s), std::pair(160'000ms, false));
+    QVERIFY(saveAges(file, { .ended = { { 0, "lock:a" } } }, locks.now()));
+    QCOMPARE(observe(45s), std::pair(45'000ms, true));
+}
+
+/// No command sees the deadline move by more than the slack since the previous one.
+void MemoryTest::quickCommandsDoNotSilenceARenewingHolder()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    AssessedLocks locks;
+    LockRecord diagnosed = locks.put("lock:a", randomToken, 30'000);
+    auto rhythm = std::make_shared<RenewalRhythm>();
+    rhythm->lastBeat = locks.clock.now();
+    diagnosed.extras.set(&LockExtras::rhythm, std::move(rhythm));
+    diagnosed.firstSeen -= 20s;
+    diagnosed.renewals = 20;
+    QVERIFY(saveAges(file, { {}, { diagnosed } }, locks.now()));
+
+    for (int command = 0; command < 10; ++command) {
+        locks.clock.advance(700ms);
+        const LockRecord lock = recalledFrom(file, locks.put("lock:a", randomToken, 30'000), locks.now());
+        QVERIFY(lock.extras->rhythm);
+        QVERIFY2(locks.clock.now() - lock.extras->rhythm->lastBeat <= 1s, QByteArray::number(command).constData());
+        QVERIFY(saveAges(file, { {}, { lock } }, locks.now()));
+    }
+}
+
+void MemoryTest::anEarlierObservationWithdrawsNoProof()
+{
+    for (const QByteArray& token : QByteArrayList { randomToken, processToken, "1" }) {
+        AssessedLocks first;
+        first.put("lock:a", token, -1);
+        pollFor(first, "lock:a", 1s);
+        pollFor(first, "lock:a", 34s);
+        QVERIFY2(suggestsRelease(problemOfLock(first, "lock:a")), token.constData());
+
+        AssessedLocks second;
+        second.continueFrom(first, 5s);
+        second.put("lock:a", token, -1);
+        pollFor(second, "lock:a", 1s);
+        const Problem remembered = problemOfLock(second, "lock:a");
+        QVERIFY2(remembered.verdict.isWarning() && remembered.verdict.isPresumed, token.constData());
+        QVERIFY2(!suggestsRelease(remembered), token.constData());
+
+        pollFor(second, "lock:a", 34s);
+        const Problem proven = problemOfLock(second, "lock:a");
+        QVERIFY2(suggestsRelease(proven), token.constData());
+        QVERIFY2(proven.verdict.heldFor <= 36s, "the presumed age must not pass for a proven one");
+    }
+}
+
+void MemoryTest::noStepLeadsBack()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", randomToken, -1);
+    pollFor(locks, "lock:a", 1s);
+    pollFor(locks, "lock:a", 34s);
+    Problem problem = problemOfLock(locks, "lock:a");
+    CommandTarget ofKey;
+    ofKey.diagnosedKey = "lock:a";
+    QVERIFY(commandsOf(problem, ofKey).contains(u"diagnose lock:a\n")); // it ran with --no-trace
+    ofKey.wantedTrace = true;
+    QVERIFY(!commandsOf(problem, ofKey).contains(u"diagnose"));
+    CommandTarget refused;
+    refused.isTraceRefused = true;
+    QVERIFY(!commandsOf(problem, refused).contains(u"diagnose"));
+
+    problem.verdict.isPresumed = true;
+    QVERIFY(commandsOf(problem, ofKey).contains(u"diagnose lock:a --duration 2m"));
+    ofKey.diagnosedFor = 2min;
+    QVERIFY(!commandsOf(problem, ofKey).contains(u"diagnose"));
+
+    LockRecord unreadable = *problem.locks.front();
+    unreadable.hasToken = false;
+    problem.locks = { unreadable };
+    problem.verdict.isPresumed = false;
+    QVERIFY(commandsOf(problem, refused).contains(u"show lock:a"));
+    QVERIFY(!commandsOf(problem, ofKey).contains(u"show"));
+}
+
+void MemoryTest::recordedGroupsOmitOtherServersAndShortenedHolds()
+{
+    LockHistory history = historyWithStarts({ 100, 160, 220, 280 });
+    history.periods = { { 0, { serverNamed("staging") } }, { 200'000, { serverNamed("production") } } };
+    const auto countsFor = [&history](const QByteArray& server) {
+        markOrigins(history, { { serverNamed(server) } });
+        const RememberedGroup group = recordedGroups(history, 0, 900'000).value(0);
+        return QList<qint64> { group.acquisitions, group.expiries, group.watchedUntilMs };
+    };
+    QCOMPARE(countsFor("production"), QList<qint64>({ 2, 1, 900'000 }));
+    QCOMPARE(countsFor("staging"), QList<qint64>({ 2, 0, 200'000 }));
+    history.intervals.back().wasShortened = true;
+    QCOMPARE(countsFor("production"), QList<qint64>({ 2, 0, 900'000 }));
 }
 
 QTEST_GUILESS_MAIN(MemoryTest)

@@ -3,6 +3,7 @@
 
 #include "deployment/incidenthistory.h"
 #include "deployment/memory/incidentproblems.h"
+#include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/memoryfiles.h"
 #include "recording/incidentfile.h"
 #include "watch/holds/holdhistory.h"
@@ -51,7 +52,7 @@ Recall recallFiles(
     else if (QFileInfo::exists(files.recording))
         places.recorder = RecorderCopy { files.recording };
     MemoryContents known = readMemory(places, { RecallQuery::Extent::Everything }, server);
-    holds.earlier().replace(std::move(known.recordedHolds));
+    holds.earlier().replace(inheritedHolds(known.holds, {}, known.lineage));
     watch.review();
 
     const PresentLocks present { .find = [&watch](const LockPlace& place) { return watch.find(place.second); },

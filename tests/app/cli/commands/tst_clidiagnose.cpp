@@ -69,21 +69,8 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
     QCOMPARE(problem[u"holder"][u"addr"].toString(), lock.holder.address());
     QCOMPARE(problem[u"waiters"].toInt(), 1);
     QVERIFY(problem[u"next"][0][u"command"].isNull());
-    // On an overloaded machine, the saved evidence may not suffice to detect later renewals. The holder's status is
-    // then unknown until the next diagnosis.
-    const auto runWhileAlive = [&fixture](const char* command) {
-        CliResult run = fixture.cli.run(words(command));
-        for (int attempt = 0; attempt < 3; ++attempt) {
-            const QByteArray all = QByteArray(run.out + run.err).simplified();
-            if (!all.contains("The holder's status is unknown") && !all.contains(R"("liveness":"unknown")"))
-                break;
-            std::ignore = fixture.cli.run(words("diagnose --yes --force --duration 10s"));
-            run = fixture.cli.run(words(command));
-        }
-        return run;
-    };
-    for (const QJsonObject& verdict : { runWhileAlive("list --stuck --json").json()[u"locks"][0].toObject(),
-             runWhileAlive("show lock:billing --json").json() }) {
+    for (const QJsonObject& verdict : { fixture.cli.run(words("list --stuck --json")).json()[u"locks"][0].toObject(),
+             fixture.cli.run(words("show lock:billing --json")).json() }) {
         QCOMPARE(verdict[u"problem"], problem[u"kind"]);
         QCOMPARE(verdict[u"liveness"].toString(), u"alive");
         QCOMPARE(verdict[u"liveness"], problem[u"liveness"]);
@@ -92,7 +79,7 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
     for (const char* command :
         { "show lock:billing", "show lock:billing --note", "force-release lock:billing --any-token --dry-run",
             "diagnose --no-trace --duration 1s", "trace lock:billing --yes --force --duration 6s" }) {
-        const CliResult text = runWhileAlive(command);
+        const CliResult text = fixture.cli.run(words(command));
         const QByteArray all = QByteArray(text.out + text.err).simplified();
         for (const char* expected : { "Blocking", "billing-worker-1", "The holder is alive" })
             QVERIFY2(all.contains(expected), QByteArray(command + QByteArray(": ") + all).constData());

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/memory/inheritedholds.h"
+
+#include "assessment/thresholds.h"
+#include "base/config/typedbytes.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// The uptime is in whole seconds, and as old as the latest INFO reply.
+constexpr Milliseconds startTolerance = 2 * threshold::slack;
+
+bool hasIdentifyingToken(const LockRecord& lock)
+{
+    return lock.hasToken && lock.state != LockState::Stale
+        && identifiesHold(tokenScopeOf(lock.token, lock.type, lock.family));
+}
+
+/// A server that was already running beside the stored one is not its restart, whatever keys the two have in common.
+bool isRestoredHold(const LockRecord& stored, const PresentServers& present)
+{
+    const SharedLock lock = present.find({ stored.database, stored.key });
+    if (!lock || !hasIdentifyingToken(*lock) || !hasFingerprint(lock->token, stored.token))
+        return false;
+    if (present.startedAt != unknownTime)
+        return present.startedAt + startTolerance >= stored.verifiedAt;
+    return lock->hasDeadline() && stored.hasDeadline()
+        && std::chrono::abs(lock->deadline - stored.deadline) <= holdTolerance;
+}
+
+/// The same key could also be a copy, or have been written again after an empty restart.
+LockRecord restoredHold(LockRecord stored, const PresentServers& present)
+{
+    stored.ageDoubt = AgeDoubt::Rewritten;
+    // Loading a key resets its idle time, which must not count as a new acquisition.
+    if (!stored.hasDeadline() && isRestoredHold(stored, present))
+        stored.verifiedAt = std::max(stored.verifiedAt, present.startedAt);
+    return stored;
+}
+
+} // namespace
+
+bool hasSurvivedRestart(const LockRecord& lock, SteadyTime startedAt)
+{
+    return startedAt != unknownTime && lock.firstSeen + startTolerance < startedAt && lock.verifiedAt > startedAt
+        && hasIdentifyingToken(lock);
+}
+
+std::vector<LockRecord> inheritedHolds(
+    const std::vector<ServerHolds>& stored, const PresentServers& present, ServerLineage& lineage)
+{
+    const auto isRestored = [&present](const LockRecord& hold) { return isRestoredHold(hold, present); };
+    for (const ServerHolds& one : stored) {
+        if (lineage.originOf(one.servers) == ServerOrigin::OtherServer && std::ranges::any_of(one.holds, isRestored))
+            lineage.predecessors = unitedServers(lineage.predecessors, one.servers);
+        lineage.inherit(one.servers, one.predecessors);
+    }
+
+    std::vector<LockRecord> holds;
+    for (const ServerHolds& one : stored) {
+        if (lineage.originOf(one.servers) == ServerOrigin::OtherServer)
+            continue;
+        const bool wasRestarted = !isSameDeployment(one.servers, lineage.present);
+        for (const LockRecord& hold : one.holds)
+            holds.push_back(wasRestarted ? restoredHold(hold, present) : hold);
+    }
+    return holds;
+}
+
+} // namespace lockscope

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "deployment/memory/memoryfiles.h"
+
+// Files are named after an address, but their contents belong to a server, which can have several addresses. Every
+// function blocks on I/O; any thread.
+
+namespace lockscope {
+
+/// The files of other addresses that mention a server of `lineage`. Their readers must still test each entry, because
+/// an address can have led to several servers. Empty for a sandbox.
+[[nodiscard]] QList<EvidenceFiles> filesOfOtherNames(const QList<ConnectionSpec>& specs, const ServerLineage& lineage);
+/// The files of this address, followed by filesOfOtherNames().
+[[nodiscard]] QList<EvidenceFiles> filesOfAllNames(const QList<ConnectionSpec>& specs, const ServerLineage& lineage);
+/// The lineage of these servers, with the predecessors that earlier commands have found.
+[[nodiscard]] ServerLineage storedLineage(const QList<ConnectionSpec>& specs, const QList<ServerIdentity>& present);
+
+} // namespace lockscope
