@@ -20,6 +20,7 @@ def force_release(stage):
 def diagnose(stage, duration):
     # --force, because a busy machine must not make the safety check refuse MONITOR.
     report = stage.cli.run('diagnose', '--yes', '--force', '--json', '--duration', duration).json
+    stage.was_incomplete = not report['complete']
     expect(report['traced'], 'the diagnosis ran without a trace')
     return report
 

@@ -22,10 +22,8 @@ from locktypes import LOCK_TYPES, NAME, LockType
 LONG_LEASE_MS = 1_800_000
 # The number of checks that may use the processor at once. A check gives up its slot when it begins a long wait.
 SLOTS = 4
-# A diagnosis judges by time, and stops its trace if the server is slow, so an overloaded machine can change its result.
-# Only these checks are repeated after a failure.
-TIMED_CHECKS = (checks.killed, checks.hung, checks.healthy)
-RETRIES = 2
+# A diagnosis stops its trace if the server is slow. A failed check runs again only if its report admits that.
+MOST_INCOMPLETE_RUNS = 3
 
 
 @dataclass(frozen=True)
@@ -98,6 +96,7 @@ class Stage:
         self.servers = check.topology(folder)
         self.cli = Cli(program, folder)
         self.clients = []
+        self.was_incomplete = False  # by the report of its own diagnosis
         self.in_background = futures.ThreadPoolExecutor(1).submit
 
     def start(self):
@@ -169,21 +168,21 @@ def run(stage):
 
 
 def run_stages(stages):
-    """Returns the checks that failed."""
+    """Returns the stages that failed."""
     slots, pool, runs = threading.Semaphore(SLOTS), futures.ThreadPoolExecutor(len(stages)), []
     try:
         for stage in stages:
             slots.acquire()
             stage.slots = slots
             runs.append(pool.submit(run, stage))
-        return [stage.check for stage, passed in zip(stages, runs) if not passed.result()]
+        return [stage for stage, passed in zip(stages, runs) if not passed.result()]
     finally:
         for stage in stages:  # after an interruption
             stage.servers.stop()
 
 
 def run_checks(selected, installed, program, folder):
-    """Starts the workers that these checks need. Returns the checks that failed."""
+    """Starts the workers that these checks need. Returns the stages that failed."""
     workers, victims, warm_ups = {}, {}, []
     homes = (folder / str(number) for number in itertools.count())
     try:
@@ -203,7 +202,7 @@ def run_checks(selected, installed, program, folder):
     finally:
         for worker in (*workers.values(), *victims.values()):
             worker.kill()
-    for name in sorted({check.worker for check in failed}):
+    for name in sorted({stage.check.worker for stage in failed}):
         print(f'The end of the log of the worker {name}:\n{(folder / f"{name}.log").read_text()[-2000:]}')
     return failed
 
@@ -216,13 +215,13 @@ def main(installed, program, *patterns):
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     began = time.monotonic()
     failed, pending = [], selected
-    for attempt in range(1 + RETRIES):
-        if attempt:
-            print(f'repeating {len(pending)} checks that depend on time', flush=True)
+    for attempt in range(1, MOST_INCOMPLETE_RUNS + 1):
+        if attempt > 1:
+            print(f'repeating {len(pending)} checks whose diagnosis reported itself incomplete', flush=True)
         with tempfile.TemporaryDirectory(prefix='lockscope-', ignore_cleanup_errors=True) as folder:
             failures = run_checks(pending, Path(installed), os.path.abspath(program), Path(folder))
-        pending = [check for check in failures if check.function in TIMED_CHECKS and attempt < RETRIES]
-        failed += [check for check in failures if check not in pending]
+        pending = [stage.check for stage in failures if stage.was_incomplete and attempt < MOST_INCOMPLETE_RUNS]
+        failed += [stage.check for stage in failures if stage.check not in pending]
         if not pending:
             break
     print(f'{len(selected) - len(failed)} of {len(selected)} checks passed in {time.monotonic() - began:.0f} s')
