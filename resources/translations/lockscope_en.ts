@@ -706,6 +706,20 @@
             <numerusform>%n non-empty databases were not scanned</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n job queues were not read, including %1</source>
+        <translation>
+            <numerusform>%n job queue was not read: %1</numerusform>
+            <numerusform>%n job queues were not read, including %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n job queues were read only in part, including %1</source>
+        <translation>
+            <numerusform>%n job queue was read only in part: %1</numerusform>
+            <numerusform>%n job queues were read only in part, including %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DataSize</name>
@@ -1400,13 +1414,6 @@
 </context>
 <context>
     <name>lockscope::TableControl</name>
-    <message numerus="yes">
-        <source>At most %Ln locks can be selected at a time.</source>
-        <translation>
-            <numerusform>At most %Ln lock can be selected at a time.</numerusform>
-            <numerusform>At most %Ln locks can be selected at a time.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln keys are no longer treated as locks. To undo this, choose Mark as › Remove mark.</source>
         <translation>

@@ -1603,10 +1603,6 @@
         <translation>在 1.9.4 到 1.12 版本中，丢失锁的工作进程会每秒重试续期数万次，直到退出。请关闭该工作进程的连接，或等待锁过期</translation>
     </message>
     <message>
-        <source>the holder keeps scheduling jobs, and its heartbeat extends the lock even after another client acquires it. On exit, the holder deletes the key even if another client holds the lock</source>
-        <translation>持有者继续调度作业，即使锁已被其他客户端获取，其心跳仍会为该锁续期。即使锁已由其他客户端持有，原持有者退出时仍会删除该键</translation>
-    </message>
-    <message>
         <source>the CDS server keeps processing the workflow run, and another server can process it at the same time</source>
         <translation>CDS 服务器继续处理该工作流运行任务，其他服务器可能同时处理同一任务</translation>
     </message>
@@ -1657,6 +1653,10 @@
     <message>
         <source>the job keeps running. When it finishes, it deletes the key or shortens the TTL, even if another client holds the lock. A renewal by `KeepAliveLockProvider` overwrites that client&apos;s token. Enabling `safeUpdate` prevents both</source>
         <translation>作业继续运行。即使锁已由其他客户端持有，作业结束时仍会删除该键或缩短其 TTL。`KeepAliveLockProvider` 的续期会覆盖该客户端的令牌。启用 `safeUpdate` 可避免这两个问题</translation>
+    </message>
+    <message>
+        <source>the holder keeps scheduling jobs, and recreates the key at its next heartbeat (every second by default) unless another scheduler has acquired the lock. Older versions do not recreate the key, but extend and delete the next holder&apos;s lock</source>
+        <translation>持有者继续调度作业，并在下一次心跳（默认每秒一次）时重新创建该键，除非另一个调度器已获取该锁。旧版本不会重新创建该键，但会为下一个持有者的锁续期并将其删除</translation>
     </message>
 </context>
 <context>
@@ -2360,6 +2360,34 @@
     <message>
         <source>hook %1: the program %2 was not found in PATH or among the bundled hooks; give its full path</source>
         <translation>钩子 %1：在 PATH 和自带的钩子中都找不到程序 %2；请给出完整路径</translation>
+    </message>
+    <message>
+        <source>this rule replaces the default rule &apos;%1&apos;; rename it to use both</source>
+        <translation>此规则会取代默认规则“%1”；如需同时使用两者，请将其重命名</translation>
+    </message>
+    <message>
+        <source>the condition &apos;failing&apos; is about the server, and accepts no filter</source>
+        <translation>条件“failing”针对服务器，不接受筛选条件</translation>
+    </message>
+    <message>
+        <source>cannot be acquired, because the server refuses writes</source>
+        <translation>无法获取，因为服务器拒绝写入</translation>
+    </message>
+    <message>
+        <source>has a critical problem that only a trace can detect</source>
+        <translation>存在只有追踪才能发现的严重问题</translation>
+    </message>
+    <message>
+        <source>a trace found a critical problem with %1</source>
+        <translation>追踪发现 %1 存在严重问题</translation>
+    </message>
+    <message>
+        <source>a trace found a critical problem with %1 locks</source>
+        <translation>追踪发现 %1 个锁存在严重问题</translation>
+    </message>
+    <message>
+        <source>the server refuses writes, so locks cannot be acquired or renewed</source>
+        <translation>服务器拒绝写入，因此无法获取锁或为锁续期</translation>
     </message>
 </context>
 <context>
@@ -3381,10 +3409,6 @@
         <translation>锁的名称与存储数据的键冲突</translation>
     </message>
     <message>
-        <source>This may be a new hold with the same token, so a release is not safe yet. Diagnose the lock again in a minute.</source>
-        <translation>这可能是使用相同令牌的新一次持有，因此目前释放并不安全。请在一分钟后再次诊断该锁。</translation>
-    </message>
-    <message>
         <source>The trace has not shown whether the holder is working. Inspect the key&apos;s value and TTL, and check whether the holder is still running.</source>
         <translation>跟踪未能显示持有者是否在工作。请查看该键的值和 TTL，并检查持有者是否仍在运行。</translation>
     </message>
@@ -3698,10 +3722,6 @@
         <translation>于 %1 因锁被释放而结束</translation>
     </message>
     <message>
-        <source>last seen at %1</source>
-        <translation>最后一次发现于 %1</translation>
-    </message>
-    <message>
         <source>%1 at %2</source>
         <translation>%1，时间为 %2</translation>
     </message>
@@ -3927,6 +3947,127 @@
     <message>
         <source>The number of locks is unconfirmed, because some keys could not be read.</source>
         <translation>部分键无法读取，因此锁的数量未确认。</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s process was still running %1 ago, when it acquired another lock.</source>
+        <translation>持有者的进程在 %1前获取了另一把锁，当时仍在运行。</translation>
+    </message>
+    <message>
+        <source>It is still connected, and may still be working on one slow step.</source>
+        <translation>持有者仍保持连接，可能仍在执行某个耗时的步骤。</translation>
+    </message>
+    <message>
+        <source>It may still be working.</source>
+        <translation>持有者可能仍在工作。</translation>
+    </message>
+    <message>
+        <source>This may be a new hold with the same token, so a release is not safe yet. Check whether the holder is still running.</source>
+        <translation>这可能是使用相同令牌的一次新持有，因此现在释放还不安全。请检查持有者是否仍在运行。</translation>
+    </message>
+    <message>
+        <source>This may be a new hold with the same token, so a release is not safe yet. A longer diagnosis can confirm the problem.</source>
+        <translation>这可能是使用相同令牌的一次新持有，因此现在释放还不安全。更长时间的诊断可以确认该问题。</translation>
+    </message>
+    <message>
+        <source>Leave the lock: its holder is connected, and nobody waits. If one step of the work can outlast the TTL, raise the TTL or renew the lock from a separate thread.</source>
+        <translation>请保留该锁：持有者仍保持连接，且没有等待者。如果工作中的某个步骤可能超过 TTL，请增大 TTL，或在单独的线程中续期。</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <comment>a problem and its end</comment>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>The key has been held and renewed for at least %1.</source>
+        <translation>该键已被持有并持续续期至少 %1。</translation>
+    </message>
+    <message>
+        <source>The key looks like a heartbeat, and its client may be meant to stay.</source>
+        <translation>该键看起来是心跳，其客户端可能本就应当长期存在。</translation>
+    </message>
+    <message>
+        <source>Check whether that client waits for a lock that it never gets.</source>
+        <translation>请检查该客户端是否在等待一把始终获取不到的锁。</translation>
+    </message>
+    <message>
+        <source>Nobody may be waiting, but waiters cannot be detected on this server.</source>
+        <translation>可能没有客户端在等待，但在此服务器上无法检测等待者。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder&apos;s work makes progress, and whether clients wait.</source>
+        <translation>请检查持有者的工作是否有进展，以及是否有客户端在等待。</translation>
+    </message>
+    <message>
+        <source>%1 lock groups</source>
+        <translation>%1 个锁分组</translation>
+    </message>
+    <message>
+        <source>These groups stopped together at about %1, and have not been acquired since. They include %2, %3.</source>
+        <translation>这些分组在 %1 前后同时停止，此后未再被获取。其中包括 %2、%3。</translation>
+    </message>
+    <message>
+        <source>The application may have been shut down on purpose.</source>
+        <translation>应用可能是被有意关闭的。</translation>
+    </message>
+    <message>
+        <source>Check whether its workers are running, and whether they finished their last jobs.</source>
+        <translation>请检查其工作进程是否仍在运行，以及是否完成了最后的任务。</translation>
+    </message>
+    <message>
+        <source>Waiters cannot be detected on this server.</source>
+        <translation>在此服务器上无法检测等待者。</translation>
+    </message>
+    <message>
+        <source>holds are released in time again</source>
+        <translation>持有已恢复按时释放</translation>
+    </message>
+    <message>
+        <source>the declared role explains the behavior</source>
+        <translation>声明的角色可以解释该行为</translation>
+    </message>
+    <message>
+        <source>the server accepts the commands again</source>
+        <translation>服务器已恢复接受命令</translation>
+    </message>
+    <message>
+        <source>the lock has a new holder</source>
+        <translation>该锁已有新的持有者</translation>
+    </message>
+    <message>
+        <source>the holder renews the lock again</source>
+        <translation>持有者已恢复续期</translation>
+    </message>
+    <message>
+        <source>not seen again</source>
+        <translation>未再出现</translation>
+    </message>
+    <message>
+        <source>No current problems found.</source>
+        <translation>未发现当前存在的问题。</translation>
+    </message>
+    <message>
+        <source>No current problems found so far.</source>
+        <translation>到目前为止，未发现当前存在的问题。</translation>
+    </message>
+    <message>
+        <source>Ended problems: %1.</source>
+        <translation>已结束的问题：%1。</translation>
+    </message>
+    <message>
+        <source>Problems not seen again: %1.</source>
+        <translation>未再出现的问题：%1。</translation>
+    </message>
+    <message>
+        <source>has ended; last seen at %1</source>
+        <translation>已结束；最后出现于 %1</translation>
+    </message>
+    <message>
+        <source>not seen again since %1</source>
+        <translation>自 %1 起未再出现</translation>
+    </message>
+    <message>
+        <source>has ended, because %1; last seen at %2</source>
+        <translation>已结束，因为%1；最后出现于 %2</translation>
     </message>
 </context>
 <context>
@@ -8658,6 +8799,14 @@ To declare what is normal for some keys, add lines like these to
         <source>checks finished: %1 of %2</source>
         <translation>已完成的检查：%1 项，共 %2 项</translation>
     </message>
+    <message>
+        <source>recorded from %1 to %2</source>
+        <translation>记录于 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>there is another recording for this server. To read it, add --in %1</source>
+        <translation>此服务器还有另一份记录。要读取它，请添加 --in %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -9974,6 +10123,18 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 is a replica and may lag behind its master; %2</source>
         <translation>%1 是副本，可能落后于其主节点；%2</translation>
     </message>
+    <message numerus="yes">
+        <source>%n job queues were not read, including %1</source>
+        <translation>
+            <numerusform>有 %n 个作业队列未被读取，其中包括 %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n job queues were read only in part, including %1</source>
+        <translation>
+            <numerusform>有 %n 个作业队列仅被部分读取，其中包括 %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CredentialsStrip</name>
@@ -11150,10 +11311,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>直接用 DEL 释放锁，因此锁已过期的持有者可能删除下一个持有者的锁</translation>
     </message>
     <message>
-        <source>does not check the token when it releases or renews a lock, so a holder whose lock has expired can delete or extend the next holder&apos;s lock</source>
-        <translation>释放和续期时不校验令牌，因此锁已过期的持有者可能删除或延长下一个持有者的锁</translation>
-    </message>
-    <message>
         <source>uses neither a TTL nor a token, so any client can release the lock, and the lock is never released if its holder crashes</source>
         <translation>既不使用 TTL 也不使用令牌，因此任何客户端都能释放锁，且持有者崩溃后锁永远不会释放</translation>
     </message>
@@ -11698,6 +11855,42 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>%2 个锁中有 %1 个没有 TTL（%3）；检查范围：%4</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>traces are unavailable, so diagnoses cannot identify clients or find deadlocks</source>
+        <translation>无法跟踪，因此诊断不能识别客户端或发现死锁</translation>
+    </message>
+    <message>
+        <source>without a trace, clients that poll a lock cannot be detected, and fewer lock ages are known</source>
+        <translation>不跟踪时无法检测轮询锁的客户端，且已知持有时长的锁更少</translation>
+    </message>
+    <message>
+        <source>does not check the token when it releases or renews a lock, so a holder whose lock has expired can delete or extend the next holder&apos;s lock (RQ 3.1 checks the token)</source>
+        <translation>释放或续期时不检查令牌，因此锁已过期的持有者可能删除下一个持有者的锁或为其续期（RQ 3.1 会检查令牌）</translation>
+    </message>
+    <message>
+        <source>Lockscope must poll this server</source>
+        <translation>Lockscope 必须轮询此服务器</translation>
+    </message>
+    <message>
+        <source>Each window, watch and recorder sends these commands. Some providers bill for them.</source>
+        <translation>每个窗口、监视和记录器都会发送这些命令。部分服务商会对其计费。</translation>
+    </message>
+    <message>
+        <source>To send fewer commands, use --match or --pace gentle.</source>
+        <translation>如需减少命令数量，请使用 --match 或 --pace gentle。</translation>
+    </message>
+    <message>
+        <source>the command rate was not measured, because the scans took too long</source>
+        <translation>扫描耗时过长，未能测量命令速率</translation>
+    </message>
+    <message>
+        <source>a watch of this server sent %1 commands/s after its first scan</source>
+        <translation>对此服务器的监视在首次扫描后每秒发送 %1 条命令</translation>
+    </message>
+    <message>
+        <source>This server blocks CONFIG, so use your provider&apos;s console or the configuration file: %1.</source>
+        <translation>此服务器禁用了 CONFIG，请使用服务商的控制台或配置文件：%1。</translation>
     </message>
 </context>
 <context>
@@ -13675,6 +13868,10 @@ To declare what is normal for some keys, add lines like these to
         <source>collapsed group %1, %2</source>
         <translation>已折叠的分组 %1，%2</translation>
     </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::GuiOptions</name>
@@ -14658,6 +14855,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Exported connections</source>
         <translation>导出的连接</translation>
     </message>
+    <message>
+        <source>Reading the file…</source>
+        <translation>正在读取文件…</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::IncidentNote</name>
@@ -14841,10 +15042,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>进行中</translation>
     </message>
     <message>
-        <source>no end was recorded</source>
-        <translation>未记录到结束</translation>
-    </message>
-    <message>
         <source>Holder</source>
         <translation>持有者</translation>
     </message>
@@ -14983,6 +15180,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Overlap</source>
         <translation>重叠</translation>
     </message>
+    <message>
+        <source>Alert</source>
+        <translation>告警</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::IncidentsPage</name>
@@ -15027,10 +15228,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>导出…</translation>
     </message>
     <message>
-        <source>Recording is off, so new incidents do not appear here.</source>
-        <translation>录制已关闭，新的事故不会显示在这里。</translation>
-    </message>
-    <message>
         <source>No incidents were recorded in the selected period.</source>
         <translation>所选时间段内没有事故记录。</translation>
     </message>
@@ -15061,6 +15258,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>at least %1</source>
         <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>Recording is off, so new incidents stay here for only 15 minutes.</source>
+        <translation>录制已关闭，因此新事件只在此保留 15 分钟。</translation>
     </message>
 </context>
 <context>
@@ -16699,8 +16900,28 @@ To declare what is normal for some keys, add lines like these to
         <translation>从 %1 到 %2 没有任何记录</translation>
     </message>
     <message>
-        <source>Earlier observations cannot be read: %1</source>
-        <translation>无法读取之前的观察结果：%1</translation>
+        <source>The ages of the locks cannot be saved, so later commands may show them as younger: %1</source>
+        <translation>无法保存锁的持有时长，之后的命令显示的时长可能偏短：%1</translation>
+    </message>
+    <message>
+        <source>Some earlier observations are from before a restart or failover</source>
+        <translation>部分早先的观察结果来自重启或故障转移之前</translation>
+    </message>
+    <message>
+        <source>Earlier observations cannot be read: %1. Upgrade Lockscope to use them</source>
+        <translation>无法读取早先的观察结果：%1。请升级 Lockscope 以使用它们</translation>
+    </message>
+    <message>
+        <source>Earlier observations cannot be read: %1. Check the file&apos;s permissions, or delete it</source>
+        <translation>无法读取早先的观察结果：%1。请检查该文件的权限，或将其删除</translation>
+    </message>
+    <message>
+        <source>%1 (before a restart or failover)</source>
+        <translation>%1（重启或故障转移之前）</translation>
+    </message>
+    <message>
+        <source>%1 (another server, or before a restart)</source>
+        <translation>%1（另一台服务器，或重启之前）</translation>
     </message>
 </context>
 <context>
@@ -16789,10 +17010,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recommendation: wait for the holder to finish.</source>
         <translation>建议：等待持有者完成。</translation>
-    </message>
-    <message>
-        <source>Recommendation: release the lock.</source>
-        <translation>建议：释放此锁。</translation>
     </message>
     <message>
         <source>Recommendation: release only if the holder has stopped.</source>
@@ -16938,6 +17155,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 and %2 more are quiet</source>
         <translation>%1 及另外 %2 个锁组无活动</translation>
+    </message>
+    <message>
+        <source>Recommendation: uncheck the keys that contain data.</source>
+        <translation>建议：取消勾选包含数据的键。</translation>
+    </message>
+    <message>
+        <source>Recommendation: ask the operator who took one of these locks over.</source>
+        <translation>建议：询问接管了其中某个锁的操作员。</translation>
+    </message>
+    <message>
+        <source>Recommendation: restart live holders only if hung.</source>
+        <translation>建议：仅在存活的持有者卡死时才重启它们。</translation>
+    </message>
+    <message>
+        <source>Recommendation: wait for the live holders to finish.</source>
+        <translation>建议：等待存活的持有者完成。</translation>
+    </message>
+    <message>
+        <source>Recommendation: proceed.</source>
+        <translation>建议：继续。</translation>
+    </message>
+    <message>
+        <source>Recommendation: release only the locks whose holders have stopped.</source>
+        <translation>建议：只释放持有者已停止的锁。</translation>
     </message>
 </context>
 <context>
@@ -17889,10 +18130,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>问题</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>Some checks are missing; see the tooltip.</source>
         <translation>部分检查未完成，详见工具提示。</translation>
     </message>
@@ -18814,12 +19051,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>部分匹配的锁可能未被选中。</translation>
     </message>
     <message>
-        <source>No lock is checked. Live holders, leaders and possible locks start unchecked.</source>
-        <translation>未勾选任何锁。存活的持有者、领导者和疑似锁默认不勾选。</translation>
-    </message>
-    <message>
         <source>PRODUCTION. %1</source>
         <translation>生产环境。%1</translation>
+    </message>
+    <message>
+        <source>No lock is checked. Live or connected holders, leaders and possible locks start unchecked.</source>
+        <translation>未勾选任何锁。存活或仍在连接的持有者、领导者和疑似锁默认不勾选。</translation>
     </message>
 </context>
 <context>
@@ -18936,6 +19173,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>State</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>skipped: may be connected</source>
+        <translation>已跳过：可能仍在连接</translation>
     </message>
 </context>
 <context>
@@ -19802,6 +20043,14 @@ To declare what is normal for some keys, add lines like these to
         <source>A lock is stuck, and no other default rule applies</source>
         <translation>锁已卡住，且不适用其他默认规则</translation>
     </message>
+    <message>
+        <source>The server refuses writes</source>
+        <translation>服务器拒绝写入</translation>
+    </message>
+    <message>
+        <source>A trace finds another critical problem</source>
+        <translation>追踪发现其他严重问题</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Rules</name>
@@ -20412,6 +20661,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>a random UUID in a job key of Bull, or of BullMQ&apos;s Elixir worker</source>
         <translation>Bull 或 BullMQ Elixir 工作进程的任务键中包含随机 UUID</translation>
+    </message>
+    <message>
+        <source>a key with &quot;:scheduler-lock:&quot; that has a TTL and contains a version 4 UUID (32 hexadecimal digits)</source>
+        <translation>名称含“:scheduler-lock:”、带有 TTL 且包含第 4 版 UUID（32 位十六进制数字）的键</translation>
     </message>
 </context>
 <context>
@@ -24110,6 +24363,14 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>at least %1</source>
         <translation>至少 %1</translation>
     </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. Its TTL has since elapsed.</source>
+        <translation>该锁原本每 %1续期一次，但续期已停止。上次续期：%2前。其 TTL 现已到期。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TabSummaryText</name>
@@ -24172,12 +24433,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>The change to your views was not saved.</source>
         <translation>对视图的更改未保存。</translation>
     </message>
-    <message numerus="yes">
-        <source>At most %Ln locks can be selected at a time.</source>
-        <translation>
-            <numerusform>一次最多选择 %Ln 个锁。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A &amp;lock</source>
         <translation>锁(&amp;L)</translation>
@@ -24197,8 +24452,12 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         </translation>
     </message>
     <message>
-        <source>Use the filter to narrow the list first.</source>
-        <translation>请先使用筛选条件缩小列表范围。</translation>
+        <source>The locks were not selected: you can select at most %L1 at a time.</source>
+        <translation>未选中这些锁：一次最多只能选择 %L1 个。</translation>
+    </message>
+    <message>
+        <source>The list has %L1 locks. Use the filter to narrow it first.</source>
+        <translation>列表中有 %L1 个锁。请先用筛选条件缩小范围。</translation>
     </message>
 </context>
 <context>
@@ -25179,6 +25438,26 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>Another client acquired the lock in the meantime.</source>
         <translation>在此期间，另一个客户端获取了该锁。</translation>
     </message>
+    <message>
+        <source>Its TTL was set before the trace.</source>
+        <translation>其 TTL 是在跟踪开始前设置的。</translation>
+    </message>
+    <message>
+        <source>The acquisition had set a TTL of %1.</source>
+        <translation>获取锁时设置的 TTL 为 %1。</translation>
+    </message>
+    <message>
+        <source>The last renewal had set a TTL of %1, whereas the acquisition had set %2.</source>
+        <translation>最后一次续期设置的 TTL 为 %1，而获取锁时设置的是 %2。</translation>
+    </message>
+    <message>
+        <source>The last renewal had set a TTL of %1.</source>
+        <translation>最后一次续期设置的 TTL 为 %1。</translation>
+    </message>
+    <message>
+        <source>The work took at least %1.</source>
+        <translation>工作至少耗时 %1。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -25996,6 +26275,21 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>masters in the same cluster do not form a Redlock quorum</source>
         <translation>同一集群的主节点不构成 Redlock</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::WithheldProblems</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>and %L1 more</source>
+        <translation>另有 %L1 个</translation>
+    </message>
+    <message>
+        <source>New problems: %L1. Move the pointer off the list to select them.</source>
+        <translation>新问题：%L1 个。将指针移出列表后即可选择。</translation>
     </message>
 </context>
 </TS>
