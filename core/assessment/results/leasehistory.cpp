@@ -2,6 +2,7 @@
 #include "assessment/results/leasehistory.h"
 
 #include "assessment/thresholds.h"
+#include "locks/expirykind.h"
 
 namespace lockscope {
 
@@ -13,7 +14,7 @@ LockPlace leasePlaceOf(const Problem& problem) { return { problem.database, grou
 
 void LeaseHistory::take(const LockEvent& event, const LockAccount& account)
 {
-    if (!isExpiryUnderHolder(event) || event.hold.wasShortened)
+    if (expiryKindOf(event) != ExpiryKind::Lapsed)
         return;
     const LockPlace place(event.database, groupPatternOf(event.key));
     const auto totals = account.totals().constFind(place);
