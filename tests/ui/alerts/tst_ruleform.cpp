@@ -31,6 +31,7 @@ private Q_SLOTS:
     void valuesSurviveTheParser();
     void deletingARuleKeepsItsComments();
     void aFilterBecomesAnAlertThatTheCliShows();
+    void criticalProblemsAlertInTheWindow();
     void editsKeepCommentsAndUnknownKeys();
     void aDefaultRuleKeepsItsCondition();
     void anotherProgramsChangeIsNotOverwritten();
@@ -131,6 +132,29 @@ void RuleFormTest::aFilterBecomesAnAlertThatTheCliShows()
     const auto printed = [&live] { return live.cli.run({ u"alerts"_s, u"--json"_s }).lines().value(0); };
     QTRY_COMPARE_WITH_TIMEOUT(printed().value(u"state").toString(), u"firing"_s, patienceMs);
     QCOMPARE(printed().value(u"id").toString(), alerts.notices().first().id);
+}
+
+void RuleFormTest::criticalProblemsAlertInTheWindow()
+{
+    LiveWindow live(cliPath(), "[rule failing]\nfor = 0s\n");
+    live.hold("lock:order:1", "worker-7:4711");
+    QTRY_COMPARE_WITH_TIMEOUT(live.window->status().locks, quint64(1), patienceMs);
+    QVERIFY(live.waitForScan());
+    const AlertWatch& alerts = live.part<AlertControl>()->watch();
+    const auto isFiring = [&alerts](QStringView rule) {
+        return std::ranges::any_of(alerts.notices(),
+            [rule](const Notice& notice) { return notice.rule == rule && notice.state == NoticeState::Firing; });
+    };
+
+    live.cli.ask({ "FLUSHALL" });
+    QTRY_VERIFY_WITH_TIMEOUT(isFiring(u"lost"), patienceMs);
+    live.cli.ask({ "CONFIG", "SET", "min-replicas-to-write", "1" });
+    QTRY_VERIFY_WITH_TIMEOUT(isFiring(u"failing"), patienceMs);
+    QCOMPARE(alerts.firingCount(), 2);
+
+    // Each alert shares the row of its problem.
+    live.action(ActionId::ShowAlerts)->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(live.part<QTreeWidget>("incidents")->topLevelItemCount(), 2, patienceMs);
 }
 
 void RuleFormTest::editsKeepCommentsAndUnknownKeys()
