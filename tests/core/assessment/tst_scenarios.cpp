@@ -532,8 +532,10 @@ void ScenariosTest::everyViewHasTheSameProblems()
             if (problem.entry == 0)
                 continue;
             QCOMPARE(openIncidentsFor(problem, incidents), 1);
-            // The following commands know a hold's problem if a client waits for it.
-            if (!problem.isAboutCurrentHolds() || !problem.isContended)
+            // The following commands know a hold's problem if a client waits for it. The evidence file has one hold for
+            // each key, so it cannot describe several stuck fields of one hash.
+            const bool isOnlyProblemOfKey = std::ranges::count(diagnosis.problems, problem.keys, &Problem::keys) == 1;
+            if (!problem.isAboutCurrentHolds() || !problem.isContended || !isOnlyProblemOfKey)
                 continue;
             const QByteArray& key = problem.keys.constFirst();
             const auto row = std::ranges::find(listed, key, [](const SharedLock& lock) { return lock->key; });
