@@ -277,7 +277,7 @@ void JobRecordsTest::aStallIsFoundInABusyBullQueue()
 
     const CliResult diagnosis = diagnose("--json");
     QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:mail:1:lock") });
-    QVERIFY(diagnosis.out.contains("send-invoice"));
+    QVERIFY(diagnose("--verbose").out.contains("send-invoice"));
     QCOMPARE(queueSpot(diagnosis, true), QString());
     QCOMPARE(queueSpot(diagnosis, false).isEmpty(), mayReadEvents);
 }
