@@ -57,12 +57,8 @@ void DiagnosisFeed::pull()
     if (const QueryMatcher* matcher = m_period.matcher())
         m_story.take(*delta, *matcher, QDateTime::currentMSecsSinceEpoch());
     m_wasConnected = m_wasConnected || delta->status.link == LinkState::Ready;
-    // A proxy can close a new connection at a command before any delta has shown it as ready. The watch then
-    // reconnects, and does without that command.
-    const std::optional<Error>& error = delta->status.error;
-    const bool wasCutAtCommand = error && error->kind == ErrorKind::ConnectionLost && !error->command.isEmpty();
-    if (!m_wasConnected && delta->status.link == LinkState::Lost && !m_failure && !wasCutAtCommand)
-        m_failure = error;
+    if (!m_wasConnected && delta->status.link == LinkState::Lost && !m_failure)
+        m_failure = delta->status.error;
 }
 
 void DiagnosisFeed::onProgress(const TraceReport& report)

@@ -43,6 +43,8 @@ constexpr auto overloadDelay = 500ms;
 /// A single look outlives so many links that the server has closed: at most two for each command that a proxy answers
 /// so.
 constexpr int mostLinksOfALook = 12;
+/// A watch uses more commands, and reports its link as lost only after this many.
+constexpr int mostLinksOfAStartingWatch = 3 * mostLinksOfALook;
 /// Whoever empties databases all day must not keep us looking all day.
 constexpr auto flushInterval = 1s;
 
@@ -311,7 +313,10 @@ void NodeWatcher::handleLinkLost(const Error& error)
         giveUp(error);
         return;
     }
-    if (!m_options.follow)
+    // Such a link is ready too briefly for consumers to notice, so they would take Lost for an unreachable server.
+    const bool isStarting
+        = m_options.follow && isCutOff && !m_gap.wasEverWhole() && ++m_cutLinks < mostLinksOfAStartingWatch;
+    if (!m_options.follow || isStarting)
         m_link = LinkState::Connecting; // the look has not begun yet
     m_roleCheck.end();
     if (wasReady)
