@@ -110,6 +110,15 @@ MaybeDoubt unservedDoubt(const GroupCase& group)
     return doubtOfTrace(LeadCause::GaveUp, group, &TracedLock::departures, &TracedLock::longestDepartureMs);
 }
 
+/// A hold that began before the observation may already have had its TTL shortened, as the group's later holds did.
+bool mayLapsesBeShortened(const LockAccount::Totals& watched)
+{
+    const LockAccount::Lapses& lapses = watched.lapses;
+    const bool wasLeaseSeen = lapses.leaseMs > 0 || lapses.wasRenewed;
+    const qint64 shortened = watched.expiries - lapses.count;
+    return !wasLeaseSeen && shortened >= lapses.count;
+}
+
 /// The holds that expired without their holder shortening the TTL, from the watch, the trace and memory.
 GroupDoubt expiriesOfCase(const GroupCase& group, qint64 nowMs)
 {
@@ -118,7 +127,7 @@ GroupDoubt expiriesOfCase(const GroupCase& group, qint64 nowMs)
     if (const LockAccount::Totals* watched = group.watched; watched && watched->expiries > 0) {
         // The account of the window covers days.
         if (const LockAccount::Lapses& lapses = watched->lapses;
-            Milliseconds(nowMs - lapses.lastMs) <= threshold::mistakeLifetime) {
+            Milliseconds(nowMs - lapses.lastMs) <= threshold::mistakeLifetime && !mayLapsesBeShortened(*watched)) {
             lead = { .cause = lead.cause, .count = lapses.count, .usualMs = lapses.leaseMs, .lastMs = lapses.lastMs };
             doubt.keys = lapses.keys;
         }
