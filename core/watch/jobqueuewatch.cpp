@@ -20,7 +20,7 @@ constexpr qint64 eagerQueueReadRate = 40;
 constexpr qint64 queueReadRate = 10;
 /// This many bytes of replies count as one command.
 constexpr qint64 queueBytesPerCommand = 4096;
-/// The key that reveals a queue can be absent for a while, such as RQ's registry of started jobs.
+/// The key that reveals a queue can be absent for a while, such as a registry of started jobs.
 constexpr Milliseconds longestQueueAbsence = 10min;
 /// For names that are kept only as hashes.
 constexpr qsizetype mostQueueHashes = 200'000;

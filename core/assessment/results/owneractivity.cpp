@@ -13,13 +13,13 @@ namespace {
 
 constexpr qsizetype mostActiveOwners = 20'000;
 
-/// Redisson creates a random UUID for each client. A host name and a process ID do not qualify, because a restarted
-/// container has the same ones. Returns 0 for all other tokens.
+/// A library that keeps `UUID:THREAD` in a hash creates a random UUID for each client. A host name and a process ID do
+/// not qualify, because a restarted container has the same ones. Returns 0 for all other tokens.
 size_t uniqueOwnerIdOf(FamilyId family, QByteArrayView token)
 {
     constexpr qsizetype uuidSize = 36;
     const bool hasForm = token.size() > uuidSize + 1 && token[uuidSize] == ':' && isDashedUuid(token.first(uuidSize));
-    if (!hasForm || !FamilyRegistry::instance().name(family).startsWith(u"redisson"))
+    if (!hasForm || family == FamilyId::None || FamilyRegistry::instance().family(family).keyType() != KeyType::Hash)
         return 0;
     return qHash(token.first(uuidSize)) | 1U;
 }

@@ -102,7 +102,7 @@ public:
     }
 
     CliFixture cli { cliPath() };
-    GroupFixture servers { 2, { .tcp = true } };
+    GroupFixture servers { 2, { .tcp = true, .arguments = {} } };
 
 private:
     TcpProxy m_port { servers.server(0).socketPath() };

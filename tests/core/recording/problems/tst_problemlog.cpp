@@ -42,7 +42,7 @@ struct Site {
     {
         workload.runUntil(Scenario().originMs + time.count(), [](const QByteArray&) {});
     }
-    ProblemReport diagnose(bool isTraced) { return Replay(workload, isTraced, files).diagnose(); }
+    ProblemReport diagnose(bool isTraced) { return replay::Replay(workload, isTraced, files).diagnose(); }
     [[nodiscard]] QList<RecordedIncident> diagnosed() const { return readIncidents(files->events).value(); }
 
     ModelWorkload workload;
@@ -50,9 +50,9 @@ struct Site {
 };
 
 /// A window that records.
-struct Window : Replay {
+struct Window : replay::Replay {
     explicit Window(Site& site)
-        : Replay(site.workload, false, site.files)
+        : replay::Replay(site.workload, false, site.files)
     {
         record();
         openWindow();
