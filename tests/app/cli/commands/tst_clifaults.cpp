@@ -12,6 +12,7 @@
 #include <csignal>
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -118,7 +119,11 @@ void CliFaultsTest::aReaderThatStandsStillHoldsNobody()
     process.setStandardOutputFile(QString::fromLocal8Bit(fifo));
     process.start(
         cliPath(), { QStringLiteral("watch"), QStringLiteral("--json"), QStringLiteral("--duration"), duration });
-    const auto pipeIsFull = [reader] { return ::write(reader, "", 1) < 0; };
+    // A short write could still fit into the pipe's last page while the program's own write is blocked.
+    const auto pipeIsFull = [reader] {
+        pollfd room { reader, POLLOUT, 0 };
+        return ::poll(&room, 1, 0) == 0;
+    };
     if (signal != 0) {
         QTRY_VERIFY_WITH_TIMEOUT(pipeIsFull(), 10'000);
         ::kill(pid_t(process.processId()), signal);

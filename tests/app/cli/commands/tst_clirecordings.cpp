@@ -397,7 +397,8 @@ void CliRecordingsTest::recordingAsksTheServerNothingMore()
         return stats.mid(at + 25, stats.indexOf('\r', at) - at - 25).toInt();
     };
     m_cli->ask({ "SET", "lock:a", "x", "PX", "600000" });
-    const QStringList shared { QStringLiteral("--duration"), QStringLiteral("2s"),
+    // The periodic reads fall on whole seconds, and would race with an end at such a time.
+    const QStringList shared { QStringLiteral("--duration"), QStringLiteral("2700ms"),
         QStringLiteral("--enable-notifications") };
     (void)commands(QStringList { QStringLiteral("watch") } + shared);
     const int watching = commands(QStringList { QStringLiteral("watch") } + shared);
