@@ -306,8 +306,13 @@ void AdviceTest::aRememberedHolderMayHaveResumed()
     rememberWarning(locks, Rule::RenewalsStopped, "lock:report");
     QVERIFY(rememberedAdvice(locks).contains(u"force-release"));
     locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:report", 3000, 0), "worker", 100) }));
-    const QString advice = rememberedAdvice(locks);
-    QVERIFY2(advice.startsWith(u"The holder may be doing long work") && !advisesRelease(advice), qPrintable(advice));
+    QCOMPARE(rememberedAdvice(locks), QString());
+
+    // The renewal has ended the problem.
+    const ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+    QCOMPARE(report.problems.size(), 1U);
+    QVERIFY(report.problems.front().state() == ProblemState::Ended);
+    QVERIFY(report.problems.front().resolution == Resolution::Renewed);
 }
 
 void AdviceTest::rememberedDataIsNeverReleased()
