@@ -46,6 +46,10 @@ def call(port, *words):
         if not line:
             raise OSError("connection closed")
     except OSError:
+        if has("hangs-when-closed"):
+            with open(sys.argv[-1], "a") as hangs:
+                hangs.write(".")
+            threading.Event().wait()
         if not has("never-reconnects"):
             streams.pop(port, None)
         raise

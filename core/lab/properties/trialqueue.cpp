@@ -15,6 +15,9 @@ constexpr Milliseconds strategyTrialTtl { 250 };
 /// An undecided trial is repeated until its TTL would exceed this.
 constexpr Milliseconds longestTrialTtl { 8000 };
 constexpr int mostUntimedRepetitions = 2;
+/// An untimed trial that has run for this long is probably waiting for the timeout of an adapter that hangs.
+constexpr Milliseconds stalledTrialAge { 10'000 };
+constexpr qsizetype mostExcusedTrials = 4;
 
 Task<> warmUpAndRun(Trial& trial, Trial::Script script)
 {
@@ -47,6 +50,11 @@ void TrialQueue::advance()
         if (!job.run && hasRoomFor(job))
             start(job);
     }
+
+    // A trial makes room by stalling too, which no event reports.
+    const bool isAnyWaiting = std::ranges::any_of(m_jobs, [](const Job& job) { return !job.run; });
+    if (isAnyWaiting && !m_advance.isActive())
+        m_advance.start(stalledTrialAge / 10);
 }
 
 // Timed trials mostly sleep, so more of them run at once. The limits bound the number of processes and sockets.
@@ -59,7 +67,13 @@ bool TrialQueue::hasRoomFor(const Job& job) const
         limit /= 2;
 
     const auto isRival = [&job](const Job& other) { return other.run && other.isTimed() == job.isTimed(); };
-    return std::ranges::count_if(m_jobs, isRival) < limit;
+    const auto isStalledRival = [&isRival, now = steadyNow()](const Job& other) {
+        return isRival(other) && !other.isTimed() && now - other.startedAt >= stalledTrialAge;
+    };
+
+    // Otherwise the timeouts of an adapter that hangs after each fault would add up.
+    const qsizetype excused = std::min<qsizetype>(std::ranges::count_if(m_jobs, isStalledRival), mostExcusedTrials);
+    return std::ranges::count_if(m_jobs, isRival) - excused < limit;
 }
 
 Milliseconds TrialQueue::shortTtl(const Job& job) const
@@ -79,6 +93,7 @@ void TrialQueue::start(Job& job)
     Trial::Script script = job.order.trial.script;
     if (!job.order.isSurvey)
         script = [script](Trial& trial) { return warmUpAndRun(trial, script); };
+    job.startedAt = steadyNow();
     job.run = std::make_unique<Trial>(m_servers, m_profile, std::move(clients), 1 << job.repetitions);
     job.run->start(std::move(script), [this, &job](TrialOutcome outcome) { onEnd(job, std::move(outcome)); });
 }

@@ -33,6 +33,7 @@ private:
         int repetitions = 0;
         std::optional<TrialOutcome> suspicion; ///< a mistake that awaits confirmation
         std::unique_ptr<Trial> run; ///< null while the job waits
+        SteadyTime startedAt {}; ///< of `run`
 
         [[nodiscard]] bool isTimed() const { return order.trial.clients.contains(PlannedTrial::Ttl::Short); }
     };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/checkedlocks.h"
 
+#include <QTemporaryFile>
+
 using namespace lockscope;
 using namespace lockscope::checkedlocks;
 
@@ -13,6 +15,7 @@ private Q_SLOTS:
     void aKeyMayOutliveItsLease();
     void sideKeysAreNotTheLock();
     void anAdapterThatExitsIsRestarted();
+    void theTimeoutsOfAHangingAdapterOverlap();
 };
 
 void SoundLocksTest::peculiaritiesAreNoMistakes()
@@ -45,6 +48,19 @@ void SoundLocksTest::anAdapterThatExitsIsRestarted()
     QCOMPARE(untestedNames(checks),
         "renewal late_renewal interrupted_renewal renewal_error minority_down majority slow_quorum waiter long_wait "
         "threads");
+}
+
+void SoundLocksTest::theTimeoutsOfAHangingAdapterOverlap()
+{
+    QTemporaryFile hangs; // gets one byte for each process that hangs
+    QVERIFY(hangs.open());
+    StressConfig config = quirkyConfig(QStringLiteral("hangs-when-closed"), 1);
+    config.adapter.append(hangs.fileName());
+    config.timeout = std::chrono::minutes(10);
+
+    CheckRunner runner(config, CheckDepth::All);
+    runner.survey([&runner](const LockSurvey&) { runner.check([](const QList<LockCheck>&) {}); });
+    QTRY_VERIFY_WITH_TIMEOUT(hangs.size() >= 4, 120'000);
 }
 
 QTEST_GUILESS_MAIN(SoundLocksTest)
