@@ -188,6 +188,8 @@ void SharedServerTest::exhaustedSemaphoresAreReportedAndClaimsAreKept()
     TracedApplication signUp(fixture.server->port());
     subscriber.run({ "SUBSCRIBE", "redisson_sc:{uploads}", "redisson_sc:{downloads}" });
     const auto all = fixture.cli.start(QStringLiteral("diagnose --yes --json --duration 24s").split(u' '));
+    // With one data folder, the first diagnosis would report what the second one has stored about its key.
+    fixture.cli.setEnvironment(QStringLiteral("XDG_DATA_HOME"), fixture.cli.path(QStringLiteral("other-data")));
     const auto names = fixture.cli.start(QStringLiteral("diagnose name:7 --yes --json --duration 24s").split(u' '));
     int user = 100;
     const CliResult result = finishWhile(*all, [&] {
