@@ -151,11 +151,11 @@ void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEven
 
 void EndedProblems::forgetBefore(qint64 ms)
 {
-    for (auto ended = m_ended.begin(); ended != m_ended.end();) {
-        const bool isOld = ended->problem.endedAtMs < ms;
-        m_holds -= isOld ? ended->keys.size() : 0;
-        ended = isOld ? m_ended.erase(ended) : std::next(ended);
-    }
+    m_ended.removeIf([this, ms](const auto& entry) {
+        const bool isOld = entry.value().problem.endedAtMs < ms;
+        m_holds -= isOld ? entry.value().keys.size() : 0;
+        return isOld;
+    });
     m_isCapped = m_isCapped && m_holds >= mostHolds;
     if (m_expiredParts.size() >= mostHolds)
         m_expiredParts.removeIf([ms](const auto& part) { return part.value().second < ms; });

@@ -166,11 +166,11 @@ void ProblemSelection::selectExpiries(const Problem& streak, std::vector<LockInc
 void ProblemSelection::forgetUnselected(SteadyTime before)
 {
     std::erase_if(m_losses, [before](const LockIncident& loss) { return loss.seen.now < before; });
-    for (auto group = m_expiries.begin(); group != m_expiries.end();) {
-        for (; group->size() > keptExpiriesOfGroup && group->front().incident.seen.now < before; --m_expiryCount)
-            group->pop_front();
-        group = group->empty() ? m_expiries.erase(group) : std::next(group);
+    for (auto& group : m_expiries) {
+        for (; group.size() > keptExpiriesOfGroup && group.front().incident.seen.now < before; --m_expiryCount)
+            group.pop_front();
     }
+    m_expiries.removeIf([](const auto& entry) { return entry.value().empty(); });
 }
 
 std::vector<LockIncident> ProblemSelection::select(const ProblemReport& report, const LockMirror& locks)

@@ -3,6 +3,7 @@
 #include "audit/auditwindow.h"
 #include "board/boardfigure.h"
 #include "common/widgets/badge.h"
+#include "common/widgets/messagestrip.h"
 #include "families/familyfilewatcher.h"
 #include "incidents/incidentstory.h"
 #include "locktable/filterbar.h"
@@ -139,10 +140,10 @@ void MonitorTest::aProblemWithoutALineIsNamed()
     pointAt(*m_tab->view(), cellCenter(*m_tab->view(), 0));
     m_poller->startWaiter();
     m_importer->startWaiter();
-    const auto* panel = m_tab->findChild<ProblemPanel*>();
-    QTRY_VERIFY2_WITH_TIMEOUT(allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)), patience);
+    const auto* banner = m_tab->view()->findChild<MessageStrip*>(u"withheldProblems"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*banner).contains(u"lock:"), qPrintable(allText(*banner)), patience);
     pointAway(*m_tab->view());
-    QTRY_VERIFY2_WITH_TIMEOUT(!allText(*panel).contains(u": lock:"), qPrintable(allText(*panel)), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(banner->isHidden(), patience);
 }
 
 void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
