@@ -518,7 +518,9 @@ void ProblemPanelTest::aBatchNeedsItsConfirmation()
     release(ProblemKind::Abandoned);
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     QCOMPARE(dialog()->review().count(), stagedChunks);
-    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*dialog()).contains(u"Recommendation: release only if"), incidentPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        visibleText(*dialog()).contains(u"Recommendation: release only the locks whose holders have stopped."),
+        incidentPatience);
     auto* reason = dialog()->findChild<QLineEdit*>();
     reason->selectAll();
     QTest::keyClicks(reason, u"importer crashed"_s);
