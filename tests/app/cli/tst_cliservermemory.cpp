@@ -11,6 +11,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+#include <cstdlib>
+
 using namespace lockscope;
 using namespace Qt::StringLiterals;
 
@@ -68,19 +70,19 @@ public:
     /// Lets a lock expire during a diagnosis, which stores a lead about it.
     [[nodiscard]] bool diagnoseAnExpiry()
     {
-        const auto diagnosis = cli.start(u"diagnose --no-trace --duration 60s"_s.split(u' '));
-        const auto expiries = [this] { return ask({ "INFO", "stats" }); };
-        const bool isWatching = QTest::qWaitFor(
-            [this] {
-                return ask({ "CLIENT", "LIST" }).contains("psubscribe");
-            },
-            60'000);
+        const auto diagnosis = cli.start(u"diagnose --no-trace --duration 120s"_s.split(u' '));
+        const bool isWatching = waitForRise("cmdstat_dbsize:calls=", 3);
         ask({ "SET", "lock:invoice", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799", "NX", "PX", "3000" });
-        const bool hasExpired = QTest::qWaitFor([&] { return !expiries().contains("expired_keys:0\r"); }, 60'000);
-        // This command outlasts the delivery of the expiry to the diagnosis.
-        std::ignore = run(u"wait lock:invoice"_s);
+        const bool hasExpired = waitForRise("expired_keys:", 1);
+
+        // The watch's next periodic commands follow the delivery of the expiry.
+        const bool isDelivered = waitForRise("cmdstat_dbsize:calls=", 2);
         diagnosis->terminate();
-        return isWatching && hasExpired && CliFixture::finish(*diagnosis).out.contains("lock:invoice");
+        const CliResult result = CliFixture::finish(*diagnosis);
+        const bool isReported = isWatching && hasExpired && isDelivered && result.out.contains("lock:invoice");
+        if (!isReported)
+            qWarning() << isWatching << hasExpired << isDelivered << result.out << result.err;
+        return isReported;
     }
     [[nodiscard]] bool record(const QString& options = {})
     {
@@ -105,6 +107,18 @@ public:
     GroupFixture servers { 2, { .tcp = true, .arguments = {} } };
 
 private:
+    /// Waits until the counter of INFO that follows `label` has grown by `rise`.
+    [[nodiscard]] bool waitForRise(const QByteArray& label, int rise)
+    {
+        const auto counter = [this, &label] {
+            const QByteArray info = ask({ "INFO", "all" });
+            const qsizetype at = info.indexOf(label);
+            return at < 0 ? 0 : std::strtoll(info.constData() + at + label.size(), nullptr, 10);
+        };
+        const qint64 wanted = counter() + rise;
+        return QTest::qWaitFor([&] { return counter() >= wanted; }, 60'000);
+    }
+
     TcpProxy m_port { servers.server(0).socketPath() };
     int m_target = 0;
     std::unique_ptr<QProcess> m_recorder;

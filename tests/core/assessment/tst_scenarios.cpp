@@ -271,7 +271,9 @@ QSet<QString> currentWarnings(const ProblemReport& report, bool onlyEntries = fa
 
 QByteArray warningsText(const QSet<QString>& one, const QSet<QString>& other)
 {
-    return QStringLiteral("[%1] and [%2]").arg(one.values().join(u';'), other.values().join(u';')).toUtf8();
+    const QStringList first(one.cbegin(), one.cend());
+    const QStringList second(other.cbegin(), other.cend());
+    return QStringLiteral("[%1] and [%2]").arg(first.join(u';'), second.join(u';')).toUtf8();
 }
 
 /// The number of incidents that are open for the problem.
