@@ -208,10 +208,10 @@ void JobRecordsTest::aListReadsNoJobRecord()
 /// Queues of Bull that take about 200 commands each.
 void JobRecordsTest::leaveLongQueues(int count)
 {
-    m_cli->ask({ "EVAL",
-        "for q = 1, ARGV[2] do local p = 'bull:q' .. q .. ':' redis.call('SET', p .. 'id', 200) for j = 1, 100 do "
-        "redis.call('ZADD', p .. 'failed', ARGV[1], j) redis.call('ZADD', p .. 'completed', ARGV[1], 100 + j) end end",
-        "0", epochMsAgo(1), QByteArray::number(count) });
+    const QByteArray script = "for q = 1, ARGV[2] do local p = 'bull:q' .. q .. ':' redis.call('SET', p .. 'id', 200) "
+                              "for j = 1, 100 do redis.call('ZADD', p .. 'failed', ARGV[1], j) "
+                              "redis.call('ZADD', p .. 'completed', ARGV[1], 100 + j) end end";
+    m_cli->ask({ "EVAL", script, "0", epochMsAgo(1), QByteArray::number(count) });
 }
 
 void JobRecordsTest::theReadsAreCapped()
