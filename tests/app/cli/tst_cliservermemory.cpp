@@ -420,7 +420,7 @@ void CliServerMemoryTest::aRecordedShortenedTtlIsNoLead()
 
     QStringList leads;
     for (const QJsonArray groups = one.run(u"diagnose --no-trace --duration 1s --json"_s).json()[u"groups"].toArray();
-         const QJsonValue group : groups) {
+         const QJsonValue& group : groups) {
         if (group[u"result"].toString() == u"unverified")
             leads += group[u"pattern"].toString();
     }
