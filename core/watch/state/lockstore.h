@@ -64,7 +64,7 @@ public:
     /// For a walk over all records that will be there soon: each lies somewhere else in memory.
     [[gnu::always_inline]] void prefetch(quint32 index) const
     {
-        if (index < m_slotCount)
+        if (index < m_slotCount && slot(index).m_node.data() != nullptr) // a free slot has no record
             bringNear(slot(index).m_node.data(), sizeof(SharedLock::Node));
     }
 
