@@ -581,7 +581,8 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.serverVersion = facts.version;
     status.serverRole = facts.role;
     status.identity = { {}, facts.runId, facts.replicationId, facts.formerReplicationId };
-    status.errors = { facts.uptimeSeconds, facts.errorReplies, facts.scripts + facts.evictedScripts };
+    status.errors
+        = { facts.uptimeSeconds, facts.errorReplies, facts.scripts + facts.evictedScripts, facts.evictedKeys };
     status.clockOffset = m_verifier.queue().serverClock().offset();
     status.roundTrip = m_roundTrip;
     status.fingerprints = m_served.fingerprints;

@@ -103,6 +103,7 @@ struct ErrorCounts {
     qint64 uptimeSeconds = -1; ///< identifies the sample; -1: there is none
     QMap<QByteArray, qint64> byCode {}; ///< since the server started, for the codes that make lock commands fail
     qint64 scripts = -1; ///< that the server has cached or evicted; -1: unknown
+    qint64 evictedKeys = -1; ///< since the server started; -1: unknown
 };
 
 /// What is told of one server, and of several as their sum.
