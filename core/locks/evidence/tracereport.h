@@ -10,13 +10,16 @@
 #include <QList>
 #include <QStringList>
 
+#include <memory>
 #include <optional>
 
 namespace lockscope {
 
 // The result of a MONITOR trace. All types are values and may cross threads. They contain lock keys and client
-// identities, but no tokens and no other command arguments. Timestamps are milliseconds since the epoch: by the local
+// identities, but no tokens and no application values. Timestamps are milliseconds since the epoch: by the local
 // clock for a live trace, and by the server's clock for a saved capture.
+
+class TraceActivity;
 
 enum class TraceCertainty : quint8 { Observed, Probable };
 enum class TraceSeverity : quint8 { Info, Warning, Critical };
@@ -260,6 +263,7 @@ struct TraceReport {
     QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
     QList<UnmatchedDeletes> unmatchedDeletes; ///< of at most 100 groups on each server
     LockStory story; ///< of TraceScope::key or TraceScope::query; only in the final report
+    std::shared_ptr<const TraceActivity> activity {}; ///< see keyActivityOf(); may be null
     QStringList notes; ///< translated limitations of this result
     Coverage coverage; ///< includes the reason for `stop`
 
