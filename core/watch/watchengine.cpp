@@ -256,7 +256,7 @@ void WatchEngine::Private::handleFailure()
 /// A single listing is done when every node has been read or cannot be.
 void WatchEngine::Private::concludeListing()
 {
-    if (isConcluded || !q->isSettled() || !isIdle() || lookAtMinorities())
+    if (isConcluded || !places.isSettled() || !isIdle() || lookAtMinorities())
         return;
     isConcluded = true;
     Q_EMIT q->passCompleted();
@@ -381,7 +381,11 @@ SharedLock WatchEngine::find(qint32 database, const QByteArray& key)
     return record;
 }
 
-bool WatchEngine::isSettled() const { return d->places.isSettled(); }
+bool WatchEngine::isSettled() const
+{
+    // After the last scan, a single listing may still follow a key to another node.
+    return d->places.isSettled() && (d->options.follow || d->isConcluded);
+}
 
 const WatchStatus& WatchEngine::status()
 {

@@ -2,6 +2,7 @@
 #include "support/clusterfixture.h"
 #include "support/testsupport.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 
 using namespace lockscope;
@@ -15,6 +16,7 @@ private Q_SLOTS:
     void whatIsReleasedOnItsWayIsGone();
     void aSlotMovesToAnEmptyMaster();
     void aRedirectWaitsForASlowOwner();
+    void aListingIsNotSettledWhileItFollowsAKey();
     void aFailoverIsFollowed();
     void whatNobodyServesIsNotKnown();
     void aLockOfAForgottenNodeEnds();
@@ -205,6 +207,28 @@ void ClusterWatchTest::aRedirectWaitsForASlowOwner()
     QVERIFY(snapshot.status.completeness.complete);
     QCOMPARE(snapshot.locks.size(), size_t(1));
     QCOMPARE(snapshot.locks.front()->key, key);
+}
+
+void ClusterWatchTest::aListingIsNotSettledWhileItFollowsAKey()
+{
+    ClusterFixture fixture(3, false);
+    GroupFixture& servers = fixture.servers();
+    QVERIFY(fixture.waitUntilOk());
+    const QByteArray key = fixture.keyOn(2, "lock:");
+    fixture.set(2, key, "t");
+    fixture.beginMove(clusterSlotOf(key), 2, 1);
+    fixture.moveKeys(clusterSlotOf(key), 2, 1);
+
+    WatchOptions options = WatchFixture::allKeys();
+    options.follow = false;
+    for (int listing = 0; listing < 20; ++listing) {
+        servers.watch({ fixture.spec() }, options);
+        // A snapshot can be requested after any event, so this does not sleep between the checks.
+        const QDeadlineTimer limit(patience);
+        while (!servers.engine().isSettled() && !limit.hasExpired())
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        QCOMPARE(servers.engine().snapshot().locks.size(), size_t(1));
+    }
 }
 
 void ClusterWatchTest::aFailoverIsFollowed()
