@@ -385,7 +385,6 @@ void EngineWorker::onWatchStatus()
     const WatchStatus& status = m_watch->status();
     m_operations->setDatabases(status.databases);
     if (status.link == LinkState::Ready) {
-        m_watchWasReady = true;
         // Whoever looks on may want to act after an hour, and at once. Not before the watch has shown that we are let
         // in.
         if (m_options.hasWindow)
@@ -412,7 +411,7 @@ std::optional<Error> EngineWorker::snapshotObstacle() const
         return m_watchFailure;
     // Somebody who was never there is no short interruption: waiting would only delay the message.
     const WatchStatus& status = m_watch->status();
-    return !m_watchWasReady && status.link == LinkState::Lost ? status.error : std::nullopt;
+    return !status.wasReady && status.link == LinkState::Lost ? status.error : std::nullopt;
 }
 
 void EngineWorker::completeSnapshot(Completion<LockSnapshot> completion)

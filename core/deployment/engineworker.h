@@ -132,7 +132,6 @@ private:
     std::optional<LockDelta> m_taken; // from the watch; waits for the audit log
     std::optional<std::vector<SharedLock>> m_allTaken; // by tellAll(), together with m_taken
     bool m_isAllOwed = false; // tellAll() was called while m_taken was waiting
-    bool m_watchWasReady = false;
     bool m_flagsAsked = false;
 };
 

@@ -43,8 +43,6 @@ constexpr auto overloadDelay = 500ms;
 /// A single look outlives so many links that the server has closed: at most two for each command that a proxy answers
 /// so.
 constexpr int mostLinksOfALook = 12;
-/// A watch uses more commands, and reports its link as lost only after this many.
-constexpr int mostLinksOfAStartingWatch = 3 * mostLinksOfALook;
 /// Whoever empties databases all day must not keep us looking all day.
 constexpr auto flushInterval = 1s;
 
@@ -203,6 +201,7 @@ void NodeWatcher::connectJobs()
 void NodeWatcher::handleReady()
 {
     m_link = LinkState::Ready;
+    m_wasReady = true;
     m_linkError.reset();
     m_readError.reset();
     m_permissionError.reset();
@@ -313,10 +312,7 @@ void NodeWatcher::handleLinkLost(const Error& error)
         giveUp(error);
         return;
     }
-    // Such a link is ready too briefly for consumers to notice, so they would take Lost for an unreachable server.
-    const bool isStarting
-        = m_options.follow && isCutOff && !m_gap.wasEverWhole() && ++m_cutLinks < mostLinksOfAStartingWatch;
-    if (!m_options.follow || isStarting)
+    if (!m_options.follow)
         m_link = LinkState::Connecting; // the look has not begun yet
     m_roleCheck.end();
     if (wasReady)
@@ -555,6 +551,7 @@ void NodeWatcher::handlePassFailed(const Error& error)
 void NodeWatcher::fillStatus(WatchStatus& status) const
 {
     status.link = m_link;
+    status.wasReady = m_wasReady;
     status.error = m_linkError ? m_linkError : m_readError;
     m_feed.fillStatus(status);
     // Nothing is heard before the way is chosen, nor without a link, nor until the subscription stands.

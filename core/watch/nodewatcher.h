@@ -140,6 +140,7 @@ private:
     qint64 m_keyCount = -1;
     std::optional<SteadyTime::duration> m_roundTrip; ///< of the latest pulse
     QByteArray m_sought; ///< lookFor()
+    bool m_wasReady = false;
     int m_cutLinks = 0; ///< that the server has closed while a command was awaited
     int m_pulses = 0;
     int m_rarity = 1; ///< so many times rarer than a single database this one is looked at

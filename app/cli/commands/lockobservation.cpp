@@ -62,7 +62,7 @@ void TimingWatch::pull()
             busiest = lock;
     }
 
-    m_wasConnected = m_wasConnected || delta->status.link == LinkState::Ready;
+    m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;
     if (!m_wasConnected && delta->status.link == LinkState::Lost && !m_failure)
         m_failure = delta->status.error;
 }

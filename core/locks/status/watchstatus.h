@@ -109,6 +109,7 @@ struct ErrorCounts {
 /// What is told of one server, and of several as their sum.
 struct ServerStatus {
     LinkState link = LinkState::Connecting;
+    bool wasReady = false; ///< the link has been Ready, if too briefly for any status to show it
     ServerIdentity identity; ///< of one server, as of its latest INFO reply; `node` is not set
     std::optional<Error> error; ///< why the link is down, why it cannot tell at present, or what is forbidden there
     /// What the server says of itself that an operator must know although it answers: that it is no whole server, or

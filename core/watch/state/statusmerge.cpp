@@ -169,6 +169,7 @@ WatchStatus sumOf(const QList<WatchStatus>& parts)
     for (const WatchStatus& part : parts) {
         if (part.link == sum.link)
             present.append(part);
+        sum.wasReady = sum.wasReady || part.wasReady;
         addCompleteness(sum.completeness, part.completeness);
         addServer(sum, part);
         addScan(sum.scan, part.scan);
