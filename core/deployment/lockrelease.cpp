@@ -237,11 +237,16 @@ bool LockRelease::mayTryAgain() const
 {
     if (m_step != Step::Done || m_isFollowing || m_isHandingBack)
         return false;
-    const QList<ForceReleaseResult> results = m_review.results();
-    return std::any_of(results.begin(), results.end(), [](const ForceReleaseResult& result) {
+
+    const auto isLeft = [](const ForceReleaseResult& result) {
         const bool isGone = result.afterwards && !result.afterwards->exists;
         return !isAchieved(result.outcome) && !isGone;
-    });
+    };
+    for (qsizetype i = 0; i < m_review.count(); ++i) {
+        if (std::ranges::any_of(m_review.at(i).results(), isLeft))
+            return true;
+    }
+    return false;
 }
 
 void LockRelease::confirm(const Order& order)

@@ -48,10 +48,12 @@ void ReleaseCandidate::setResults(const QList<ForceReleaseResult>& results)
 
 QList<ForceReleaseResult> ReleaseCandidate::results() const
 {
-    QList<ForceReleaseResult> all = holderResults;
-    for (ForceReleaseResult& one : all) {
-        if (result && one.target.key == result->target.key && one.target.expectedToken == result->target.expectedToken)
-            one = *result;
+    QList<ForceReleaseResult> all;
+    all.reserve(holderResults.size());
+    for (const ForceReleaseResult& one : holderResults) {
+        const bool isUpdated = result && one.target.key == result->target.key
+            && one.target.expectedToken == result->target.expectedToken;
+        all.append(isUpdated ? *result : one);
     }
     return all;
 }

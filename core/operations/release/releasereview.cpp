@@ -385,7 +385,13 @@ void ReleaseReview::setNext(const QList<NextHolder>& next)
 
 QList<ForceReleaseResult> ReleaseReview::results() const
 {
+    // Results are large, and the window asks for those of a whole batch after each change.
+    qsizetype total = 0;
+    for (const ReleaseCandidate& candidate : m_candidates)
+        total += candidate.holderResults.size();
+
     QList<ForceReleaseResult> results;
+    results.reserve(total);
     for (const ReleaseCandidate& candidate : m_candidates)
         results += candidate.results();
     return results;
