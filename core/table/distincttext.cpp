@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/distincttext.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <numeric>
+#include <optional>
 
 namespace lockscope {
 
@@ -48,6 +51,27 @@ QString withKeptCharacters(const QString& text, const std::vector<qsizetype>& im
             shown += u'\u2026';
     }
     return shown;
+}
+
+/// Shortens `IP:PORT` at one end, because a gap among numbers and dots is unreadable. Empty for other texts.
+std::optional<QString> shortenedAddress(
+    const QString& text, const QList<qsizetype>& positions, const std::function<bool(const QString&)>& fits)
+{
+    static const QRegularExpression address(QStringLiteral(R"(^\d+(\.\d+){3}:\d+$)"));
+    if (!address.match(text).hasMatch())
+        return {};
+
+    const qsizetype colon = text.indexOf(u':');
+    const bool needsPort = std::ranges::any_of(
+        positions, [&](qsizetype position) { return position > colon && position < text.size(); });
+    if (const QString host = text.first(colon + 1) + u'\u2026'; !needsPort && fits(host))
+        return host;
+
+    for (qsizetype dot = text.indexOf(u'.'); dot >= 0; dot = text.indexOf(u'.', dot + 1)) {
+        if (const QString end = u'\u2026' + text.sliced(dot + 1); fits(end))
+            return end;
+    }
+    return {};
 }
 
 } // namespace
@@ -100,6 +124,9 @@ QString shortenedHolder(
     }
     if (fits(text + ellipsis))
         return text + ellipsis;
+
+    if (const std::optional<QString> address = shortenedAddress(text, positions, fits))
+        return *address;
 
     // Several gaps in a name of a few characters leave nothing to read.
     QList<qsizetype> inName = positions;

@@ -19,6 +19,8 @@ namespace {
 
 constexpr auto shortestGhostHold = std::chrono::seconds(2);
 constexpr size_t ghostLimit = 1000;
+// In this order, expired locks gather at one end, where they would hide the locks that expire next.
+constexpr size_t ghostLimitByTtl = 5;
 // Placing more than these would keep the thread too long.
 constexpr size_t touchedLimit = 10'000;
 
@@ -129,7 +131,8 @@ void LockView::rest(LockId id)
 {
     m_flags[id.slot] |= Resting;
     m_resting.push_back(id);
-    if (m_resting.size() > ghostLimit) {
+    const bool isSortedByTtl = m_order.order().sort().column == LockColumn::Remaining;
+    while (m_resting.size() > (isSortedByTtl ? ghostLimitByTtl : ghostLimit)) {
         letGo(m_resting.front());
         m_resting.pop_front();
     }

@@ -302,8 +302,8 @@ void LockTableView::Private::structureChanged()
     currentMayHaveChanged();
     if (!visibleTimer.isActive())
         visibleTimer.start();
-    if (model->rowCount() == 0)
-        q->viewport()->update();
+    // Qt lays the rows out later. Until then, a tick would paint two columns of the new order into the old rows.
+    q->viewport()->update();
 }
 
 void LockTableView::Private::keepScrolled()

@@ -27,6 +27,7 @@ WithheldProblems::WithheldProblems(const ProblemList& problems, QAbstractScrollA
 {
     m_message->setObjectName(QStringLiteral("withheldProblems"));
     locks.viewport()->installEventFilter(this);
+    locks.installEventFilter(this); // for the keyboard
     connect(&problems, &ProblemList::refreshed, this, [this, list = &problems] { refresh(*list); });
 }
 
@@ -34,7 +35,7 @@ bool WithheldProblems::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::MouseMove)
         m_pointerY = static_cast<QMouseEvent*>(event)->position().toPoint().y();
-    else if (event->type() == QEvent::Leave)
+    else if (event->type() == QEvent::Leave || event->type() == QEvent::KeyPress)
         m_pointerY = -1;
     else if (event->type() == QEvent::Resize && !m_message->isHidden())
         place();
@@ -56,8 +57,10 @@ void WithheldProblems::refresh(const ProblemList& problems)
         lines += tr("and %L1 more").arg(withheld.size() - lines.size());
 
     m_isAtTop = m_pointerY > m_locks.viewport()->height() / 2;
-    m_message->showMessage(urgencyTone(withheld.constFirst().urgency),
-        tr("New problems: %L1. Move the pointer off the list to select them.").arg(withheld.size()), lines.join(u'\n'));
+    // The keyboard holds the rows too, but only for a few seconds.
+    const QString title = m_pointerY < 0 ? tr("New problems: %L1")
+                                         : tr("New problems: %L1. Move the pointer off the list to select them.");
+    m_message->showMessage(urgencyTone(withheld.constFirst().urgency), title.arg(withheld.size()), lines.join(u'\n'));
     place();
 }
 

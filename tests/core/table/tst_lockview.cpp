@@ -60,6 +60,7 @@ private Q_SLOTS:
     void endedLockStaysAsGhost();
     void ghostsRestForAWhile();
     void briefLocksLeaveNoGhost();
+    void expiredLocksDoNotHideTheNextToExpire();
     void ghostsAreBounded();
     void ghostsSayHowTheyEnded();
     void cuesTellWhatHappened();
@@ -186,6 +187,28 @@ void TestLockView::ghostsRestForAWhile()
     QCOMPARE(view.recordAt(1)->key, "next");
 }
 
+void TestLockView::expiredLocksDoNotHideTheNextToExpire()
+{
+    LockView view;
+    view.setGhostTime(3s);
+    LockDelta all;
+    LockDelta ends;
+    for (quint32 i = 0; i < 100; ++i) {
+        all.changed.emplace_back(lock(i, "k" + QByteArray::number(i), 1ms * i));
+        if (i < 90)
+            ends.removed.push_back({ i, 1 });
+    }
+    view.absorb(std::move(all), start);
+    view.carryOut(view.plan(start));
+    rearrange(view, {}, { LockColumn::Remaining, Qt::AscendingOrder }, start);
+
+    view.absorb(std::move(ends), start + 90ms);
+    view.carryOut(view.plan(start + 90ms));
+
+    QCOMPARE(view.rowOf({ 90, 1 }), 5);
+    QVERIFY(view.isGhost(0));
+}
+
 void TestLockView::briefLocksLeaveNoGhost()
 {
     LockView view;
@@ -209,6 +232,7 @@ void TestLockView::briefLocksLeaveNoGhost()
 void TestLockView::ghostsAreBounded()
 {
     LockView view;
+    rearrange(view, {}, { LockColumn::Key, Qt::AscendingOrder }, start);
     view.setGhostTime(1h);
     LockDelta all;
     LockDelta ends;

@@ -470,6 +470,7 @@ void LockListTest::newProblemsAreInSightUnderARestingPointer()
     QTRY_VERIFY2_WITH_TIMEOUT(message->text().contains(u"New problems: 3"), qPrintable(message->text()), listPatience);
     for (const auto* key : { u"mail:lock", u"report:lock", u"backup:lock" })
         QVERIFY2(visibleText(*message).contains(QStringView(key)), qPrintable(visibleText(*message)));
+    QVERIFY(message->text().contains(u"Move the pointer"));
     QVERIFY(!message->geometry().contains(ui.view->viewport()->mapTo(ui.view, pointer)));
     for (auto place = before.cbegin(); place != before.cend(); ++place)
         QCOMPARE(ui.places().value(place.key()), place.value());
@@ -517,6 +518,13 @@ void LockListTest::holdersAreReadableBesideTheDetails()
     QCOMPARE(shortened(24), u"mailer · web-12:4123 …"_s);
     QCOMPARE(shortened(12), u"mailer …"_s);
     QCOMPARE(shortened(6), u"mailer"_s);
+
+    const QString address = u"10.240.72.24:40331"_s;
+    const auto fits = [](const QString& text) { return text.size() <= 14; };
+    const auto beside
+        = [&](const QString& other) { return shortenedHolder(address, differingPositions(address, { other }), fits); };
+    QCOMPARE(beside(u"10.241.72.24:40331"_s), u"10.240.72.24:…"_s);
+    QCOMPARE(beside(u"10.240.72.24:40332"_s), u"…72.24:40331"_s);
 }
 
 void LockListTest::aHolderHasARateAndATimeline()
