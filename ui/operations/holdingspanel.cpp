@@ -103,7 +103,12 @@ void HoldingsPanel::build()
     m_list->header()->setSectionResizeMode(FenceColumn, QHeaderView::ResizeToContents);
     makePlaceholder(m_empty);
     auto* buttons = addParts(new QHBoxLayout, { boxStretch(), m_forget, m_releaseAll });
-    addParts(new QVBoxLayout(this), { { m_empty, 1 }, { m_list, 1 }, buttons, m_grant });
+    auto* locks = addParts(new QVBoxLayout, { { m_empty, 1 }, { m_list, 1 }, buttons });
+
+    // Side by side, because the panel takes its height from the lock list.
+    auto* columns = new QHBoxLayout(this);
+    columns->addLayout(locks, 1);
+    columns->addWidget(m_grant, 1, Qt::AlignTop);
 }
 
 void HoldingsPanel::setShowsDetails(bool showsDetails)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/grantpanel.h"
 #include "operations/heldlocks.h"
 #include "operations/holdingspanel.h"
 
@@ -205,6 +206,7 @@ void HeldLocksTest::thePanelListsThemAll()
     const quint64 second = take("b", 60s, false);
     QCOMPARE(list->topLevelItemCount(), 2);
     QCOMPARE(list->currentItem()->text(0), QStringLiteral("b"));
+    QTRY_VERIFY(panel.findChild<GrantPanel*>()->x() > list->geometry().right()); // the lock list keeps its height
     QVERIFY(list->topLevelItem(1)->text(1).contains(QStringLiteral("renewed")));
     QCOMPARE(list->topLevelItem(0)->text(2), QStringLiteral("43"));
     m_locks->release(second);
