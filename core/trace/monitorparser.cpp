@@ -45,6 +45,7 @@ MonitorParser::MonitorParser(
     , m_arena(monitorArenaBytes)
 {
     m_arguments.reserve(mostArguments);
+    m_sizes.reserve(mostArguments);
 }
 
 void MonitorParser::feed(QByteArrayView bytes)
@@ -158,11 +159,13 @@ bool MonitorParser::parseHeader()
 void MonitorParser::beginArgument()
 {
     m_argumentBegin = m_arenaSize;
+    m_argumentSize = 0;
     m_state = State::Argument;
 }
 
 void MonitorParser::append(const char* bytes, size_t size)
 {
+    m_argumentSize += size;
     const size_t longest = m_mayAnnounce && m_arguments.size() == 1 ? Announcement::mostMessageBytes : longestArgument;
     size = std::min({ size, longest + 1 - (m_arenaSize - m_argumentBegin), m_arena.size() - m_arenaSize });
     std::memcpy(m_arena.data() + m_arenaSize, bytes, size);
@@ -211,14 +214,28 @@ void MonitorParser::endArgument()
     const bool isFull = m_arenaSize == m_arena.size() || m_arguments.size() == mostArguments;
     if (!std::exchange(m_hasVerb, true)) {
         m_line.verb = monitorVerbOf(argument);
+        m_line.name = argument;
         m_mayAnnounce = argument == "PUBLISH"; // as Lockscope spells it
     } else if (!isFull) {
         m_mayAnnounce = m_mayAnnounce && m_arguments.empty() && argument == announcementChannel;
         m_arguments.push_back(argument);
+        m_sizes.push_back(m_argumentSize);
+    } else {
+        m_line.isCut = true;
     }
     m_lastDiscarded = '"';
     const bool hasEnough = needsNoArguments(m_line.verb) || (needsOnlyKey(m_line.verb) && !m_arguments.empty());
-    m_state = isFull || (hasEnough && !m_mayAnnounce) ? State::Discarding : State::Between;
+    if (hasEnough && !m_mayAnnounce && !m_neededArguments)
+        m_neededArguments = m_arguments.size();
+    m_state = isFull || (m_neededArguments && !wantsMoreWords()) ? State::Discarding : State::Between;
+}
+
+bool MonitorParser::wantsMoreWords()
+{
+    if (!m_wordFilter || (needsNoArguments(m_line.verb) && m_line.verb != MonitorVerb::Other))
+        return false;
+    m_line.words = m_arguments;
+    return m_arguments.size() != 1 || m_wordFilter(m_line);
 }
 
 MonitorParser::Cursor MonitorParser::readBetween(Cursor at)
@@ -238,8 +255,10 @@ MonitorParser::Cursor MonitorParser::skipLine(Cursor at, Cursor end)
     Cursor visibleEnd = lineEnd ? lineEnd : end;
     while (visibleEnd != at && (visibleEnd[-1] == '\r' || visibleEnd[-1] == ' '))
         --visibleEnd;
-    if (visibleEnd != at)
+    if (visibleEnd != at) {
         m_lastDiscarded = visibleEnd[-1];
+        m_line.isCut = true;
+    }
     if (!lineEnd)
         return end;
     endLine(m_state == State::Discarding && m_lastDiscarded == '"');
@@ -248,7 +267,9 @@ MonitorParser::Cursor MonitorParser::skipLine(Cursor at, Cursor end)
 
 void MonitorParser::endLine(bool isValid)
 {
-    m_line.arguments = m_arguments;
+    m_line.words = m_arguments;
+    m_line.sizes = m_sizes;
+    m_line.arguments = m_line.words.first(m_neededArguments.value_or(m_arguments.size()));
     if (isValid)
         m_onLine(m_line);
     else
@@ -257,6 +278,9 @@ void MonitorParser::endLine(bool isValid)
     m_headerSize = 0;
     m_arenaSize = 0;
     m_arguments.clear();
+    m_sizes.clear();
+    m_neededArguments.reset();
+    m_line.isCut = false;
     m_hasVerb = false;
 }
 

@@ -6,6 +6,7 @@
 #include "families/libraryhabits.h"
 #include "families/model/tokenshape.h"
 #include "locks/announcement.h"
+#include "trace/commands/commandrecorder.h"
 
 #include <QCoreApplication>
 
@@ -110,9 +111,13 @@ NodeTrace::NodeTrace(QString name, const TraceScope& scope, const FamilyRegistry
           [this](const MonitorLine& line) { onLine(line); }, [this](const MonitorLine* line) { onMalformed(line); })
     , m_keys(scope, registry)
     , m_loops(scope.namedKey())
+    , m_commands(std::make_unique<CommandRecorder>(scope, m_keys, m_loops))
     , m_hasLongKeys(scope.key && size_t(scope.key->size()) > MonitorParser::longestArgument)
 {
+    m_parser.setWordFilter([this](const MonitorLine& line) { return m_commands->needsAllWords(line); });
 }
+
+NodeTrace::~NodeTrace() = default;
 
 void NodeTrace::feed(QByteArrayView bytes)
 {
@@ -124,6 +129,7 @@ bool NodeTrace::finish()
 {
     const bool isWhole = m_parser.finish();
     m_reader.endScript();
+    m_commands->endScript();
     return isWhole;
 }
 
@@ -156,7 +162,17 @@ void NodeTrace::onLine(const MonitorLine& line)
     if (line.arguments.size() == 2 && line.arguments[0] == announcementChannel)
         onAnnouncement(line.arguments[1]);
     m_reader.read(line);
+    m_commands->end(line);
     m_keys.limitMemory(m_nowUs);
+}
+
+void NodeTrace::onCommand(const MonitorLine& line, const PeerRef& peer)
+{
+    if (line.client.empty())
+        m_commands->addStep(line);
+    else
+        m_commands->begin(line, peer);
+    m_loops.take(line, peer);
 }
 
 void NodeTrace::onAnnouncement(std::string_view message)
@@ -354,7 +370,9 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
     using enum LockEffect::Kind;
     const qint64 bytesBefore = key.approximateBytes();
     const qint64 failuresBefore = key.trace.waits().failedAttempts();
+    const CommandJudge judge(key, effect);
     const bool isWaiting = key.trace.apply(effect);
+    m_commands->note(effect.keyId, judge.verdict());
     key.story.follow(key.trace, &effect, effect.timeUs);
     const qint64 failures = key.trace.waits().failedAttempts();
     key.touchedUs = effect.kind == Inspect ? key.touchedUs : effect.timeUs;
@@ -597,6 +615,7 @@ void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)
     }
     m_clients = std::move(clients);
     m_clientsListedUs = listedUs > 0 ? listedUs : m_nowUs;
+    m_commands->setClients(*m_clients, m_clientsListedUs);
 }
 
 const ListedClient* NodeTrace::listedClient(const QByteArray& address) const
@@ -644,6 +663,17 @@ const std::unordered_map<quint64, TracedKey>& NodeTrace::settledKeys()
 {
     m_keys.settle(m_nowUs);
     return m_keys.all();
+}
+
+NodeActivity NodeTrace::activity(bool isFinal, qint64 clockOffsetMs)
+{
+    NodeActivity activity = m_commands->snapshot(m_nowUs, isFinal);
+    activity.clockOffsetMs = clockOffsetMs;
+    for (const auto& [id, peer] : m_peers.all()) {
+        if (!peer->name.isEmpty())
+            activity.names.insert(peer->address, peer->name);
+    }
+    return activity;
 }
 
 Coverage NodeTrace::coverage() const

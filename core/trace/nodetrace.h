@@ -10,6 +10,9 @@
 
 namespace lockscope {
 
+class CommandRecorder;
+struct NodeActivity;
+
 /// A lock that was known before the trace.
 struct TraceSeed {
     QByteArray key;
@@ -46,7 +49,7 @@ class NodeTrace final : private EffectSink {
 public:
     /// `scope` and `registry` outlive this object. `name` is empty for a saved capture.
     NodeTrace(QString name, const TraceScope& scope, const FamilyRegistry& registry);
-    ~NodeTrace() = default;
+    ~NodeTrace();
     Q_DISABLE_COPY_MOVE(NodeTrace)
 
     void feed(QByteArrayView bytes);
@@ -75,6 +78,8 @@ public:
 
     /// Brings all keys up to the current time and returns them.
     [[nodiscard]] const std::unordered_map<quint64, TracedKey>& settledKeys();
+    /// The commands on the followed keys so far. `clockOffsetMs` is added to server times.
+    [[nodiscard]] NodeActivity activity(bool isFinal, qint64 clockOffsetMs);
     /// Whether the key is a library's bookkeeping beside a lock, such as a waiter queue.
     [[nodiscard]] bool isAuxiliary(const TracedKey& key) const;
     [[nodiscard]] const FamilyRegistry& registry() const { return m_registry; }
@@ -114,7 +119,7 @@ private:
     bool onEffect(const LockEffect& effect) override;
     bool onPark(
         const PeerRef& peer, std::string_view name, std::optional<qint32> listDatabase, qint64 untilUs) override;
-    void onCommand(const MonitorLine& line, const PeerRef& peer) override { m_loops.take(line, peer); }
+    void onCommand(const MonitorLine& line, const PeerRef& peer) override;
     void onUnsubscribe(const PeerRef& peer, std::string_view channel) override;
     void onFlush(std::optional<qint32> flushed) override;
     void onPing(std::string_view message) override;
@@ -140,6 +145,7 @@ private:
     std::function<void(std::string_view, qint64)> m_onPing;
     TracedKeys m_keys;
     RetryLoops m_loops;
+    const std::unique_ptr<CommandRecorder> m_commands;
     std::unordered_map<quint64, TraceSeed> m_seeds; // until the first reading
     std::deque<quint64> m_toRead;
     std::array<quint64, 32> m_recentlyRefused {}; // a ring of keys

@@ -2,6 +2,7 @@
 #include "trace/traceanalysis.h"
 
 #include "families/model/releasescripts.h"
+#include "trace/commands/activitysnapshot.h"
 #include "trace/story/tracestories.h"
 #include "trace/tracefindings.h"
 
@@ -271,6 +272,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     report.coverage = Coverage::complete();
     TracedLocks locks;
     TraceGroups groups;
+    std::vector<NodeActivity> activities;
     qint64 blockedClients = 0;
     qint64 doubtfulKeys = 0;
     for (const std::unique_ptr<NodeTrace>& node : m_nodes) {
@@ -292,7 +294,9 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
         if (isFinal && (m_quorum <= 1 || report.story.isEmpty()))
             report.story += soughtStory(*node, m_scope, offsetMs);
         blockedClients += blockedBeforeTrace(*node);
+        activities.push_back(node->activity(isFinal, offsetMs));
     }
+    report.activity = makeTraceActivity(std::move(activities), m_scope);
     if (m_nodes.size() > 1)
         locks = mergeTracedNodes(std::move(locks), m_quorum);
     report.groups = groups.list();

@@ -165,6 +165,11 @@ QString commandResultText(const KeyCommand& command)
 
 QString omittedCommandsText(qint64 count) { return KeyActivityText::tr("(commands omitted: %1)").arg(count); }
 
+QString ownCommandsNote()
+{
+    return KeyActivityText::tr("Some reads may be Lockscope's own, because its connections could not be identified.");
+}
+
 QStringList keyCommandLines(const QList<KeyCommand>& commands)
 {
     QStringList lines;

@@ -26,6 +26,8 @@ void writeKeyCommandFields(JsonWriter& json, const KeyCommand& command);
 [[nodiscard]] QString commandResultText(const KeyCommand& command);
 /// `(commands omitted: 12)`
 [[nodiscard]] QString omittedCommandsText(qint64 count);
+/// The sentence for KeyActivity::mayIncludeLockscope.
+[[nodiscard]] QString ownCommandsNote();
 /// A line for each command, with its time, client, text and result, and one for each omission.
 [[nodiscard]] QStringList keyCommandLines(const QList<KeyCommand>& commands);
 

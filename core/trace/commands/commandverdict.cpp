@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/commands/commandverdict.h"
+
+#include "locks/names/namewords.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// Grows by an amount that depends on the kind of each new mistake. Fast retries are evident from their count.
+quint64 weighedMistakes(const KeyMistakes& mistakes)
+{
+    quint64 sum = 0;
+    for (const TracedIncident& incident : mistakes.incidents()) {
+        if (incident.severity != TraceSeverity::Info && incident.kind != TraceFinding::Kind::BusyRetry)
+            sum += quint64(incident.count) << (4 * int(incident.kind) + int(incident.severity));
+    }
+    return sum;
+}
+
+/// Unlike for TracedKey::isLock(), it is not enough that the operator has named the key.
+bool isEvidentLock(const TracedKey& key)
+{
+    const MonitorVerb verb = key.trace.acquiringVerb();
+    const bool isTakenIfAbsent = key.member.isEmpty() && (verb == MonitorVerb::Set || verb == MonitorVerb::SetNx);
+    return key.isRecognised || isTakenIfAbsent || key.trace.isUsedAsLock()
+        || (key.isPinned ? lockWordIn(key.key) >= LockWord::Semaphore : key.isNamedLock);
+}
+
+quint64 shownTokenId(std::string_view value) { return value.empty() ? 0 : traceTokenId(traceBytes(value)); }
+
+} // namespace
+
+CommandJudge::CommandJudge(const TracedKey& key, const LockEffect& effect)
+    : m_key(key)
+    , m_effect(effect)
+    , m_counts(key.trace.counts())
+    , m_failures(key.trace.waits().failedAttempts())
+    , m_errors(key.trace.usage().errors())
+    , m_strayReleases(key.trace.usage().misses().strayReleases)
+    , m_mistakes(weighedMistakes(key.trace.mistakes()))
+    , m_wasKnown(!key.trace.needsReading())
+    , m_tokenId(shownTokenId(effect.token))
+    , m_wasRefused(key.trace.waits().trail(m_tokenId) != nullptr)
+{
+    for (const TracedHold& hold : key.trace.holds()) {
+        const bool isPassed = hold.token.id == m_tokenId
+            || (hold.token.isDistinct && std::ranges::count(effect.argumentIds, hold.token.id) > 0);
+        if (isPassed && !hold.isPlainWrite && hold.expiresUs > effect.timeUs)
+            m_holderId = hold.token.id;
+    }
+}
+
+CommandOutcome CommandJudge::outcomeOfWrite() const
+{
+    const KeyTrace& trace = m_key.trace;
+    const bool hasCertainHold = !trace.holds().empty() && trace.holds().back().isCertain;
+    if (trace.counts().renewals > m_counts.renewals && hasCertainHold)
+        return CommandOutcome::Renewed;
+    if (trace.counts().acquisitions > m_counts.acquisitions && hasCertainHold)
+        return CommandOutcome::Acquired;
+    if (m_wasKnown && trace.counts().releases > m_counts.releases)
+        return CommandOutcome::Released;
+    if (m_wasKnown && hasCertainHold && trace.waits().failedAttempts() > m_failures)
+        return CommandOutcome::Refused;
+    return CommandOutcome::Unknown;
+}
+
+CommandOutcome CommandJudge::outcome(bool isLock) const
+{
+    using enum LockEffect::Kind;
+    const KeyTrace& trace = m_key.trace;
+    if (trace.usage().errors() > m_errors || m_effect.expiresUs == traceInvalidTtl)
+        return CommandOutcome::Failed;
+    if (!isLock || m_effect.isRead() || m_effect.kind >= Doubt || m_effect.servesOtherWork)
+        return CommandOutcome::Unknown;
+
+    // The steps of a script prove these, whatever is known about the key.
+    if (m_effect.kind == Release)
+        return CommandOutcome::Released;
+    if (m_effect.kind == Renew)
+        return CommandOutcome::Renewed;
+    if (m_effect.kind == Check) {
+        const bool isRefusal = m_effect.asksToAcquire && trace.waits().failedAttempts() > m_failures;
+        return isRefusal ? CommandOutcome::Refused : CommandOutcome::NoEffect;
+    }
+
+    const CommandOutcome written = outcomeOfWrite();
+    if (written != CommandOutcome::Unknown || !m_wasKnown)
+        return written;
+    const bool isMismatch = (m_effect.kind == ReleaseIf || m_effect.kind == RenewIf) && !m_effect.isByDigest;
+    return isMismatch || trace.usage().misses().strayReleases > m_strayReleases ? CommandOutcome::NoEffect
+                                                                                : CommandOutcome::Unknown;
+}
+
+/// A fingerprint of a short value could be reversed by trying all values, so data must not get one.
+bool CommandJudge::isToken(std::string_view value, bool isLock) const
+{
+    using enum LockEffect::Kind;
+    const LockEffect::Kind kind = m_effect.kind;
+    if (value.empty() || (!isLock && kind > Check))
+        return false;
+
+    const bool isOwnValue = value == m_effect.token && !m_effect.hasNoToken;
+    const bool isCompared = kind == ReleaseIf || kind == RenewIf
+        || ((kind == Check || kind == Release) && m_effect.argumentIds.size() == 1 && m_effect.isSoleKey);
+    const bool isOffered = kind == Attempt || (kind == Grant && m_effect.wasChecked);
+    return (isLock && isOwnValue && (isCompared || isOffered) && mayBeLockValue(value)) || looksLikeLockToken(value);
+}
+
+bool CommandJudge::hasSetTtl(CommandOutcome outcome) const
+{
+    using enum LockEffect::Kind;
+    if (outcome == CommandOutcome::Failed || m_effect.ttlRule == LockEffect::TtlRule::Never || m_effect.isRead())
+        return false;
+    if (m_effect.kind == Overwrite || m_effect.kind == Grant || m_effect.kind == Renew)
+        return m_effect.ttlRule == LockEffect::TtlRule::Always || outcome == CommandOutcome::Acquired;
+
+    const auto hasThatExpiry
+        = [this](const TracedHold& hold) { return hold.isCertain && hold.expiresUs == m_effect.expiresUs; };
+    return std::ranges::any_of(m_key.trace.holds(), hasThatExpiry);
+}
+
+CommandVerdict CommandJudge::verdict() const
+{
+    using enum LockEffect::Kind;
+    const KeyTrace& trace = m_key.trace;
+    const bool checksToken = m_effect.kind <= Check && m_effect.wasChecked;
+    const bool isLock = isEvidentLock(m_key) || (checksToken && looksLikeLockToken(m_effect.token));
+    CommandVerdict verdict;
+    verdict.outcome = outcome(isLock);
+    verdict.mistake = weighedMistakes(trace.mistakes()) - m_mistakes;
+    verdict.expiries = trace.counts().expiries;
+    verdict.grantedUs = hasSetTtl(verdict.outcome) ? std::max<qint64>(m_effect.leaseUs(), 0) : 0;
+    verdict.knownLeaseUs = trace.leaseUs();
+
+    const bool isHolders = isLock && m_holderId != 0 && !m_effect.hasNoToken;
+    const std::string_view other = m_effect.expected.empty() ? m_effect.member : m_effect.expected;
+    verdict.tokenIds[0] = !(isHolders && m_holderId == m_tokenId) && isToken(m_effect.token, isLock) ? m_tokenId : 0;
+    verdict.tokenIds[1] = isHolders ? m_holderId : 0;
+    verdict.tokenIds[2] = other != m_effect.token && isToken(other, isLock) ? shownTokenId(other) : 0;
+
+    // Some clients send their release script after every refusal.
+    const bool hasNoEffect = verdict.outcome == CommandOutcome::NoEffect;
+    const bool hasWrongToken = hasNoEffect && verdict.tokenIds[0] != 0 && m_holderId == 0 && !m_wasRefused
+        && trace.waits().failedAttempts() == m_failures;
+    verdict.isAnomaly = verdict.outcome == CommandOutcome::Failed || verdict.mistake != 0 || hasWrongToken;
+    verdict.isNotable = verdict.isAnomaly || (hasNoEffect && m_effect.kind == Delete);
+
+    const LockEffect::Kind kind = m_effect.kind;
+    const bool isPlainChange = kind == Delete || kind == Overwrite || kind == Replace || kind >= Doubt;
+    verdict.isTurn = trace.counts().acquisitions > m_counts.acquisitions || trace.counts().releases > m_counts.releases
+        || (isPlainChange && verdict.outcome == CommandOutcome::Unknown);
+    return verdict;
+}
+
+} // namespace lockscope
