@@ -5,6 +5,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
+#include "cli/session/commandfollower.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
@@ -105,6 +106,8 @@ public:
 private:
     [[nodiscard]] Status prepare(const Session& session);
     [[nodiscard]] Result<int> traceServer(Session& session);
+    [[nodiscard]] Result<TraceReport> traceWithProgress(Session& session);
+    [[nodiscard]] Result<TraceReport> followCommands(Session& session);
     [[nodiscard]] Status connectAndScan(Session& session);
     [[nodiscard]] Result<int> present(Session& session, const TraceReport& report);
     void offerLocks(Session& session, const TraceReport& report);
@@ -116,6 +119,7 @@ private:
     std::optional<QString> m_names;
     QString m_output;
     bool m_failsOnFindings = false;
+    bool m_showsCommands = false;
 };
 
 TraceCommand::TraceCommand()
@@ -128,6 +132,8 @@ TraceCommand::TraceCommand()
 {
     add({ "duration", "DURATION", Cli::tr("how long to run MONITOR (default: 10s; at most 5m)"),
         duration(m_duration, { Milliseconds(1000), Milliseconds(100), longestTraceDuration }) });
+    add({ "commands", "", Cli::tr("print the commands for KEY as they arrive, without tokens or values"),
+        flag(m_showsCommands) });
     add({ "max-size", "MIB", Cli::tr("stop after this many MiB of MONITOR output (default: 256)"),
         number(m_maxMebibytes, 1, 65'536) });
     add({ "yes", "", Cli::tr("start without asking for confirmation"), flag(invocation().yes) });
@@ -150,6 +156,8 @@ Status TraceCommand::check()
 {
     if (m_input && (m_duration || m_maxMebibytes > 0))
         return usage(Cli::tr("--duration and --max-size apply to a live trace, not to --in"));
+    if (m_showsCommands && invocation().arguments.isEmpty())
+        return usage(Cli::tr("--commands requires a KEY"));
     if (m_names == u"-" && m_input == u"-")
         return usage(Cli::tr("--names and --in cannot both read standard input"));
     return {};
@@ -172,6 +180,8 @@ Result<int> TraceCommand::run(Session& session)
         return traceServer(session);
     const Result<TraceReport> report
         = analyseCapture(*m_input, m_request.scope, [&session] { return session.hearsSignal(); });
+    if (report && m_showsCommands)
+        CommandFollower(session, invocation().key()).finish(*report);
     return report ? present(session, *report) : fail(report.error());
 }
 
@@ -192,6 +202,22 @@ Status TraceCommand::connectAndScan(Session& session)
     return fail(scan.error());
 }
 
+Result<TraceReport> TraceCommand::traceWithProgress(Session& session)
+{
+    const TraceProgress progress(session, m_request.duration);
+    return runTrace(session, m_request);
+}
+
+Result<TraceReport> TraceCommand::followCommands(Session& session)
+{
+    CommandFollower follower(session, invocation().key());
+    follower.followTrace();
+    Result<TraceReport> report = runTrace(session, m_request);
+    if (report)
+        follower.finish(*report);
+    return report;
+}
+
 Result<int> TraceCommand::traceServer(Session& session)
 {
     if (!invocation().yes && !TerminalPrompt::isPossible())
@@ -205,8 +231,7 @@ Result<int> TraceCommand::traceServer(Session& session)
         return session.exitStatus(exitStatus(ErrorKind::Usage));
     }
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
-        const TraceProgress progress(session, m_request.duration);
-        Result<TraceReport> traced = runTrace(session, m_request);
+        Result<TraceReport> traced = m_showsCommands ? followCommands(session) : traceWithProgress(session);
         if (traced)
             keepAgeOfTracedKey(session, m_request);
         return traced;
@@ -241,12 +266,12 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report)
             = m_output.endsWith(u".html", Qt::CaseInsensitive) || m_output.endsWith(u".htm", Qt::CaseInsensitive);
         saved = saveFile(m_output, isHtml ? traceToHtml(report) : QByteArray(traceToJson(report) + '\n'));
     }
-    if (invocation().json) {
-        session.write(traceToJson(report) + '\n');
-    } else {
+    if (!invocation().json) {
         session.write(traceToText(report).toUtf8());
         if (!m_input)
             offerLocks(session, report);
+    } else if (!m_showsCommands) { // or else each line is a command
+        session.write(traceToJson(report) + '\n');
     }
     if (!saved)
         return fail(saved.error());

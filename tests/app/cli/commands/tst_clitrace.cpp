@@ -31,6 +31,7 @@ class CliTraceTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void namesHolderAndWaiterAndAudits();
+    void followsTheCommandsOfOneKey();
     void needsConsent();
     void asksOnATerminal();
     void fallsBackWithoutPermission();
@@ -74,6 +75,38 @@ void CliTraceTest::namesHolderAndWaiterAndAudits()
         QVERIFY(!output.contains("PRIVATE") && !output.contains(heldToken));
     QCOMPARE(fixture.monitorCalls(), 1);
     QVERIFY(fixture.waitUntilMonitored(false));
+}
+
+void CliTraceTest::followsTheCommandsOfOneKey()
+{
+    TraceFixture fixture(program);
+    QVERIFY(fixture.trace(QStringLiteral("--commands")).err.contains("--commands requires a KEY"));
+    QVERIFY(fixture.cli.run(words("trace invoices --commands")).err.contains("add --yes"));
+    QCOMPARE(fixture.monitorCalls(), 0);
+
+    TracedApplication application(fixture.server->port());
+    const auto process = fixture.startTrace(QStringLiteral("invoices --commands --duration 5m --force"));
+    QVERIFY(fixture.waitUntilMonitored());
+    application.tryLock("invoices", heldToken);
+    application.run({ "APPEND", "invoices", "PRIVATE" });
+    QByteArray live;
+    QVERIFY(QTest::qWaitFor([&] { return (live += process->readAllStandardOutput()).contains("APPEND"); }, 20'000));
+    process->terminate();
+    CliResult result = CliFixture::finish(*process);
+    result.out.prepend(live);
+
+    // Lockscope has read the key too.
+    const QList<QJsonObject> lines = result.lines();
+    QVERIFY2(lines.size() == 2, result.out.constData());
+    QCOMPARE(
+        lines[0][u"text"].toString(), QStringLiteral("SET invoices #%1 NX PX 300000").arg(tokenFingerprint(heldToken)));
+    QCOMPARE(lines[1][u"text"].toString(), u"APPEND invoices <7 bytes>");
+    QCOMPARE(lines[1][u"client"].toString(), application.address());
+    QVERIFY(fixture.cli.run(words("audit --json")).out.contains(R"("action":"trace")"));
+
+    const CliResult saved = fixture.cli.run(words("trace lock:a --commands --in -"), buggyCapture());
+    QVERIFY2(saved.out.contains("  10.0.3.7:4000  EXPIRE lock:a 30") && !saved.out.contains(heldToken),
+        saved.out.constData());
 }
 
 void CliTraceTest::needsConsent()
