@@ -16,6 +16,8 @@ constexpr char ownKeyMark = '\1';
 constexpr char shownTokenMark = '\2';
 
 constexpr size_t mostShownWords = 12;
+/// Job queues pass a dozen keys, which would hide the token and the TTL after them.
+constexpr size_t mostShownScriptKeys = 3;
 constexpr size_t mostShownStepWords = 6;
 constexpr size_t mostShownSteps = 6;
 constexpr int longestShownKey = 200;
@@ -154,11 +156,18 @@ void CommandText::addLine(const MonitorLine& line, size_t mostWords)
     appendCommandWord(m_text, line.name);
     mixSignature(m_signature.shape, line.name);
 
-    for (size_t i = 0; i < std::min(line.words.size(), mostWords); ++i) {
+    const size_t keysEnd = line.verb == MonitorVerb::Script ? possibleKeyWords(line) : 0;
+    size_t next = 0;
+    for (size_t shown = 0; next < line.words.size() && shown < mostWords; ++shown) {
         m_text += ' ';
-        addWord(line, i);
+        if (next == 2 + mostShownScriptKeys && next < keysEnd) {
+            m_text += "...";
+            next = keysEnd;
+        } else {
+            addWord(line, next++);
+        }
     }
-    if (line.words.size() > mostWords || line.isCut)
+    if (next < line.words.size() || line.isCut)
         m_text += " ...";
 
     if (m_verdict.grantedUs > 0 && std::ranges::count(m_roles, WordRole::Duration) > 0)
@@ -218,10 +227,15 @@ void CommandText::addValue(const MonitorLine& line, size_t index)
 void CommandText::addName(std::string_view name)
 {
     QByteArray shown = traceBytes(name).toByteArray();
-    for (const std::string_view token : m_tokens) {
-        if (token.size() >= shortestEmbeddedToken && name.find(token) != std::string_view::npos)
-            shown.replace(traceBytes(token), traceBytes('#' + std::string(fingerprintOf(token))));
-    }
+    const auto hideToken = [&](std::string_view word) {
+        const bool isEmbedded = word.size() >= shortestEmbeddedToken && name.find(word) != std::string_view::npos;
+        if (isEmbedded && word != m_key && (isToken(word) || looksLikeLockToken(word)))
+            shown.replace(traceBytes(word), traceBytes('#' + std::string(fingerprintOf(word))));
+    };
+    std::ranges::for_each(m_tokens, hideToken);
+    // A script may receive a token that it does not use for this key.
+    if (const MonitorLine& call = m_lines.front(); call.verb == MonitorVerb::Script)
+        std::ranges::for_each(call.words.subspan(possibleKeyWords(call)), hideToken);
     m_text += traceView(shownKeyText(shown, longestShownOtherKey).toUtf8());
 }
 

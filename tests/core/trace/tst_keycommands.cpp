@@ -198,6 +198,7 @@ void KeyCommandsTest::showsEachArgumentByItsRole_data()
     row("OBJECT IDLETIME k", "OBJECT IDLETIME k");
     row("JSON.SET k $ 12345", "JSON.SET k <1 byte> <5 bytes>");
     row("EVAL return 2 k queue:jobs 42", "EVAL <6 bytes> 2 k queue:jobs <2 bytes>");
+    row("EVAL return 5 a b c d k 42", "EVAL <6 bytes> 5 a b c ... <2 bytes>");
     row("FCALL take 1 k px 42", "FCALL take 1 k <2 bytes> <2 bytes>");
     row("SET other k", "");
     row("MSET other k", "");
@@ -258,6 +259,8 @@ void KeyCommandsTest::hidesTokensAmongKeys()
     capture.script(capture.client(1), { "lock:a", "lock:a:" + token }, { token }, { { "GET", "lock:a" } });
     capture.script(capture.client(2), { "lock:a", capture.token(2) }, {}, { { "GET", "lock:a" } });
     capture.script(capture.client(1), { "lock:a", token }, {}, { { "GET", "lock:a" }, { "DEL", "lock:a" } });
+    // The server does not know this script, so no step reveals the token.
+    capture.script(capture.client(2), { "lock:a", "lock:a:" + capture.token(2) }, { capture.token(2) }, {});
 
     const KeyActivity activity = capture.activity("lock:a");
     const QByteArray json = keyActivityJson(activity);
