@@ -380,6 +380,7 @@ void JobRecordsTest::largePayloadsAreNotDownloaded()
     const CliResult diagnosis = diagnose("--json");
     QVERIFY(bytesSent() - before < payload.size());
     QCOMPARE(leadWords(diagnosis).join(u' '), u"job_record asynq:{big}:t:t1 job_record asynq:{mail}:t:t3");
+    QVERIFY2(diagnosis.out.contains(R"("reason":"job_record","name":"send")"), diagnosis.out.constData());
     QVERIFY2(queueSpot(diagnosis, false).endsWith(u"asynq:{big}"), diagnosis.out.constData());
 }
 

@@ -71,6 +71,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         json.field("result", groupResultName(group.result));
         json.fieldOrNull(
             "reason", group.result == GroupResult::Unverified ? leadReasonName(group.lead.cause) : QLatin1StringView());
+        json.fieldOrNull("name", group.result == GroupResult::Unverified ? group.lead.name : QString());
         json.beginArray("keys");
         for (const QByteArray& key : group.keys)
             json.string(groupJsonText(key));
