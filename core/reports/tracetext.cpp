@@ -154,7 +154,7 @@ QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& 
 {
     QStringList lines { TraceText::tr(
         "The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. "
-        "Lockscope keeps only lock keys and client addresses, and discards all values.")
+        "Lockscope keeps client addresses and the commands for locks, but discards all values.")
                             .arg(durationText(request.duration)) };
     for (const TraceNodeLoad& load : preflight.nodes)
         lines += traceLoadText(load);

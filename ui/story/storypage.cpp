@@ -20,6 +20,7 @@
 #include "reports/diagnosis/storyreport.h"
 #include "story/currenthold.h"
 #include "story/storyview.h"
+#include "trace/commandlist.h"
 #include "trace/tracepanel.h"
 
 #include <QBuffer>
@@ -79,6 +80,7 @@ StoryPage::StoryPage(const Session& session, const LockTableModel& model, const 
     , m_events(new QTreeWidget(this))
     , m_holds(new HoldsPanel(auditFile, this))
     , m_trace(new TracePanel(session, this))
+    , m_commands(new CommandList(session.trace(), this))
 {
     setObjectName(QStringLiteral("storyPage"));
     m_message->setClosable(true);
@@ -90,6 +92,7 @@ StoryPage::StoryPage(const Session& session, const LockTableModel& model, const 
     m_tabs->addTab(m_events, tr("Events"));
     m_tabs->addTab(m_holds, tr("Holds"));
     m_tabs->addTab(m_trace, tr("Trace"));
+    m_tabs->addTab(m_commands, tr("Commands"));
     auto* layout = new QVBoxLayout(this);
     addParts(layout, { buildHeader(), m_current, m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
     orderTabs(layout);
@@ -198,6 +201,7 @@ void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint
     m_since->setCurrentIndex(isOld ? m_since->count() - 1 : locks.isEverything() && !m_isOpened ? 0 : 1);
     m_holds->setHolder({});
     m_trace->setLocks(locks);
+    m_commands->setKey(locks.database.value_or(m_session.status().database), locks.key);
     const QSignalBlocker noOffer(m_tabs);
     m_tabs->setCurrentWidget(m_trace->hasDeadlock() ? static_cast<QWidget*>(m_trace) : m_events);
     restart();
@@ -238,7 +242,12 @@ HistoryQuery StoryPage::query() const
 void StoryPage::restart()
 {
     m_reader->setFile(m_reader->file());
-    m_tabs->setTabVisible(m_tabs->indexOf(m_trace), !m_isOpened && !Presentation::isOn());
+    const bool mayTrace = !m_isOpened && !Presentation::isOn();
+    // Hiding the current tab selects its neighbor, which must not be the trace, because that asks for consent.
+    if (m_tabs->currentWidget() == m_commands && !(mayTrace && m_locks.key))
+        m_tabs->setCurrentWidget(m_events);
+    m_tabs->setTabVisible(m_tabs->indexOf(m_trace), mayTrace);
+    m_tabs->setTabVisible(m_tabs->indexOf(m_commands), mayTrace && m_locks.key);
     m_incidentReader.forget();
     m_history.reset();
     m_incidents.clear();

@@ -15,6 +15,7 @@ class QTreeWidget;
 
 namespace lockscope {
 
+class CommandList;
 class CurrentHold;
 class ElidedLabel;
 class HoldsPanel;
@@ -25,7 +26,7 @@ class StoryView;
 class TracePanel;
 
 /// What happened to a lock, a group or all locks: one sentence, the lanes and the fix, above the events,
-/// the holds and the trace. It reads the recording in a worker, and only while it is visible. GUI thread.
+/// the holds, the commands and the trace. It reads the recording in a worker, and only while it is visible. GUI thread.
 class StoryPage final : public QWidget {
     Q_OBJECT
 public:
@@ -88,6 +89,7 @@ private:
     QTreeWidget* m_events;
     HoldsPanel* m_holds;
     TracePanel* m_trace;
+    CommandList* m_commands;
     QTimer m_next;
     LockSelection m_locks;
     SelectedPeriod m_period;

@@ -13,6 +13,7 @@
 #include "support/contendedlock.h"
 #include "support/tracedcapture.h"
 #include "tab/pagelist.h"
+#include "trace/commandlist.h"
 #include "trace/deadlockgraph.h"
 #include "trace/traceconsent.h"
 #include "trace/tracefindingcard.h"
@@ -27,6 +28,8 @@
 #include <QJsonDocument>
 #include <QLabel>
 #include <QSpinBox>
+#include <QTabWidget>
+#include <QTreeWidget>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -183,6 +186,7 @@ private Q_SLOTS:
     void theReleaseDialogFollowsTheOnlyDiagnoseCommand();
     void stopsOnRequestAndWithTheConnection();
     void hidesResultsInPresentationModeAndHistory();
+    void followsTheCommandsOfALock();
     void namesSavesAndOffersKeys();
     void drawsTheSandboxDeadlock();
     void showsDatabasesAndBounds();
@@ -464,6 +468,38 @@ void TracePanelTest::hidesResultsInPresentationModeAndHistory()
     QVERIFY(!allText(ui.page()).contains(u"127.0.0.1"));
     QVERIFY(std::ranges::any_of(ui.window.findChildren<QLabel*>(),
         [](const QLabel* label) { return label->text() == u"The running trace was stopped."; }));
+}
+
+void TracePanelTest::followsTheCommandsOfALock()
+{
+    TracedWindow ui;
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "<b>billing</b>");
+    QVERIFY(ui.open() && ui.select("lock:invoices"));
+    ui.propose();
+    ui.flow().cancel();
+    auto* list = ui.window.findChild<CommandList*>();
+    qobject_cast<QTabWidget*>(list->parentWidget()->parentWidget())->setCurrentWidget(list);
+    QVERIFY(list->isVisible() && ui.flow().step() == TraceFlow::Step::Idle);
+
+    ui.button(*list, "followCommands").click();
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QCOMPARE(ui.fixture.monitorCalls(), 0);
+    keepTracePictures(*ui.window.window(), QStringLiteral("commands-consent"), { { 1280, 720 } });
+    QVERIFY(ui.consent(*list));
+
+    const auto* rows = list->findChild<QTreeWidget*>();
+    const auto has = [rows](const QString& text, int column) {
+        return !rows->findItems(text, Qt::MatchContains, column).isEmpty();
+    };
+    const QString attempt = u"SET lock:invoices #%1 NX PX 300000"_s.arg(tokenFingerprint(ContendedLock::waiterToken));
+    QVERIFY(ui.waitUntil([&] { return has(attempt, 3) && has(u"refused"_s, 2) && has(u"<b>billing</b>"_s, 1); }));
+    QCOMPARE(ui.flow().step(), TraceFlow::Step::Running);
+    QVERIFY(!has(QString::fromLatin1(ContendedLock::token), 3) && !has(u"lockscope"_s, 1));
+    keepTracePictures(*ui.window.window(), QStringLiteral("commands"), { { 1280, 720 }, { 1800, 1100 } });
+
+    Presentation::instance().setOn(true);
+    QVERIFY(ui.reaches(TraceFlow::Step::Idle));
+    QVERIFY(!list->isVisible() && rows->topLevelItemCount() == 0);
 }
 
 void TracePanelTest::namesSavesAndOffersKeys()
