@@ -36,6 +36,7 @@ bool AlertTracer::trace(const Notice& notice, AlertKeeper::TraceHandler handler)
     }
     request.duration = longestTrace;
     request.hasConsent = true;
+    request.allowsEviction = false;
     request.reason = QStringLiteral("alert rule ") + notice.rule;
     onFinished(
         m_deployment->trace(request), this, [this, handler = std::move(handler)](const Result<TraceReport>& report) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/tracerun.h"
 
+#include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "trace/tracesafety.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -42,7 +42,7 @@ TraceRun::TraceRun(TraceRequest request, TraceSetting setting)
         if (m_phase != Phase::Monitoring)
             finish();
         else if (m_startedNodes == m_nodes.size())
-            stop(TraceStop::None);
+            onTimeOver();
         else
             stop(TraceStop::ConnectionLost, tr("The server did not reply to MONITOR."));
     });
@@ -70,7 +70,7 @@ void TraceRun::preflight(UniqueFunction<void(Result<TracePreflight>)> handler)
     m_onPreflight = std::move(handler);
     const std::function<void()> measured = afterAllNodes([this] { m_onPreflight(evaluateLoads()); });
     for (const Node& node : m_nodes)
-        node.tracer->measure(m_setting.leadsOn, m_setting.ownCommands, measured);
+        node.tracer->measure(m_setting.loadCheck, measured);
 }
 
 Result<TracePreflight> TraceRun::evaluateLoads() const
@@ -82,7 +82,15 @@ Result<TracePreflight> TraceRun::evaluateLoads() const
             return fail(*redirection);
         const TraceNodeLoad& load = node.tracer->load();
         preflight.nodes += load;
-        preflight.risks += traceRisksOf(load, m_request.duration);
+        const TracePlan plan = planTrace(load, m_request);
+        preflight.risks += plan.risks;
+        if (!plan.evictionWarning.isEmpty())
+            preflight.warnings += plan.evictionWarning;
+        if (plan.duration < m_request.duration) {
+            preflight.warnings += tr("The trace will end after about %1, because %2 has too little free memory for a "
+                                     "longer trace.")
+                                      .arg(wholeSecondsText(plan.duration), load.node);
+        }
         preflight.isLoadUnknown
             = preflight.isLoadUnknown || isTraceRefusal(load.error) || (!load.error && load.commandsPerSecond < 0);
         isAnyUsable = isAnyUsable || (node.tracer->isConnected() && (!load.error || isTraceRefusal(load.error)));
@@ -192,8 +200,17 @@ void TraceRun::monitor()
     m_sleep = std::make_unique<SleepWatcher>();
     connect(m_sleep.get(), &SleepWatcher::aboutToSleep, this, [this] { stop(TraceStop::Suspended); });
     m_deadline.start(2 * m_setting.timeout);
+    m_duration = m_request.duration;
     for (const Node& node : m_nodes) {
         NodeTracer* tracer = node.tracer.get();
+        const TracePlan plan = planTrace(tracer->load(), m_request);
+        if (plan.duration < m_duration) {
+            m_duration = plan.duration;
+            m_shortenedBy = tracer->load().node;
+        }
+        if (!plan.evictionWarning.isEmpty())
+            m_warnings += plan.evictionWarning;
+
         connect(tracer, &NodeTracer::started, this, &TraceRun::onStarted);
         connect(tracer, &NodeTracer::refused, this, &TraceRun::onRefused);
         connect(tracer, &NodeTracer::stopped, this, &TraceRun::stop);
@@ -208,7 +225,7 @@ void TraceRun::monitor()
             }
         });
         if (m_phase == Phase::Monitoring)
-            tracer->monitor(*node.trace, seedsOf(node));
+            tracer->monitor(*node.trace, seedsOf(node), plan);
     }
 }
 
@@ -217,8 +234,19 @@ void TraceRun::onStarted()
     // The duration limits the first node, so that no server is monitored for longer than the operator agreed to.
     if (++m_startedNodes > 1)
         return;
-    m_deadline.start(m_request.duration);
+    m_deadline.start(m_duration);
     m_progress.start(traceProgressInterval);
+}
+
+void TraceRun::onTimeOver()
+{
+    if (m_duration < m_request.duration) {
+        m_stop = TraceStop::Memory;
+        m_stopDetail
+            = tr("Only the first %1 of %2 were traced, because %3 has too little free memory for a longer trace.")
+                  .arg(wholeSecondsText(m_duration), wholeSecondsText(m_request.duration), m_shortenedBy);
+    }
+    stop(TraceStop::None);
 }
 
 void TraceRun::onRefused(const Error& error)
@@ -312,10 +340,14 @@ TraceReport TraceRun::report(bool isFinal)
     report.auditId = m_auditId;
     report.notes = m_notes + report.notes;
     report.notes.removeAll(m_stopDetail);
+    if (m_startedNodes > 0)
+        report.warnings = m_warnings;
     QStringList missing;
     report.coverage.merge(m_coverage);
     for (const Node& node : m_nodes) {
         missing += node.tracer->missingPermissions();
+        if (!node.tracer->deadlineNote().isEmpty())
+            report.notes += node.tracer->deadlineNote();
         report.servers += node.tracer->identity();
         report.coverage.merge(node.tracer->coverage());
     }

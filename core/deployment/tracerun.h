@@ -19,10 +19,8 @@ struct TraceSetting {
     std::vector<TraceSeed> seeds {};
     QStringList notes {}; ///< for the report
     Coverage coverage = Coverage::complete(); ///< of the scan that found the seeds
-    bool leadsOn = false; ///< see WatchOptions
     bool hasScannedOneKey = false; ///< the watch is limited to the traced key, so `seeds` omits all other locks
-    /// How many commands Lockscope's watch has sent to a master so far; empty without a watch.
-    std::function<quint64(const Endpoint&)> ownCommands {};
+    LoadCheckSetting loadCheck {};
 };
 
 /// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is
@@ -55,6 +53,7 @@ private:
     void writeOutcome(const QByteArray& outcome, const QString& error);
     void monitor();
     void onStarted();
+    void onTimeOver();
     void onRefused(const Error& error);
     void fallBack(const Error& refusal, const QString& detail);
     void conclude();
@@ -80,6 +79,9 @@ private:
     QString m_stopDetail;
     std::optional<Error> m_refusal;
     QStringList m_notes;
+    QStringList m_warnings;
+    Milliseconds m_duration { 0 }; // the shortest that a server allows
+    QString m_shortenedBy; // that server
     Coverage m_coverage;
     std::optional<qint64> m_endedMs;
     size_t m_startedNodes = 0;

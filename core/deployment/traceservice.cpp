@@ -82,15 +82,24 @@ void TraceService::collectSeeds()
         m_watch->stop();
 }
 
+/// The load is measured repeatedly while one question is on screen. By a later one, a permission may have been granted.
+void TraceService::forgetOldRefusals()
+{
+    constexpr Milliseconds sameQuestion { 15'000 };
+    if (steadyNow() - std::exchange(m_checkedAt, steadyNow()) > sameQuestion)
+        m_deadlineRefusals->clear();
+}
+
 TraceSetting TraceService::setting(const TraceRequest& request) const
 {
     TraceSetting setting { m_topology.map(), m_gate, m_options.timeout, m_options.auditFile,
         m_options.watch.registry ? m_options.watch.registry : &FamilyRegistry::instance() };
-    setting.leadsOn = m_options.watch.leadsOn;
+    setting.loadCheck.leadsOn = m_options.watch.leadsOn;
+    setting.loadCheck.deadlineRefusals = m_deadlineRefusals;
     setting.hasScannedOneKey
         = m_watch && request.scope.key && m_options.watch.matches == QByteArrayList { globEscaped(*request.scope.key) };
     if (m_watch)
-        setting.ownCommands = [watch = m_watch](const Endpoint& master) { return watch->commandsSentTo(master); };
+        setting.loadCheck.ownTraffic = [watch = m_watch](const Endpoint& master) { return watch->trafficTo(master); };
     if (!m_knownLocks)
         return setting;
     if (!request.scope.key)
@@ -132,6 +141,7 @@ void TraceService::preflight(const TraceRequest& request, Completion<TracePrefli
     m_waitingPreflight = [this, request, completion = std::move(completion)]() mutable {
         if (!m_topology.map().isKnown())
             return completion.finish(fail(m_topology.error().value_or(Error())));
+        forgetOldRefusals();
         m_preflight = std::make_unique<TraceRun>(request, setting(request));
         m_preflight->preflight([this, completion = std::move(completion)](Result<TracePreflight> result) mutable {
             completion.finish(std::move(result));
@@ -155,6 +165,7 @@ void TraceService::trace(
         if (!m_topology.map().isKnown())
             return completion.finish(fail(m_topology.error().value_or(Error())));
         collectSeeds();
+        forgetOldRefusals();
         m_trace = std::make_unique<TraceRun>(request, setting(request));
         m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
         const auto onProgress = [this, progress](TraceReport report) {

@@ -32,6 +32,7 @@ Q_SIGNALS:
 private:
     void startWaiting();
     void collectSeeds();
+    void forgetOldRefusals();
     void addEvidence(TraceReport& report);
     [[nodiscard]] TraceSetting setting(const TraceRequest& request) const;
 
@@ -41,6 +42,8 @@ private:
     const std::shared_ptr<const CommandGate> m_gate;
     const DeploymentOptions& m_options;
     std::optional<LockSnapshot> m_knownLocks;
+    const std::shared_ptr<QHash<QString, QString>> m_deadlineRefusals = std::make_shared<QHash<QString, QString>>();
+    SteadyTime m_checkedAt; // the start of the latest preflight or trace
     // These wait for the topology.
     UniqueFunction<void()> m_waitingPreflight;
     UniqueFunction<void()> m_waitingTrace;

@@ -208,6 +208,7 @@ QByteArray incidentToJson(const Incident& incident)
     writeProblemCount(
         json, "unverified_count", countResults(diagnosis).unverified + countResults(unrelated).unverified);
     json.field("traced", diagnosis.wasTraced);
+    json.fieldOrNull("trace_refusal", incident.traceRefusal);
     writeProblemCount(json, "duration_ms", diagnosis.duration.count());
     writeCoverage(json, diagnosis.coverage);
     writeProblemCount(json, "lock_count", qint64(diagnosis.lockCount));

@@ -23,6 +23,7 @@ struct Incident {
     QList<AuditEntry> actions {}; ///< on those keys, oldest first
     QList<RecordedIncident> past {}; ///< recorded incidents, the latest last
     std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
+    QString traceRefusal {}; ///< why the requested trace could not run; translated
 };
 
 /// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.

@@ -184,6 +184,7 @@ QByteArray traceToJson(const TraceReport& report)
         writeTraceFinding(json, finding);
     json.endArray();
     writeTracedTexts(json, "notes", report.notes);
+    writeTracedTexts(json, "warnings", report.warnings);
     json.endObject();
     return json.take();
 }

@@ -39,7 +39,7 @@ QString traceLoadText(const TraceNodeLoad& load)
     const QString free = locale.formattedDataSize(load.freeBytes, 1);
     if (load.freeBytes < 0)
         facts += TraceText::tr("free memory unknown");
-    else if (load.hasMemoryLimit)
+    else if (load.memoryLimitBytes > 0)
         facts += TraceText::tr("%1 of memory free before reaching maxmemory (policy: %2)")
                      .arg(free, displayText(load.evictionPolicy));
     else
@@ -158,7 +158,9 @@ QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& 
                             .arg(durationText(request.duration)) };
     for (const TraceNodeLoad& load : preflight.nodes)
         lines += traceLoadText(load);
-    if (std::ranges::any_of(preflight.nodes, [](const TraceNodeLoad& load) { return load.bufferLimitBytes <= 0; }))
+    const auto keepsBuffering
+        = [](const TraceNodeLoad& load) { return load.bufferLimitBytes <= 0 && !load.shortestDeadline; };
+    if (std::ranges::any_of(preflight.nodes, keepsBuffering))
         lines += TraceText::tr("If this machine freezes or loses its network connection, the server may keep buffering "
                                "the MONITOR output.");
     return lines.join(u'\n');

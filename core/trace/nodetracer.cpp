@@ -9,6 +9,7 @@
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
 #include "redis/topology/neighbourcheck.h"
+#include "trace/guards/evictablememory.h"
 #include "trace/tracekeyreader.h"
 #include "trace/tracesafety.h"
 
@@ -32,6 +33,8 @@ constexpr size_t mostSlowRounds = 4;
 constexpr Milliseconds slowRoundMargin { 250 };
 /// The longest wait for a reply, or for the stream to catch up, and the longest pause of this process.
 constexpr Milliseconds longestTraceStall { 3000 };
+/// How much longer a command is in the MONITOR output than on the wire, for commands with a few arguments.
+constexpr quint64 monitorLineExtraBytes = 20;
 
 Milliseconds traceSpanSince(SteadyTime time) { return std::chrono::duration_cast<Milliseconds>(steadyNow() - time); }
 
@@ -40,9 +43,12 @@ Milliseconds traceSpanSince(SteadyTime time) { return std::chrono::duration_cast
 NodeTracer::NodeTracer(const ConnectionSpec& spec, const std::shared_ptr<const CommandGate>& gate, Milliseconds timeout)
     : m_control(spec, gate, oneTryOptions("lockscope-trace", timeout))
     , m_timeout(timeout)
+    , m_deadline(spec, timeout)
     , m_nonce("lockscope-trace:" + randomToken().left(12) + ':')
 {
     m_load.node = spec.endpoint().text();
+    m_load.isTunneled = !spec.endpoint().via.isEmpty();
+    connect(&m_deadline, &ServerDeadline::failed, this, &NodeTracer::onDeadlineFailed);
     connect(&m_tick, &QTimer::timeout, this, &NodeTracer::tick);
     connect(&m_control, &Connection::lost, this, [this](const Error& error) {
         finishMeasuring(error);
@@ -58,9 +64,9 @@ NodeTracer::~NodeTracer()
     m_control.close();
 }
 
-void NodeTracer::measure(bool leadsOn, std::function<quint64(const Endpoint&)> ownCommands, std::function<void()> done)
+void NodeTracer::measure(LoadCheckSetting setting, std::function<void()> done)
 {
-    m_ownCommands = std::move(ownCommands);
+    m_setting = std::move(setting);
     m_onMeasured = std::move(done);
     const auto onAddress = [self = QPointer(this)](const std::optional<Error>& redirection) {
         if (!self || !self->m_onMeasured)
@@ -71,11 +77,11 @@ void NodeTracer::measure(bool leadsOn, std::function<quint64(const Endpoint&)> o
         else
             self->beginSampling();
     };
-    const auto onFacts = [this, leadsOn, onAddress](const Result<ServerFacts>& facts) {
+    const auto onFacts = [this, onAddress](const Result<ServerFacts>& facts) {
         if (!facts)
             return finishMeasuring(facts.error());
         m_facts = *facts;
-        checkAddress(m_control, m_facts, leadsOn, m_timeout, onAddress);
+        checkAddress(m_control, m_facts, m_setting.leadsOn, m_timeout, onAddress);
     };
     connect(&m_control, &Connection::ready, this, [this, onFacts] { probeServer(m_control, onFacts, false); });
     m_control.open();
@@ -83,6 +89,7 @@ void NodeTracer::measure(bool leadsOn, std::function<quint64(const Endpoint&)> o
 
 void NodeTracer::beginSampling()
 {
+    probeDeadline();
     m_control.send({ "CONFIG", "GET", "client-output-buffer-limit" }, [this](const Result<ReplyView>& reply) {
         m_load.bufferLimitBytes = reply ? normalBufferLimitOf(reply->at(1).toByteArray()) : -1;
     });
@@ -90,32 +97,79 @@ void NodeTracer::beginSampling()
         m_baseLatency = steadyNow() - sentAt;
         noteRefusal(reply, "+info");
         if (!reply)
-            return finishMeasuring(reply.error());
+            return finishAfterProbe(reply.error());
         requestNoTouch(m_control, m_facts, [](bool /*isOn*/) {});
         QTimer::singleShot(loadSampleInterval, this,
-            [this, info = reply->toByteArray(), at = steadyNow(), own = ownCommands()] { sampleLoad(info, at, own); });
+            [this, info = reply->toByteArray(), at = steadyNow(), own = watchTraffic()] { sampleLoad(info, at, own); });
     });
 }
 
-qint64 NodeTracer::ownCommands() const
+void NodeTracer::probeDeadline()
 {
-    return m_ownCommands ? qint64(m_ownCommands(m_control.spec().endpoint())) : 0;
+    if (m_setting.deadlineRefusals && m_setting.deadlineRefusals->contains(m_load.node)) {
+        m_load.deadlineRefusal = m_setting.deadlineRefusals->value(m_load.node);
+        return;
+    }
+
+    m_isProbing = true;
+    m_deadline.probe([this](const Result<Milliseconds>& shortest) {
+        m_isProbing = false;
+        if (shortest)
+            m_load.shortestDeadline = *shortest;
+        else
+            m_load.deadlineRefusal = errorMessage(shortest.error());
+        if (!shortest && isRefusal(shortest.error()) && m_setting.deadlineRefusals)
+            m_setting.deadlineRefusals->insert(m_load.node, m_load.deadlineRefusal);
+        if (m_afterProbe)
+            std::exchange(m_afterProbe, {})();
+    });
 }
 
-void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, qint64 firstOwnCommands)
+TrafficCounters NodeTracer::watchTraffic() const
+{
+    return m_setting.ownTraffic ? m_setting.ownTraffic(m_control.spec().endpoint()) : TrafficCounters();
+}
+
+void NodeTracer::sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, const TrafficCounters& firstTraffic)
 {
     m_control.send(
-        { "INFO" }, [this, firstInfo, firstAt, firstOwnCommands, sentAt = steadyNow()](const Result<ReplyView>& reply) {
+        { "INFO" }, [this, firstInfo, firstAt, firstTraffic, sentAt = steadyNow()](const Result<ReplyView>& reply) {
             m_baseLatency = std::min(m_baseLatency, steadyNow() - sentAt);
             if (!reply)
-                return finishMeasuring(reply.error());
-            TraceNodeLoad load
-                = traceLoadOf(firstInfo, reply->bytes(), traceSpanSince(firstAt), ownCommands() - firstOwnCommands);
+                return finishAfterProbe(reply.error());
+
+            const TrafficCounters own = watchTraffic();
+            TraceNodeLoad load = traceLoadOf(firstInfo, reply->bytes(), traceSpanSince(firstAt),
+                qint64(own.commands) - qint64(firstTraffic.commands),
+                qint64(own.bytesSent) - qint64(firstTraffic.bytesSent));
             load.node = m_load.node;
             load.bufferLimitBytes = m_load.bufferLimitBytes;
+            load.shortestDeadline = m_load.shortestDeadline;
+            load.deadlineRefusal = m_load.deadlineRefusal;
+            load.isTunneled = m_load.isTunneled;
             m_load = load;
-            finishMeasuring({});
+            measureEvictableMemory(reply->bytes());
         });
+}
+
+void NodeTracer::measureEvictableMemory(QByteArrayView info)
+{
+    m_load.evictableBytes = evictableBytesIn(info);
+    const qint64 wanted = evictableBytesWanted(m_load);
+    if (m_load.evictableBytes >= wanted || !m_load.deadlineRefusal.isEmpty())
+        return finishAfterProbe({});
+    sampleEvictableBytes(m_control, wanted, [this](qint64 sampled) {
+        m_load.evictableBytes = std::max(m_load.evictableBytes, sampled);
+        finishAfterProbe({});
+    });
+}
+
+void NodeTracer::finishAfterProbe(const std::optional<Error>& error)
+{
+    if (m_isProbing && (!error || isRefusal(*error)))
+        m_afterProbe = [this, error] { finishMeasuring(error); };
+    else
+        finishMeasuring(error);
 }
 
 void NodeTracer::finishMeasuring(const std::optional<Error>& error)
@@ -134,10 +188,12 @@ void NodeTracer::noteRefusal(const Result<ReplyView>& reply, const char* permiss
         m_missingPermissions += rule;
 }
 
-void NodeTracer::monitor(NodeTrace& trace, std::vector<TraceSeed> seeds)
+void NodeTracer::monitor(NodeTrace& trace, std::vector<TraceSeed> seeds, const TracePlan& plan)
 {
     m_trace = &trace;
     m_seeds = std::move(seeds);
+    m_plan = plan;
+    m_outputRate = OutputRate(monitorBytesPerSecond(m_load));
     trace.setPingHandler([this](std::string_view message, qint64 timeUs) { onPing(message, timeUs); });
     m_stream = std::make_unique<MonitorStream>(m_control.spec(), m_timeout, [this](QByteArrayView bytes) {
         m_trace->feed(bytes);
@@ -153,10 +209,76 @@ void NodeTracer::monitor(NodeTrace& trace, std::vector<TraceSeed> seeds)
         disconnectMonitor();
         Q_EMIT refused(error);
     });
-    connect(m_stream.get(), &MonitorStream::lost, this,
-        [this](const Error& error) { stop(TraceStop::ConnectionLost, errorMessage(error)); });
+    connect(m_stream.get(), &MonitorStream::lost, this, &NodeTracer::onStreamLost);
+    connect(m_stream.get(), &MonitorStream::identified, this, &NodeTracer::startDeadline);
+    connect(&m_deadline, &ServerDeadline::started, m_stream.get(), &MonitorStream::resume);
     m_isMonitoring = true;
-    m_stream->open();
+    m_tickedAt = steadyNow();
+    m_stream->openPaused();
+}
+
+/// The deadline is in place before MONITOR is sent, so that no moment is without it.
+void NodeTracer::startDeadline()
+{
+    m_deadlineSpan = traceDeadlineOf(m_load, m_plan, m_outputRate.bytesPerSecond()).value_or(Milliseconds(0));
+    if (m_deadlineSpan.count() > 0)
+        m_deadline.start(m_stream->clientId(), m_deadlineSpan);
+    else
+        m_stream->resume();
+}
+
+/// The deadline counts from what has been read, so it also limits a stream that falls behind while the checks succeed.
+void NodeTracer::renewDeadline(SteadyTime readUntil)
+{
+    if (m_deadlineSpan.count() == 0)
+        return;
+
+    TrafficCounters own = watchTraffic();
+    own += m_control.traffic();
+    m_outputRate.take(readUntil, m_trace->bytes() - qint64(own.bytesSent + own.commands * monitorLineExtraBytes));
+    const std::optional<Milliseconds> span = traceDeadlineOf(m_load, m_plan, m_outputRate.bytesPerSecond());
+    if (!span) {
+        return stop(TraceStop::Memory,
+            tr("The MONITOR output of %1 rose to %2/s, which is too much for the server's memory.")
+                .arg(m_load.node, QLocale().formattedDataSize(m_outputRate.bytesPerSecond(), 1)));
+    }
+    m_deadlineSpan = *span;
+    m_deadline.renew(readUntil, *span);
+}
+
+void NodeTracer::onDeadlineFailed(const Error& error)
+{
+    if (!m_isMonitoring)
+        return;
+    if (m_deadline.hasPassed())
+        return stopAtDeadline();
+
+    const QString detail
+        = tr("%1 can no longer end the trace if Lockscope freezes (%2).").arg(m_load.node, errorMessage(error));
+    if (m_plan.budgetBytes > 0)
+        return stop(isRefusal(error) ? TraceStop::CheckRefused : TraceStop::ConnectionLost, detail);
+    // The free memory is enough without the deadline.
+    m_deadlineNote = detail;
+    m_deadlineSpan = Milliseconds(0);
+    m_deadline.withdraw();
+    m_stream->resume();
+}
+
+void NodeTracer::onStreamLost(const Error& error)
+{
+    if (m_deadline.hasPassed())
+        stopAtDeadline();
+    else
+        stop(TraceStop::ConnectionLost, errorMessage(error));
+}
+
+void NodeTracer::stopAtDeadline()
+{
+    const bool wasSuspended = std::max(m_longestPause, traceSpanSince(m_tickedAt)) > m_deadlineSpan / 2;
+    stop(wasSuspended ? TraceStop::Suspended : TraceStop::Latency,
+        tr("%1 ended the trace to protect its memory, because Lockscope did not confirm within %2 that it was reading "
+           "the MONITOR output.")
+            .arg(m_load.node, durationText(m_deadlineSpan)));
 }
 
 void NodeTracer::disconnectMonitor()
@@ -165,6 +287,7 @@ void NodeTracer::disconnectMonitor()
     m_tick.stop();
     if (m_stream)
         m_stream->close();
+    m_deadline.finish();
 }
 
 void NodeTracer::stop(TraceStop reason, const QString& detail)
@@ -178,6 +301,9 @@ void NodeTracer::stop(TraceStop reason, const QString& detail)
 void NodeTracer::tick()
 {
     const Milliseconds pause = traceSpanSince(std::exchange(m_tickedAt, steadyNow()));
+    m_longestPause = std::max(m_longestPause, pause);
+    if (pause > longestTraceStall && m_deadline.hasPassed())
+        return stopAtDeadline();
     if (pause > longestTraceStall) {
         return stop(TraceStop::Suspended,
             tr("Lockscope was suspended for %1. During that time, the server buffered the MONITOR output.")
@@ -232,7 +358,7 @@ void NodeTracer::beginRound()
 
 void NodeTracer::watchMemory()
 {
-    const qint64 limit = traceBufferLimitOf(m_load);
+    const qint64 limit = m_plan.budgetBytes > 0 ? m_plan.budgetBytes : traceBufferLimitOf(m_load);
     if (m_canListById && m_stream->clientId() >= 0) {
         const Command list { "CLIENT", "LIST", "ID", QByteArray::number(m_stream->clientId()) };
         m_control.send(list, [this, limit](const Result<ReplyView>& reply) {
@@ -250,8 +376,8 @@ void NodeTracer::watchMemory()
         return;
     m_control.send({ "INFO", "memory" }, [this, limit](const Result<ReplyView>& reply) {
         const qint64 free = reply ? traceFreeBytesOf(reply->bytes()) : -1;
-        // A cache that runs at maxmemory has no headroom to lose; only --force traces it.
-        if (free >= 0 && m_load.freeBytes > 2 * limit && free < limit) {
+        // A cache that runs at maxmemory has no headroom to lose.
+        if (free >= 0 && !m_plan.reliesOnEviction && m_load.freeBytes > 2 * limit && free < limit) {
             stop(TraceStop::Memory,
                 tr("Free memory on %1 dropped to %2.").arg(m_load.node, QLocale().formattedDataSize(free, 1)));
         }
@@ -281,6 +407,8 @@ void NodeTracer::completeRound()
         m_longestReading = std::max(m_longestReading, Milliseconds((round.endUs - round.beginUs) / traceMillisecond));
     for (const TraceReading& reading : *round.readings)
         m_trace->applyReading(reading, round.beginUs);
+    if (m_isMonitoring)
+        renewDeadline(round.sentAt);
     // The analysis needs the server's clock first.
     if (m_rounds == 1 && m_isMonitoring) {
         for (const TraceSeed& seed : std::exchange(m_seeds, {}))

@@ -4,6 +4,9 @@
 #include "redis/link/monitorstream.h"
 #include "redis/serverfacts.h"
 #include "redis/topology/topologymap.h"
+#include "trace/guards/outputrate.h"
+#include "trace/guards/serverdeadline.h"
+#include "trace/guards/traceplan.h"
 #include "trace/nodetrace.h"
 
 #include <QTimer>
@@ -12,9 +15,19 @@
 
 namespace lockscope {
 
+/// What the load check of one server needs from its deployment.
+struct LoadCheckSetting {
+    bool leadsOn = false; ///< see checkAddress()
+    /// What Lockscope's watch has sent to a server so far, which is not part of its load; empty without a watch.
+    std::function<TrafficCounters(const Endpoint&)> ownTraffic {};
+    /// Why servers have recently refused to keep a deadline, by name. They are not asked again, because repeated
+    /// refusals would look like errors of the application. May be null.
+    std::shared_ptr<QHash<QString, QString>> deadlineRefusals {};
+};
+
 /// Traces one server. A control connection measures the load, reads keys and guards the server while a second
-/// connection streams MONITOR into the analysis. Neither reconnects. Engine thread; must not be deleted from within its
-/// own callbacks or signals.
+/// connection streams MONITOR into the analysis. Neither reconnects. Where permitted, the server also keeps a
+/// ServerDeadline. Engine thread; must not be deleted from within its own callbacks or signals.
 class NodeTracer final : public QObject {
     Q_OBJECT
 public:
@@ -22,9 +35,7 @@ public:
     ~NodeTracer() override;
 
     /// Connects and measures the load. Calls `done` once; load() is then valid, possibly with an error.
-    /// `leadsOn`: see checkAddress(). `ownCommands`, if set, counts the commands that Lockscope's watch has sent to a
-    /// server, which are not part of its load.
-    void measure(bool leadsOn, std::function<quint64(const Endpoint&)> ownCommands, std::function<void()> done);
+    void measure(LoadCheckSetting setting, std::function<void()> done);
     /// Set if the address is that of a Sentinel, or of a cluster that should be traced as a whole.
     [[nodiscard]] const std::optional<Error>& redirection() const { return m_redirection; }
     /// What the server's role hides from the trace.
@@ -37,7 +48,7 @@ public:
     [[nodiscard]] bool isConnected() const { return m_control.isReady(); }
 
     /// Starts MONITOR. `trace` outlives this object.
-    void monitor(NodeTrace& trace, std::vector<TraceSeed> seeds);
+    void monitor(NodeTrace& trace, std::vector<TraceSeed> seeds, const TracePlan& plan);
     /// Reads the seeds once, without MONITOR, and calls `done`.
     void inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done);
     /// Disconnects MONITOR.
@@ -48,6 +59,8 @@ public:
     [[nodiscard]] Milliseconds deadlineError(SteadyTime end) const;
     /// The ACL rules that the server showed to be missing, such as `+client|list`.
     [[nodiscard]] const QStringList& missingPermissions() const { return m_missingPermissions; }
+    /// Translated; set if the trace had to continue without the deadline that the preflight had found possible.
+    [[nodiscard]] const QString& deadlineNote() const { return m_deadlineNote; }
 
 Q_SIGNALS:
     void started();
@@ -69,9 +82,17 @@ private:
     };
 
     void beginSampling();
-    void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, qint64 firstOwnCommands);
-    [[nodiscard]] qint64 ownCommands() const;
+    void probeDeadline();
+    void sampleLoad(const QByteArray& firstInfo, SteadyTime firstAt, const TrafficCounters& firstTraffic);
+    void measureEvictableMemory(QByteArrayView info);
+    [[nodiscard]] TrafficCounters watchTraffic() const;
+    void finishAfterProbe(const std::optional<Error>& error);
     void finishMeasuring(const std::optional<Error>& error);
+    void startDeadline();
+    void renewDeadline(SteadyTime readUntil);
+    void onDeadlineFailed(const Error& error);
+    void onStreamLost(const Error& error);
+    void stopAtDeadline();
     void tick();
     void beginRound();
     void watchMemory();
@@ -86,10 +107,18 @@ private:
     Connection m_control;
     const Milliseconds m_timeout;
     std::unique_ptr<MonitorStream> m_stream;
+    ServerDeadline m_deadline;
+    TracePlan m_plan;
+    OutputRate m_outputRate; // without Lockscope's own commands, which stop when it freezes
+    Milliseconds m_deadlineSpan { 0 }; // 0: the server keeps no deadline
+    Milliseconds m_longestPause { 0 }; // of this process
+    QString m_deadlineNote;
+    std::function<void()> m_afterProbe;
+    bool m_isProbing = false;
     NodeTrace* m_trace = nullptr;
     std::vector<TraceSeed> m_seeds;
     TraceNodeLoad m_load;
-    std::function<quint64(const Endpoint&)> m_ownCommands;
+    LoadCheckSetting m_setting;
     ServerFacts m_facts; // before the trace
     std::optional<Error> m_redirection;
     std::optional<std::bitset<clusterSlotCount>> m_slots; // that the node served at the latest survey

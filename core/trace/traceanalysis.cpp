@@ -143,7 +143,7 @@ qint64 blockedBeforeTrace(const NodeTrace& node)
     if (!node.clients())
         return 0;
     return std::ranges::count_if(*node.clients(), [&node](const ListedClient& client) {
-        return client.isBlocked && !node.peers().find(traceView(client.address));
+        return client.isBlocked && !isLockscopeClientName(client.name) && !node.peers().find(traceView(client.address));
     });
 }
 

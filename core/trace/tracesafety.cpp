@@ -25,8 +25,6 @@ constexpr double monitorSecondsPerCommand = 5e-6;
 constexpr double monitorSecondsPerByte = 65e-9;
 /// The memory must hold the stream for this long beyond the trace, in case the reader freezes and cannot disconnect.
 constexpr qint64 frozenReaderSeconds = 60;
-/// Covers a burst on a server that is quiet during the preflight.
-constexpr qint64 leastTraceHeadroom = 16 * traceMebibyte;
 
 double infoCpuSeconds(QByteArrayView info)
 {
@@ -36,13 +34,20 @@ double infoCpuSeconds(QByteArrayView info)
         + infoField(info, hasMainThread ? "used_cpu_sys_main_thread" : "used_cpu_sys").toDouble();
 }
 
-/// A line has a header of about 45 bytes, and escaping enlarges binary values.
-qint64 monitorBytesPerSecond(const TraceNodeLoad& load)
+qint64 unguardedTraceReserve(const TraceNodeLoad& load, Milliseconds duration)
 {
-    return 45 * std::max<qint64>(load.commandsPerSecond, 0) + 2 * std::max<qint64>(load.inputBytesPerSecond, 0);
+    const qint64 needed
+        = std::max(leastTraceHeadroom, monitorBytesPerSecond(load) * (duration.count() / 1000 + frozenReaderSeconds));
+    return load.bufferLimitBytes > 0 ? std::min(needed, 2 * load.bufferLimitBytes) : needed;
 }
 
 } // namespace
+
+qint64 monitorBytesPerSecond(const TraceNodeLoad& load)
+{
+    // A line has a header of about 45 bytes, and escaping enlarges binary values.
+    return 45 * std::max<qint64>(load.commandsPerSecond, 0) + 2 * std::max<qint64>(load.inputBytesPerSecond, 0);
+}
 
 qint64 traceFreeBytesOf(QByteArrayView info)
 {
@@ -56,7 +61,7 @@ qint64 traceFreeBytesOf(QByteArrayView info)
 }
 
 TraceNodeLoad traceLoadOf(
-    QByteArrayView infoBefore, QByteArrayView infoAfter, Milliseconds interval, qint64 ownCommands)
+    QByteArrayView infoBefore, QByteArrayView infoAfter, Milliseconds interval, qint64 ownCommands, qint64 ownBytes)
 {
     const double seconds = double(std::max<qint64>(interval.count(), 1)) / 1000;
     const auto rate = [&](QByteArrayView counter) -> qint64 {
@@ -69,10 +74,13 @@ TraceNodeLoad traceLoadOf(
     if (load.commandsPerSecond > 0 && ownCommands > 0)
         load.commandsPerSecond = std::max<qint64>(load.commandsPerSecond - qint64(double(ownCommands) / seconds), 0);
     load.inputBytesPerSecond = rate("total_net_input_bytes");
+    if (load.inputBytesPerSecond > 0 && ownBytes > 0)
+        load.inputBytesPerSecond = std::max<qint64>(load.inputBytesPerSecond - qint64(double(ownBytes) / seconds), 0);
     if (const double used = infoCpuSeconds(infoAfter); used > 0)
         load.cpuPercent = int(std::clamp((used - infoCpuSeconds(infoBefore)) / seconds * 100, 0.0, 100.0));
     load.freeBytes = traceFreeBytesOf(infoAfter);
-    load.hasMemoryLimit = infoNumber(infoAfter, "maxmemory") > 0;
+    load.memoryLimitBytes = infoNumber(infoAfter, "maxmemory", 0);
+    load.clients = infoNumber(infoAfter, "connected_clients", 0);
     load.evictionPolicy = infoField(infoAfter, "maxmemory_policy");
     return load;
 }
@@ -84,7 +92,17 @@ qint64 normalBufferLimitOf(const QByteArray& setting)
     return normal < 0 || normal + 1 == words.size() ? -1 : words[normal + 1].toLongLong();
 }
 
-QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
+Milliseconds longestUnguardedTrace(const TraceNodeLoad& load)
+{
+    if (load.freeBytes < 0 || load.freeBytes >= unguardedTraceReserve(load, longestTraceDuration))
+        return Milliseconds::max();
+    if (load.freeBytes < unguardedTraceReserve(load, Milliseconds(0)))
+        return Milliseconds(0);
+    // The reserve counts whole seconds.
+    return Milliseconds((load.freeBytes / monitorBytesPerSecond(load) - frozenReaderSeconds) * 1000 + 999);
+}
+
+QStringList traceCpuRisksOf(const TraceNodeLoad& load)
 {
     QStringList risks;
     const double addedCpu = 100
@@ -100,10 +118,13 @@ QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
                      .arg(load.node, QLocale().toString(load.commandsPerSecond),
                          QLocale().formattedDataSize(load.inputBytesPerSecond, 1));
     }
-    qint64 needed
-        = std::max(leastTraceHeadroom, monitorBytesPerSecond(load) * (duration.count() / 1000 + frozenReaderSeconds));
-    if (load.bufferLimitBytes > 0)
-        needed = std::min(needed, 2 * load.bufferLimitBytes);
+    return risks;
+}
+
+QStringList traceRisksOf(const TraceNodeLoad& load, Milliseconds duration)
+{
+    QStringList risks = traceCpuRisksOf(load);
+    const qint64 needed = unguardedTraceReserve(load, duration);
     if (load.freeBytes >= 0 && load.freeBytes < needed) {
         risks += TraceSafetyText::tr("%1 has %2 of free memory, but may need to buffer %3 of output if the trace "
                                      "stalls. The server would then reject writes or evict keys, including locks.")

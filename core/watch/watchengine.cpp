@@ -393,14 +393,16 @@ const WatchStatus& WatchEngine::status()
     return d->status;
 }
 
-quint64 WatchEngine::commandsSentTo(const Endpoint& master) const
+quint64 WatchEngine::commandsSentTo(const Endpoint& master) const { return trafficTo(master).commands; }
+
+TrafficCounters WatchEngine::trafficTo(const Endpoint& master) const
 {
-    quint64 commands = 0;
+    TrafficCounters traffic;
     d->places.forEach([&](const WatchedDatabase& place) {
         if (place.watcher && d->places.nodes()[place.node]->master.spec.endpoint() == master)
-            commands += place.watcher->traffic().commands;
+            traffic += place.watcher->traffic();
     });
-    return commands;
+    return traffic;
 }
 
 void WatchEngine::setVisibleLocks(const std::vector<LockId>& ids)

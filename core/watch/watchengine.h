@@ -12,6 +12,8 @@
 
 namespace lockscope {
 
+struct TrafficCounters;
+
 /// Keeps the table of live locks of a deployment true: subscribes, scans, verifies, keeps deadlines, notices gaps and
 /// heals them, on every node and in every database that is watched (a *place*). Of independent masters each lock is one
 /// row, with the votes of all. A node that is away makes no others' rows stale. Owns its connections. Lives in the
@@ -42,6 +44,7 @@ public:
     [[nodiscard]] const WatchStatus& status();
     /// How many commands the watch has sent to this master. The count restarts if the master is replaced.
     [[nodiscard]] quint64 commandsSentTo(const Endpoint& master) const;
+    [[nodiscard]] TrafficCounters trafficTo(const Endpoint& master) const; ///< likewise
     /// Deployment::lookFor()
     void lookFor(const QByteArray& glob);
     /// What the consumer has on screen: verified first.

@@ -42,7 +42,7 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     connect(m_start, &QPushButton::clicked, this, &TraceConsent::start);
     connect(m_cancel, &QPushButton::clicked, &flow, &TraceFlow::cancel);
     connect(&flow, &TraceFlow::changed, this, [this] {
-        if (std::exchange(m_isStartPending, false) && !m_flow.offersForce())
+        if (std::exchange(m_isStartPending, false) && !m_flow.offersForce() && m_flow.preflight().warnings.isEmpty())
             m_flow.start(false);
         refresh();
     });
@@ -100,8 +100,11 @@ void TraceConsent::refresh()
         m_load->clear();
     else if (m_load->isHidden())
         m_load->showMessage(Tone::Neutral, tr("Measuring the server's traffic and free memory…"));
+    const QString risks = (m_flow.preflight().risks + m_flow.preflight().warnings).join(u'\n');
     if (isAsking && m_flow.needsForce())
-        m_risks->showMessage(Tone::Danger, tr("Running a trace now is risky."), m_flow.preflight().risks.join(u'\n'));
+        m_risks->showMessage(Tone::Danger, tr("Running a trace now is risky."), risks);
+    else if (isAsking && !risks.isEmpty())
+        m_risks->showMessage(Tone::Warning, risks);
     else if (!isMeasuring)
         m_risks->clear();
 

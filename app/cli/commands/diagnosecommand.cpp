@@ -68,6 +68,7 @@ private:
     bool m_isPassive = false;
     bool m_failsOnFindings = false;
     bool m_isTraceRefused = false;
+    QString m_traceRefusal;
 };
 
 DiagnoseCommand::DiagnoseCommand()
@@ -177,6 +178,7 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
     const QString reason = report       ? report->stopDetail
         : isUnsafeTrace(report.error()) ? Cli::tr("%1 Use --force to accept the risk.").arg(report.error().detail)
                                         : errorMessage(report.error());
+    m_traceRefusal = m_isTraceRefused ? reason : QString();
     session.note(Cli::tr("the diagnosis continues without MONITOR: %1").arg(reason));
     return false;
 }
@@ -229,6 +231,7 @@ Result<int> DiagnoseCommand::present(
     incident.target.diagnosedFor = m_limit;
     incident.target.wantedTrace = !m_isPassive;
     incident.target.isTraceRefused = m_isTraceRefused;
+    incident.traceRefusal = m_traceRefusal;
     incident.answer = answer;
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);

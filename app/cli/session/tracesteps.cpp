@@ -11,6 +11,13 @@
 
 namespace lockscope::cli {
 
+namespace {
+
+/// With --yes the trace's own check is enough, unless somebody can read the measurements.
+bool skipsTracePreflight(const Invocation& given) { return given.yes && (given.quiet || given.json); }
+
+} // namespace
+
 Status prepareTrace(const Session& session, TraceRequest& request, std::optional<QString>& namesFile)
 {
     const Invocation& given = session.invocation();
@@ -38,8 +45,7 @@ Status prepareTrace(const Session& session, TraceRequest& request, std::optional
 Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isBrief)
 {
     const Invocation& given = session.invocation();
-    // With --yes the trace's own check is enough, unless somebody can read the measurements.
-    if (given.yes && (given.quiet || given.json))
+    if (skipsTracePreflight(given))
         return true;
     const Result<TracePreflight> preflight = session.await(session.deployment().preflightTrace(request));
     if (!preflight)
@@ -48,9 +54,12 @@ Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isB
         return fail(ErrorKind::Busy, preflight->risks.join(u' '));
     if (given.yes && isBrief) {
         session.note((QStringList(traceNoticeText(*preflight, request)) + preflight->risks).join(u' '));
+        for (const QString& warning : preflight->warnings)
+            session.complain(warning);
         return true;
     }
-    const QStringList lines = QStringList(tracePreflightText(*preflight, request)) + preflight->risks;
+    const QStringList lines
+        = QStringList(tracePreflightText(*preflight, request)) + preflight->risks + preflight->warnings;
     session.streams().err->write(lines.join(u'\n').toUtf8() + '\n');
     if (given.yes)
         return true;
@@ -75,9 +84,22 @@ Result<TraceReport> runTrace(Session& session, const TraceRequest& request)
     });
     QObject::connect(&watcher, &SignalWatcher::terminationRequested, &scope,
         [&deployment] { deployment.stopTrace(TraceStop::Cancelled); });
+
+    // Without a preflight, the first report brings the warnings. They are printed even with --quiet.
+    bool hasWarned = !skipsTracePreflight(session.invocation());
+    const auto warnOnce = [cli = &session, flag = &hasWarned](const TraceReport& report) {
+        if (std::exchange(*flag, true))
+            return;
+        for (const QString& warning : report.warnings)
+            cli->complain(warning);
+    };
+    QObject::connect(&deployment, &Deployment::traceProgressed, &scope, warnOnce);
+
     TraceRequest consented = request;
     consented.hasConsent = true;
     Result<TraceReport> report = session.await(deployment.trace(consented), Milliseconds(0), false);
+    if (report)
+        warnOnce(*report);
     // MONITOR is disconnected, so the process may stop now.
     std::signal(SIGTSTP, SIG_DFL);
     if (isSuspending)

@@ -105,6 +105,8 @@ QList<LockAnswer> TraceScreen::consentLines() const
         lines << LockAnswer { {}, line } << LockAnswer {};
     for (const QString& risk : m_flow.preflight().risks)
         lines << LockAnswer { {}, risk, TextStyle::Bad } << LockAnswer {};
+    for (const QString& warning : m_flow.preflight().warnings)
+        lines << LockAnswer { {}, warning, TextStyle::Warning } << LockAnswer {};
     QString question = Cli::tr("Press y to start the trace.");
     if (m_flow.needsForce())
         question = Cli::tr("The server's current load makes a trace risky. Press F to trace anyway.");

@@ -265,6 +265,7 @@ struct TraceReport {
     LockStory story; ///< of TraceScope::key or TraceScope::query; only in the final report
     std::shared_ptr<const TraceActivity> activity {}; ///< see keyActivityOf(); may be null
     QStringList notes; ///< translated limitations of this result
+    QStringList warnings {}; ///< translated; the servers on which this trace could cause locks to be evicted
     Coverage coverage; ///< includes the reason for `stop`
 
     [[nodiscard]] bool isComplete() const { return isFinal && stop == TraceStop::None && coverage.isComplete(); }

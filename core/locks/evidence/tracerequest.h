@@ -85,6 +85,7 @@ struct TraceRequest {
     bool hasConsent = false; ///< the operator has seen the preflight and agreed; required
     bool force = false; ///< start even if the preflight finds a risk; the guards that stop a trace stay active
     QString reason; ///< for the audit log; may be empty
+    bool allowsEviction = true; ///< false if nobody would see the warning that a full cache evicts keys for the trace
 };
 
 /// The load of one server, measured before a trace. A figure is -1 if the server does not report it.
@@ -94,16 +95,24 @@ struct TraceNodeLoad {
     qint64 inputBytesPerSecond = -1;
     int cpuPercent = -1; ///< of one core
     qint64 freeBytes = -1; ///< below maxmemory, or below the machine's memory if maxmemory is not set
-    bool hasMemoryLimit = false;
+    qint64 memoryLimitBytes = 0; ///< maxmemory; 0 if it is not set or unknown
+    qint64 evictableBytes = 0; ///< a lower bound for what the eviction policy can free
+    qint64 clients = 0; ///< connections; 0 if unknown
     QByteArray evictionPolicy;
     qint64 bufferLimitBytes = -1; ///< hard client-output-buffer-limit of normal clients; 0 if unlimited
     std::optional<Error> error; ///< why the load is unknown
+    /// The shortest time after which the server can end a stalled trace by itself; empty if it cannot.
+    std::optional<Milliseconds> shortestDeadline {};
+    QString deadlineRefusal {}; ///< why it cannot; translated
+    bool isTunneled = false; ///< each connection starts ssh or kubectl
 };
 
 /// What the operator must see before consenting to a trace.
 struct TracePreflight {
     QList<TraceNodeLoad> nodes;
     QStringList risks; ///< translated sentences; if there are any, the trace requires TraceRequest::force
+    /// Translated sentences about a trace that needs no force: it can evict locks, or it will be shorter.
+    QStringList warnings {};
     /// INFO is refused, so the load is unknown. Without `force`, the trace then does not start MONITOR and reports
     /// what idle time and CLIENT LIST suggest.
     bool isLoadUnknown = false;

@@ -7,10 +7,16 @@ namespace lockscope {
 
 MonitorStream::MonitorStream(
     const ConnectionSpec& spec, Milliseconds timeout, std::function<void(QByteArrayView)> onBytes)
-    : m_link(*this, spec, std::make_shared<CommandGate>(), oneTryOptions("lockscope-monitor", timeout),
+    : m_link(*this, spec, std::make_shared<CommandGate>(), oneTryOptions(clientName, timeout),
         RespReader::subscriberStringLimit)
     , m_onBytes(std::move(onBytes))
 {
+}
+
+void MonitorStream::openPaused()
+{
+    m_pauses = true;
+    open();
 }
 
 void MonitorStream::linkReady()
@@ -24,6 +30,17 @@ void MonitorStream::linkReplied(ReplyView reply)
     if (m_phase != Phase::AwaitingId)
         return;
     m_clientId = reply.toInteger(-1);
+    m_phase = Phase::Paused;
+    if (m_pauses)
+        Q_EMIT identified();
+    else
+        resume();
+}
+
+void MonitorStream::resume()
+{
+    if (m_phase != Phase::Paused || m_link.state() != Connection::State::Ready)
+        return;
     m_phase = Phase::AwaitingOk;
     if (const Status sent = m_link.append({ "MONITOR" }); !sent)
         m_link.drop(sent.error());
@@ -32,7 +49,7 @@ void MonitorStream::linkReplied(ReplyView reply)
 // A MONITOR line contains whole values, so it can be far longer than the RESP reader allows.
 bool MonitorStream::linkConsumed(QByteArrayView bytes)
 {
-    if (m_phase == Phase::AwaitingId)
+    if (m_phase < Phase::AwaitingOk)
         return false;
     if (m_phase == Phase::AwaitingOk) {
         const qsizetype end = bytes.indexOf('\n');

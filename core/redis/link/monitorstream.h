@@ -12,23 +12,29 @@ namespace lockscope {
 class MonitorStream final : public QObject, private LinkUser {
     Q_OBJECT
 public:
+    static constexpr const char* clientName = "lockscope-monitor";
+
     /// `onBytes` receives the raw output in chunks of any size. It may call close(), but must not delete the stream.
     MonitorStream(const ConnectionSpec& spec, Milliseconds timeout, std::function<void(QByteArrayView)> onBytes);
 
     void open() { m_link.open(); }
+    /// Connects, emits identified(), and sends MONITOR only at resume().
+    void openPaused();
+    void resume(); ///< does nothing unless the stream is paused
     /// Resets the connection at once, so that the server frees its output buffer. Emits nothing.
     void close() { m_link.close(); }
     /// From CLIENT ID; -1 if the server refused that command.
     [[nodiscard]] qint64 clientId() const { return m_clientId; }
 
 Q_SIGNALS:
+    void identified();
     void started();
     /// The server rejected MONITOR, or closed the connection in reply to it. The stream is closed.
     void refused(const lockscope::Error& error);
     void lost(const lockscope::Error& error);
 
 private:
-    enum class Phase : quint8 { AwaitingId, AwaitingOk, Streaming };
+    enum class Phase : quint8 { AwaitingId, Paused, AwaitingOk, Streaming };
 
     void linkStateChanged(Connection::State /*state*/) override { }
     void linkReady() override;
@@ -42,6 +48,7 @@ private:
     Phase m_phase = Phase::AwaitingId;
     QByteArray m_firstLine;
     qint64 m_clientId = -1;
+    bool m_pauses = false;
 };
 
 } // namespace lockscope

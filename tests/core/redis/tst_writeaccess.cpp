@@ -300,6 +300,7 @@ void WriteAccessTest::everyWayToTheServerHasAGate()
                 || (readers.contains(name)
                     && readSource(root + QLatin1Char('/') + name).contains(QStringLiteral("const CommandGate>(true)")))
                 || name == QLatin1StringView("core/redis/link/monitorstream.cpp") // sends only CLIENT ID and MONITOR
+                || name == QLatin1StringView("core/trace/guards/serverdeadline.cpp") // closes only that connection
                 || name == QLatin1StringView("core/demo/demoworkload.h")
                 || name == QLatin1StringView("core/demo/demofamilies.cpp")
                 || name.startsWith(QLatin1StringView("core/lab/")),

@@ -177,6 +177,7 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void cleanup() { Presentation::instance().setOn(false); }
     void needsConsentAndAnOverride();
+    void warnsThatAFullCacheEvictsLocks();
     void aClickWaitsForTheLoadCheck();
     void theQuestionComesBeforeTheFindings();
     void showsResultsWhileTheTokenHolds();
@@ -249,6 +250,28 @@ void TracePanelTest::needsConsentAndAnOverride()
     ui.button(ui.page(), "startTrace").click();
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.flow().report());
     QCOMPARE(ui.fixture.monitorCalls(), 1);
+}
+
+void TracePanelTest::warnsThatAFullCacheEvictsLocks()
+{
+    TracedWindow ui;
+    QVERIFY(ui.open());
+    ui.fixture.client.run({ "CONFIG", "SET", "maxmemory", "64mb" });
+    ui.fixture.client.run({ "CONFIG", "SET", "maxmemory-policy", "allkeys-lru" });
+    for (int entry = 0; entry < 700; ++entry)
+        ui.fixture.client.run({ "SETRANGE", "image:" + QByteArray::number(entry), "100000", "x" });
+
+    // A click during the load check is no consent to a warning that was not on screen.
+    ui.propose();
+    QPushButton& start = ui.button(ui.page(), "startTrace");
+    start.click();
+    QVERIFY(ui.reaches(TraceFlow::Step::AwaitingConsent));
+    QVERIFY(visibleText(ui.page()).contains(u"including held locks") && !ui.flow().offersForce());
+    keepTracePictures(ui.page(), QStringLiteral("trace-eviction"), { { 1280, 720 } });
+    QCOMPARE(ui.fixture.monitorCalls(), 0);
+
+    start.click();
+    QVERIFY(ui.fixture.waitUntilMonitored());
 }
 
 // No event loop runs between an edit and the click, so the click always precedes the result of the check.
