@@ -61,8 +61,8 @@ constexpr ConditionWords conditionWords[] = {
     { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 appears to be stuck"),
         QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks appear to be stuck") },
     { nullptr, nullptr }, // see writeServerFailure()
-    { QT_TRANSLATE_NOOP("lockscope::Alerts", "a trace found a critical problem with %1"),
-        QT_TRANSLATE_NOOP("lockscope::Alerts", "a trace found a critical problem with %1 locks") },
+    { QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 has a critical problem that a trace found"),
+        QT_TRANSLATE_NOOP("lockscope::Alerts", "%1 locks have a critical problem that a trace found") },
 };
 static_assert(std::size(conditionWords) == size_t(alertConditionCount));
 /// For AlertCondition::Polled, once a trace has confirmed the waiters.

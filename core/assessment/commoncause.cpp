@@ -71,6 +71,18 @@ bool haveStoppedTogether(
     return hostOf(one) == hostOf(other) && tokenOriginOf(one) == tokenOriginOf(other);
 }
 
+SteadyTime stopTimeOf(const LockRecord& lock, const Assessment& verdict)
+{
+    const bool hasStopped = verdict.rule == Rule::HolderGone || verdict.rule == Rule::RenewalsStopped;
+    if (!hasStopped || !verdict.isWarning() || verdict.isPresumed || verdict.isContended)
+        return unknownTime;
+
+    const LockDoubts* doubts = lock.extras->doubts.get();
+    if (doubts && doubts->link == HolderLink::Gone)
+        return doubts->goneSince;
+    return verdict.haveRenewalsStopped ? verdict.lastSign : unknownTime;
+}
+
 void joinLateReleases(std::vector<Problem>& problems)
 {
     for (auto release = problems.begin(); release != problems.end();) {

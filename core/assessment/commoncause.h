@@ -17,4 +17,8 @@ namespace lockscope {
 /// A holder whose lease has expired deletes its successor's lock. Moves such findings into the problem of the lease.
 void joinLateReleases(std::vector<Problem>& problems);
 
+/// When the holder of an abandoned lock stopped; `unknownTime` if that is not known. Also unknown if clients wait for
+/// the lock, because such a lock keeps a problem of its own.
+[[nodiscard]] SteadyTime stopTimeOf(const LockRecord& lock, const Assessment& verdict);
+
 } // namespace lockscope

@@ -7,6 +7,7 @@
 #include "assessment/deadlinereading.h"
 #include "assessment/groupfacts.h"
 #include "assessment/holderpods.h"
+#include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "locks/status/serverlineage.h"
@@ -108,6 +109,17 @@ HoldEvidence withWatchedReading(const HoldEvidence& known, HoldEvidence watched)
     return sum;
 }
 
+/// A trace that has ended after this time may have found a fixed lease to be too short again.
+SteadyTime latestSettledFinding(const Problem& fixed, const ProblemReport& report)
+{
+    if (fixed.finding && fixed.finding->seenAt != unknownTime)
+        return fixed.finding->seenAt + ledgerSlack;
+
+    // The problem ends with its last expiry, which the trace that found it has outlasted.
+    const SteadyTime lastExpiry = report.takenAt - Milliseconds(report.takenAtMs - fixed.endedAtMs);
+    return std::min(lastExpiry + threshold::longestPresumedGap, report.takenAt - threshold::currentEvidence);
+}
+
 } // namespace
 
 EvidenceLedger::EvidenceLedger(const Clock& clock)
@@ -190,6 +202,29 @@ void EvidenceLedger::endHold(const LockPlace& place)
 }
 
 void EvidenceLedger::forget(const LockPlace& place) { endHold(place); }
+
+void EvidenceLedger::dropFixedMistakes(const ProblemReport& report)
+{
+    // A holder that outlasts its lease also releases the lock of its successor.
+    const auto isShortLease = [](const TraceFinding& finding) { return ruleOf(finding) == Rule::WorkOutlastsTtl; };
+    const auto isLateRelease
+        = [](const TraceFinding& finding) { return finding.kind == TraceFinding::Kind::ForeignRelease; };
+
+    for (const std::vector<Problem>* list : { &report.problems, &report.settled }) {
+        for (const Problem& problem : *list) {
+            if (!problem.hasEnded() || problem.resolution != Resolution::ReleasedInTime)
+                continue;
+            for (const QByteArray& key : problem.keys) {
+                const auto entry = m_entries.find({ problem.database, key });
+                if (entry == m_entries.end() || entry->mistakesSeenAt > latestSettledFinding(problem, report)
+                    || entry->mistakes.removeIf(isShortLease) == 0)
+                    continue;
+                entry->mistakes.removeIf(isLateRelease);
+                touch(entry.key(), *entry);
+            }
+        }
+    }
+}
 
 void EvidenceLedger::add(const TraceReport& report)
 {

@@ -15,6 +15,8 @@
 
 namespace lockscope {
 
+struct ProblemReport;
+
 /// The evidence about one key, as the ledger keeps and stores it. A value without tokens.
 struct LedgerEntry {
     /// traceTokenId() of the holders that `hold` is about. Empty if that hold has ended; `hold` then only serves to
@@ -52,6 +54,8 @@ public:
     void merge(const LedgerEntries& stored);
     /// Ends the hold of this key, because an operator has released it.
     void forget(const LockPlace& place);
+    /// Drops the findings about short leases that the problem log has confirmed as fixed.
+    void dropFixedMistakes(const ProblemReport& report);
 
     /// Call this for every delta, as soon as it is taken from the watch. It ends the holds that the delta ends,
     /// attaches evidence to the changed records, and adds the records whose evidence has changed.

@@ -26,7 +26,7 @@
 
 // The locks of one process are one problem. If their tokens name no process, locks are joined if their renewals stopped
 // together, if they expired together, if they were acquired within 3 s and then abandoned, or if their holders'
-// connections from one host have closed.
+// connections from one host have closed. Three or more holders that stop together are one problem, a stopped fleet.
 
 namespace lockscope {
 
@@ -209,6 +209,31 @@ void joinStoppedHolders(std::vector<std::vector<AssessedLock>>& parts)
     }
 }
 
+/// Joins the sets of locks of different processes and hosts that stopped at one moment.
+void joinStoppedFleet(std::vector<std::vector<AssessedLock>>& parts)
+{
+    constexpr std::ptrdiff_t smallestFleet = 3; // two holders can stop together by chance
+    const auto stopOf = [](const AssessedLock& lock) { return stopTimeOf(lock.record(), lock.verdict); };
+    const auto kindOf = [](const std::vector<AssessedLock>& part) {
+        return std::tuple(part.front().record().database, part.front().verdict.rule, part.front().verdict.liveness);
+    };
+
+    std::vector<std::vector<AssessedLock>> stopped;
+    for (std::vector<AssessedLock>& part : std::exchange(parts, {}))
+        (std::ranges::count(part, unknownTime, stopOf) == 0 ? stopped : parts).push_back(std::move(part));
+    std::ranges::sort(stopped, {}, [&](const auto& part) { return std::pair(kindOf(part), stopOf(part.front())); });
+
+    for (auto first = stopped.begin(); first != stopped.end();) {
+        const auto end = std::find_if(first, stopped.end(), [&](const std::vector<AssessedLock>& part) {
+            return kindOf(part) != kindOf(*first)
+                || stopOf(part.front()) - stopOf(first->front()) > threshold::commonStop;
+        });
+        const auto next = end - first >= smallestFleet ? end : std::next(first);
+        for (parts.emplace_back(); first != next; ++first)
+            std::ranges::copy(*first, std::back_inserter(parts.back()));
+    }
+}
+
 /// For a lock that no known process links to others. The first letter says what the locks have in common: the name,
 /// the token, the deadline (which the caller compares) or only the key.
 QByteArray likelyCauseOf(const AssessedLock& lock, bool sharesToken)
@@ -268,6 +293,7 @@ void addHoldProblems(std::vector<Problem>& problems, const std::vector<AssessedL
             parts.push_back(std::move(members));
     }
     joinStoppedHolders(parts);
+    joinStoppedFleet(parts);
     for (const std::vector<AssessedLock>& part : parts)
         addHoldProblem(problems, part, nowMs);
 }

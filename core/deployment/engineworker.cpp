@@ -12,6 +12,7 @@
 #include "deployment/holdlearner.h"
 #include "deployment/markfile.h"
 #include "deployment/memory/lockmemory.h"
+#include "deployment/memory/writtenages.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
 #include "operations/inspect/inspectionrecord.h"
@@ -275,6 +276,26 @@ void EngineWorker::startMemory()
         m_operations->identifyMaster(
             seen.key, { seen.database, {} }, [this](const ServerIdentity& server) { m_memory->noteServer(server); });
     });
+    keepAgesOfWrittenLocks();
+}
+
+void EngineWorker::keepAgesOfWrittenLocks()
+{
+    const auto ages = std::make_shared<WrittenAges>(*m_memory, EvidenceFiles::of(m_options.specs).ages);
+    const auto placeOf = [database = m_specs.first().database](const QByteArray& key, const LockLocation& place) {
+        return LockPlace(place.database < 0 ? database : place.database, key);
+    };
+
+    OperationService::WriteObserver observer;
+    observer.needsRead = [ages, placeOf](const QByteArray& key, const LockLocation& place, bool changesTtl) {
+        return ages->needsRead(placeOf(key, place), changesTtl);
+    };
+    observer.noteRead
+        = [ages](const LockInspection& seen, const ServerIdentity& server) { ages->noteRead(recordOf(seen), server); };
+    m_operations->setWriteObserver(std::move(observer));
+    connect(m_operations.get(), &OperationService::lockExtended, this, [ages, placeOf](const ExtendRequest& request) {
+        ages->noteExtension(placeOf(request.key, request.place), request.token, request.ttl);
+    });
 }
 
 bool EngineWorker::hasDelta() const
@@ -312,6 +333,8 @@ void EngineWorker::publishDelta()
 {
     if (!hasDelta() || !m_mailbox.isEmpty() || m_taken)
         return;
+    if (const std::shared_ptr<const ProblemReport> problems = m_recorder ? m_recorder->problems() : nullptr)
+        m_memory->evidence().dropFixedMistakes(*problems);
     m_taken = m_watch->takeDelta();
     m_memory->evidence().apply(*m_taken);
     if (m_forced->prepare(*m_taken))

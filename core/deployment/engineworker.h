@@ -81,6 +81,7 @@ private:
     void onTopologyKnown();
     void startWatch();
     void startMemory();
+    void keepAgesOfWrittenLocks();
     [[nodiscard]] bool hasDelta() const;
     void scheduleTrim();
     void scheduleDelta();

@@ -122,6 +122,14 @@ void EvidenceKeeper::forget(const LockPlace& place)
     onChanged();
 }
 
+void EvidenceKeeper::dropFixedMistakes(const ProblemReport& report)
+{
+    const quint64 before = m_ledger.changes();
+    m_ledger.dropFixedMistakes(report);
+    if (m_ledger.changes() != before)
+        onChanged();
+}
+
 void EvidenceKeeper::apply(LockDelta& delta)
 {
     load();

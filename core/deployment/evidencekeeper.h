@@ -30,6 +30,8 @@ public:
     void applyNames(const HostNames& names);
     /// An operator has released this lock.
     void forget(const LockPlace& place);
+    /// As EvidenceLedger::dropFixedMistakes().
+    void dropFixedMistakes(const ProblemReport& report);
 
     [[nodiscard]] bool hasNews() const { return m_ledger.hasNews(); }
     /// Call this as soon as the delta is taken from the watch.

@@ -110,9 +110,17 @@ void endByAuditedReleases(RecordedIncident& incident)
 {
     if (incident.endedMs != 0)
         return;
+
+    QHash<QByteArray, qint64> restoredBy; // the latest entry that has undone a release of the key
+    for (const AuditEntry& entry : std::as_const(incident.actions)) {
+        if (entry.outcome == u"restored")
+            restoredBy.insert(entry.key, std::max(restoredBy.value(entry.key), entry.id));
+    }
+
     for (const AuditEntry& entry : std::as_const(incident.actions)) {
         const auto hold = std::ranges::find(incident.holds, entry.key, &IncidentHold::key);
-        if (entry.outcome != u"released" || hold == incident.holds.end() || hold->ending != HoldEnd::StillHeld)
+        if (entry.outcome != u"released" || hold == incident.holds.end() || hold->ending != HoldEnd::StillHeld
+            || restoredBy.value(entry.key) > entry.id)
             continue;
         hold->ending = HoldEnd::Forced;
         hold->endedMs = entry.atMs;

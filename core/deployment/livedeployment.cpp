@@ -10,7 +10,6 @@
 #include "deployment/enginethread.h"
 #include "deployment/markfile.h"
 #include "deployment/memory/lockmemory.h"
-#include "deployment/recordingplace.h"
 #include "deployment/traceservice.h"
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
@@ -126,10 +125,6 @@ Result<std::unique_ptr<LiveDeployment>> LiveDeployment::create(const DeploymentO
     const auto awaited = std::make_shared<AwaitedWork>();
     used.watch.standsBackFor = awaited;
     used.watch.holds = std::make_shared<HoldHistory>();
-    // A short look has no time to learn. A WatchSession loads and saves the times by itself.
-    const bool isShortLook = used.watchLocks && (!used.watch.follow || used.watch.probesEagerly);
-    if (isShortLook && used.specs.first().topology != Topology::Sandbox)
-        loadHoldTimes(used.specs, *used.watch.holds);
     deployment->d = std::make_unique<Private>(used, awaited, deployment.get());
     return deployment;
 }

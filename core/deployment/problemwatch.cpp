@@ -4,6 +4,7 @@
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
 #include "base/async/workerpool.h"
+#include "deployment/deployment.h"
 
 namespace lockscope {
 
@@ -14,6 +15,21 @@ constexpr Milliseconds problemUpdateInterval { 1000 };
 constexpr qsizetype mostForegroundCandidates = 200;
 /// The same for the groups and the traced locks together.
 constexpr qsizetype mostForegroundGroups = 200;
+
+/// The rows carry a trace's findings until their deployment learns that these are fixed.
+void reportFixedLeases(Deployment& deployment, const ProblemReport& report)
+{
+    ProblemReport fixed;
+    std::ranges::copy_if(report.settled, std::back_inserter(fixed.settled),
+        [](const Problem& problem) { return problem.resolution == Resolution::ReleasedInTime; });
+    if (fixed.settled.empty())
+        return;
+
+    fixed.servers = report.servers;
+    fixed.takenAt = report.takenAt;
+    fixed.takenAtMs = report.takenAtMs;
+    deployment.memorize(fixed);
+}
 
 } // namespace
 
@@ -109,6 +125,8 @@ void ProblemWatch::updateNow()
 void ProblemWatch::show(ProblemReport diagnosis)
 {
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
+    if (Deployment* deployment = m_trace.deployment(); deployment && before.counts() != m_diagnosis.counts())
+        reportFixedLeases(*deployment, m_diagnosis);
     if (m_problems.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
         || m_diagnosis.counts() != ProblemCounts()
         || (m_diagnosis.memory && m_diagnosis.memory->groups.size() + m_diagnosis.memory->leads.size() > 0))

@@ -5,18 +5,14 @@
 #include "audit/auditplace.h"
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
-#include "base/logging.h"
 #include "base/platform/hostsystem.h"
 #include "deployment/markfile.h"
 #include "recording/recording.h"
-#include "watch/holds/holdhistory.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -111,17 +107,6 @@ QString standardRecording(const QList<ConnectionSpec>& specs)
 QString holdsFileOf(const QList<ConnectionSpec>& masters)
 {
     return AlertFiles::beside(standardRecording(masters)).holds;
-}
-
-bool loadHoldTimes(const QList<ConnectionSpec>& masters, HoldHistory& history)
-{
-    constexpr qint64 mostBytes = 8LL * 1024 * 1024;
-    const QString file = holdsFileOf(masters);
-    const Result<QByteArray> text = readText(file, mostBytes);
-    if (!text || history.addFromJson(*text))
-        return true;
-    qCWarning(logDeployment).noquote() << file << "cannot be read; usual hold times are learned again";
-    return QJsonDocument::fromJson(*text).object().value(u"version").toInt() <= HoldHistory::jsonVersion;
 }
 
 Status noteRecordingPlace(const QList<ConnectionSpec>& specs, const QString& recording)

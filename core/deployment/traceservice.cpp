@@ -168,8 +168,10 @@ void TraceService::trace(
         forgetOldRefusals();
         m_trace = std::make_unique<TraceRun>(request, setting(request));
         m_knownLocks = m_options.watch.follow ? std::nullopt : m_knownLocks;
-        const auto onProgress = [this, progress](TraceReport report) {
+        const auto onProgress = [this, progress, isOfAll = !request.scope.key](TraceReport report) {
             addEvidence(report);
+            if (isOfAll)
+                Q_EMIT allLocksTraced(report);
             progress(std::move(report));
         };
         m_trace->start(onProgress,

@@ -26,7 +26,7 @@ public:
     void stop(TraceStop reason);
 
 Q_SIGNALS:
-    /// A trace that was not limited to one key has ended.
+    /// Each live and final report of a trace that is not limited to one key.
     void allLocksTraced(const lockscope::TraceReport& report);
 
 private:

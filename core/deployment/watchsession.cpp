@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/watchsession.h"
 
-#include "base/async/workerpool.h"
 #include "base/errortext.h"
-#include "base/files/textfile.h"
 #include "base/logging.h"
 #include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
@@ -11,7 +9,6 @@
 #include "deployment/problemwatch.h"
 #include "deployment/recordingplace.h"
 #include "locks/changes/lockprefetch.h"
-#include "watch/holds/holdhistory.h"
 #include "watch/watchoptions.h"
 
 namespace lockscope {
@@ -22,9 +19,6 @@ using namespace std::chrono_literals;
 
 /// As many as a first scan may find at once; about ten megabytes.
 constexpr size_t mostSessionEvents = 100'000;
-/// The first holds teach the most, so saves start frequent and slow down.
-constexpr Milliseconds firstHoldsSave = 2s;
-constexpr Milliseconds longestHoldsSave = 1min;
 /// An alert is sent 3 s after its rule applies, and its incident should be saved by then.
 constexpr Milliseconds logExchangeInterval = 1s;
 
@@ -56,7 +50,6 @@ void WatchSession::configure(WatchOptions& options)
 WatchSession::WatchSession(Deployment& deployment, Options options)
     : m_deployment(&deployment)
     , m_options(std::move(options))
-    , m_holds(isSandboxSession(m_options) ? nullptr : deployment.holdHistory())
 {
     m_pull.setSingleShot(true);
     m_pull.setInterval(m_options.pullInterval);
@@ -66,12 +59,10 @@ WatchSession::WatchSession(Deployment& deployment, Options options)
             m_pull.start();
     });
     connect(&m_logExchange, &QTimer::timeout, this, &WatchSession::exchangeWithLog);
-    connect(&m_holdsSave, &QTimer::timeout, this, [this] { saveHolds(true); });
 }
 
 WatchSession::~WatchSession()
 {
-    saveHolds(false);
     if (m_options.windowAlerts)
         m_options.windowAlerts->setServers({});
 }
@@ -83,14 +74,11 @@ Result<std::unique_ptr<WatchSession>> WatchSession::open(Deployment& deployment,
     std::unique_ptr<WatchSession> session(new WatchSession(deployment, std::move(options)));
     if (const Status started = session->startAlerts(); !started)
         return fail(started.error());
-    const bool maySaveHolds = session->m_holds && session->loadHolds();
     // An operator who has switched the window's recording off wants no key names on disk.
     const Options& used = session->m_options;
     const bool mayWrite = session->m_alerts || (used.windowAlerts && deployment.recorderStatus());
     if (used.windowAlerts)
         used.windowAlerts->setServers(used.masters, used.target, mayWrite);
-    if (maySaveHolds && mayWrite)
-        session->m_holdsSave.start(firstHoldsSave);
     if (session->m_alerts || used.windowAlerts)
         session->m_logExchange.start(logExchangeInterval);
     // deltaReady is not repeated, and may have been emitted before this session existed.
@@ -119,30 +107,6 @@ Status WatchSession::startAlerts()
     };
     return AlertKeeper::start(options).map(
         [this](std::unique_ptr<AlertKeeper> keeper) { m_alerts = std::move(keeper); });
-}
-
-bool WatchSession::loadHolds()
-{
-    const bool maySave = loadHoldTimes(m_options.masters, *m_holds);
-    m_savedHolds = m_holds->changes();
-    return maySave;
-}
-
-void WatchSession::saveHolds(bool inBackground)
-{
-    if (!m_holdsSave.isActive() || m_holds->changes() == m_savedHolds)
-        return;
-    m_savedHolds = m_holds->changes();
-    m_holdsSave.start(std::min(2 * m_holdsSave.intervalAsDuration(), longestHoldsSave));
-    const auto save = [holds = m_holds, file = holdsFileOf(m_options.masters)] {
-        const Status saved = makeFolderOf(file).and_then([&] { return saveFile(file, holds->toJson() + '\n'); });
-        if (!saved)
-            qCWarning(logDeployment).noquote() << errorMessage(saved.error());
-    };
-    if (inBackground)
-        runInPool(save);
-    else
-        save();
 }
 
 /// The alert rules get the latest problems, and the recording gets the alerts that fire.

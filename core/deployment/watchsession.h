@@ -17,8 +17,7 @@ class ProblemWatch;
 struct WatchOptions;
 
 /// The one consumer of a watched deployment, in the window as in the recorder. It pulls each delta once and feeds the
-/// alert rules, the metrics and the table, starts the recording, and keeps learned hold times across restarts. Used in
-/// the deployment's thread.
+/// alert rules, the metrics and the table, and starts the recording. Used in the deployment's thread.
 class WatchSession final : public QObject {
 public:
     struct Options {
@@ -46,7 +45,7 @@ public:
     /// `deployment` may be destroyed first. Errors: as Deployment::record() and AlertKeeper::start(); none without
     /// `recording` and `rulesFile`.
     [[nodiscard]] static Result<std::unique_ptr<WatchSession>> open(Deployment& deployment, Options options);
-    ~WatchSession() override; ///< saves what was learned
+    ~WatchSession() override;
     Q_DISABLE_COPY_MOVE(WatchSession)
 
     [[nodiscard]] AlertKeeper* alerts() const { return m_alerts.get(); } ///< null without `rulesFile`
@@ -55,22 +54,16 @@ public:
 private:
     WatchSession(Deployment& deployment, Options options);
     [[nodiscard]] Status startAlerts();
-    /// False if the file is from a later version and must not be overwritten.
-    [[nodiscard]] bool loadHolds();
-    void saveHolds(bool inBackground);
     void exchangeWithLog();
     void pull();
 
     const QPointer<Deployment> m_deployment;
     const Options m_options;
-    const std::shared_ptr<HoldHistory> m_holds; // null: nothing is learned, or nothing is kept
     std::unique_ptr<AlertTracer> m_tracer; // with m_alerts
     std::unique_ptr<AlertKeeper> m_alerts;
     LockMeter m_meter;
     QTimer m_pull;
-    QTimer m_holdsSave;
     QTimer m_logExchange;
-    quint64 m_savedHolds = 0; // HoldHistory::changes()
 };
 
 } // namespace lockscope

@@ -9,14 +9,6 @@ namespace lockscope {
 
 namespace {
 
-void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const WatchMemory& memory,
-    const HeldGroups::Sample& held, const TraceReport* trace)
-{
-    addGroupsToReport(report, finder, held.oldest, trace, held.counts);
-    memory.markStoppedGroups(report, finder.account());
-    joinStoppedGroups(report, finder.account());
-}
-
 /// An operator must still check whether work ran twice after a lock was lost or expired under its holder.
 bool isListedAfterItsEnd(const Problem& problem)
 {
@@ -24,6 +16,18 @@ bool isListedAfterItsEnd(const Problem& problem)
         return false;
     const bool hasExpired = problem.ending == HoldEnd::Expired && problem.severity != TraceSeverity::Info;
     return hasExpired || problem.kind == ProblemKind::Lost || problem.kind == ProblemKind::LeaseTooShort;
+}
+
+void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const WatchMemory& memory,
+    const HeldGroups::Sample& held, const TraceReport* trace)
+{
+    // A remark that is not listed must not remain as a lead, whose text would be that remark.
+    std::erase_if(report.problems, [](const Problem& problem) {
+        return problem.severity == TraceSeverity::Info && problem.hasEnded() && !isListedAfterItsEnd(problem);
+    });
+    addGroupsToReport(report, finder, held.oldest, trace, held.counts);
+    memory.markStoppedGroups(report, finder.account());
+    joinStoppedGroups(report, finder.account());
 }
 
 } // namespace
@@ -77,7 +81,7 @@ ProblemReport WatchedProblems::finishUpdate(ProblemReport result)
             problem.locks.clear();
         if (problem.isCurrent() || isListedAfterItsEnd(problem))
             result.problems.push_back(std::move(problem));
-        else if (problem.severity != TraceSeverity::Info)
+        else
             result.settled.push_back(std::move(problem));
     }
     rankByEvidence(result.problems);

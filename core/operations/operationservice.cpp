@@ -265,6 +265,36 @@ void OperationService::recordNext(const FollowRequest::Lock& lock, const NextHol
             { { lock.auditId, fingerprintOf(next.token), next.afterMs, next.watchedMs } }, &warnUnwritten);
 }
 
+/// The operation does not depend on the read, and proceeds if that fails.
+template <typename T> void OperationService::readAndPerform(OwnAct<T> act, Completion<T> completion)
+{
+    const InspectRequest request { act.key, act.place };
+    const bool changesTtl = QByteArrayView(act.action) == QByteArrayView(auditaction::extend);
+    if (!m_writeObserver.needsRead || !m_writeObserver.needsRead(act.key, act.place, changesTtl))
+        return perform(std::move(act), std::move(completion));
+
+    ++m_tasks;
+    auto proceed = [this, act = std::move(act), completion = std::move(completion)](bool isCancelled) mutable {
+        if (isCancelled)
+            completion.finish(fail(makeError(ErrorKind::Cancelled)));
+        else
+            perform(std::move(act), std::move(completion));
+        endTask();
+    };
+    m_router.inspect(request, [this, request, proceed = std::move(proceed)](Result<LockInspection> seen) mutable {
+        if (!seen || !seen->exists || !seen->held)
+            return proceed(!seen && seen.error().kind == ErrorKind::Cancelled);
+
+        auto identified
+            = [this, seen = std::move(*seen), proceed = std::move(proceed)](const ServerIdentity& server) mutable {
+                  if (!m_router.isStopping())
+                      m_writeObserver.noteRead(seen, server);
+                  proceed(m_router.isStopping());
+              };
+        identifyMaster(request.key, request.place, std::move(identified));
+    });
+}
+
 template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T> completion)
 {
     if (!act.audit)
@@ -348,8 +378,8 @@ void OperationService::acquire(const AcquireRequest& request, Completion<Acquire
             answered(std::move(grant));
         });
     };
-    perform<AcquireGrant>({ auditaction::acquire, request.key, request.token, request.place, request.audit, take,
-                              request.wait, request.family },
+    readAndPerform<AcquireGrant>({ auditaction::acquire, request.key, request.token, request.place, request.audit, take,
+                                     request.wait, request.family },
         std::move(completion));
 }
 
@@ -360,11 +390,14 @@ void OperationService::extend(const ExtendRequest& request, Completion<AcquireGr
     const Act<AcquireGrant> prolong = [this, request](LockTarget& target, Handler<AcquireGrant> answered) {
         target.extend(request, [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
             keepLease(grant);
+            if (grant)
+                Q_EMIT lockExtended(request);
             Q_EMIT keyTouched(request.key, request.place);
             answered(std::move(grant));
         });
     };
-    perform<AcquireGrant>({ auditaction::extend, request.key, request.token, request.place, request.audit, prolong },
+    readAndPerform<AcquireGrant>(
+        { auditaction::extend, request.key, request.token, request.place, request.audit, prolong },
         std::move(completion));
 }
 
@@ -380,7 +413,7 @@ void OperationService::release(const ReleaseRequest& request, Completion<void> c
             answered(std::move(released));
         });
     };
-    perform<void>({ auditaction::release, request.key, request.token, request.place, request.audit, giveBack },
+    readAndPerform<void>({ auditaction::release, request.key, request.token, request.place, request.audit, giveBack },
         std::move(completion));
 }
 

@@ -52,6 +52,13 @@ public:
     void setEvidenceSource(std::function<void(ReleaseImpact&)> complete) { m_addEvidence = std::move(complete); }
     /// `note` is called with each inspection before it is returned.
     void setInspectionListener(std::function<void(const LockInspection&)> note) { m_noteInspection = std::move(note); }
+    /// Lets the caller see a lock before an acquisition, extension or release changes its idle time or its TTL.
+    struct WriteObserver {
+        std::function<bool(const QByteArray& key, const LockLocation& place, bool changesTtl)> needsRead {};
+        /// Only called if the lock is held.
+        std::function<void(const LockInspection& seen, const ServerIdentity& server)> noteRead {};
+    };
+    void setWriteObserver(WriteObserver observer) { m_writeObserver = std::move(observer); }
     /// Asks the master of this key who it is. `handler` is called exactly once, with empty fields if that fails.
     void identifyMaster(
         const QByteArray& key, const LockLocation& place, UniqueFunction<void(const ServerIdentity&)> handler);
@@ -72,6 +79,8 @@ Q_SIGNALS:
     void lockRestored(const QByteArray& key);
     /// Before its taker is told.
     void lockTaken(const QByteArray& key, const QByteArray& token, const lockscope::LockLocation& place);
+    /// Emitted before keyTouched().
+    void lockExtended(const lockscope::ExtendRequest& request);
     void idle();
 
 private:
@@ -93,6 +102,7 @@ private:
     void watchKey(const InspectRequest& request, UniqueFunction<void()> next);
     void checkForUndo(const FollowRequest::Lock& lock, NextHolder next, UniqueFunction<void(NextHolder)> handler);
     void recordNext(const FollowRequest::Lock& lock, const NextHolder& next);
+    template <typename T> void readAndPerform(OwnAct<T> act, Completion<T> completion);
     template <typename T> void perform(OwnAct<T> act, Completion<T> completion);
     template <typename T> void performRecorded(OwnAct<T> act, qint64 intentId, Completion<T> completion);
     /// Errors name what was asked for. A lock of our own that was taken while writes were armed may be kept and given
@@ -109,6 +119,7 @@ private:
     AuditWriter m_audit;
     std::function<void(ReleaseImpact&)> m_addEvidence;
     std::function<void(const LockInspection&)> m_noteInspection;
+    WriteObserver m_writeObserver;
     HoldGuards m_guards;
     std::optional<ConnectionSpec> m_sentinels;
     QList<qint32> m_databases;

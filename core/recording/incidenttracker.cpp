@@ -77,6 +77,32 @@ QSet<const Problem*> problemsOfFurtherFields(const std::vector<Problem>& problem
     return further;
 }
 
+/// Whether the problem is about the same closed connection as the ended incident, as after an undone release.
+bool isOfSameClosedConnection(const RecordedIncident& incident, const Problem& problem)
+{
+    const LockDoubts* link = problem.locks.empty() ? nullptr : problem.locks.front()->extras->doubts.get();
+    if (!link || link->link != HolderLink::Gone || problem.rule != Rule::HolderGone
+        || incident.rule != ruleName(Rule::HolderGone) || incident.database != problem.database)
+        return false;
+
+    return std::ranges::any_of(incident.holds, [link](const IncidentHold& hold) {
+        return hold.client && !link->address.isEmpty() && hold.client->address == link->address;
+    });
+}
+
+/// Whether `earlier`, whose last hold has just passed to `incident`, was only a first view of the same event.
+bool isAbsorbedBy(const RecordedIncident& earlier, const RecordedIncident& incident)
+{
+    // Until a trace finds the cycle, each lock of a deadlock is an incident of its own.
+    if (incident.kind == ProblemKind::Deadlock)
+        return earlier.holds.size() == 1;
+
+    // The workers of a fleet are found one after another.
+    const auto hasEnded = [](const IncidentHold& hold) { return hold.endedMs != 0; };
+    return incident.kind == ProblemKind::Abandoned && earlier.rule == incident.rule
+        && std::ranges::none_of(earlier.holds, hasEnded);
+}
+
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
 std::tuple<TraceSeverity, bool, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
 {
@@ -418,7 +444,7 @@ IncidentTracker::Open* IncidentTracker::findCommonStop(const Problem& problem)
     return &*open;
 }
 
-/// A problem of the same hold has returned after its waiters were absent or could not be seen.
+/// A problem of the same hold has returned after its waiters were absent or could not be seen, or after an undo.
 IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
 {
     if (!problem.isAboutCurrentHolds()) {
@@ -431,6 +457,14 @@ IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
               });
         return same == m_ended.end() ? nullptr : &reopen(same - m_ended.begin());
     }
+
+    const auto undone = std::ranges::find_if(m_ended, [&](const RecordedIncident& incident) {
+        return isOfSameClosedConnection(incident, problem)
+            && m_now.wallOf(problem.locks.front()->extras->doubts->goneSince) <= incident.lastSeenMs;
+    });
+    if (undone != m_ended.end())
+        return &reopen(undone - m_ended.begin());
+
     if (problem.locks.size() != 1)
         return nullptr;
     const LockRecord& lock = *problem.locks.front();
@@ -469,9 +503,8 @@ void IncidentTracker::addHold(Open& open, const LockRecord& lock)
             RecordedIncident& earlier = former->incident;
             IncidentHold& hold = earlier.holds[former->heldKeys.take(lock.key)];
             hold.ending = HoldEnd::Unknown;
-            // Until a trace finds the cycle, each lock of a deadlock is an incident of its own.
-            if (former != &open && incident.kind == ProblemKind::Deadlock && earlier.holds.size() == 1
-                && hold.fingerprint == fingerprint) {
+            if (former != &open && former->heldKeys.isEmpty() && hold.fingerprint == fingerprint
+                && isAbsorbedBy(earlier, incident)) {
                 incident.startedMs = std::min(incident.startedMs, earlier.startedMs);
                 earlier.keys.clear();
             }

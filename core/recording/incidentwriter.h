@@ -16,7 +16,7 @@ public:
 
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
-    /// The final report of a trace of all locks, which replaces the previous one.
+    /// The latest report of a trace of all locks, which replaces the previous one.
     void take(TraceReport trace) { m_trace = std::move(trace); }
     /// All alerts that fire now. Each gets an incident.
     void take(QList<FiringAlert> alerts) { m_firing = std::move(alerts); }

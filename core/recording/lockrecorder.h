@@ -48,7 +48,7 @@ public:
 
     /// Every delta of one watch, in their order. Cheap: shares the records. One thread.
     void take(const LockDelta& delta);
-    /// The final report of a trace of all locks, whose warnings become incidents. Any thread.
+    /// The latest report of a trace of all locks, whose warnings become incidents. Any thread.
     void take(const TraceReport& trace);
     /// All alerts that fire now, each of which gets an incident. Any thread.
     void take(const QList<FiringAlert>& alerts);

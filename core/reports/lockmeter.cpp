@@ -68,6 +68,13 @@ void writeCriticalProblemMetrics(MetricsWriter& writer, const ProblemReport& pro
         const QLatin1StringView name = alertConditionName(condition);
         writer.sample(double(count), { { "rule", { name.data(), name.size() } } });
     }
+
+    writer.begin(Kind::Gauge, "lockscope_critical_problem_start_timestamp_seconds",
+        "Start of the latest critical problem of stuck locks; 0 if there is none.");
+    for (const auto& [condition, startMs] : latestCriticalStarts(problems)) {
+        const QLatin1StringView name = alertConditionName(condition);
+        writer.sample(double(startMs) / 1000, { { "rule", { name.data(), name.size() } } });
+    }
 }
 
 } // namespace

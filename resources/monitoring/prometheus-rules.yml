@@ -63,9 +63,19 @@ groups:
           description: "The locks were lost to eviction, a restart, a failover or a flush. Two clients may hold the same lock. Run: lockscope-cli doctor{{ with $labels.deployment }} --connection {{ printf \"%q\" . }}{{ else }} --uri {{ or $labels.uri \"URI\" | printf \"%q\" }}{{ end }}"
       - alert: LockProblemCritical
         # LocksLost reports losses, and LockscopeRule reports the problems for which the recorder has a critical alert.
+        # The last clause keeps an upgrade from paging again. For a week, it omits the locks that were already stuck when
+        # an older rule last fired for a recorder without these metrics, for as long as such a rule is active.
         expr: >-
           sum by (instance, deployment, uri, rule) (lockscope_critical_problems{rule!="lost"}) > 0
           unless on (instance, deployment, rule) lockscope_alert_locks{severity="critical"} > 0
+          unless on (instance, deployment, rule) (
+            lockscope_critical_problem_start_timestamp_seconds
+            <= on (instance, deployment) group_left () max by (instance, deployment) (max_over_time(timestamp(
+              ALERTS{alertname=~"LockscopeRule|LockHeldLong|LockWithoutTtl|LockWaitersPileUp", alertstate="firing"}
+              unless on (instance, deployment) count_over_time(lockscope_critical_problems{rule="blocking"}[10m])
+            )[7d:1m]))
+            and on (instance, deployment) ALERTS{alertname=~"LockscopeRule|LockHeldLong|LockWithoutTtl|LockWaitersPileUp"}
+          )
         for: 1m
         labels: {severity: critical}
         annotations:

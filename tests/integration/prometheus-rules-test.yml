@@ -111,3 +111,31 @@ tests:
           - {labels: '{alertname="LockProblemCritical",instance="l",rule="blocking"}', value: 1}
       - {expr: ALERTS, eval_time: 4m, exp_samples: []}
       - {expr: ALERTS, eval_time: 25m, exp_samples: []}
+  # The recorders are upgraded after 20 minutes. On m, a stuck lock already pages, and another gets stuck later. On n, no
+  # older rule has fired. On o, the older alert ends. The recorder p is new.
+  - interval: 1m
+    input_series:
+      - {series: 'lockscope_alert_locks{instance="m",rule="polled",severity="warning"}', values: '0x4 1x55'}
+      - {series: 'lockscope_critical_problems{instance="m",rule="blocking"}', values: '_x20 0 1x19 2x19'}
+      - {series: 'lockscope_critical_problem_start_timestamp_seconds{instance="m",rule="blocking"}', values: '_x21 60x19 2100x19'}
+      - {series: 'lockscope_critical_problems{instance="n",rule="blocking"}', values: '_x20 0 1x39'}
+      - {series: 'lockscope_critical_problem_start_timestamp_seconds{instance="n",rule="blocking"}', values: '_x21 60x39'}
+      - {series: 'lockscope_oldest_unexpected_hold_seconds{instance="o",family="plain"}', values: '4000x39 0x20'}
+      - {series: 'lockscope_critical_problems{instance="o",rule="blocking"}', values: '_x20 0 1x39'}
+      - {series: 'lockscope_critical_problem_start_timestamp_seconds{instance="o",rule="blocking"}', values: '_x21 60x39'}
+      - {series: 'lockscope_oldest_unexpected_hold_seconds{instance="p",family="plain"}', values: '_x20 4000x40'}
+      - {series: 'lockscope_critical_problems{instance="p",rule="blocking"}', values: '_x20 0 1x39'}
+      - {series: 'lockscope_critical_problem_start_timestamp_seconds{instance="p",rule="blocking"}', values: '_x21 60x39'}
+    promql_expr_test:
+      - expr: count by (instance) (max_over_time(ALERTS{alertname="LockProblemCritical",alertstate="firing"}[1h]))
+        eval_time: 38m
+        exp_samples:
+          - {labels: '{instance="n"}', value: 1}
+          - {labels: '{instance="p"}', value: 1}
+      - expr: count by (instance) (ALERTS{alertname="LockProblemCritical",alertstate="firing"})
+        eval_time: 45m
+        exp_samples:
+          - {labels: '{instance="m"}', value: 1}
+          - {labels: '{instance="n"}', value: 1}
+          - {labels: '{instance="o"}', value: 1}
+          - {labels: '{instance="p"}', value: 1}

@@ -12,6 +12,7 @@
 #include "incidents/incidentspage.h"
 #include "incidents/incidentstory.h"
 #include "monitor/recordedtrends.h"
+#include "reports/diagnosis/pastincidents.h"
 
 namespace lockscope {
 
@@ -88,7 +89,10 @@ QString IncidentItem::cellText(IncidentColumn column) const
         break;
     }
     const qsizetype actions = m_entry.incident ? m_entry.incident->actions.size() : 0;
-    return actions > 0 ? QString::number(actions) : unknownFigure();
+    if (actions == 0)
+        return unknownFigure();
+    const QString count = QString::number(actions);
+    return omittedActionsText(*m_entry.incident).isEmpty() ? count : QString(u"≥ " + count);
 }
 
 } // namespace lockscope

@@ -229,6 +229,8 @@ IncidentStory::Lines IncidentStory::linesOf(const RecordedIncident& incident, co
         lines.append({ tr("Alerts"), displayText(incident.alerts.join(u", ").toUtf8()) });
     if (const QString doubleRun = doubleRunText(incident.story); !doubleRun.isEmpty())
         lines.append({ tr("Result"), doubleRun });
+    if (const QString omitted = omittedActionsText(incident); !omitted.isEmpty())
+        lines.append({ tr("Actions"), omitted });
     for (const StoryEvents events = storyEventsOf(incident, alerts, m_nextHolders); const auto& [ms, text] : events)
         lines.append({ wallSecondText(ms), text });
     return lines;

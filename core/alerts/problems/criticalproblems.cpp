@@ -50,6 +50,18 @@ std::map<AlertCondition, qint64> criticalProblemCounts(const ProblemReport& repo
     return counts;
 }
 
+std::map<AlertCondition, qint64> latestCriticalStarts(const ProblemReport& report)
+{
+    std::map<AlertCondition, qint64> starts { { AlertCondition::HolderGone, 0 }, { AlertCondition::Deadlock, 0 },
+        { AlertCondition::Blocking, 0 } };
+    for (const Problem& problem : report.problems) {
+        const auto latest = starts.find(alertConditionOf(problem));
+        if (latest != starts.end() && isCriticalProblem(problem) && problem.isCurrent())
+            latest->second = std::max(latest->second, problem.startedAtMs > 0 ? problem.startedAtMs : report.takenAtMs);
+    }
+    return starts;
+}
+
 QString refusedWritesText(const ProblemReport& report)
 {
     QStringList sentences;

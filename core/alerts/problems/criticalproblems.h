@@ -22,6 +22,9 @@ inline constexpr Milliseconds eventAlertKeep { 600'000 };
 [[nodiscard]] SteadyTime lastObservedAt(const Problem& problem, const ProblemReport& report);
 /// The number of critical problems that last or are recent events, for each result of alertConditionOf(), even if 0.
 [[nodiscard]] std::map<AlertCondition, qint64> criticalProblemCounts(const ProblemReport& report);
+/// For each condition about stuck holds, when its latest current critical problem began, in ms of the wall clock; 0 if
+/// it has none.
+[[nodiscard]] std::map<AlertCondition, qint64> latestCriticalStarts(const ProblemReport& report);
 /// Why the server refuses writes, as translated sentences; empty if it does not.
 [[nodiscard]] QString refusedWritesText(const ProblemReport& report);
 

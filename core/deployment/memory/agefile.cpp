@@ -2,13 +2,16 @@
 #include "deployment/memory/agefile.h"
 
 #include "assessment/deadlinereading.h"
+#include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
+#include "base/config/typedbytes.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
 #include "deployment/memory/storedservers.h"
 #include "watch/holds/earlierholds.h"
 
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -34,16 +37,67 @@ constexpr std::array storedDoubtNames { ""_L1, "scripts"_L1, "save"_L1, "former_
 
 /// A hold is an array, because every command reads the file and objects take three times as long.
 enum AgeColumn : quint8 { Db, Key, Print, Seen, FirstSeen, Idle, Doubt, Acquired, Deadline, Lease, Renewals, Beat };
+/// An object that only the row of a stopped holder has.
+constexpr qsizetype stopColumn = Beat + 1;
+
+/// Empty unless the holder is known to have stopped. The token of `lock` is its fingerprint.
+QJsonObject storedStopOf(const LockRecord& lock, const EvidenceMoment& now)
+{
+    QJsonObject stop;
+    if (const RenewalRhythm* rhythm = lock.extras->rhythm.get(); rhythm && rhythm->overdue > 0) {
+        stop.insert(u"period_ms", qint64(rhythm->periodMs));
+        stop.insert(u"overdue", int(rhythm->overdue));
+    }
+    if (rules::connectionGone(lock)) {
+        const LockDoubts& link = *lock.extras->doubts;
+        const auto textOf = [&lock](const QByteArray& name) {
+            const QByteArray& harmless = hasFingerprint(name, lock.token) ? lock.token : name;
+            return QString::fromLatin1(harmless.left(longestAgedKey).toPercentEncoding(":/@#"));
+        };
+        stop.insert(u"client", textOf(link.identity));
+        stop.insert(u"address", textOf(link.address));
+        stop.insert(u"connected_ms", now.wallOf(link.lastConnected));
+        stop.insert(u"gone_ms", now.wallOf(link.goneSince));
+    }
+    return stop;
+}
+
+void readStoredStop(LockRecord& lock, const QJsonObject& stop, const EvidenceMoment& now)
+{
+    const auto number
+        = [&stop](QStringView name, qint64 most) { return std::clamp<qint64>(stop[name].toInteger(), 0, most); };
+    const auto bytes
+        = [&stop](QStringView name) { return QByteArray::fromPercentEncoding(stop[name].toString().toLatin1()); };
+
+    if (lock.extras->rhythm && number(u"period_ms", INT32_MAX) > 0) {
+        auto rhythm = std::make_shared<RenewalRhythm>(*lock.extras->rhythm);
+        rhythm->periodMs = quint32(number(u"period_ms", INT32_MAX));
+        rhythm->missed = rhythm->overdue = quint16(number(u"overdue", UINT16_MAX));
+        lock.extras.set(&LockExtras::rhythm, std::move(rhythm));
+    }
+
+    auto link = std::make_shared<LockDoubts>();
+    link->link = HolderLink::Gone;
+    link->identity = bytes(u"client");
+    link->address = bytes(u"address");
+    link->lastConnected = now.steadyOf(number(u"connected_ms", now.wallMs));
+    link->goneSince = now.steadyOf(number(u"gone_ms", now.wallMs));
+    if (!link->identity.isEmpty() && link->lastConnected != unknownTime && link->goneSince != unknownTime)
+        lock.extras.set(&LockExtras::doubts, std::move(link));
+}
 
 /// The token of `lock` is its fingerprint.
 QJsonArray ageRowOf(const LockRecord& lock, const EvidenceMoment& now)
 {
     const bool isExact = lock.acquiredAt != unknownTime && !lock.isAcquiredAtEarliest;
-    return { lock.database, QString::fromLatin1(lock.key.toPercentEncoding(" :/@{}[]|")),
+    QJsonArray row { lock.database, QString::fromLatin1(lock.key.toPercentEncoding(" :/@{}[]|")),
         QString::fromLatin1(lock.token), now.wallOf(lock.verifiedAt), now.wallOf(lock.firstSeen), lock.idleSeconds(),
         storedDoubtNames[size_t(lock.ageDoubt)], isExact ? now.wallOf(lock.acquiredAt) : 0,
         lock.hasDeadline() ? now.wallOf(lock.deadline) : 0, lock.lease.count(), qint64(lock.renewals),
         lock.extras->rhythm ? now.wallOf(lock.extras->rhythm->lastBeat) : 0 };
+    if (const QJsonObject stop = storedStopOf(lock, now); !stop.isEmpty())
+        row.append(stop);
+    return row;
 }
 
 /// Empty if the row is invalid or obsolete. Numbers are limited, so that no arithmetic on them can overflow.
@@ -75,6 +129,8 @@ std::optional<LockRecord> holdOfAgeRow(const QJsonArray& row, const EvidenceMome
         rhythm->lastBeat = time(Beat);
         lock.extras.set(&LockExtras::rhythm, std::move(rhythm));
     }
+    if (row.size() > stopColumn)
+        readStoredStop(lock, row[stopColumn].toObject(), now);
     return lock;
 }
 
@@ -140,6 +196,8 @@ std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, cons
     std::vector<LockRecord> holds;
     for (LockRecord lock : update.locks) {
         const LockRecord* before = remaining.take({ lock.database, lock.key });
+        if (!before && update.addsNoKeys)
+            continue;
         if (before)
             std::ignore = earlier.recognize(lock, true);
         lock.token = '#' + tokenFingerprint(lock.token).toLatin1();
@@ -186,6 +244,9 @@ std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks)
 
 Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMoment& now)
 {
+    if (update.addsNoKeys && !QFileInfo::exists(file))
+        return {};
+
     FileLock fileLock(file);
     if (Status ready = makeFolderOf(file).and_then([&fileLock] { return fileLock.take(std::chrono::seconds(1)); });
         !ready)
@@ -214,6 +275,8 @@ Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMome
         if (!section.holds.empty() && std::ssize(others) < mostAgedDeployments)
             others.push_back(std::move(section));
     }
+    if (update.addsNoKeys && own.holds.empty())
+        return {};
     own.holds = updatedHolds(own.holds, update, now.steady);
     own.predecessors = lineage.predecessors;
 

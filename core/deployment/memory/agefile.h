@@ -31,6 +31,7 @@ struct AgeUpdate {
     ServerLineage lineage {};
     std::vector<SharedLock> locks {}; ///< live records
     QSet<std::pair<qint32, QByteArray>> ended {}; ///< by database and key: the stored hold is over
+    bool addsNoKeys = false; ///< only the keys that the file already names are updated
 };
 
 /// Empty if there is no such file. Errors: Unreadable, and NotSupported for the file of a later version.

@@ -21,6 +21,12 @@ struct ContinuingHolds {
     bool isPresumed = false; ///< one of them may be a new hold with the same token
 };
 
+/// A diagnosis of one key also takes for a lock what other scans do not list.
+bool wouldBeListed(const RecordedIncident& incident, const IncidentHold& hold)
+{
+    return !incident.isFromDiagnosis || incident.holds.constFirst().family != u"plain" || hasLockLikeName(hold.key);
+}
+
 /// Ends the holds of the incident that the present lacks.
 ContinuingHolds continuingHoldsOf(RecordedIncident& incident, const PresentLocks& present)
 {
@@ -32,12 +38,9 @@ ContinuingHolds continuingHoldsOf(RecordedIncident& incident, const PresentLocks
         const Sameness sameness
             = lock ? compareIncidentHold(incident, hold, *lock, present.now, present.servers) : Sameness::Different;
         continuing.isPresumed = continuing.isPresumed || sameness == Sameness::CannotTell;
-        // A diagnosis of one key also takes for a lock what other scans do not list.
-        const bool wouldBeListed
-            = !incident.isFromDiagnosis || incident.holds.constFirst().family != u"plain" || hasLockLikeName(hold.key);
         if (sameness != Sameness::Different)
             continuing.locks.push_back(lock);
-        else if (lock || (present.isComplete && wouldBeListed))
+        else if (lock || (present.isComplete && wouldBeListed(incident, hold)))
             hold.ending = HoldEnd::Unknown;
     }
     return continuing;
@@ -147,6 +150,16 @@ Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present
     Problem problem = rememberedProblemOf(std::move(incident));
     addContinuingHolds(problem, std::move(continuing), present.now.steady);
     return problem;
+}
+
+bool isAboutUnlistedClaim(const Problem& remembered, const PresentLocks& present)
+{
+    const RecordedIncident& incident = *remembered.remembered;
+    const auto isUnlistedClaim = [&](const IncidentHold& hold) {
+        return hold.deadlineMs < 0 && !wouldBeListed(incident, hold) && !present.find({ incident.database, hold.key });
+    };
+    return remembered.state() == ProblemState::NotSeenAgain && incident.waiting <= 0 && !incident.holds.isEmpty()
+        && std::ranges::all_of(incident.holds, isUnlistedClaim);
 }
 
 void rankRememberedProblems(std::vector<Problem>& problems)

@@ -35,6 +35,7 @@ bool isRestoredHold(const LockRecord& stored, const PresentServers& present)
 LockRecord restoredHold(LockRecord stored, const PresentServers& present)
 {
     stored.ageDoubt = AgeDoubt::Rewritten;
+    stored.extras.set(&LockExtras::doubts, nullptr); // a restart closes every connection
     // Loading a key resets its idle time, which must not count as a new acquisition.
     if (!stored.hasDeadline() && isRestoredHold(stored, present))
         stored.verifiedAt = std::max(stored.verifiedAt, present.startedAt);

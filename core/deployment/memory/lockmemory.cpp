@@ -84,6 +84,7 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
     , m_holds(options.watch.holds ? options.watch.holds : std::make_shared<HoldHistory>())
     , m_files(EvidenceFiles::of(options.specs))
     , m_databases(options.watch.databases)
+    , m_namedKey(options.watch.namedKey)
     , m_hasWindow(options.hasWindow)
     , m_isShort(!watch || !options.watch.follow || options.watch.probesEagerly)
     , m_follows(options.watch.follow)
@@ -91,6 +92,7 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
     , m_needsProvenAges(options.needsProvenAges)
     , m_evidence(watch, m_files.evidence)
     , m_places { .specs = options.specs, .auditFile = options.auditFile, .startedMs = options.createdMs }
+    , m_holdTimes(options.specs, m_holds)
     , m_ages(m_files.ages)
     , m_identityLimit(options.timeout)
 {
@@ -126,6 +128,7 @@ void LockMemory::finish()
         saveAges();
     if (m_watch)
         m_ageSave.stop();
+    m_holdTimes.setMaySave(false);
 }
 
 void LockMemory::awaitIdentity()
@@ -135,6 +138,7 @@ void LockMemory::awaitIdentity()
         return;
     m_identityCheck.stop();
     followServers();
+    followHoldTimes();
     if (!m_requests.empty())
         readNext();
 }
@@ -160,6 +164,13 @@ void LockMemory::followServers()
     lineage = next;
 }
 
+/// Only a scan shows whether a new server has the data of the previous one.
+void LockMemory::followHoldTimes()
+{
+    if (m_watch && m_replacedServers.isEmpty() && m_holdTimes.follow(m_places.lineage) && m_isShort)
+        m_watch->reviewHolds();
+}
+
 void LockMemory::onPassCompleted()
 {
     awaitIdentity();
@@ -174,6 +185,7 @@ void LockMemory::onPassCompleted()
     m_holdsNeededUntil = std::min(m_holdsNeededUntil, steadyNow() + holdsRereadTime);
     m_wasScanned = true;
     useEarlierHolds();
+    followHoldTimes();
 
     if (isNewServer)
         whenLoaded([this] { saveAges(); });
@@ -194,6 +206,7 @@ void LockMemory::setRecorder(std::shared_ptr<const LockRecorder> recorder)
 {
     m_recorder = std::move(recorder);
     m_evidence.setMaySave(!m_hasWindow || m_recorder);
+    m_holdTimes.setMaySave(m_recorder && m_watch && !m_isShort);
     m_isStale = m_isStale || m_recorder;
     if (m_recorder)
         whenLoaded([] {});
@@ -241,6 +254,7 @@ void LockMemory::readNext()
         takeContents(std::move(reading));
         if (m_watch && m_watch->isSettled())
             useEarlierHolds();
+        followHoldTimes();
         m_requests.front().done();
         m_requests.pop_front();
         if (!m_requests.empty())
@@ -252,6 +266,14 @@ void LockMemory::readNext()
 
 void LockMemory::takeContents(Reading reading)
 {
+    // This command may have replaced a damaged file of ages since, but its result still lacks those ages.
+    QList<BlindSpot>& gaps = reading.contents.memory.gaps;
+    for (const BlindSpot& gap : std::as_const(m_contents.memory.gaps)) {
+        const bool isAboutAges = !m_files.ages.isEmpty() && gap.message.contains(m_files.ages);
+        if (m_isShort && isAboutAges && std::ranges::count(std::as_const(gaps), gap.message, &BlindSpot::message) == 0)
+            gaps.append(gap);
+    }
+
     m_contents = std::move(reading.contents);
     m_hasNewHolds = reading.places.needsHolds;
     m_places.lineage.inherit(m_contents.lineage.present, m_contents.lineage.predecessors);
@@ -364,10 +386,11 @@ void LockMemory::saveAges()
 {
     m_ageSave.stop();
     const SteadyTime start = steadyNow();
-    // The file has key names, so a window writes it only if the operator allows recordings.
-    if (!m_files.ages.isEmpty() && (!m_hasWindow || m_recorder)) {
+    if (!m_files.ages.isEmpty()) {
         followServers();
         AgeUpdate update = m_watch ? watchedAges() : AgeUpdate { m_places.lineage };
+        // A window adds key names only if the operator allows recordings. Its reads must still not erase a stored age.
+        update.addsNoKeys = m_hasWindow && !m_recorder;
         for (const LockRecord& lock : std::as_const(m_read))
             update.locks.emplace_back(lock);
         if (!update.locks.empty() || !update.ended.isEmpty() || !update.lineage.predecessors.isEmpty())
@@ -480,7 +503,8 @@ void LockMemory::addProblems(Recall& recall, const RecallQuery& query)
         present.now = EvidenceMoment::of(SystemClock::instance());
         present.now.wallMs += one.clockOffset.count();
         Problem problem = problemOfIncident(std::move(incident), present);
-        if (appliesToPresent(one, origin, problem)
+        const bool isAsked = !m_places.selection.matches.isEmpty() || problem.keys.contains(m_namedKey);
+        if (appliesToPresent(one, origin, problem) && (isAsked || !isAboutUnlistedClaim(problem, present))
             && (!problem.hasEnded() || query.extent == RecallQuery::Extent::Everything))
             recall.problems.push_back(std::move(problem));
     }
@@ -525,6 +549,7 @@ void LockMemory::recall(const RecallQuery& query, Completion<std::shared_ptr<con
 
 void LockMemory::memorize(const ProblemReport& report)
 {
+    m_evidence.dropFixedMistakes(report);
     if (m_files.events.isEmpty() || m_hasWindow)
         return;
     const auto warnUnless = [](const Status& saved) {

@@ -5,6 +5,7 @@
 #include "base/uniquefunction.h"
 #include "deployment/evidencekeeper.h"
 #include "deployment/memory/agewriter.h"
+#include "deployment/memory/holdtimes.h"
 #include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/memoryfiles.h"
 #include "locks/status/databasechoice.h"
@@ -47,7 +48,7 @@ public:
     bool noteRead(LockRecord lock);
     /// Names a server on which such a lock was read.
     void noteServer(const ServerIdentity& server);
-    /// Saves the latest ages. Call it before the watch stops.
+    /// Saves the latest ages and hold times. Call it before the watch stops.
     void finish();
     void recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion);
     void memorize(const ProblemReport& report);
@@ -69,6 +70,7 @@ private:
     void readOtherNamesNow();
     void awaitIdentity();
     void followServers();
+    void followHoldTimes();
     void onPassCompleted();
     [[nodiscard]] SteadyTime serverStart() const;
     void useEarlierHolds();
@@ -84,6 +86,7 @@ private:
     const std::shared_ptr<HoldHistory> m_holds; // shared with the watch
     const EvidenceFiles m_files;
     const DatabaseChoice m_databases;
+    const QByteArray m_namedKey; // that the command was asked about; may be empty
     const bool m_hasWindow;
     const bool m_isShort; // a command that ends after one look
     const bool m_follows;
@@ -96,6 +99,7 @@ private:
     std::deque<Request> m_requests; // the first one is being read
     std::vector<UniqueFunction<void()>> m_waiting; // for the requests
     QList<ServerIdentity> m_replacedServers; // until a scan shows whether their data has survived
+    HoldTimesKeeper m_holdTimes;
     AgeWriter m_ages;
     QHash<LockPlace, LockRecord> m_read; // the locks that were read without a watch
     QSet<LockPlace> m_storedFlags; // the stored holds that have neither a TTL nor an idle time

@@ -17,6 +17,7 @@
 #include "recording/announcements/announcementfile.h"
 #include "recording/incidentfile.h"
 #include "recording/problems/incidentstate.h"
+#include "watch/holds/stoppedholders.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>
@@ -49,11 +50,18 @@ LockRecord liveHoldOf(LockRecord lock, SteadyTime::duration shift, SteadyTime wa
     lock.acquiredAt += lock.acquiredAt == unknownTime ? 0ms : shift;
     lock.firstSeen += shift;
     lock.verifiedAt = std::max(lock.verifiedAt + shift, lock.state == LockState::Stale ? unknownTime : watchedUntil);
-    const std::shared_ptr<const RenewalRhythm> recorded = std::exchange(lock.extras, {})->rhythm;
-    if (recorded) {
-        auto rhythm = std::make_shared<RenewalRhythm>(*recorded);
+
+    const SharedExtras recorded = std::exchange(lock.extras, {});
+    if (recorded->rhythm) {
+        auto rhythm = std::make_shared<RenewalRhythm>(*recorded->rhythm);
         rhythm->lastBeat += shift;
         lock.extras.set(&LockExtras::rhythm, std::move(rhythm));
+    }
+    if (recorded->doubts && recorded->doubts->link != HolderLink::Unknown) {
+        auto link = std::make_shared<LockDoubts>(holderLinkOf(*recorded->doubts));
+        link->lastConnected += shift;
+        link->goneSince += shift;
+        lock.extras.set(&LockExtras::doubts, std::move(link));
     }
     return lock;
 }

@@ -39,6 +39,11 @@ bool mentionsAnyId(const QString& path, const QByteArrayList& ids)
 
 } // namespace
 
+bool mentionsServers(const QString& file, const ServerLineage& lineage)
+{
+    return mentionsAnyId(file, searchedIds(lineage));
+}
+
 QList<EvidenceFiles> filesOfOtherNames(const QList<ConnectionSpec>& specs, const ServerLineage& lineage)
 {
     const EvidenceFiles own = EvidenceFiles::of(specs);

@@ -8,6 +8,8 @@
 
 namespace lockscope {
 
+/// Whether the end of the file has the ID of a server of `lineage`.
+[[nodiscard]] bool mentionsServers(const QString& file, const ServerLineage& lineage);
 /// The files of other addresses that mention a server of `lineage`. Their readers must still test each entry, because
 /// an address can have led to several servers. Empty for a sandbox.
 [[nodiscard]] QList<EvidenceFiles> filesOfOtherNames(const QList<ConnectionSpec>& specs, const ServerLineage& lineage);

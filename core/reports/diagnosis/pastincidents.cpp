@@ -183,6 +183,16 @@ QString incidentActionText(const AuditEntry& entry)
             displayText(entry.reason.toUtf8()));
 }
 
+QString omittedActionsText(const RecordedIncident& incident)
+{
+    const qsizetype named = incident.holds.isEmpty() ? incident.keys.size() : incident.holds.size();
+    if (incident.actions.isEmpty() || named >= incident.keyCount)
+        return {};
+    return PastIncidentText::tr("Only the actions on %1 of %2 locks are listed. See the audit log for the others.")
+        .arg(named)
+        .arg(incident.keyCount);
+}
+
 QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& incident)
 {
     QList<std::pair<QString, QString>> lines { { PastIncidentText::tr("Period"), pastPeriodText(incident) } };
@@ -196,6 +206,8 @@ QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& inc
         lines.append({ PastIncidentText::tr("Waiters"), waiters });
     for (const AuditEntry& entry : incident.actions)
         lines.append({ PastIncidentText::tr("Action"), incidentActionText(entry) });
+    if (const QString omitted = omittedActionsText(incident); !omitted.isEmpty())
+        lines.append({ PastIncidentText::tr("Action"), omitted });
     if (const QString doubleRun = doubleRunText(incident.story); !doubleRun.isEmpty())
         lines.append({ PastIncidentText::tr("Overlap"), doubleRun });
     return lines;

@@ -27,6 +27,8 @@ void writeIncidentActions(JsonWriter& json, const QList<AuditEntry>& actions);
 [[nodiscard]] QString incidentOutcomeText(const AuditEntry& entry);
 /// One line: when, who, what and why.
 [[nodiscard]] QString incidentActionText(const AuditEntry& entry);
+/// An incident names only some of its locks, and has only their actions. Empty if none can be missing.
+[[nodiscard]] QString omittedActionsText(const RecordedIncident& incident);
 /// The fields `state` and `resolution`.
 void writeProblemState(JsonWriter& json, ProblemState state, Resolution resolution);
 

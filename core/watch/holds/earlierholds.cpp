@@ -5,6 +5,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
+#include "watch/holds/stoppedholders.h"
 
 namespace lockscope {
 
@@ -125,7 +126,48 @@ bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges
     return true;
 }
 
+SteadyTime linkChangeTime(const LockDoubts& link)
+{
+    return link.link == HolderLink::Gone ? link.goneSince : link.lastConnected;
+}
+
+/// Whether the holder of the earlier hold has this one, and has given no sign of life in between.
+bool hasUnchangedHolder(const LockRecord& lock, const LockRecord& earlier)
+{
+    if (!lock.hasToken || !hasSameExpiry(lock, earlier) || !hasFingerprint(lock.token, earlier.token))
+        return false;
+
+    const HoldIdentity current = holdIdentityOf(lock);
+    const HoldIdentity before = earlierIdentityOf(earlier, current);
+    const Sameness sameness = compareHolds(before, current);
+    // Waiters reset the idle time, but a generated token still names the same client.
+    return sameness == Sameness::CannotTell ? identifiesHold(current.scope) || isUntouchedSince(before, current)
+                                            : sameness == Sameness::Same;
+}
+
 } // namespace
+
+/// `own` is the lock before it took an earlier age. The caller has locked the mutex.
+bool EarlierHolds::takeStoppedHolder(LockRecord& lock, const LockRecord& own) const
+{
+    if (m_restored == RememberedAges::Proven)
+        return false;
+
+    bool hasChanged = false;
+    const LockRecord* latestLink = nullptr;
+    for (auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key }); earlier != end; ++earlier) {
+        const LockExtras& seen = *earlier->lock.extras;
+        const bool hasEvidence = seen.doubts || (seen.rhythm && seen.rhythm->overdue > 0);
+        if (!hasEvidence || !hasUnchangedHolder(own, earlier->lock))
+            continue;
+
+        hasChanged = takeMissedRenewals(lock, earlier->lock) || hasChanged;
+        // Another source may have seen the holder connect again.
+        if (seen.doubts && (!latestLink || linkChangeTime(*seen.doubts) > linkChangeTime(*latestLink->extras->doubts)))
+            latestLink = &earlier->lock;
+    }
+    return (latestLink && takeClosedConnection(lock, *latestLink)) || hasChanged;
+}
 
 void EarlierHolds::replace(std::vector<LockRecord> holds, bool needsProof)
 {
@@ -154,6 +196,8 @@ bool EarlierHolds::isPending(const LockRecord& lock) const
 bool EarlierHolds::restore(LockRecord& lock)
 {
     const std::lock_guard guard(m_mutex);
+    const LockRecord own = lock;
+    const qsizetype pending = m_pending;
     bool hasChanged = false;
     for (auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key }); earlier != end; ++earlier) {
         if (std::exchange(earlier->wasCompared, true))
@@ -161,7 +205,7 @@ bool EarlierHolds::restore(LockRecord& lock)
         --m_pending;
         hasChanged = takeEarlierHold(lock, earlier->lock, m_restored) || hasChanged;
     }
-    return hasChanged;
+    return (m_pending != pending && takeStoppedHolder(lock, own)) || hasChanged;
 }
 
 bool EarlierHolds::recognize(LockRecord& lock, bool mayPresume) const
@@ -178,7 +222,7 @@ bool EarlierHolds::recognize(LockRecord& lock, bool mayPresume) const
             hasChanged = true;
         }
     }
-    return hasChanged;
+    return takeStoppedHolder(lock, own) || hasChanged;
 }
 
 } // namespace lockscope

@@ -23,8 +23,8 @@ public:
     /// is the last time at which the hold is known to have lasted. A key may occur once for each source.
     /// With `needsProof`, an unproven earlier age does not replace the age that a lock has by itself.
     void replace(std::vector<LockRecord> holds, bool needsProof = false);
-    /// Gives `lock` the age and renewals of its hold, and returns whether that changed it. Only the first call for a
-    /// key after replace() compares the holds.
+    /// Gives `lock` the age and renewals of its hold, and, unless proof is needed, the evidence that its holder has
+    /// stopped. Returns whether that changed it. Only the first call for a key after replace() compares the holds.
     [[nodiscard]] bool restore(LockRecord& lock);
     /// Like restore(), but compares every time. With `mayPresume`, it also accepts a hold that has probably continued.
     /// Such an age has AgeDoubt::Rewritten. It is meant for display, and never for a selection.
@@ -38,6 +38,8 @@ private:
         LockRecord lock;
         bool wasCompared = false;
     };
+
+    bool takeStoppedHolder(LockRecord& lock, const LockRecord& own) const;
 
     mutable std::mutex m_mutex;
     QMultiHash<std::pair<qint32, QByteArray>, Earlier> m_holds; // by database and key

@@ -183,6 +183,15 @@ std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
         longestWithout(pattern, 1), pattern.total, isLeftToExpire, pattern.name };
 }
 
+void HoldHistory::clear()
+{
+    const std::lock_guard guard(m_mutex);
+    m_patterns.clear();
+    m_index.clear();
+    m_hand = 0;
+    ++m_changes;
+}
+
 quint64 HoldHistory::changes() const
 {
     const std::lock_guard guard(m_mutex);

@@ -38,7 +38,7 @@ struct FinishedHold {
 
 /// How long locks with similar names are usually held: one histogram for each group (groupPatternOf()).
 /// It keeps at most 1024 patterns of a quarter of a kilobyte each and drops those that are not used. Old holds fade as
-/// new ones arrive. Thread-safe: the engine learns while the watch session saves.
+/// new ones arrive. Thread-safe: the engine learns while other threads read and add.
 class HoldHistory {
 public:
     static constexpr quint32 fewestHolds = 3; ///< that a hold is compared with
@@ -65,6 +65,8 @@ public:
     /// Nothing if no hold of such a key has ended yet.
     [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
 
+    /// Forgets everything that was learned, but not the earlier holds.
+    void clear();
     /// Grows with everything that is learned.
     [[nodiscard]] quint64 changes() const;
     /// A JSON document. It contains key patterns, and no tokens.

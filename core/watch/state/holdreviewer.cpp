@@ -42,7 +42,11 @@ void HoldReviewer::noteEnding(const LockRecord& record, const HoldEnding& ending
         return;
     if (record.hasDeadline() && record.deadline <= end + expiryTolerance && !isKeptAfterJob(record)) {
         holds().noteExpiry(record.key);
-    } else if (const std::optional<HoldClass> kind = holdClassOf(record, end)) {
+        return;
+    }
+
+    m_orphans.noteEnding(record);
+    if (const std::optional<HoldClass> kind = holdClassOf(record, end)) {
         holds().offer({ lockEventOf(record, LockEventKind::Released, LockEventSource::Verify, m_clock),
             record.surelyHeldFor(end), *kind });
     }
@@ -92,6 +96,9 @@ void HoldReviewer::reviewAll(WatchedPlace place)
 
 void HoldReviewer::reviewAcquisition(LockStore::Slot& slot)
 {
+    if (m_orphans.contains(slot.record()) && m_orphans.recognize(m_store.edit(slot)))
+        m_store.touch(slot);
+
     const LockRecord& record = slot.record();
     if (record.hasDeadline())
         return;

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "watch/holds/holdending.h"
 #include "watch/holds/holdhistory.h"
+#include "watch/holds/stoppedholders.h"
 #include "watch/state/lockstore.h"
 
 namespace lockscope {
@@ -22,7 +23,7 @@ public:
     /// Reviews all locks of `place` at once, for a single scan.
     void reviewAll(WatchedPlace place);
     /// Marks a new hold without a TTL as usual if its group is seen to be released. Otherwise it would be a suspect
-    /// until it is old enough for review().
+    /// until it is old enough for review(). Also recognizes a restored hold whose holder is gone.
     void reviewAcquisition(LockStore::Slot& slot);
 
 private:
@@ -34,6 +35,7 @@ private:
     LockStore& m_store;
     const std::shared_ptr<HoldHistory> m_shared;
     HoldHistory m_own;
+    ReleasedOrphans m_orphans;
     bool m_learnsAlone = false;
     QHash<QByteArray, quint32> m_heldByPattern; // as counted by the last complete round
     QHash<QByteArray, quint32> m_heldInRound;

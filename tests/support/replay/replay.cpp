@@ -122,7 +122,7 @@ void Replay::reportTrace(bool isFinal)
     m_ledger.correct(report);
     if (m_period)
         m_period->take(report);
-    if (m_recording && isFinal)
+    if (m_recording)
         m_recording->take(report);
     m_latestTrace = std::move(report);
 }
@@ -143,6 +143,7 @@ void Replay::publish()
     if (m_window) {
         m_window->take(delta);
         m_windowReport = m_window->update(m_latestTrace ? &*m_latestTrace : nullptr);
+        m_ledger.dropFixedMistakes(m_windowReport);
     }
     m_meter.take(delta);
     m_log.take(delta);
@@ -214,6 +215,7 @@ ProblemReport Replay::diagnose(Milliseconds shortest)
     if (const QueryMatcher* matcher = m_period->matcher(); matcher && m_answer)
         m_answer->story = m_story.story(*matcher, {}, m_period->trace());
     m_period.reset();
+    m_ledger.dropFixedMistakes(report);
     if (m_files) {
         m_files->evidence = evidenceFile();
         if (!saveEvents(m_files->events, memorableIncidents(report), report.takenAtMs))

@@ -5,6 +5,7 @@
 #include "families/declared/familyfile.h"
 #include "recording/incidentfile.h"
 #include "recording/problems/incidentstate.h"
+#include "reports/diagnosis/pastincidents.h"
 #include "support/replay/replay.h"
 #include "support/steppedclock.h"
 
@@ -82,6 +83,14 @@ LockDelta flushOf(int locks, qint64 atMs)
     return delta;
 }
 
+/// The number of rows that have a problem of this kind.
+qsizetype rowsWith(Site& site, const replay::Replay& process, ProblemKind kind)
+{
+    const LockSnapshot table = process.table().snapshot(site.workload.server());
+    return std::ranges::count_if(
+        table.locks, [&](const SharedLock& lock) { return assess(*lock, table.takenAt).problem == kind; });
+}
+
 constexpr ProblemCounts oneCurrent { .current = 1 };
 constexpr ProblemCounts oneEnded { .ended = 1 };
 
@@ -94,6 +103,14 @@ private Q_SLOTS:
     void init() { declare({}); }
     void aFinishedTraceHidesNoLaterExpiries();
     void reopeningTheWindowKeepsTheLocksOfADeadHolder();
+    void reopeningTheWindowKeepsEachVerdict_data();
+    void reopeningTheWindowKeepsEachVerdict();
+    void aHolderThatHasReturnedIsNotRememberedAsGone();
+    void anUndoneReleaseContinuesItsIncident_data();
+    void anUndoneReleaseContinuesItsIncident();
+    void anIncidentSaysThatItOmitsActions();
+    void aStoppedFleetIsOneProblem();
+    void aLeadDoesNotOutliveItsText();
     void aStoppedFleetIsOneLead();
     void groupsThatKeepExpiringStaySeparateLeads();
     void aRaisedTtlEndsTheShortLease();
@@ -147,6 +164,137 @@ void ProblemLogTest::reopeningTheWindowKeepsTheLocksOfADeadHolder()
     QCOMPARE(stateOfIncident(window.incidents().constFirst(), site.workload.server().nowMs()), ProblemState::Ended);
 }
 
+void ProblemLogTest::reopeningTheWindowKeepsEachVerdict_data()
+{
+    QTest::addColumn<QByteArray>("holder");
+    QTest::newRow("closed connection") << QByteArray("name=render-3 token=render-3:4121:% ttl=1h");
+    QTest::newRow("closed connection, no TTL") << QByteArray("name=render-3 token=render-3:4121:%");
+    QTest::newRow("stopped renewals") << QByteArray("ttl=4m renew=2s");
+}
+
+void ProblemLogTest::reopeningTheWindowKeepsEachVerdict()
+{
+    QFETCH(const QByteArray, holder);
+    Site site({ "key=lock:render start=1s dies=20s " + holder, "key=lock:render ttl=1h retry=500ms start=5s" });
+    Window(site).watchFor(150s);
+
+    for (int opening = 0; opening < 2; ++opening) {
+        site.skipTo(160s + opening * 25s);
+        Window window(site);
+        window.watchFor(20s);
+        QCOMPARE(rowsWith(site, window, ProblemKind::Abandoned), 1);
+        QCOMPARE(window.window().counts(), oneCurrent);
+        QCOMPARE(window.window().problems.at(0).kind, ProblemKind::Abandoned);
+        QCOMPARE(window.incidents().size(), 1);
+        QCOMPARE(window.incidents().constFirst().kind, ProblemKind::Abandoned);
+    }
+    QCOMPARE(site.diagnose(false).problems.at(0).kind, ProblemKind::Abandoned);
+}
+
+void ProblemLogTest::aHolderThatHasReturnedIsNotRememberedAsGone()
+{
+    const QByteArray renewal = "PEXPIRE lock:render 3600000";
+    const QByteArray reconnection = "CLIENT SETNAME render-3";
+    for (const QByteArray& sign : { renewal, reconnection }) {
+        Site site({ "key=lock:render name=render-3 token=render-3:4121:% ttl=1h start=1s dies=10s" },
+            { commandAt(1min, sign) });
+        Window(site).watchFor(30s);
+
+        site.skipTo(2min);
+        Window window(site);
+        window.watchFor(5s);
+        QCOMPARE(rowsWith(site, window, ProblemKind::Abandoned), 0);
+    }
+}
+
+void ProblemLogTest::anUndoneReleaseContinuesItsIncident_data()
+{
+    QTest::addColumn<int>("releasedFirst");
+    QTest::newRow("before the others are released") << 5;
+    QTest::newRow("after all were released") << 30;
+}
+
+void ProblemLogTest::anUndoneReleaseContinuesItsIncident()
+{
+    QFETCH(const int, releasedFirst);
+    constexpr int locks = 30;
+    const auto setLock = [](int i) {
+        return QByteArray("SET lock:render:" + QByteArray::number(i) + " render-3:4121:8c1c2d1e9a7b4c38b1d6e4f2a9c077"
+            + QByteArray::number(10 + i) + " NX");
+    };
+    QList<TimedCommand> commands;
+    const auto asHolder = [&commands](Milliseconds time, const QByteArray& text) {
+        commands.emplace_back(commandAt(time, text)).client = "10.1.1.1:1";
+    };
+    asHolder(1s, "CLIENT SETNAME render-3");
+    for (int i = 0; i < locks; ++i)
+        asHolder(2s, setLock(i));
+    asHolder(10s, "!disconnect");
+    for (int i = 0; i < locks; ++i)
+        commands += commandAt(i < releasedFirst ? 30s : 50s, "DEL lock:render:" + QByteArray::number(i));
+    commands += { commandAt(40s, setLock(0)), commandAt(65s, "DEL lock:render:0") };
+    std::ranges::stable_sort(commands, {}, &TimedCommand::atMs);
+
+    Site site({}, commands);
+    Window window(site);
+    window.watchFor(1min);
+    QCOMPARE(window.window().counts(), oneCurrent);
+    QCOMPARE(window.window().problems.at(0).keys, QByteArrayList { "lock:render:0" });
+    QCOMPARE(window.incidents().size(), 1);
+    QCOMPARE(window.incidents().constFirst().endedMs, 0);
+
+    window.watchFor(10s);
+    QCOMPARE(window.window().counts(), oneEnded);
+    QCOMPARE(window.incidents().constFirst().keyCount, locks);
+}
+
+void ProblemLogTest::anIncidentSaysThatItOmitsActions()
+{
+    RecordedIncident incident;
+    incident.holds.resize(RecordedIncident::mostNamed);
+    incident.actions.resize(RecordedIncident::mostNamed);
+    incident.keyCount = RecordedIncident::mostNamed;
+    QVERIFY(omittedActionsText(incident).isEmpty());
+
+    incident.keyCount = 200;
+    const QList<std::pair<QString, QString>> lines = pastIncidentLines(incident);
+    QVERIFY(lines.last().second.contains(u"20 of 200 locks"));
+}
+
+void ProblemLogTest::aStoppedFleetIsOneProblem()
+{
+    for (const int workers : { 2, 5 }) {
+        QByteArrayList fleet;
+        for (int i = 0; i < workers; ++i) {
+            const QByteArray name = "render-" + QByteArray::number(i);
+            fleet += "key=lock:" + QByteArray(1, char('a' + i)) + ":# name=" + name + " token=" + name
+                + ":4121:% ttl=1h count=3 stagger=1ms start=1s dies=" + QByteArray::number(10 + 2 * i) + 's';
+        }
+        Site site(fleet);
+        Window window(site);
+        window.watchFor(1min);
+
+        // Two holders can stop together by chance.
+        const qsizetype problems = workers == 2 ? 2 : 1;
+        QCOMPARE(window.window().counts(), ProblemCounts { .current = problems });
+        QCOMPARE(window.incidents().size(), problems);
+        QCOMPARE(window.incidents().constFirst().keyCount, 3 * workers / problems);
+    }
+}
+
+void ProblemLogTest::aLeadDoesNotOutliveItsText()
+{
+    Site site({ "key=lock:leader:poller ttl=9s renew=2s dies=41s",
+                  "key=lock:leader:poller ttl=9s retry=300ms start=-20s dies=40s" },
+        { commandAt(41s, "DEL lock:leader:poller") });
+    Window window(site);
+    for (int second = 0; second < 60; ++second) {
+        window.watchFor(1s);
+        for (const QList<GroupSummary> leads = leadsOf(window.window(), 10); const GroupSummary& lead : leads)
+            QVERIFY(!leadText(lead, window.window()).facts.isEmpty());
+    }
+}
+
 void ProblemLogTest::aStoppedFleetIsOneLead()
 {
     QByteArrayList workers;
@@ -189,6 +337,8 @@ void ProblemLogTest::aRaisedTtlEndsTheShortLease()
 
     window.watchFor(30s);
     QCOMPARE(window.window().counts(), oneEnded);
+    QCOMPARE(rowsWith(site, window, ProblemKind::LeaseTooShort), 0);
+    QCOMPARE(rowsWith(site, window, ProblemKind::Misuse), 0);
     QVERIFY(window.window().problems.empty() && countResults(window.window()).unverified == 0);
     QCOMPARE(window.incidents().size(), 1);
     const RecordedIncident incident = window.incidents().constFirst();
@@ -212,6 +362,12 @@ void ProblemLogTest::theNextDiagnosisConfirmsARaisedTtl()
         QVERIFY(nextSteps(problem, {}, 10).isEmpty());
         QCOMPARE(site.diagnosed().size(), 1);
         QCOMPARE(site.diagnosed().constFirst().resolution, Resolution::ReleasedInTime);
+
+        replay::Replay list(site.workload, false, site.files);
+        list.watchFor(1s);
+        while (list.list().empty())
+            list.watchFor(1s);
+        QCOMPARE(rowsWith(site, list, ProblemKind::LeaseTooShort), 0);
     }
 }
 

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdidentity.h"
+#include "base/text/bytetext.h"
+#include "deployment/incidenthistory.h"
+#include "deployment/memory/holdtimes.h"
+#include "deployment/memory/memoryfiles.h"
+#include "deployment/recordingplace.h"
+#include "recording/incidentfile.h"
+#include "support/await.h"
+#include "support/buildpaths.h"
+#include "support/deploymentfixture.h"
+#include "support/testfiles.h"
+#include "support/testsupport.h"
+#include "watch/holds/holdhistory.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* keptKey = "lock:cron:report";
+constexpr const char* keptToken = "8c1c2d1e9a7b4c38b1d6e4f2a9c07722";
+
+QList<ConnectionSpec> specsOfAddress(const QString& address) { return { *parseConnectionUri(u"redis://" + address) }; }
+
+ServerLineage lineageOfRun(const QByteArray& runId) { return { { ServerIdentity { .runId = runId } } }; }
+
+/// A process that watches an address, and learns hold times.
+struct LearningProcess {
+    LearningProcess(const QString& address, const ServerLineage& lineage)
+        : keeper(specsOfAddress(address), history)
+    {
+        keeper.follow(lineage);
+    }
+
+    void learnAndSave(int holds)
+    {
+        keeper.setMaySave(true);
+        for (int i = 0; i < holds; ++i)
+            history->note(keptKey, 100ms);
+        keeper.setMaySave(false);
+    }
+    [[nodiscard]] int holds() const { return int(history->usual(keptKey).value_or(HoldHistory::Usual()).holds); }
+
+    std::shared_ptr<HoldHistory> history = std::make_shared<HoldHistory>();
+    HoldTimesKeeper keeper;
+};
+
+/// A hold that had lasted 30 hours when it was last seen, ten minutes ago.
+LockRecord holdOfYesterday(std::optional<Milliseconds> ttl)
+{
+    LockRecord hold;
+    hold.key = keptKey;
+    hold.token = keptToken;
+    hold.verifiedAt = steadyNow() - 10min;
+    hold.firstSeen = hold.verifiedAt - 30h;
+    hold.deadline = ttl ? steadyNow() + *ttl : noDeadline;
+    return hold;
+}
+
+} // namespace
+
+/// What one process has stored survives the actions of the next one, and applies only where it belongs.
+class KeptMemoryTest : public QObject, protected DeploymentFixture {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void nothingErasesAStoredAge_data();
+    void nothingErasesAStoredAge();
+    void aWriteWithoutAStoredAgeStoresNothing();
+    void aStoppedHolderIsStoredButProvesNothing();
+    void holdTimesBelongToTheServer();
+    void holdTimesWithoutAnIdentityStillApply();
+    void anUndoneReleaseEndsNoDiagnosedProblem();
+    void aClaimIsOnlyRecalledForItsOwnKey();
+    void aRunningTraceStartsItsIncidents();
+
+private:
+    [[nodiscard]] EvidenceFiles files() const { return EvidenceFiles::of({ m_server->spec() }); }
+    [[nodiscard]] ServerIdentity identity();
+    /// Stores a diagnosed problem about a lock without a TTL.
+    [[nodiscard]] Status storeDiagnosed(const QByteArray& key, ProblemKind kind);
+};
+
+void KeptMemoryTest::init()
+{
+    begin();
+    qputenv("XDG_DATA_HOME", m_folder->filePath(u"data"_s).toUtf8());
+    QVERIFY(files().ages.startsWith(m_folder->path()));
+}
+
+ServerIdentity KeptMemoryTest::identity()
+{
+    const QByteArray info = ask({ "INFO", "server" });
+    return { .runId = info.mid(info.indexOf("run_id:") + 7, 40) };
+}
+
+Status KeptMemoryTest::storeDiagnosed(const QByteArray& key, ProblemKind kind)
+{
+    RecordedIncident incident;
+    incident.kind = kind;
+    incident.servers = { identity() };
+    incident.keys = { key };
+    incident.keyCount = 1;
+    incident.waiting = 0;
+    incident.startedMs = incident.lastSeenMs = QDateTime::currentMSecsSinceEpoch() - 1000;
+    incident.holds.append(
+        { .key = key, .family = u"plain"_s, .fingerprint = tokenFingerprint(keptToken), .deadlineMs = -1 });
+    return saveEvents(files().events, { incident }, incident.lastSeenMs);
+}
+
+void KeptMemoryTest::nothingErasesAStoredAge_data()
+{
+    QTest::addColumn<QByteArray>("action");
+    QTest::addColumn<bool>("hasTtl");
+    for (const char* action : { "extend", "refused extend", "refused release", "refused acquire", "window" }) {
+        QTest::addRow("%s", action) << QByteArray(action) << true;
+        QTest::addRow("%s, no TTL", action) << QByteArray(action) << false;
+    }
+}
+
+void KeptMemoryTest::nothingErasesAStoredAge()
+{
+    QFETCH(const QByteArray, action);
+    QFETCH(const bool, hasTtl);
+    const LockRecord hold = holdOfYesterday(hasTtl ? std::optional<Milliseconds>(1h) : std::nullopt);
+    const EvidenceMoment now = EvidenceMoment::of(SystemClock::instance());
+    const QByteArray deadline = hasTtl ? QByteArray::number(now.wallOf(hold.deadline)) : QByteArray("0");
+    ask({ "SET", keptKey, keptToken });
+    const QByteArray value = ask({ "DUMP", keptKey });
+    ask({ "RESTORE", keptKey, deadline, value, "REPLACE", "ABSTTL", "IDLETIME", "600" });
+    ask({ "RESTORE", "lock:private", "0", value, "IDLETIME", "600" });
+    VERIFY_RESULT(saveAges(files().ages, { { { identity() } }, { hold } }, now));
+
+    DeploymentOptions options;
+    options.watchLocks = options.hasWindow = action == "window";
+    auto process = start(options);
+    if (action == "window")
+        VERIFY_RESULT(await(process->completeSnapshot()));
+    else if (action == "extend")
+        VERIFY_RESULT(await(process->extend({ keptKey, keptToken, 2h })));
+    else if (action == "refused extend")
+        QVERIFY(!await(process->extend({ keptKey, "another", 2h })));
+    else if (action == "refused release")
+        QVERIFY(!await(process->release({ keptKey, "another" })));
+    else
+        QVERIFY(!await(process->acquire({ keptKey, "another" })));
+    process.reset();
+    QVERIFY(!fileContents(files().ages).contains("lock:private"));
+
+    DeploymentOptions list;
+    list.watch.follow = false;
+    list.watch.matches = { keptKey };
+    list.presumesAges = true;
+    process = start(list);
+    const Result<LockSnapshot> listed = await(process->completeSnapshot());
+    VERIFY_RESULT(listed);
+    QCOMPARE(listed->locks.size(), size_t(1));
+    QCOMPARE(listed->locks.front()->heldFor(steadyNow()) / 1h, 30);
+}
+
+void KeptMemoryTest::aWriteWithoutAStoredAgeStoresNothing()
+{
+    ask({ "SET", keptKey, keptToken });
+    ask({ "RESTORE", keptKey, "0", ask({ "DUMP", keptKey }), "REPLACE", "IDLETIME", "600" });
+    for (const bool isWindow : { false, true }) {
+        DeploymentOptions options;
+        options.watchLocks = options.hasWindow = isWindow;
+        const auto process = start(options);
+        QVERIFY(!await(process->acquire({ keptKey, "another" })));
+        QVERIFY(!isWindow || await(process->completeSnapshot()));
+    }
+    QVERIFY(!QFileInfo::exists(files().ages));
+}
+
+void KeptMemoryTest::aStoppedHolderIsStoredButProvesNothing()
+{
+    const LockRecord read = holdOfYesterday(1h);
+    LockRecord stopped = read;
+    auto link = std::make_shared<LockDoubts>();
+    link->link = HolderLink::Gone;
+    link->identity = keptToken;
+    link->lastConnected = link->goneSince = read.verifiedAt;
+    stopped.extras.set(&LockExtras::doubts, std::move(link));
+    auto rhythm = std::make_shared<RenewalRhythm>();
+    rhythm->lastBeat = read.verifiedAt - 1min;
+    rhythm->periodMs = 10'000;
+    rhythm->overdue = 5;
+    stopped.extras.set(&LockExtras::rhythm, std::move(rhythm));
+
+    // The second command cannot see by itself that the holder has stopped.
+    const EvidenceMoment now = EvidenceMoment::of(SystemClock::instance());
+    for (const LockRecord& seen : { stopped, read })
+        VERIFY_RESULT(saveAges(files().ages, { {}, { seen } }, now));
+    QVERIFY(!fileContents(files().ages).contains(keptToken));
+
+    for (const bool needsProof : { false, true }) {
+        EarlierHolds earlier;
+        earlier.replace(readAges(files().ages, now).value_or(StoredAges()).holds, needsProof);
+        LockRecord next = read;
+        next.verifiedAt = now.steady;
+        QCOMPARE(earlier.restore(next), !needsProof);
+        QCOMPARE(assess(next).liveness == Liveness::Gone, !needsProof);
+        QVERIFY(needsProof || (next.extras->doubts->identity == keptToken && next.extras->rhythm->overdue > 60));
+    }
+}
+
+void KeptMemoryTest::holdTimesBelongToTheServer()
+{
+    const QString port = u"127.0.0.1:1"_s;
+    const ServerLineage staging = lineageOfRun("staging");
+    const ServerLineage production = lineageOfRun("production");
+    LearningProcess(port, staging).learnAndSave(5);
+    QCOMPARE(LearningProcess(port, production).holds(), 0);
+    LearningProcess(port, production).learnAndSave(7);
+
+    // The port is forwarded to another server while a process watches it.
+    LearningProcess window(port, staging);
+    QCOMPARE(window.holds(), 5);
+    QVERIFY(window.keeper.follow(production));
+    QCOMPARE(window.holds(), 7);
+
+    LearningProcess otherName(u"localhost:1"_s, production);
+    QCOMPARE(otherName.holds(), 7);
+    otherName.learnAndSave(1);
+    QFile older(holdsFileOf(specsOfAddress(port)));
+    QVERIFY(older.open(QIODevice::Append));
+    QVERIFY(older.setFileTime(QDateTime::currentDateTime().addSecs(-60), QFile::FileModificationTime));
+    QCOMPARE(LearningProcess(port, production).holds(), 8);
+    QCOMPARE(LearningProcess(u"localhost:1/3"_s, production).holds(), 0);
+
+    // Only the scan shows that a restart has kept the data.
+    ServerLineage restarted = lineageOfRun("restarted");
+    LearningProcess next(port, restarted);
+    QCOMPARE(next.holds(), 0);
+    restarted.predecessors = staging.present;
+    QVERIFY(next.keeper.follow(restarted));
+    QVERIFY(!next.keeper.follow(restarted));
+    QCOMPARE(next.holds(), 5);
+}
+
+void KeptMemoryTest::holdTimesWithoutAnIdentityStillApply()
+{
+    const QString port = u"127.0.0.1:1"_s;
+    const QString file = holdsFileOf(specsOfAddress(port));
+    const QByteArray released = fileContents(sourceDir("/tests/integration/version1.holds.json"));
+    QVERIFY(QDir().mkpath(QFileInfo(file).path()) && writeFile(file, released));
+    HoldHistory expected;
+    QVERIFY(expected.addFromJson(released));
+    QCOMPARE(LearningProcess(port, lineageOfRun("any")).history->toJson(), expected.toJson());
+
+    const QByteArray later = R"({"version":99,"patterns":[]})";
+    QVERIFY(writeFile(file, later));
+    LearningProcess(port, lineageOfRun("any")).learnAndSave(3);
+    QCOMPARE(fileContents(file), later);
+}
+
+void KeptMemoryTest::anUndoneReleaseEndsNoDiagnosedProblem()
+{
+    ask({ "SET", keptKey, keptToken });
+    VERIFY_RESULT(storeDiagnosed(keptKey, ProblemKind::Abandoned));
+    const auto ending = [this] {
+        const auto incidents = diagnosedIncidents(files().events, m_auditFile, 0).value_or(QList<RecordedIncident>());
+        return incidents.isEmpty() ? HoldEnd::Unknown : incidents.first().ending;
+    };
+
+    DeploymentOptions options;
+    options.watchLocks = false;
+    const auto process = start(options);
+    const auto released = await(process->forceRelease({ { { keptKey, FamilyId::None, keptToken } }, u"test"_s }));
+    VERIFY_RESULT(released);
+    QTRY_COMPARE_WITH_TIMEOUT(ending(), HoldEnd::Forced, 30'000);
+    VERIFY_RESULT(await(process->restore({ released->first().auditId, u"undo"_s })));
+    QTRY_COMPARE_WITH_TIMEOUT(ending(), HoldEnd::StillHeld, 30'000);
+}
+
+void KeptMemoryTest::aClaimIsOnlyRecalledForItsOwnKey()
+{
+    VERIFY_RESULT(storeDiagnosed("name:7", ProblemKind::Blocking));
+    for (const bool isNamed : { false, true }) {
+        DeploymentOptions options;
+        options.watch.namedKey = isNamed ? "name:7" : "";
+        const auto process = start(options);
+        VERIFY_RESULT(await(process->completeSnapshot()));
+        const auto known = await(process->recall({ RecallQuery::Extent::Everything }));
+        VERIFY_RESULT(known);
+        QCOMPARE((*known)->problems.size(), size_t(isNamed ? 1 : 0));
+    }
+}
+
+/// An alert fires at once, and would otherwise get an incident of its own.
+void KeptMemoryTest::aRunningTraceStartsItsIncidents()
+{
+    const QString recording = m_folder->filePath(u"window.lockrec"_s);
+    const auto process = start({});
+    VERIFY_RESULT(process->record(RecordingOptions { recording, {} }));
+    connect(process.get(), &Deployment::deltaReady, this, [&window = *process] { std::ignore = window.takeDelta(); });
+    VERIFY_RESULT(await(process->completeSnapshot()));
+
+    TraceRequest request;
+    request.duration = 5min;
+    request.hasConsent = request.force = true;
+    const QFuture<Result<TraceReport>> trace = process->trace(request);
+    // The key is never held, so only the trace's report has the problem.
+    const auto hasIncident = [&] {
+        ask({ "SET", keptKey, keptToken, "NX", "PX", "0" });
+        QTest::qWait(200);
+        return !readIncidents(incidentFileOf(recording)).value_or(QList<RecordedIncident>()).isEmpty();
+    };
+    QVERIFY(QTest::qWaitFor(hasIncident, 60'000));
+    QVERIFY(!trace.isFinished());
+}
+
+QTEST_GUILESS_MAIN(KeptMemoryTest)
+#include "tst_keptmemory.moc"
