@@ -379,9 +379,11 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
 
 void LockTracker::insert(const LockLook& look)
 {
-    const bool isString = look.reading.sample.type == KeyType::String;
+    const bool isNew = isAcquired(look) && (look.hints.byEvent || !look.hints.wasSkipped);
+    // The touches of a lock that may have existed before can all be renewals.
+    const bool countsTouches = isNew && look.reading.sample.type == KeyType::String;
     m_events.addUnread(m_place, look.reading.sample.key, look.match.id,
-        m_endings.announced().takeBeforeHolder(look.reading.sample.key, isString));
+        m_endings.announced().takeBeforeHolder(look.reading.sample.key, countsTouches));
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;
@@ -391,7 +393,6 @@ void LockTracker::insert(const LockLook& look)
     record.node = m_place.node;
     setHolder(record, look);
     record.verifiedAt = look.reading.receivedAt;
-    const bool isNew = isAcquired(look) && (look.hints.byEvent || !look.hints.wasSkipped);
     if (record.key == m_newlyMarked)
         m_newlyMarked.clear();
     if (isNew && look.hints.written)

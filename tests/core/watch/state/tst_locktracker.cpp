@@ -84,6 +84,7 @@ private Q_SLOTS:
     void lastPermitEndsTheLock();
     void aStructureThatIsNoLockAnyMore();
     void aBriefAuxiliaryKeyIsNoHold();
+    void renewalsBeforeTheFirstReadAreNoHolds();
 
 private:
     [[nodiscard]] static QList<LockEventKind> kinds(LockTracker& tracker)
@@ -124,6 +125,29 @@ private:
     }
     StandingClock m_clock;
 };
+
+void TestLockTracker::renewalsBeforeTheFirstReadAreNoHolds()
+{
+    const auto eventsAfter = [this](int touches, bool isScanned) {
+        LockTracker::Options options;
+        options.keepEvents = options.explicitMatch = true;
+        LockTracker tracker(m_clock, options);
+        if (isScanned)
+            tracker.completePass();
+        for (int i = 0; i < touches; ++i)
+            tracker.noteAnnouncement("k", KeyVerb::Touched, true);
+
+        ChangeHints touched;
+        touched.byEvent = touched.touched = true;
+        tracker.apply(reading(m_clock, "token", 5000), touched);
+        return kinds(tracker);
+    };
+
+    for (int touches = 1; touches <= 6; ++touches)
+        QCOMPARE(eventsAfter(touches, false), QList { LockEventKind::Found });
+    // The scan has shown that the key was free, so the first two touches were a hold.
+    QCOMPARE(eventsAfter(3, true).count(LockEventKind::Acquired), 2);
+}
 
 void TestLockTracker::deadlineIsMeasuredAtHalfTheRoundTrip()
 {
