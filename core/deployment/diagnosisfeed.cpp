@@ -40,8 +40,10 @@ DiagnosisFeed::DiagnosisFeed(Deployment& deployment, Milliseconds limit, const s
     : m_deployment(deployment)
     , m_period(limit)
 {
-    if (query)
+    if (query) {
         m_period.ask(*query);
+        m_journal.pin(query->text());
+    }
     connect(&deployment, &Deployment::deltaReady, this, &DiagnosisFeed::pull);
     connect(&deployment, &Deployment::traceProgressed, this, &DiagnosisFeed::onProgress);
     connect(&deployment, &Deployment::failed, this, [this](const Error& error) { m_failure = error; });
@@ -54,6 +56,7 @@ void DiagnosisFeed::pull()
     if (!delta)
         return;
     m_period.take(*delta);
+    m_journal.take(*delta);
     if (const QueryMatcher* matcher = m_period.matcher())
         m_story.take(*delta, *matcher, QDateTime::currentMSecsSinceEpoch());
     m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;

@@ -4,6 +4,7 @@
 #include "deployment/deployment.h"
 #include "monitor/observationperiod.h"
 #include "reports/diagnosis/observedstory.h"
+#include "reports/facts/keyjournal.h"
 
 namespace lockscope {
 
@@ -21,6 +22,7 @@ public:
 
     [[nodiscard]] ObservationPeriod& period() { return m_period; }
     [[nodiscard]] const ObservationPeriod& period() const { return m_period; }
+    [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
     /// Why the server has never been reached, or has refused the watch; empty otherwise.
     [[nodiscard]] std::optional<Error> failure() const { return m_failure; }
     [[nodiscard]] bool wasConnected() const { return m_wasConnected; }
@@ -38,6 +40,7 @@ private:
     Deployment& m_deployment;
     ObservationPeriod m_period;
     ObservedStory m_story;
+    KeyJournal m_journal;
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };

@@ -49,6 +49,7 @@ void ProblemWatch::take(const LockDelta& delta)
 {
     const bool wasScanned = m_problems.wasScanned();
     m_problems.take(delta);
+    m_journal.take(delta);
     // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
     if (m_problems.wasScanned() && !wasScanned) {
         m_update.start(0);
@@ -67,6 +68,7 @@ void ProblemWatch::remember(const Recall& recall)
 void ProblemWatch::clear()
 {
     m_problems = WatchedProblems();
+    m_journal = KeyJournal();
     m_memory.follow(nullptr);
     m_recording.clear();
     m_diagnosis = {};

@@ -4,6 +4,7 @@
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
 #include "monitor/watchedproblems.h"
+#include "reports/facts/keyjournal.h"
 
 namespace lockscope {
 
@@ -25,6 +26,7 @@ public:
 
     [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
     [[nodiscard]] const LockAccount& account() const { return m_problems.account(); }
+    [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
     /// The running or latest trace, unless it covers only one key; else null.
     [[nodiscard]] const TraceReport* traceOfAllLocks() const;
     [[nodiscard]] const QString& recording() const { return m_recording; } ///< as Recall::recording; may be empty
@@ -48,6 +50,7 @@ private:
 
     TraceFlow& m_trace;
     WatchedProblems m_problems;
+    KeyJournal m_journal;
     MemoryFollower m_memory;
     QString m_recording;
     ProblemReport m_diagnosis;

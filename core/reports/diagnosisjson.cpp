@@ -13,6 +13,7 @@
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
 #include "reports/diagnosisreport.h"
+#include "reports/facts/factjson.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
@@ -221,6 +222,10 @@ QByteArray incidentToJson(const Incident& incident)
         writeProblem(json, problem, incident);
     json.endArray();
     writeQueryAnswer(json, incident);
+    json.beginArray("facts");
+    for (const FactSheet& sheet : incident.facts)
+        writeFactSheet(json, sheet);
+    json.endArray();
     writeGroups(json, diagnosis.groups, unrelated.groups);
     if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())
         writeIncidentHistory(json, incident);

@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/search/queryanswer.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -17,6 +18,8 @@
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
 #include "reports/diagnosis/wordwrap.h"
+#include "reports/facts/reportfacts.h"
+#include "reports/facts/sheetprinter.h"
 #include "reports/tracehtml.h"
 
 #include <QCoreApplication>
@@ -79,6 +82,24 @@ QString expiryOutlook(const Problem& problem, SteadyTime now)
                                     .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(last - now)));
 }
 
+/// Whether expiryOutlook() would only repeat the TTL of the problem's fact sheet.
+bool isExpiryInSheet(const Problem& problem, const FactSheet* sheet, SteadyTime now)
+{
+    if (!sheet || !sheet->stored || problem.locks.size() != 1)
+        return false;
+    const LockRecord& lock = *problem.locks.front();
+    return !isCappedDeadline(lock.deadline, now) && !storedDeadlineMs(lock);
+}
+
+void addFactLines(IncidentSection& section, const QList<FactLine>& facts)
+{
+    for (const FactLine& fact : facts) {
+        QString label = fact.label;
+        for (const QStringList lines = fact.text.split(u'\n'); const QString& line : lines)
+            section.lines.append({ std::exchange(label, {}), line, fact.part == FactPart::Commands });
+    }
+}
+
 /// The story of the matches, for a terminal.
 QString answerDetailsText(const Incident& incident, bool isFull, const WordWrap& wrap)
 {
@@ -112,7 +133,8 @@ QString latestActionsText(const Incident& incident, bool isFull)
     return text;
 }
 
-IncidentSection rememberedSection(const Incident& incident, const Problem& problem, qsizetype index, bool isFull)
+IncidentSection rememberedSection(
+    const Incident& incident, const Problem& problem, qsizetype index, bool isFull, SheetPrinter& sheets)
 {
     constexpr qsizetype mostBriefLines = 4;
     const QString title = problem.remembered->isFromDiagnosis
@@ -125,6 +147,8 @@ IncidentSection rememberedSection(const Incident& incident, const Problem& probl
     // The state replaces the first line, which has the period.
     for (const auto& [label, text] : isFull ? lines : lines.mid(1, mostBriefLines))
         section.lines.append({ label, text });
+    if (isFull || problem.isCurrent())
+        addFactLines(section, sheets.linesOf(problem));
     QString label = IncidentText::tr("Next");
     for (const NextStep& step : nextSteps(problem, incident.target, incident.batchSize)) {
         section.lines.append({ std::exchange(label, {}), step.text });
@@ -134,10 +158,11 @@ IncidentSection rememberedSection(const Incident& incident, const Problem& probl
     return section;
 }
 
-IncidentSection problemSection(const Incident& incident, const Problem& problem, qsizetype index, bool isFull)
+IncidentSection problemSection(
+    const Incident& incident, const Problem& problem, qsizetype index, bool isFull, SheetPrinter& sheets)
 {
     if (problem.remembered)
-        return rememberedSection(incident, problem, index, isFull);
+        return rememberedSection(incident, problem, index, isFull, sheets);
     const SteadyTime now = incident.diagnosis.takenAt;
     // Output that is piped has no colors to tell a remark from a warning.
     const QString summary = problem.severity == TraceSeverity::Info
@@ -152,19 +177,18 @@ IncidentSection problemSection(const Incident& incident, const Problem& problem,
         if (!text.isEmpty())
             section.lines.append({ label, text });
     };
-    add(IncidentText::tr("Holder"), problemHolderText(problem, now));
+    const QList<FactLine> facts = sheets.linesOf(problem);
+    addFactLines(section, facts);
     const LockRecord* lock = problem.representative();
     if (lock)
         add(IncidentText::tr("Job"), lock->extras->job);
-    if (lock && problem.isContended && !problem.finding && !problem.hasEnded()
-        && (problem.locks.size() == 1 || problem.waiters == problem.verdict.waiters))
-        add(IncidentText::tr("Waiters"), waitersText(*lock, problem.verdict, now));
-    if (isFull || index == 0)
+    if (isFull || (index == 0 && !isExpiryInSheet(problem, sheets.sheetOf(problem), now)))
         add(IncidentText::tr("Expiry"), expiryOutlook(problem, now));
     const QStringList evidence = problemEvidence(problem, now);
     for (qsizetype i = 0; i < (isFull ? evidence.size() : needsEvidence(problem) ? 1 : 0); ++i)
         add(IncidentText::tr("Evidence"), evidence[i]);
-    if (lock && !isFull && index == 0 && !needsEvidence(problem) && !problem.hasEnded())
+    const bool showsClients = std::ranges::count(facts, FactPart::Clients, &FactLine::part) > 0;
+    if (lock && !isFull && index == 0 && !needsEvidence(problem) && !problem.hasEnded() && !showsClients)
         add(IncidentText::tr("Evidence"), sharedAddressText(*lock));
     qsizetype releases = 0;
     QString label = IncidentText::tr("Next");
@@ -188,18 +212,45 @@ IncidentSection problemSection(const Incident& incident, const Problem& problem,
     return section;
 }
 
-IncidentSection leadSection(const Incident& incident, const GroupSummary& lead, qsizetype index)
+IncidentSection leadSection(
+    const Incident& incident, const GroupSummary& lead, qsizetype index, bool isFull, SheetPrinter& sheets)
 {
-    const LeadText text = leadText(lead, incident.diagnosis, incident.target);
+    const QList<FactLine> facts = sheets.linesOf(lead);
+    const bool hasTtlLine = std::ranges::count(facts, FactPart::Stored, &FactLine::part) > 0;
+    const LeadText text = leadText(lead, incident.diagnosis, incident.target, isFull || !hasTtlLine);
     IncidentSection section {
         QStringLiteral("%1. %2  %3").arg(QString::number(index + 1), IncidentText::tr("Unverified"), text.subject),
-        TraceSeverity::Info,
-        { { IncidentText::tr("Seen"), text.facts }, { IncidentText::tr("However"), text.innocent },
-            { IncidentText::tr("To decide"), text.decision } },
-        lead.keys
+        TraceSeverity::Info, { { IncidentText::tr("Seen"), text.facts } }, lead.keys
     };
+    addFactLines(section, facts);
+
+    // The facts let the reader weigh the lead, so a brief report has no room for the other explanation.
+    if (isFull || facts.isEmpty())
+        section.lines.append({ IncidentText::tr("However"), text.innocent });
+    section.lines.append({ IncidentText::tr("To decide"), text.decision });
     if (!text.command.isEmpty())
         section.lines.append({ {}, text.command, true });
+    return section;
+}
+
+/// The sheet of the key that the operator has asked about, unless a problem or a lead shows it.
+std::optional<IncidentSection> namedKeySection(const Incident& incident, bool isFull, SheetPrinter& sheets)
+{
+    if (!incident.answer)
+        return {};
+    std::optional<LockPlace> place = namedPlaceOf(*incident.answer, incident.diagnosis);
+
+    // Nothing else in the report describes a match that is no lock.
+    const LockMatch first = incident.answer->matches.value(0);
+    if (!place && !first.key.isEmpty() && (isFull || (first.exists && !first.isLock)))
+        place = LockPlace(first.database, first.key);
+    const QList<FactLine> facts = place ? sheets.linesOfNamed(*place) : QList<FactLine>();
+    if (!place || facts.isEmpty())
+        return {};
+
+    IncidentSection section { IncidentText::tr("Facts about %1:").arg(tracedKeyText(place->first, place->second)),
+        TraceSeverity::Info, {}, { place->second } };
+    addFactLines(section, facts);
     return section;
 }
 
@@ -216,10 +267,12 @@ IncidentFindings incidentFindings(const Incident& incident, bool isFull)
     IncidentFindings findings;
     QList<IncidentSection>& sections = findings.sections;
     QSet<const Problem*> shown;
+    const bool showsStory = incident.answer && !incident.answer->story.isEmpty();
+    SheetPrinter sheets(incident.facts, diagnosis.takenAt, isFull, showsStory);
     const auto hasRoom = [&] { return isFull || sections.size() < mostBriefProblems; };
     const auto addProblem = [&](const Problem& problem) {
         shown += &problem;
-        sections += problemSection(incident, problem, sections.size(), isFull);
+        sections += problemSection(incident, problem, sections.size(), isFull, sheets);
     };
     for (const Problem& problem : diagnosis.problems) {
         if (problem.severity != TraceSeverity::Info && hasRoom())
@@ -228,7 +281,7 @@ IncidentFindings incidentFindings(const Incident& incident, bool isFull)
     const QList<GroupSummary> leads = leadsOf(diagnosis, isFull ? mostFullGroups : mostShownLeads);
     for (const GroupSummary& lead : leads) {
         if (const Problem* remark = remarkOf(diagnosis, lead); !remark)
-            sections += leadSection(incident, lead, sections.size());
+            sections += leadSection(incident, lead, sections.size(), isFull, sheets);
         else if (!shown.contains(remark) && hasRoom())
             addProblem(*remark);
     }
@@ -236,6 +289,8 @@ IncidentFindings incidentFindings(const Incident& incident, bool isFull)
         if (!shown.contains(&problem) && hasRoom())
             addProblem(problem);
     }
+    if (const std::optional<IncidentSection> named = namedKeySection(incident, isFull, sheets))
+        sections += *named;
     findings.omittedProblems += std::ssize(diagnosis.problems) - shown.size();
     findings.omittedLeads = leadsOf(diagnosis, diagnosis.groups.size()).size() - leads.size();
     return findings;
@@ -384,7 +439,7 @@ QString sectionToText(const IncidentSection& section, int cells)
         wrap.keepWhole(displayText(key));
         wrap.keepWhole(displayText(groupPatternOf(key)));
     }
-    const qsizetype numberEnd = section.title.indexOf(u' ') + 1;
+    const qsizetype numberEnd = section.title.front().isDigit() ? section.title.indexOf(u' ') + 1 : 0;
     QString text = wrap.line(section.title.first(numberEnd), section.title.sliced(numberEnd));
     for (const IncidentLine& line : section.lines) {
         const QString start = u"   " + line.label.leftJustified(incidentLabelWidth) + u' ';

@@ -5,6 +5,7 @@
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
 #include "recording/recordedincident.h"
+#include "reports/facts/factsheet.h"
 #include "reports/incidentnote.h"
 
 // A diagnosis in each output format. No format contains a token or a value; a token appears as its fingerprint.
@@ -24,12 +25,13 @@ struct Incident {
     QList<RecordedIncident> past {}; ///< recorded incidents, the latest last
     std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
     QString traceRefusal {}; ///< why the requested trace could not run; translated
+    QList<FactSheet> facts {}; ///< from factSheetsOf(); a problem whose key has no sheet describes its holder itself
 };
 
 /// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.
 /// Lines longer than `cells` are broken between words, but never inside a key or a command; 0 breaks no line.
 [[nodiscard]] QString incidentToText(const Incident& incident, bool isFull, int cells = 0);
-/// One document without a line end; docs/diagnosis.md describes its fields.
+/// One document without a line end; docs/json.md describes its fields.
 [[nodiscard]] QByteArray incidentToJson(const Incident& incident);
 /// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and
 /// otherwise JSON.

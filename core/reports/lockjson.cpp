@@ -14,6 +14,7 @@
 #include "operations/inspect/inspectionrecord.h"
 #include "recording/recordedcoverage.h"
 #include "reports/coveragejson.h"
+#include "reports/facts/factjson.h"
 #include "reports/recordingjson.h"
 #include "reports/serverjson.h"
 
@@ -473,7 +474,7 @@ QByteArray leftOutToJson(quint64 events, quint64 sinceStart, const Clock& clock)
     return json.take();
 }
 
-QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& known)
+QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& known, const FactSheet* facts)
 {
     LockInspection seen = inspection;
     LockRecord record = known ? *known : recordOf(seen);
@@ -485,6 +486,10 @@ QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& 
     writeInspectedFields(json, seen);
     writeVerdict(json, record, seen.at);
     writeAuxiliaryFacts(json, inspection);
+    if (facts) {
+        json.name("facts");
+        writeFactSheet(json, *facts);
+    }
     json.endObject();
     return json.take();
 }

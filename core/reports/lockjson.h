@@ -12,6 +12,8 @@
 
 namespace lockscope {
 
+struct FactSheet;
+
 // The JSON of the contract (section 3), one place for the CLI, the clipboard and exports. The forms that answer bytes
 // are one compact document without a line end and are written in one sweep; the others are the same thing as an object.
 
@@ -39,8 +41,10 @@ void writePastJson(const PastLocks& past, const JsonWriter::Sink& sink, const st
 /// What a look found: the lock's fields as far as one read tells them, and on top `exists`, `held`, `value_bytes`,
 /// `idle_s`, `rule`, `free_permits`, `waiters_reason`, `first_waiters` (`[{token}]`, the head of an exact queue) and
 /// `liveness` and `problem`, which take ReleaseImpact::known into account if it is given, and
-/// `auxiliary`, the keys that the family keeps beside the lock: `[{key, role, type, ttl_ms}]`.
-[[nodiscard]] QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& known = {});
+/// `auxiliary`, the keys that the family keeps beside the lock: `[{key, role, type, ttl_ms}]`. A sheet is
+/// written as `facts`.
+[[nodiscard]] QByteArray inspectionToJson(
+    const LockInspection& inspection, const SharedLock& known = {}, const FactSheet* facts = nullptr);
 /// `{"proposals":[{match, family, confidence, count, no_ttl, purity, share, examples}…],"server":{…},"complete":…,
 /// "keys_scanned":…,"keys_expected":…,"keys_read":…,"taken_at":…}`; an example that is no UTF-8 is `{"key_base64":…}`.
 [[nodiscard]] QByteArray discoveryToJson(const DiscoveryReport& report);

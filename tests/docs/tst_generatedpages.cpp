@@ -50,6 +50,7 @@ QString exampleDiagnosis(const QString& name, const QString& command, const QStr
     Incident incident { observer.diagnose(), uri, target };
     if (const std::optional<QueryAnswer>& answer = observer.answer())
         incident.answer = std::make_shared<const QueryAnswer>(*answer);
+    incident.facts = observer.facts(incident.diagnosis);
     return incidentToText(incident, false, exampleWidth);
 }
 

@@ -21,8 +21,9 @@ namespace {
 
 constexpr int longWait = 30000;
 
-/// Whose names are data: of masters, of severities, of what a token may tell.
-const QSet<QString> openFields { QStringLiteral("votes"), QStringLiteral("counts"), QStringLiteral("owner") };
+/// Whose names are data: of masters, of severities, of what a token may tell. A fact sheet has a table of its own.
+const QSet<QString> openFields { QStringLiteral("votes"), QStringLiteral("counts"), QStringLiteral("owner"),
+    QStringLiteral("facts") };
 /// What stands in it is told once, under Errors.
 const QString errorField = QStringLiteral("error");
 

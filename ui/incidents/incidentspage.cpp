@@ -7,6 +7,7 @@
 #include "alerts/presentablenotice.h"
 #include "assessment/results/sameproblem.h"
 #include "base/async/workerpool.h"
+#include "common/factsheetview.h"
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
@@ -112,6 +113,7 @@ IncidentsPage::IncidentsPage(QString auditFile, const SessionTrace& trace, Alert
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_list(new QTreeWidget(this))
     , m_story(new IncidentStory(trace.nextHolders(), this))
+    , m_facts(new FactSheetView(trace, this))
     , m_alert(new AlertDetails(this))
     , m_actions(new LockActionBar(this))
 {
@@ -152,7 +154,7 @@ QWidget* IncidentsPage::buildStory()
     auto* area = new QScrollArea(pane);
     setUpScrolling(area, tr("Selected incident"));
     area->setWidget(new QWidget);
-    addParts(flushLayout<QVBoxLayout>(area->widget()), { m_story, m_alert, boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(area->widget()), { m_story, m_facts, m_alert, boxStretch(1) });
     auto* visit = new QPushButton(tr("Go to that time"), pane);
     visit->setObjectName(QStringLiteral("visitIncident"));
     visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
@@ -276,6 +278,9 @@ void IncidentsPage::showStory()
     const bool hasAlert = !entry.alerts.isEmpty() && (!hasStory || entry.alerts.first().state != NoticeState::Resolved);
     if (hasStory)
         m_story->showEntry(entry, m_problems.diagnosis());
+    // The sheet describes the key as it is now, which says nothing about a problem that is over.
+    const Problem* current = entry.problem && entry.problem->isCurrent() ? &*entry.problem : nullptr;
+    m_facts->follow(factSubjectOfFinding(current, entry.lead ? &*entry.lead : nullptr));
 
     // One alert can cover several incidents, and the buttons act only on the selected one.
     if (!isSameEntry(std::exchange(m_shown, entry), entry)) {

@@ -18,6 +18,7 @@ namespace lockscope {
 class AlertControl;
 class AlertDetails;
 class AlertWatch;
+class FactSheetView;
 class IncidentStory;
 class LockActionBar;
 class MessageStrip;
@@ -68,6 +69,7 @@ private:
     QSplitter* m_splitter;
     QTreeWidget* m_list;
     IncidentStory* m_story;
+    FactSheetView* m_facts;
     AlertDetails* m_alert;
     LockActionBar* m_actions;
     QList<QWidget*> m_incidentButtons;

@@ -70,17 +70,4 @@ QString waitersText(const LockInspection& inspection)
     return result;
 }
 
-QString auxiliaryText(const LockInspection& inspection)
-{
-    QStringList lines;
-    for (const AuxiliaryFound& found : inspection.auxiliary) {
-        QString line = QStringLiteral("%1 (%2, %3")
-                           .arg(displayText(found.key, tokenCharacters), found.role, QString::fromUtf8(found.type));
-        if (found.ttlMs >= 0)
-            line += QStringLiteral(", ") + durationText(Milliseconds(found.ttlMs));
-        lines += line + QLatin1Char(')');
-    }
-    return lines.join(QLatin1Char('\n'));
-}
-
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "common/factsheetview.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
@@ -60,6 +61,8 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
     , m_pages(new QStackedWidget(this))
     , m_state(new Badge(this))
     , m_summary(new LockSummary(this))
+    , m_sheet(new FactSheetView(session.trace(), this))
+    , m_findingSheet(new FactSheetView(session.trace(), this))
     , m_more(new QToolButton(this))
     , m_reason(textLabel({}, this))
     , m_key(new BytesView(this))
@@ -92,6 +95,8 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
         if (m_record)
             showLock(LockRecord(*m_record));
     });
+    if (actions.look)
+        connect(actions.look, &QAction::triggered, m_sheet, &FactSheetView::read);
     m_lookDelay->setSingleShot(true);
     connect(m_lookDelay, &QTimer::timeout, this, &LockDetailsPanel::look);
     connect(m_tick, &QTimer::timeout, this, [this] {
@@ -116,7 +121,7 @@ QWidget* LockDetailsPanel::buildFindingPage()
     setUpScrolling(area, tr("Details of the selected problem"));
     area->setWidget(new QWidget);
     m_finding = textLabel({}, area->widget());
-    addParts(paddedLayout<QVBoxLayout>(area->widget(), { 10, 8, 10, 8 }), { m_finding, boxStretch(1) });
+    addParts(paddedLayout<QVBoxLayout>(area->widget(), { 10, 8, 10, 8 }), { m_finding, m_findingSheet, boxStretch(1) });
     return area;
 }
 
@@ -133,7 +138,7 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     copy->setMenu(actions.copyMenu);
     addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
     addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
-        { top, m_key, m_database, buildToken(actions), m_summary,
+        { top, m_key, m_database, buildToken(actions), m_summary, m_sheet,
             makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more, buildRest(actions),
             boxStretch() });
     auto* area = new QScrollArea;
@@ -147,6 +152,13 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
     QWidget* rest = m_rest = new QWidget;
     m_more->setObjectName(QStringLiteral("moreDetails"));
     setUpFold(m_more, tr("More details"), rest);
+    // The summary already has the waiters, and the most important facts about the holder.
+    const auto showSheet = [this](bool isOpen) {
+        m_sheet->setDetail(isOpen ? FactDetail::Usual : FactDetail::Brief,
+            isOpen ? QList { FactPart::Waiters } : QList { FactPart::Holder, FactPart::Waiters });
+    };
+    connect(m_more, &QToolButton::toggled, this, showSheet);
+    showSheet(m_more->isChecked());
     auto* column = flushLayout<QVBoxLayout>(rest);
     addParts(column,
         { m_reason, buildSuspicions(), buildHolder(), buildRhythm(), headingLabel(tr("Lease"), rest), m_facts });
@@ -274,6 +286,7 @@ void LockDetailsPanel::updateLock(const LockRecord* record)
 void LockDetailsPanel::showNothing()
 {
     m_record.reset();
+    m_sheet->follow({});
     m_lookDelay->stop();
     m_pages->setCurrentIndex(m_hasFinding ? 2 : 0);
     Q_EMIT lockChanged();
@@ -284,6 +297,11 @@ void LockDetailsPanel::setFinding(const QString& text)
     m_finding->setText(text);
     if (std::exchange(m_hasFinding, !text.isEmpty()) == text.isEmpty() && !m_record)
         showNothing();
+}
+
+void LockDetailsPanel::setFindingKey(const FactSubject* subject)
+{
+    m_findingSheet->follow(subject && !m_session.past() ? std::optional(*subject) : std::nullopt);
 }
 
 std::optional<LockRecord> LockDetailsPanel::unlisted() const
@@ -324,6 +342,8 @@ void LockDetailsPanel::refresh()
     m_token->setBytes(lock.token);
     // A recorded lock has no meaningful times in the live view, nor has a live one in the past.
     const bool isOfShownTime = m_isRecorded == m_session.past().has_value();
+    const bool isHeldNow = !m_gone && !m_isRecorded && isOfShownTime;
+    m_sheet->follow(isHeldNow ? std::optional(FactSubject { lock.database, lock.key, *m_record, true }) : std::nullopt);
     m_more->setVisible(isOfShownTime);
     m_rest->setVisible(isOfShownTime && m_more->isChecked());
     if (!isOfShownTime)

@@ -19,9 +19,11 @@ namespace lockscope {
 
 class Badge;
 class BytesView;
+class FactSheetView;
 class LockFacts;
 class LockSummary;
 class RhythmStrip;
+struct FactSubject;
 
 /// The selected lock: the answers in large, everything else below them, folded away at first. Stays with the lock when
 /// it goes, and says so, until another is selected.
@@ -49,6 +51,8 @@ public:
     void showNothing();
     /// The evidence and advice of a problem or lead, which are shown while there is no lock; empty: none.
     void setFinding(const QString& text);
+    /// The key whose fact sheet stands below the finding; null: none.
+    void setFindingKey(const FactSubject* subject);
     [[nodiscard]] bool hasFinding() const { return m_hasFinding; }
     void look(); ///< asks the server again, at once
     [[nodiscard]] const std::optional<LockRecord>& lock() const { return m_record; }
@@ -91,6 +95,8 @@ private:
     QStackedWidget* m_pages;
     Badge* m_state;
     LockSummary* m_summary;
+    FactSheetView* m_sheet;
+    FactSheetView* m_findingSheet;
     QToolButton* m_more; // shows the rest
     QLabel* m_reason;
     BytesView* m_key;

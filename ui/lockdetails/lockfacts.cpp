@@ -4,7 +4,6 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
-#include "base/text/plural.h"
 #include "common/figure.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
@@ -94,9 +93,9 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
     , m_clock(clock)
     , m_bar(new LeaseBar(this))
 {
-    const std::array<QString, rowCount> titles { tr("Votes:"), tr("Lease:"), tr("Acquired:"), tr("First seen:"),
-        tr("Renewals:"), tr("Connection:"), tr("Confirmed:"), tr("Library:"), tr("Mode:"), tr("Location:"),
-        tr("Value:"), tr("Idle:"), tr("Waiters:"), tr("Fencing token:"), tr("Related keys:") };
+    const std::array<QString, rowCount> titles { tr("Votes:"), tr("Acquired:"), tr("First seen:"), tr("Renewals:"),
+        tr("Connection:"), tr("Confirmed:"), tr("Library:"), tr("Mode:"), tr("Location:"), tr("Key:"), tr("Idle:"),
+        tr("Waiters:"), tr("Fencing token:") };
     auto* form = new QFormLayout(this);
     m_form = form;
     form->setContentsMargins(0, 0, 0, 0);
@@ -107,16 +106,15 @@ LockFacts::LockFacts(const Clock& clock, QWidget* parent)
         value->setAccessibleName(titles[std::size_t(row)]);
         m_values[std::size_t(row)] = value;
         form->addRow(titles[std::size_t(row)], value);
-        if (row == Lease)
+        if (row == Votes)
             form->addRow(QString(), m_bar);
     }
-    form->labelForField(m_values[Value])->setToolTip(tr("This value is read directly from the key"));
+    showFormRow(form, m_values[ReadError], false);
 }
 
 void LockFacts::show(const LockRecord& record, const WatchStatus& status, SteadyTime now, bool gone)
 {
     m_bar->show(record, gone, now);
-    set(Lease, record.lease.count() > 0 ? durationText(record.lease) : tr("none"));
     set(Acquired,
         record.acquiredAt == unknownTime  ? tr("before watching started")
             : record.isAcquiredAtEarliest ? tr("%1 or later").arg(instantText(record.acquiredAt, m_clock))
@@ -151,33 +149,27 @@ void LockFacts::show(const LockRecord& record, const WatchStatus& status, Steady
 void LockFacts::showLook(const std::optional<LockInspection>& inspection)
 {
     m_rule.clear();
-    for (const Row row : { Value, Idle, Fence, Beside })
+    for (const Row row : { Idle, Fence })
         set(row, unknownFigure());
     m_look = inspection;
+    showFormRow(m_form, m_values[ReadError], inspection && !inspection->exists);
     if (!inspection)
         return;
     if (!inspection->exists) {
-        set(Value, tr("the key does not exist"));
+        set(ReadError, tr("the key does not exist"));
         return;
     }
     m_rule = inspection->rule;
-    const QString type = QString::fromUtf8(inspection->type);
-    set(Value,
-        inspection->type == "string"
-            ? tr("%1, %2 bytes", nullptr, pluralCount(inspection->valueBytes))
-                  .arg(type, QLocale().toString(inspection->valueBytes))
-            : tr("%1, elements: %2").arg(type, QLocale().toString(qulonglong(inspection->elements))));
     if (inspection->fence)
         set(Fence, QLocale().toString(*inspection->fence));
-    if (!inspection->auxiliary.isEmpty())
-        set(Beside, auxiliaryText(*inspection));
     set(Waiters, waitersText(*inspection));
 }
 
 void LockFacts::showLookError(const Error& error)
 {
     showLook(std::nullopt);
-    set(Value, tr("could not be read: %1").arg(errorMessage(error)));
+    set(ReadError, tr("could not be read: %1").arg(errorMessage(error)));
+    showFormRow(m_form, m_values[ReadError], true);
 }
 
 void LockFacts::set(Row row, const QString& text) { setLiveText(m_values[row], text); }

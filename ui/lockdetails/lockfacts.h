@@ -36,7 +36,6 @@ private:
     const Clock& m_clock;
     enum Row : quint8 {
         Votes,
-        Lease,
         Acquired,
         FirstSeen,
         Renewals,
@@ -45,11 +44,10 @@ private:
         Family,
         Mode,
         Place,
-        Value,
+        ReadError,
         Idle,
         Waiters,
         Fence,
-        Beside,
         rowCount
     };
     void set(Row row, const QString& text);

@@ -411,6 +411,7 @@ void ForceReleaseDialog::refreshCard()
 {
     m_card->setVisible(!m_list || m_list->currentLock());
     m_card->setReadValidity(validity());
+    m_card->setFactSources(m_trace);
     ReleaseCandidate candidate = review().at(currentRow());
     if (candidate.result && m_trace)
         candidate.result = m_trace->nextHolders().named(*candidate.result);

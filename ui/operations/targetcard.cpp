@@ -5,6 +5,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "common/factsheetview.h"
 #include "common/locktext.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
@@ -49,13 +50,30 @@ ImpactLine mastersLine(const ReleaseCandidate& candidate)
     return { TargetCard::tr("Masters"), looks.join(QLatin1Char('\n')) };
 }
 
-/// The preview as of the latest read of the lock.
-ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
+/// The preview as of the latest read of the lock. The candidate has an impact.
+ReleaseImpact currentImpact(const ReleaseCandidate& candidate)
 {
     ReleaseImpact impact = *candidate.impact;
     impact.seen.at = std::max(impact.seen.at, candidate.found.at);
     if (!impact.known && candidate.look == ReleaseCandidate::Look::Same)
         impact.known = candidate.seen;
+    return impact;
+}
+
+/// The card has rows of its own for the holder and the waiters.
+QList<ImpactLine> cardFactLines(const FactSheet& sheet)
+{
+    QList<ImpactLine> lines;
+    for (const QList<FactLine> facts = factLines(sheet, FactDetail::Brief); const FactLine& fact : facts) {
+        if (fact.part != FactPart::Holder && fact.part != FactPart::Waiters)
+            lines.append({ fact.label, fact.text });
+    }
+    return lines;
+}
+
+ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
+{
+    const ReleaseImpact impact = currentImpact(candidate);
     ImpactLines lines = impactLines(impact);
     if (isRenewedSinceSelection(candidate) && !lines.alive.worrying) {
         lines.alive.text = TargetCard::tr("The holder is alive: it renewed the lock after you selected it.");
@@ -201,7 +219,6 @@ void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
     m_fingerprint->setText(seen.hasToken
             ? tr("fingerprint %1").arg(tokenFingerprint(seen.token))
             : tr("The value is not a token, so releasing this lock requires skipping the token check."));
-    m_owner->setText(seen.extras->owner);
 }
 
 void TargetCard::showHolders(const ReleaseCandidate& candidate)
@@ -211,12 +228,26 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
     const bool isOne = concernsOneHolder(candidate);
     showFormRow(m_form, m_token, isOne && candidate.seen.hasToken && !isWithoutHold(candidate.seen));
     showFormRow(m_form, m_fingerprint, isOne && !(m_isBrief && candidate.seen.hasToken));
-    showFormRow(m_form, m_owner, isOne && !m_owner->text().isEmpty());
     if (!isOffered)
         return;
     const QByteArrayList implied
         = m_anyToken ? holderTokens(candidate.found.holders) : QByteArrayList { candidate.seen.token };
     m_holders->setHolders(candidate.found, candidate.chosen.value_or(implied));
+}
+
+/// Empty unless the shown hold is known to continue.
+FactSheet TargetCard::factSheet(const ReleaseCandidate& candidate) const
+{
+    if (!candidate.impact || candidate.result || candidate.look != ReleaseCandidate::Look::Same || m_isUnconfirmed)
+        return {};
+
+    const ReleaseImpact impact = currentImpact(candidate);
+    const LockRecord hold = currentRecord(candidate, SystemClock::instance().now(), m_validity);
+    FactSources sources = factSourcesOf(impact);
+    sources.lock = &hold;
+    sources.reading = &candidate.found;
+    sources.now = EvidenceMoment::of(SystemClock::instance());
+    return factSheetOf(m_trace ? presentFactSources(*m_trace, sources) : sources);
 }
 
 void TargetCard::showImpact(const ReleaseCandidate& candidate)
@@ -227,7 +258,14 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
         if (m_isUnconfirmed)
             facts.alive = { tr("Alive?"), tr("Unknown: this lock's state could not be confirmed with the server.") };
     }
-    QList<ImpactLine> lines = facts.all();
+
+    const FactSheet sheet = factSheet(candidate);
+    HolderFacts holder = sheet.holder.value_or(HolderFacts());
+    holder.name = currentRecord(candidate, SystemClock::instance().now(), m_validity).extras->owner;
+    m_owner->setText(holder.name.isEmpty() ? QString() : holderIdentityText(holder));
+    showFormRow(m_form, m_owner, concernsOneHolder(candidate) && !holder.name.isEmpty());
+
+    QList<ImpactLine> lines = (m_isBrief ? QList<ImpactLine>() : cardFactLines(sheet)) + facts.all();
     if (!candidate.found.nodes.isEmpty() && !candidate.result)
         lines.append(mastersLine(candidate));
     while (m_impact.size() < lines.size()) {

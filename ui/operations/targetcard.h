@@ -14,6 +14,8 @@ namespace lockscope {
 class Badge;
 class BytesView;
 class HolderPicker;
+class SessionTrace;
+struct FactSheet;
 
 /// One target of the force-release dialog: who holds it, since when, what is left, whether that is still true, and
 /// later what became of it.
@@ -26,6 +28,8 @@ public:
     void setBrief(bool isBrief);
     /// `validity` is from readValidity(). It applies from the next show() or tick().
     void setReadValidity(Milliseconds validity) { m_validity = validity; }
+    /// The trace and the journal for the fact sheet, from the next show() on. `trace` is null or outlives the card.
+    void setFactSources(const SessionTrace* trace) { m_trace = trace; }
     /// Time has passed: ages and remaining times only.
     void tick();
     /// While it is being released nothing may be adopted.
@@ -39,6 +43,7 @@ Q_SIGNALS:
 private:
     void build();
     void showSeen(const LockRecord& seen, bool namesDatabase);
+    [[nodiscard]] FactSheet factSheet(const ReleaseCandidate& candidate) const;
     void showImpact(const ReleaseCandidate& candidate);
     void showDifference(const ReleaseCandidate& candidate);
     void showHolders(const ReleaseCandidate& candidate);
@@ -47,6 +52,7 @@ private:
     void showResult(const ForceReleaseResult& result);
 
     ReleaseCandidate m_candidate;
+    const SessionTrace* m_trace = nullptr;
     bool m_anyToken = false;
     bool m_isBrief = false;
     bool m_isUnconfirmed = false;

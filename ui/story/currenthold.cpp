@@ -3,6 +3,7 @@
 
 #include "base/async/workerpool.h"
 #include "base/text/bytetext.h"
+#include "common/factsheetview.h"
 #include "common/livetext.h"
 #include "common/lockactionbar.h"
 #include "common/locktext.h"
@@ -75,6 +76,7 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, QW
     , m_ttl(textLabel({}, m_values))
     , m_holder(new ElidedLabel(m_values))
     , m_note(textLabel({}, this))
+    , m_facts(new FactSheetView(session.trace(), this))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("currentHold"));
@@ -95,7 +97,8 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, QW
     addValue(tr("TTL"), m_ttl, 0);
     addValue(tr("Holder"), m_holder, 1);
     auto* texts = addParts(new QVBoxLayout, { m_values, m_note });
-    addParts(flushLayout<QHBoxLayout>(this), { { texts, 1 }, m_actions });
+    auto* top = addParts(new QHBoxLayout, { { texts, 1 }, m_actions });
+    addParts(flushLayout<QVBoxLayout>(this, 4), { top, m_facts });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -117,6 +120,7 @@ void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
     m_nextSearch.stop();
 
     m_target = lock;
+    m_facts->follow({});
     const SharedLock hold = lock ? lock->hold : SharedLock();
     const LockRecord* row = hold && hold->id.isValid() ? m_model.record(hold->id) : nullptr;
     m_listed = row && row->key == lock->key && row->database == lock->database ? row->id : LockId();
@@ -194,6 +198,7 @@ void CurrentHold::refresh()
     if (shown)
         showValues(presentable(*shown));
     m_values->setVisible(shown != nullptr);
+    m_facts->follow(FactSubject { m_target->database, m_target->key, shown ? SharedLock(*shown) : SharedLock(), true });
     m_actions->setOffersRelease(shown != nullptr);
 
     const QString note = noteText(shown);

@@ -13,12 +13,13 @@ class QLabel;
 namespace lockscope {
 
 class ElidedLabel;
+class FactSheetView;
 class LockActionBar;
 class LockTableModel;
 class Session;
 
-/// The top of a lock's page: its token, TTL and holder now, and the buttons that act on it. The buttons keep the hold
-/// with which the page was opened, so a release never passes to the next holder unnoticed. GUI thread.
+/// The top of a lock's page: its token, TTL and fact sheet now, and the buttons that act on it. The buttons keep the
+/// hold with which the page was opened, so a release never passes to the next holder unnoticed. GUI thread.
 class CurrentHold final : public QWidget {
     Q_OBJECT
 public:
@@ -45,6 +46,7 @@ private:
     QLabel* m_ttl;
     ElidedLabel* m_holder;
     QLabel* m_note;
+    FactSheetView* m_facts;
     LockActionBar* m_actions;
     QTimer m_tick;
     QTimer m_nextSearch;

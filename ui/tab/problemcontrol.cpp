@@ -4,6 +4,7 @@
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
+#include "common/factsheetview.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
@@ -59,9 +60,12 @@ void saveIncident(IncidentExport& job)
 IncidentExport exportOfPresent(const WindowContext& context, const ConnectionChoice& choice)
 {
     const Deployment* deployment = context.session.deployment();
-    return { { context.session.trace().problems().diagnosis(), deployment ? deployment->title() : QString(),
-                 commandTarget(choice), SafetySettings::read().maximumLocksPerAct },
-        choice.masters(), context.auditFile, context.session.trace().problems().recording() };
+    Incident incident { context.session.trace().problems().diagnosis(), deployment ? deployment->title() : QString(),
+        commandTarget(choice), SafetySettings::read().maximumLocksPerAct };
+    const FactSources sources = presentFactSources(context.session.trace());
+    incident.facts = factSheetsOf(
+        factSubjectsOf(incident.diagnosis, nullptr, nullptr), incident.diagnosis, sources.trace, sources.journal);
+    return { incident, choice.masters(), context.auditFile, context.session.trace().problems().recording() };
 }
 
 void askForIncidentFile(const WindowContext& context, const IncidentExport& wanted, const QDateTime& time)

@@ -15,6 +15,7 @@
 #include "cli/session/terminalprompt.h"
 #include "cli/session/tracesteps.h"
 #include "deployment/diagnosisfeed.h"
+#include "deployment/facts/factreader.h"
 #include "deployment/incidenthistory.h"
 #include "operations/model/safetysettings.h"
 
@@ -42,6 +43,26 @@ void observeUntil(Session& session, Milliseconds limit, const std::function<bool
     check.start(250ms);
     if (limit > 0ms && !isDone())
         session.run(loop);
+}
+
+/// A key that does not reply in time keeps the facts that the observation has.
+QList<FactSheet> readFacts(Session& session, const DiagnosisFeed& run, const Incident& incident)
+{
+    constexpr Milliseconds longestRead = 3s;
+    const ObservationPeriod& period = run.period();
+    QList<FactSubject> subjects = factSubjectsOf(incident.diagnosis, incident.answer.get(), &period.locks());
+    // The deltas that arrive during the reads are later than the report.
+    const KeyJournal journal = run.journal();
+
+    if (!subjects.isEmpty() && run.isReachable() && !session.interrupted()) {
+        const FactReader reader(session.deployment(), subjects);
+        QEventLoop loop;
+        QObject::connect(&reader, &FactReader::finished, &loop, &QEventLoop::quit);
+        QTimer::singleShot(longestRead, &loop, &QEventLoop::quit);
+        session.run(loop);
+        subjects = reader.subjects();
+    }
+    return factSheetsOf(subjects, incident.diagnosis, period.trace(), &journal);
 }
 
 class DiagnoseCommand final : public Command {
@@ -191,7 +212,7 @@ Result<int> DiagnoseCommand::run(Session& session)
     MemoryBriefing briefing(session, run.period(), m_sinceMs);
     briefing.brief();
     DiagnosisSearch search(session, run, briefing.recalledRecording(), m_limit / 3);
-    EarlyFindings early(session, run.period());
+    EarlyFindings early(session, run);
     early.resume();
     if (const Status scanned = scan(session, run, search); !scanned)
         return fail(scanned.error());
@@ -235,6 +256,7 @@ Result<int> DiagnoseCommand::present(
     incident.answer = answer;
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
+    incident.facts = readFacts(session, run, incident);
     session.deployment().memorize(diagnosis);
     if (answer)
         session.deployment().memorize(answer->unrelated);

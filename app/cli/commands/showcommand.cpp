@@ -20,6 +20,8 @@
 #include "locks/lockage.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
+#include "reports/facts/factsources.h"
+#include "reports/facts/facttext.h"
 #include "reports/incidentnote.h"
 #include "reports/lockjson.h"
 
@@ -87,35 +89,17 @@ QString nextStepText(const ReleaseImpact& impact, std::optional<KeyMark> mark, c
         .arg(SuggestedCommand("diagnose").key(seen.key).database(seen.database).text(target.orNode(seen.node)));
 }
 
-QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const CommandTarget& target)
+/// Empty without a value.
+QString lookLine(const char* name, const QString& value)
 {
-    const LockInspection& seen = impact.seen;
+    return value.isEmpty() ? QString() : QString(Cli::tr(name).leftJustified(12) + u' ' + value + u'\n');
+}
+
+/// The only lines that have whole tokens.
+QString holdersLookText(const LockInspection& seen)
+{
     QString text;
-    const auto line = [&text](const char* name, const QString& value) {
-        if (!value.isEmpty())
-            text += Cli::tr(name).leftJustified(12) + QLatin1Char(' ') + value + QLatin1Char('\n');
-    };
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
-        seen.node + QStringLiteral(" db ") + QString::number(seen.database));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "state"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock);
-    for (const NodeLook& node : seen.nodes)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family));
-    if (seen.family != FamilyId::None)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
-            QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule);
-    if (mark)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually"));
-    else if (verdictAt(seen.confidence) != Verdict::Lock)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
-                                          : Cli::tr("possible lock: listed only with --possible"));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt);
-    if (seen.mode != LockMode::Exclusive)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "mode"), lockModeName(seen.mode));
+    const auto line = [&text](const char* name, const QString& value) { text += lookLine(name, value); };
     if (seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1)) {
         for (const LockHolder& holder : seen.holders) {
             line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder));
@@ -135,6 +119,38 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
             Cli::tr("no token (%1 elements)", nullptr, pluralCount(seen.elements)).arg(seen.elements));
     }
+    return text;
+}
+
+QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const CommandTarget& target)
+{
+    const LockInspection& seen = impact.seen;
+    QString text;
+    const auto line = [&text](const char* name, const QString& value) { text += lookLine(name, value); };
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
+        seen.node + QStringLiteral(" db ") + QString::number(seen.database));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "state"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock);
+    for (const NodeLook& node : seen.nodes)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type));
+    const FactSheet facts = factSheetOf(factSourcesOf(impact));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(facts, FactPart::Stored));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family));
+    if (seen.family != FamilyId::None)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
+            QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule);
+    if (mark)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
+            mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually"));
+    else if (verdictAt(seen.confidence) != Verdict::Lock)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
+            seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
+                                          : Cli::tr("possible lock: listed only with --possible"));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt);
+    if (seen.mode != LockMode::Exclusive)
+        line(QT_TRANSLATE_NOOP("lockscope::Cli", "mode"), lockModeName(seen.mode));
+    text += holdersLookText(seen);
     if (seen.freePermits)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));
     for (const OwnerHint& hint : seen.owner)
@@ -150,6 +166,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), verdict.alive.text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
         seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(facts, FactPart::Lease));
     if (seen.idleSeconds >= 0)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
     if (seen.fence)
@@ -233,7 +250,8 @@ Result<int> ShowCommand::run(Session& session)
         return again ? fail(ErrorKind::NoSuchKey, displayText(seen->key)) : fail(again.error());
     }
     if (invocation().json) {
-        session.write(inspectionToJson(*seen, impact->known) + '\n');
+        const FactSheet facts = factSheetOf(factSourcesOf(*impact));
+        session.write(inspectionToJson(*seen, impact->known, &facts) + '\n');
         return 0;
     }
     const QString server = MarkFile::serverName(invocation().deployment.specs);

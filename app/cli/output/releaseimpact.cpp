@@ -5,6 +5,8 @@
 #include "families/familyregistry.h"
 #include "operations/release/acttext.h"
 #include "reports/actshell.h"
+#include "reports/facts/factsources.h"
+#include "reports/facts/facttext.h"
 
 namespace lockscope::cli {
 
@@ -49,11 +51,25 @@ void writeClients(JsonWriter& json, const HolderEvidence& evidence)
     json.endArray();
 }
 
+/// The lines of the fact sheet that the impact statement does not have.
+QString previewFactsText(const ReleaseImpact& impact)
+{
+    FactSheet sheet = factSheetOf(factSourcesOf(impact));
+    sheet.waiters.reset();
+    if (sheet.holder)
+        sheet.holder->status.clear();
+
+    QString text;
+    for (const QList<FactLine> lines = factLines(sheet, FactDetail::Brief); const FactLine& line : lines)
+        text += QStringLiteral("  %1: %2\n").arg(line.label, line.text);
+    return text;
+}
+
 } // namespace
 
 QByteArray impactText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail)
 {
-    QString text;
+    QString text = detail == PlanDetail::Brief ? QString() : previewFactsText(impact);
     for (const ImpactLine& line : detail == PlanDetail::Brief ? QList<ImpactLine>() : impactLines(impact).all())
         text += QStringLiteral("  %1: %2\n").arg(line.subject, line.text);
     if (const QString missing = missingRightsText(impact, target.act); !missing.isEmpty())

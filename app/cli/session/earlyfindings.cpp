@@ -8,6 +8,7 @@
 #include "cli/output/terminalstyle.h"
 #include "cli/session/session.h"
 #include "cli/session/terminalprompt.h"
+#include "deployment/diagnosisfeed.h"
 #include "reports/diagnosis/wordwrap.h"
 
 #include <array>
@@ -43,9 +44,10 @@ void noteFinding(Session& session, const QString& text, const QString& subject)
 
 } // namespace
 
-EarlyFindings::EarlyFindings(Session& session, ObservationPeriod& period)
+EarlyFindings::EarlyFindings(Session& session, DiagnosisFeed& feed)
     : m_session(session)
-    , m_period(period)
+    , m_period(feed.period())
+    , m_facts(session, feed)
 {
     m_timer.setSingleShot(true);
     QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { resume(); });
@@ -56,8 +58,10 @@ void EarlyFindings::resume()
     if (!TerminalStyle::of(m_session.streams().err).canRewriteLine)
         return;
     const SteadyTime start = steadyNow();
-    const ProblemReport report = m_period.report();
+    std::optional<QueryAnswer> answer;
+    const ProblemReport report = m_period.report(&answer);
     m_counts = countResults(report);
+    m_facts.show(report, answer ? &*answer : nullptr);
     showWarnings(report);
     showLeads(report);
     m_timer.start(std::max(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/results/groupresults.h"
+#include "cli/session/earlyfacts.h"
 #include "monitor/observationperiod.h"
 
 #include <QSet>
@@ -12,12 +13,12 @@ namespace lockscope::cli {
 
 class Session;
 
-/// Prints each warning and the first leads of a running diagnosis once on standard error, as soon as the diagnosis has
-/// them, and lets Enter finish the diagnosis. It prints nothing unless standard error is a terminal.
+/// Prints the first facts, each warning and the first leads of a running diagnosis once on standard error, as soon as
+/// the diagnosis has them, and lets Enter finish the diagnosis. It prints nothing unless standard error is a terminal.
 class EarlyFindings {
 public:
     /// Both outlive this object.
-    EarlyFindings(Session& session, ObservationPeriod& period);
+    EarlyFindings(Session& session, DiagnosisFeed& feed);
     Q_DISABLE_COPY_MOVE(EarlyFindings)
     ~EarlyFindings() = default;
 
@@ -36,6 +37,7 @@ private:
 
     Session& m_session;
     ObservationPeriod& m_period;
+    EarlyFacts m_facts;
     QTimer m_timer;
     QSet<std::pair<int, LockPlace>> m_shown; // problem kind and lock
     QSet<LockPlace> m_shownLeads;

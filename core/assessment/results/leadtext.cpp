@@ -155,7 +155,7 @@ LeadText stalledJobLeadText(const Lead& lead)
         LeadWords::tr("Check whether the worker was killed, or whether the job blocks it for longer than the TTL.") };
 }
 
-QString openHoldFacts(const Lead& lead, const QByteArray& key)
+QString openHoldFacts(const Lead& lead, const QByteArray& key, bool statesTtl)
 {
     const QString age = leadSpan(lead.durationMs);
     QStringList facts;
@@ -179,14 +179,17 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
         facts += LeadWords::tr("Refused attempts: %1.").arg(lead.total);
     if (lead.usualMs > 0)
         facts += LeadWords::tr("Other holds took up to %1.").arg(leadWait(lead.usualMs));
-    facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
-                            : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
+    if (statesTtl) {
+        facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
+                                : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
+    }
     return facts.join(u' ');
 }
 
-LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
+LeadText openHoldLeadText(const Lead& lead, const QByteArray& key, bool statesTtl)
 {
-    LeadText text { {}, openHoldFacts(lead, key), LeadWords::tr("A running job and a killed one look the same."),
+    LeadText text { {}, openHoldFacts(lead, key, statesTtl),
+        LeadWords::tr("A running job and a killed one look the same."),
         LeadWords::tr("Check whether that job is running.") };
     if (lead.cause == LeadCause::PossibleLock) {
         text.innocent = LeadWords::tr("The key may be ordinary data, or its holder may still be working.");
@@ -276,7 +279,7 @@ QString presentAnswerText(const ProblemReport& report, const ProblemCounts& prob
 
 } // namespace
 
-LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target)
+LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target, bool statesTtl)
 {
     if (lead.lead.stoppedGroups > 0)
         return commonStopText(lead);
@@ -288,7 +291,7 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
         : cause <= JobUnclaimed           ? stalledJobLeadText(lead.lead)
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
-                                          : openHoldLeadText(lead.lead, lead.keys.value(0));
+                                          : openHoldLeadText(lead.lead, lead.keys.value(0), statesTtl);
     if (lead.lead.diagnosedMs > 0)
         text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(leadTime(lead.lead.diagnosedMs));
     if (!lead.lead.setting.isEmpty())

@@ -16,9 +16,9 @@ struct LeadText {
     QString decision; ///< what would tell the two apart
     QString command {}; ///< for `decision`; may be empty
 };
-/// `lead` is an unverified group of `report`.
+/// `lead` is an unverified group of `report`. Without `statesTtl`, the facts leave the TTL to the key's fact sheet.
 [[nodiscard]] LeadText leadText(
-    const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {});
+    const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {}, bool statesTtl = true);
 
 /// The first sentence of every report. It says "No problems found." only if a group was seen, no group is a lead, and
 /// the coverage is complete.

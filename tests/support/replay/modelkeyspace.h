@@ -41,7 +41,12 @@ public:
 
     /// `name` is in lower case. Unknown commands only count as an access to their first argument.
     void execute(const QByteArray& name, const QByteArrayList& arguments);
-    void evict(const QByteArray& key) { remove(key, KeyVerb::Evicted); }
+    void evict(const QByteArray& key)
+    {
+        m_evictedKeys += m_keys.contains(key) ? 1 : 0;
+        remove(key, KeyVerb::Evicted);
+    }
+    [[nodiscard]] qint64 evictedKeys() const { return m_evictedKeys; }
     /// Changes the idle time and the TTL as if the key had not been touched for that long.
     void age(const QByteArray& key, qint64 ageMs);
 
@@ -76,6 +81,7 @@ private:
     void remove(const QByteArray& key, KeyVerb verb);
 
     qint64 m_nowMs = 0;
+    qint64 m_evictedKeys = 0;
     QMap<QByteArray, Key> m_keys;
     std::set<std::pair<qint64, QByteArray>> m_expiries;
     QList<std::pair<QByteArray, KeyVerb>> m_events;

@@ -153,7 +153,7 @@ ErrorCounts ModelServer::errors(qint64 uptimeSeconds) const
     QByteArray info;
     for (auto it = m_errors.begin(); it != m_errors.end(); ++it)
         info += "errorstat_" + it.key() + ":count=" + QByteArray::number(*it) + "\r\n";
-    return { uptimeSeconds, info.isEmpty() ? m_errors : factsIn(info).errorReplies, m_scripts.size() };
+    return { uptimeSeconds, info.isEmpty() ? m_errors : factsIn(info).errorReplies, m_scripts.size(), evictedKeys() };
 }
 
 QList<Error> ModelServer::troubles() const { return m_info.isEmpty() ? QList<Error>() : serverTroubles(m_info, {}); }

@@ -4,6 +4,8 @@
 #include "assessment/evidencejson.h"
 #include "deployment/memory/incidentproblems.h"
 #include "deployment/memory/memoryfiles.h"
+#include "families/familyregistry.h"
+#include "reports/facts/reportfacts.h"
 #include "trace/tracekeyreader.h"
 
 namespace lockscope::replay {
@@ -24,6 +26,29 @@ TraceReading modelReading(ModelServer& server, const TraceReadRequest& request)
     reading.sample.value = reading.exists && key->type == KeyType::Hash ? key->fields.value(request.member) : "";
     reading.idleSeconds = -1;
     return reading;
+}
+
+/// What FactReader would get from a server, without the keys that a library keeps beside its lock.
+LockInspection modelInspection(const ModelServer& server, const FactSubject& subject)
+{
+    const KeySample sample = server.sample(subject.key);
+    LockInspection seen;
+    seen.key = subject.key;
+    seen.at = server.now();
+    seen.exists = server.find(subject.key) != nullptr;
+    seen.type = seen.exists ? keyTypeName(sample.type).toString().toLatin1() : QByteArray("none");
+    if (!seen.exists)
+        return seen;
+
+    seen.ttlMs = sample.ttlMs;
+    seen.valueBytes = sample.value.size();
+    seen.elements = sample.size;
+    seen.hasToken = subject.lock ? subject.lock->hasToken : sample.type == KeyType::String && subject.isNamed;
+    seen.token = !seen.hasToken ? QByteArray() : subject.lock ? subject.lock->token : sample.value;
+    const FamilyMatch match = FamilyRegistry::instance().recognise(sample);
+    seen.family = match.id;
+    seen.confidence = match.recognition.confidence;
+    return seen;
 }
 
 } // namespace
@@ -86,6 +111,16 @@ SharedLock Replay::show(const QByteArray& key)
     return lock ? m_ledger.annotated(lock) : lock;
 }
 
+QList<FactSheet> Replay::facts(const ProblemReport& report) const
+{
+    QList<FactSubject> subjects = factSubjectsOf(report, m_answer ? &*m_answer : nullptr, &table());
+    for (FactSubject& subject : subjects) {
+        subject.reading = modelInspection(m_server, subject);
+        subject.isReadingSizeOnly = !subject.mayHaveValueRead();
+    }
+    return factSheetsOf(subjects, report, m_latestTrace ? &*m_latestTrace : nullptr, &m_journal);
+}
+
 QByteArray Replay::evidenceFile() const { return evidenceToJson(m_ledger.entries(), EvidenceMoment::of(m_server)); }
 
 void Replay::startTrace()
@@ -146,6 +181,7 @@ void Replay::publish()
         m_ledger.dropFixedMistakes(m_windowReport);
     }
     m_meter.take(delta);
+    m_journal.take(delta);
     m_log.take(delta);
     m_problems = std::make_shared<const ProblemReport>(m_log.update(m_latestTrace ? &*m_latestTrace : nullptr));
     const AlertMoment moment { m_server.now(), m_server.nowMs() };

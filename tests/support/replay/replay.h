@@ -6,6 +6,7 @@
 #include "monitor/observationperiod.h"
 #include "monitor/watchedproblems.h"
 #include "reports/diagnosis/observedstory.h"
+#include "reports/facts/keyjournal.h"
 #include "reports/lockmeter.h"
 #include "support/replay/modelrecording.h"
 #include "support/replay/modelworkload.h"
@@ -33,6 +34,8 @@ public:
     void ask(const LockQuery& query) { m_scope.query = query; }
     /// Of the latest diagnosis with an argument.
     [[nodiscard]] const std::optional<QueryAnswer>& answer() const { return m_answer; }
+    /// The fact sheets of `report`, which diagnose() has just returned.
+    [[nodiscard]] QList<FactSheet> facts(const ProblemReport& report) const;
     /// Observes until the diagnosis is settled, as the CLI does, but for at least `shortest`.
     [[nodiscard]] ProblemReport diagnose(Milliseconds shortest = Milliseconds(0));
     /// Continues without a trace, as a recorder does.
@@ -87,6 +90,7 @@ private:
     std::optional<ObservationPeriod> m_period;
     std::optional<QueryAnswer> m_answer;
     ObservedStory m_story;
+    KeyJournal m_journal;
     TraceScope m_scope;
     std::optional<TraceAnalysis> m_analysis;
     NodeTrace* m_trace = nullptr; // while MONITOR runs

@@ -2,6 +2,7 @@
 #include "tab/rows/rowcontrol.h"
 
 #include "common/clipboard.h"
+#include "common/factsheetview.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "connections/choicetarget.h"
@@ -117,6 +118,11 @@ void RowControl::refreshDetails()
     else if (extra && extra->kind == ExtraRow::Kind::Match)
         text = extra->text + u"\n\n" + tr("Press Enter or double-click the row to see what happened to this key.");
     m_parts.details.setFinding(text);
+
+    const ProblemLine* selected = m_parts.problems.selectedLine();
+    const std::optional<FactSubject> key
+        = selected ? factSubjectOfFinding(selected->row.problem.get(), selected->row.lead.get()) : std::nullopt;
+    m_parts.details.setFindingKey(key ? &*key : nullptr);
     m_normal->setVisible(normalRole().has_value());
 }
 

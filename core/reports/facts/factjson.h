@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/text/jsonwriter.h"
+#include "reports/facts/factsheet.h"
+
+namespace lockscope {
+
+/// Writes one object, whose fields docs/json.md describes. What was not observed is null. Any thread.
+void writeFactSheet(JsonWriter& json, const FactSheet& sheet);
+
+} // namespace lockscope

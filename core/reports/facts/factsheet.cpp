@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/facts/factsheet.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+const FactSheet* findFactSheet(const QList<FactSheet>& sheets, qint32 database, const QByteArray& key)
+{
+    const auto found = std::ranges::find_if(
+        sheets, [&](const FactSheet& sheet) { return sheet.database == database && sheet.key == key; });
+    return found == sheets.end() ? nullptr : &*found;
+}
+
+FactSheet anonymousFacts(FactSheet sheet)
+{
+    if (sheet.stored) {
+        sheet.stored->fingerprint.clear();
+        sheet.stored->relatedKeys.clear(); // some libraries name them after a token
+    }
+    sheet.holder.reset();
+    sheet.waiters.reset();
+    sheet.activity.reset();
+    return sheet;
+}
+
+} // namespace lockscope

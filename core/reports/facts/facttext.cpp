@@ -1,0 +1,413 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/facts/facttext.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/thresholds.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "recording/historytext.h"
+#include "reports/commands/activityreport.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+struct FactWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Facts)
+};
+
+constexpr qsizetype mostSummarizedCommands = 3;
+constexpr qsizetype mostSummarizedClients = 2;
+constexpr qsizetype mostSummarizedEndings = 3;
+constexpr qsizetype mostListedRelatedKeys = 4;
+constexpr int widestRelatedKey = 80;
+
+QString factAge(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
+
+/// Many holds last only milliseconds.
+QString factLength(qint64 ms) { return ms < 1000 ? FactWords::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
+
+QString joinedFacts(QStringList facts, const QString& separator)
+{
+    facts.removeAll(QString());
+    return facts.join(separator);
+}
+QString factsWithCommas(const QStringList& facts) { return joinedFacts(facts, FactWords::tr(", ", "between facts")); }
+QString factsWithSemicolons(const QStringList& facts)
+{
+    return joinedFacts(facts, FactWords::tr("; ", "between groups of facts"));
+}
+
+QString valueShapeText(ValueShape shape)
+{
+    static constexpr std::array texts { QT_TRANSLATE_NOOP("lockscope::Facts", "an empty value"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "a flag"), QT_TRANSLATE_NOOP("lockscope::Facts", "a number"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "a timestamp"), QT_TRANSLATE_NOOP("lockscope::Facts", "a random ID"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "a name"), QT_TRANSLATE_NOOP("lockscope::Facts", "text"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "structured data") };
+    return FactWords::tr(texts[size_t(shape)]);
+}
+
+QString factTtlText(const std::optional<qint64>& ttlMs)
+{
+    if (!ttlMs)
+        return FactWords::tr("no TTL");
+    return *ttlMs > maximumTtlMs / 100 * 99 ? FactWords::tr("TTL above 99 years")
+                                            : FactWords::tr("expires in %1").arg(factAge(*ttlMs));
+}
+
+QString storedFactsText(const StoredFacts& stored)
+{
+    if (!stored.exists())
+        return FactWords::tr("no such key");
+
+    QStringList facts { QString::fromUtf8(stored.type) };
+    if (stored.size) {
+        facts += stored.type == "string" ? FactWords::tr("%n bytes", nullptr, pluralCount(*stored.size))
+                                         : FactWords::tr("%n elements", nullptr, pluralCount(*stored.size));
+    }
+
+    const bool isToken = !stored.fingerprint.isEmpty();
+    const bool isUsualToken
+        = isToken && (stored.shape == ValueShape::RandomId || stored.shape == ValueShape::ClientName);
+    if (stored.shape && !isUsualToken)
+        facts += valueShapeText(*stored.shape);
+    if (isToken)
+        facts += FactWords::tr("token #%1").arg(stored.fingerprint);
+
+    facts += stored.isConfirmed ? factTtlText(stored.ttlMs) : FactWords::tr("unconfirmed");
+    const bool isNoLock = !stored.isLock.value_or(true);
+    return factsWithSemicolons(
+        { factsWithCommas(facts), isNoLock ? FactWords::tr("not recognized as a lock") : QString() });
+}
+
+QString relatedKeysText(const QList<RelatedKeyFacts>& keys)
+{
+    QStringList texts;
+    for (const QList<RelatedKeyFacts> listed = keys.mid(0, mostListedRelatedKeys);
+         const RelatedKeyFacts& key : listed) {
+        texts += FactWords::tr("%1 (%2)").arg(displayText(key.key, widestRelatedKey),
+            factsWithCommas({ QString::fromUtf8(key.type), factTtlText(key.ttlMs) }));
+    }
+    if (keys.size() > mostListedRelatedKeys)
+        texts += QStringLiteral("\u2026");
+    return factsWithSemicolons(texts);
+}
+
+QString leaseFactsText(const LeaseFacts& lease)
+{
+    const QString length = factLength(lease.lengthMs);
+    if (!lease.isExact)
+        return FactWords::tr("at least %1").arg(length);
+    return lease.command.isEmpty() ? length : FactWords::tr("%1, granted by %2").arg(length, lease.command);
+}
+
+/// What the holder has shown of itself, unless HolderFacts::status tells that.
+QString signOfLifeText(const HolderFacts& holder, qint64 nowMs)
+{
+    if (!holder.status.isEmpty())
+        return {};
+    if (holder.liveness != Liveness::Silent) {
+        return holder.lastSignAtMs ? FactWords::tr("last active %1 ago").arg(factAge(nowMs - *holder.lastSignAtMs))
+                                   : QString();
+    }
+    if (holder.formerRenewalIntervalMs > 0) {
+        return FactWords::tr("renewed every %1 until %2 ago, and may still be working")
+            .arg(factLength(holder.formerRenewalIntervalMs), factAge(holder.quietMs));
+    }
+    return FactWords::tr("silent for at least %1, but may still be working").arg(factAge(holder.quietMs));
+}
+
+QString holderFactsText(const HolderFacts& holder, qint64 nowMs)
+{
+    QString identity = holderIdentityText(holder);
+    if (holder.name.isEmpty())
+        identity = factsWithCommas({ FactWords::tr("unknown"), identity });
+    if (holder.count > 1)
+        identity = FactWords::tr("%1 holders; the first: %2").arg(QString::number(holder.count), identity);
+    QStringList facts { identity };
+
+    const QString sign = signOfLifeText(holder, nowMs);
+    const bool isAgeTold = holder.liveness == Liveness::Silent && holder.heldMs - holder.quietMs < 1000;
+    if (sign.isEmpty() ? holder.status.isEmpty() && holder.heldMs >= 1000 : !isAgeTold && holder.heldMs >= 1000) {
+        facts += (holder.isAgeProven ? FactWords::tr("held for at least %1")
+                                     : FactWords::tr("held for at least %1 (unproven)"))
+                     .arg(factAge(holder.heldMs));
+    }
+    facts += sign;
+    if (holder.processSeenAtMs && holder.liveness != Liveness::Alive)
+        facts
+            += FactWords::tr("its process acquired another lock %1 ago").arg(factAge(nowMs - *holder.processSeenAtMs));
+    if (holder.isPresumed)
+        facts += FactWords::tr("presumed from an earlier observation");
+
+    const QString text = factsWithSemicolons(facts);
+    return holder.status.isEmpty() ? text : FactWords::tr("%1. %2").arg(text, holder.status);
+}
+
+/// The clients that send one command with one result.
+struct AlikeAccesses {
+    QString command {};
+    CommandOutcome outcome = CommandOutcome::Unknown; ///< of most commands; unknown if there is none
+    QList<KeyAccess> members {};
+    qint64 count = 0;
+    bool hasOtherOutcomes = false;
+    double perSecond = 0;
+};
+
+CommandOutcome usualOutcomeOf(const KeyAccess& access)
+{
+    const auto usual = std::ranges::max_element(access.outcomes);
+    return *usual * 4 >= access.count * 3 ? CommandOutcome(usual - access.outcomes.begin()) : CommandOutcome::Unknown;
+}
+
+QList<AlikeAccesses> groupedAccesses(const QList<KeyAccess>& accesses)
+{
+    QList<AlikeAccesses> groups;
+    for (const KeyAccess& access : accesses) {
+        const CommandOutcome outcome = usualOutcomeOf(access);
+        const auto found = std::ranges::find_if(
+            groups, [&](const AlikeAccesses& one) { return one.command == access.command && one.outcome == outcome; });
+        AlikeAccesses& group
+            = found == groups.end() ? groups.emplace_back(AlikeAccesses { access.command, outcome }) : *found;
+        group.members.append(access);
+        group.count += access.count;
+        group.hasOtherOutcomes = group.hasOtherOutcomes || access.countOf(outcome) < access.count;
+        group.perSecond += access.perSecond().value_or(0);
+    }
+    std::ranges::stable_sort(groups, std::greater(), &AlikeAccesses::count);
+    return groups;
+}
+
+QString alikeClientsText(const QList<KeyAccess>& members)
+{
+    QStringList names;
+    std::optional<qint64> youngestMs;
+    for (const KeyAccess& access : members) {
+        const bool isNamed = !access.isSeveralConnections && !access.client.address.isEmpty();
+        names += isNamed ? shortClientName(access.client) : accessClientText(access);
+        if (access.connectionAgeMs)
+            youngestMs = std::min(*access.connectionAgeMs, youngestMs.value_or(*access.connectionAgeMs));
+    }
+    names.removeDuplicates();
+
+    QString text = factsWithCommas(names.mid(0, mostSummarizedClients));
+    if (names.size() > mostSummarizedClients)
+        text = FactWords::tr("%1 and %2 more").arg(text, QString::number(names.size() - mostSummarizedClients));
+    if (!youngestMs)
+        return text;
+    return (members.size() == 1 ? FactWords::tr("%1 (connected %2 ago)") : FactWords::tr("%1 (last connected %2 ago)"))
+        .arg(text, factAge(*youngestMs));
+}
+
+QString alikeCommandText(const AlikeAccesses& group)
+{
+    static constexpr std::array<const char*, commandOutcomeCount> outcomes { nullptr,
+        QT_TRANSLATE_NOOP("lockscope::Facts", "%1 acquired"), QT_TRANSLATE_NOOP("lockscope::Facts", "%1 refused"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "%1 renewed"), QT_TRANSLATE_NOOP("lockscope::Facts", "%1 released"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "%1 without effect"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "%1 failed") };
+    const char* outcome = outcomes[size_t(group.outcome)];
+    const QString subject
+        = outcome && group.hasOtherOutcomes ? FactWords::tr("%1 mostly").arg(group.command) : group.command;
+    const QString command = outcome ? FactWords::tr(outcome).arg(subject) : subject;
+    if (group.perSecond >= 1)
+        return factsWithCommas({ command, FactWords::tr("%1/s").arg(qRound64(group.perSecond)) });
+    return group.count == 1 ? command : factsWithCommas({ command, FactWords::tr("%1 times").arg(group.count) });
+}
+
+QString clientsSummaryText(const QList<KeyAccess>& accesses)
+{
+    const QList<AlikeAccesses> groups = groupedAccesses(accesses);
+    QStringList texts;
+    QStringList otherCommands;
+    QString previousClients;
+    for (const AlikeAccesses& group : groups) {
+        if (texts.size() >= mostSummarizedCommands) {
+            otherCommands += group.command;
+            continue;
+        }
+        const QString clients = alikeClientsText(group.members);
+        texts += clients == previousClients ? alikeCommandText(group)
+                                            : FactWords::tr("%1: %2").arg(clients, alikeCommandText(group));
+        previousClients = clients;
+    }
+
+    // A rare command can be the cause, so each is at least named.
+    otherCommands.removeDuplicates();
+    if (!otherCommands.isEmpty())
+        texts += FactWords::tr("also %1").arg(factsWithCommas(otherCommands));
+    return factsWithSemicolons(texts);
+}
+
+QString clientsFactsText(const KeyActivity& activity, qint64 nowMs, bool isEachListed)
+{
+    QStringList lines;
+    if (activity.accesses.isEmpty())
+        lines += FactWords::tr("no command in %1").arg(factAge(activity.untilMs - activity.sinceMs));
+    else if (!isEachListed)
+        lines += clientsSummaryText(activity.accesses);
+    for (qsizetype i = 0; isEachListed && i < activity.accesses.size(); ++i)
+        lines += keyAccessText(activity.accesses.at(i));
+
+    if (activity.mayIncludeLockscope && !activity.accesses.isEmpty())
+        lines += FactWords::tr("may include Lockscope's own reads");
+    if (Milliseconds(nowMs - activity.untilMs) > threshold::freshWaiters)
+        lines += FactWords::tr("traced until %1 ago").arg(factAge(nowMs - activity.untilMs));
+    return isEachListed ? lines.join(u'\n') : factsWithSemicolons(lines);
+}
+
+/// Successive holds that ended in the same way.
+QString endingRunText(const QList<HoldEndFacts>& run)
+{
+    const HoldEndFacts& last = run.constLast();
+    QString ending = last.ending == HoldEnd::Unknown ? FactWords::tr("ended") : holdEndText(last.ending);
+    if (!last.isCertain)
+        ending = FactWords::tr("probably %1").arg(ending);
+
+    if (last.heldMs) {
+        ending = (last.isLengthExact ? FactWords::tr("%1 after %2") : FactWords::tr("%1 after at least %2"))
+                     .arg(ending, factLength(*last.heldMs));
+    }
+    return run.size() == 1 ? ending : FactWords::tr("%1 (the last of %2 in a row)").arg(ending).arg(run.size());
+}
+
+QString endingsText(const QList<HoldEndFacts>& holds)
+{
+    QStringList texts;
+    QList<HoldEndFacts> run;
+    for (const HoldEndFacts& hold : holds) {
+        if (!run.isEmpty() && (run.constLast().ending != hold.ending || run.constLast().isCertain != hold.isCertain))
+            texts += endingRunText(std::exchange(run, {}));
+        run.append(hold);
+    }
+    if (!run.isEmpty())
+        texts += endingRunText(run);
+    texts = texts.mid(std::max<qsizetype>(texts.size() - mostSummarizedEndings, 0));
+    return joinedFacts(texts, FactWords::tr(", then ", "between events"));
+}
+
+QString serverEventsText(const ServerEvents& events)
+{
+    QStringList facts;
+    if (events.evictions && (*events.evictions > 0 || events.errors.isEmpty()))
+        facts += FactWords::tr("evictions: %1").arg(*events.evictions);
+    for (auto it = events.errors.begin(); it != events.errors.end(); ++it)
+        facts += FactWords::tr("%1 errors: %2").arg(displayText(it.key()), QString::number(*it));
+    return facts.isEmpty()
+        ? QString()
+        : FactWords::tr("%1 (all keys, in %2)").arg(factsWithCommas(facts), factAge(events.periodMs));
+}
+
+/// What a sheet that is not brief says in place of a missing part; empty if it says nothing.
+QString missingFactText(const FactSheet& sheet, FactPart part)
+{
+    const bool isHeldLock = !sheet.stored || sheet.holder;
+    switch (part) {
+    case FactPart::Stored:
+    case FactPart::Server:
+        return FactWords::tr("unknown");
+    case FactPart::Holder:
+    case FactPart::Waiters:
+        return isHeldLock ? FactWords::tr("unknown") : QString();
+    case FactPart::Lease:
+        return sheet.holder && sheet.stored && sheet.stored->ttlMs ? FactWords::tr("unknown") : QString();
+    case FactPart::Clients:
+        return FactWords::tr("unknown: no trace has followed this key");
+    case FactPart::Endings:
+        return FactWords::tr("unknown: no hold was seen to end");
+    case FactPart::Related:
+    case FactPart::Commands:
+        break;
+    }
+    return {};
+}
+
+bool isWorthABriefLine(const FactSheet& sheet, FactPart part)
+{
+    switch (part) {
+    case FactPart::Waiters:
+        return sheet.waiters && sheet.waiters->isContended && !sheet.waiters->areAmongClients;
+    case FactPart::Clients:
+        return sheet.activity && !sheet.activity->accesses.isEmpty();
+    case FactPart::Server:
+        return sheet.server && (sheet.server->evictions.value_or(0) > 0 || !sheet.server->errors.isEmpty());
+    default:
+        return true;
+    }
+}
+
+} // namespace
+
+QString factLabel(FactPart part)
+{
+    static constexpr std::array labels { QT_TRANSLATE_NOOP("lockscope::Facts", "Stored"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "Related"), QT_TRANSLATE_NOOP("lockscope::Facts", "Lease"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "Holder"), QT_TRANSLATE_NOOP("lockscope::Facts", "Waiters"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "Clients"), QT_TRANSLATE_NOOP("lockscope::Facts", "Endings"),
+        QT_TRANSLATE_NOOP("lockscope::Facts", "Server"), QT_TRANSLATE_NOOP("lockscope::Facts", "Commands") };
+    return FactWords::tr(labels[size_t(part)]);
+}
+
+QString holderIdentityText(const HolderFacts& holder)
+{
+    QString connection;
+    if (holder.isConnected.value_or(false))
+        connection = holder.isConnectionProbable ? FactWords::tr("probably connected") : FactWords::tr("connected");
+    else if (holder.isConnected && holder.liveness != Liveness::Gone)
+        connection = FactWords::tr("connection closed");
+    return factsWithCommas({ holder.name, connection });
+}
+
+QString factText(const FactSheet& sheet, FactPart part)
+{
+    switch (part) {
+    case FactPart::Stored:
+        return sheet.stored ? storedFactsText(*sheet.stored) : QString();
+    case FactPart::Related:
+        return sheet.stored ? relatedKeysText(sheet.stored->relatedKeys) : QString();
+    case FactPart::Lease:
+        return sheet.lease ? leaseFactsText(*sheet.lease) : QString();
+    case FactPart::Holder:
+        return sheet.holder ? holderFactsText(*sheet.holder, sheet.takenAtMs) : QString();
+    case FactPart::Waiters:
+        return sheet.waiters ? sheet.waiters->text : QString();
+    case FactPart::Clients:
+        return sheet.activity ? clientsFactsText(*sheet.activity, sheet.takenAtMs, false) : QString();
+    case FactPart::Endings:
+        return endingsText(sheet.lastHolds);
+    case FactPart::Server:
+        return sheet.server ? serverEventsText(*sheet.server) : QString();
+    case FactPart::Commands:
+        break;
+    }
+    return sheet.activity ? keyCommandLines(sheet.activity->commands).join(u'\n') : QString();
+}
+
+QList<FactLine> factLines(const FactSheet& sheet, FactDetail detail)
+{
+    const FactPart lastPart = detail == FactDetail::Full ? FactPart::Commands : FactPart::Server;
+    QList<FactLine> lines;
+    for (int index = 0; index <= int(lastPart); ++index) {
+        const auto part = FactPart(index);
+        if (detail == FactDetail::Brief && !isWorthABriefLine(sheet, part))
+            continue;
+
+        const bool listsEachClient = detail == FactDetail::Full && part == FactPart::Clients && sheet.activity;
+        QString text
+            = listsEachClient ? clientsFactsText(*sheet.activity, sheet.takenAtMs, true) : factText(sheet, part);
+        if (text.isEmpty() && detail != FactDetail::Brief)
+            text = missingFactText(sheet, part);
+        if (!text.isEmpty())
+            lines.append({ part, factLabel(part), text });
+    }
+    return lines;
+}
+
+} // namespace lockscope

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "reports/facts/factsheet.h"
+
+// A fact sheet as translated plain text, for the terminal, the window and exports. Any thread.
+
+namespace lockscope {
+
+/// In display order.
+enum class FactPart : quint8 { Stored, Related, Lease, Holder, Waiters, Clients, Endings, Server, Commands };
+
+struct FactLine {
+    FactPart part = FactPart::Stored;
+    QString label {}; ///< at most nine characters in English
+    QString text {}; ///< several lines only for FactPart::Commands, and for the clients of a full sheet
+
+    friend bool operator==(const FactLine&, const FactLine&) = default;
+};
+
+enum class FactDetail : quint8 {
+    Brief, ///< omits what is unknown, and what other lines already tell
+    Usual, ///< has every part but the commands
+    Full, ///< also has each client and the commands
+};
+
+/// A part has the same text in every FactDetail, except for the clients of a full sheet.
+[[nodiscard]] QList<FactLine> factLines(const FactSheet& sheet, FactDetail detail);
+[[nodiscard]] QString factLabel(FactPart part);
+/// The text of one part, as in FactDetail::Usual; empty if the part is unknown or does not apply.
+[[nodiscard]] QString factText(const FactSheet& sheet, FactPart part);
+/// The beginning of the holder's line: `billing-1 (10.0.3.7:30001), connection open`. Empty if neither is known.
+[[nodiscard]] QString holderIdentityText(const HolderFacts& holder);
+
+} // namespace lockscope

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/bytetext.h"
+#include "support/buildpaths.h"
+#include "support/contendedlock.h"
+#include "support/pseudoterminal.h"
+#include "support/testsupport.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+CliResult runForFacts(TraceFixture& fixture, const char* line)
+{
+    return fixture.cli.run(QString::fromLatin1(line).split(u' '));
+}
+
+QJsonObject diagnosedSheet(TraceFixture& fixture, const QByteArray& key)
+{
+    const QByteArray line = "diagnose --no-trace --duration 1s --json --key " + key;
+    const QJsonObject report = runForFacts(fixture, line.constData()).json();
+    return report[u"facts"][0].toObject();
+}
+
+} // namespace
+
+class CliFactsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void diagnoseShowAndThePreviewAgree();
+    void aNamedKeyHasFactsWhateverItIs();
+    void aFairLockShowsItsQueue();
+    void aTerminalGetsTheFactsWhileTheDiagnosisRuns_data();
+    void aTerminalGetsTheFactsWhileTheDiagnosisRuns();
+};
+
+void CliFactsTest::diagnoseShowAndThePreviewAgree()
+{
+    TraceFixture fixture(cliPath());
+    fixture.client.run({ "SET", "lock:export", ContendedLock::token });
+    const QByteArray stored
+        = "string, 32 bytes, token #" + tokenFingerprint(ContendedLock::token).toLatin1() + ", no TTL\n";
+
+    const CliResult diagnosis = runForFacts(fixture, "diagnose lock:export --no-trace --duration 1s");
+    QVERIFY2(diagnosis.out.contains(QByteArray("   Stored    " + stored)), diagnosis.out.constData());
+    QVERIFY(!diagnosis.out.contains(ContendedLock::token) && !diagnosis.err.contains("facts so far"));
+    const CliResult shown = runForFacts(fixture, "show lock:export");
+    QVERIFY2(shown.out.contains(QByteArray("stored       " + stored)), shown.out.constData());
+    QVERIFY(shown.out.contains(QByteArray(QByteArray("token        ") + ContendedLock::token)));
+    const CliResult preview = runForFacts(fixture, "force-release lock:export --any-token --dry-run");
+    QVERIFY2(preview.out.contains(QByteArray("  Stored: " + stored)), preview.out.constData());
+
+    const QJsonObject ofDiagnose = diagnosedSheet(fixture, "lock:export");
+    const QJsonObject document = runForFacts(fixture, "show lock:export --json").json();
+    const QJsonObject ofShow = document[u"facts"].toObject();
+    QCOMPARE(ofShow.keys(), ofDiagnose.keys());
+    for (const QStringView field : { u"key", u"db", u"type", u"size", u"shape", u"token_fingerprint", u"has_ttl" }) {
+        QVERIFY(!ofShow[field].isNull());
+        QCOMPARE(ofShow[field], ofDiagnose[field]);
+    }
+    QVERIFY(ofShow[u"accesses"].isNull() && ofShow[u"last_holds"].isNull() && ofShow[u"server"].isNull());
+}
+
+void CliFactsTest::aNamedKeyHasFactsWhateverItIs()
+{
+    TraceFixture fixture(cliPath());
+    fixture.client.run({ "HSET", "user:7", "mail", "ann@example.org", "plan", "gold" });
+    fixture.client.run({ "XADD", "events:7", "*", "a", "b" });
+
+    const QJsonObject hash = diagnosedSheet(fixture, "user:7");
+    QCOMPARE(hash[u"type"].toString(), u"hash");
+    QCOMPARE(hash[u"size"].toInt(), 2);
+    QVERIFY(!hash[u"is_lock"].toBool(true) && hash[u"holder"].isNull() && hash[u"token_fingerprint"].isNull());
+    const QJsonObject stream = diagnosedSheet(fixture, "events:7");
+    QVERIFY(stream[u"type"].toString() == u"stream" && stream[u"size"].isNull());
+    const QJsonObject missing = diagnosedSheet(fixture, "lock:free");
+    QVERIFY(missing[u"type"].toString() == u"none" && missing[u"size"].isNull());
+
+    const CliResult text = runForFacts(fixture, "diagnose user:7 --no-trace --duration 1s --verbose");
+    QVERIFY2(text.out.contains("hash, 2 elements, no TTL; not recognized as a lock"), text.out.constData());
+    QVERIFY(!text.out.contains("example.org") && !text.out.contains("gold"));
+}
+
+void CliFactsTest::aFairLockShowsItsQueue()
+{
+    TraceFixture fixture(cliPath());
+    const QByteArray client = "3f2b8c1e-5d4a-4e6f-9a7b-1c2d3e4f5a6b";
+    fixture.client.run({ "HSET", "payout", client + ":1", "1" });
+    fixture.client.run({ "PEXPIRE", "payout", "600000" });
+    fixture.client.run({ "RPUSH", "redisson_lock_queue:{payout}", client + ":2" });
+
+    const QJsonObject sheet = diagnosedSheet(fixture, "payout");
+    QCOMPARE(sheet[u"related_keys"][0][u"key"].toString(), u"redisson_lock_queue:{payout}");
+    QCOMPARE(sheet[u"related_keys"][0][u"type"].toString(), u"list");
+}
+
+void CliFactsTest::aTerminalGetsTheFactsWhileTheDiagnosisRuns_data()
+{
+    QTest::addColumn<QString>("arguments");
+    QTest::addColumn<QByteArray>("key");
+    QTest::addColumn<QByteArray>("line");
+    QTest::newRow("named") << u"lock:export --no-trace"_s << QByteArray("lock:export")
+                           << QByteArray("Stored    string");
+    QTest::newRow("free") << u"lock:free --no-trace"_s << QByteArray("lock:free")
+                          << QByteArray("Stored    no such key");
+    QTest::newRow("contended") << u"--yes --force"_s << QByteArray("lock:export") << QByteArray("Holder    ");
+}
+
+void CliFactsTest::aTerminalGetsTheFactsWhileTheDiagnosisRuns()
+{
+    QFETCH(QString, arguments);
+    QFETCH(QByteArray, key);
+    QFETCH(QByteArray, line);
+    TraceFixture fixture(cliPath());
+    const ContendedLock lock(fixture.server->port(), "lock:export", "export-1");
+
+    PseudoTerminal terminal(200, 40);
+    const auto process = terminal.start(
+        cliPath(), QString(u"diagnose --duration 5m " + arguments).split(u' '), fixture.cli.environment());
+    QVERIFY2(terminal.waitFor(QByteArray("facts so far: " + key)), terminal.output().constData());
+    QVERIFY2(terminal.waitFor(line), terminal.output().constData());
+    QVERIFY(!terminal.output().contains(ContendedLock::token));
+
+    process->kill();
+    QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
+}
+
+QTEST_GUILESS_MAIN(CliFactsTest)
+#include "tst_clifacts.moc"

@@ -1,0 +1,360 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/bytetext.h"
+#include "reports/diagnosisreport.h"
+#include "reports/facts/facttext.h"
+#include "reports/facts/reportfacts.h"
+#include "support/replay/replay.h"
+
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* sheetToken = "3f9c1b7e5a2d4c6f8e0a1b2c3d4e5f60";
+
+/// One diagnosis on a virtual clock. `lines` are those of a scenario, in which TOKEN stands for `sheetToken`.
+Incident diagnosedWithFacts(QByteArray lines, bool isTraced, const QByteArray& argument = {})
+{
+    const QTemporaryDir folder;
+    if (QFile file(folder.filePath(u"one.scenarios"_s)); file.open(QIODevice::WriteOnly))
+        file.write("scenario one\n" + lines.replace("TOKEN", sheetToken));
+    const replay::Scenario scenario = replay::readScenarios(folder.path()).value(0);
+    replay::ModelWorkload workload(scenario, scenario.originMs);
+    workload.runUntil(scenario.originMs, [](const QByteArray&) {});
+
+    replay::Replay observer(workload, isTraced);
+    if (!argument.isEmpty())
+        observer.ask(LockQuery::ofArgument(argument));
+    Incident incident { observer.diagnose(), {}, {} };
+    if (const std::optional<QueryAnswer>& answer = observer.answer())
+        incident.answer = std::make_shared<const QueryAnswer>(*answer);
+    incident.facts = observer.facts(incident.diagnosis);
+    return incident;
+}
+
+QJsonArray sheetsInJson(const Incident& incident)
+{
+    const QJsonObject document = QJsonDocument::fromJson(incidentToJson(incident)).object();
+    return document[u"facts"].toArray();
+}
+
+QJsonObject firstSheetInJson(const Incident& incident) { return sheetsInJson(incident).at(0).toObject(); }
+
+QString firstSheetText(const Incident& incident, FactPart part) { return factText(incident.facts.value(0), part); }
+
+/// The fields among `names` that are not null.
+QStringList observedSheetFields(const QJsonObject& sheet, QStringList names)
+{
+    names.removeIf([&sheet](const QString& name) { return sheet.contains(name) && sheet[name].isNull(); });
+    return names;
+}
+
+QString everySheetFormat(const Incident& incident)
+{
+    return incidentToText(incident, false) + incidentToText(incident, true)
+        + QString::fromUtf8(incidentToJson(incident) + incidentFileContents(incident, u"a.html"_s)
+            + incidentFileContents(incident, u"a.md"_s));
+}
+
+LockDelta deltaWithCounters(const ErrorCounts& counts)
+{
+    LockDelta delta;
+    delta.status.nodes.emplace_back().errors = counts;
+    return delta;
+}
+
+LockDelta deltaWithRelease(const QByteArray& key)
+{
+    LockDelta delta;
+    LockEvent& event = delta.events.emplace_back();
+    event.kind = LockEventKind::Released;
+    event.key = key;
+    return delta;
+}
+
+} // namespace
+
+class FactSheetTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aHeldLockHasEveryPart();
+    void whatWasNotObservedIsNull();
+    void aFreeKeyHasItsEndingsAndItsLease();
+    void aKeyThatNeverExistedHasASheet();
+    void aKeyThatIsNoLockShowsOnlyItsShape();
+    void theServersEvictionsAndErrorsAreStated();
+    void aLeadHasTheSheetInPlaceOfItsHedges();
+    void aClosedConnectionIsStated();
+    void relatedKeysHaveTheirDeadlines();
+    void aReadingOfAnotherHoldIsIgnored();
+    void anUnconfirmedLockHasNoTtl();
+    void aReportHasAtMostThirtySheets();
+    void theJournalIsBoundedButKeepsTheNamedKey();
+    void countersStartAgainAfterAReset();
+    void anAnonymousSheetNamesNobody();
+};
+
+void FactSheetTest::aHeldLockHasEveryPart()
+{
+    const Incident incident = diagnosedWithFacts(
+        "worker key=lock:export ttl=12s renew=4s start=1s name=export-1 host=10.0.1.5 token=TOKEN\n"
+        "worker key=lock:export ttl=12s retry=200ms start=2s host=10.0.1.7\n"
+        "send at=3s every=5s from=10.0.1.9:4000 STRLEN lock:export\n",
+        true);
+    const QString fingerprint = tokenFingerprint(sheetToken);
+    const QJsonObject sheet = firstSheetInJson(incident);
+    QCOMPARE(sheet[u"key"].toString(), u"lock:export");
+    QCOMPARE(sheet[u"type"].toString(), u"string");
+    QCOMPARE(sheet[u"size"].toInt(), 32);
+    QCOMPARE(sheet[u"token_fingerprint"].toString(), fingerprint);
+    QCOMPARE(sheet[u"lease_ms"].toInt(), 12'000);
+    QCOMPARE(sheet[u"holder"][u"liveness"].toString(), u"alive");
+    QVERIFY(sheet[u"holder"][u"connected"].toBool());
+
+    // Each value is the same wherever the report has it.
+    const Problem& problem = incident.diagnosis.problems.at(0);
+    QCOMPARE(sheet[u"ttl_ms"].toInteger(), problem.locks.at(0)->remaining(incident.diagnosis.takenAt).count());
+    QCOMPARE(sheet[u"holder"][u"held_ms"].toInteger(), problem.verdict.heldFor.count());
+    QCOMPARE(sheet[u"waiters"].toInt(), problem.waiters);
+
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(
+        text.contains(u"   Stored    string, 32 bytes, token #" + fingerprint + u", expires in "), qPrintable(text));
+    QVERIFY2(text.contains(u"   Lease     12.0 s"), qPrintable(text));
+    QVERIFY2(
+        text.contains(u"   Holder    export-1 (10.0.1.5:30001), connected. The holder is alive"), qPrintable(text));
+    QVERIFY2(text.contains(u"   Clients   10.0.1.7:30002 (connected ") && text.contains(u"SET refused, 5/s"),
+        qPrintable(text));
+    // No rule understands this command.
+    QVERIFY2(text.contains(u"10.0.1.9:4000") && text.contains(u"STRLEN"), qPrintable(text));
+    QVERIFY(!sheet[u"accesses"].toArray().isEmpty() && !sheet[u"commands"].toArray().isEmpty());
+    QVERIFY(incidentToText(incident, true).contains(QString(u"SET lock:export #" + fingerprint), Qt::CaseInsensitive));
+    QVERIFY(!everySheetFormat(incident).contains(QLatin1StringView(sheetToken)));
+}
+
+void FactSheetTest::whatWasNotObservedIsNull()
+{
+    const Incident incident = diagnosedWithFacts(
+        "worker key=lock:export acquire=setnx start=-200m dies=-195m token=TOKEN\n", false, "lock:export");
+    const QJsonObject sheet = firstSheetInJson(incident);
+    QCOMPARE(observedSheetFields(sheet,
+                 { u"lease_ms"_s, u"lease_command"_s, u"accesses"_s, u"commands"_s, u"last_holds"_s, u"waiters"_s,
+                     u"related_keys"_s, u"ttl_ms"_s }),
+        QStringList());
+    QCOMPARE(sheet[u"has_ttl"], QJsonValue(false));
+    QVERIFY(sheet[u"holder"][u"name"].isNull() && sheet[u"holder"][u"connected"].isNull());
+    QVERIFY(sheet[u"holder"][u"last_active_at"].isNull() && sheet[u"server"][u"errors"].isNull());
+
+    const QString brief = incidentToText(incident, false);
+    QVERIFY2(brief.contains(u", no TTL\n   Holder    unknown; silent for at least 3 h"), qPrintable(brief));
+    QVERIFY2(!brief.contains(u"Clients") && !brief.contains(u"Expiry"), qPrintable(brief));
+    QCOMPARE(brief.count(u"Stored"), 1);
+    QVERIFY(incidentToText(incident, true).contains(u"   Clients   unknown"));
+}
+
+void FactSheetTest::aFreeKeyHasItsEndingsAndItsLease()
+{
+    const QByteArray lines = "send at=1s SET lock:export TOKEN NX PX 3000\n"
+                             "send at=10s SET lock:export 0a1b2c3d4e5f60718293a4b5c6d7e8f9 NX PX 90000\n"
+                             "send at=12s DEL lock:export\n";
+    for (const bool isTraced : { false, true }) {
+        const Incident incident = diagnosedWithFacts(lines, isTraced, "lock:export");
+        const QJsonObject sheet = firstSheetInJson(incident);
+        QCOMPARE(sheet[u"type"].toString(), u"none");
+        QCOMPARE(observedSheetFields(sheet, { u"size"_s, u"ttl_ms"_s, u"has_ttl"_s, u"holder"_s }), QStringList());
+        QCOMPARE(sheet[u"last_holds"].toArray().size(), 2);
+        QCOMPARE(sheet[u"last_holds"][0][u"ended"].toString(), u"expired");
+        QCOMPARE(sheet[u"last_holds"][1][u"held_ms"].toInt(), 2000);
+        QCOMPARE(firstSheetText(incident, FactPart::Endings), u"expired after 3.0 s, then released after 2.0 s");
+        QCOMPARE(firstSheetText(incident, FactPart::Lease), isTraced ? u"1 m 30 s, granted by SET NX PX"_s : QString());
+        QVERIFY(incidentToText(incident, false).contains(u"   Stored    no such key\n"));
+        QVERIFY(!everySheetFormat(incident).contains(QLatin1StringView(sheetToken)));
+    }
+}
+
+void FactSheetTest::aKeyThatNeverExistedHasASheet()
+{
+    const QString text = incidentToText(diagnosedWithFacts({}, false, "lock:export"), false);
+    QVERIFY2(text.contains(u"Facts about lock:export:\n   Stored    no such key"), qPrintable(text));
+    QVERIFY2(text.contains(u"   Endings   unknown") && !text.contains(u"Holder"), qPrintable(text));
+
+    // The name of a job is no key.
+    QVERIFY(diagnosedWithFacts({}, false, "nightly report").facts.isEmpty());
+}
+
+void FactSheetTest::aKeyThatIsNoLockShowsOnlyItsShape()
+{
+    const QByteArray lines = "send at=-5s SET account:7:balance 48151623\n"
+                             "send at=-5s RPUSH account:7:orders secret-order other-order\n"
+                             "send at=2s SET account:7:balance 99887766\n"
+                             "duration 3s\n";
+    const Incident number = diagnosedWithFacts(lines, true, "account:7:balance");
+    QCOMPARE(firstSheetText(number, FactPart::Stored), u"string, 8 bytes, a number, no TTL; not recognized as a lock");
+    QCOMPARE(observedSheetFields(firstSheetInJson(number), { u"token_fingerprint"_s, u"holder"_s }), QStringList());
+    QCOMPARE(firstSheetInJson(number)[u"is_lock"], QJsonValue(false));
+
+    const Incident list = diagnosedWithFacts(lines, true, "account:7:orders");
+    QCOMPARE(firstSheetText(list, FactPart::Stored), u"list, 2 elements, no TTL; not recognized as a lock");
+
+    const QString all = everySheetFormat(number) + everySheetFormat(list);
+    for (const char* value : { "48151623", "99887766", "secret-order" })
+        QVERIFY2(!all.contains(QLatin1StringView(value)) && !all.contains(tokenFingerprint(value)), value);
+}
+
+void FactSheetTest::theServersEvictionsAndErrorsAreStated()
+{
+    const Incident incident = diagnosedWithFacts("worker key=lock:export ttl=5m start=1s\n"
+                                                 "send at=-5s !error OOM 40\n"
+                                                 "send at=3s !error OOM 2\n"
+                                                 "send at=3s !error ERR 1\n"
+                                                 "send at=4s !evict lock:export\n",
+        false);
+    const QJsonObject sheet = firstSheetInJson(incident);
+    QCOMPARE(sheet[u"last_holds"][0][u"ended"].toString(), u"evicted");
+    QCOMPARE(sheet[u"server"][u"evictions"].toInt(), 1);
+    QCOMPARE(sheet[u"server"][u"errors"].toArray(),
+        QJsonArray({ QJsonObject { { u"code"_s, u"OOM"_s }, { u"count"_s, 2 } } }));
+
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(text.contains(u"   Server    evictions: 1, OOM errors: 2 (all keys, in "), qPrintable(text));
+}
+
+void FactSheetTest::aLeadHasTheSheetInPlaceOfItsHedges()
+{
+    const Incident incident = diagnosedWithFacts("worker key=lock:export ttl=240m start=-90m dies=-80m\n", false);
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(text.contains(u"1. Unverified  lock:export") && text.contains(u"   Stored    string"), qPrintable(text));
+    QCOMPARE(text.count(u"expires in"), 1);
+    QVERIFY(!text.contains(u"However") && incidentToText(incident, true).contains(u"However"));
+}
+
+void FactSheetTest::aClosedConnectionIsStated()
+{
+    const Incident incident = diagnosedWithFacts(
+        "worker key=lock:export ttl=10m start=1s dies=5s name=export-1 host=10.0.1.5\n", true, "lock:export");
+    QCOMPARE(firstSheetInJson(incident)[u"holder"][u"connected"], QJsonValue(false));
+    const QString holder = firstSheetText(incident, FactPart::Holder);
+    QVERIFY2(holder.startsWith(u"export-1 (10.0.1.5:30001), connection closed; "), qPrintable(holder));
+}
+
+void FactSheetTest::relatedKeysHaveTheirDeadlines()
+{
+    LockInspection seen;
+    seen.key = "lock:a";
+    seen.exists = true;
+    seen.type = "hash";
+    seen.elements = 3;
+    seen.at = SteadyTime(1h);
+    seen.auxiliary = { { "queue:a", {}, "list", -1 }, { "timeouts:a", {}, "zset", 30'000 } };
+
+    const FactSheet sheet = factSheetOf({ .key = "lock:a", .now = { seen.at + 10s, 1 }, .reading = &seen });
+    QCOMPARE(factText(sheet, FactPart::Related), u"queue:a (list, no TTL); timeouts:a (zset, expires in 20 s)");
+}
+
+void FactSheetTest::aReadingOfAnotherHoldIsIgnored()
+{
+    LockRecord lock;
+    lock.key = "lock:a";
+    lock.token = sheetToken;
+    LockInspection seen;
+    seen.key = lock.key;
+    seen.exists = seen.hasToken = true;
+    seen.type = "string";
+    seen.token = "another";
+    seen.valueBytes = seen.token.size();
+    seen.ttlMs = 5000;
+
+    const std::optional<StoredFacts> stored = factSheetOf({ .key = lock.key, .lock = &lock, .reading = &seen }).stored;
+    QVERIFY(stored && stored->type == "string" && !stored->size && !stored->ttlMs);
+}
+
+void FactSheetTest::anUnconfirmedLockHasNoTtl()
+{
+    LockRecord lock;
+    lock.key = "lock:a";
+    lock.token = sheetToken;
+    lock.state = LockState::Stale;
+    lock.deadline = SteadyTime(1min);
+
+    const Incident incident {
+        .diagnosis = {}, .server = {}, .target = {}, .facts = { factSheetOf({ .key = lock.key, .lock = &lock }) }
+    };
+    QVERIFY(firstSheetText(incident, FactPart::Stored).contains(u"unconfirmed"));
+    QCOMPARE(observedSheetFields(firstSheetInJson(incident), { u"ttl_ms"_s, u"has_ttl"_s }), QStringList());
+}
+
+void FactSheetTest::aReportHasAtMostThirtySheets()
+{
+    QByteArray lines = "worker key=lock:job:999 acquire=setnx start=-200m dies=-195m\n";
+    for (int i = 0; i < 60; ++i)
+        lines += "send at=-1s SET lock:job:" + QByteArray::number(i) + " TOKEN NX PX 600000\n";
+
+    const Incident incident = diagnosedWithFacts(lines, false, "lock:job:*");
+    QCOMPARE(sheetsInJson(incident).size(), mostFactSheets);
+    // The matches must leave room for the key of the problem.
+    QCOMPARE(incident.diagnosis.problems.size(), 1);
+    QVERIFY(findFactSheet(incident.facts, 0, "lock:job:999"));
+}
+
+void FactSheetTest::theJournalIsBoundedButKeepsTheNamedKey()
+{
+    KeyJournal journal;
+    journal.pin("lock:named");
+    journal.take(deltaWithRelease("lock:named"));
+    journal.take(deltaWithRelease("lock:early"));
+    for (qsizetype i = 0; i < 3 * KeyJournal::leastKeys; ++i) {
+        journal.take(deltaWithRelease("lock:job:" + QByteArray::number(i)));
+        if (i % 1000 == 0)
+            journal.take(deltaWithRelease("lock:regular"));
+    }
+
+    QCOMPARE(journal.lastHolds(0, "lock:named").size(), 1);
+    QCOMPARE(journal.lastHolds(0, "lock:regular").size(), mostEndedHolds);
+    QVERIFY(journal.lastHolds(0, "lock:early").isEmpty());
+    QVERIFY(journal.lastHolds(1, "lock:named").isEmpty());
+}
+
+void FactSheetTest::countersStartAgainAfterAReset()
+{
+    KeyJournal journal;
+    journal.take(deltaWithCounters({ 100, { { "OOM", 7 } }, 0, 50 }));
+    QVERIFY(!journal.serverEvents());
+    journal.take(deltaWithCounters({ 105, { { "OOM", 8 } }, 0, 53 }));
+    QCOMPARE(journal.serverEvents().value_or(ServerEvents()).evictions, 3);
+
+    journal.take(deltaWithCounters({ 110, {}, 0, 0 }));
+    QVERIFY(!journal.serverEvents());
+
+    // A server that does not count evictions has not had 0 of them.
+    KeyJournal uncounted;
+    uncounted.take(deltaWithCounters({ 100, {}, 0, -1 }));
+    uncounted.take(deltaWithCounters({ 105, {}, 0, -1 }));
+    const std::optional<ServerEvents> events = uncounted.serverEvents();
+    QVERIFY(events && !events->evictions);
+}
+
+void FactSheetTest::anAnonymousSheetNamesNobody()
+{
+    const Incident incident = diagnosedWithFacts(
+        "worker key=lock:export ttl=12s renew=4s start=1s name=export-1 host=10.0.1.5 token=TOKEN\n"
+        "worker key=lock:export ttl=12s retry=200ms start=2s host=10.0.1.7\n",
+        true);
+    QString text;
+    for (const QList<FactLine> lines = factLines(anonymousFacts(incident.facts.value(0)), FactDetail::Full);
+         const FactLine& line : lines)
+        text += line.text + u'\n';
+    QVERIFY2(text.contains(u"32 bytes") && !text.contains(u"export-1") && !text.contains(u"10.0.1.")
+            && !text.contains(tokenFingerprint(sheetToken)),
+        qPrintable(text));
+}
+
+QTEST_GUILESS_MAIN(FactSheetTest)
+#include "tst_factsheet.moc"

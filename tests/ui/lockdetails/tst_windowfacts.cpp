@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/factsheetview.h"
+#include "common/lockrequest.h"
+#include "common/presentation.h"
+#include "common/sessiontrace.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "operations/forcereleasedialog.h"
+#include "support/buildpaths.h"
+#include "support/contendedlock.h"
+#include "ui/listrows.h"
+#include "ui/onscreen.h"
+#include "ui/shell/shellfixture.h"
+
+#include <QToolButton>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+/// The fact sheet in the window, on a real server. With $LOCKSCOPE_SCREENS_DIR, saves pictures.
+class WindowFactsTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup();
+    void everyScreenHasTheLineThatTheCliPrints();
+    void thePageOfAFreeLockSaysHowItsHoldEnded();
+    void aTraceAddsTheClients();
+
+private:
+    static constexpr int patience = 30'000;
+    static constexpr auto key = "lock:export";
+
+    /// Of all sheets that are on screen.
+    [[nodiscard]] QString shownFacts() const;
+    void keepPictures(const QString& name) const;
+
+    std::unique_ptr<TraceFixture> m_server;
+    std::unique_ptr<ShellFixture> m_window;
+    DeploymentTab* m_tab = nullptr;
+};
+
+void WindowFactsTest::init()
+{
+    m_server = std::make_unique<TraceFixture>(cliPath());
+    m_window = std::make_unique<ShellFixture>();
+    m_window->shell->resize(1280, 720);
+}
+
+void WindowFactsTest::cleanup()
+{
+    Presentation::instance().setOn(false);
+    m_window.reset();
+    m_server.reset();
+}
+
+QString WindowFactsTest::shownFacts() const
+{
+    QStringList texts;
+    for (const QList<FactSheetView*> views = m_tab->findChildren<FactSheetView*>(); const FactSheetView* view : views) {
+        if (view->isVisible())
+            texts += visibleText(*view);
+    }
+    return texts.join(u'\n');
+}
+
+void WindowFactsTest::keepPictures(const QString& name) const
+{
+    if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
+        return;
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        for (const QSize size : { QSize(1920, 1080), QSize(1280, 720) }) {
+            m_window->shell->resize(size);
+            QTest::qWait(150);
+            keepPicture(*m_window->shell, u"%1-%2-%3"_s.arg(name, themeModeName(mode)).arg(size.width()));
+        }
+    }
+}
+
+void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
+{
+    // A lock without a TTL that nobody has accessed for two hours is a problem at once.
+    BlockingClient& client = m_server->client;
+    client.run({ "SET", key, ContendedLock::token });
+    client.run({ "RESTORE", key, "0", client.run({ "DUMP", key }).text, "REPLACE", "IDLETIME", "7200" });
+    m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && problemsOf(*m_tab)->isVisible(), patience);
+    clickLine(problemRowOf(*m_tab, key));
+
+    const QString shown = QString::fromUtf8(m_server->cli.run({ u"show"_s, QString::fromLatin1(key) }).out);
+    const QString stored = shown.section(u"\nstored "_s, 1).section(u'\n', 0, 0).trimmed();
+    QVERIFY2(stored.startsWith(u"string, 32 bytes, token #"), qPrintable(shown));
+    QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(stored), qPrintable(shownFacts()), patience);
+    QVERIFY(!shownFacts().contains(u"unknown"));
+    m_tab->details()->findChild<QToolButton*>(u"moreDetails"_s)->click();
+    QVERIFY2(shownFacts().contains(u"unknown: no trace"), qPrintable(shownFacts()));
+    keepPictures(u"facts-details"_s);
+
+    QVERIFY(m_window->clickView(ActionId::ShowIncidents));
+    QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(stored) && shownFacts().contains(u"silent for at least"),
+        qPrintable(shownFacts()), patience);
+    keepPictures(u"facts-problem"_s);
+
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
+    const QWidget* page = m_window->visible("currentHold");
+    QVERIFY(page);
+    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*page).contains(stored), qPrintable(visibleText(*page)), patience);
+
+    page->findChild<QToolButton*>(u"releaseLocks"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(m_tab->findChild<ForceReleaseDialog*>(), patience);
+    auto* dialog = m_tab->findChild<ForceReleaseDialog*>();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
+    QVERIFY(!visibleText(*dialog).contains(stored));
+    dialog->findChild<QAbstractButton*>(u"moreOptions"_s)->click();
+    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*dialog).contains(stored), qPrintable(visibleText(*dialog)), patience);
+    keepPicture(*dialog, u"facts-release"_s);
+    dialog->reject();
+}
+
+void WindowFactsTest::thePageOfAFreeLockSaysHowItsHoldEnded()
+{
+    m_server->client.run({ "SET", key, ContendedLock::token, "PX", "600000" });
+    m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->totalCount(), 1, patience);
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
+    QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(u"32 bytes"), qPrintable(shownFacts()), patience);
+
+    m_server->client.run({ "DEL", key });
+    QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(u"no such key") && shownFacts().contains(u"released after"),
+        qPrintable(shownFacts()), patience);
+    QCOMPARE(m_server->monitorCalls(), 0);
+}
+
+void WindowFactsTest::aTraceAddsTheClients()
+{
+    const ContendedLock lock(m_server->server->port(), key, "export-1");
+    m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->totalCount(), 1, patience);
+    TraceFlow& flow = m_tab->findChild<SessionTrace*>()->flow();
+    flow.prepare(QByteArray(key), { 0 });
+    QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::AwaitingConsent, patience);
+    flow.start(true);
+
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
+    QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(u"export-1") && shownFacts().contains(lock.waiter.address())
+            && shownFacts().contains(u"SET refused"),
+        qPrintable(shownFacts()), patience);
+    keepPictures(u"facts-page"_s);
+
+    Presentation::instance().setOn(true);
+    QVERIFY2(
+        !shownFacts().contains(u"export-1") && !shownFacts().contains(u"127.0.0.1") && !shownFacts().contains(u'#'),
+        qPrintable(shownFacts()));
+}
+
+QTEST_MAIN(WindowFactsTest)
+#include "tst_windowfacts.moc"
