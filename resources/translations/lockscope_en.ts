@@ -822,6 +822,23 @@
     </message>
 </context>
 <context>
+    <name>lockscope::Facts</name>
+    <message numerus="yes">
+        <source>%n bytes</source>
+        <translation>
+            <numerusform>%n byte</numerusform>
+            <numerusform>%n bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n elements</source>
+        <translation>
+            <numerusform>%n element</numerusform>
+            <numerusform>%n elements</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::FamiliesDialog</name>
     <message numerus="yes">
         <source>Saved. %Ln custom families are active.</source>
@@ -1043,16 +1060,6 @@
         <translation>
             <numerusform>%Ln client, time range %1 to %2</numerusform>
             <numerusform>%Ln clients, time range %1 to %2</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::LockFacts</name>
-    <message numerus="yes">
-        <source>%1, %2 bytes</source>
-        <translation>
-            <numerusform>%1, %2 byte</numerusform>
-            <numerusform>%1, %2 bytes</numerusform>
         </translation>
     </message>
 </context>

@@ -2378,16 +2378,16 @@
         <translation>存在只有追踪才能发现的严重问题</translation>
     </message>
     <message>
-        <source>a trace found a critical problem with %1</source>
-        <translation>追踪发现 %1 存在严重问题</translation>
-    </message>
-    <message>
-        <source>a trace found a critical problem with %1 locks</source>
-        <translation>追踪发现 %1 个锁存在严重问题</translation>
-    </message>
-    <message>
         <source>the server refuses writes, so locks cannot be acquired or renewed</source>
         <translation>服务器拒绝写入，因此无法获取锁或为锁续期</translation>
+    </message>
+    <message>
+        <source>%1 has a critical problem that a trace found</source>
+        <translation>%1 存在追踪发现的严重问题</translation>
+    </message>
+    <message>
+        <source>%1 locks have a critical problem that a trace found</source>
+        <translation>%1 个锁存在追踪发现的严重问题</translation>
     </message>
 </context>
 <context>
@@ -2715,16 +2715,8 @@
         </translation>
     </message>
     <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
         <source>Job</source>
         <translation>任务</translation>
-    </message>
-    <message>
-        <source>Waiters</source>
-        <translation>等待者</translation>
     </message>
     <message>
         <source>Evidence</source>
@@ -4068,6 +4060,10 @@
     <message>
         <source>has ended, because %1; last seen at %2</source>
         <translation>已结束，因为%1；最后出现于 %2</translation>
+    </message>
+    <message>
+        <source>Facts about %1:</source>
+        <translation>关于 %1 的事实：</translation>
     </message>
 </context>
 <context>
@@ -8807,6 +8803,30 @@ To declare what is normal for some keys, add lines like these to
         <source>there is another recording for this server. To read it, add --in %1</source>
         <translation>此服务器还有另一份记录。要读取它，请添加 --in %1</translation>
     </message>
+    <message>
+        <source>stored</source>
+        <translation>存储内容</translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>print the commands for KEY as they arrive, without tokens or values</source>
+        <translation>实时输出针对 KEY 的命令，不含令牌和值</translation>
+    </message>
+    <message>
+        <source>--commands requires a KEY</source>
+        <translation>--commands 需要指定 KEY</translation>
+    </message>
+    <message>
+        <source>the trace saw no command for %1</source>
+        <translation>追踪未发现针对 %1 的命令</translation>
+    </message>
+    <message>
+        <source>facts so far: %1</source>
+        <translation>目前的事实：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -8829,6 +8849,49 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The commands for the other locks are not shown.</source>
         <translation>未显示其余锁的命令。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::CommandList</name>
+    <message>
+        <source>Follow commands…</source>
+        <translation>跟随命令…</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>The running trace has not shown any commands for this key.</source>
+        <translation>正在运行的追踪尚未发现针对此键的命令。</translation>
+    </message>
+    <message>
+        <source>Run a trace to see the commands that clients send for this key.</source>
+        <translation>运行追踪以查看客户端针对此键发送的命令。</translation>
+    </message>
+    <message>
+        <source>No client used this key in the %1 after %2.</source>
+        <translation>%2 之后的 %1 内，没有客户端使用此键。</translation>
+    </message>
+    <message>
+        <source>Commands in the %1 after %2. Tokens appear as fingerprints, and other values as their size.</source>
+        <translation>%2 之后 %1 内的命令。令牌显示为指纹，其他值仅显示大小。</translation>
     </message>
 </context>
 <context>
@@ -12623,6 +12686,312 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::Facts</name>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between facts</comment>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between groups of facts</comment>
+        <translation>；</translation>
+    </message>
+    <message>
+        <source>an empty value</source>
+        <translation>空值</translation>
+    </message>
+    <message>
+        <source>a flag</source>
+        <translation>标志值</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>a timestamp</source>
+        <translation>时间戳</translation>
+    </message>
+    <message>
+        <source>a random ID</source>
+        <translation>随机 ID</translation>
+    </message>
+    <message>
+        <source>a name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>structured data</source>
+        <translation>结构化数据</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>TTL above 99 years</source>
+        <translation>TTL 超过 99 年</translation>
+    </message>
+    <message>
+        <source>expires in %1</source>
+        <translation>%1 后过期</translation>
+    </message>
+    <message>
+        <source>no such key</source>
+        <translation>键不存在</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bytes</source>
+        <translation>
+            <numerusform>%n 字节</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n elements</source>
+        <translation>
+            <numerusform>%n 个元素</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>token #%1</source>
+        <translation>令牌 #%1</translation>
+    </message>
+    <message>
+        <source>unconfirmed</source>
+        <translation>未确认</translation>
+    </message>
+    <message>
+        <source>not recognized as a lock</source>
+        <translation>未识别为锁</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>%1, granted by %2</source>
+        <translation>%1，由 %2 设置</translation>
+    </message>
+    <message>
+        <source>last active %1 ago</source>
+        <translation>最后活动于 %1前</translation>
+    </message>
+    <message>
+        <source>renewed every %1 until %2 ago, and may still be working</source>
+        <translation>此前每 %1 续期一次，%2 前停止，可能仍在工作</translation>
+    </message>
+    <message>
+        <source>silent for at least %1, but may still be working</source>
+        <translation>已静默至少 %1，但可能仍在工作</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 holders; the first: %2</source>
+        <translation>%1 个持有者；第一个：%2</translation>
+    </message>
+    <message>
+        <source>held for at least %1</source>
+        <translation>已持有至少 %1</translation>
+    </message>
+    <message>
+        <source>held for at least %1 (unproven)</source>
+        <translation>已持有至少 %1（未经证实）</translation>
+    </message>
+    <message>
+        <source>its process acquired another lock %1 ago</source>
+        <translation>其进程在 %1 前获取了另一个锁</translation>
+    </message>
+    <message>
+        <source>presumed from an earlier observation</source>
+        <translation>根据先前的观察推定</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 (connected %2 ago)</source>
+        <translation>%1（%2 前连接）</translation>
+    </message>
+    <message>
+        <source>%1 (last connected %2 ago)</source>
+        <translation>%1（最近一个于 %2 前连接）</translation>
+    </message>
+    <message>
+        <source>%1 acquired</source>
+        <translation>%1 获取成功</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <translation>%1 被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 renewed</source>
+        <translation>%1 已续期</translation>
+    </message>
+    <message>
+        <source>%1 released</source>
+        <translation>%1 已释放</translation>
+    </message>
+    <message>
+        <source>%1 without effect</source>
+        <translation>%1 未生效</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 项失败</translation>
+    </message>
+    <message>
+        <source>%1 mostly</source>
+        <translation>%1 大多</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1 次</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>also %1</source>
+        <translation>另有 %1</translation>
+    </message>
+    <message>
+        <source>no command in %1</source>
+        <translation>%1 内没有命令</translation>
+    </message>
+    <message>
+        <source>may include Lockscope&apos;s own reads</source>
+        <translation>可能包含 Lockscope 自身的读取</translation>
+    </message>
+    <message>
+        <source>traced until %1 ago</source>
+        <translation>追踪于 %1 前结束</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
+    </message>
+    <message>
+        <source>%1 after %2</source>
+        <translation>%1，于 %2后</translation>
+    </message>
+    <message>
+        <source>%1 after at least %2</source>
+        <translation>至少 %2 后%1</translation>
+    </message>
+    <message>
+        <source>%1 (the last of %2 in a row)</source>
+        <translation>%1（连续 %2 次中的最后一次）</translation>
+    </message>
+    <message>
+        <source>, then </source>
+        <comment>between events</comment>
+        <translation>，然后</translation>
+    </message>
+    <message>
+        <source>evictions: %1</source>
+        <translation>淘汰：%1</translation>
+    </message>
+    <message>
+        <source>%1 errors: %2</source>
+        <translation>%1 错误：%2</translation>
+    </message>
+    <message>
+        <source>%1 (all keys, in %2)</source>
+        <translation>%1（所有键，%2 内）</translation>
+    </message>
+    <message>
+        <source>unknown: no trace has followed this key</source>
+        <translation>未知：尚未追踪此键</translation>
+    </message>
+    <message>
+        <source>unknown: no hold was seen to end</source>
+        <translation>未知：未观察到持有结束</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>存储内容</translation>
+    </message>
+    <message>
+        <source>Related</source>
+        <translation>相关键</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Endings</source>
+        <translation>结束方式</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>probably connected</source>
+        <translation>可能已连接</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation>连接已关闭</translation>
+    </message>
+    <message>
+        <source>One process: %1</source>
+        <translation>同一进程：%1</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::FamiliesDialog</name>
     <message>
         <source>&amp;Save</source>
@@ -15109,6 +15478,10 @@ To declare what is normal for some keys, add lines like these to
         <source>An alert fired. Its latest rule is “%1”.</source>
         <translation>告警已触发，其最新规则为“%1”。</translation>
     </message>
+    <message>
+        <source>Actions</source>
+        <translation>操作</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Incidents</name>
@@ -15183,6 +15556,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Alert</source>
         <translation>告警</translation>
+    </message>
+    <message>
+        <source>Only the actions on %1 of %2 locks are listed. See the audit log for the others.</source>
+        <translation>仅列出 %2 个锁中 %1 个锁的操作。其余操作请查看审计日志。</translation>
     </message>
 </context>
 <context>
@@ -15285,6 +15662,73 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>search the locks of %1</source>
         <translation>搜索 %1 的锁</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::KeyActivity</name>
+    <message>
+        <source>acquired</source>
+        <translation>已获取</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>renewed</source>
+        <translation>已续期</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已释放</translation>
+    </message>
+    <message>
+        <source>no effect</source>
+        <translation>未生效</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>other clients</source>
+        <translation>其他客户端</translation>
+    </message>
+    <message>
+        <source>%1 (several connections)</source>
+        <translation>%1（多个连接）</translation>
+    </message>
+    <message>
+        <source>%1 %2 times</source>
+        <translation>%1 %2 次</translation>
+    </message>
+    <message>
+        <source>%1, disconnected</source>
+        <translation>%1，已断开</translation>
+    </message>
+    <message>
+        <source>%1, connected for %2</source>
+        <translation>%1，已连接 %2</translation>
+    </message>
+    <message>
+        <source>%1 and others</source>
+        <translation>%1 等</translation>
+    </message>
+    <message>
+        <source>%1 times in %2</source>
+        <translation>%2 内 %1 次</translation>
+    </message>
+    <message>
+        <source>arguments vary</source>
+        <translation>参数不尽相同</translation>
+    </message>
+    <message>
+        <source>(commands omitted: %1)</source>
+        <translation>（已省略命令：%1）</translation>
+    </message>
+    <message>
+        <source>Some reads may be Lockscope&apos;s own, because its connections could not be identified.</source>
+        <translation>由于无法识别 Lockscope 的连接，部分读取可能来自 Lockscope 自身。</translation>
     </message>
 </context>
 <context>
@@ -16319,10 +16763,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1（%2前）</translation>
     </message>
     <message>
-        <source>Lease:</source>
-        <translation>租约：</translation>
-    </message>
-    <message>
         <source>Acquired:</source>
         <translation>取得时间：</translation>
     </message>
@@ -16339,16 +16779,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>最近确认：</translation>
     </message>
     <message>
-        <source>Value:</source>
-        <translation>值：</translation>
-    </message>
-    <message>
         <source>Idle:</source>
         <translation>空闲时间：</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
     </message>
     <message>
         <source>%1 ago</source>
@@ -16361,12 +16793,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the key does not exist</source>
         <translation>键不存在</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %2 bytes</source>
-        <translation>
-            <numerusform>%1，%2 字节</numerusform>
-        </translation>
     </message>
     <message>
         <source>could not be read: %1</source>
@@ -16383,10 +16809,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Fencing token:</source>
         <translation>防护令牌：</translation>
-    </message>
-    <message>
-        <source>%1, elements: %2</source>
-        <translation>%1，元素：%2</translation>
     </message>
     <message>
         <source>%1 is connected from %2</source>
@@ -16453,10 +16875,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>位置：</translation>
     </message>
     <message>
-        <source>Related keys:</source>
-        <translation>相关键：</translation>
-    </message>
-    <message>
         <source>before watching started</source>
         <translation>开始监视之前</translation>
     </message>
@@ -16481,8 +16899,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 已断开连接；最后一次出现于 %2前</translation>
     </message>
     <message>
-        <source>This value is read directly from the key</source>
-        <translation>此值直接从键读取</translation>
+        <source>Key:</source>
+        <translation>键：</translation>
     </message>
 </context>
 <context>
@@ -17233,6 +17651,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 is a replica, so a trace cannot see lock clients or failed acquisition attempts; %2</source>
         <translation>%1 是副本，因此追踪无法看到锁的客户端和失败的获取尝试；%2</translation>
+    </message>
+    <message>
+        <source>The MONITOR output of %1 rose to %2/s, which is too much for the server&apos;s memory.</source>
+        <translation>%1 的 MONITOR 输出升至 %2/秒，超出了服务器内存的承受范围。</translation>
+    </message>
+    <message>
+        <source>%1 can no longer end the trace if Lockscope freezes (%2).</source>
+        <translation>如果 Lockscope 卡死，%1 将无法再结束追踪（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 ended the trace to protect its memory, because Lockscope did not confirm within %2 that it was reading the MONITOR output.</source>
+        <translation>%1 为保护内存而结束了追踪，因为 Lockscope 未在 %2 内确认仍在读取 MONITOR 输出。</translation>
     </message>
 </context>
 <context>
@@ -21239,6 +21669,13 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     </message>
 </context>
 <context>
+    <name>lockscope::ServerDeadline</name>
+    <message>
+        <source>the server does not list the MONITOR connection</source>
+        <translation>服务器的客户端列表中没有该 MONITOR 连接</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ServerPage</name>
     <message>
         <source>replicas: %1</source>
@@ -22123,6 +22560,10 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>The history was saved as %1.</source>
         <translation>历史已保存为 %1。</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>命令</translation>
     </message>
 </context>
 <context>
@@ -25033,10 +25474,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>可用内存最多 %1（未设置 maxmemory）</translation>
     </message>
     <message>
-        <source>The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. Lockscope keeps only lock keys and client addresses, and discards all values.</source>
-        <translation>追踪将运行 MONITOR，持续 %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 只保留锁的键名和客户端地址，丢弃所有值。</translation>
-    </message>
-    <message>
         <source>If this machine freezes or loses its network connection, the server may keep buffering the MONITOR output.</source>
         <translation>如果本机卡死或网络中断，服务器可能会持续缓冲 MONITOR 输出。</translation>
     </message>
@@ -25458,6 +25895,34 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>The work took at least %1.</source>
         <translation>工作至少耗时 %1。</translation>
     </message>
+    <message>
+        <source>The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. Lockscope keeps client addresses and the commands for locks, but discards all values.</source>
+        <translation>追踪将运行 MONITOR，持续 %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 保留客户端地址和针对锁的命令，但丢弃所有值。</translation>
+    </message>
+    <message>
+        <source>If the trace stalls, %1 can run out of memory and evict keys, including held locks (policy: %2).</source>
+        <translation>如果追踪停滞，%1 可能耗尽内存并淘汰键，包括正被持有的锁（策略：%2）。</translation>
+    </message>
+    <message>
+        <source>%1 is near its memory limit, so the trace can make it evict keys, including held locks (policy: %2). Lockscope limits the trace to a hundredth of maxmemory.</source>
+        <translation>%1 已接近内存上限，因此追踪可能导致它淘汰键，包括正被持有的锁（策略：%2）。Lockscope 将追踪的内存用量限制为 maxmemory 的百分之一。</translation>
+    </message>
+    <message>
+        <source>A trace needs less memory if the server can end it with CLIENT KILL, which is not available (%1).</source>
+        <translation>如果服务器能用 CLIENT KILL 结束追踪，追踪所需的内存会更少，但该功能不可用（%1）。</translation>
+    </message>
+    <message>
+        <source>An automatic trace is not allowed to cause evictions.</source>
+        <translation>自动追踪不得导致键被淘汰。</translation>
+    </message>
+    <message>
+        <source>The server cannot evict enough keys to make room for a trace.</source>
+        <translation>服务器无法淘汰足够的键来为追踪腾出空间。</translation>
+    </message>
+    <message>
+        <source>The output could exceed a safe share of the memory before the server ends the trace.</source>
+        <translation>在服务器结束追踪之前，输出占用的内存可能超过安全范围。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -25687,6 +26152,14 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>The trace was stopped because the Lockscope process was being suspended. Otherwise, the server would have kept buffering MONITOR output.</source>
         <translation>Lockscope 即将挂起，追踪已停止，以免服务器持续缓冲 MONITOR 输出。</translation>
+    </message>
+    <message>
+        <source>The trace will end after about %1, because %2 has too little free memory for a longer trace.</source>
+        <translation>追踪将在约 %1 后结束，因为 %2 的空闲内存不足以支持更长的追踪。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 of %2 were traced, because %3 has too little free memory for a longer trace.</source>
+        <translation>计划的 %2 中只追踪了前 %1，因为 %3 的空闲内存不足以支持更长的追踪。</translation>
     </message>
 </context>
 <context>
@@ -26290,6 +26763,10 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>New problems: %L1. Move the pointer off the list to select them.</source>
         <translation>新问题：%L1 个。将指针移出列表后即可选择。</translation>
+    </message>
+    <message>
+        <source>New problems: %L1</source>
+        <translation>新问题：%L1</translation>
     </message>
 </context>
 </TS>

@@ -23,7 +23,7 @@ namespace lockscope {
 
 namespace {
 
-enum CommandListColumn : quint8 { CommandListTime, CommandListClient, CommandListResult, CommandListText };
+enum CommandListColumn { CommandListTime, CommandListClient, CommandListResult, CommandListText };
 
 } // namespace
 
