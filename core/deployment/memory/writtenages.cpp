@@ -33,7 +33,7 @@ bool WrittenAges::needsRead(const LockPlace& place, bool changesTtl)
     if (std::ranges::none_of(*m_stored, hasRisk))
         return false;
 
-    m_read.insert(place, {});
+    m_read.insert(place, LockRecord());
     return true;
 }
 
