@@ -56,6 +56,9 @@ QString previewFactsText(const ReleaseImpact& impact)
 {
     FactSheet sheet = factSheetOf(factSourcesOf(impact));
     sheet.waiters.reset();
+    // The sheet describes the first holder of a shared lock, and the release may concern another.
+    if (sheet.holder && sheet.holder->count > 1)
+        sheet.holder.reset();
     if (sheet.holder)
         sheet.holder->status.clear();
 

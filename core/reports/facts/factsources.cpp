@@ -265,7 +265,7 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
         return;
 
     sheet.stored->isLock = isLock;
-    if (isLock && lock.hasToken && !mayHoldApplicationData(lock))
+    if (isLock && lock.hasToken && holderCountOf(lock) <= 1 && !mayHoldApplicationData(lock))
         sheet.stored->fingerprint = tokenFingerprint(lock.token);
 }
 
