@@ -214,7 +214,7 @@ set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchl
     tst_announcements tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_strategychecks PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
 set_tests_properties(tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies
-    PROPERTIES TIMEOUT 900)
+    tst_problemalerts tst_soundlocks tst_verdictinvariants PROPERTIES TIMEOUT 900)
 
 add_dependencies(tst_install manual)
 if(LOCKSCOPE_GUI)
