@@ -12791,7 +12791,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>renewed every %1 until %2 ago, and may still be working</source>
-        <translation>此前每 %1 续期一次，%2 前停止，可能仍在工作</translation>
+        <translation>此前每 %1 续期一次，%2前停止，可能仍在工作</translation>
     </message>
     <message>
         <source>silent for at least %1, but may still be working</source>
@@ -12815,7 +12815,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>its process acquired another lock %1 ago</source>
-        <translation>其进程在 %1 前获取了另一个锁</translation>
+        <translation>其进程在 %1前获取了另一个锁</translation>
     </message>
     <message>
         <source>presumed from an earlier observation</source>
@@ -12831,11 +12831,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1 (connected %2 ago)</source>
-        <translation>%1（%2 前连接）</translation>
+        <translation>%1（%2前连接）</translation>
     </message>
     <message>
         <source>%1 (last connected %2 ago)</source>
-        <translation>%1（最近一个于 %2 前连接）</translation>
+        <translation>%1（最近一个于 %2前连接）</translation>
     </message>
     <message>
         <source>%1 acquired</source>
@@ -12891,7 +12891,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>traced until %1 ago</source>
-        <translation>追踪于 %1 前结束</translation>
+        <translation>追踪于 %1前结束</translation>
     </message>
     <message>
         <source>ended</source>
@@ -17662,7 +17662,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1 ended the trace to protect its memory, because Lockscope did not confirm within %2 that it was reading the MONITOR output.</source>
-        <translation>%1 为保护内存而结束了追踪，因为 Lockscope 未在 %2 内确认仍在读取 MONITOR 输出。</translation>
+        <translation>%1 为保护内存而结束了追踪，因为 Lockscope 未在 %2内确认仍在读取 MONITOR 输出。</translation>
     </message>
 </context>
 <context>

@@ -52,7 +52,7 @@ QList<FactSheet> readFacts(Session& session, const DiagnosisFeed& run, const Inc
     const ObservationPeriod& period = run.period();
     QList<FactSubject> subjects = factSubjectsOf(incident.diagnosis, incident.answer.get(), &period.locks());
     // The deltas that arrive during the reads are later than the report.
-    const KeyJournal journal = run.journal();
+    const KeyJournal journal = run.journal(); // NOLINT(performance-unnecessary-copy-initialization)
 
     if (!subjects.isEmpty() && run.isReachable() && !session.interrupted()) {
         const FactReader reader(session.deployment(), subjects);

@@ -246,7 +246,7 @@ QString clientsSummaryText(const QList<KeyAccess>& accesses)
     return factsWithSemicolons(texts);
 }
 
-QString clientsFactsText(const KeyActivity& activity, qint64 nowMs, bool isEachListed)
+QString clientsFactsText(const FactSheet& sheet, const KeyActivity& activity, bool isEachListed)
 {
     QStringList lines;
     if (activity.accesses.isEmpty())
@@ -258,8 +258,12 @@ QString clientsFactsText(const KeyActivity& activity, qint64 nowMs, bool isEachL
 
     if (activity.mayIncludeLockscope && !activity.accesses.isEmpty())
         lines += FactWords::tr("may include Lockscope's own reads");
-    if (Milliseconds(nowMs - activity.untilMs) > threshold::freshWaiters)
-        lines += FactWords::tr("traced until %1 ago").arg(factAge(nowMs - activity.untilMs));
+
+    // The clients of an earlier hold must not read as those of the present one. A running trace lags by less than 1 s.
+    const qint64 ageMs = sheet.takenAtMs - activity.untilMs;
+    const bool predatesHold = sheet.holder && sheet.holder->heldMs < ageMs && ageMs >= 1000;
+    if (predatesHold || Milliseconds(ageMs) > threshold::freshWaiters)
+        lines += FactWords::tr("traced until %1 ago").arg(factAge(ageMs));
     return isEachListed ? lines.join(u'\n') : factsWithSemicolons(lines);
 }
 
@@ -379,7 +383,7 @@ QString factText(const FactSheet& sheet, FactPart part)
     case FactPart::Waiters:
         return sheet.waiters ? sheet.waiters->text : QString();
     case FactPart::Clients:
-        return sheet.activity ? clientsFactsText(*sheet.activity, sheet.takenAtMs, false) : QString();
+        return sheet.activity ? clientsFactsText(sheet, *sheet.activity, false) : QString();
     case FactPart::Endings:
         return endingsText(sheet.lastHolds);
     case FactPart::Server:
@@ -400,8 +404,7 @@ QList<FactLine> factLines(const FactSheet& sheet, FactDetail detail)
             continue;
 
         const bool listsEachClient = detail == FactDetail::Full && part == FactPart::Clients && sheet.activity;
-        QString text
-            = listsEachClient ? clientsFactsText(*sheet.activity, sheet.takenAtMs, true) : factText(sheet, part);
+        QString text = listsEachClient ? clientsFactsText(sheet, *sheet.activity, true) : factText(sheet, part);
         if (text.isEmpty() && detail != FactDetail::Brief)
             text = missingFactText(sheet, part);
         if (!text.isEmpty())

@@ -253,7 +253,7 @@ std::string_view CommandText::fingerprintOf(std::string_view token)
 QByteArray CommandText::text()
 {
     QByteArray text;
-    text.reserve(qsizetype(m_text.size() + m_markedTokens.size() * sizeof(Fingerprint::digits)));
+    text.reserve(qsizetype(m_text.size()) + qsizetype(m_markedTokens.size()) * qsizetype(sizeof(Fingerprint::digits)));
     std::string_view rest = m_text;
     for (const std::string_view token : m_markedTokens) {
         const size_t mark = rest.find(shownTokenMark);

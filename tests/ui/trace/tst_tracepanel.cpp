@@ -27,6 +27,7 @@
 #include <QGuiApplication>
 #include <QJsonDocument>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QSpinBox>
 #include <QTabWidget>
 #include <QTreeWidget>
@@ -360,8 +361,14 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
     QTRY_VERIFY_WITH_TIMEOUT(
         !dialog->findChild<MessageStrip*>(QStringLiteral("traceWarning"))->isVisible(), tracePatience);
     QVERIFY(ui.select(key));
-    for (const QString& text : { allText(*ui.window.details()), ui.note() })
+
+    // The key's clients remain a fact, in a line that dates them.
+    QTRY_VERIFY_WITH_TIMEOUT(allText(*ui.window.details()).contains(u"traced until"), tracePatience);
+    static const QRegularExpression datedLine(QStringLiteral(".*traced until.*"));
+    for (QString text : { allText(*ui.window.details()), ui.note() }) {
+        text.remove(datedLine);
         QVERIFY2(!text.isEmpty() && !text.contains(holder) && !text.contains(lock.waiter.address()), qPrintable(text));
+    }
 }
 
 void TracePanelTest::resultsStateTheirOwnScopeAndTime()
