@@ -4,6 +4,7 @@
 #include "families/familyregistry.h"
 #include "families/librarysection.h"
 
+#include <algorithm>
 #include <array>
 
 namespace lockscope {
@@ -13,10 +14,39 @@ namespace {
 /// Below this, only a generic token suggests the library.
 constexpr float leastCertainLibrary = 0.7F;
 
+/// One bit for each pair of adjacent bytes. A text has all the bits of each of its parts.
+quint64 bytePairBitsOf(QByteArrayView text)
+{
+    quint64 bits = 0;
+    for (qsizetype i = 1; i < text.size(); ++i)
+        bits |= quint64(1) << ((quint8(text[i - 1]) * 31U + quint8(text[i])) % 64);
+    return bits;
+}
+
+/// A section that applies only to certain keys. The list asks for each changed lock, so the bits rule most keys out.
+struct KeyedHabits {
+    FamilySet families {};
+    const LibrarySection* section = nullptr;
+    std::vector<quint64> partBits {}; ///< for each key pattern
+
+    [[nodiscard]] bool mayName(quint64 keyBits) const
+    {
+        return std::ranges::any_of(partBits, [keyBits](quint64 bits) { return (bits & keyBits) == bits; });
+    }
+};
+
+KeyedHabits keyedHabitsOf(const LibrarySection& section, FamilySet families)
+{
+    KeyedHabits keyed { families, &section };
+    for (const LibrarySection::Key& key : section.keys)
+        keyed.partBits.push_back(bytePairBitsOf(key.part));
+    return keyed;
+}
+
 /// The sections by family. The IDs of built-in families never change.
 struct HabitTable {
     std::array<LibraryHabits, FamilySet().size()> ofFamily {};
-    std::vector<std::pair<FamilySet, const LibrarySection*>> withKeys {};
+    std::vector<KeyedHabits> withKeys {};
 
     HabitTable()
     {
@@ -37,7 +67,7 @@ struct HabitTable {
                     ofFamily[id] = section.habits;
             }
             if (!section.keys.empty())
-                withKeys.emplace_back(families.none() ? ~families : families, &section);
+                withKeys.push_back(keyedHabitsOf(section, families.none() ? ~families : families));
         }
         // This follows from the layout of the keys, which the family's code knows.
         for (const QByteArray& name : names) {
@@ -52,9 +82,13 @@ struct HabitTable {
 const LibraryHabits& habitsOf(FamilyId family, QByteArrayView key)
 {
     static const HabitTable table;
-    for (size_t i = 0; !key.isEmpty() && i < table.withKeys.size(); ++i) {
-        if (const auto& [families, section] = table.withKeys[i]; families[size_t(family)] && section->names(key))
-            return section->habits;
+    if (key.isEmpty())
+        return table.ofFamily[size_t(family)];
+
+    const quint64 keyBits = bytePairBitsOf(key);
+    for (const KeyedHabits& keyed : table.withKeys) {
+        if (keyed.families[size_t(family)] && keyed.mayName(keyBits) && keyed.section->names(key))
+            return keyed.section->habits;
     }
     return table.ofFamily[size_t(family)];
 }
