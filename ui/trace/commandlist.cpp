@@ -115,7 +115,8 @@ void CommandList::showCommands(const QList<KeyCommand>& commands)
     const HostNames& names = m_trace.flow().request().scope.names;
 
     int row = 0;
-    for (KeyCommand command : commands) {
+    for (const KeyCommand& traced : commands) {
+        KeyCommand command = traced;
         if (!names.isEmpty())
             command.client.host = names.nameOf(command.client.address);
         if (command.omittedBefore > 0)
