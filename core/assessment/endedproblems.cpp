@@ -92,8 +92,9 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
     const SteadyTime end
         = std::max(suspect.latest->surelyHeldSince() + Milliseconds(event.hold.heldMs), suspect.latest->verifiedAt);
     // A verdict that more observation has withdrawn was no problem.
+    const SteadyTime reviewed = suspect.lastWithProblem ? evidenceIn(*suspect.lastWithProblem).reviewedAt : unknownTime;
     const bool hasLostEvidence = suspect.lastWithProblem && !suspect.latest->extras->evidence
-        && end - evidenceIn(*suspect.lastWithProblem).reviewedAt <= threshold::currentEvidence;
+        && (reviewed == unknownTime || end - reviewed <= threshold::currentEvidence);
     SharedLock lock = hasLostEvidence ? suspect.lastWithProblem : suspect.latest;
     // A presumption cannot be confirmed any more, but it must not hide what the watch has seen by itself.
     if (evidenceIn(*lock).isPresumed())
