@@ -88,8 +88,7 @@ private Q_SLOTS:
     void everyQueueIsRead();
     void aNamedQueueIsReadFirst();
     void anUnreadableQueueIsABlindSpot();
-    void largePayloadsAreNotDownloaded_data();
-    void largePayloadsAreNotDownloaded();
+    void payloadsAreNotDownloaded();
     void largeReturnValuesEndTheReading();
     void anEventIsReadOnceAndRemembered();
     void aMultiLockIsReleasedWhole();
@@ -126,7 +125,8 @@ void JobRecordsTest::leaveStalledJobs()
         { "ZADD", "rq:failed:default", epochSecondsAgo(-86'400), "a0" },
         { "HSET", "rq:job:a0", "ended_at", "", "last_heartbeat", rqTimeAgo(100) },
         { "ZADD", "asynq:{low}:lease", epochSecondsAgo(30), "t1" },
-        { "HSET", "asynq:{low}:t:t1", "msg", "\x0a\x05purge\x12\x07hunter2", "state", "active" },
+        { "HSET", "asynq:{low}:t:t1", "msg", "\x0a\x05purge\x12\x07hunter2", "state", "active", "unique_key",
+            "asynq:{low}:unique:purge:d41d8cd9" },
         { "ZADD", "asynq:{mail}:retry", epochSecondsAgo(-30), "t2" },
         { "HSET", "asynq:{mail}:t:t2", "msg", "\012\004send:\031asynq: task lease expired", "state", "retry" },
         { "SET", "asynq:{default}:unique:remind:c6d19f0d", "deleted-task", "EX", "86400" },
@@ -138,7 +138,7 @@ void JobRecordsTest::stalledJobsOutlastTheirLocks()
 {
     leaveStalledJobs();
     const QStringList expected = QStringLiteral("arq:in-progress:1b6c asynq:{default}:unique:remind:c6d19f0d "
-                                                "asynq:{low}:t:t1 asynq:{mail}:t:t2 bull:audit:1:lock "
+                                                "asynq:{low}:unique:purge:d41d8cd9 bull:audit:1:lock "
                                                 "bull:video:3:lock rq:job:a0 shop:mail:7:lock")
                                      .split(u' ');
     QCOMPARE(leadWords(diagnose("--json")).join(u' '), u"job_record " + expected.join(u" job_record "));
@@ -358,30 +358,24 @@ void JobRecordsTest::anUnreadableQueueIsABlindSpot()
     QVERIFY2(queueSpot(diagnosis, true).endsWith(u"bull:audit"), diagnosis.out.constData());
 }
 
-void JobRecordsTest::largePayloadsAreNotDownloaded_data()
+void JobRecordsTest::payloadsAreNotDownloaded()
 {
-    QTest::addColumn<QByteArray>("permission");
-    QTest::newRow("with MEMORY") << QByteArray("+memory");
-    QTest::newRow("without MEMORY") << QByteArray("-memory");
-}
-
-void JobRecordsTest::largePayloadsAreNotDownloaded()
-{
-    QFETCH(QByteArray, permission);
-    const QByteArray payload(500'000, 'x');
-    leave({ { "ZADD", "asynq:{big}:lease", epochSecondsAgo(30), "t1" }, { "HSET", "asynq:{big}:t:t1", "msg", payload },
-        { "ZADD", "asynq:{big}:archived", epochSecondsAgo(30), "t2" }, { "HSET", "asynq:{big}:t:t2", "msg", payload },
-        { "ZADD", "asynq:{mail}:archived", epochSecondsAgo(30), "t3", epochSecondsAgo(20), "t4" },
-        { "HSET", "asynq:{mail}:t:t3", "msg", "\012\004send:\031asynq: task lease expired" },
-        { "HSET", "asynq:{mail}:t:t4", "msg", "\012\004send:\007timeout" },
-        { "ACL", "SETUSER", "default", permission } });
+    const QByteArray payload(3000, 'x');
+    constexpr int archivedTasks = 50;
+    leave({ { "ZADD", "asynq:{low}:lease", epochSecondsAgo(30), "t1" }, { "HSET", "asynq:{low}:t:t1", "msg", payload },
+        { "ZADD", "asynq:{low}:archived", epochSecondsAgo(7200), "t2" } });
+    for (int i = 0; i < archivedTasks; ++i) {
+        const QByteArray id = QByteArray::number(i);
+        leave({ { "ZADD", "asynq:{mail}:archived", epochSecondsAgo(30), id },
+            { "HSET", "asynq:{mail}:t:" + id, "msg", payload } });
+    }
 
     const qint64 before = bytesSent();
     const CliResult diagnosis = diagnose("--json");
-    QVERIFY(bytesSent() - before < payload.size());
-    QCOMPARE(leadWords(diagnosis).join(u' '), u"job_record asynq:{big}:t:t1 job_record asynq:{mail}:t:t3");
-    QVERIFY2(diagnosis.out.contains(R"("reason":"job_record","name":"send")"), diagnosis.out.constData());
-    QVERIFY2(queueSpot(diagnosis, false).endsWith(u"asynq:{big}"), diagnosis.out.constData());
+    QVERIFY(bytesSent() - before < archivedTasks * payload.size());
+    QCOMPARE(calls("hscan") + calls("hmget") + calls("hget"), 1); // for `unique_key`
+    QCOMPARE(leadWords(diagnosis).join(u' '), u"job_record asynq:{low}:t:t1");
+    QCOMPARE(queueSpot(diagnosis, false), u"1 job queue was read only in part: asynq:{mail}");
 }
 
 void JobRecordsTest::largeReturnValuesEndTheReading()

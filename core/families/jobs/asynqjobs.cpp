@@ -3,14 +3,12 @@
 #include "families/jobs/jobstore.h"
 
 // asynq keeps a hash for each task, and the leases of the running tasks in one sorted set for each queue.
+// A task's type, payload and latest error share the field `msg`. No command reads a part of a field, so `msg` is never
+// read.
 
 namespace lockscope {
 
 namespace {
-
-/// A task's type, payload and latest error share one field, and no command reads a part of a field. Tasks above this
-/// size are not read.
-constexpr qint64 largestReadAsynqTask = 4096;
 
 /// The queue is `asynq:{QUEUE}:`.
 QueueSign asynqQueueOf(QByteArrayView key)
@@ -20,69 +18,41 @@ QueueSign asynqQueueOf(QByteArrayView key)
     return { isOfQueue ? key.first(key.lastIndexOf(':') + 1) : QByteArrayView() };
 }
 
-/// The field `msg`. No value if it is too large, or if a reply is missing.
-std::optional<QByteArray> asynqMessageOf(JobReads& reads, const QByteArray& task)
+/// Only a unique task has its type outside `msg`, in the name of its lock: `asynq:{QUEUE}:unique:TYPE:DIGEST`.
+StalledJob unlockedAsynqTask(JobReads& reads, const QByteArray& queue, const QByteArray& id, qint64 atMs)
 {
-    const std::optional<qint64> bytes = reads.mostFieldBytes(task, "msg");
-    return bytes && *bytes <= largestReadAsynqTask ? reads.field(task, "msg") : std::nullopt;
-}
-
-StalledJob stalledAsynqTask(JobReads& reads, StalledJob::Kind kind, const QByteArray& task, qint64 atMs)
-{
-    // The type is field 1 of a protocol buffer. A longer type has more than one byte for its length.
-    const QByteArray message = asynqMessageOf(reads, task).value_or(QByteArray());
-    const bool hasType = message.size() > 2 && message.front() == '\x0a' && quint8(message.at(1)) < 0x80U;
+    const QByteArray task = queue + "t:" + id;
     const QByteArray lock = reads.field(task, "unique_key").value_or(QByteArray());
-    return { .kind = kind,
+    const QByteArray prefix = queue + "unique:";
+    const QByteArray type
+        = lock.startsWith(prefix) ? lock.left(lock.lastIndexOf(':')).mid(prefix.size()) : QByteArray();
+    return { .kind = StalledJob::Kind::Unlocked,
         .key = lock.isEmpty() ? task : lock,
-        .name = hasType ? displayText(message.mid(2, quint8(message.at(1))), JobStore::longestName) : QString(),
+        .name = displayText(type, JobStore::longestName),
         .atMs = atMs };
 }
 
-/// Within about a minute, a running server moves a task whose lease has expired to `retry` or `archived`.
-void readRecoveredAsynqTasks(
-    JobReads& reads, const QByteArray& queue, bool isArchive, const QueueRecords& previous, QueueRecords& records)
+/// Within about a minute, a running server moves a task whose lease has expired to `retry` or `archived`. Only `msg`
+/// tells such a task from one that has failed for another reason.
+bool mayHaveRecoveredAsynqTasks(JobReads& reads, const QByteArray& queue, qint64 nowMs)
 {
-    constexpr int most = JobStore::mostEndedJobs;
-    const qint64 sinceMs = reads.serverMs().value_or(0) - JobStore::recentMs;
-    const QList<JobReads::Scored> tasks
-        = isArchive ? reads.sortedSet(queue + "archived", -most, -1) : reads.sortedSet(queue + "retry", 0, most - 1);
-    // Only an archived task's score is in the past.
-    const auto endOf = [isArchive](const JobReads::Scored& task) { return isArchive ? qint64(task.score) * 1000 : 0; };
-    const auto isOld = [&](const JobReads::Scored& task) { return isArchive && endOf(task) < sinceMs; };
-    records.isPartial = records.isPartial || (tasks.size() == most && !isOld(tasks.first()));
-
-    for (const JobReads::Scored& task : tasks) {
-        const size_t id = JobStore::entryId(task);
-        if (isOld(task) || previous.cleared.contains(id)) {
-            records.cleared.insert(id, endOf(task));
-            continue;
-        }
-
-        const QByteArray key = queue + "t:" + task.member;
-        const std::optional<QByteArray> message = asynqMessageOf(reads, key);
-        const auto kind = isArchive ? StalledJob::Kind::Failed : StalledJob::Kind::Repeated;
-        if (!message)
-            records.isPartial = true;
-        else if (message->contains("asynq: task lease expired"))
-            records.stalled += stalledAsynqTask(reads, kind, key, endOf(task));
-        else
-            records.cleared.insert(id, endOf(task));
-    }
+    const QList<JobReads::Scored> retried = reads.sortedSet(queue + "retry", 0, 0);
+    const QList<JobReads::Scored> archived = reads.sortedSet(queue + "archived", -1, -1);
+    return !retried.isEmpty()
+        || (!archived.isEmpty() && qint64(archived.first().score) * 1000 >= nowMs - JobStore::recentMs);
 }
 
-QueueRecords readAsynqQueue(JobReads& reads, const QByteArray& queue, const QueueRecords& previous)
+QueueRecords readAsynqQueue(JobReads& reads, const QByteArray& queue, const QueueRecords&)
 {
     QueueRecords records;
     const qint64 nowMs = reads.serverMs().value_or(0);
     for (const QList<JobReads::Scored> leases = reads.sortedSet(queue + "lease", 0, JobStore::mostJobsOfList - 1);
          const auto& lease : leases) {
         if (const qint64 endMs = qint64(lease.score) * 1000; endMs < nowMs)
-            records.stalled += stalledAsynqTask(reads, StalledJob::Kind::Unlocked, queue + "t:" + lease.member, endMs);
+            records.stalled += unlockedAsynqTask(reads, queue, lease.member, endMs);
     }
 
-    for (const bool isArchive : { true, false })
-        readRecoveredAsynqTasks(reads, queue, isArchive, previous, records);
+    records.isPartial = mayHaveRecoveredAsynqTasks(reads, queue, nowMs);
     return records;
 }
 

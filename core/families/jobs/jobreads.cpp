@@ -11,7 +11,7 @@ namespace lockscope {
 namespace {
 
 /// Readers have a fallback for these commands, which the permissions of older setups do not include.
-constexpr QByteArrayView optionalJobCommands[] = { "XREVRANGE", "MEMORY USAGE" };
+constexpr QByteArrayView optionalJobCommands[] = { "XREVRANGE" };
 constexpr qsizetype longestStreamValue = 256;
 
 qint64 bytesOfJobReply(const ReplyView& reply)
@@ -194,14 +194,6 @@ std::optional<QByteArray> JobReads::field(const QByteArray& key, const QByteArra
 {
     const std::optional<Fields> found = fields(key, { name }, name);
     return found ? std::optional(found->value(name)) : std::nullopt;
-}
-
-std::optional<qint64> JobReads::mostFieldBytes(const QByteArray& key, const QByteArray& name)
-{
-    const std::optional<QByteArrayList> reply = m_refused.contains("MEMORY USAGE")
-        ? ask({ "HSTRLEN", key, name })
-        : ask({ "MEMORY", "USAGE", key, "SAMPLES", "16" });
-    return reply ? std::optional(reply->value(0).toLongLong()) : std::nullopt;
 }
 
 std::optional<QByteArrayList> JobReads::setPage(const QByteArray& key, const QByteArray& cursor)

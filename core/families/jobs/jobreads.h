@@ -42,8 +42,6 @@ public:
         const QByteArray& key, const QByteArrayList& names, const QByteArray& glob);
     /// Empty if the field does not exist. `name` has no wildcards.
     [[nodiscard]] std::optional<QByteArray> field(const QByteArray& key, const QByteArray& name);
-    /// An upper bound for the length of the field's value, which is not transferred.
-    [[nodiscard]] std::optional<qint64> mostFieldBytes(const QByteArray& key, const QByteArray& name);
     /// LRANGE; empty if the key is no list. `isRepeated` reads the list a second time.
     [[nodiscard]] std::optional<QByteArrayList> list(
         const QByteArray& key, int first, int last, bool isRepeated = false);
