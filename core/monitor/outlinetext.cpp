@@ -94,11 +94,12 @@ QString findingRowExplanation(const OutlineRow& row, const ProblemReport& report
     return joinedOutlineParts(lines, u"\n");
 }
 
-QString findingRowDetails(const OutlineRow& row, const ProblemReport& report, bool namesClients)
+QString findingRowDetails(
+    const OutlineRow& row, const ProblemReport& report, bool namesClients, const CommandTarget& target)
 {
     QStringList parts = findingRowExplanation(row, report, namesClients).split(u'\n');
     if (row.problem && namesClients) {
-        for (const QList<NextStep> steps = nextSteps(*row.problem, {}, 1); const NextStep& step : steps)
+        for (const QList<NextStep> steps = nextSteps(*row.problem, target, 1); const NextStep& step : steps)
             parts += step.declaration.isEmpty() ? step.text : QString();
     }
     return joinedOutlineParts(parts, u"\n\n");

@@ -21,7 +21,8 @@ struct FindingRowText {
 /// The same with all evidence, in several lines.
 [[nodiscard]] QString findingRowExplanation(const OutlineRow& row, const ProblemReport& report, bool namesClients);
 /// The explanation followed by the advice, in paragraphs.
-[[nodiscard]] QString findingRowDetails(const OutlineRow& row, const ProblemReport& report, bool namesClients);
+[[nodiscard]] QString findingRowDetails(
+    const OutlineRow& row, const ProblemReport& report, bool namesClients, const CommandTarget& target);
 /// The next steps as a shell script, with their warnings as comments. `mostReleased` is the safety limit.
 [[nodiscard]] QString suggestedCommandsText(const Problem& problem, const CommandTarget& target, int mostReleased);
 

@@ -11,6 +11,7 @@
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "common/style/icons.h"
+#include "common/traceadvice.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
@@ -137,8 +138,9 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     copy->setPopupMode(QToolButton::InstantPopup);
     copy->setMenu(actions.copyMenu);
     addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
+    m_summary->setSheet(m_sheet);
     addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
-        { top, m_key, m_database, buildToken(actions), m_summary, m_sheet,
+        { top, m_key, m_database, buildToken(actions), m_summary,
             makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more, buildRest(actions),
             boxStretch() });
     auto* area = new QScrollArea;
@@ -152,10 +154,9 @@ QWidget* LockDetailsPanel::buildRest(const Actions& actions)
     QWidget* rest = m_rest = new QWidget;
     m_more->setObjectName(QStringLiteral("moreDetails"));
     setUpFold(m_more, tr("More details"), rest);
-    // The summary already has the waiters, and the most important facts about the holder.
+    // The summary already has the sheet's lines about the holder and the waiters.
     const auto showSheet = [this](bool isOpen) {
-        m_sheet->setDetail(isOpen ? FactDetail::Usual : FactDetail::Brief,
-            isOpen ? QList { FactPart::Waiters } : QList { FactPart::Holder, FactPart::Waiters });
+        m_sheet->setDetail(isOpen ? FactDetail::Usual : FactDetail::Brief, { FactPart::Holder, FactPart::Waiters });
     };
     connect(m_more, &QToolButton::toggled, this, showSheet);
     showSheet(m_more->isChecked());
@@ -331,8 +332,9 @@ void LockDetailsPanel::refresh()
     if (m_gone)
         m_summary->showGone(goneText());
     else
-        m_summary->show(
-            lock, now, m_isRecorded ? QString() : usualHoldText(lock, m_session.trace().problems().diagnosis()));
+        m_summary->show(lock, now,
+            m_isRecorded ? QString() : usualHoldText(lock, m_session.trace().problems().diagnosis()),
+            adviceTarget(m_session.trace()));
     setLiveText(m_reason, reasonText(now));
     m_key->setBytes(lock.key);
     const WatchStatus& status = m_session.shownStatus();

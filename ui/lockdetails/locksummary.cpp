@@ -6,11 +6,14 @@
 #include "assessment/problemtext.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
+#include "common/presentation.h"
 #include "common/widgets/boxlayouts.h"
-#include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
+#include "reports/facts/factsources.h"
+#include "reports/facts/facttext.h"
 #include "table/lockorder.h"
 
+#include <QDateTime>
 #include <QGridLayout>
 #include <QLabel>
 
@@ -26,7 +29,7 @@ void showSummaryRow(QWidget* value, bool isShown)
     value->setVisible(isShown);
 }
 
-QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
+QString problemAdvice(const SharedLock& lock, const Assessment& verdict, const CommandTarget& target)
 {
     Problem problem;
     problem.kind = *verdict.problem;
@@ -39,15 +42,32 @@ QString problemAdvice(const SharedLock& lock, const Assessment& verdict)
         problem.finding = *verdict.finding;
     QStringList steps;
     // A step's warning is about its command, which is not shown here.
-    for (const QList<NextStep> all = nextSteps(problem, {}, 1); const NextStep& step : all)
+    for (const QList<NextStep> all = nextSteps(problem, target, 1); const NextStep& step : all)
         steps += step.declaration.isEmpty() ? step.text.chopped(step.warning.size()).trimmed() : QString();
     steps.removeAll(QString());
     return steps.join(u' ');
 }
 
+/// `lock` may be recorded or anonymous, so the sheet has no other source.
+FactSheet summarySheetOf(const LockRecord& lock, SteadyTime now)
+{
+    const EvidenceMoment moment { now, QDateTime::currentMSecsSinceEpoch() };
+    FactSheet sheet = factSheetOf({ .key = lock.key, .database = lock.database, .now = moment, .lock = &lock });
+    if (!sheet.holder)
+        return sheet;
+
+    // The age has a row of its own, and a recording has the holder's name but not its token.
+    sheet.holder->heldMs = 0;
+    if (Presentation::isOn())
+        sheet.holder->name = Presentation::word();
+    else if (!lock.extras->owner.isEmpty())
+        sheet.holder->name = lock.extras->owner;
+    return sheet;
+}
+
 } // namespace
 
-QString lockAdvice(const SharedLock& lock, SteadyTime now)
+QString lockAdvice(const SharedLock& lock, SteadyTime now, const CommandTarget& target)
 {
     if (isPossible(lock))
         return LockSummary::tr("This key might not be a lock.");
@@ -57,14 +77,17 @@ QString lockAdvice(const SharedLock& lock, SteadyTime now)
         return LockSummary::tr("Too few masters report this holder, so the lock is not held.");
     const Assessment verdict = assess(lock, now);
     if (verdict.problem)
-        return problemAdvice(lock, verdict);
+        return problemAdvice(lock, verdict, target);
     if (verdict.holdsData)
         return dataCollisionFix();
+    if (isProbablyStuck(lock) && target.isTraceRefused)
+        return LockSummary::tr(
+            "This lock may be stuck. Check whether the holder is still running before you force-release the lock.");
     if (isProbablyStuck(lock))
         return LockSummary::tr(
             "This lock may be stuck. Press F6 to trace the holder before you force-release the lock.");
     const bool isTraced = lock->extras->evidence && lock->extras->evidence->isTraced();
-    if (!isTraced && (verdict.liveness != Liveness::Alive || verdict.isContended))
+    if (!isTraced && !target.isTraceRefused && (verdict.liveness != Liveness::Alive || verdict.isContended))
         return LockSummary::tr("Press F6 to see whether the holder is active and who is waiting.");
     return {};
 }
@@ -73,41 +96,52 @@ LockSummary::LockSummary(QWidget* parent)
     : QWidget(parent)
     , m_problem(textLabel({}, this))
     , m_rows(new QWidget(this))
-    , m_holder(new ElidedLabel(m_rows))
     , m_advice(textLabel({}, this))
 {
-    QFont font = m_holder->font();
+    QFont font = m_problem->font();
     font.setWeight(QFont::DemiBold);
-    m_holder->setFont(font);
     m_problem->setFont(font);
     m_problem->setObjectName(QStringLiteral("problem"));
     m_advice->setObjectName(QStringLiteral("advice"));
     m_advice->setAccessibleName(tr("Action"));
+    m_problem->setContentsMargins(0, 0, 0, 4);
+    m_advice->setContentsMargins(0, 4, 0, 0);
     auto* grid = new QGridLayout(m_rows);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(12);
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
-    const auto addRow = [this, grid](int row, const QString& title, QWidget* value) {
-        QLabel* label = mutedLabel(title, m_rows);
-        grid->addWidget(label, row, 0, Qt::AlignTop);
-        grid->addWidget(value, row, 1);
-    };
-    addRow(0, tr("Holder"), m_holder);
-    const std::array<QString, rowCount> titles { tr("Held for"), tr("Usual hold"), tr("Remaining"), tr("Waiters"),
-        tr("Signs of life") };
-    constexpr std::array<const char*, rowCount> names { "heldFor", "usualHold", "remaining", "waiters", "signsOfLife" };
+
+    const std::array<QString, rowCount> titles { factLabel(FactPart::Holder), factLabel(FactPart::Waiters),
+        tr("Held for"), tr("Usual hold"), tr("Remaining") };
+    constexpr std::array<const char*, rowCount> names { "holder", "waiters", "heldFor", "usualHold", "remaining" };
     for (size_t row = 0; row < rowCount; ++row) {
         m_values[row] = textLabel({}, m_rows);
         m_values[row]->setObjectName(QString::fromLatin1(names[row]));
         m_values[row]->setAccessibleName(titles[row]);
         m_values[row]->setAlignment(Qt::AlignLeading | Qt::AlignTop);
-        addRow(int(row) + 1, titles[row], m_values[row]);
+        grid->addWidget(mutedLabel(titles[row], m_rows), int(row), 0, Qt::AlignTop);
+        grid->addWidget(m_values[row], int(row), 1);
     }
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 4, 0, 4 }, 8), { m_problem, m_rows, m_advice });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 4, 0, 4 }, 4), { m_problem, m_rows, m_advice });
 }
 
-void LockSummary::show(const LockRecord& lock, SteadyTime now, const QString& usualHold)
+void LockSummary::setSheet(QWidget* sheet)
+{
+    // The rows and the sheet read as one table.
+    const std::array grids { static_cast<QGridLayout*>(m_rows->layout()), static_cast<QGridLayout*>(sheet->layout()) };
+    int titleWidth = 0;
+    for (const QGridLayout* grid : grids) {
+        for (int row = 0; row < grid->rowCount(); ++row)
+            titleWidth = std::max(titleWidth, grid->itemAtPosition(row, 0)->widget()->sizeHint().width());
+    }
+    for (QGridLayout* grid : grids)
+        grid->setColumnMinimumWidth(0, titleWidth);
+
+    static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_advice), sheet);
+}
+
+void LockSummary::show(const LockRecord& lock, SteadyTime now, const QString& usualHold, const CommandTarget& target)
 {
     const Assessment verdict = assess(lock, now);
     setLiveText(m_problem,
@@ -116,19 +150,19 @@ void LockSummary::show(const LockRecord& lock, SteadyTime now, const QString& us
                         : QString());
     m_problem->setVisible(verdict.problem.has_value());
     m_rows->show();
-    // A traced holder begins with its name.
-    const bool isTraced = lock.extras->evidence && !lock.extras->evidence->holders.isEmpty();
-    m_holder->setElideMode(isTraced ? Qt::ElideRight : Qt::ElideMiddle);
-    m_holder->setText(lock.extras->owner.isEmpty() ? tr("Cannot identify the holder") : lock.extras->owner);
-    showSummaryRow(m_holder, !lock.extras->owner.isEmpty() || !lock.hasToken);
+
+    const FactSheet sheet = summarySheetOf(lock, now);
+    const QString holder = sheet.holder ? factText(sheet, FactPart::Holder) : lock.extras->owner;
+    setLiveText(m_values[Holder], holder);
+    showSummaryRow(m_values[Holder], !holder.isEmpty());
+    setLiveText(m_values[Waiters], sheet.waiters ? factText(sheet, FactPart::Waiters) : tr("unknown"));
+
     setLiveText(m_values[Usual], usualHold);
     showSummaryRow(m_values[Usual], !usualHold.isEmpty());
     setLiveText(m_values[Held], heldText(lock, now));
     setLiveText(m_values[Remaining], lock.hasDeadline() ? remainingText(lock, now) : tr("no TTL"));
-    const QString waiters = lock.state == LockState::Stale ? QString() : waitersText(lock, verdict, now);
-    setLiveText(m_values[Waiters], waiters.isEmpty() ? tr("unknown") : waiters);
-    setLiveText(m_values[Life], livenessText(lock, verdict, now));
-    const QString advice = lockAdvice(lock, now);
+
+    const QString advice = lockAdvice(lock, now, target);
     setLiveText(m_advice, advice);
     m_advice->setHidden(advice.isEmpty());
 }

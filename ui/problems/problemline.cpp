@@ -113,9 +113,9 @@ QString ProblemLine::explanation() const
     return QString(text + u'\n' + withQuietSince({}, row, group())).trimmed();
 }
 
-QString ProblemLine::details() const
+QString ProblemLine::details(const CommandTarget& target) const
 {
-    return isFold() ? QString() : findingRowDetails(row, m_report, !Presentation::isOn());
+    return isFold() ? QString() : findingRowDetails(row, m_report, !Presentation::isOn(), target);
 }
 
 LockSubject ProblemLine::subject() const

@@ -32,7 +32,7 @@ public:
     [[nodiscard]] bool isFold() const { return !row.problem && !row.lead; }
     [[nodiscard]] const GroupTrend* group() const { return row.groupIn(m_trends); }
     [[nodiscard]] FindingRowText findingText() const;
-    [[nodiscard]] QString details() const; ///< the evidence and the advice, in paragraphs
+    [[nodiscard]] QString details(const CommandTarget& target) const; ///< the evidence and the advice, in paragraphs
     [[nodiscard]] LockSubject subject() const;
     /// The main action comes first. `rect` is that of the line.
     [[nodiscard]] QList<Button> buttons(const QRect& rect) const;

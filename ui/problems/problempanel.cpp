@@ -5,6 +5,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/traceadvice.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/taborder.h"
@@ -110,7 +111,8 @@ void ProblemPanel::showSummary()
             limits += spot.message;
     }
     const ProblemTally& tally = trace.tally();
-    const bool canTrace = trace.refusal().isEmpty() && trace.flow().step() == TraceFlow::Step::Idle;
+    const bool canTrace
+        = trace.refusal().isEmpty() && !isTraceRefused(trace) && trace.flow().step() == TraceFlow::Step::Idle;
     m_export->setVisible(tally.problems + tally.all.past() > 0 && !isTracing);
     AnswerSetting setting { limits.value(0), !m_totals->isHidden(), canTrace };
     // The tooltip has the limits, so a sentence that would be cut off leaves them out.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/currenthold.h"
 
+#include "assessment/assessmenttext.h"
 #include "base/async/workerpool.h"
 #include "base/text/bytetext.h"
 #include "common/factsheetview.h"
@@ -89,13 +90,13 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, QW
     m_actions->setOffersHistory(false);
 
     auto* values = flushLayout<QHBoxLayout>(m_values, 6);
-    const auto addValue = [this, values](const QString& title, QWidget* value, int stretch) {
-        addParts(values, { mutedLabel(title, m_values), { value, stretch } });
+    const auto addValue = [this, values](const QString& title, QWidget* value) {
+        addParts(values, { mutedLabel(title, m_values), value });
         values->addSpacing(12);
     };
-    addValue(tr("Token"), m_token, 0);
-    addValue(tr("TTL"), m_ttl, 0);
-    addValue(tr("Holder"), m_holder, 1);
+    addValue(tr("Token"), m_token);
+    addValue(tr("TTL"), m_ttl);
+    addParts(values, { { m_holder, 1 } });
     auto* texts = addParts(new QVBoxLayout, { m_values, m_note });
     auto* top = addParts(new QHBoxLayout, { { texts, 1 }, m_actions });
     addParts(flushLayout<QVBoxLayout>(this, 4), { top, m_facts });
@@ -212,7 +213,10 @@ void CurrentHold::showValues(const LockRecord& hold)
     const auto holders = qint64(holderCountOf(hold));
     m_token->setText(holders > 1 ? tr("%1 and %2 more").arg(token, locale().toString(holders - 1)) : token);
     setLiveText(m_ttl, remainingText(hold, m_session.clock().now()));
-    m_holder->setText(hold.extras->owner.isEmpty() ? tr("unknown") : hold.extras->owner);
+
+    // The sheet names the holder, but not its job.
+    const bool addsToSheet = !hold.extras->owner.isEmpty() && hold.extras->owner != holderName(hold);
+    m_holder->setText(addsToSheet ? hold.extras->owner : QString());
 }
 
 QString CurrentHold::noteText(const LockRecord* shown) const

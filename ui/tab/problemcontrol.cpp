@@ -7,6 +7,7 @@
 #include "common/factsheetview.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/traceadvice.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "connections/choicetarget.h"
@@ -61,7 +62,7 @@ IncidentExport exportOfPresent(const WindowContext& context, const ConnectionCho
 {
     const Deployment* deployment = context.session.deployment();
     Incident incident { context.session.trace().problems().diagnosis(), deployment ? deployment->title() : QString(),
-        commandTarget(choice), SafetySettings::read().maximumLocksPerAct };
+        adviceTarget(context.session.trace(), commandTarget(choice)), SafetySettings::read().maximumLocksPerAct };
     const FactSources sources = presentFactSources(context.session.trace());
     incident.facts = factSheetsOf(
         factSubjectsOf(incident.diagnosis, nullptr, nullptr), incident.diagnosis, sources.trace, sources.journal);

@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/traceadvice.h"
 #include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -93,6 +94,8 @@ QString CommandList::statusText(const std::optional<KeyActivity>& activity) cons
         return tr("The running trace has not shown any commands for this key.");
     if (!activity && !m_trace.refusal().isEmpty())
         return m_trace.refusal();
+    if (!activity && isTraceRefused(m_trace))
+        return tr("The commands are unknown, because the trace was refused.") + stop;
     if (!activity)
         return tr("Run a trace to see the commands that clients send for this key.") + stop;
 

@@ -101,7 +101,7 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
     update();
 }
 
-void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now)
+void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target)
 {
     const Urgency urgency = urgencyOf(problem);
     m_tone = urgencyTone(urgency);
@@ -112,7 +112,7 @@ void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now)
     setField(m_keys, problemSubject(problem));
     setField(m_culprits, {});
     setField(m_victims, {});
-    setField(m_fix, nextSteps(problem, {}, 1).value(0).text);
+    setField(m_fix, nextSteps(problem, target, 1).value(0).text);
     LockSubject subject;
     for (const QByteArray& key : problem.keys)
         subject.locks.append({ key, problem.database });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "common/style/theme.h"
+#include "connections/suggestedcommand.h"
 #include "locks/evidence/tracereport.h"
 
 #include <QWidget>
@@ -24,7 +25,7 @@ public:
     explicit TraceFindingCard(QWidget* parent);
     void showFinding(const TraceFinding& finding, const TraceReport& report);
     /// For a problem without a finding or a hold. `now` is the time of its report.
-    void showProblem(const Problem& problem, SteadyTime now);
+    void showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

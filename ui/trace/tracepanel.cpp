@@ -8,6 +8,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/traceadvice.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -318,7 +319,7 @@ void TracePanel::showFindings(const TraceReport& report)
         if (findings.at(i).finding)
             m_cards.at(i)->showFinding(*findings.at(i).finding, report);
         else
-            m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt);
+            m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt, adviceTarget(m_trace));
     }
     m_moreFindings->setText(
         tr("Findings not shown: %1. Save the report to see all findings.").arg(findings.size() - count));

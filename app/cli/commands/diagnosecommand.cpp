@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/tracerefusal.h"
 #include "assessment/observation.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
@@ -195,11 +196,11 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
         run.period().take(*report);
     if (session.interrupted() || (report && report->stop == TraceStop::None))
         return true;
-    m_isTraceRefused = !report || report->stop == TraceStop::MonitorRefused || report->stop == TraceStop::CheckRefused;
+    m_isTraceRefused = report ? isTraceRefused(&*report) : isTraceRefused(nullptr, report.error());
     const QString reason = report       ? report->stopDetail
         : isUnsafeTrace(report.error()) ? Cli::tr("%1 Use --force to accept the risk.").arg(report.error().detail)
                                         : errorMessage(report.error());
-    m_traceRefusal = m_isTraceRefused ? reason : QString();
+    m_traceRefusal = m_isTraceRefused || !report ? reason : QString();
     session.note(Cli::tr("the diagnosis continues without MONITOR: %1").arg(reason));
     return false;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/lockchronicle.h"
 
+#include "assessment/advice/tracerefusal.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
@@ -419,7 +420,9 @@ bool ChronicleWriter::tellMistake()
     }
     m_result.sentence
         = ChronicleText::tr("%1: %2.").arg(problemTitle(m_problem->kind, m_result.urgency), problemSummary(*m_problem));
-    const NextStep step = nextSteps(*m_problem, {}, 1).value(0);
+    CommandTarget target;
+    target.isTraceRefused = isTraceRefused(m_sources.trace);
+    const NextStep step = nextSteps(*m_problem, target, 1).value(0);
     m_result.fix = step.text.chopped(step.warning.size()).trimmed(); // the warning is about a command
     return true;
 }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/locksummary.h"
 
-#include "assessment/assessmenttext.h"
+#include "assessment/assessment.h"
 #include "common/locktext.h"
+#include "families/familyregistry.h"
 #include "locktable/lockcolumns.h"
+#include "reports/facts/factsources.h"
+#include "reports/facts/facttext.h"
 #include "ui/onscreen.h"
 
 #include <QLabel>
@@ -36,6 +39,7 @@ LockRecord LockSummaryTest::lock() const
     LockRecord record;
     record.key = "lock:a";
     record.token = "worker-7";
+    record.family = FamilyRegistry::instance().byName("plain");
     record.confidence = 1;
     record.lease = 30s;
     record.deadline = m_now + 1s; // short is no fault
@@ -66,8 +70,11 @@ void LockSummaryTest::showsTheVerdictOfTheCore()
     LockSummary summary;
     for (const LockRecord& record : { lock(), renewed(0), late, renewed(2) }) {
         summary.show(record, m_now);
-        QCOMPARE(summary.findChild<QLabel*>(QStringLiteral("signsOfLife"))->text(),
-            livenessText(record, assess(record, m_now), m_now));
+        FactSheet sheet = factSheetOf({ .key = record.key, .now = { m_now, 1 }, .lock = &record });
+        QVERIFY(sheet.holder);
+        sheet.holder->heldMs = 0; // it has its own row
+        QCOMPARE(summary.findChild<QLabel*>(QStringLiteral("holder"))->text(), factText(sheet, FactPart::Holder));
+        QVERIFY(!visibleText(summary).contains(u"Signs of life"));
     }
 }
 
@@ -144,12 +151,13 @@ void LockSummaryTest::showsTheHolderAndTheUsualHold()
 {
     LockSummary summary;
     summary.show(lock(), m_now, QStringLiteral("304 ms"));
-    QVERIFY2(!visibleText(summary).contains(u"Holder"), qPrintable(visibleText(summary)));
+    QVERIFY2(summary.findChild<QLabel*>(QStringLiteral("holder"))->text().startsWith(u"unknown"),
+        qPrintable(visibleText(summary)));
     QVERIFY(visibleText(summary).contains(u"Usual hold") && visibleText(summary).contains(u"304 ms"));
     LockRecord named = lock();
     named.extras.set(&LockExtras::owner, QStringLiteral("billing-1"));
     summary.show(named, m_now);
-    QVERIFY(visibleText(summary).contains(u"Holder"));
+    QVERIFY(visibleText(summary).contains(u"billing-1"));
     QVERIFY(!visibleText(summary).contains(u"Usual hold"));
 }
 

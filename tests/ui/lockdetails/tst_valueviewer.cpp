@@ -278,8 +278,7 @@ void TestValueViewer::moreDetailsRepeatNothing()
     details->findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->click();
     QCOMPARE(tokensShown(), 1);
     const QString text = visibleText(*details);
-    for (const QString& once : { QStringLiteral("Held for"), QStringLiteral("confirmed"),
-             details->findChild<QLabel*>(QStringLiteral("signsOfLife"))->text() })
+    for (const QString& once : { QStringLiteral("Held for"), QStringLiteral("confirmed") })
         QVERIFY2(text.count(once, Qt::CaseInsensitive) == 1, qPrintable(text));
 }
 

@@ -5,6 +5,7 @@
 #include "common/sessiontrace.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasedialog.h"
+#include "problems/problempanel.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "ui/listrows.h"
@@ -25,6 +26,7 @@ private Q_SLOTS:
     void everyScreenHasTheLineThatTheCliPrints();
     void thePageOfAFreeLockSaysHowItsHoldEnded();
     void aTraceAddsTheClients();
+    void aRefusedTraceIsNotAdvisedAgain();
 
 private:
     static constexpr int patience = 30'000;
@@ -145,12 +147,52 @@ void WindowFactsTest::aTraceAddsTheClients()
     QTRY_VERIFY2_WITH_TIMEOUT(shownFacts().contains(u"export-1") && shownFacts().contains(lock.waiter.address())
             && shownFacts().contains(u"SET refused"),
         qPrintable(shownFacts()), patience);
+    QCOMPARE(visibleText(*m_window->visible("currentHold")).count(u"Holder"), 1);
     keepPictures(u"facts-page"_s);
 
     Presentation::instance().setOn(true);
     QVERIFY2(
         !shownFacts().contains(u"export-1") && !shownFacts().contains(u"127.0.0.1") && !shownFacts().contains(u'#'),
         qPrintable(shownFacts()));
+}
+
+void WindowFactsTest::aRefusedTraceIsNotAdvisedAgain()
+{
+    // A subscriber waits for a Redisson lock that nobody has accessed for two hours.
+    BlockingClient& client = m_server->client;
+    client.run({ "HSET", key, "3f2b8c1e-5d4a-4e6f-9a7b-1c2d3e4f5a6b:1", "1" });
+    client.run({ "RESTORE", key, "0", client.run({ "DUMP", key }).text, "REPLACE", "IDLETIME", "7200" });
+    client.run({ "ACL", "SETUSER", "default", "-monitor" });
+    TracedApplication waiter(m_server->server->port());
+    waiter.run({ "SUBSCRIBE", "redisson_lock__channel:{lock:export}" });
+
+    m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && problemsOf(*m_tab)->isVisible(), patience);
+    clickLine(problemRowOf(*m_tab, key));
+    const auto advice = [this] {
+        QString text = visibleText(*m_tab->details());
+        for (const QList<QWidget*> parts = m_tab->findChild<ProblemPanel*>()->findChildren<QWidget*>();
+             const QWidget* part : parts)
+            text += part->isVisible() ? part->property("text").toString() + part->accessibleName() : QString();
+        return text;
+    };
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        advice().contains(u"Trace the lock") && advice().contains(u"Click Diagnose"), qPrintable(advice()), patience);
+
+    TraceFlow& flow = m_tab->findChild<SessionTrace*>()->flow();
+    flow.prepare(QByteArray(key), { 0 });
+    QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::AwaitingConsent, patience);
+    flow.start(true);
+    QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::Idle, patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        !advice().contains(u"Trace the lock") && !advice().contains(u"Click Diagnose"), qPrintable(advice()), patience);
+    QVERIFY2(advice().contains(u"Check whether the holder is still running"), qPrintable(advice()));
+
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        visibleText(*m_tab).contains(u"Check whether the holder is still running") && m_window->visible("currentHold"),
+        qPrintable(visibleText(*m_tab)), patience);
+    QVERIFY2(!visibleText(*m_tab).contains(u"Trace the lock"), qPrintable(visibleText(*m_tab)));
 }
 
 QTEST_MAIN(WindowFactsTest)

@@ -286,7 +286,7 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     select(ProblemKind::Blocking);
     QCOMPARE(m_tab->details()->lock()->key, "lock:billing:run");
     QVERIFY(m_fixture->visible<QLabel>("problem")->text().startsWith(u"Blocking: 5 clients waiting"));
-    QVERIFY(m_fixture->visible<QLabel>("signsOfLife")->text().contains(u"is alive"));
+    QVERIFY(m_fixture->visible<QLabel>("holder")->text().contains(u"is alive"));
     QTRY_COMPARE(m_tab->view()->selectedLocks().size(), 1);
     keepPicture(*m_fixture->shell, u"problems-diagnosed"_s);
 }

@@ -5,6 +5,7 @@
 #include "common/factsheetview.h"
 #include "common/presentation.h"
 #include "common/session.h"
+#include "common/traceadvice.h"
 #include "connections/choicetarget.h"
 #include "connections/connector.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -112,7 +113,7 @@ void RowControl::refreshDetails()
 
     QString text;
     if (const ProblemLine* line = m_parts.problems.selectedLine())
-        text = line->details();
+        text = line->details(adviceTarget(m_context.session.trace()));
     else if (const ListSection* section = currentGroup())
         text = model->groupRows().details(*section);
     else if (extra && extra->kind == ExtraRow::Kind::Match)
@@ -185,8 +186,9 @@ void RowControl::addFindingActions(const ProblemLine& line)
 
     if (problem && !Presentation::isOn()) { // commands name the server
         m_menu->addAction(tr("Copy suggested commands"), this, [this, problem] {
-            copyText(suggestedCommandsText(
-                *problem, commandTarget(m_parts.connector.choice()), SafetySettings::read().maximumLocksPerAct));
+            const CommandTarget target
+                = adviceTarget(m_context.session.trace(), commandTarget(m_parts.connector.choice()));
+            copyText(suggestedCommandsText(*problem, target, SafetySettings::read().maximumLocksPerAct));
         });
     }
     m_menu->addAction(m_context.registry.action(ActionId::ExportIncident));
