@@ -51,7 +51,7 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
 {
     const LockDoubts* doubts = record.extras->doubts.get();
     if (record.state == LockState::Stale)
-        return AssessmentText::tr("Unknown: this lock's state could not be confirmed with the server.");
+        return AssessmentText::tr("The holder's status is unknown: the server has not confirmed this lock.");
     if (verdict.isLastSignEstimated) {
         return AssessmentText::tr("The holder's status is unknown: the lock was renewed within the last %1.")
             .arg(evidenceAgeText(verdict.quietFor));

@@ -458,12 +458,11 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
             const qint64 leftMs = std::chrono::duration_cast<Milliseconds>(lock->deadline - now).count();
             hold.expiry = rfc3339(QDateTime::fromMSecsSinceEpoch(wallMs + leftMs)).toLatin1();
         } else if (scope == TokenScope::Random && release.warning.isEmpty()) {
-            release.warning = StepText::tr("If the application reuses its token, the command cannot distinguish the "
-                                           "next hold from this one, so run it only once and without delay.");
+            release.warning
+                = StepText::tr("The next hold may reuse this token, so run the command only once and without delay.");
         } else if (!identifiesHold(scope)) {
-            release.warning = StepText::tr("The next holder may write the same token, and the command cannot "
-                                           "distinguish its lock from this one. Check the holder right before you "
-                                           "run the command, and run it only once.");
+            release.warning = StepText::tr("The next holder may write the same token, so check the holder right before "
+                                           "you run the command, and run it only once.");
         }
         holds.append(hold);
     }

@@ -346,7 +346,8 @@ TraceReport TraceRun::report(bool isFinal)
     report.coverage.merge(m_coverage);
     for (const Node& node : m_nodes) {
         missing += node.tracer->missingPermissions();
-        if (!node.tracer->deadlineNote().isEmpty())
+        // The connection of the deadline is lost together with all others.
+        if (!node.tracer->deadlineNote().isEmpty() && m_stop != TraceStop::ConnectionLost)
             report.notes += node.tracer->deadlineNote();
         report.servers += node.tracer->identity();
         report.coverage.merge(node.tracer->coverage());

@@ -296,6 +296,18 @@ IncidentFindings incidentFindings(const Incident& incident, bool isFull)
     return findings;
 }
 
+QString groupCountsLine(const ProblemReport& diagnosis, bool isFull)
+{
+    ResultCounts counts = countResults(diagnosis);
+    // Without a current problem, the first sentence of the report has this count.
+    if (!isFull && diagnosis.counts().current == 0)
+        counts.unverified = 0;
+
+    const QString text = resultCountsText(counts);
+    const bool isOutdated = !text.isEmpty() && diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode);
+    return isOutdated ? IncidentText::tr("%1 The present state of these groups is unknown.").arg(text) : text;
+}
+
 QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 {
     QStringList lines;
@@ -304,7 +316,7 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
         lines += QStringLiteral("%1  %2   %3")
                      .arg(problemKindTitle(problem.kind), problemSubject(problem), problemSummary(problem));
     }
-    if (const QString counts = resultCountsText(countResults(diagnosis)); !counts.isEmpty())
+    if (const QString counts = groupCountsLine(diagnosis, isFull); !counts.isEmpty())
         lines += counts;
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty()) {
         lines
@@ -318,6 +330,16 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
     return lines;
 }
 
+QString heldLocksText(const ProblemReport& diagnosis)
+{
+    if (diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode))
+        return IncidentText::tr("Locks held: unconfirmed (last seen: %1).").arg(diagnosis.lockCount);
+    if (diagnosis.coverage.has(BlindSpot::Kind::UnreadableKeys))
+        return IncidentText::tr("Locks held: %1 (unconfirmed, because some keys could not be read).")
+            .arg(diagnosis.lockCount);
+    return IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount);
+}
+
 QString incidentHeadline(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
@@ -326,17 +348,13 @@ QString incidentHeadline(const Incident& incident)
     const QString summary = answerText(diagnosis);
     if (answerOf(diagnosis) == Answer::NothingSeen)
         return summary;
-    const QString observed = diagnosis.wasTraced
-        ? IncidentText::tr("Locks held: %1. The observation lasted %2 and included a MONITOR trace.")
-        : diagnosis.duration.count() > 0
-        ? IncidentText::tr("Locks held: %1. The observation lasted %2 and did not use MONITOR.")
-        : QString();
-    QStringList sentences { summary,
-        observed.isEmpty() ? IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount)
-                           : observed.arg(QString::number(diagnosis.lockCount), evidenceAgeText(diagnosis.duration)) };
-    if (diagnosis.coverage.has(BlindSpot::Kind::UnreachableNode)
-        || diagnosis.coverage.has(BlindSpot::Kind::UnreadableKeys))
-        sentences += IncidentText::tr("The number of locks is unconfirmed, because some keys could not be read.");
+
+    QStringList sentences { summary, heldLocksText(diagnosis) };
+    if (diagnosis.wasTraced || diagnosis.duration.count() > 0) {
+        sentences += (diagnosis.wasTraced ? IncidentText::tr("Observation: %1 with MONITOR.")
+                                          : IncidentText::tr("Observation: %1 without MONITOR."))
+                         .arg(evidenceAgeText(diagnosis.duration));
+    }
     return sentences.join(u' ');
 }
 

@@ -13,6 +13,7 @@
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "reports/facts/rememberedfacts.h"
 #include "reports/tracetext.h"
 #include "watch/discovery/keytemplate.h"
 
@@ -198,19 +199,8 @@ AuditQuery incidentActs(const QByteArray& key)
 QList<NotedHold> recordedHolds(const QString& recording, const QByteArray& key, int database, qint64 nowMs,
     const QList<AuditEntry>& audited, const ServerLineage& lineage)
 {
-    Result<Recording> read = Recording::open(recording);
-    if (!read)
-        return {};
-    HistoryQuery query;
-    query.key = key;
-    query.database = database;
-    query.sinceMs = nowMs - notedPeriod.count();
-    LockHistory history = historyOf(*read, query);
-    markOrigins(history, lineage);
-    std::erase_if(history.intervals,
-        [&history](const HeldInterval& held) { return history.originOf(held) == ServerOrigin::OtherServer; });
-    noteForcedEnds(history, audited);
-    noteAnnouncedEnds(history, announcementsBeside(recording));
+    const LockHistory history
+        = recordedHistoryOf(recording, { database, key }, nowMs - notedPeriod.count(), lineage, audited);
     QList<NotedHold> holds;
     // After a recovery, healthy holds soon outnumber the one that matters.
     const auto longest = std::ranges::max_element(

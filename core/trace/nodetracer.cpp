@@ -255,6 +255,8 @@ void NodeTracer::onDeadlineFailed(const Error& error)
 
     const QString detail
         = tr("%1 can no longer end the trace if Lockscope freezes (%2).").arg(m_load.node, errorMessage(error));
+    if (m_plan.budgetBytes > 0 && isNoAnswer(error))
+        return stop(TraceStop::ConnectionLost, errorMessage(error));
     if (m_plan.budgetBytes > 0)
         return stop(isRefusal(error) ? TraceStop::CheckRefused : TraceStop::ConnectionLost, detail);
     // The free memory is enough without the deadline.

@@ -20,8 +20,10 @@
 #include "locks/lockage.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
+#include "reports/facts/factjson.h"
 #include "reports/facts/factsources.h"
 #include "reports/facts/facttext.h"
+#include "reports/facts/rememberedfacts.h"
 #include "reports/incidentnote.h"
 #include "reports/lockjson.h"
 
@@ -122,20 +124,59 @@ QString holdersLookText(const LockInspection& seen)
     return text;
 }
 
-QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const CommandTarget& target)
+/// The key's sheet, with the past that one read cannot see.
+struct ShownFacts {
+    FactSheet sheet {};
+    QString earlierClients {};
+};
+
+ShownFacts shownFactsOf(Session& session, const ReleaseImpact& impact)
+{
+    const LockPlace place(impact.seen.database, impact.seen.key);
+    const std::shared_ptr<const Recall> recall
+        = session.recall({ .extent = RecallQuery::Extent::Everything }, defaultRecallPeriod);
+    const LockHistory history = recordedHistoryOf(
+        recall->recording, place, QDateTime::currentMSecsSinceEpoch() - notedPeriod.count(), recall->lineage);
+
+    FactSheet sheet = factSheetOf(factSourcesOf(impact));
+    const RememberedFacts past = rememberedFactsOf(sheet, history, recall->problems);
+    sheet.lastHolds = past.lastHolds;
+    return { sheet, rememberedClientsText(past) };
+}
+
+QString placeLookText(const LockInspection& seen)
+{
+    return lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key))
+        + lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
+            seen.node + QStringLiteral(" db ") + QString::number(seen.database));
+}
+
+QString pastLookText(const ShownFacts& facts)
+{
+    const QString endings = factText(facts.sheet, FactPart::Endings);
+    return lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "clients"), facts.earlierClients)
+        + lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "endings"),
+            endings.isEmpty() ? Cli::tr("unknown: none was recorded") : endings);
+}
+
+QString freeKeyText(const LockInspection& seen, const ShownFacts& facts)
+{
+    return placeLookText(seen)
+        + lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(facts.sheet, FactPart::Stored))
+        + pastLookText(facts);
+}
+
+QString lookText(
+    const ReleaseImpact& impact, const ShownFacts& facts, std::optional<KeyMark> mark, const CommandTarget& target)
 {
     const LockInspection& seen = impact.seen;
-    QString text;
+    QString text = placeLookText(seen);
     const auto line = [&text](const char* name, const QString& value) { text += lookLine(name, value); };
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
-        seen.node + QStringLiteral(" db ") + QString::number(seen.database));
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "state"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock);
     for (const NodeLook& node : seen.nodes)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node));
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type));
-    const FactSheet facts = factSheetOf(factSourcesOf(impact));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(facts, FactPart::Stored));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(facts.sheet, FactPart::Stored));
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family));
     if (seen.family != FamilyId::None)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
@@ -166,7 +207,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), verdict.alive.text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
         seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(facts, FactPart::Lease));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(facts.sheet, FactPart::Lease));
     if (seen.idleSeconds >= 0)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
     if (seen.fence)
@@ -179,6 +220,7 @@ QString lookText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key));
     for (const AuxiliaryFound& found : seen.auxiliary)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
+    text += pastLookText(facts);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "next"), nextStepText(impact, mark, target));
     return text;
 }
@@ -205,6 +247,7 @@ public:
 
 private:
     [[nodiscard]] Result<int> writeNote(Session& session, const ReleaseImpact& impact) const;
+    [[nodiscard]] Result<int> writeFreeKey(Session& session, const ReleaseImpact& impact) const;
 
     bool m_isNote = false;
 };
@@ -226,6 +269,25 @@ Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact
     return 0;
 }
 
+/// Scripts rely on the error and its exit code, so the sheet only precedes them.
+Result<int> ShowCommand::writeFreeKey(Session& session, const ReleaseImpact& impact) const
+{
+    // Unlike weighing, a plain look asks whether this server can tell at all.
+    if (const Result<LockInspection> again = session.await(session.deployment().inspect({ invocation().key() }));
+        !again)
+        return fail(again.error());
+
+    const ShownFacts facts = shownFactsOf(session, impact);
+    if (invocation().json)
+        session.write(freeKeyToJson(facts.sheet) + '\n');
+    else
+        session.writeReport(freeKeyText(impact.seen, facts).toUtf8());
+
+    if (!invocation().isKeyExact)
+        noteNameMatches(session, impact.seen.key);
+    return fail(ErrorKind::NoSuchKey, displayText(impact.seen.key));
+}
+
 Result<int> ShowCommand::run(Session& session)
 {
     invocation().deployment.watchLocks = false;
@@ -241,21 +303,17 @@ Result<int> ShowCommand::run(Session& session)
         noteIfReplica(session);
     if (m_isNote)
         return writeNote(session, *impact);
-    const LockInspection* const seen = &impact->seen;
-    if (!seen->exists) {
-        // Unlike weighing, a plain look asks whether this server can tell at all.
-        const Result<LockInspection> again = session.await(session.deployment().inspect({ invocation().key() }));
-        if (again && !invocation().isKeyExact)
-            noteNameMatches(session, seen->key);
-        return again ? fail(ErrorKind::NoSuchKey, displayText(seen->key)) : fail(again.error());
-    }
+    if (!impact->seen.exists)
+        return writeFreeKey(session, *impact);
+
+    const ShownFacts facts = shownFactsOf(session, *impact);
     if (invocation().json) {
-        const FactSheet facts = factSheetOf(factSourcesOf(*impact));
-        session.write(inspectionToJson(*seen, impact->known, &facts) + '\n');
+        session.write(inspectionToJson(impact->seen, impact->known, &facts.sheet) + '\n');
         return 0;
     }
     const QString server = MarkFile::serverName(invocation().deployment.specs);
-    session.writeReport(lookText(*impact, MarkFile().markOf(server, *seen), commandTarget(invocation())).toUtf8());
+    const std::optional<KeyMark> mark = MarkFile().markOf(server, impact->seen);
+    session.writeReport(lookText(*impact, facts, mark, commandTarget(invocation())).toUtf8());
     return 0;
 }
 

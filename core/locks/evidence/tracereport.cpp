@@ -34,7 +34,7 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::WorkOutlastsTtl, "work_outlasts_ttl",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Set a TTL longer than the worst-case duration of the work, or renew the lock while the work runs. Use a "
+            "Set a TTL longer than the work's worst-case duration, or renew the lock during the work. Use a "
             "fencing token if overlapping work can corrupt data.") },
     { TraceFinding::Kind::NonAtomicRelease, "non_atomic_release",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
@@ -69,8 +69,9 @@ constexpr FindingKindRow findingKindRows[] = {
             "longer trace can detect a holder that renews the lock infrequently.") },
     { TraceFinding::Kind::Blocking, "blocking", QT_TRANSLATE_NOOP("lockscope::Trace", "Blocking"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "The holder may be doing long work. Check its log or a thread dump, and restart it only if the work is "
-            "hung or over. A release could let a second worker run concurrently.") },
+            "Check the holder's log or a thread dump, and restart the holder only if its work is hung or over. A "
+            "release could "
+            "let a second worker run concurrently.") },
     { TraceFinding::Kind::Abandoned, "abandoned", QT_TRANSLATE_NOOP("lockscope::Trace", "Abandoned"),
         QT_TRANSLATE_NOOP(
             "lockscope::Trace", "Confirm that the holder's work has stopped, and then release the lock.") },

@@ -166,6 +166,9 @@ HolderFacts holderFactsOf(const LockRecord& lock, const Assessment& verdict, con
         .lastSignAtMs = wallTime(verdict.isLastSignEstimated ? unknownTime : verdict.lastSign),
         .processSeenAtMs = wallTime(evidenceIn(lock).ownerSeenAt) };
     addHolderConnection(holder, lock, sources);
+    // The server that showed an open connection may be gone.
+    if (lock.state == LockState::Stale && holder.isConnected.value_or(false))
+        holder.isConnected.reset();
 
     const bool isDecided = verdict.liveness == Liveness::Alive || verdict.liveness == Liveness::Gone;
     if (isDecided || verdict.isLastSignEstimated || lock.state == LockState::Stale

@@ -27,6 +27,8 @@ constexpr qsizetype mostSummarizedClients = 2;
 constexpr qsizetype mostSummarizedEndings = 3;
 constexpr qsizetype mostListedRelatedKeys = 4;
 constexpr int widestRelatedKey = 80;
+/// An ending from a recording or a long watch must not read as recent.
+constexpr qint64 oldestUndatedEndingMs = 120'000;
 
 QString factAge(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
 
@@ -127,7 +129,8 @@ QString signOfLifeText(const HolderFacts& holder, qint64 nowMs)
 QString holderFactsText(const HolderFacts& holder, qint64 nowMs)
 {
     QString identity = holderIdentityText(holder);
-    if (holder.name.isEmpty())
+    // Before a status, "unknown" would read as a second verdict on the holder.
+    if (holder.name.isEmpty() && (holder.status.isEmpty() || holder.count > 1))
         identity = factsWithCommas({ FactWords::tr("unknown"), identity });
     if (holder.count > 1)
         identity = FactWords::tr("%1 holders; the first: %2").arg(QString::number(holder.count), identity);
@@ -148,7 +151,9 @@ QString holderFactsText(const HolderFacts& holder, qint64 nowMs)
         facts += FactWords::tr("presumed from an earlier observation");
 
     const QString text = factsWithSemicolons(facts);
-    return holder.status.isEmpty() ? text : FactWords::tr("%1. %2").arg(text, holder.status);
+    if (text.isEmpty() || holder.status.isEmpty())
+        return text + holder.status;
+    return FactWords::tr("%1. %2").arg(text, holder.status);
 }
 
 /// The clients that send one command with one result.
@@ -282,7 +287,7 @@ QString endingRunText(const QList<HoldEndFacts>& run)
     return run.size() == 1 ? ending : FactWords::tr("%1 (the last of %2 in a row)").arg(ending).arg(run.size());
 }
 
-QString endingsText(const QList<HoldEndFacts>& holds)
+QString endingsText(const QList<HoldEndFacts>& holds, qint64 nowMs)
 {
     QStringList texts;
     QList<HoldEndFacts> run;
@@ -294,7 +299,11 @@ QString endingsText(const QList<HoldEndFacts>& holds)
     if (!run.isEmpty())
         texts += endingRunText(run);
     texts = texts.mid(std::max<qsizetype>(texts.size() - mostSummarizedEndings, 0));
-    return joinedFacts(texts, FactWords::tr(", then ", "between events"));
+    const QString text = joinedFacts(texts, FactWords::tr(", then ", "between events"));
+
+    const qint64 ageMs = holds.isEmpty() ? 0 : nowMs - holds.constLast().atMs;
+    return ageMs > oldestUndatedEndingMs ? FactWords::tr("%1; the last hold ended %2 ago").arg(text, factAge(ageMs))
+                                         : text;
 }
 
 QString serverEventsText(const ServerEvents& events)
@@ -385,7 +394,7 @@ QString factText(const FactSheet& sheet, FactPart part)
     case FactPart::Clients:
         return sheet.activity ? clientsFactsText(sheet, *sheet.activity, false) : QString();
     case FactPart::Endings:
-        return endingsText(sheet.lastHolds);
+        return endingsText(sheet.lastHolds, sheet.takenAtMs);
     case FactPart::Server:
         return sheet.server ? serverEventsText(*sheet.server) : QString();
     case FactPart::Commands:

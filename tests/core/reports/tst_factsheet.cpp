@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "families/familyfilewatcher.h"
 #include "reports/diagnosisreport.h"
 #include "reports/facts/facttext.h"
+#include "reports/facts/rememberedfacts.h"
 #include "reports/facts/reportfacts.h"
 #include "support/replay/replay.h"
 
@@ -92,6 +94,9 @@ private Q_SLOTS:
     void aKeyThatIsNoLockShowsOnlyItsShape();
     void theServersEvictionsAndErrorsAreStated();
     void aLeadHasTheSheetInPlaceOfItsHedges();
+    void aBriefReportSaysEachThingOnce_data();
+    void aBriefReportSaysEachThingOnce();
+    void anIncidentTellsEarlierClients();
     void aClosedConnectionIsStated();
     void relatedKeysHaveTheirDeadlines();
     void aReadingOfAnotherHoldIsIgnored();
@@ -234,6 +239,49 @@ void FactSheetTest::aLeadHasTheSheetInPlaceOfItsHedges()
     QVERIFY2(text.contains(u"1. Unverified  lock:export") && text.contains(u"   Stored    string"), qPrintable(text));
     QCOMPARE(text.count(u"expires in"), 1);
     QVERIFY(!text.contains(u"However") && incidentToText(incident, true).contains(u"However"));
+}
+
+void FactSheetTest::aBriefReportSaysEachThingOnce_data()
+{
+    QTest::addColumn<QByteArray>("lines");
+    QTest::addColumn<int>("mostWords");
+    QTest::newRow("lead") << QByteArray("worker key=lock:export ttl=240m start=-90m dies=-80m\n") << 87;
+    QTest::newRow("abandoned") << QByteArray("worker key=lock:export acquire=setnx start=-200m dies=-195m\n") << 135;
+    QTest::newRow("blocking") << QByteArray("worker key=lock:export ttl=12s renew=4s start=1s\n"
+                                            "worker key=lock:export ttl=12s retry=200ms start=2s\n")
+                              << 142;
+}
+
+void FactSheetTest::aBriefReportSaysEachThingOnce()
+{
+    QFETCH(QByteArray, lines);
+    QFETCH(int, mostWords);
+    const QString text = incidentToText(diagnosedWithFacts(lines, true), false);
+    const qsizetype words = QString(text).replace(standardFamilyFile(), u"FILE"_s).simplified().split(u' ').size();
+    QVERIFY2(words <= mostWords, qPrintable(u"%1 words:\n%2"_s.arg(words).arg(text)));
+}
+
+void FactSheetTest::anIncidentTellsEarlierClients()
+{
+    TracedClient client;
+    RecordedIncident incident;
+    incident.keys = { "lock:a" };
+    client.name = "export-2";
+    incident.waiterClients = { client };
+    client.name = "export-1";
+    incident.holds = { { .key = "lock:a", .client = client, .ending = HoldEnd::Expired, .endedMs = 1000 } };
+    Problem problem;
+    problem.remembered = std::make_shared<const RecordedIncident>(incident);
+
+    const RememberedFacts facts = rememberedFactsOf({ .key = "lock:a" }, {}, { problem });
+    const QString clients = rememberedClientsText(facts);
+    QVERIFY2(clients.startsWith(u"earlier holders: probably export-1") && clients.contains(u"incidents: export-2"),
+        qPrintable(clients));
+    const FactSheet sheet { .takenAtMs = 601'000, .lastHolds = facts.lastHolds };
+    QCOMPARE(factText(sheet, FactPart::Endings), u"expired; the last hold ended 10 m 00 s ago");
+
+    for (const FactSheet& other : { FactSheet { "lock:a", 1 }, FactSheet { "lock:b", 0 } })
+        QVERIFY(rememberedClientsText(rememberedFactsOf(other, {}, { problem })).isEmpty());
 }
 
 void FactSheetTest::aClosedConnectionIsStated()

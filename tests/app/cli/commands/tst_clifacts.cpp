@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "support/alertfixture.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "support/pseudoterminal.h"
@@ -32,6 +33,9 @@ class CliFactsTest : public QObject {
 private Q_SLOTS:
     void diagnoseShowAndThePreviewAgree();
     void aNamedKeyHasFactsWhateverItIs();
+    void showHasASheetWhateverTheKeyIs();
+    void showHasThePastThatARecorderSaw();
+    void aLostServerIsNotDescribedAsPresent();
     void aFairLockShowsItsQueue();
     void aTerminalGetsTheFactsWhileTheDiagnosisRuns_data();
     void aTerminalGetsTheFactsWhileTheDiagnosisRuns();
@@ -82,6 +86,65 @@ void CliFactsTest::aNamedKeyHasFactsWhateverItIs()
     const CliResult text = runForFacts(fixture, "diagnose user:7 --no-trace --duration 1s --verbose");
     QVERIFY2(text.out.contains("hash, 2 elements, no TTL; not recognized as a lock"), text.out.constData());
     QVERIFY(!text.out.contains("example.org") && !text.out.contains("gold"));
+}
+
+void CliFactsTest::showHasASheetWhateverTheKeyIs()
+{
+    TraceFixture fixture(cliPath());
+    fixture.client.run({ "RPUSH", "orders:7", "first-order", "second-order" });
+    const CliResult list = runForFacts(fixture, "show orders:7");
+    QCOMPARE(list.status, 0);
+    QVERIFY2(
+        list.out.contains("stored       list, 2 elements, no TTL; not recognized as a lock"), list.out.constData());
+
+    const CliResult text = runForFacts(fixture, "show lock:free");
+    QCOMPARE(text.status, 1);
+    QVERIFY2(text.out.contains("stored       no such key\nendings      unknown"), text.out.constData());
+    QVERIFY2(text.err.startsWith("lockscope-cli: "), text.err.constData());
+
+    const CliResult json = runForFacts(fixture, "show lock:free --json");
+    const QJsonObject document = json.json();
+    QCOMPARE(json.status, 1);
+    QCOMPARE(document[u"exists"], QJsonValue(false));
+    QCOMPARE(document[u"facts"][u"type"].toString(), u"none");
+    QVERIFY2(json.err.startsWith(R"({"error":{"code":"no_such_key")"), json.err.constData());
+}
+
+void CliFactsTest::showHasThePastThatARecorderSaw()
+{
+    AlertFixture recorder(cliPath());
+    CliFixture& cli = recorder.cli();
+    const auto show = [&cli] { return cli.run({ u"show"_s, u"lock:export"_s }).out; };
+    cli.ask({ "SET", "lock:export", "web-1:4217", "EX", "600" });
+    recorder.startRecorder();
+    QTRY_VERIFY_WITH_TIMEOUT(recorder.isQuiet(), 30'000);
+
+    cli.ask({ "DEL", "lock:export" });
+    QTRY_VERIFY2_WITH_TIMEOUT(show().contains("released after at least"), show().constData(), 30'000);
+    QVERIFY2(show().contains("clients      earlier holders: web-1"), show().constData());
+
+    cli.ask({ "SET", "lock:export", ContendedLock::token, "EX", "600" });
+    const QJsonObject held = cli.run({ u"show"_s, u"lock:export"_s, u"--json"_s }).json();
+    QCOMPARE(held[u"facts"][u"last_holds"].toArray().size(), 1);
+    QCOMPARE(held[u"facts"][u"last_holds"][0][u"ended"].toString(), u"released");
+}
+
+void CliFactsTest::aLostServerIsNotDescribedAsPresent()
+{
+    TraceFixture fixture(cliPath());
+    // With a memory limit, the trace depends on a second connection, which is lost too.
+    fixture.client.run({ "CONFIG", "SET", "maxmemory", "40mb" });
+    fixture.client.run({ "SET", "lock:export", ContendedLock::token, "EX", "600" });
+    const auto process = fixture.cli.start(u"diagnose lock:export --yes --force --duration 4s"_s.split(u' '));
+    QVERIFY(fixture.waitUntilMonitored());
+    fixture.server.reset();
+
+    const CliResult result = CliFixture::finish(*process);
+    const QByteArray text = result.out + result.err;
+    QVERIFY2(text.contains("Locks held: unconfirmed (last seen: 1)."), text.constData());
+    QVERIFY2(text.contains("The present state of these groups is unknown."), text.constData());
+    QVERIFY2(text.contains("Holder    The holder's status is unknown"), text.constData());
+    QVERIFY2(!text.contains("can no longer end the trace"), text.constData());
 }
 
 void CliFactsTest::aFairLockShowsItsQueue()

@@ -253,7 +253,7 @@ void CliTraceGuardsTest::aDiagnosisAdmitsATraceThatWasCutShort()
     fixture.client.run({ "ACL", "SETUSER", "default", "+ping" });
     process->terminate();
     const QByteArray text = CliFixture::finish(*process).out;
-    QVERIFY2(text.contains("included a MONITOR trace"), text.constData());
+    QVERIFY2(text.contains(" with MONITOR."), text.constData());
 }
 
 QTEST_GUILESS_MAIN(CliTraceGuardsTest)
