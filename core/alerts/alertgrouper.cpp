@@ -269,6 +269,9 @@ Notice AlertGrouper::noticeOf(
     }
     notice = noticeInWords(group.cause, std::move(troubles), m_rules, m_setting, status, moment);
     notice.id = group.last.id;
+    // Receivers identify an alert by this label too, and the next recorder may use another address.
+    if (group.isTold)
+        notice.server = group.last.server;
     notice.sinceMs = group.last.sinceMs;
     notice.changedMs = group.last.changedMs;
     notice.state = isUnknown ? NoticeState::CannotTell : group.state;

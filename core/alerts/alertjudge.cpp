@@ -7,6 +7,8 @@
 #include "alerts/leadervacancy.h"
 #include "alerts/problems/criticalproblems.h"
 #include "alerts/unobservedevidence.h"
+#include "assessment/holdidentity.h"
+#include "assessment/tracedevidence.h"
 #include "locks/holdend.h"
 #include "locks/verdict.h"
 
@@ -25,6 +27,12 @@ constexpr auto handOverTime = 2s;
 constexpr Milliseconds shortestAgeObservation = 30s;
 /// A watch checks every lock for polling once a minute, and then needs several samples.
 constexpr auto pollingDiscoveryTime = 90s;
+
+/// Whether the condition reports what a restart does to the clients of an address.
+bool reportsServerLoss(AlertCondition condition)
+{
+    return condition == AlertCondition::Lost || condition == AlertCondition::FenceBack;
+}
 
 } // namespace
 
@@ -491,6 +499,37 @@ void AlertJudge::regainSight(AlertSubject& subject, const AlertMoment& moment)
     }
 }
 
+/// `wasWatched`: this judge has seen the previous server itself, and does not only remember it.
+void AlertJudge::endFindingsOfReplacedServer(bool wasWatched, const AlertMoment& moment)
+{
+    const qint64 replacedMs = EvidenceMoment { moment.now, moment.wallMs }.wallOf(m_succession.replacedAt());
+    std::vector<AlertSubject*> subjects;
+    std::vector<SharedLock> newHolds;
+    for (auto& [name, subject] : m_subjects) {
+        // A flag looks the same on every server.
+        const SharedLock* lock = subject.isLive && subject.lock ? m_locks.find(subject.lock->id) : nullptr;
+        const bool isNewHold = lock && !wasWatched && subject.isCarried
+            && tokenScopeOf((*lock)->token, (*lock)->type, (*lock)->family) == TokenScope::Shared;
+
+        // The findings that are not over follow their holds, which the scan has confirmed or ended.
+        end(subject, [&](const AlertFinding& finding) {
+            const bool isKept = wasWatched && reportsServerLoss(m_rules[finding.rule].condition);
+            return finding.sinceMs < replacedMs && (finding.isOver() || isNewHold) && !isKept;
+        });
+        subjects.push_back(&subject);
+        if (isNewHold) {
+            subject.isCarried = false;
+            newHolds.push_back(*lock);
+        }
+    }
+
+    for (AlertSubject* subject : subjects)
+        m_subjects.dropIfIdle(*subject);
+    for (const SharedLock& lock : newHolds)
+        judge(lock, moment);
+    ++m_changes;
+}
+
 void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 {
     if (AlertSubject* subject
@@ -508,6 +547,10 @@ void AlertJudge::noteEvent(const LockEvent& event, const AlertMoment& moment)
 
 void AlertJudge::addIncident(const LockIncident& incident, const AlertMoment& moment)
 {
+    // The log runs in another thread, and may learn of a replacement later.
+    if (incident.seen.now < m_succession.replacedAt() && !reportsServerLoss(incident.condition))
+        return;
+
     const SharedLock& lock = incident.lock;
     for (qsizetype i = 0; i < m_rules.size(); ++i) {
         const AlertRule& rule = m_rules[i];
@@ -546,6 +589,8 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
         m_eventsDroppedUntil = moment.now + std::chrono::minutes(5);
         ++m_changes;
     }
+    const bool wasWatched = m_succession.hasSeenServers();
+    const bool isServerReplaced = m_succession.take(delta, moment.now);
     noteStatus(delta.status, moment);
     for (const LockEvent& event : delta.events)
         noteEvent(event, moment);
@@ -569,6 +614,8 @@ QList<Notice> AlertJudge::take(const LockDelta& delta, const AlertMoment& moment
         judge(delta.changed[i], moment);
     }
     settle(moment);
+    if (isServerReplaced)
+        endFindingsOfReplacedServer(wasWatched, moment);
     m_countsChanged = m_countsChanged || delta.reset || !delta.removed.empty() || !delta.changed.empty();
     lookAt(std::min(
         nextSweep(), m_subjects.isEmpty() ? SteadyTime::max() : m_mayMissPollingUntil.value_or(SteadyTime::max())));
@@ -654,7 +701,8 @@ QHash<QString, qint64> AlertJudge::firingByRule() const
 
 QByteArray AlertJudge::memory(const AlertMoment& moment) const
 {
-    return alertMemoryJson(m_grouper, m_subjects, m_rules, m_visibilityAlerts.memory(), m_locks.status(), moment);
+    return alertMemoryJson(m_grouper, m_subjects, m_rules, m_visibilityAlerts.memory(), m_locks.status(),
+        m_succession.lineage().present, moment);
 }
 
 void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
@@ -670,6 +718,7 @@ void AlertJudge::remember(const QJsonObject& memory, const AlertMoment& moment)
     }
     m_isSettleDue = !m_subjects.isEmpty();
     m_visibilityAlerts.remember(earlier.visibility, moment);
+    m_succession.remember(earlier.servers);
 }
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "alerts/firingalerts.h"
 #include "alerts/problems/problemselection.h"
 #include "alerts/visibilityalerts.h"
+#include "recording/problems/serversuccession.h"
 
 #include <QJsonObject>
 
@@ -57,8 +58,8 @@ public:
     [[nodiscard]] quint64 changes() const { return m_changes + m_grouper.changes() + m_visibilityAlerts.changes(); }
     /// What another judge needs to go on as this one would, as JSON, without tokens.
     [[nodiscard]] QByteArray memory(const AlertMoment& moment) const;
-    /// Before the first delta, and after the rules are set. What fires cannot be told until the locks are seen again;
-    /// nothing is told twice.
+    /// Before the first delta with locks, and after the rules are set. What fires cannot be told until the locks are
+    /// seen again; nothing is told twice. The alerts of another server are resolved after the first scan.
     void remember(const QJsonObject& memory, const AlertMoment& moment);
 
 private:
@@ -93,6 +94,7 @@ private:
     [[nodiscard]] bool advance(AlertSubject& subject, const AlertMoment& moment);
     void lookAt(SteadyTime time) { m_nextLook = std::min(m_nextLook, time); }
     void noteStatus(const WatchStatus& status, const AlertMoment& moment);
+    void endFindingsOfReplacedServer(bool wasWatched, const AlertMoment& moment);
     void noteEvent(const LockEvent& event, const AlertMoment& moment);
     void addIncident(const LockIncident& incident, const AlertMoment& moment);
     void loseSight(AlertSubject& subject, const AlertMoment& moment);
@@ -107,6 +109,7 @@ private:
     AlertSubjects m_subjects;
     ServerVisibility m_visibility;
     VisibilityAlerts m_visibilityAlerts;
+    ServerSuccession m_succession;
     FencingCheck m_fencing;
     ProblemSelection m_selection;
     AlertGrouper m_grouper;

@@ -2,6 +2,7 @@
 #include "alerts/alertkeeper.h"
 
 #include "alerts/actionnotice.h"
+#include "alerts/alertmemory.h"
 #include "alerts/alerttext.h"
 #include "alerts/recorderalerts.h"
 #include "base/diagnosis.h"
@@ -129,11 +130,19 @@ Status AlertKeeper::begin()
     }
     if (!state)
         return fail(state.error());
-    m_judge.remember(state->memory, moment());
-    m_runs = state->runs;
     m_isBegun = true;
+    resume(*state);
+    return {};
+}
+
+void AlertKeeper::resume(const AlertState& state)
+{
+    m_judge.remember(state.memory, moment());
+    m_runs += state.runs;
+    m_runs = m_runs.last(std::min(m_runs.size(), mostKeptRuns));
+
     // Whoever was being told when the last program ended may not have heard it.
-    for (HookTask task : state->open) {
+    for (HookTask task : state.open) {
         const auto hook = std::find_if(
             m_hookList.begin(), m_hookList.end(), [&task](const AlertHook& one) { return one.name == task.hook.name; });
         if (hook == m_hookList.end())
@@ -142,7 +151,46 @@ Status AlertKeeper::begin()
         m_hooks.add(task);
     }
     save();
-    return {};
+}
+
+void AlertKeeper::takeOver(const AlertFiles& other, const ServerLineage& lineage)
+{
+    FileLock lock(other.state);
+    const Result<AlertState> state = lock.take(0ms).and_then([&other] { return readAlertState(other); });
+    if (!state || state->scope != m_options.scope
+        || !isInherited(lineage.originOf(serversOfAlertMemory(state->memory))))
+        return;
+
+    takeOverSilences(other);
+    // An earlier process may have ended before it had emptied the other file.
+    const QList<Notice> own = notices();
+    const auto isOwn = [&own](const Notice& notice) { return std::ranges::count(own, notice.id, &Notice::id) > 0; };
+    if (std::ranges::none_of(state->notices, isOwn))
+        resume(*state);
+    if (m_saveError)
+        return;
+
+    // A later program at the other address must not continue from an outdated copy.
+    AlertState emptied;
+    emptied.savedMs = state->savedMs;
+    emptied.server = state->server;
+    if (const Status saved = saveAlertState(other, emptied, "{}"); !saved)
+        Q_EMIT saveFailed(saved.error());
+}
+
+void AlertKeeper::takeOverSilences(const AlertFiles& other)
+{
+    const qint64 nowMs = moment().wallMs;
+    for (const QList<Silence> silences = lockscope::readSilences(other, nowMs).value_or(QList<Silence>());
+         const Silence& silence : silences) {
+        const bool isSuperseded = std::ranges::any_of(std::as_const(m_silences),
+            [&silence](const Silence& own) { return own.match == silence.match && own.madeMs >= silence.madeMs; });
+        const Status added = isSuperseded ? Status() : addSilence(m_options.files, silence);
+        const Status moved = added.and_then([&] { return addSilence(other, { silence.match, nowMs, nowMs, {}, {} }); });
+        if (!moved)
+            Q_EMIT saveFailed(moved.error());
+    }
+    reloadSilences();
 }
 
 Result<bool> AlertKeeper::readRules()
@@ -397,6 +445,7 @@ void AlertKeeper::save()
     const AlertMoment now = moment();
     state.savedMs = now.wallMs;
     state.server = m_options.setting.server;
+    state.scope = m_options.scope;
     state.heartbeatMs = m_heartbeat.count();
     state.blindness = m_judge.blindness();
     if (!m_judge.hasStatus())

@@ -22,6 +22,8 @@ public:
         /// Traces the locks of a notice whose rule asks for it, and then calls the handler from the event loop. Returns
         /// false if no trace may start now. If this is empty, rules cannot trace.
         std::function<bool(const Notice&, TraceHandler)> trace {};
+        /// Equal for programs that evaluate the same rules file for the same locks of a server.
+        QString scope {};
     };
     /// Errors: Taken (another program judges this server), Storage, Unreadable, NotSupported (what was kept is of a
     /// later version), Usage (a fault in the rules).
@@ -32,6 +34,9 @@ public:
     [[nodiscard]] static std::unique_ptr<AlertKeeper> startForWindow(const Options& options);
     ~AlertKeeper() override; ///< keeps what is known
 
+    /// Moves here the alerts, undelivered messages and silences that a stopped program with the same scope has left
+    /// under another address of these servers. Call it before the first delta with locks. Blocks.
+    void takeOver(const AlertFiles& other, const ServerLineage& lineage);
     /// Every delta of the watch, in their order.
     void take(const LockDelta& delta);
     /// The latest report of the watch's problem log, about once a second.
@@ -61,6 +66,8 @@ Q_SIGNALS:
 private:
     AlertKeeper(const Options& options, const Clock& clock);
     [[nodiscard]] Status begin();
+    void resume(const AlertState& state);
+    void takeOverSilences(const AlertFiles& other);
     /// Whether they are others than before. Errors: Unreadable.
     [[nodiscard]] Result<bool> readRules();
     /// Whether the silences or their error have changed.

@@ -4,9 +4,11 @@
 #include "alerts/alertcondition.h"
 #include "alerts/noticejson.h"
 #include "base/config/typedbytes.h"
+#include "recording/problems/storedservers.h"
 #include "recording/recordedlock.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 namespace lockscope {
 
@@ -207,7 +209,8 @@ AlertSubject subjectFromMemory(const QJsonObject& json, const std::vector<AlertG
 } // namespace
 
 QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& subjects, const QList<AlertRule>& rules,
-    const VisibilityAlerts::Memory& visibility, const WatchStatus& status, const AlertMoment& moment)
+    const VisibilityAlerts::Memory& visibility, const WatchStatus& status, const QList<ServerIdentity>& servers,
+    const AlertMoment& moment)
 {
     MemoryWriter to(moment);
     JsonWriter& json = to.json;
@@ -253,8 +256,16 @@ QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& sub
     }
     json.field("blind", visibility.outageId);
     writeMoment(json, "blind_since", visibility.outageSinceMs);
+    // The search for a server's other addresses reads only the end of each file.
+    json.name("servers");
+    json.written(QJsonDocument(storedServersJson(servers)).toJson(QJsonDocument::Compact));
     json.endObject();
     return json.take();
+}
+
+QList<ServerIdentity> serversOfAlertMemory(const QJsonObject& memory)
+{
+    return serversOfStoredJson(memory.value(QStringLiteral("servers")).toArray());
 }
 
 AlertMemory alertMemoryFrom(const QJsonObject& memory, const QList<AlertRule>& rules, const AlertMoment& moment)
@@ -283,6 +294,7 @@ AlertMemory alertMemoryFrom(const QJsonObject& memory, const QList<AlertRule>& r
         .outageSinceMs = momentFromJson(memory.value(QStringLiteral("blind_since"))),
         .hiddenWhy = memory.value(QStringLiteral("hidden")).toString(),
         .hiddenSinceMs = numberIn(memory, "hidden_since_ms") };
+    found.servers = serversOfAlertMemory(memory);
     return found;
 }
 

@@ -16,12 +16,15 @@ struct AlertMemory {
     std::list<AlertGroup> groups; ///< newest first, without members
     std::vector<AlertSubject> subjects;
     VisibilityAlerts::Memory visibility;
+    QList<ServerIdentity> servers; ///< empty in the files of version 0.5.0 and earlier
 };
 
 /// JSON without tokens.
 [[nodiscard]] QByteArray alertMemoryJson(const AlertGrouper& grouper, const AlertSubjects& subjects,
     const QList<AlertRule>& rules, const VisibilityAlerts::Memory& visibility, const WatchStatus& status,
-    const AlertMoment& moment);
+    const QList<ServerIdentity>& servers, const AlertMoment& moment);
+/// AlertMemory::servers alone.
+[[nodiscard]] QList<ServerIdentity> serversOfAlertMemory(const QJsonObject& memory);
 /// Skips the findings of rules that are missing from `rules` or turned off.
 [[nodiscard]] AlertMemory alertMemoryFrom(
     const QJsonObject& memory, const QList<AlertRule>& rules, const AlertMoment& moment);

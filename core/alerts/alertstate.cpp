@@ -177,6 +177,7 @@ Result<AlertState> readAlertState(const AlertFiles& files)
     state.remarks.coverage = storedCoverage(*object);
     state.remarks.lines = object->value(QStringLiteral("remarks")).toVariant().toStringList();
     state.server = object->value(QStringLiteral("server")).toString();
+    state.scope = object->value(QStringLiteral("scope")).toString();
     if (const QJsonObject blind = object->value(QStringLiteral("blind")).toObject(); !blind.isEmpty())
         state.blindness = Blindness { momentFromJson(blind.value(QStringLiteral("since"))),
             blind.value(QStringLiteral("why")).toString() };
@@ -256,6 +257,7 @@ Status saveAlertState(const AlertFiles& files, const AlertState& state, QByteArr
         list("remarks", state.remarks.lines, [](JsonWriter& to, const QString& line) { to.string(line); });
         json.field("process", QCoreApplication::applicationPid());
         json.field("server", state.server);
+        json.field("scope", state.scope);
         if (state.blindness) {
             json.beginObject("blind");
             writeMoment(json, "since", state.blindness->sinceMs);

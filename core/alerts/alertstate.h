@@ -30,6 +30,7 @@ struct AlertState {
     bool hasFailedSave = false; ///< the writer could not replace the file with a newer state
     AlertRemarks remarks;
     QString server;
+    QString scope; ///< AlertKeeper::Options::scope; empty in older files
     std::optional<Blindness> blindness;
     QList<Notice> notices;
     QList<HookRun> runs; ///< the newest, oldest first

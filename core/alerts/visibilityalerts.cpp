@@ -63,8 +63,10 @@ VisibilityAlerts::Memory VisibilityAlerts::memory() const
 
 void VisibilityAlerts::remember(const Memory& memory, const AlertMoment& moment)
 {
-    m_outageId = memory.outageId;
-    m_outageSinceMs = memory.outageSinceMs;
+    if (m_outageId.isEmpty()) {
+        m_outageId = memory.outageId;
+        m_outageSinceMs = memory.outageSinceMs;
+    }
     if (!memory.hiddenWhy.isEmpty())
         m_hidden = HiddenLocks { memory.hiddenSinceMs, memory.hiddenWhy, moment.now, noDeadline, true };
 }

@@ -238,8 +238,8 @@ QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
         const ProblemIdentity identity = identityOfIncident(one);
         // Without a trace, a recorder sees the locks of a deadlock only as blocking.
         const auto same = std::ranges::find_if(std::as_const(identities), [&](const ProblemIdentity& known) {
-            const ServerOrigin origin = recorded.at(&known - identities.constData()).origin;
-            return origin == one.origin && isSameProblem(known, identity)
+            const RecordedIncident& other = recorded.at(&known - identities.constData());
+            return isSameProblem(known, identity) && (other.origin == one.origin || areOfOneServer(other, one, lineage))
                 && (known.kind == one.kind || one.kind != ProblemKind::Deadlock);
         });
         if (same == identities.cend() && isSelectedIncident(one, query)) {

@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/watchsession.h"
 
+#include "audit/auditplace.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
+#include "deployment/memory/othernames.h"
 #include "deployment/problemwatch.h"
 #include "deployment/recordingplace.h"
+#include "families/familyregistry.h"
 #include "locks/changes/lockprefetch.h"
 #include "watch/watchoptions.h"
+
+#include <QCryptographicHash>
+#include <QDir>
 
 namespace lockscope {
 
@@ -45,6 +51,22 @@ void WatchSession::configure(WatchOptions& options)
 {
     options.mostEvents = mostSessionEvents;
     options.receivesAnnouncements = true;
+}
+
+QString WatchSession::scopeOf(const WatchOptions& watch, qint32 database, const QString& rulesFile)
+{
+    QByteArrayList parts { "rules " + QFileInfo(rulesFile).absoluteFilePath().toUtf8() };
+    if (watch.databases.all || watch.databases.numbers.isEmpty())
+        parts += QByteArray("db " + (watch.databases.all ? QByteArray("all") : QByteArray::number(database)));
+    for (const qint32 number : watch.databases.numbers)
+        parts += QByteArray("db " + QByteArray::number(number));
+    for (const QByteArray& match : watch.matches)
+        parts += QByteArray("match " + match);
+    for (const FamilyId family : watch.families)
+        parts += QByteArray("family " + QString(FamilyRegistry::instance().name(family)).toUtf8());
+
+    std::ranges::sort(parts);
+    return QString::fromLatin1(QCryptographicHash::hash(parts.join('\n'), QCryptographicHash::Sha256).toHex().left(16));
 }
 
 WatchSession::WatchSession(Deployment& deployment, Options options)
@@ -95,6 +117,7 @@ Status WatchSession::startAlerts()
         = isSandboxSession(m_options) ? QStringLiteral("sandbox") : MarkFile::serverName(m_options.masters);
     options.setting.target = m_options.target;
     options.rulesFile = m_options.rulesFile;
+    options.scope = m_options.scope;
     options.files = AlertFiles::beside(standardRecording(m_options.masters));
     // Whoever can read these alerts also expects their history.
     if (const Status noted
@@ -107,6 +130,28 @@ Status WatchSession::startAlerts()
     };
     return AlertKeeper::start(options).map(
         [this](std::unique_ptr<AlertKeeper> keeper) { m_alerts = std::move(keeper); });
+}
+
+/// Only the server's first reply tells under which other addresses its alerts may be stored.
+void WatchSession::takeOverAlerts(const WatchStatus& status)
+{
+    const QList<ServerIdentity> servers = identifiedServers(addressedServers(status));
+    if (servers.isEmpty() || isSandboxSession(m_options))
+        return;
+    m_hasSoughtAlerts = true;
+
+    const QFileInfo own(AlertFiles::beside(standardRecording(m_options.masters)).state);
+    QStringList names = own.dir().entryList({ QStringLiteral("*.alerts.json") }, QDir::Files, QDir::Time);
+    names.removeAll(own.fileName());
+    if (names.isEmpty())
+        return;
+
+    const ServerLineage lineage = storedLineage(m_options.masters, servers);
+    for (const QString& name : std::as_const(names)) {
+        const AlertFiles other = AlertFiles::beside(own.dir().filePath(name.section(u'.', 0, -3) + u".lockrec"));
+        if (mentionsServers(other.state, lineage))
+            m_alerts->takeOver(other, lineage);
+    }
 }
 
 /// The alert rules get the latest problems, and the recording gets the alerts that fire.
@@ -131,6 +176,8 @@ void WatchSession::pull()
     if (m_options.hasMetrics)
         m_meter.take(*delta);
     prefetchChangedLocks(delta->changed);
+    if (m_alerts && !m_hasSoughtAlerts)
+        takeOverAlerts(delta->status);
     if (m_alerts)
         m_alerts->take(*delta);
     if (m_options.windowAlerts)

@@ -33,6 +33,8 @@ public:
         /// Evaluates this rules file in this thread, with the problem log of `recording`, and runs its hooks. Empty:
         /// no.
         QString rulesFile {};
+        /// With `rulesFile`: the result of scopeOf().
+        QString scope {};
         /// Evaluates the rules in the background, without hooks. Outlives the session; may be null.
         AlertWatch* windowAlerts = nullptr;
         /// The problem log from which `windowAlerts` selects, fed by `consumer`. Outlives the session; may be null.
@@ -42,6 +44,8 @@ public:
 
     /// Sets what a session needs from the watch. Call it before the deployment is created.
     static void configure(WatchOptions& options);
+    /// Equal for two sessions that evaluate this rules file for the same databases and keys, whatever their addresses.
+    [[nodiscard]] static QString scopeOf(const WatchOptions& watch, qint32 database, const QString& rulesFile);
     /// `deployment` may be destroyed first. Errors: as Deployment::record() and AlertKeeper::start(); none without
     /// `recording` and `rulesFile`.
     [[nodiscard]] static Result<std::unique_ptr<WatchSession>> open(Deployment& deployment, Options options);
@@ -54,6 +58,7 @@ public:
 private:
     WatchSession(Deployment& deployment, Options options);
     [[nodiscard]] Status startAlerts();
+    void takeOverAlerts(const WatchStatus& status);
     void exchangeWithLog();
     void pull();
 
@@ -64,6 +69,7 @@ private:
     LockMeter m_meter;
     QTimer m_pull;
     QTimer m_logExchange;
+    bool m_hasSoughtAlerts = false; // under other addresses
 };
 
 } // namespace lockscope

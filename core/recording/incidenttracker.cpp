@@ -103,6 +103,16 @@ bool isAbsorbedBy(const RecordedIncident& earlier, const RecordedIncident& incid
         && std::ranges::none_of(earlier.holds, hasEnded);
 }
 
+/// An incident that continues after a restart or failover also belongs to the new servers. Returns whether it changed.
+bool addSuccessorServers(RecordedIncident& incident, const QList<ServerIdentity>& servers)
+{
+    const ServerOrigin origin = ServerLineage { servers }.originOf(incident.servers);
+    if (origin != ServerOrigin::Predecessor && origin != ServerOrigin::OtherServer)
+        return false;
+    incident.servers = unitedServers(servers, incident.servers);
+    return true;
+}
+
 /// What a diagnosis adds. An operator looks for it at once, so it must not wait for the periodic save.
 std::tuple<TraceSeverity, bool, qsizetype> essentialsOfIncident(const RecordedIncident& incident)
 {
@@ -724,6 +734,9 @@ bool IncidentTracker::update(ProblemReport& report)
         const auto before = essentialsOfIncident(open.incident);
         add(open, problem, m_now.wallMs);
         m_hasNews = m_hasNews || essentialsOfIncident(open.incident) != before;
+        // Until a new server has been scanned, the report still has the locks of the previous one.
+        if (m_seesLocks && addSuccessorServers(open.incident, report.servers))
+            m_hasNews = true;
         open.number = open.number == 0 ? ++m_lastNumber : open.number;
         problem.entry = open.number;
         if (problem.startedAtMs == 0 || problem.startedAtMs > open.incident.startedMs)

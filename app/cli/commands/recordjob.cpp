@@ -33,6 +33,8 @@ Status RecordJob::attach(LiveDeployment& deployment)
     options.recording = m_plan.recording;
     options.hasMetrics = m_plan.hasMetrics;
     options.rulesFile = m_plan.rulesFile;
+    options.scope
+        = WatchSession::scopeOf(m_invocation.deployment.watch, options.masters.first().database, m_plan.rulesFile);
     options.consumer = [this](const LockDelta& delta) {
         followLinks(delta.status);
         reportBlindSpots(delta.status);

@@ -2,8 +2,24 @@
 #include "alerts/problems/criticalproblems.h"
 
 #include "assessment/problemtext.h"
+#include "recording/recordedincident.h"
 
 namespace lockscope {
+
+namespace {
+
+bool isCriticalAndUnexplained(const Problem& problem)
+{
+    const bool isExplained = problem.hasEnded() && problem.resolution == Resolution::Declared;
+    return problem.severity == TraceSeverity::Critical && !isExplained;
+}
+
+bool isConditionOfEvents(AlertCondition condition)
+{
+    return condition == AlertCondition::Lost || condition == AlertCondition::TraceFinding;
+}
+
+} // namespace
 
 AlertCondition alertConditionOf(const Problem& problem)
 {
@@ -20,11 +36,7 @@ AlertCondition alertConditionOf(const Problem& problem)
     return isStuckHold ? AlertCondition::Blocking : AlertCondition::TraceFinding;
 }
 
-bool isCriticalProblem(const Problem& problem)
-{
-    const bool isExplained = problem.hasEnded() && problem.resolution == Resolution::Declared;
-    return problem.severity == TraceSeverity::Critical && !problem.remembered && !isExplained;
-}
+bool isCriticalProblem(const Problem& problem) { return isCriticalAndUnexplained(problem) && !problem.remembered; }
 
 SteadyTime lastObservedAt(const Problem& problem, const ProblemReport& report)
 {
@@ -39,12 +51,19 @@ std::map<AlertCondition, qint64> criticalProblemCounts(const ProblemReport& repo
     std::map<AlertCondition, qint64> counts { { AlertCondition::HolderGone, 0 }, { AlertCondition::Lost, 0 },
         { AlertCondition::Deadlock, 0 }, { AlertCondition::Blocking, 0 }, { AlertCondition::Failing, 0 },
         { AlertCondition::TraceFinding, 0 } };
+    const auto isRecent
+        = [&](const Problem& problem) { return report.takenAt - lastObservedAt(problem, report) < eventAlertKeep; };
     for (const Problem& problem : report.problems) {
         const AlertCondition condition = alertConditionOf(problem);
-        const bool isEvent = condition == AlertCondition::Lost || condition == AlertCondition::TraceFinding;
-        const bool isNews
-            = isEvent ? report.takenAt - lastObservedAt(problem, report) < eventAlertKeep : !problem.hasEnded();
-        if (isCriticalProblem(problem) && isNews)
+        if (isCriticalProblem(problem) && (isConditionOfEvents(condition) ? isRecent(problem) : !problem.hasEnded()))
+            ++counts[condition];
+    }
+
+    // A new process cannot observe an event again, so only the log's entry has it.
+    for (const Problem& problem : report.settled) {
+        const AlertCondition condition = alertConditionOf(problem);
+        const bool isEntryOfServer = problem.remembered && isInherited(problem.remembered->origin);
+        if (isEntryOfServer && isCriticalAndUnexplained(problem) && isConditionOfEvents(condition) && isRecent(problem))
             ++counts[condition];
     }
     return counts;

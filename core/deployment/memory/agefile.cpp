@@ -8,7 +8,7 @@
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
-#include "deployment/memory/storedservers.h"
+#include "recording/problems/storedservers.h"
 #include "watch/holds/earlierholds.h"
 
 #include <QFileInfo>

@@ -7,8 +7,8 @@
 #include "base/files/versionedjson.h"
 #include "base/logging.h"
 #include "deployment/memory/othernames.h"
-#include "deployment/memory/storedservers.h"
 #include "deployment/recordingplace.h"
+#include "recording/problems/storedservers.h"
 #include "watch/holds/holdhistory.h"
 
 #include <QDir>

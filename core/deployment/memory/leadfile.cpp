@@ -5,8 +5,8 @@
 #include "assessment/thresholds.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
-#include "deployment/memory/storedservers.h"
 #include "locks/status/serverlineage.h"
+#include "recording/problems/storedservers.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -561,7 +561,7 @@ void LockMemory::memorize(const ProblemReport& report)
     if (!m_places.selection.matches.isEmpty())
         events.removeIf([](const RecordedIncident& one) { return one.isFromDiagnosis && one.holds.size() > 1; });
     if (!events.isEmpty())
-        warnUnless(saveEvents(m_files.events, events, report.takenAtMs));
+        warnUnless(saveEvents(m_files.events, events, report.takenAtMs, m_places.lineage));
     if (const QList<RememberedLead> leads = memorableLeads(report); !leads.isEmpty())
         warnUnless(saveLeads(m_files.leads, { watchedServers(), leads }, report.takenAtMs));
 }

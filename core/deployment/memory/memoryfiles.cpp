@@ -411,7 +411,8 @@ MemoryContents readMemory(const MemoryPlaces& places, const RecallQuery& query, 
     return MemoryReader(places, query, clock).read();
 }
 
-Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs)
+Status saveEvents(
+    const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs, const ServerLineage& lineage)
 {
     FileLock lock(file);
     if (Status ready = makeFolderOf(file).and_then([&lock] { return lock.take(1s); }); !ready)
@@ -422,7 +423,7 @@ Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents,
     QList<RecordedIncident> all = stored.value_or(QList<RecordedIncident>());
     all.removeIf([nowMs](const RecordedIncident& one) { return one.lastSeenMs < nowMs - storedEventLifetimeMs; });
     for (qsizetype i = 0; i < std::min(incidents.size(), mostEventsOfDiagnosis); ++i)
-        mergeIncident(all, incidents.at(i));
+        mergeIncident(all, incidents.at(i), lineage);
     return saveIncidents(file, all, largestEventFile);
 }
 

@@ -59,7 +59,8 @@ struct MemoryContents {
 [[nodiscard]] MemoryContents readMemory(
     const MemoryPlaces& places, const RecallQuery& query, const Clock& clock = SystemClock::instance());
 /// Adds incidents to EvidenceFiles::events. Errors: Storage, NotSupported.
-[[nodiscard]] Status saveEvents(const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs);
+[[nodiscard]] Status saveEvents(
+    const QString& file, const QList<RecordedIncident>& incidents, qint64 nowMs, const ServerLineage& lineage = {});
 /// The blind spot of a source that cannot be read.
 [[nodiscard]] BlindSpot unreadableMemorySpot(const Error& error);
 

@@ -100,6 +100,21 @@ bool isForcedIn(const LockStory& story, const StoryEvent& event)
     });
 }
 
+/// A trace sees only that a hold is gone. A watch also knows whether the server has dropped it.
+StoryEvent withLossOf(const LockStory& story, StoryEvent event)
+{
+    if (event.step != StoryStep::Ended)
+        return event;
+
+    const auto loss = std::ranges::find_if(story, [&event](const StoryEvent& lost) {
+        return lost.step == StoryStep::Lost && lost.database == event.database && lost.key == event.key
+            && std::abs(lost.atMs - event.atMs) <= storySkewMs;
+    });
+    if (loss != story.end())
+        std::tie(event.step, event.isCertain) = std::tie(loss->step, loss->isCertain);
+    return event;
+}
+
 } // namespace
 
 QLatin1StringView storyStepName(StoryStep step)
@@ -130,7 +145,7 @@ LockStory mergedStory(const LockStory& other, const LockStory& preferred, qint64
         else if (isSameHold && event.isTraced && !event.client.isEmpty())
             story[open].client = event.client;
         else if (!isSameHold && !isForcedIn(other, event))
-            story.append(event);
+            story.append(withLossOf(other, event));
     }
     orderStory(story);
     return story;

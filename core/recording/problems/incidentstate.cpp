@@ -140,7 +140,14 @@ void endIncidentWithItsHolds(RecordedIncident& incident)
         incident.ending = HoldEnd::Forced;
 }
 
-void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later)
+bool areOfOneServer(const RecordedIncident& one, const RecordedIncident& other, const ServerLineage& lineage)
+{
+    const bool areInherited = !lineage.present.isEmpty() && isInherited(lineage.originOf(one.servers))
+        && isInherited(lineage.originOf(other.servers));
+    return areInherited || isSameDeployment(one.servers, other.servers);
+}
+
+void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later, const ServerLineage& lineage)
 {
     const ProblemIdentity identity = identityOfIncident(later);
     for (qsizetype i = known.size() - 1; i >= 0; --i) {
@@ -148,7 +155,7 @@ void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later)
         // What becomes of the holds of a deadlock must not replace their cause.
         const bool isCompatible
             = earlier.kind == later.kind || (earlier.kind != ProblemKind::Deadlock && isKindOfStuckHolds(earlier.kind));
-        if (isCompatible && isSameDeployment(earlier.servers, later.servers)
+        if (isCompatible && areOfOneServer(earlier, later, lineage)
             && isSameProblem(identityOfIncident(earlier), identity))
             addEarlierKnowledge(later, known.takeAt(i));
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/problems/problemlog.h"
 
-#include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "recording/problems/incidentstate.h"
 
@@ -30,7 +29,7 @@ void ProblemLog::remember(std::shared_ptr<const Recollection> memory, std::vecto
 
 void ProblemLog::take(const LockDelta& delta)
 {
-    followServers(delta.status);
+    m_succession.take(delta, m_clock->now());
     m_finder.take(delta);
     if (!m_deferred)
         return m_entries.take(delta);
@@ -48,18 +47,12 @@ void ProblemLog::take(const LockSnapshot& snapshot)
     take(all);
 }
 
-void ProblemLog::followServers(const WatchStatus& status)
+/// A loss is the exception, because the clients at this address still believe that they hold their locks.
+bool ProblemLog::isOfReplacedServer(const Problem& problem, const EvidenceMoment& now) const
 {
-    QList<ServerIdentity> servers;
-    for (const NodeStatus& node : status.nodes) {
-        if (!node.identity.runId.isEmpty())
-            servers.append(node.identity);
-    }
-    if (servers.isEmpty())
-        return;
-    if (!isSameDeployment(m_servers, servers))
-        m_serverChangedMs = now().wallMs;
-    m_servers = servers;
+    const qint64 seenMs = problem.isCurrent() ? lastEvidenceMs(problem, now.wallMs) : problem.endedAtMs;
+    return !problem.remembered && problem.rule != Rule::DroppedByServer
+        && seenMs < now.wallOf(m_succession.replacedAt());
 }
 
 void ProblemLog::catchUp()
@@ -92,12 +85,17 @@ ProblemFinder ProblemLog::beginFinding()
 bool ProblemLog::enter(ProblemReport& report)
 {
     // What was seen on the previous server says nothing about this one.
+    const auto isReplaced = [&](const Problem& problem) {
+        return isOfReplacedServer(problem, { report.takenAt, report.takenAtMs });
+    };
     for (Problem& problem : report.problems) {
-        const qint64 seenMs = lastEvidenceMs(problem, report.takenAtMs);
-        if (problem.isCurrent() && !problem.remembered && seenMs < m_serverChangedMs)
-            problem.resolve(Resolution::NotSeen, seenMs);
+        if (problem.isCurrent() && isReplaced(problem))
+            problem.resolve(Resolution::NotSeen, lastEvidenceMs(problem, report.takenAtMs));
     }
     const bool isChanged = m_entries.update(report);
+
+    std::ranges::copy_if(report.problems, std::back_inserter(report.settled), isReplaced);
+    std::erase_if(report.problems, isReplaced);
     addSettled(report);
     catchUp();
 
@@ -110,7 +108,7 @@ bool ProblemLog::enter(ProblemReport& report)
 
 void ProblemLog::addSettled(ProblemReport& report) const
 {
-    const QList<RecordedIncident> entries
+    QList<RecordedIncident> entries
         = m_entries.overSince(report.takenAtMs - threshold::mistakeLifetime.count(), mostSettledEntries);
     if (entries.isEmpty())
         return;
@@ -123,7 +121,8 @@ void ProblemLog::addSettled(ProblemReport& report) const
         }
     }
     std::vector<Problem> settled;
-    for (const RecordedIncident& entry : entries) {
+    for (RecordedIncident& entry : entries) {
+        entry.origin = m_succession.lineage().originOf(entry.servers);
         const ProblemIdentity identity = identityOfIncident(entry);
         const auto same = std::ranges::find_if(
             reported, [&identity](const auto& one) { return isSameProblem(one.first, identity); });

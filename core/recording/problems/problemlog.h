@@ -3,6 +3,7 @@
 
 #include "assessment/problemfinder.h"
 #include "recording/incidenttracker.h"
+#include "recording/problems/serversuccession.h"
 
 namespace lockscope {
 
@@ -31,8 +32,9 @@ public:
     /// For a caller that runs ProblemFinder::diagnose() on another thread instead of find(). Until the next call of
     /// enter() or find(), the entries do not learn of later events, so that the report cannot undo them.
     [[nodiscard]] ProblemFinder beginFinding();
-    /// Opens, continues and closes entries. Gives each warning its entry and start, and adds the other recent entries
-    /// to ProblemReport::settled. Returns whether the entries have changed enough to be saved at once.
+    /// Opens, continues and closes entries. Gives each warning its entry and start, and moves the problems of a
+    /// replaced server and the other recent entries to ProblemReport::settled. Returns whether the entries have changed
+    /// enough to be saved at once.
     bool enter(ProblemReport& report);
 
     /// Whether prune() of the entries is left to the caller. By default, only recent ones are kept.
@@ -43,7 +45,7 @@ public:
     [[nodiscard]] EvidenceMoment now() const { return EvidenceMoment::of(*m_clock); }
 
 private:
-    void followServers(const WatchStatus& status);
+    [[nodiscard]] bool isOfReplacedServer(const Problem& problem, const EvidenceMoment& now) const;
     void catchUp();
     void addSettled(ProblemReport& report) const;
 
@@ -51,8 +53,7 @@ private:
     ProblemFinder m_finder;
     IncidentTracker m_entries;
     std::optional<std::vector<LockDelta>> m_deferred; // since beginFinding(), without their locks
-    QList<ServerIdentity> m_servers; // the latest that were identified
-    qint64 m_serverChangedMs = 0;
+    ServerSuccession m_succession;
     bool m_keepsAll = false;
 };
 

@@ -29,12 +29,13 @@ public:
     ForwardedPort()
     {
         cli.setEnvironment(u"XDG_CONFIG_HOME"_s, cli.path(u"config"_s));
-        useUri(m_port.spec().redactedUri());
+        usePort();
     }
     ~ForwardedPort() { stopRecording(); }
     Q_DISABLE_COPY_MOVE(ForwardedPort)
 
     void useUri(const QString& uri) { cli.setEnvironment(u"LOCKSCOPE_URI"_s, uri); }
+    void usePort() { useUri(m_port.spec().redactedUri()); }
     void useSocket() { useUri(u"unix://" + servers.server(m_target).socketPath()); }
     void leadTo(int server)
     {
@@ -133,6 +134,7 @@ private Q_SLOTS:
     void twoNamesShareMemory();
     void anotherServerInheritsNothing();
     void aRestartWithDataKeepsMemory();
+    void alertsFollowTheServerToItsOtherAddress();
     void anEmptyRestartLeavesOnlyHistory();
     void aFailoverKeepsMemory();
     void aClusterIsOneServerByEachOfItsNodes();
@@ -210,6 +212,43 @@ void CliServerMemoryTest::aRestartWithDataKeepsMemory()
     const QByteArray later = one.diagnosis();
     QVERIFY2(later.contains("lock:invoice") && later.contains("before a restart or failover"), later.constData());
     QVERIFY(one.run(u"history"_s).out.contains(predecessorMark));
+}
+
+void CliServerMemoryTest::alertsFollowTheServerToItsOtherAddress()
+{
+    ForwardedPort one;
+    const QString rules = one.cli.path(u"alerts.conf"_s);
+    const QString told = one.cli.path(u"told"_s);
+    QVERIFY(writeFile(rules, "[rule cron]\nfilter = lock:cron:*\n[hook file]\ncommand = tee -a " + told.toUtf8()));
+    const QString options = u" --alerts --rules " + rules;
+    const auto messages = [&told] { return fileContents(told).count('\n'); };
+    const auto isFiring = [&one] { return one.run(u"alerts --json"_s).out.contains(R"("state":"firing")"); };
+    one.ask({ "SET", oldKey, oldToken, "EX", "3600" });
+    QVERIFY(one.record(options));
+    QTRY_COMPARE_WITH_TIMEOUT(messages(), 1, 60'000);
+    QCOMPARE(one.run(u"alerts silence lost --for 1h --reason migration"_s).status, 0);
+    one.stopRecording();
+    const QJsonObject fired = QJsonDocument::fromJson(fileContents(told)).object();
+
+    // A recorder of other keys has alerts of its own.
+    one.useUri(one.servers.server(0).tcpSpec().redactedUri());
+    QCOMPARE(one.run(u"record --duration 1s --match lock:order:*" + options).status, 0);
+
+    one.useSocket();
+    QVERIFY(one.record(options));
+    QTRY_VERIFY_WITH_TIMEOUT(isFiring(), 60'000);
+    QVERIFY(one.run(u"alerts"_s).err.contains("migration"));
+    one.ask({ "DEL", oldKey });
+    QTRY_VERIFY_WITH_TIMEOUT(fileContents(told).contains(R"("state":"resolved")"), 60'000);
+    one.stopRecording();
+    QCOMPARE(messages(), 2);
+    const QJsonObject resolved = QJsonDocument::fromJson(fileContents(told).split('\n').at(1)).object();
+    QCOMPARE(resolved[u"id"], fired[u"id"]);
+    QCOMPARE(resolved[u"server"], fired[u"server"]);
+
+    one.usePort();
+    QCOMPARE(one.run(u"record --duration 1s" + options).status, 0);
+    QCOMPARE(messages(), 2);
 }
 
 void CliServerMemoryTest::anEmptyRestartLeavesOnlyHistory()

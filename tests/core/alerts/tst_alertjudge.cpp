@@ -2,6 +2,7 @@
 #include "alerts/alertjudge.h"
 #include "alerts/alertstate.h"
 #include "alerts/noticejson.h"
+#include "alerts/problems/criticalproblems.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -46,10 +47,18 @@ public:
         m_delta.status.completeness.complete = link == LinkState::Ready && !isGapOpen;
         NodeStatus node;
         node.name = QStringLiteral("10.0.0.5:6379");
+        node.identity.runId = link == LinkState::Ready ? m_runId : QByteArray();
         node.link = link;
         node.gapOpen = isGapOpen;
         node.completeness = m_delta.status.completeness;
         m_delta.status.nodes = { node };
+    }
+    /// A server process with this run ID answers, and the watch has not scanned it yet.
+    void connectTo(const QByteArray& runId)
+    {
+        m_clock.advance(1s);
+        m_runId = runId;
+        setLink(LinkState::Ready, true);
     }
     /// The link stands, and nothing comes.
     void setSilentSince(std::optional<SteadyTime> since)
@@ -156,8 +165,10 @@ public:
     QList<Notice> takeProblems()
     {
         const AlertMoment now = moment();
-        return m_judge->take(m_log.update(m_trace ? &*m_trace : nullptr, { now.now, now.wallMs }), now);
+        m_report = m_log.update(m_trace ? &*m_trace : nullptr, { now.now, now.wallMs });
+        return m_judge->take(m_report, now);
     }
+    [[nodiscard]] const ProblemReport& report() const { return m_report; } ///< the latest
     /// A trace that ends now has found this.
     void trace(const TraceFinding& finding)
     {
@@ -181,6 +192,7 @@ public:
     }
     /// Ends the judge and begins with a new one, which knows what the first has left.
     void restart() { restart(m_judge->rules()); }
+    void forgetTrace() { m_trace.reset(); }
     void restart(const QList<AlertRule>& rules) { restart(rules, m_judge->memory(moment())); }
     void restart(QList<AlertRule> rules, const QByteArray& saved)
     {
@@ -197,6 +209,8 @@ private:
     SteppedClock m_clock;
     std::unique_ptr<AlertJudge> m_judge;
     ProblemLog m_log { m_clock };
+    ProblemReport m_report;
+    QByteArray m_runId;
     std::optional<TraceReport> m_trace;
     LockDelta m_delta;
     QHash<QByteArray, quint32> m_slots;
@@ -333,6 +347,10 @@ private Q_SLOTS:
     void aTraceRaisesTheAlertOfItsExpiries();
     void aFindingIsNotSentAgainAfterARestart();
     void anUpgradeSendsNothingAgain();
+    void onlyTheSameServerKeepsAFinding_data();
+    void onlyTheSameServerKeepsAFinding();
+    void aLossOutlastsTheNextEmptyRestart();
+    void anotherServersFlagIsANewHold();
 };
 
 void TestAlertJudge::aStuckLockRaisesExactlyOneAlert()
@@ -1769,6 +1787,98 @@ void TestAlertJudge::anUpgradeSendsNothingAgain()
     for (const QList<Notice> resolved = watch.wait(20min); const Notice& message : resolved)
         QVERIFY(message.state == NoticeState::Resolved && ids.remove(message.id));
     QVERIFY(ids.isEmpty());
+}
+
+void TestAlertJudge::onlyTheSameServerKeepsAFinding_data()
+{
+    QTest::addColumn<bool>("isRecorderRestarted");
+    QTest::addColumn<QByteArray>("runId");
+    QTest::addColumn<bool>("hasData");
+    QTest::newRow("reconnection") << false << QByteArray("first") << true;
+    QTest::newRow("restart with data") << false << QByteArray("second") << true;
+    QTest::newRow("another server") << false << QByteArray("second") << false;
+    QTest::newRow("new recorder") << true << QByteArray("first") << true;
+    QTest::newRow("new recorder, another server") << true << QByteArray("second") << false;
+}
+
+void TestAlertJudge::onlyTheSameServerKeepsAFinding()
+{
+    QFETCH(const bool, isRecorderRestarted);
+    QFETCH(const QByteArray, runId);
+    QFETCH(const bool, hasData);
+    ToldWatch watch;
+    watch.connectTo("first");
+    watch.setLink(LinkState::Ready, false);
+    LockRecord healthy = watch.lock("lock:export", "7f9c2ba4e88f827d616045507605853e");
+    watch.change(healthy);
+    watch.trace(overlapOn("lock:invoice:4"));
+    const QList<Notice> fired = watch.wait(1min);
+    QCOMPARE(fired.size(), 1);
+    const ProblemReport outdated = watch.report();
+
+    if (isRecorderRestarted) {
+        watch.restart();
+        watch.forgetTrace();
+    }
+    watch.connectTo(runId);
+    QVERIFY(watch.wait(5s).isEmpty());
+    healthy.verifiedAt = watch.moment().now;
+    if (hasData)
+        watch.change(healthy);
+    else
+        watch.remove(healthy);
+    watch.setLink(LinkState::Ready, false);
+    QList<Notice> told = watch.wait(5s);
+    told += watch.judge().take(outdated, watch.moment());
+    told += watch.wait(1min);
+
+    QCOMPARE(watch.judge().activeNotices(watch.moment()).size(), hasData ? 1 : 0);
+    QCOMPARE(told.size(), hasData ? 0 : 1);
+    QVERIFY(hasData || (told.first().id == fired.first().id && told.first().state == NoticeState::Resolved));
+    if (!isRecorderRestarted)
+        QCOMPARE(criticalProblemCounts(watch.report()).at(AlertCondition::TraceFinding), hasData ? 1 : 0);
+}
+
+void TestAlertJudge::aLossOutlastsTheNextEmptyRestart()
+{
+    ToldWatch watch;
+    for (const char* runId : { "first", "second", "third" }) {
+        watch.connectTo(runId);
+        watch.setLink(LinkState::Ready, false);
+        const bool losesLock = qstrcmp(runId, "second") == 0;
+        if (losesLock)
+            loseLock(watch, watch.lock("lock:export"), LossCause::Restart);
+        QCOMPARE(watch.wait(10s).size(), losesLock ? 1 : 0);
+    }
+    QCOMPARE(criticalProblemCounts(watch.report()).at(AlertCondition::Lost), 1);
+
+    // A new recorder has seen no restart, so the loss is one of another server.
+    watch.restart();
+    watch.connectTo("fourth");
+    watch.setLink(LinkState::Ready, false);
+    QCOMPARE(watch.wait(10s).value(0).state, NoticeState::Resolved);
+}
+
+void TestAlertJudge::anotherServersFlagIsANewHold()
+{
+    for (const bool isOtherServer : { false, true }) {
+        ToldWatch watch;
+        watch.connectTo("first");
+        watch.setLink(LinkState::Ready, false);
+        LockRecord flag = watch.withoutTtl("lock:import", 5h);
+        flag.token = "1";
+        watch.change(flag);
+        QCOMPARE(watch.wait(1min).size(), 1);
+
+        watch.restart();
+        watch.connectTo(isOtherServer ? "second" : "first");
+        watch.setLink(LinkState::Ready, false);
+        flag.acquiredAt = unknownTime;
+        flag.firstSeen = flag.verifiedAt = watch.moment().now;
+        watch.change(flag);
+        QCOMPARE(watch.wait(40s).size(), isOtherServer ? 1 : 0);
+        QCOMPARE(watch.judge().activeNotices(watch.moment()).size(), isOtherServer ? 0 : 1);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestAlertJudge)

@@ -77,6 +77,7 @@ private Q_SLOTS:
     void holdTimesBelongToTheServer();
     void holdTimesWithoutAnIdentityStillApply();
     void anUndoneReleaseEndsNoDiagnosedProblem();
+    void aRestartWithDataRepeatsNoIncident();
     void aClaimIsOnlyRecalledForItsOwnKey();
     void aRunningTraceStartsItsIncidents();
 
@@ -277,6 +278,28 @@ void KeptMemoryTest::anUndoneReleaseEndsNoDiagnosedProblem()
     QTRY_COMPARE_WITH_TIMEOUT(ending(), HoldEnd::Forced, 30'000);
     VERIFY_RESULT(await(process->restore({ released->first().auditId, u"undo"_s })));
     QTRY_COMPARE_WITH_TIMEOUT(ending(), HoldEnd::StillHeld, 30'000);
+}
+
+void KeptMemoryTest::aRestartWithDataRepeatsNoIncident()
+{
+    for (const bool hasData : { true, false }) {
+        QFile::remove(files().events);
+        QVERIFY(storeDiagnosed(keptKey, ProblemKind::Abandoned));
+        const RecordedIncident before = readIncidents(files().events).value().constFirst();
+        ServerLineage lineage = lineageOfRun("restarted");
+        lineage.predecessors = hasData ? before.servers : QList<ServerIdentity>();
+        RecordedIncident after = before;
+        after.servers = lineage.present;
+
+        const auto listedWith = [&](const RecordedIncident& recorded) {
+            const QString noAuditLog = m_folder->filePath(u"none.sqlite"_s);
+            return withDiagnosedIncidents({ recorded }, { m_server->spec() }, {}, noAuditLog, lineage).size();
+        };
+        QCOMPARE(listedWith(after), hasData ? 1 : 2);
+        QVERIFY(saveEvents(files().events, { after }, after.lastSeenMs, lineage));
+        QCOMPARE(readIncidents(files().events).value().size(), hasData ? 1 : 2);
+        QCOMPARE(listedWith(before), hasData ? 1 : 2);
+    }
 }
 
 void KeptMemoryTest::aClaimIsOnlyRecalledForItsOwnKey()

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/problems/criticalproblems.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "recording/announcements/announcedhistory.h"
 #include "recording/incidentfile.h"
 #include "recording/incidentwriter.h"
+#include "recording/problems/incidentstate.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "support/buildpaths.h"
 #include "support/steppedclock.h"
@@ -28,6 +30,8 @@ private Q_SLOTS:
     void restartContinuesTheIncident();
     void aHoldThatEndedDuringARestartIsNotStillHeld();
     void lostLocksAreOneIncident();
+    void aRestartKeepsTheMetricOfALoss();
+    void anIncidentContinuesOnARestartedServer();
     void everyFiringAlertHasAnIncident();
     void anAlertSharesTheIncidentOfItsProblem();
     void oldIncidentsAreDeleted();
@@ -41,7 +45,7 @@ private Q_SLOTS:
     void aRestartedHolderRemainsAHungOne();
 
 private:
-    void restart() { m_writer = std::make_unique<IncidentWriter>(recording(), RecordingLimits()); }
+    void restart() { m_writer = std::make_unique<IncidentWriter>(recording(), RecordingLimits(), m_clock); }
     [[nodiscard]] QString recording() const { return m_folder->filePath(QStringLiteral("shop.lockrec")); }
     [[nodiscard]] QList<RecordedIncident> stored() const { return readIncidents(incidentFileOf(recording())).value(); }
     [[nodiscard]] qint64 nowMs() const { return m_clock.wallNow().toMSecsSinceEpoch() + m_wallSetMs; }
@@ -53,6 +57,7 @@ private:
 
     SteppedClock m_clock;
     qint64 m_wallSetMs = 0;
+    QByteArray m_runId; // empty: the status names no server
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<IncidentWriter> m_writer;
     LockRecord m_lock;
@@ -62,6 +67,7 @@ void IncidentsTest::init()
 {
     m_lock = LockRecord();
     m_wallSetMs = 0;
+    m_runId.clear();
     m_folder = std::make_unique<QTemporaryDir>();
     restart();
 }
@@ -70,6 +76,8 @@ void IncidentsTest::send(LockDelta delta, LinkState link)
 {
     delta.status.link = link;
     delta.status.completeness.complete = link == LinkState::Ready;
+    if (!m_runId.isEmpty())
+        delta.status.nodes.emplace_back().identity.runId = m_runId;
     m_writer->followClock({ m_clock.now(), nowMs() });
     m_writer->take(delta);
     pass(1s);
@@ -260,6 +268,54 @@ void IncidentsTest::lostLocksAreOneIncident()
     QCOMPARE(std::tuple(incident.kind, incident.loss, incident.ending),
         std::tuple(ProblemKind::Lost, LossCause::Restart, HoldEnd::Lost));
     QCOMPARE(incident.keyCount, 30);
+}
+
+void IncidentsTest::aRestartKeepsTheMetricOfALoss()
+{
+    const auto losses = [this] { return criticalProblemCounts(m_writer->report()).at(AlertCondition::Lost); };
+    m_runId = "first";
+    pass(1s);
+    LockDelta flush;
+    LockEvent& event = flush.events.emplace_back();
+    event.kind = LockEventKind::Forgotten;
+    event.loss = LossCause::Flush;
+    event.atMs = nowMs();
+    event.key = "lock:payout";
+    send(flush);
+    QCOMPARE(losses(), 1);
+
+    for (const char* runId : { "first", "other", "first" }) {
+        restart();
+        pass(1s);
+        QCOMPARE(losses(), 1);
+        m_runId = runId;
+        send({});
+        QCOMPARE(losses(), m_runId == "first" ? 1 : 0);
+    }
+    pass(9min);
+    QCOMPARE(losses(), 1);
+    pass(1min);
+    QCOMPARE(losses(), 0);
+}
+
+/// The token could recur, so nothing but the incident itself connects the two servers.
+void IncidentsTest::anIncidentContinuesOnARestartedServer()
+{
+    m_runId = "first";
+    block();
+    const RecordedIncident before = stored().constFirst();
+    m_runId = "second";
+    const ServerLineage restarted { .present = { { .runId = m_runId } } };
+    send({}, LinkState::Connecting);
+    pass(1min);
+    QCOMPARE(restarted.originOf(stored().constFirst().servers), ServerOrigin::OtherServer);
+
+    LockDelta confirmed;
+    confirmed.changed = { m_lock };
+    send(confirmed);
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(restarted.originOf(stored().constFirst().servers), ServerOrigin::ThisServer);
+    QVERIFY(areOfOneServer(before, stored().constFirst(), restarted));
 }
 
 void IncidentsTest::everyFiringAlertHasAnIncident()

@@ -162,6 +162,7 @@ void LockStoryTest::twoAccountsTellNothingTwice()
         event(StoryStep::Acquired, 7000, "b"), event(StoryStep::Ended, 8000, "b") };
     QCOMPARE(stepsOf(mergedStory(watched, traced, 10'000)), u"#1:acquired a:released b:acquired #2:forced #3:acquired");
     QCOMPARE(stepsOf(mergedStory({ event(StoryStep::Acquired, 6900, "#2") }, traced.mid(2, 1))), u"b:acquired");
+    QCOMPARE(stepsOf(mergedStory({ event(StoryStep::Lost, 7900, "#2") }, traced.mid(2))), u"b:acquired b:lost");
 }
 
 void LockStoryTest::anIncidentKeepsTheStoryOfAnotherProcess()

@@ -5,7 +5,7 @@
 
 #include <QJsonArray>
 
-// The servers on which stored ages and leads were seen. Pure functions, for any thread.
+// The servers on which stored ages, leads and alerts were seen. Pure functions, for any thread.
 
 namespace lockscope {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "deployment/memory/storedservers.h"
+#include "recording/problems/storedservers.h"
 
 #include <QJsonObject>
 
