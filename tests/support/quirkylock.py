@@ -100,8 +100,13 @@ class Lock:
             self.token = str(time.time() + self.ttl / 1000)
             if call(port, "SETNX", self.key, self.token):
                 return True
-            is_expired = float(call(port, "GET", self.key) or "inf") < time.time()
-            return is_expired and call(port, "DEL", self.key) and call(port, "SETNX", self.key, self.token)
+            deadline = call(port, "GET", self.key)
+            if float(deadline or "inf") >= time.time():
+                return False
+            # The pause stands for a busy machine: the acquisition outlasts the shortest TTL, so attempt() gives it up.
+            if call(port, "GETDEL", self.key) != deadline:
+                time.sleep(1.1)
+            return call(port, "SETNX", self.key, self.token)
         if has("get-then-set"):
             return call(port, "GET", self.key) is None and call(port, "SET", self.key, self.token, "PX", self.ttl)
         if has("ttl-later"):

@@ -208,6 +208,7 @@ Task<> threadsAfterExpiry(Trial& trial)
 
     // A library may keep other threads out until A has released the lock.
     const LockCallPtr sibling = co_await trial.perform(B, Acquire);
+    co_await requireWithinLease(trial, sibling);
     if (!sibling->isYes())
         co_return;
 

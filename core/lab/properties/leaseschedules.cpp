@@ -337,10 +337,11 @@ Task<> interruptedTakeover(Trial& trial, int command)
     trial.thaw(A);
     trial.noteFault(A, StressText::tr("%1 resumes."));
     co_await trial.finish(attempt);
-    if (!rival->isYes() || !attempt->isYes())
-        co_return;
+
+    // Refusals count only within the lease too, because a lock may give up an acquisition that took as long as its TTL.
     co_await requireWithinLease(trial, attempt);
-    co_await trial.convict(Mistake::TakeoverNotAtomic);
+    if (rival->isYes() && attempt->isYes())
+        co_await trial.convict(Mistake::TakeoverNotAtomic);
 }
 
 Task<> interruptedHolder(Trial& trial, LockPhase phase, StopPoint point)
