@@ -201,10 +201,13 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
     });
     connect(release, &LockRelease::changed, &m_session.sentActs(), [this, release] {
         m_session.sentActs().set(release, release->keysUnderWay());
-        for (const ForceReleaseResult& result : release->review().results()) {
-            m_session.trace().nextHolders().note(result);
-            if (result.next && !result.next->token.isEmpty() && !result.target.isOneOfSeveral)
-                Q_EMIT m_session.sentActs().acquiredAgain(result.auditId);
+        for (qsizetype i = 0; i < release->review().count(); ++i) {
+            const std::optional<ForceReleaseResult>& result = release->review().at(i).result;
+            if (!result || !result->next)
+                continue;
+            m_session.trace().nextHolders().note(*result);
+            if (!result->next->token.isEmpty() && !result->target.isOneOfSeveral)
+                Q_EMIT m_session.sentActs().acquiredAgain(result->auditId);
         }
     });
     // Closed before anything was sent, it sends nothing any more.

@@ -49,7 +49,9 @@ QStringList hiddenWarnings(const ReleaseReview& review, qsizetype shown)
     constexpr qsizetype mostWarnings = 2;
     const qsizetype count = review.finished() ? 0 : review.count();
     for (qsizetype i = 0; i < count && warnings.size() < mostWarnings; ++i) {
-        if (i == shown && review.at(i).impact)
+        // A lock that has not been read is not sent, so it has no warning yet.
+        const bool isUnread = review.at(i).look == ReleaseCandidate::Look::Pending;
+        if (isUnread || (i == shown && review.at(i).impact))
             continue;
         for (const QString& warning : review.warningsAt(i))
             warnings += displayText(review.at(i).seen.key, 60) + QStringLiteral(": ") + warning;
@@ -501,7 +503,7 @@ void ForceReleaseDialog::refreshProgress()
         m_progress->setRange(0, 0);
     }
     if (step == LockRelease::Step::Done)
-        m_report->setReport({ {}, m_release.order().reason, m_release.order().ticket }, review().results());
+        m_report->setReport({ {}, m_release.order().reason, m_release.order().ticket }, review());
 }
 
 void ForceReleaseDialog::showOutcome()

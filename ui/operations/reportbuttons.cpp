@@ -25,23 +25,28 @@ ReportButtons::ReportButtons(QWidget* parent)
     }
     copy->setToolTip(tr("Copies the report as CSV, with fingerprints instead of tokens"));
     connect(copy, &QPushButton::clicked, this,
-        [this] { copyText(QString::fromUtf8(releaseReportCsv(m_request, m_results))); });
+        [this] { copyText(QString::fromUtf8(releaseReportCsv(m_request, results()))); });
     connect(save, &QPushButton::clicked, this, &ReportButtons::chooseFile);
     hide();
 }
 
-void ReportButtons::setReport(const ForceReleaseRequest& request, const QList<ForceReleaseResult>& results)
+void ReportButtons::setReport(const ForceReleaseRequest& request, const ReleaseReview& review)
 {
     m_request = request;
-    m_results = results;
-    setVisible(!results.isEmpty());
+    m_review = &review;
+    setVisible(review.finished());
+}
+
+QList<ForceReleaseResult> ReportButtons::results() const
+{
+    return m_review ? m_review->results() : QList<ForceReleaseResult>();
 }
 
 Status ReportButtons::saveTo(const QString& file) const
 {
     const bool isJson = file.endsWith(QLatin1StringView(".json"));
     const QByteArray bytes
-        = isJson ? releaseReportJson(m_request, m_results) : csvFile(releaseReportCsv(m_request, m_results));
+        = isJson ? releaseReportJson(m_request, results()) : csvFile(releaseReportCsv(m_request, results()));
     return saveFile(file, bytes);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "operations/model/lockoperation.h"
+#include "operations/release/releasereview.h"
 
 #include <QWidget>
 
@@ -12,7 +12,8 @@ class ReportButtons final : public QWidget {
     Q_OBJECT
 public:
     explicit ReportButtons(QWidget* parent = nullptr);
-    void setReport(const ForceReleaseRequest& request, const QList<ForceReleaseResult>& results);
+    /// `review` outlives this widget. Its results are copied only when the operator asks for the report.
+    void setReport(const ForceReleaseRequest& request, const ReleaseReview& review);
     /// As CSV, or as JSON for a name that ends in .json. Errors: Storage.
     [[nodiscard]] Status saveTo(const QString& file) const;
 
@@ -20,10 +21,11 @@ Q_SIGNALS:
     void failed(const lockscope::Error& error);
 
 private:
+    [[nodiscard]] QList<ForceReleaseResult> results() const;
     void chooseFile();
 
     ForceReleaseRequest m_request;
-    QList<ForceReleaseResult> m_results;
+    const ReleaseReview* m_review = nullptr;
 };
 
 } // namespace lockscope

@@ -50,6 +50,16 @@ QRect lineBadgeRect(const QRect& line, const QFontMetrics& metrics)
         ProblemLine::heightFor(metrics) - 6 };
 }
 
+/// The area between the badge and the buttons.
+QRect lineTextRect(const QRect& line, const QFontMetrics& metrics, const QList<ProblemLine::Button>& buttons)
+{
+    QRect area = line;
+    area.setLeft(lineBadgeRect(line, metrics).right() + 12);
+    if (!buttons.isEmpty())
+        area.setRight(buttons.constLast().rect.left() - problemLinePadding);
+    return area;
+}
+
 /// Lays the headline and the muted evidence out as one paragraph of at most `mostLines` lines.
 void wrapLineText(QTextLayout& layout, const FindingRowText& text, int width, int mostLines)
 {
@@ -128,13 +138,14 @@ LockSubject ProblemLine::subject() const
         .pattern = row.lead->keys.size() == 1 ? QByteArray() : row.place.second };
 }
 
-QList<ProblemLine::Button> ProblemLine::buttons(const QRect& rect) const
+QList<ProblemLine::Button> ProblemLine::buttons(const QRect& rect) const { return buttons(rect, findingText()); }
+
+QList<ProblemLine::Button> ProblemLine::buttons(const QRect& rect, const FindingRowText& text) const
 {
     if (isOutdated)
         return {};
     const bool releases = row.problem && isReleaseMainAction(*row.problem);
-    QList<Button> all { { findingText().action, releases ? LockRequest::Action::Release : LockRequest::Action::History,
-        {} } };
+    QList<Button> all { { text.action, releases ? LockRequest::Action::Release : LockRequest::Action::History, {} } };
     if (row.problem && row.problem->kind == ProblemKind::LeaseTooShort)
         all.append({ tr("Test this lock"), LockRequest::Action::Test, {} });
 
@@ -148,20 +159,13 @@ QList<ProblemLine::Button> ProblemLine::buttons(const QRect& rect) const
     return all;
 }
 
-QRect ProblemLine::textRect(const QRect& rect) const
-{
-    QRect area = rect;
-    area.setLeft(lineBadgeRect(rect, listWidget()->fontMetrics()).right() + 12);
-    if (const QList<Button> all = buttons(rect); !all.isEmpty())
-        area.setRight(all.constLast().rect.left() - problemLinePadding);
-    return area;
-}
-
 int ProblemLine::wantedTextLines(const QRect& rect) const
 {
     constexpr int mostTextLines = 4;
     QTextLayout layout({}, listWidget()->font());
-    wrapLineText(layout, findingText(), textRect(rect).width(), mostTextLines);
+    const FindingRowText text = findingText();
+    const QRect area = lineTextRect(rect, listWidget()->fontMetrics(), buttons(rect, text));
+    wrapLineText(layout, text, area.width(), mostTextLines);
     return std::max(layout.lineCount(), 1);
 }
 
@@ -172,14 +176,15 @@ void ProblemLine::paint(QPainter& painter, const QRect& rect) const
     painter.fillRect(rect, isSelected() ? colors.infoGround : colors.base);
     paintLineBadge(painter, rect, text.badge, isOutdated ? Tone::Neutral : urgencyTone(text.urgency));
 
-    for (const QList<Button> all = buttons(rect); const Button& button : all) {
+    const QList<Button> all = buttons(rect, text);
+    for (const Button& button : all) {
         paintLineBox(painter, button.rect, colors.alternate, colors.border);
         paintLineText(painter, button.rect, button.text,
             button.action == LockRequest::Action::Release ? colors.danger : colors.text, Qt::ElideRight,
             Qt::AlignHCenter);
     }
 
-    const QRect area = textRect(rect);
+    const QRect area = lineTextRect(rect, listWidget()->fontMetrics(), all);
     const QColor color = isOutdated ? colors.muted : colors.text;
     if (textLines > 1) {
         QTextLayout layout({}, painter.font());

@@ -55,7 +55,8 @@ public:
 
 private:
     [[nodiscard]] QString explanation() const;
-    [[nodiscard]] QRect textRect(const QRect& rect) const; ///< between the badge and the buttons
+    /// For a caller that has the findingText(), which takes time for each lock of a problem.
+    [[nodiscard]] QList<Button> buttons(const QRect& rect, const FindingRowText& text) const;
 
     const ProblemReport& m_report;
     const LockTrends& m_trends;
