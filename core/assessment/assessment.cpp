@@ -123,7 +123,15 @@ int stuckScore(const LockRecord& record)
     return std::max(suspicion, lowestProblemScore + suspicion / 20);
 }
 
-bool isProbablyStuck(const LockRecord& record) { return stuckScore(record) > 0 && !isPossible(record); }
+bool isProbablyStuck(const LockRecord& record)
+{
+    if (isPossible(record))
+        return false;
+
+    // The list asks twice for each change, and a verdict can only raise the score of a suspicion that nothing excuses.
+    const bool isSuspect = suspicionScore(record) > 0 && !isLongHoldNormal(record, record.verifiedAt);
+    return isSuspect || stuckScore(record) > 0;
+}
 
 SteadyTime oldWithoutTtlFrom(const LockRecord& record)
 {

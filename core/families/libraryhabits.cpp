@@ -75,6 +75,24 @@ struct HabitTable {
             ofFamily[size_t(id)].formsMultiLocks = registry.family(id).formsMultiLocks();
         }
     }
+
+    [[nodiscard]] const LibraryHabits& find(FamilyId family, QByteArrayView key) const
+    {
+        const quint64 keyBits = bytePairBitsOf(key);
+        for (const KeyedHabits& keyed : withKeys) {
+            if (keyed.families[size_t(family)] && keyed.mayName(keyBits) && keyed.section->names(key))
+                return keyed.section->habits;
+        }
+        return ofFamily[size_t(family)];
+    }
+};
+
+/// The latest lookup of one thread.
+struct LatestHabits {
+    std::array<char, 256> key {};
+    qsizetype keySize = 0;
+    FamilyId family = FamilyId::None;
+    const LibraryHabits* habits = nullptr;
 };
 
 } // namespace
@@ -85,12 +103,17 @@ const LibraryHabits& habitsOf(FamilyId family, QByteArrayView key)
     if (key.isEmpty())
         return table.ofFamily[size_t(family)];
 
-    const quint64 keyBits = bytePairBitsOf(key);
-    for (const KeyedHabits& keyed : table.withKeys) {
-        if (keyed.families[size_t(family)] && keyed.mayName(keyBits) && keyed.section->names(key))
-            return keyed.section->habits;
+    // Each change of a lock asks several times for the same key, and the table never changes.
+    thread_local LatestHabits latest;
+    if (key.size() > std::ssize(latest.key))
+        return table.find(family, key);
+    if (latest.family != family || QByteArrayView(latest.key.data(), latest.keySize) != key) {
+        std::ranges::copy(key, latest.key.begin());
+        latest.keySize = key.size();
+        latest.family = family;
+        latest.habits = &table.find(family, key);
     }
-    return table.ofFamily[size_t(family)];
+    return *latest.habits;
 }
 
 const LibraryHabits& certainHabitsOf(const LockRecord& lock)
