@@ -2,6 +2,7 @@
 #include "deployment/memory/recordedgroups.h"
 
 #include "assessment/lockaccount.h"
+#include "assessment/thresholds.h"
 #include "families/familyregistry.h"
 #include "locks/expirykind.h"
 
@@ -13,6 +14,7 @@ namespace {
 
 struct GroupRecord {
     RememberedGroup group;
+    qint64 firstAcquiredMs = 0;
     qint64 longestPauseMs = 0; ///< between two acquisitions
     qint64 nextLongestPauseMs = 0;
 };
@@ -44,7 +46,8 @@ qint64 watchedUntil(const LockHistory& history, qint64 ms, qint64 otherwiseMs)
 void addRecordedAcquisition(GroupRecord& record, const LockHistory& history, qint64 atMs)
 {
     const qint64 beforeMs = std::exchange(record.group.lastAcquiredMs, std::max(record.group.lastAcquiredMs, atMs));
-    ++record.group.acquisitions;
+    if (record.group.acquisitions++ == 0)
+        record.firstAcquiredMs = atMs;
     qint64 pauseMs = atMs - beforeMs;
     if (beforeMs == 0 || pauseMs <= record.nextLongestPauseMs || watchedUntil(history, beforeMs, atMs) < atMs)
         return;
@@ -70,7 +73,11 @@ RememberedGroup finishedGroup(GroupRecord record, const LockHistory& history, qi
 {
     RememberedGroup& group = record.group;
     // A group is regular if its longest pause recurs. That covers timers, bursts and steady traffic alike.
-    if (record.nextLongestPauseMs > 0 && 3 * record.nextLongestPauseMs >= 2 * record.longestPauseMs)
+    const bool doesPauseRecur
+        = record.nextLongestPauseMs > 0 && 3 * record.nextLongestPauseMs >= 2 * record.longestPauseMs;
+    // Activity that is shorter than the shortest pause which counts as a stop is a single burst.
+    const bool hasLasted = Milliseconds(group.lastAcquiredMs - record.firstAcquiredMs) >= threshold::blockingHold;
+    if (doesPauseRecur && hasLasted)
         group.periodMs = record.longestPauseMs;
     if (group.lastAcquiredMs != 0)
         group.watchedUntilMs = watchedUntil(history, group.lastAcquiredMs, std::min(history.lastMs, untilMs));
