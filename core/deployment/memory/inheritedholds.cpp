@@ -20,15 +20,26 @@ bool hasIdentifyingToken(const LockRecord& lock)
 }
 
 /// A server that was already running beside the stored one is not its restart, whatever keys the two have in common.
+bool hasStartedSince(const LockRecord& stored, const PresentServers& present)
+{
+    return present.startedAt != unknownTime && present.startedAt + startTolerance >= stored.verifiedAt;
+}
+
 bool isRestoredHold(const LockRecord& stored, const PresentServers& present)
 {
     const SharedLock lock = present.find({ stored.database, stored.key });
-    if (!lock || !hasIdentifyingToken(*lock) || !hasFingerprint(lock->token, stored.token))
+    if (!lock || !lock->hasToken || lock->state == LockState::Stale || !hasFingerprint(lock->token, stored.token))
         return false;
-    if (present.startedAt != unknownTime)
-        return present.startedAt + startTolerance >= stored.verifiedAt;
-    return lock->hasDeadline() && stored.hasDeadline()
+
+    const bool hasSameDeadline = lock->hasDeadline() && stored.hasDeadline()
         && std::chrono::abs(lock->deadline - stored.deadline) <= holdTolerance;
+    if (hasIdentifyingToken(*lock))
+        return present.startedAt == unknownTime ? hasSameDeadline : hasStartedSince(stored, present);
+
+    // A holder can write its name again after an empty restart, but its new lease then ends later. Any client may set
+    // a flag until a fixed time, such as midnight.
+    const bool namesHolder = tokenScopeOf(lock->token, lock->type, lock->family) == TokenScope::Holder;
+    return namesHolder && hasSameDeadline && hasStartedSince(stored, present);
 }
 
 /// The same key could also be a copy, or have been written again after an empty restart.
@@ -37,7 +48,7 @@ LockRecord restoredHold(LockRecord stored, const PresentServers& present)
     stored.ageDoubt = AgeDoubt::Rewritten;
     stored.extras.set(&LockExtras::doubts, nullptr); // a restart closes every connection
     // Loading a key resets its idle time, which must not count as a new acquisition.
-    if (!stored.hasDeadline() && isRestoredHold(stored, present))
+    if (!stored.hasDeadline() && hasStartedSince(stored, present))
         stored.verifiedAt = std::max(stored.verifiedAt, present.startedAt);
     return stored;
 }

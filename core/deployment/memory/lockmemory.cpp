@@ -63,18 +63,30 @@ SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince)
     const bool isAgeKnown = evidence.isStartKnown
         || (evidence.heldSince != unknownTime && evidence.heldSince <= heldSince + threshold::slack);
     if (lock->hasDeadline() || lock->ageDoubt == AgeDoubt::Rewritten || isAgeKnown
-        || heldSince + threshold::slack >= lock->surelyHeldSince() || assess(*lock, steadyNow()).isWarning())
+        || heldSince + threshold::slack >= lock->surelyHeldSince())
         return lock;
+
+    // A presumption must not put in doubt a warning that the present proves, so only its age is then unproven.
+    const Assessment own = assess(*lock, steadyNow());
+    const bool isWarned = own.isWarning();
+    if (isWarned && !identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family)))
+        return lock;
+
     if (!lock->extras->evidence) {
         evidence.observedUntil = lock->verifiedAt;
         evidence.queuedWaiters = lock->extras->waiters;
     }
     evidence.heldSince = heldSince;
-    evidence.presumedFrom = evidence.isPresumed() ? evidence.presumedFrom : lock->firstSeen;
     LockRecord aged = *lock;
+    if (isWarned)
+        aged.ageDoubt = AgeDoubt::Unchecked;
+    else if (!evidence.isPresumed())
+        evidence.presumedFrom = lock->firstSeen;
     aged.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
-    // What an earlier command presumed must not make a healthy lock look less certain.
-    return assess(aged, steadyNow()).isWarning() ? SharedLock(std::move(aged)) : lock;
+
+    // What an earlier command presumed must neither make a healthy lock look less certain, nor change a problem.
+    const Assessment verdict = assess(aged, steadyNow());
+    return verdict.isWarning() && (!isWarned || verdict.rule == own.rule) ? SharedLock(std::move(aged)) : lock;
 }
 
 } // namespace

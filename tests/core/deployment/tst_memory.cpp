@@ -147,6 +147,7 @@ private Q_SLOTS:
     void survivesDamagedLeads();
     void tellsServersApart();
     void onlyASurvivingHoldProvesARestart();
+    void aHolderNameKeepsItsAgeAcrossARestart();
     void aConcurrentSaveErasesNoAge();
     void aFlagAgesAcrossObservationsUntilItsEndIsSeen();
     void quickCommandsDoNotSilenceARenewingHolder();
@@ -329,6 +330,8 @@ void MemoryTest::aGroupIsRegularIfItsLongestPauseRecurs()
     history.gaps.push_back({ 250'000, 400'000, GapReason::LinkLost });
     QCOMPARE(recordedGroups(history, 0, 900'000).value(0).watchedUntilMs, 250'000);
     QCOMPARE(recordedGroups(historyWithStarts({ 100, 110, 400 }), 0, 900'000).value(0).periodMs, 0);
+    // A single burst has no period.
+    QCOMPARE(recordedGroups(historyWithStarts({ 100, 101, 102, 103, 104 }), 0, 900'000).value(0).periodMs, 0);
 }
 
 void MemoryTest::readsTheSampleFiles()
@@ -472,6 +475,36 @@ void MemoryTest::onlyASurvivingHoldProvesARestart()
     QVERIFY(inherited(randomToken, 1h).second.empty());
     QVERIFY(inherited(processToken, 5min).second.empty());
     QCOMPARE(inherited("1", 5min).first, ServerOrigin::OtherServer);
+}
+
+void MemoryTest::aHolderNameKeepsItsAgeAcrossARestart()
+{
+    // The server restarts after ten minutes, and is read one second later.
+    const auto ageAfterRestart = [](const QByteArray& token, qint64 ttlMs, qint64 laterTtlMs, bool isKnownRestart) {
+        AssessedLocks locks;
+        LockRecord old = locks.put("lock:a", token, ttlMs);
+        old.setIdleSeconds(5400);
+        locks.clock.advance(10min);
+        LockRecord lock = locks.put("lock:a", token, laterTtlMs);
+        lock.firstSeen = locks.clock.now();
+        lock.setIdleSeconds(1);
+
+        ServerLineage lineage { { serverNamed("b") } };
+        if (isKnownRestart)
+            lineage.predecessors = { serverNamed("a") };
+        const PresentServers present { [lock](const LockPlace&) { return SharedLock(lock); }, locks.clock.now() - 1s };
+        EarlierHolds earlier;
+        earlier.replace(inheritedHolds({ { { serverNamed("a") }, { storedAs(old) } } }, present, lineage));
+        std::ignore = earlier.recognize(lock, true);
+        return lock.heldFor(locks.clock.now());
+    };
+    QCOMPARE(ageAfterRestart(processToken, 3'600'000, 3'000'000, false), 100min);
+    QCOMPARE(ageAfterRestart(processToken, -1, -1, true), 100min);
+
+    // These may have been written again after an empty restart.
+    QCOMPARE(ageAfterRestart(processToken, 3'600'000, 3'600'000, false), 0min);
+    QCOMPARE(ageAfterRestart(processToken, -1, -1, false), 0min);
+    QCOMPARE(ageAfterRestart("1", 3'600'000, 3'000'000, false), 0min);
 }
 
 /// The second command has read the file before the first one saved it, and the key after the first one touched it.
