@@ -5,6 +5,7 @@
 #include "cli/output/locktext.h"
 #include "cli/session/session.h"
 #include "monitor/observationperiod.h"
+#include "recording/problems/incidentstate.h"
 #include "reports/diagnosis/pastincidents.h"
 
 #include <algorithm>
@@ -28,6 +29,27 @@ Recall relatedRecall(Recall recall, const QueryMatcher* matcher)
     return recall;
 }
 
+/// The observation that follows decides whether a problem without a known end is current, has ended or is not seen
+/// again, so the briefing must not decide that.
+RecordedIncident briefedIncident(const Problem& problem)
+{
+    RecordedIncident incident = *problem.remembered;
+    if (problem.state() == ProblemState::NotSeenAgain)
+        incident.endedMs = 0;
+    return incident;
+}
+
+/// The incident of a remembered problem, with the state that the report gives that problem.
+RecordedIncident reportedIncident(const Problem& remembered, const ProblemReport& report)
+{
+    for (const std::vector<Problem>* list : { &report.problems, &report.settled }) {
+        const auto same = std::ranges::find(*list, remembered.remembered, &Problem::remembered);
+        if (same != list->end())
+            return incidentOfRemembered(*same);
+    }
+    return *remembered.remembered;
+}
+
 QStringList briefedLines(const Recall& recall)
 {
     constexpr int labelWidth = 9;
@@ -39,7 +61,7 @@ QStringList briefedLines(const Recall& recall)
                 : problem.hasEnded()                  ? Cli::tr("Earlier incident from the recorder. %1")
                                                       : Cli::tr("Current incident from the recorder. %1"))
                      .arg(pastIncidentTitle(*problem.remembered));
-        for (const auto& [label, text] : pastIncidentLines(*problem.remembered))
+        for (const auto& [label, text] : pastIncidentLines(briefedIncident(problem)))
             lines += u"   " + fitted(label, labelWidth) + u' ' + text;
     }
     if (recall.problems.size() > mostBriefedItems && isRecorded)
@@ -86,7 +108,7 @@ void MemoryBriefing::addTo(Incident& incident) const
 {
     const Recall related = relatedRecall(*m_recall, m_period.matcher());
     for (const Problem& problem : related.problems)
-        incident.past.append(*problem.remembered);
+        incident.past.append(reportedIncident(problem, incident.diagnosis));
     incident.actions += related.takeOvers;
 }
 

@@ -191,10 +191,7 @@ QList<RecordedIncident> memorableIncidents(const ProblemReport& report)
             if (!problem.remembered) {
                 incidents.append(endedIncidentOf(problem, report.servers));
             } else if (problem.remembered->isFromDiagnosis && problem.state() == ProblemState::Ended) {
-                RecordedIncident& earlier = incidents.emplace_back(*problem.remembered);
-                earlier.endedMs = problem.endedAtMs;
-                earlier.ending = problem.ending;
-                earlier.resolution = problem.resolution;
+                incidents.append(incidentOfRemembered(problem));
             }
         }
     }

@@ -121,6 +121,15 @@ Problem rememberedProblemOf(RecordedIncident incident)
     return problem;
 }
 
+RecordedIncident incidentOfRemembered(const Problem& problem)
+{
+    RecordedIncident incident = *problem.remembered;
+    incident.endedMs = problem.endedAtMs;
+    incident.ending = problem.ending;
+    incident.resolution = problem.resolution;
+    return incident;
+}
+
 bool isIncidentDeclared(const RecordedIncident& incident)
 {
     return isExplainedByDeclaration(rememberedProblemOf(incident));

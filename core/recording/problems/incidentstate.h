@@ -14,6 +14,8 @@ namespace lockscope {
 [[nodiscard]] ProblemIdentity identityOfIncident(const RecordedIncident& incident);
 /// The incident as a problem with Problem::remembered, and without locks.
 [[nodiscard]] Problem rememberedProblemOf(RecordedIncident incident);
+/// The incident of a remembered problem, with the end that the problem has been given since.
+[[nodiscard]] RecordedIncident incidentOfRemembered(const Problem& problem);
 /// Whether a declared role explains the incident now.
 [[nodiscard]] bool isIncidentDeclared(const RecordedIncident& incident);
 /// Ends the incident with its holds: the last one decides how, unless an operator ended one of them.

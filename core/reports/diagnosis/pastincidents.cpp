@@ -314,10 +314,7 @@ void writePastIncident(JsonWriter& json, const RecordedIncident& incident)
 
 void writeRememberedProblem(JsonWriter& json, const Problem& problem, const QList<NextStep>& steps)
 {
-    RecordedIncident incident = *problem.remembered;
-    incident.endedMs = problem.endedAtMs;
-    incident.ending = problem.ending;
-    incident.resolution = problem.resolution;
+    RecordedIncident incident = incidentOfRemembered(problem);
     incident.liveness = problem.locks.empty() ? incident.liveness : problem.verdict.liveness;
     json.beginObject();
     writePastIncidentFields(json, incident, problem.state(), steps);

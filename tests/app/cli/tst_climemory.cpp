@@ -74,6 +74,8 @@ class CliMemoryTest : public QObject {
 private Q_SLOTS:
     void noLaterCommandGivesAYoungerAge();
     void everyDiagnosisKnowsAnOldLockWithoutATtl();
+    void aProvenWarningKeepsTheEarlierAge();
+    void aRecoveredServerHasOneState();
     void aSharedRecorderGivesAgesAndActions();
     void aDiagnosisMentionsACustomAlert();
     void aVacantLeaderIsRemembered();
@@ -107,6 +109,43 @@ void CliMemoryTest::everyDiagnosisKnowsAnOldLockWithoutATtl()
         QCOMPARE(one.diagnose(u"--json"_s).json()[u"problems"][0][u"rule"].toString(), u"no_ttl"_s);
     one.cli.ask({ "SET", "lock:cron:report", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799" });
     QCOMPARE(one.diagnose().status, 0);
+}
+
+void CliMemoryTest::aProvenWarningKeepsTheEarlierAge()
+{
+    Operator one;
+    one.holdSinceYesterday("lock:export", "0");
+    QCOMPARE(one.hoursBy(u"list"_s), 30);
+
+    // The waiter resets the idle time, so only memory knows the age.
+    const auto retry = [&one] { one.cli.ask({ "SET", "lock:export", "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d", "NX" }); };
+    QTRY_VERIFY_WITH_TIMEOUT(one.cli.ask({ "OBJECT", "IDLETIME", "lock:export" }).toInt() > 5, 60'000);
+    retry();
+    const auto diagnosis = one.cli.start(u"diagnose --yes --force --duration 2m --json"_s.split(u' '));
+    QVERIFY(QTest::qWaitFor(
+        [&] {
+            retry();
+            return diagnosis->waitForFinished(200) || diagnosis->state() == QProcess::NotRunning;
+        },
+        180'000));
+
+    const QJsonValue problem = CliFixture::finish(*diagnosis).json()[u"problems"].toArray().at(0);
+    QCOMPARE(problem[u"blocked_ms"].toInteger() / 3'600'000, 30);
+    QVERIFY(!problem[u"held_proven"].toBool() && !problem[u"presumed"].toBool());
+}
+
+void CliMemoryTest::aRecoveredServerHasOneState()
+{
+    Operator one;
+    one.cli.ask({ "CONFIG", "SET", "maxmemory", "1" });
+    QVERIFY(one.run(u"diagnose --no-trace --duration 3s --json"_s).out.contains("writes_refused"));
+    one.cli.ask({ "CONFIG", "SET", "maxmemory", "0" });
+
+    const CliResult result = one.run(u"diagnose --no-trace --duration 3s --json"_s);
+    QVERIFY2(result.err.contains("earlier diagnosis") && !result.err.contains("not seen"), result.err.constData());
+    const QJsonObject report = result.json();
+    QCOMPARE(report[u"problems"][0][u"state"].toString(), u"ended");
+    QCOMPARE(report[u"incidents"][0][u"state"].toString(), u"ended");
 }
 
 void CliMemoryTest::aSharedRecorderGivesAgesAndActions()
