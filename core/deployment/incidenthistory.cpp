@@ -182,6 +182,14 @@ QList<RecordedIncident> diagnosedUnderAllNames(const QList<ConnectionSpec>& spec
     return all;
 }
 
+/// A diagnosis can know more about a problem than a recorder without a trace.
+void addDiagnosedKnowledge(RecordedIncident& recorded, const RecordedIncident& diagnosed)
+{
+    recorded.keyCount = std::max(recorded.keyCount, diagnosed.keyCount);
+    if (diagnosed.story.value(0).isTraced && !recorded.story.value(0).isTraced)
+        recorded.story = diagnosed.story;
+}
+
 void addDiagnosedLeads(
     QList<DiagnosedLead>& found, const QList<RememberedLead>& leads, ServerOrigin origin, const HistoryQuery& query)
 {
@@ -245,9 +253,8 @@ QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
         if (same == identities.cend() && isSelectedIncident(one, query)) {
             recorded.append(one);
             identities.append(identity); // the files of two names can have the same problem
-        } else if (same != identities.cend() && one.story.value(0).isTraced) {
-            LockStory& story = recorded[same - identities.cbegin()].story;
-            story = story.value(0).isTraced ? story : one.story;
+        } else if (same != identities.cend()) {
+            addDiagnosedKnowledge(recorded[same - identities.cbegin()], one);
         }
     }
     std::stable_sort(

@@ -120,6 +120,15 @@ std::tuple<TraceSeverity, bool, qsizetype> essentialsOfIncident(const RecordedIn
         std::ranges::count_if(incident.holds, [](const IncidentHold& hold) { return hold.client.has_value(); }) };
 }
 
+/// Changes when a record is replaced. Keeping the records to compare them would keep their outdated evidence alive.
+size_t digestOfRecords(const std::vector<SharedLock>& locks)
+{
+    size_t digest = 0;
+    for (const SharedLock& lock : locks)
+        digest = qHashMulti(digest, &*lock, lock->id, qint64(lock->verifiedAt.time_since_epoch().count()));
+    return digest;
+}
+
 /// When the first hold of a deadlock ended; empty for other incidents, and until then.
 std::optional<qint64> cycleBrokenMs(const RecordedIncident& incident)
 {
@@ -540,16 +549,16 @@ void IncidentTracker::addHold(Open& open, const LockRecord& lock)
 void IncidentTracker::addHolds(Open& open, const Problem& problem, bool keepsCycle)
 {
     // The window's thread must not hash thousands of unchanged tokens for each report.
-    const auto isSameRecord = [](const SharedLock& one, const SharedLock& other) { return &*one == &*other; };
-    if (m_now.wallMs - open.notedMs < problemGraceMs
-        && std::ranges::equal(problem.locks, open.notedLocks, isSameRecord))
+    const size_t digest = digestOfRecords(problem.locks);
+    const bool hasManyLocks = std::ssize(problem.locks) > RecordedIncident::mostNamed;
+    if (hasManyLocks && digest == open.notedDigest && m_now.wallMs - open.notedMs < problemGraceMs)
         return;
+
     for (const SharedLock& lock : problem.locks) {
         if (!keepsCycle || open.heldKeys.contains(lock->key) || !cycleBrokenMs(open.incident))
             addHold(open, *lock);
     }
-    open.notedLocks
-        = std::ssize(problem.locks) > RecordedIncident::mostNamed ? problem.locks : std::vector<SharedLock>();
+    open.notedDigest = digest;
     open.notedMs = m_now.wallMs;
 }
 
@@ -598,6 +607,17 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
     open.absentSinceMs = 0;
 }
 
+/// Each view must give the same number of locks, but an incident that keeps growing must not be saved every second.
+void IncidentTracker::noteKeyCount(Open& open)
+{
+    const bool hasRested = Milliseconds(std::abs(m_now.wallMs - open.announcedMs)) >= threshold::currentEvidence;
+    if (open.incident.keyCount == open.announcedKeyCount || !hasRested)
+        return;
+    open.announcedKeyCount = open.incident.keyCount;
+    open.announcedMs = m_now.wallMs;
+    m_hasNews = true;
+}
+
 bool IncidentTracker::isOver(Open& open, qint64 nowMs) const
 {
     if (open.resolution)
@@ -605,6 +625,9 @@ bool IncidentTracker::isOver(Open& open, qint64 nowMs) const
     if (open.isSeen)
         return false;
     if (!open.incident.holds.isEmpty() && open.heldKeys.isEmpty())
+        return true;
+    // A new declaration explains the absence, so there is no need to wait for the problem to return.
+    if (open.wasUndeclared && m_seesLocks && isIncidentDeclared(open.incident))
         return true;
     // A problem that cannot be observed has not ended.
     open.absentSinceMs = !m_seesLocks ? 0 : open.absentSinceMs == 0 ? nowMs : open.absentSinceMs;
@@ -737,7 +760,11 @@ bool IncidentTracker::update(ProblemReport& report)
         // Until a new server has been scanned, the report still has the locks of the previous one.
         if (m_seesLocks && addSuccessorServers(open.incident, report.servers))
             m_hasNews = true;
-        open.number = open.number == 0 ? ++m_lastNumber : open.number;
+        noteKeyCount(open);
+        if (open.number == 0) {
+            open.number = ++m_lastNumber;
+            open.wasUndeclared = !isIncidentDeclared(open.incident);
+        }
         problem.entry = open.number;
         if (problem.startedAtMs == 0 || problem.startedAtMs > open.incident.startedMs)
             problem.startedAtMs = open.incident.startedMs;

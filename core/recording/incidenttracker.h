@@ -37,8 +37,8 @@ public:
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
     /// `report` was made after the latest delta. Sets the entry and the start of its warnings, except the remembered
-    /// ones. Returns whether an incident has started or ended, has become more severe, or has a newly identified
-    /// holder.
+    /// ones. Returns whether an incident has started or ended, has become more severe, has more locks, or has a
+    /// newly identified holder.
     bool update(ProblemReport& report);
     /// The wall clock was set by this much. Open incidents keep their durations, and take the times of the new clock.
     void shiftOpenIncidents(qint64 byMs);
@@ -61,9 +61,11 @@ private:
         qint64 absentSinceMs = 0; ///< of the first complete report without the problem
         quint64 toldEvents = 0; ///< RecentEvents::total() when the story was last continued
         quint64 number = 0; ///< Problem::entry; 0 until a report has had the problem
-        std::vector<SharedLock>
-            notedLocks {}; ///< of a problem with many locks, when its holds were last brought up to date
+        size_t notedDigest = 0; ///< of the records of the problem, when its holds were last brought up to date
         qint64 notedMs = 0;
+        qint64 announcedKeyCount = 0; ///< when update() last returned true for it
+        qint64 announcedMs = 0;
+        bool wasUndeclared = false; ///< no declaration applied at the first report with the problem
         bool isSeen = false; ///< in the current report
         bool isInherited = false; ///< from an earlier process, and nothing has contradicted it since
         std::optional<Resolution> resolution {}; ///< if evidence other than the end of a hold has ended the problem
@@ -85,6 +87,7 @@ private:
     [[nodiscard]] Open* findInterrupted(const Problem& problem);
     Open& reopen(qsizetype ended);
     void add(Open& open, const Problem& problem, qint64 nowMs);
+    void noteKeyCount(Open& open);
     void addHold(Open& open, const LockRecord& lock);
     [[nodiscard]] bool isOver(Open& open, qint64 nowMs) const;
     void close(Open& open);

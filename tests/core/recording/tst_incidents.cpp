@@ -24,6 +24,7 @@ private Q_SLOTS:
     void incidentEndsWithItsHold_data();
     void incidentEndsWithItsHold();
     void nextHoldWithTheSameTokenIsAnotherIncident();
+    void theFileFollowsAGrowingIncident();
     void outageEndsNoIncident();
     void aClockChangeKeepsTheDurationAndTheEnding();
     void aDeadlockIsOneIncidentUntilItIsBroken();
@@ -202,6 +203,21 @@ void IncidentsTest::aDeadlockIsOneIncidentUntilItIsBroken()
     QCOMPARE(tracker.incidents().size(), 1);
     see(Rule::RenewalsStopped, { { m_lock } });
     QCOMPARE(tracker.incidents().size(), 2);
+}
+
+void IncidentsTest::theFileFollowsAGrowingIncident()
+{
+    block();
+    for (quint32 count = 2; count < 5; ++count) {
+        m_lock.id.slot = count;
+        m_lock.key = "lock:billing:" + QByteArray::number(count);
+        LockDelta delta;
+        delta.changed = { m_lock };
+        send(delta);
+        pass(3s);
+        QCOMPARE(stored().size(), 1);
+        QCOMPARE(stored().constFirst().keyCount, count);
+    }
 }
 
 void IncidentsTest::outageEndsNoIncident()

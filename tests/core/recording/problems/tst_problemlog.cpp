@@ -404,6 +404,8 @@ void ProblemLogTest::aDeclarationEndsTheWarning()
         window.traceFor(30s);
         QCOMPARE(window.window().counts(), oneCurrent);
         declare("[group poller]\nkey = lock:poller\nrole = leader\n");
+        window.watchFor(3s);
+        QVERIFY(window.incidents().constFirst().endedMs != 0);
         window.watchFor(1min);
         QCOMPARE(window.window().counts(), oneEnded);
         QCOMPARE(window.incidents().constFirst().resolution, Resolution::Declared);
