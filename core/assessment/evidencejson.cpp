@@ -271,6 +271,14 @@ private:
 
 QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& now)
 {
+    QByteArray text;
+    writeEvidenceJson(entries, now, [&text](const QByteArray& piece) { text += piece; });
+    return text;
+}
+
+void writeEvidenceJson(
+    const LedgerEntries& entries, const EvidenceMoment& now, const std::function<void(const QByteArray&)>& write)
+{
     QList<LedgerEntries::const_iterator> recent;
     for (auto it = entries.begin(); it != entries.end(); ++it) {
         if (it->changedAt > now.steady - storedEvidenceLifetime)
@@ -278,16 +286,16 @@ QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& no
     }
     std::ranges::sort(recent, std::greater(), [](const auto& it) { return it->changedAt; });
     recent.resize(std::min(recent.size(), EvidenceLedger::mostEntries));
-    // A document of all entries would take several times the memory of its text.
-    QByteArray text = R"({"locks":[)";
+
+    write(R"({"locks":[)");
     for (const auto& it : std::as_const(recent)) {
         PlacedEntry placed(it.key(), *it);
         placed.second.hold.waiters = placed.second.hold.waiters.mid(0, mostStoredWaiters);
-        text += text.endsWith('[') ? "" : ",";
-        text += QJsonDocument(EvidenceWriter(now).valueOf(placed).toObject()).toJson(QJsonDocument::Compact);
+        if (it != recent.constFirst())
+            write(",");
+        write(QJsonDocument(EvidenceWriter(now).valueOf(placed).toObject()).toJson(QJsonDocument::Compact));
     }
-    text += R"(],"version":)" + QByteArray::number(evidenceFileVersion) + "}\n";
-    return text;
+    write(R"(],"version":)" + QByteArray::number(evidenceFileVersion) + "}\n");
 }
 
 Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMoment& now)

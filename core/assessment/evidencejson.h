@@ -4,6 +4,8 @@
 #include "assessment/evidenceledger.h"
 #include "base/result.h"
 
+#include <functional>
+
 // The stored form of an EvidenceLedger (docs/files.md). Times are stored on the wall clock and converted through `now`.
 
 namespace lockscope {
@@ -12,6 +14,9 @@ inline constexpr int evidenceFileVersion = 1;
 
 /// Omits entries that are older than a week, and the oldest ones beyond EvidenceLedger::mostEntries.
 [[nodiscard]] QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& now);
+/// The same text in small pieces, because that of a full ledger takes more than 10 MB.
+void writeEvidenceJson(
+    const LedgerEntries& entries, const EvidenceMoment& now, const std::function<void(const QByteArray&)>& write);
 /// Errors: NotSupported for a later version, Unreadable for anything else that is not such a document.
 [[nodiscard]] Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMoment& now);
 

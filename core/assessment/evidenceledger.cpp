@@ -270,16 +270,16 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         std::optional<HoldEvidence> before = isSameTrace ? std::nullopt : evidenceFor(*entry, observed);
         if (wasAcquiredSince || (isSameTrace ? !shareToken(entry->tokenIds, lock.tokenIds) : !before))
             endHold(place);
-        else if (!isSameTrace)
-            entry->beforeTrace = std::move(before);
+        else if (before)
+            entry->beforeTrace = std::make_shared<const HoldEvidence>(std::move(*before));
     }
     // A trace that has found the deadlock again, or has lasted long enough to see every waiter, needs no presumption.
     const bool isConclusive = traced.isTraced() && (traced.waiterCount > 0 || traced.deadline != noDeadline)
         && end.steady - traced.quietSince >= 2 * threshold::slowestRetry;
     if (entry->beforeTrace && entry->beforeTrace->isPresumed() && (isConclusive || !traced.findings.isEmpty())) {
         entry->beforeTrace = identifiesHold(entry->scope)
-            ? std::optional(holderEvidenceOf(*entry->beforeTrace, traced.heldSince))
-            : std::nullopt;
+            ? std::make_shared<const HoldEvidence>(holderEvidenceOf(*entry->beforeTrace, traced.heldSince))
+            : nullptr;
     }
     stampServers(*entry);
     // On the local clock, every deadline seems to move while the trace lags behind the server.

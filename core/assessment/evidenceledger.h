@@ -81,7 +81,7 @@ private:
         LockId id {}; ///< of the record that the hold was last attached to; invalid if there was none
         qint64 traceStartedMs = 0; ///< identifies the latest trace that saw the hold
         SteadyTime firstTracedDeadline = noDeadline; ///< in the first report of that trace, counted from its start
-        std::optional<HoldEvidence> beforeTrace {}; ///< what was known before that trace
+        std::shared_ptr<const HoldEvidence> beforeTrace {}; ///< what was known before that trace; may be null
         std::shared_ptr<const HoldEvidence> ofTrace {}; ///< what that trace saw by itself, if `hold` is presumed
         std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
     };

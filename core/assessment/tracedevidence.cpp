@@ -52,6 +52,7 @@ void addTracedWaiters(HoldEvidence& evidence, const TracedLock& lock, SteadyTime
                return waiter.style == TracedWaiter::Style::Polling
                    && waiter.waitingMs < waiter.attempts * longestPollingIntervalMs;
            });
+    evidence.waiters.reserve(std::min(lock.waiters.size(), HoldEvidence::mostNamedClients));
     for (const TracedWaiter& waiter : lock.waiters.mid(0, HoldEvidence::mostNamedClients))
         evidence.waiters.append(waiter.client);
     if (evidence.waiterCount > 0)

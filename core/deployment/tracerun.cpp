@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/logging.h"
+#include "base/platform/tuning.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -385,9 +386,14 @@ void TraceRun::finish(const std::optional<Error>& error)
     }
     QTimer::singleShot(0, this, [this, error] {
         if (error)
-            m_onFinished(fail(*error));
-        else
-            m_onFinished(report(true));
+            return m_onFinished(fail(*error));
+        TraceReport last = report(true);
+
+        // The receivers of the report need as much memory as the analysis did, and partly on other threads.
+        m_nodes.clear();
+        m_analysis.removeNodes();
+        trimHeap();
+        m_onFinished(std::move(last));
     });
 }
 

@@ -65,7 +65,11 @@ Status EvidenceFile::merge(LedgerEntries entries)
                 entries.insert(it.key(), *it);
         }
     }
-    const Status saved = saveFile(m_path, evidenceToJson(entries, EvidenceMoment::of(SystemClock::instance())));
+
+    SaveFile file(m_path);
+    writeEvidenceJson(
+        entries, EvidenceMoment::of(SystemClock::instance()), [&file](const QByteArray& piece) { file.write(piece); });
+    const Status saved = file.commit();
     if (saved && isKnown)
         m_known = currentVersion();
     return saved;

@@ -108,6 +108,7 @@ void addTracedLocks(
             -lock.heldMs.value_or(-1000) / 1000, lock.key, lock.database);
     };
     std::ranges::sort(order, {}, rank);
+    report.locks.reserve(std::min(std::ssize(order), std::ptrdiff_t(mostReportedContendedLocks)));
     bool omitsContended = false;
     for (const size_t i : order) {
         const bool isContended = locks[i].lock.waiterCount > 0;

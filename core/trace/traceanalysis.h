@@ -21,11 +21,13 @@ public:
     Q_DISABLE_COPY_MOVE(TraceAnalysis)
     ~TraceAnalysis() = default;
 
-    /// The reference is valid as long as this object. `name` is empty for a saved capture.
+    /// The reference is valid until removeNodes(). `name` is empty for a saved capture.
     NodeTrace& addNode(const QString& name = {});
     /// The results so far. With `localNowMs`, timestamps are converted from the servers' clocks to the local one. The
     /// caller fills in why the trace stopped.
     [[nodiscard]] TraceReport report(bool isFinal = true, std::optional<qint64> localNowMs = {});
+    /// Destroys the nodes, which frees most of the memory. Reports remain valid.
+    void removeNodes() { m_nodes.clear(); }
 
 private:
     const TraceScope m_scope;
