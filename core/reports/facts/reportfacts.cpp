@@ -59,6 +59,17 @@ void addFurtherFactSubjects(QList<FactSubject>& subjects, const ProblemReport& r
         addKeys(lead.database, lead.keys);
 }
 
+/// The records of a problem have the ages from memory, which those of the watch may lack.
+void addHoldsOfProblems(QList<FactSubject>& subjects, const ProblemReport& report)
+{
+    for (const Problem& problem : report.problems) {
+        for (const SharedLock& lock : problem.locks) {
+            if (problem.isCurrent() && lock->id.isValid())
+                addFactSubject(subjects, { lock->database, lock->key, lock }, subjects.size());
+        }
+    }
+}
+
 void addCurrentHolds(QList<FactSubject>& subjects, const LockMirror& locks)
 {
     QHash<LockPlace, FactSubject*> wanted;
@@ -114,6 +125,7 @@ QList<FactSubject> factSubjectsOf(const ProblemReport& report, const QueryAnswer
         addFactSubject(subjects, subject);
     addFurtherFactSubjects(subjects, report, leads);
 
+    addHoldsOfProblems(subjects, report);
     if (locks)
         addCurrentHolds(subjects, *locks);
     return subjects;

@@ -75,6 +75,7 @@ private Q_SLOTS:
     void noLaterCommandGivesAYoungerAge();
     void everyDiagnosisKnowsAnOldLockWithoutATtl();
     void aProvenWarningKeepsTheEarlierAge();
+    void eachSheetOfAProblemHasTheEarlierAge();
     void aRecoveredServerHasOneState();
     void aSharedRecorderGivesAgesAndActions();
     void aDiagnosisMentionsACustomAlert();
@@ -132,6 +133,25 @@ void CliMemoryTest::aProvenWarningKeepsTheEarlierAge()
     const QJsonValue problem = CliFixture::finish(*diagnosis).json()[u"problems"].toArray().at(0);
     QCOMPARE(problem[u"blocked_ms"].toInteger() / 3'600'000, 30);
     QVERIFY(!problem[u"held_proven"].toBool() && !problem[u"presumed"].toBool());
+}
+
+void CliMemoryTest::eachSheetOfAProblemHasTheEarlierAge()
+{
+    Operator one;
+    const QByteArrayList keys { "lock:export:1", "lock:export:2" };
+    for (const QByteArray& key : keys)
+        one.holdSinceYesterday(key, "0");
+    QCOMPARE(one.hoursBy(u"list"_s), 30);
+
+    // This access comes too late to be taken for the read of `list`.
+    QTRY_VERIFY_WITH_TIMEOUT(one.cli.ask({ "OBJECT", "IDLETIME", keys.first() }).toInt() > 5, 60'000);
+    for (const QByteArray& key : keys)
+        one.cli.ask({ "GET", key });
+
+    const QJsonArray sheets = one.diagnose(u"--json"_s).json()[u"facts"].toArray();
+    QCOMPARE(sheets.size(), keys.size());
+    for (const QJsonValue& sheet : sheets)
+        QCOMPARE(sheet[u"holder"][u"held_ms"].toInteger() / 3'600'000, 30);
 }
 
 void CliMemoryTest::aRecoveredServerHasOneState()
