@@ -2789,10 +2789,6 @@
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Unknown: this lock&apos;s state could not be confirmed with the server.</source>
-        <translation>未知：无法向服务器确认此锁的状态。</translation>
-    </message>
-    <message>
         <source>Clients are probably waiting: they keep accessing the key, but the lock has not changed.</source>
         <translation>很可能有客户端在等待：它们持续访问该键，但锁没有变化。</translation>
     </message>
@@ -2887,24 +2883,12 @@
         <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
     </message>
     <message>
-        <source>Locks held: %1. The observation lasted %2 and included a MONITOR trace.</source>
-        <translation>被持有的锁：%1 个。观察时长：%2（含 MONITOR 追踪）。</translation>
-    </message>
-    <message>
-        <source>Locks held: %1. The observation lasted %2 and did not use MONITOR.</source>
-        <translation>被持有的锁：%1 个。观察时长：%2（未使用 MONITOR）。</translation>
-    </message>
-    <message>
         <source>The command omits the password, so add a password option such as --askpass.</source>
         <translation>该命令不含密码，请添加 --askpass 等密码选项。</translation>
     </message>
     <message>
         <source>The saved connection is read-only, so clear that setting first.</source>
         <translation>已保存的连接是只读的，请先取消该设置。</translation>
-    </message>
-    <message>
-        <source>The next holder may write the same token, and the command cannot distinguish its lock from this one. Check the holder right before you run the command, and run it only once.</source>
-        <translation>下一个持有者可能写入相同的令牌，该命令无法区分它的锁与当前的锁。请在运行命令前再次确认持有者，并且只运行一次。</translation>
     </message>
     <message>
         <source>The holder&apos;s status is unknown: the lock was renewed within the last %1.</source>
@@ -3195,10 +3179,6 @@
     <message>
         <source>The age is unproven: %1.</source>
         <translation>持有时长未经证实：%1。</translation>
-    </message>
-    <message>
-        <source>If the application reuses its token, the command cannot distinguish the next hold from this one, so run it only once and without delay.</source>
-        <translation>如果应用会重复使用令牌，该命令无法区分下一次持有与本次持有，因此请立即执行，且只执行一次。</translation>
     </message>
     <message>
         <source>The job that holds the lock is not queued, scheduled, retrying or running.</source>
@@ -3937,10 +3917,6 @@
         <translation>服务器还返回了 %1 错误响应，这些错误可能与其他键有关。</translation>
     </message>
     <message>
-        <source>The number of locks is unconfirmed, because some keys could not be read.</source>
-        <translation>部分键无法读取，因此锁的数量未确认。</translation>
-    </message>
-    <message>
         <source>The holder&apos;s process was still running %1 ago, when it acquired another lock.</source>
         <translation>持有者的进程在 %1前获取了另一把锁，当时仍在运行。</translation>
     </message>
@@ -4064,6 +4040,38 @@
     <message>
         <source>Facts about %1:</source>
         <translation>关于 %1 的事实：</translation>
+    </message>
+    <message>
+        <source>The holder&apos;s status is unknown: the server has not confirmed this lock.</source>
+        <translation>持有者状态未知：服务器尚未确认此锁。</translation>
+    </message>
+    <message>
+        <source>The next hold may reuse this token, so run the command only once and without delay.</source>
+        <translation>下一次持有可能复用此令牌，因此请立即运行该命令，且只运行一次。</translation>
+    </message>
+    <message>
+        <source>The next holder may write the same token, so check the holder right before you run the command, and run it only once.</source>
+        <translation>下一个持有者可能写入相同的令牌，因此请在运行该命令前再次确认持有者，且只运行一次。</translation>
+    </message>
+    <message>
+        <source>%1 The present state of these groups is unknown.</source>
+        <translation>%1这些锁分组的当前状态未知。</translation>
+    </message>
+    <message>
+        <source>Locks held: unconfirmed (last seen: %1).</source>
+        <translation>被持有的锁：未确认（最后一次看到 %1 个）。</translation>
+    </message>
+    <message>
+        <source>Locks held: %1 (unconfirmed, because some keys could not be read).</source>
+        <translation>被持有的锁：%1（未确认，因为部分键无法读取）。</translation>
+    </message>
+    <message>
+        <source>Observation: %1 with MONITOR.</source>
+        <translation>观察时长：%1（使用了 MONITOR）。</translation>
+    </message>
+    <message>
+        <source>Observation: %1 without MONITOR.</source>
+        <translation>观察时长：%1（未使用 MONITOR）。</translation>
     </message>
 </context>
 <context>
@@ -8827,6 +8835,18 @@ To declare what is normal for some keys, add lines like these to
         <source>facts so far: %1</source>
         <translation>目前的事实：%1</translation>
     </message>
+    <message>
+        <source>clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>endings</source>
+        <translation>结束方式</translation>
+    </message>
+    <message>
+        <source>unknown: none was recorded</source>
+        <translation>未知：没有记录</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -8892,6 +8912,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Commands in the %1 after %2. Tokens appear as fingerprints, and other values as their size.</source>
         <translation>%2 之后 %1 内的命令。令牌显示为指纹，其他值仅显示大小。</translation>
+    </message>
+    <message>
+        <source>The commands are unknown, because the trace was refused.</source>
+        <translation>追踪被拒绝，因此命令未知。</translation>
     </message>
 </context>
 <context>
@@ -10241,20 +10265,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>TTL</translation>
     </message>
     <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
         <source>not readable</source>
         <translation>无法读取</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
         <translation>%1 及另外 %2 个</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
     </message>
     <message>
         <source>The server is not responding, so the current holder is unknown.</source>
@@ -12989,6 +13005,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>One process: %1</source>
         <translation>同一进程：%1</translation>
+    </message>
+    <message>
+        <source>%1; the last hold ended %2 ago</source>
+        <translation>%1；最后一次持有于 %2前结束</translation>
+    </message>
+    <message>
+        <source>earlier holders: %1</source>
+        <translation>此前的持有者：%1</translation>
+    </message>
+    <message>
+        <source>waiters during incidents: %1</source>
+        <translation>事故期间的等待者：%1</translation>
     </message>
 </context>
 <context>
@@ -16972,20 +17000,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>报告此持有者的主节点不足，因此该锁未被持有。</translation>
     </message>
     <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
         <source>Remaining</source>
         <translation>剩余</translation>
-    </message>
-    <message>
-        <source>Waiters</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
-        <source>Signs of life</source>
-        <translation>存活迹象</translation>
     </message>
     <message>
         <source>no TTL</source>
@@ -16994,10 +17010,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>Cannot identify the holder</source>
-        <translation>无法识别持有者</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -17015,6 +17027,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Usual hold</source>
         <translation>通常持有时长</translation>
+    </message>
+    <message>
+        <source>This lock may be stuck. Check whether the holder is still running before you force-release the lock.</source>
+        <translation>此锁可能卡住。强制释放前，请检查持有者是否仍在运行。</translation>
     </message>
 </context>
 <context>
@@ -25572,10 +25588,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>此前已阻塞在 BLPOP 中的客户端可能正在等待某个锁</translation>
     </message>
     <message>
-        <source>Set a TTL longer than the worst-case duration of the work, or renew the lock while the work runs. Use a fencing token if overlapping work can corrupt data.</source>
-        <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
-    </message>
-    <message>
         <source>%1 repeatedly expired (TTL: %2) while other clients were waiting. The holders did not release the lock, so they were probably still working when the next client acquired it.</source>
         <translation>在其他客户端等待期间，%1 多次过期（TTL：%2）。持有者没有释放该锁，因此下一个客户端获取锁时，原持有者可能仍在工作。</translation>
     </message>
@@ -25848,10 +25860,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>请检查通知能否到达等待的客户端，尤其是经过代理时。请让它们在不超过 TTL 的超时后重试，因为过期不会发送通知，通知也可能丢失。如果它们仍在等待，请重启它们。</translation>
     </message>
     <message>
-        <source>The holder may be doing long work. Check its log or a thread dump, and restart it only if the work is hung or over. A release could let a second worker run concurrently.</source>
-        <translation>持有者可能正在执行耗时任务。请查看其日志或线程转储，仅在任务已挂起或已结束时才重启它。释放可能导致第二个工作进程并发运行。</translation>
-    </message>
-    <message>
         <source>Give the lock a key of its own, for example with the prefix lock:. A release would delete the data.</source>
         <translation>请为锁使用单独的键，例如加上前缀 lock:。释放会删除数据。</translation>
     </message>
@@ -25922,6 +25930,14 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>The output could exceed a safe share of the memory before the server ends the trace.</source>
         <translation>在服务器结束追踪之前，输出占用的内存可能超过安全范围。</translation>
+    </message>
+    <message>
+        <source>Set a TTL longer than the work&apos;s worst-case duration, or renew the lock during the work. Use a fencing token if overlapping work can corrupt data.</source>
+        <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>Check the holder&apos;s log or a thread dump, and restart the holder only if its work is hung or over. A release could let a second worker run concurrently.</source>
+        <translation>请检查持有者的日志或线程转储，仅在其工作已挂起或结束时才重启它。释放锁可能导致第二个工作进程并发运行。</translation>
     </message>
 </context>
 <context>
