@@ -208,6 +208,20 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
     return steps;
 }
 
+/// The evidence is too weak for a ready release command. After a diagnosis of that key, the step names the remedy.
+NextStep stepForRefusalWithoutTtl(const Problem& problem, const CommandTarget& target)
+{
+    if (target.hasDiagnosed(firstKeyOf(problem)) && std::ranges::all_of(problem.locks, isReleasable)
+        && dataAdvice(*problem.locks.front()).isEmpty()) {
+        return { StepText::tr("Check whether the holder is still running. If it has stopped, remove the lock with "
+                              "force-release, because a lock without a TTL refuses every later attempt."),
+            {} };
+    }
+    return { StepText::tr("Check whether the holder is still running. If it has stopped, every later attempt "
+                          "is refused too, because the lock has no TTL."),
+        commandForFirstKey("diagnose", problem, target) };
+}
+
 QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
 {
     if (rules::isTakenOver(*problem.locks.front()))
@@ -229,9 +243,7 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
         };
     if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused()
         && !problem.locks.front()->hasDeadline() && !problem.verdict.mayStillRenew())
-        return { { StepText::tr("Check whether the holder is still running. If it has stopped, every later attempt "
-                                "is refused too, because the lock has no TTL."),
-            commandForFirstKey("diagnose", problem, target) } };
+        return { stepForRefusalWithoutTtl(problem, target) };
     if (problem.severity == TraceSeverity::Info && problem.verdict.isOnlyRefused())
         return { { StepText::tr("No action is needed if one skipped attempt is expected during this work."), {} } };
     if (problem.severity == TraceSeverity::Info)
@@ -334,7 +346,9 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
                                   "the clients poll, shorten their retry interval."),
                 {} };
         if (problem.values.isSemaphoreMissing)
-            return { StepText::tr("Set the permits again with the library, and check why the key was removed."), {} };
+            return { StepText::tr(
+                         "Set the permits with the library. Either they were never set, or the key was removed."),
+                {} };
         return { traceKindFix(TraceFinding::Kind::MissedWakeup), {} };
     case Rule::NoFreePermit:
         return { StepText::tr("A crashed holder never returns its permit. Count the running holders, and return the "

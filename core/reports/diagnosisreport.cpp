@@ -308,6 +308,16 @@ QString groupCountsLine(const ProblemReport& diagnosis, bool isFull)
     return isOutdated ? IncidentText::tr("%1 The present state of these groups is unknown.").arg(text) : text;
 }
 
+QString nothingSeenAdvice(const ProblemReport& diagnosis)
+{
+    if (diagnosis.coverage.has(BlindSpot::Kind::DatabasesLeftOut)) {
+        return IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
+                                "expected a lock, observe for longer with --duration, and check the database number.");
+    }
+    return IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
+                            "expected a lock, observe for longer with --duration, and check the server address.");
+}
+
 QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
 {
     QStringList lines;
@@ -318,11 +328,8 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull)
     }
     if (const QString counts = groupCountsLine(diagnosis, isFull); !counts.isEmpty())
         lines += counts;
-    if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty()) {
-        lines
-            += IncidentText::tr("The job may not have been due, or it may be waiting inside its own process. If you "
-                                "expected a lock, observe for longer with --duration, and check the database number.");
-    }
+    if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
+        lines += nothingSeenAdvice(diagnosis);
     if (!isFull && !diagnosis.coverage.blindSpots().isEmpty())
         lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
     for (const BlindSpot& spot : isFull ? diagnosis.coverage.blindSpots() : QList<BlindSpot>())
@@ -340,6 +347,20 @@ QString heldLocksText(const ProblemReport& diagnosis)
     return IncidentText::tr("Locks held: %1.").arg(diagnosis.lockCount);
 }
 
+QString observationLengthText(const ProblemReport& diagnosis)
+{
+    const QString length = evidenceAgeText(diagnosis.duration);
+
+    // ObservationPeriod discloses the length of a trace that ended before the observation did.
+    for (const QList<BlindSpot> spots = diagnosis.coverage.blindSpots(); const BlindSpot& spot : spots) {
+        if (spot.kind == BlindSpot::Kind::TraceStopped && !spot.couldChangeAnswer)
+            return IncidentText::tr("Observation: %1. %2.").arg(length, spot.message);
+    }
+    return (diagnosis.wasTraced ? IncidentText::tr("Observation: %1 with MONITOR.")
+                                : IncidentText::tr("Observation: %1 without MONITOR."))
+        .arg(length);
+}
+
 QString incidentHeadline(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
@@ -350,11 +371,8 @@ QString incidentHeadline(const Incident& incident)
         return summary;
 
     QStringList sentences { summary, heldLocksText(diagnosis) };
-    if (diagnosis.wasTraced || diagnosis.duration.count() > 0) {
-        sentences += (diagnosis.wasTraced ? IncidentText::tr("Observation: %1 with MONITOR.")
-                                          : IncidentText::tr("Observation: %1 without MONITOR."))
-                         .arg(evidenceAgeText(diagnosis.duration));
-    }
+    if (diagnosis.wasTraced || diagnosis.duration.count() > 0)
+        sentences += observationLengthText(diagnosis);
     return sentences.join(u' ');
 }
 

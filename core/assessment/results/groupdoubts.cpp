@@ -96,6 +96,7 @@ MaybeDoubt unservedDoubt(const GroupCase& group)
         if (Milliseconds(waitMs) < threshold::lateWakeup)
             continue;
         ++waited.lead.count;
+        waited.lead.total += lock->isExhaustedCounter ? 1 : 0; // a missing semaphore is not free
         waited.lead.durationMs = std::max(waited.lead.durationMs, waitMs);
         waited.keys += lock->key;
     }

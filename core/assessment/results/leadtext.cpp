@@ -69,6 +69,14 @@ LeadText failingLeadText(const Lead& lead)
 
 LeadText unservedLeadText(const Lead& lead)
 {
+    // unservedDoubt() counts the semaphores without permits in `total`.
+    if (lead.cause == LeadCause::WaitedWhileFree && lead.total == lead.count) {
+        return { {},
+            LeadWords::tr("Clients waited for at least %1 for a semaphore that has no permits.")
+                .arg(leadSpan(lead.durationMs)),
+            LeadWords::tr("The application may set the permits later, or in another database."),
+            LeadWords::tr("Check whether the application sets the permits before it uses the semaphore.") };
+    }
     if (lead.cause == LeadCause::WaitedWhileFree) {
         return { {},
             LeadWords::tr("A client kept waiting for at least %1 after the lock had become free.")
@@ -297,7 +305,9 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     if (!lead.lead.setting.isEmpty())
         text.decision += u' ' + ttlSettingAdvice(lead.lead.setting);
     const bool isOneKey = lead.keys.size() == 1 || (lead.pattern.isEmpty() && !lead.keys.isEmpty());
-    text.subject = displayText(isOneKey ? lead.keys.first() : lead.pattern);
+    // The pattern is a key if the watch saw only that one, but job records and memory can add other keys to the lead.
+    const QByteArray& group = lead.keys.size() > 1 && !lead.glob.isEmpty() ? lead.glob : lead.pattern;
+    text.subject = displayText(isOneKey ? lead.keys.first() : group);
     if (lead.database != 0)
         text.subject = LeadWords::tr("%1 (db %2)").arg(text.subject, QString::number(lead.database));
     text.command = leadCommand(lead, target);

@@ -115,8 +115,10 @@ void QueryMatcher::take(const TraceReport& report)
         }
     }
     for (const StoryEvent& event : report.story) {
-        const bool wasHeld = event.step != StoryStep::Failed && event.step != StoryStep::UsedLate
-            && event.step != StoryStep::ReleasedFree && event.step != StoryStep::Gap;
+        // A script can also refuse a client while the key is free.
+        const bool wasHeld = event.step != StoryStep::Refused && event.step != StoryStep::Failed
+            && event.step != StoryStep::UsedLate && event.step != StoryStep::ReleasedFree
+            && event.step != StoryStep::Gap;
         LockMatch match = matchOf(m_query, event.database, event.key, { { "lock", displayText(event.field) } });
         match.lastHeldMs = wasHeld ? std::max(event.atMs, event.untilMs) : 0;
         match.isLock = !event.field.isEmpty();

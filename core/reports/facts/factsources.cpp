@@ -255,6 +255,26 @@ QList<HoldEndFacts> tracedLastHolds(const TraceReport& trace, qint32 database, c
     return holds.mid(std::max<qsizetype>(holds.size() - mostEndedHolds, 0));
 }
 
+/// A watch presumes a release whenever a token disappears early, although a write may have replaced it.
+void withdrawPresumedReleases(FactSheet& sheet, const TraceReport* trace)
+{
+    const auto withdraw = [](HoldEndFacts& hold) {
+        if (hold.ending == HoldEnd::Released && !hold.isCertain) {
+            hold.ending = HoldEnd::Unknown;
+            hold.isCertain = true;
+        }
+    };
+    const auto isLossOfKey = [&sheet](const TraceFinding& finding) {
+        return finding.kind == TraceFinding::Kind::LostLock && finding.names(sheet.database, sheet.key);
+    };
+
+    const bool storesOtherValue = sheet.stored && sheet.stored->exists() && !sheet.holder;
+    if (trace && std::ranges::any_of(trace->findings, isLossOfKey))
+        std::ranges::for_each(sheet.lastHolds, withdraw);
+    else if (storesOtherValue && !sheet.lastHolds.isEmpty())
+        withdraw(sheet.lastHolds.last());
+}
+
 void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& sources)
 {
     const SteadyTime now = sources.now.steady;
@@ -303,6 +323,7 @@ FactSheet factSheetOf(const FactSources& sources)
     }
     if (sheet.lastHolds.isEmpty() && sources.trace)
         sheet.lastHolds = tracedLastHolds(*sources.trace, sources.database, sources.key);
+    withdrawPresumedReleases(sheet, sources.trace);
     return sheet;
 }
 

@@ -25,6 +25,12 @@ bool isWriteWithoutCondition(const LockEffect* effect)
     return effect && (effect->kind == LockEffect::Kind::Overwrite || effect->kind == LockEffect::Kind::Replace);
 }
 
+/// A script that only compares a token may be a late renewal or release. Only a holder makes it a refusal.
+bool mayHaveBeenRefused(const KeyTrace& trace, const LockEffect& effect)
+{
+    return effect.kind != LockEffect::Kind::Check || effect.asksToAcquire || trace.state() == TracedLock::State::Held;
+}
+
 /// The late uses and the foreign deletions that the trace has reported as warnings.
 std::pair<qint64, qint64> storyMistakeCounts(const KeyMistakes& mistakes)
 {
@@ -247,7 +253,7 @@ void KeyStory::follow(const KeyTrace& trace, const LockEffect* effect, qint64 no
         entry.step = StoryStep::UsedLate;
         entry.tokenId = effect->token.empty() ? 0 : traceTokenId(traceBytes(effect->token));
         addMistake(std::move(entry), change.isShared);
-    } else if (change.isRelease || isRejected || change.refusals > 0) {
+    } else if (change.isRelease || isRejected || (change.refusals > 0 && mayHaveBeenRefused(trace, *effect))) {
         entry.step = change.isRelease ? StoryStep::Released : isRejected ? StoryStep::Failed : StoryStep::Refused;
         add(std::move(entry));
     } else if (isStray) {

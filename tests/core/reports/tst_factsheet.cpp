@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/results/leadtext.h"
 #include "base/text/bytetext.h"
 #include "families/familyfilewatcher.h"
 #include "reports/diagnosisreport.h"
 #include "reports/facts/facttext.h"
 #include "reports/facts/rememberedfacts.h"
 #include "reports/facts/reportfacts.h"
+#include "support/assessedlocks.h"
 #include "support/replay/replay.h"
 
 #include <QFile>
@@ -105,6 +107,13 @@ private Q_SLOTS:
     void theJournalIsBoundedButKeepsTheNamedKey();
     void countersStartAgainAfterAReset();
     void anAnonymousSheetNamesNobody();
+    void aLeadAboutSeveralKeysNamesTheirGroup();
+    void aScriptOnAFreeKeyIsNoRefusal();
+    void anOverwrittenTokenWasNotReleased();
+    void aStoppedTraceStatesItsLength();
+    void aSemaphoreWithoutPermitsIsNotFree();
+    void onlyAnUnscannedDatabaseIsWorthChecking();
+    void aNamedLockWithoutATtlHasARemedy();
 };
 
 void FactSheetTest::aHeldLockHasEveryPart()
@@ -402,6 +411,107 @@ void FactSheetTest::anAnonymousSheetNamesNobody()
     QVERIFY2(text.contains(u"32 bytes") && !text.contains(u"export-1") && !text.contains(u"10.0.1.")
             && !text.contains(tokenFingerprint(sheetToken)),
         qPrintable(text));
+}
+
+void FactSheetTest::aLeadAboutSeveralKeysNamesTheirGroup()
+{
+    GroupSummary lead;
+    lead.pattern = "bull:mail:4:lock";
+    lead.glob = "bull:mail:*:lock";
+    lead.keys = { "bull:mail:3:lock", "bull:mail:2:lock" };
+    lead.lead.cause = LeadCause::JobFailed;
+    QCOMPARE(leadText(lead, {}, {}, true).subject, u"bull:mail:*:lock");
+}
+
+void FactSheetTest::aScriptOnAFreeKeyIsNoRefusal()
+{
+    const Incident incident
+        = diagnosedWithFacts("send at=5s from=10.0.0.2:1 EVALSHA aaaa 2 lock:export stalled TOKEN 30000\n"
+                             "send at=5s from=lua GET lock:export\n",
+            true, "lock:export");
+    const QString text = incidentToText(incident, true);
+    QVERIFY2(text.contains(u"no effect") && !text.contains(u"last seen held"), qPrintable(text));
+    QCOMPARE(std::ranges::count(incident.answer->story, StoryStep::Refused, &StoryEvent::step), 0);
+
+    TraceReport trace;
+    trace.story = { { .step = StoryStep::Refused, .atMs = 1000, .key = "lock:export" } };
+    QueryMatcher matcher(LockQuery::ofArgument("lock:export"));
+    matcher.take(trace);
+    QCOMPARE(matcher.matches().value(0).lastHeldMs, 0);
+}
+
+void FactSheetTest::anOverwrittenTokenWasNotReleased()
+{
+    LockDelta delta = deltaWithRelease("price:7");
+    delta.events.front().certain = false;
+    KeyJournal journal;
+    journal.take(delta);
+    const auto endings = [&journal](const TraceReport* trace) {
+        return factText(factSheetOf({ .key = "price:7", .trace = trace, .journal = &journal }), FactPart::Endings);
+    };
+    QVERIFY(endings(nullptr).startsWith(u"probably released"));
+
+    TraceReport trace;
+    TraceFinding& finding = trace.findings.emplace_back();
+    finding.kind = TraceFinding::Kind::LostLock;
+    finding.keys = { "price:7" };
+    QVERIFY2(endings(&trace).startsWith(u"ended"), qPrintable(endings(&trace)));
+}
+
+void FactSheetTest::aStoppedTraceStatesItsLength()
+{
+    AssessedLocks locks;
+    ObservationPeriod period(45s, locks.clock);
+    locks.put("lock:a", sheetToken, 600'000);
+    LockDelta delta;
+    delta.changed = { locks.shown("lock:a") };
+    period.take(delta);
+
+    TraceReport trace = locks.report({ locks.traced("lock:a", 1000, 0) });
+    trace.durationMs = 3000;
+    trace.setStop(TraceStop::Memory, u"The server has too little free memory."_s);
+    period.take(trace);
+    locks.clock.advance(45s);
+
+    const QString text = incidentToText({ period.report(), {}, {} }, false);
+    QVERIFY2(text.contains(u"Observation: 45 s. Only 3.0 s of the observation ran with MONITOR."), qPrintable(text));
+}
+
+void FactSheetTest::aSemaphoreWithoutPermitsIsNotFree()
+{
+    for (const bool isSemaphore : { true, false }) {
+        AssessedLocks locks;
+        TracedLock lock = locks.traced("partner-token", 0, 0);
+        lock.state = TracedLock::State::Free;
+        lock.queuedWhileFreeMs = 5000;
+        lock.isExhaustedCounter = isSemaphore;
+        const TraceReport trace = locks.report({ lock });
+        ProblemReport report = locks.finder.diagnose(&trace, locks.now());
+        addGroupResults(report, locks.finder, {}, &trace);
+
+        const QString text = incidentToText({ report, {}, {} }, false);
+        QVERIFY2(text.contains(isSemaphore ? u"has no permits" : u"had become free"), qPrintable(text));
+    }
+}
+
+void FactSheetTest::onlyAnUnscannedDatabaseIsWorthChecking()
+{
+    Incident incident = diagnosedWithFacts({}, false);
+    QVERIFY(!incidentToText(incident, false).contains(u"database number"));
+    incident.diagnosis.coverage.add({ BlindSpot::Kind::DatabasesLeftOut, u"1 database was not scanned"_s });
+    QVERIFY(incidentToText(incident, false).contains(u"database number"));
+}
+
+void FactSheetTest::aNamedLockWithoutATtlHasARemedy()
+{
+    Incident incident
+        = diagnosedWithFacts("send at=-20s from=10.0.0.1:1 SET lock:export TOKEN NX\n"
+                             "send at=20s from=10.0.0.2:1 SET lock:export 0a1b2c3d4e5f60718293a4b5c6d7e8f9 NX\n"
+                             "duration 30s\n",
+            true, "lock:export");
+    incident.target.diagnosedKey = "lock:export";
+    const QString text = incidentToText(incident, false);
+    QVERIFY2(text.contains(u"remove the lock with force-release"), qPrintable(text));
 }
 
 QTEST_GUILESS_MAIN(FactSheetTest)
