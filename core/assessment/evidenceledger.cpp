@@ -10,7 +10,10 @@
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
+#include "base/durationtext.h"
 #include "locks/status/serverlineage.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -118,6 +121,84 @@ SteadyTime latestSettledFinding(const Problem& fixed, const ProblemReport& repor
     // The problem ends with its last expiry, which the trace that found it has outlasted.
     const SteadyTime lastExpiry = report.takenAt - Milliseconds(report.takenAtMs - fixed.endedAtMs);
     return std::min(lastExpiry + threshold::longestPresumedGap, report.takenAt - threshold::currentEvidence);
+}
+
+bool isShortLeaseOf(const TraceFinding& finding, const QByteArray& key)
+{
+    return finding.kind == TraceFinding::Kind::WorkOutlastsTtl && finding.keys.value(0) == key;
+}
+
+/// The steps in which an earlier trace saw the holder acquire the lock and set its TTL. Empty unless that TTL is the
+/// one that ran out at `expiredMs`.
+LockStory earlierLeaseSteps(
+    const HoldEvidence& hold, const StoryEvent& found, qint64 expiredMs, const EvidenceMoment& now)
+{
+    if (!hold.isLeaseFromHolder || hold.isPresumed() || hold.holders.size() != 1)
+        return {};
+
+    const TracedHolder& holder = hold.holders.first();
+    LockStory steps;
+    const auto add = [&](StoryStep step, qint64 atMs) {
+        StoryEvent& event = steps.emplace_back(found);
+        event.step = step;
+        event.atMs = atMs;
+        event.untilMs = event.ttlMs = 0;
+        event.client = clientNameText(holder.client);
+    };
+    if (hold.isStartKnown)
+        add(StoryStep::Acquired, now.wallOf(hold.heldSince));
+    if (holder.lastRenewedMs > 0)
+        add(StoryStep::Renewed, holder.lastRenewedMs);
+    if (steps.isEmpty() || steps.constLast().atMs >= found.atMs
+        || Milliseconds(std::abs(steps.constLast().atMs + hold.lease.count() - expiredMs)) > ledgerSlack)
+        return {};
+
+    steps.last().ttlMs = hold.lease.count();
+    return steps;
+}
+
+/// The steps that an earlier report of the running trace has put before `found`. The entry's hold may since have become
+/// that of a successor.
+LockStory keptLeaseSteps(const LedgerEntry& entry, const StoryEvent& found, const EvidenceMoment& now)
+{
+    const auto known = std::ranges::find_if(
+        entry.mistakes, [&found](const TraceFinding& finding) { return isShortLeaseOf(finding, found.key); });
+    if (known == entry.mistakes.end() || entry.mistakesSeenAt < now.steadyOf(found.atMs))
+        return {};
+
+    const auto end = std::ranges::find(known->story, StoryStep::Found, &StoryEvent::step);
+    return end == known->story.end() ? LockStory() : LockStory(known->story.begin(), end);
+}
+
+/// A trace that begins during a hold sees neither its TTL nor its start, but an earlier trace may have seen both.
+void addEarlierLease(TraceFinding& finding, const LedgerEntry& entry, const EvidenceMoment& now)
+{
+    const LockStory story = finding.story;
+    const auto expiry = std::ranges::find(story, StoryStep::Expired, &StoryEvent::step);
+    if (expiry == story.end() || story.first().step != StoryStep::Found)
+        return;
+
+    LockStory steps = keptLeaseSteps(entry, story.first(), now);
+    if (steps.isEmpty())
+        steps = earlierLeaseSteps(entry.hold, story.first(), expiry->atMs, now);
+    if (steps.isEmpty())
+        return;
+
+    const StoryEvent& first = steps.constFirst();
+    finding.story = LockStory(steps + story).mid(0, mostStoredStoryEvents);
+    finding.evidence += u' '
+        + QCoreApplication::translate("lockscope::Assessment", "An earlier trace saw %1 set a TTL of %2.")
+              .arg(first.client, durationText(Milliseconds(steps.constLast().ttlMs)));
+
+    const auto lateUse = std::ranges::find_if(expiry, story.end(), [&first](const StoryEvent& event) {
+        return event.step == StoryStep::UsedLate && event.client == first.client;
+    });
+    if (first.step == StoryStep::Acquired && lateUse != story.end()) {
+        finding.evidence += u' '
+            + QCoreApplication::translate(
+                "lockscope::Assessment", "Counted from the acquisition in that trace, the work took at least %1.")
+                  .arg(durationText(Milliseconds(lateUse->atMs - first.atMs)));
+    }
 }
 
 } // namespace
@@ -325,10 +406,16 @@ void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
         if (!entry)
             continue;
         // The stamp must not move another server's hold to this one.
-        if (!isSameDeployment(entry->servers, m_servers))
+        const bool isOfThisServer = isSameDeployment(entry->servers, m_servers);
+        if (!isOfThisServer)
             endHold(place);
         stampServers(*entry);
-        entry->mistakes = mistakes.value(place);
+        QList<TraceFinding> found = mistakes.value(place);
+        for (TraceFinding& finding : found) {
+            if (isShortLeaseOf(finding, lock.key) && isOfThisServer)
+                addEarlierLease(finding, *entry, { end, report.startedMs + report.durationMs });
+        }
+        entry->mistakes = found;
         entry->mistakesSeenAt = end;
         touch(place, *entry);
     }
@@ -353,6 +440,9 @@ void EvidenceLedger::correct(TraceReport& report) const
             dropRefusedHolders(lock.holders, entry->refused);
     }
     for (TraceFinding& finding : report.findings) {
+        if (const auto known = m_entries.constFind({ finding.database, finding.keys.value(0) });
+            known != m_entries.cend() && isShortLeaseOf(finding, known.key().second))
+            addEarlierLease(finding, *known, EvidenceMoment::of(m_clock));
         if (finding.kind != TraceFinding::Kind::SilentHolder)
             continue;
         const TracedLock* lock = report.find(finding.database, finding.keys.value(0));

@@ -38,10 +38,11 @@ bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& curre
     if (isUntouchedSince(earlier, current))
         return true;
     const auto gap = current.observedAt - earlier.observedAt;
-    if (identifiesHold(current.scope))
-        return gap <= threshold::longestPresumedGap;
-    // A flag such as `1` has no idle time, so nothing else could ever show that a lock without a TTL stays.
     const bool isWithoutTtl = earlier.deadline == noDeadline && current.deadline == noDeadline;
+    // Waiters reset the idle time, so without a TTL, a generated token is all that remains of the hold's age.
+    if (identifiesHold(current.scope))
+        return isWithoutTtl || gap <= threshold::longestPresumedGap;
+    // A flag such as `1` has no idle time, so nothing else could ever show that a lock without a TTL stays.
     if (isWithoutTtl && current.touchedAt == unknownTime && !current.wasRewritten && heldFor >= threshold::blockingHold)
         return gap <= threshold::longestPresumption;
     // Only a running recorder leaves so short a gap.

@@ -82,6 +82,7 @@ private Q_SLOTS:
     void aVacantLeaderIsRemembered();
     void aDamagedSourceIsABlindSpot();
     void aLaterDiagnosisKnowsAnEarlierLead();
+    void aNameFindsAnEarlierSighting();
 };
 
 void CliMemoryTest::noLaterCommandGivesAYoungerAge()
@@ -269,6 +270,19 @@ void CliMemoryTest::aLaterDiagnosisKnowsAnEarlierLead()
     QVERIFY(writeFile(
         one.cli.path(u"config/lockscope/families.conf"_s), "[group jobs]\nkey = lock:cron:<name>\nrole = throttle\n"));
     QCOMPARE(one.diagnose(u"--json"_s).json()[u"unverified_count"].toInt(-1), 0);
+}
+
+void CliMemoryTest::aNameFindsAnEarlierSighting()
+{
+    Operator one;
+    one.holdSinceYesterday("lock:releasecommits:5201", "64800000");
+    QCOMPARE(one.hoursBy(u"list"_s), 30);
+    one.cli.ask({ "DEL", "lock:releasecommits:5201" });
+
+    const CliResult later = one.diagnose(u"releasecommits"_s);
+    QVERIFY2(later.out.contains("lock:releasecommits:5201  (last seen held at"), later.out.constData());
+    QVERIFY2(!later.out.contains("No lock was seen"), later.out.constData());
+    QVERIFY(one.diagnose(u"invoices"_s).out.contains("No lock was seen"));
 }
 
 QTEST_GUILESS_MAIN(CliMemoryTest)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/rememberedproblems.h"
@@ -152,6 +153,8 @@ private Q_SLOTS:
     void aFlagAgesAcrossObservationsUntilItsEndIsSeen();
     void quickCommandsDoNotSilenceARenewingHolder();
     void anEarlierObservationWithdrawsNoProof();
+    void aContendedHoldKeepsItsAgeAcrossAnyPause();
+    void aLaterTraceKnowsTheLease();
     void noStepLeadsBack();
     void recordedGroupsOmitOtherServersAndShortenedHolds();
 };
@@ -587,6 +590,71 @@ void MemoryTest::anEarlierObservationWithdrawsNoProof()
         const Problem proven = problemOfLock(second, "lock:a");
         QVERIFY2(suggestsRelease(proven), token.constData());
         QVERIFY2(proven.verdict.heldFor <= 36s, "the presumed age must not pass for a proven one");
+    }
+}
+
+/// Waiters reset the idle time, and the operator reads each report before the next command.
+void MemoryTest::aContendedHoldKeepsItsAgeAcrossAnyPause()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    AssessedLocks locks;
+    const auto observe = [&](const QByteArray& token, Milliseconds pause) {
+        locks.clock.advance(pause);
+        LockRecord lock = locks.put("lock:a", token, -1);
+        lock.setIdleSeconds(0);
+        locks.clock.advance(20s);
+        lock.verifiedAt = locks.clock.now();
+        lock = recalledFrom(file, lock, locks.now());
+        std::ignore = saveAges(file, { {}, holdsWorthStoring({ lock }) }, locks.now());
+        return std::pair(lock.heldFor(locks.clock.now()), lock.isAgeProven());
+    };
+    QCOMPARE(observe(randomToken, 0s), std::pair(20'000ms, true));
+    QCOMPARE(observe(randomToken, 70s), std::pair(110'000ms, false));
+    QCOMPARE(observe(randomToken, 1h), std::pair(3'730'000ms, false));
+
+    // A process writes its name for every hold.
+    QCOMPARE(observe(processToken, 70s), std::pair(20'000ms, true));
+    QCOMPARE(observe(processToken, 70s), std::pair(20'000ms, true));
+}
+
+/// The first trace sees the acquisition and a renewal. The second one sees the expiry and the late release.
+void MemoryTest::aLaterTraceKnowsTheLease()
+{
+    AssessedLocks first;
+    const qint64 acquiredMs = first.now().wallMs;
+    first.put("lock:a", randomToken, 21'000);
+    first.clock.advance(10s);
+    TracedLock held = first.renewedBy(first.traced("lock:a", 10'000, 0), "w1", 9000);
+    held.isHeldExact = held.isLeaseFromHolder = true;
+    held.leaseMs = 20'000;
+    first.ledger.add(first.report({ held }));
+
+    for (const qint64 expiredMs : { 21'000, 24'000 }) {
+        AssessedLocks second;
+        second.continueFrom(first, 16s);
+        second.put("lock:a", processToken, 60'000);
+        TraceFinding finding;
+        finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
+        finding.severity = TraceSeverity::Warning;
+        finding.keys = { "lock:a" };
+        const QString client = clientNameText(held.holders.first().client);
+        finding.story = { { .step = StoryStep::Found, .atMs = acquiredMs + 12'000, .key = "lock:a" },
+            { .step = StoryStep::Expired, .atMs = acquiredMs + expiredMs, .key = "lock:a" },
+            { .step = StoryStep::UsedLate, .atMs = acquiredMs + 25'000, .key = "lock:a", .client = client } };
+
+        // A successor holds the lock in the later report.
+        for (const TracedLock::State state : { TracedLock::State::Free, TracedLock::State::Held }) {
+            TracedLock lock = second.traced("lock:a", 14'000, 0);
+            lock.state = state;
+            TraceReport report = second.report({ lock }, { finding });
+            second.ledger.add(report);
+            second.ledger.correct(report);
+            const QString evidence = report.findings.constFirst().evidence;
+            const bool isSameLease = expiredMs == 21'000;
+            QVERIFY2(evidence.count(u"set a TTL of 20") == (isSameLease ? 1 : 0), qPrintable(evidence));
+            QVERIFY2(evidence.contains(u"the work took at least 25") == isSameLease, qPrintable(evidence));
+        }
     }
 }
 
