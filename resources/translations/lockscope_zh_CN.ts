@@ -3333,10 +3333,6 @@
         <translation>未观察到类似的键被释放，因此这可能是永久占用，例如唯一名称。如果它是锁，请将其所在的组声明为 mutex。</translation>
     </message>
     <message>
-        <source>Set the permits again with the library, and check why the key was removed.</source>
-        <translation>请通过客户端库重新设置许可，并检查该键被删除的原因。</translation>
-    </message>
-    <message>
         <source>A crashed holder never returns its permit. Count the running holders, and return the permits of those that have stopped.</source>
         <translation>崩溃的持有者不会归还许可。请清点仍在运行的持有者，并归还已停止的持有者的许可。</translation>
     </message>
@@ -4072,6 +4068,46 @@
     <message>
         <source>Observation: %1 without MONITOR.</source>
         <translation>观察时长：%1（未使用 MONITOR）。</translation>
+    </message>
+    <message>
+        <source>An earlier trace saw %1 set a TTL of %2.</source>
+        <translation>之前的一次跟踪观察到 %1 将 TTL 设置为 %2。</translation>
+    </message>
+    <message>
+        <source>Counted from the acquisition in that trace, the work took at least %1.</source>
+        <translation>从该次跟踪中的获取算起，这项工作至少耗时 %1。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running. If it has stopped, remove the lock with force-release, because a lock without a TTL refuses every later attempt.</source>
+        <translation>请检查持有者是否仍在运行。如果已停止，请用 force-release 移除该锁，因为没有 TTL 的锁会拒绝之后的每次尝试。</translation>
+    </message>
+    <message>
+        <source>Set the permits with the library. Either they were never set, or the key was removed.</source>
+        <translation>请通过库设置许可。许可从未设置过，或者该键已被删除。</translation>
+    </message>
+    <message>
+        <source>Clients waited for at least %1 for a semaphore that has no permits.</source>
+        <translation>客户端等待一个没有许可的信号量至少 %1。</translation>
+    </message>
+    <message>
+        <source>The application may set the permits later, or in another database.</source>
+        <translation>应用程序可能稍后才设置许可，或在另一个数据库中设置。</translation>
+    </message>
+    <message>
+        <source>Check whether the application sets the permits before it uses the semaphore.</source>
+        <translation>请检查应用程序是否在使用信号量之前设置了许可。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the observation ran with MONITOR</source>
+        <translation>观察期间仅有 %1 使用了 MONITOR</translation>
+    </message>
+    <message>
+        <source>The job may not have been due, or it may be waiting inside its own process. If you expected a lock, observe for longer with --duration, and check the server address.</source>
+        <translation>任务可能尚未到执行时间，也可能正在其自身进程内等待。如果预期应有锁，请用 --duration 延长观察时间，并检查服务器地址。</translation>
+    </message>
+    <message>
+        <source>Observation: %1. %2.</source>
+        <translation>观察时长：%1。%2。</translation>
     </message>
 </context>
 <context>
