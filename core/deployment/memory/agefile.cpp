@@ -138,6 +138,8 @@ ServerHolds holdsOfAgeSection(const QJsonObject& section, const EvidenceMoment& 
 {
     ServerHolds ages { serversOfStoredJson(section[u"servers"].toArray()), {},
         serversOfStoredJson(section[u"predecessors"].toArray()) };
+    ages.runningAt = now.steadyOf(std::clamp<qint64>(section[u"running_ms"].toInteger(), 0, now.wallMs));
+
     const QJsonArray rows = section[u"holds"].toArray();
     for (qsizetype i = 0; i < rows.size() && ages.holds.size() < mostStoredAges; ++i) {
         const QJsonArray row = rows[i].toArray();
@@ -155,6 +157,8 @@ QJsonObject ageSectionOf(const ServerHolds& ages, size_t& room, const EvidenceMo
         rows.append(ageRowOf(ages.holds[i], now));
 
     QJsonObject section { { u"servers"_s, storedServersJson(ages.servers) }, { u"holds"_s, rows } };
+    if (ages.runningAt != unknownTime)
+        section.insert(u"running_ms", now.wallOf(ages.runningAt));
     if (!ages.predecessors.isEmpty())
         section.insert(u"predecessors", storedServersJson(ages.predecessors));
     return section;
@@ -214,6 +218,14 @@ std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, cons
 
 } // namespace
 
+SteadyTime ServerHolds::lastSeenRunning() const
+{
+    SteadyTime latest = runningAt;
+    for (const LockRecord& hold : holds)
+        latest = std::max(latest, hold.verifiedAt);
+    return latest;
+}
+
 Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now)
 {
     const Result<QJsonObject> read = readVersionedJson(file, largestAgeFile, { ageFileVersion });
@@ -268,6 +280,7 @@ Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMome
         lineage.inherit(section.servers, section.predecessors);
         if (lineage.originOf(section.servers) == ServerOrigin::ThisServer) {
             own.servers = unitedServers(own.servers, section.servers);
+            own.runningAt = std::max(own.runningAt, section.lastSeenRunning());
             std::ranges::move(section.holds, std::back_inserter(own.holds));
             continue;
         }

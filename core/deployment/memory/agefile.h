@@ -19,6 +19,10 @@ struct ServerHolds {
     QList<ServerIdentity> servers {};
     std::vector<LockRecord> holds {}; ///< as for EarlierHolds
     QList<ServerIdentity> predecessors {}; ///< as in ServerLineage
+    SteadyTime runningAt = unknownTime; ///< a time at which the servers still ran, if the source has one
+
+    /// The latest of `runningAt` and the confirmations of the holds.
+    [[nodiscard]] SteadyTime lastSeenRunning() const;
 };
 
 /// The holds of the server that was seen last at one address.

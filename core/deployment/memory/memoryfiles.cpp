@@ -293,7 +293,9 @@ void MemoryReader::readHolds(Recording& recording, const Source& source)
     const ListenMode mode = past.snapshot.status.listening;
     const bool isPrompt = !past.gap && (mode == ListenMode::Notifications || mode == ListenMode::Tracking);
     const SteadyTime watchedUntil = isPrompt ? pastTime(recordedMs) + shift - threshold::slack : unknownTime;
-    m_contents.holds.push_back({ addressedServers(past.snapshot.status) });
+    const qint64 runningMs = past.gap ? past.gap->sinceMs : recordedMs;
+    m_contents.holds.push_back({ .servers = addressedServers(past.snapshot.status),
+        .runningAt = runningMs > 0 ? pastTime(runningMs) + shift : unknownTime });
     for (const SharedLock& lock : past.snapshot.locks) {
         // Without a TTL, each write may have been a new acquisition.
         if (lock->hasDeadline() || lock->renewals == 0)

@@ -148,6 +148,7 @@ private Q_SLOTS:
     void survivesDamagedLeads();
     void tellsServersApart();
     void onlyASurvivingHoldProvesARestart();
+    void aServerThatRanBesideTheStoredOneIsNoRestart();
     void aHolderNameKeepsItsAgeAcrossARestart();
     void aConcurrentSaveErasesNoAge();
     void aFlagAgesAcrossObservationsUntilItsEndIsSeen();
@@ -478,6 +479,40 @@ void MemoryTest::onlyASurvivingHoldProvesARestart()
     QVERIFY(inherited(randomToken, 1h).second.empty());
     QVERIFY(inherited(processToken, 5min).second.empty());
     QCOMPARE(inherited("1", 5min).first, ServerOrigin::OtherServer);
+}
+
+/// Server b starts after the first read of a hold on server a, which is seen running five minutes later.
+void MemoryTest::aServerThatRanBesideTheStoredOneIsNoRestart()
+{
+    AssessedLocks locks;
+    const LockRecord firstRead = locks.put("lock:a", randomToken, -1);
+    const SteadyTime startedAt = locks.clock.now() + 1min;
+    locks.clock.advance(6min);
+    const LockRecord laterRead = locks.put("lock:a", randomToken, -1);
+
+    const auto originIn = [&](const std::vector<ServerHolds>& stored) {
+        ServerLineage lineage { { serverNamed("b") } };
+        const auto find = [&laterRead](const LockPlace&) { return SharedLock(laterRead); };
+        std::ignore = inheritedHolds(stored, { find, startedAt }, lineage);
+        return lineage.originOf({ serverNamed("a") });
+    };
+    const ServerHolds early { { serverNamed("a") }, { storedAs(firstRead) } };
+    const auto runningNow = [&locks](const char* name) {
+        return ServerHolds { .servers = { serverNamed(name) }, .runningAt = locks.clock.now() };
+    };
+    QCOMPARE(originIn({ early }), ServerOrigin::Predecessor);
+    QCOMPARE(originIn({ early, runningNow("c") }), ServerOrigin::Predecessor);
+    QCOMPARE(originIn({ early, runningNow("a") }), ServerOrigin::OtherServer);
+    QCOMPARE(originIn({ early, { { serverNamed("a") }, { storedAs(laterRead) } } }), ServerOrigin::OtherServer);
+
+    // A watch that could not confirm the hold saves its first read over the later one of another command.
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    const EvidenceMoment now = locks.now();
+    const ServerLineage ofA { { serverNamed("a") } };
+    QVERIFY(saveAges(file, { ofA, { SharedLock(laterRead) } }, now));
+    QVERIFY(saveAges(file, { ofA, { SharedLock(firstRead) } }, now));
+    QCOMPARE(originIn({ ServerHolds(readAges(file, now).value()) }), ServerOrigin::OtherServer);
 }
 
 void MemoryTest::aHolderNameKeepsItsAgeAcrossARestart()
