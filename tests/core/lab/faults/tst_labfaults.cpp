@@ -58,12 +58,15 @@ std::shared_ptr<const StressReport> LabFaultsTest::finish(
 void LabFaultsTest::aFailoverLosesLocks()
 {
     StressConfig config = baseConfig();
-    // Leases that the replica knows end while it is behind: what was taken then is unknown to it.
-    config.clients = 24;
-    config.keys = 6;
-    config.ttl = Milliseconds(1500);
-    config.hold = { Milliseconds(600), Milliseconds(900) };
-    config.faults = { parseFault("failover:at=300ms,for=1700ms").value() };
+    // Clients arrive one by one, so most locks are acquired while the replica is behind. The holds outlast the run, so
+    // the new master grants these locks again, however long its promotion takes.
+    config.clients = 48;
+    config.keys = 16;
+    config.rate = 4;
+    config.ttl = Milliseconds(120'000);
+    config.hold = { Milliseconds(100'000), Milliseconds(100'000) };
+    config.retry = { Milliseconds(50), Milliseconds(100) };
+    config.faults = { parseFault("failover:at=100ms,for=3s").value() };
     const auto run = StressRun::create(config);
     VERIFY_RESULT(run);
     (*run)->start();
