@@ -300,7 +300,7 @@ void EngineWorker::keepAgesOfWrittenLocks()
 
 bool EngineWorker::hasDelta() const
 {
-    if (m_announcements && m_announcements->inbox().hasNews())
+    if (!m_backlog.isEmpty() || (m_announcements && m_announcements->inbox().hasNews()))
         return true;
     return m_watch && (m_watch->hasDelta() || (m_memory && m_memory->evidence().hasNews()));
 }
@@ -327,6 +327,13 @@ void EngineWorker::onDeltaTaken()
 {
     if (hasDelta())
         scheduleDelta();
+}
+
+void EngineWorker::setVisibleLocks(const std::vector<LockId>& ids)
+{
+    m_backlog.setVisibleLocks(ids);
+    if (m_watch)
+        m_watch->setVisibleLocks(ids);
 }
 
 void EngineWorker::publishDelta()
@@ -363,6 +370,8 @@ void EngineWorker::publishTaken()
         all.status = delta.status;
         delta = std::move(all);
     }
+    if (m_options.watch.batchesChanges)
+        m_backlog.pace(delta, steadyNow());
     const Milliseconds interval = m_options.watch.batchesChanges
         ? watchedDeltaInterval(delta.status, delta.changed.size())
         : shortestDeltaInterval;

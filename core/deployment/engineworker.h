@@ -4,6 +4,7 @@
 #include "base/async/completion.h"
 #include "deployment/deltamailbox.h"
 #include "deployment/livedeployment.h"
+#include "locks/changes/changebacklog.h"
 #include "operations/operationservice.h"
 #include "recording/lockrecorder.h"
 #include "redis/sandboxserver.h"
@@ -47,6 +48,8 @@ public:
     void useMarks(const KeyMarks& marks);
     /// The consumer has emptied the mailbox.
     void onDeltaTaken();
+    /// The locks on screen, which are read and delivered first.
+    void setVisibleLocks(const std::vector<LockId>& ids);
     /// Puts all that lives into the mailbox, in place of what the consumer has not taken.
     void tellAll();
     /// From now on this one gets all that the consumer gets, and first what is there; null: nobody.
@@ -130,6 +133,7 @@ private:
     std::shared_ptr<LockRecorder> m_recorder;
     std::unique_ptr<ForcedEndings> m_forced; // with the watch
     std::unique_ptr<HoldLearner> m_learner; // with the watch
+    ChangeBacklog m_backlog; // only with WatchOptions::batchesChanges
     std::optional<LockDelta> m_taken; // from the watch; waits for the audit log
     std::optional<std::vector<SharedLock>> m_allTaken; // by tellAll(), together with m_taken
     bool m_isAllOwed = false; // tellAll() was called while m_taken was waiting

@@ -311,7 +311,7 @@ void LiveDeployment::lookFor(const QByteArray& glob)
 
 void LiveDeployment::setVisibleLocks(const std::vector<LockId>& ids)
 {
-    d->tellWatch([ids](WatchEngine& watch) { watch.setVisibleLocks(ids); });
+    d->thread.post([ids](EngineWorker& worker) { worker.setVisibleLocks(ids); });
 }
 
 void LiveDeployment::answerNotificationQuestion(bool enable)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
+#include "locks/changes/changebacklog.h"
+#include "locks/changes/lockmirror.h"
 #include "support/await.h"
 #include "support/deploymentfixture.h"
 #include "support/testsupport.h"
@@ -20,6 +22,7 @@ private Q_SLOTS:
     void whatIsNotSupportedIsSaidAtOnce_data();
     void whatIsNotSupportedIsSaidAtOnce();
     void deltasComeOneAtATime();
+    void aWindowGetsMassUpdatesInParts();
     void allIsToldAnewOnRequest();
     void aForceReleaseIsMarkedWhenAllIsTold();
     void operationsSentBeforeTheLinkIsReadyWork();
@@ -108,6 +111,39 @@ void LiveDeploymentTest::deltasComeOneAtATime()
     };
     QTRY_VERIFY(pull());
     QTRY_VERIFY(ready.size() >= 2); // it may have been taken before the word of it arrived
+}
+
+void LiveDeploymentTest::aWindowGetsMassUpdatesInParts()
+{
+    constexpr qsizetype count = 4000;
+    ask({ "EVAL", "for i = 1, ARGV[1] do redis.call('SET', 'lock:' .. i, 'token' .. i, 'EX', 3600) end", "0",
+        QByteArray::number(count) });
+    DeploymentOptions options;
+    options.watch.matches = { "lock:*" };
+    options.watch.pace = Pace::Full;
+    options.watch.batchesChanges = true;
+    const auto deployment = start(options);
+
+    LockMirror locks;
+    size_t largest = 0;
+    connect(deployment.get(), &Deployment::deltaReady, deployment.get(), [&] {
+        if (const std::optional<LockDelta> delta = deployment->takeDelta()) {
+            largest = std::max(largest, delta->changed.size());
+            locks.apply(*delta);
+        }
+    });
+    QTRY_VERIFY_WITH_TIMEOUT(locks.status().completeness.complete, 60'000);
+    QCOMPARE(locks.size(), count);
+
+    largest = 0;
+    m_server->kill();
+    const auto unconfirmed = [&locks] {
+        qsizetype stale = 0;
+        locks.each([&stale](const SharedLock& lock) { stale += lock->state == LockState::Stale ? 1 : 0; });
+        return stale;
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(unconfirmed(), count, 60'000);
+    QVERIFY(largest <= ChangeBacklog::mostChanges);
 }
 
 /// Also what the consumer has had already, or has not taken yet.
