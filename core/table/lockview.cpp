@@ -175,7 +175,11 @@ void LockView::takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint3
     const bool isShown = m_flags[slot] & InOrder;
     if (old && isShown) {
         values.push_back(slot);
-        if (m_isFrozen || !m_order.keepsPlace(*old, record))
+        // A rank can take an assessment, so classifyDirty() does not ask again about a row that is known to move.
+        const bool moves = !m_isFrozen && !(m_flags[slot] & Shadowed) && !m_order.keepsPlace(*old, record);
+        if (moves)
+            m_flags[slot] |= Leaving;
+        if (moves || m_isFrozen)
             shadow(slot);
     }
     if (m_flags[slot] & Resting)
@@ -361,7 +365,7 @@ LockRowOrder::Changes LockView::classifyDirty(SteadyTime now)
         const LockRecord* current = m_rows->at(slot);
         const bool passes = current && m_filter.accepts(*current, now);
         const bool isSame = isShown && current && placed(slot).id == current->id;
-        const bool stays = isSame && passes && m_order.keepsPlace(placed(slot), *current);
+        const bool stays = isSame && passes && !(m_flags[slot] & Leaving) && m_order.keepsPlace(placed(slot), *current);
         if (isShown && !stays) {
             m_flags[slot] |= Leaving;
             changes.leaving.push_back(slot);

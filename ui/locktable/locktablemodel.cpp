@@ -56,6 +56,7 @@ public:
     void beforePermutation(const LockViewPlan& plan) override;
     void afterPermutation() override;
     void announceValues(int first, int last);
+    void announceChangedValues(int first, int last);
 
     void rearrange();
     void arrangementFinished(quint64 generation, LockArrangement&& arrangement);
@@ -93,6 +94,7 @@ public:
     QModelIndexList movedTo;
     bool foldsBrief = false;
     bool hasNewGroups = false; // which get their rows with the next change of structure
+    bool hasNewValues = false; // in any row; announced with the next change of structure
     bool isStill = false;
     bool isFrozen = false;
     bool isArranging = false;
@@ -116,7 +118,7 @@ LockTableModel::Private::Private(LockTableModel* model, const Clock& clock_)
 
 void LockTableModel::Private::structureSoon()
 {
-    if (isStill || isFrozen || !(view.hasPendingStructure() || hasNewGroups))
+    if (isStill || isFrozen || !(view.hasPendingStructure() || hasNewGroups || hasNewValues))
         return;
     const bool isLarge = view.totalCount() > largeTable;
     const auto interval = isLarge ? largeStructureInterval : structureInterval;
@@ -130,6 +132,9 @@ void LockTableModel::Private::structureSoon()
 void LockTableModel::Private::changeStructure(bool evenIfHeld)
 {
     structureTimer.stop();
+    if (std::exchange(hasNewValues, false))
+        announceValues(0, q->rowCount() - 1);
+
     const bool hasUnplacedRows = hasNewGroups || rows.hasNewcomers();
     if (((isStill || isFrozen) && !evenIfHeld) || !(view.hasPendingStructure() || hasUnplacedRows))
         return;
@@ -294,6 +299,16 @@ void LockTableModel::Private::announceValues(int first, int last)
         Q_EMIT q->dataChanged(q->index(first, 0), q->index(last, lockColumnCount - 1));
 }
 
+// In a large table, nearly all changes are off screen. They share one repaint with the next change of structure.
+void LockTableModel::Private::announceChangedValues(int first, int last)
+{
+    const bool isAnyRow = first == 0 && last >= rows.sections().rowCount() - 1;
+    if (isAnyRow && view.totalCount() > largeTable && !isStill && !isFrozen)
+        hasNewValues = true;
+    else
+        announceValues(first, last);
+}
+
 void LockTableModel::Private::rearrange()
 {
     LockArrangement job = view.beginArrangement(filter, sort, clock.now(), grouping);
@@ -407,9 +422,9 @@ void LockTableModel::apply(LockDelta&& delta)
     const LockView::ChangedRows changed = d->view.absorb(std::move(delta), d->clock.now());
     const ListSections& sections = d->rows.sections();
     if (changed && !sections.isGrouped())
-        d->announceValues(changed->first, changed->second);
+        d->announceChangedValues(changed->first, changed->second);
     else if (changed && sections.rowCount() > sections.sections().size()) // a group is expanded
-        d->announceValues(0, rowCount() - 1);
+        d->announceChangedValues(0, rowCount() - 1);
     if (d->view.ghostCount() > 0 && !d->ghostTimer.isActive())
         d->ghostTimer.start();
     if (mustArrange)

@@ -313,7 +313,10 @@ void LockTableView::Private::keepScrolled()
         return;
     q->executeDelayedItemsLayout();
     QScrollBar* bar = q->verticalScrollBar();
+    // Every row is repainted anyway, so moving the pixels would be wasted.
+    q->viewport()->setUpdatesEnabled(false);
     bar->setValue(bar->value() + move * q->verticalHeader()->defaultSectionSize());
+    q->viewport()->setUpdatesEnabled(true);
 }
 
 void LockTableView::Private::currentMayHaveChanged()

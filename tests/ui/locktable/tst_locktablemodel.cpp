@@ -66,6 +66,7 @@ private Q_SLOTS:
     void structureIsLimitedToTenASecond();
     void timeFilterIsReviewed();
     void largeTablesAreSortedInAWorker();
+    void largeTablesMergeTheirRepaints();
     void newerFilterWins();
     void textsAndRoles();
     void hugeAndBinaryKeys();
@@ -313,6 +314,32 @@ void TestLockTableModel::largeTablesAreSortedInAWorker()
     QCOMPARE(model.rowOf(gone), -1);
     for (int row = 1; row < model.rowCount(); ++row)
         QVERIFY(model.recordAt(row - 1)->key < model.recordAt(row)->key);
+}
+
+void TestLockTableModel::largeTablesMergeTheirRepaints()
+{
+    constexpr quint32 count = 200'001;
+    LockTableModel model(*m_clock);
+    model.sort(int(LockColumn::Remaining), Qt::AscendingOrder);
+    model.apply(manyLocks(count, m_clock->now()));
+    flush(model);
+    QTRY_VERIFY_WITH_TIMEOUT(model.rowCount() == int(count) && !model.isArranging(), 60'000);
+    const auto renewals = [&model] {
+        LockDelta delta;
+        for (int row = 0; row < 100; ++row) {
+            LockRecord lock = *model.recordAt(row);
+            ++lock.renewals;
+            delta.changed.emplace_back(lock);
+        }
+        return delta;
+    };
+
+    const QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+    model.apply(renewals());
+    model.apply(renewals());
+    QCOMPARE(model.recordAt(0)->renewals, 2U);
+    QCOMPARE(changed.size(), 0);
+    QTRY_COMPARE(changed.size(), 1); // although no row moves
 }
 
 void TestLockTableModel::newerFilterWins()
