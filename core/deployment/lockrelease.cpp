@@ -17,6 +17,7 @@ namespace {
 constexpr auto turn = 1150ms;
 constexpr qsizetype looksATurn = 10;
 constexpr qsizetype mostLooksInFlight = 256;
+constexpr qsizetype mostLooksAtOnce = 32;
 constexpr qsizetype largestBulkPart = 100;
 constexpr qsizetype mostFollowedLocks = 100; // each one is polled
 constexpr auto shortestProgressPause = 100ms;
@@ -83,7 +84,9 @@ void LockRelease::lookAtAll()
 
 void LockRelease::lookAtQueued()
 {
-    while (!m_queued.isEmpty() && m_asked.size() < mostLooksInFlight && !m_isLeft)
+    // Each reply starts further reads, so the dialog does not have to start them all while it opens.
+    const qsizetype limit = std::min(m_asked.size() + mostLooksAtOnce, mostLooksInFlight);
+    while (!m_queued.isEmpty() && m_asked.size() < limit && !m_isLeft)
         lookAt(m_queued.takeFirst());
 }
 

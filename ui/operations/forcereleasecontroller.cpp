@@ -34,6 +34,14 @@ QString keysText(const ReleaseReview& review)
     return keys.join(QStringLiteral(", "));
 }
 
+/// For two records of one key and token. Much faster than classifying the token, which matters for thousands of locks.
+bool isSameReading(const LockRecord& one, const LockRecord& other)
+{
+    return one.verifiedAt == other.verifiedAt && one.state == other.state && one.deadline == other.deadline
+        && one.heldSince() == other.heldSince() && one.ageDoubt == other.ageDoubt && one.family == other.family
+        && one.confidence == other.confidence && &*one.extras == &*other.extras;
+}
+
 /// A batch rereads only a few locks per second, so it would show an ended hold as held long after the list has dropped
 /// it. This reads each such lock once, out of turn, for as long as `dialog` exists.
 void rereadEndedHolds(LockRelease& release, const SessionTrace& trace, QObject* dialog)
@@ -114,8 +122,9 @@ void ForceReleaseController::select(QList<LockRecord> locks, const LockFilter& f
     // is about the same hold.
     for (LockRecord& lock : locks) {
         const LockRecord* latest = m_session.trace().latest(lock);
-        const bool isOwnToken = lock.hasToken && identifiesHold(tokenScopeOf(lock.token, lock.type, lock.family));
-        if (latest && isOwnToken && !lock.extras->holders && !latest->extras->holders)
+        if (!latest || isSameReading(lock, *latest) || lock.extras->holders || latest->extras->holders)
+            continue;
+        if (lock.hasToken && identifiesHold(tokenScopeOf(lock.token, lock.type, lock.family)))
             lock = *latest;
     }
 

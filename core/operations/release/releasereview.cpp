@@ -64,10 +64,9 @@ ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, 
         || std::any_of(taken.begin(), taken.end(), [](const LockRecord& lock) { return lock.database != 0; });
     m_candidates.reserve(taken.size());
     for (const LockRecord& lock : taken) {
-        ReleaseCandidate candidate;
+        ReleaseCandidate& candidate = m_candidates.emplace_back();
         candidate.seen = lock;
         candidate.namesDatabase = namesDatabase;
-        m_candidates.append(candidate);
     }
 }
 
