@@ -24,6 +24,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSignalBlocker>
 #include <QTimer>
 
 #include <memory>
@@ -36,6 +37,7 @@ namespace {
 constexpr int smallestWidth = 800; // the servers are still to be read
 constexpr std::chrono::milliseconds retryPause { 50 };
 constexpr std::chrono::seconds longestWait { 5 };
+constexpr qsizetype manyAddedConnections = 100; // writing more would delay input
 
 struct BookAccess {
     SavedConnectionsFile file;
@@ -184,7 +186,10 @@ void ConnectionsDialog::reload() { change({}); }
 void ConnectionsDialog::showBook(const Result<SavedConnections>& book)
 {
     m_book = book ? *book : SavedConnections();
-    m_tree->setBook(m_book);
+    {
+        const QSignalBlocker quiet(m_tree); // updateButtons() visits every row, so it runs only once
+        m_tree->setBook(m_book);
+    }
     m_tree->setEmptyText(tr("No connections yet"),
         tr("Add a connection, or import connections from RedisInsight, RESP.app, Tiny RDM or Another Redis Desktop "
            "Manager. Passwords are stored only in the system keychain."));
@@ -223,7 +228,7 @@ void ConnectionsDialog::writeChanges()
         return;
 
     BookAccess access { m_file, m_changes.constFirst().first };
-    if (!isLargeConnectionFile(m_file.path())) {
+    if (!m_addsMany && !isLargeConnectionFile(m_file.path())) {
         accessBook(access);
         return endAttempt(access.book);
     }
@@ -257,6 +262,7 @@ void ConnectionsDialog::endChange(const Result<SavedConnections>& book)
     m_waited.invalidate();
 
     const auto [change, then] = m_changes.takeFirst();
+    m_addsMany = m_addsMany && !m_changes.isEmpty();
     if (!change) {
         showBook(book);
     } else if (book) {
@@ -415,6 +421,7 @@ void ConnectionsDialog::undo()
                 book.connections.insert(qMin(one.index, int(book.connections.size())), one.connection);
         }
     };
+    m_addsMany = m_addsMany || removed.size() > manyAddedConnections;
     change(putBack, [this, removed](bool isSaved) {
         if (!isSaved) {
             m_removed += removed;
@@ -532,6 +539,7 @@ void ConnectionsDialog::importFile(const QString& path)
                 for (const SavedConnection& connection : connections)
                     book.put(connection);
             };
+            m_addsMany = m_addsMany || connections.size() > manyAddedConnections;
             change(add, [this, connections, note](bool isSaved) { endImport(connections, note, isSaved); });
         });
     dialog->open();

@@ -90,6 +90,7 @@ private:
     SavedConnections m_book;
     QList<std::pair<Change, Afterwards>> m_changes; // not written yet, in their order
     bool m_isInWorker = false; // the first of m_changes
+    bool m_addsMany = false; // one of m_changes makes the file large
     QElapsedTimer m_waited; // for another program; invalid: not waiting
     QList<Removed> m_removed; // in the order of the book; what undo puts back
 

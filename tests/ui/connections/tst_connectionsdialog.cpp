@@ -529,6 +529,14 @@ void ConnectionsDialogTest::aLargeFileIsHandledInAWorker()
     QTRY_COMPARE_WITH_TIMEOUT(tree->shownCount(), count, workerPatience);
     QCOMPARE(fixture.book().connections.size(), count);
 
+    // The file is small until the undo has been written.
+    tree->selectAll();
+    QTest::keyClick(tree, Qt::Key_Delete);
+    QTRY_COMPARE_WITH_TIMEOUT(tree->shownCount(), 0, workerPatience);
+    click(fixture.dialog.get(), QStringLiteral("Undo"));
+    QCOMPARE(tree->shownCount(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(tree->shownCount(), count, workerPatience);
+
     fixture.dialog->importFile(fixture.file.path());
     const auto* imported = fixture.dialog->findChild<ImportDialog*>()->findChild<QTreeWidget*>();
     QCOMPARE(imported->topLevelItemCount(), 0);

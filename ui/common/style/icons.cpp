@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QPalette>
 #include <QPixmapCache>
+#include <QSet>
 #include <QSvgRenderer>
 
 namespace lockscope {
@@ -67,7 +68,12 @@ private:
 
 QIcon themedIcon(const QString& name)
 {
-    return svgSource(name).isEmpty() ? QIcon() : QIcon(new TintedIconEngine(name));
+    // A list asks for each of its rows, and opening the file takes longer than adding the row.
+    static QSet<QString> existing;
+    if (!existing.contains(name) && svgSource(name).isEmpty())
+        return {};
+    existing.insert(name);
+    return QIcon(new TintedIconEngine(name));
 }
 
 QPixmap tintedPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio)
