@@ -269,13 +269,6 @@ private:
 
 } // namespace
 
-QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& now)
-{
-    QByteArray text;
-    writeEvidenceJson(entries, now, [&text](const QByteArray& piece) { text += piece; });
-    return text;
-}
-
 void writeEvidenceJson(
     const LedgerEntries& entries, const EvidenceMoment& now, const std::function<void(const QByteArray&)>& write)
 {

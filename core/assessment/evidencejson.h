@@ -13,8 +13,7 @@ namespace lockscope {
 inline constexpr int evidenceFileVersion = 1;
 
 /// Omits entries that are older than a week, and the oldest ones beyond EvidenceLedger::mostEntries.
-[[nodiscard]] QByteArray evidenceToJson(const LedgerEntries& entries, const EvidenceMoment& now);
-/// The same text in small pieces, because that of a full ledger takes more than 10 MB.
+/// Writes the text in small pieces, because that of a full ledger takes more than 10 MB.
 void writeEvidenceJson(
     const LedgerEntries& entries, const EvidenceMoment& now, const std::function<void(const QByteArray&)>& write);
 /// Errors: NotSupported for a later version, Unreadable for anything else that is not such a document.

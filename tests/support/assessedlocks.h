@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/evidencejson.h"
 #include "assessment/problemfinder.h"
 #include "families/familyregistry.h"
 #include "support/steppedclock.h"
+#include "support/storedevidence.h"
 #include "watch/state/lockeventwriter.h"
 
 namespace lockscope {
@@ -143,7 +143,7 @@ public:
     /// Takes what another process would read from the evidence file of `before`, `later` after it was saved.
     void continueFrom(AssessedLocks& before, Milliseconds later)
     {
-        const QByteArray stored = evidenceToJson(before.ledger.entries(), before.now());
+        const QByteArray stored = storedEvidence(before.ledger.entries(), before.now());
         clock.advance(before.clock.now() - clock.now() + later);
         ledger.merge(evidenceFromJson(stored, now()).value());
     }

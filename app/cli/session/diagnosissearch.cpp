@@ -7,10 +7,9 @@
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/diagnosisfeed.h"
-#include "deployment/memory/othernames.h"
+#include "deployment/memory/earliersightings.h"
 #include "deployment/recordingplace.h"
 #include "families/heuristics/plainfamily.h"
-#include "recording/evidencefile.h"
 #include "recording/recordedincident.h"
 
 namespace lockscope::cli {
@@ -39,33 +38,6 @@ LockStory rememberedStory(const RecordedMatches& recorded, const ProblemReport& 
     if (!story.isEmpty() && knownMs < startMs - recorderLagMs)
         story.append({ .step = StoryStep::Gap, .atMs = knownMs, .untilMs = startMs });
     return story;
-}
-
-/// Adds the holds that earlier commands have seen on this server during the recalled period.
-void addEarlierSightings(QueryMatcher& matcher, const QList<ConnectionSpec>& specs, const Recall& recall)
-{
-    const EvidenceMoment now = EvidenceMoment::of(SystemClock::instance());
-    const auto add = [&](const QList<ServerIdentity>& servers, const LockPlace& place, SteadyTime seenAt) {
-        if (seenAt == unknownTime || now.wallOf(seenAt) < recall.memory->sinceMs
-            || !isInherited(recall.lineage.originOf(servers)))
-            return;
-        matcher.add({ .database = place.first,
-            .key = place.second,
-            .fit = matcher.query().fit(place.second),
-            .isLock = true,
-            .lastHeldMs = now.wallOf(seenAt) });
-    };
-
-    for (const QList<EvidenceFiles> names = filesOfAllNames(specs, recall.lineage);
-         const EvidenceFiles& files : names) {
-        const LedgerEntries entries = EvidenceFile(files.evidence).takeChanges();
-        for (auto entry = entries.begin(); entry != entries.end(); ++entry)
-            add(entry->servers, entry.key(), entry->hold.observedUntil);
-
-        const StoredAges ages = readAges(files.ages, now).value_or(StoredAges());
-        for (const LockRecord& hold : ages.holds)
-            add(ages.servers, { hold.database, hold.key }, hold.verifiedAt);
-    }
 }
 
 } // namespace

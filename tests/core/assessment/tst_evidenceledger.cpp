@@ -121,7 +121,7 @@ void EvidenceLedgerTest::evidenceReachesTheNextProcess()
 {
     AssessedLocks locks;
     traceDeadlock(locks);
-    const QByteArray stored = evidenceToJson(locks.ledger.entries(), locks.now());
+    const QByteArray stored = storedEvidence(locks.ledger.entries(), locks.now());
     QVERIFY(!stored.contains(firstToken) && !stored.contains(secondToken));
     AssessedLocks next;
     next.continueFrom(locks, 50s);
@@ -366,7 +366,7 @@ void EvidenceLedgerTest::survivesDamagedFiles()
 {
     AssessedLocks locks;
     traceDeadlock(locks);
-    const QByteArrayList fields = evidenceToJson(locks.ledger.entries(), locks.now()).split(',');
+    const QByteArrayList fields = storedEvidence(locks.ledger.entries(), locks.now()).split(',');
     const QByteArrayList values { "-1", "0", "9223372036854775807", "-9223372036854775807", "null", "[]", "{}", "\"x\"",
         "1e300" };
     QRandomGenerator random(testSeed());
@@ -400,7 +400,7 @@ void EvidenceLedgerTest::readsTheFieldsThatWereAddedToVersionOne()
     QFile file(sourceDir("/tests/core/assessment/evidence-1-extended.json"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     AssessedLocks locks;
-    const QByteArray saved = evidenceToJson(evidenceFromJson(file.readAll(), locks.now()).value(), locks.now());
+    const QByteArray saved = storedEvidence(evidenceFromJson(file.readAll(), locks.now()).value(), locks.now());
     for (const char* field : { "\"token_scope\":\"timed\"", "\"run_id\":\"aaaa", "\"waiter_count_exact\":false",
              "\"waiting_count\":3", "\"refusals\":12", "\"longest_hold_of_group_ms\":2000", "\"throttle\":true" })
         QVERIFY2(saved.contains(field), field);

@@ -119,7 +119,7 @@ void HolderPodsTest::theNextCommandKnowsThePod()
     first.ledger.applyNames(PodHistory(u"shop"_s, u"prod"_s).update({ pod }, true));
     AssessedLocks next;
     next.clock.advance(first.clock.now() - next.clock.now() + 10s);
-    next.ledger.merge(evidenceFromJson(evidenceToJson(first.ledger.entries(), first.now()), next.now()).value());
+    next.ledger.merge(evidenceFromJson(storedEvidence(first.ledger.entries(), first.now()), next.now()).value());
     next.put("lock:a", podHolderToken, 590'000);
     pod.name = successor;
     pod.uid = uid;

@@ -6,6 +6,7 @@
 #include "deployment/memory/memoryfiles.h"
 #include "families/familyregistry.h"
 #include "reports/facts/reportfacts.h"
+#include "support/storedevidence.h"
 #include "trace/tracekeyreader.h"
 
 namespace lockscope::replay {
@@ -121,7 +122,7 @@ QList<FactSheet> Replay::facts(const ProblemReport& report) const
     return factSheetsOf(subjects, report, m_latestTrace ? &*m_latestTrace : nullptr, &m_journal);
 }
 
-QByteArray Replay::evidenceFile() const { return evidenceToJson(m_ledger.entries(), EvidenceMoment::of(m_server)); }
+QByteArray Replay::evidenceFile() const { return storedEvidence(m_ledger.entries(), EvidenceMoment::of(m_server)); }
 
 void Replay::startTrace()
 {
