@@ -259,8 +259,10 @@ void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
                 facts.heldFor = std::min(facts.heldFor, elapsedSince(holder.since, now));
         }
     }
+    // Memory moves `firstSeen` of a renewed lock to a time at which this watch did not see it.
+    const bool isRemembered = record.ageDoubt == AgeDoubt::Rewritten && record.renewals > 0;
     facts.isAgeProven = record.ageDoubt == AgeDoubt::None || record.heldBound(now) == HeldBound::Exact
-        || facts.heldFor <= elapsedSince(record.firstSeen, now) + threshold::currentEvidence;
+        || (!isRemembered && facts.heldFor <= elapsedSince(record.firstSeen, now) + threshold::currentEvidence);
     const Milliseconds inferred = elapsedSince(inferredWriteTime(record, now), now);
     const bool isStartKnown = evidence.isStartKnown || record.heldBound(now) == HeldBound::Exact;
     // An observed acquisition or the token's timestamp disproves an older age.

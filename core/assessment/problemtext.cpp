@@ -105,6 +105,21 @@ QString longWaitsEvidence(const Problem& problem)
             evidenceAgeText(Milliseconds(values.longestWaitMs)));
 }
 
+QString refusingKeyEvidence(const Problem& problem)
+{
+    const PeriodValues& values = problem.values;
+    QString text = (values.count > 0
+            ? ProblemText::tr("Clients keep trying, but the key has not changed for at least %1.")
+            : ProblemText::tr("Clients keep trying, but the key has not changed for at least %1, and has no TTL."))
+                       .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+    if (!problem.verdict.isAgeProven && problem.verdict.heldFor.count() > 0) {
+        text += u' '
+            + ProblemText::tr("The key has probably had this value for at least %1, but that age is unproven.")
+                  .arg(evidenceAgeText(problem.verdict.heldFor));
+    }
+    return text;
+}
+
 /// The evidence of a problem that is not about a current hold; empty for other problems.
 QString periodEvidence(const Problem& problem)
 {
@@ -143,10 +158,7 @@ QString periodEvidence(const Problem& problem)
             .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact),
                 evidenceAgeText(Milliseconds(values.longestWaitMs)));
     case Rule::RefusingKey:
-        return (values.count > 0
-                ? ProblemText::tr("Clients keep trying, but the key has not changed for at least %1.")
-                : ProblemText::tr("Clients keep trying, but the key has not changed for at least %1, and has no TTL."))
-            .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+        return refusingKeyEvidence(problem);
     case Rule::Saturated:
         return ProblemText::tr(
             "The lock was held for at least %1% of the trace. Acquisitions: %2. Refused attempts: %3.")

@@ -12,6 +12,7 @@
 #include "deployment/holdlearner.h"
 #include "deployment/markfile.h"
 #include "deployment/memory/lockmemory.h"
+#include "deployment/memory/stalledages.h"
 #include "deployment/memory/writtenages.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
@@ -56,6 +57,24 @@ LockRecord withTracedAge(LockRecord lock, EvidenceKeeper& keeper)
     return lock;
 }
 
+/// Both arguments outlive the result.
+std::function<void(TraceReport&)> stalledAgeSource(OperationService& operations, LockMemory& memory)
+{
+    const auto read = [&operations](const LockPlace& place, UniqueFunction<void(LockRecord)> handler) {
+        operations.read({ .key = place.second, .place = { place.first, {} }, .findsOtherKeys = false },
+            [handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
+                if (seen && seen->exists && seen->held)
+                    handler(recordOf(*seen));
+            });
+    };
+    const auto keep = [&memory](const LockRecord& lock) { return memory.noteUnlisted(lock); };
+    return [ages = std::make_shared<StalledAges>(read, keep), &memory](TraceReport& report) {
+        for (qsizetype i = 0; !report.stalledKeys.isEmpty() && i < report.servers.size(); ++i)
+            memory.noteServer(report.servers.at(i));
+        ages->take(report, steadyNow());
+    };
+}
+
 } // namespace
 
 EngineWorker::EngineWorker(DeploymentOptions options, std::shared_ptr<CommandGate> gate, DeltaMailbox& mailbox)
@@ -90,6 +109,7 @@ void EngineWorker::start()
         startWatch();
     startMemory();
     m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), m_memory->evidence(), m_gate, m_options);
+    m_traces->setAgeSource(stalledAgeSource(*m_operations, *m_memory));
     connect(m_traces.get(), &TraceService::allLocksTraced, this, [this](const TraceReport& report) {
         if (m_recorder)
             m_recorder->take(report);
@@ -259,6 +279,7 @@ void EngineWorker::startMemory()
             m_memory->evidence().forget({ place.database < 0 ? m_specs.first().database : place.database, key });
         });
     m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_memory->apply(impact); });
+    m_memory->setLoadCheck(std::bind_front(&OperationService::checkLoadedData, m_operations.get()));
     if (m_watch)
         return;
 

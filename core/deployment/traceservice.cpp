@@ -213,6 +213,8 @@ void TraceService::addEvidence(TraceReport& report)
     const WatchOptions& watch = m_options.watch;
     removeNonLocks(report, watch.marks, watch.registry ? *watch.registry : FamilyRegistry::instance());
     m_evidence.add(report);
+    if (m_addAges)
+        m_addAges(report);
 }
 
 void TraceService::stop(TraceStop reason)

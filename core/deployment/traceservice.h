@@ -24,6 +24,8 @@ public:
     void trace(
         const TraceRequest& request, std::function<void(TraceReport)> progress, Completion<TraceReport> completion);
     void stop(TraceStop reason);
+    /// `addAges` is called with each report before anything else receives it.
+    void setAgeSource(std::function<void(TraceReport&)> addAges) { m_addAges = std::move(addAges); }
 
 Q_SIGNALS:
     /// Each live and final report of a trace that is not limited to one key.
@@ -41,6 +43,7 @@ private:
     EvidenceKeeper& m_evidence;
     const std::shared_ptr<const CommandGate> m_gate;
     const DeploymentOptions& m_options;
+    std::function<void(TraceReport&)> m_addAges;
     std::optional<LockSnapshot> m_knownLocks;
     const std::shared_ptr<QHash<QString, QString>> m_deadlineRefusals = std::make_shared<QHash<QString, QString>>();
     SteadyTime m_checkedAt; // the start of the latest preflight or trace

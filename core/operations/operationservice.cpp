@@ -170,6 +170,18 @@ void OperationService::identifyMaster(
         });
 }
 
+void OperationService::checkLoadedData(const QByteArray& key, UniqueFunction<void(bool)> handler)
+{
+    const Act<bool> ask = [](LockTarget& target, Handler<bool> answered) {
+        target.anyMaster().send(
+            { "INFO", "persistence" }, [answered = std::move(answered)](const Result<ReplyView>& reply) mutable {
+                answered(reply && infoNumber(reply->bytes(), "rdb_last_load_keys_loaded") > 0);
+            });
+    };
+    m_router.perform<bool>(m_router.routeTo(key, {}), ask,
+        [handler = std::move(handler)](const Result<bool>& hasLoaded) mutable { handler(hasLoaded.value_or(false)); });
+}
+
 void OperationService::readValue(const ValueRequest& request, Completion<ValuePage> completion)
 {
     const Act<ValuePage> read = [request](LockTarget& target, Handler<ValuePage> answered) {

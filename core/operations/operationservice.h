@@ -62,6 +62,14 @@ public:
     /// Asks the master of this key who it is. `handler` is called exactly once, with empty fields if that fails.
     void identifyMaster(
         const QByteArray& key, const LockLocation& place, UniqueFunction<void(const ServerIdentity&)> handler);
+    /// Asks the master of this key whether it loaded keys at its start. `handler` is called exactly once, with false if
+    /// that is unknown, as before Redis 7.0.
+    void checkLoadedData(const QByteArray& key, UniqueFunction<void(bool)> handler);
+    /// inspect() for the engine itself. `handler` is called exactly once.
+    void read(const InspectRequest& request, UniqueFunction<void(Result<LockInspection>)> handler)
+    {
+        m_router.inspect(request, std::move(handler));
+    }
     /// Other families from now on; they outlive this object.
     void useFamilies(const FamilyRegistry& registry) { m_router.useFamilies(registry); }
     /// Acquires that wait, and whatever waits for the link, end with Cancelled.

@@ -23,6 +23,13 @@ std::vector<Problem> refusingKey(const TraceReport& trace)
                 .longestWaitMs = key.observedMs,
                 .mayBeData = key.state == TracedLock::State::Held };
             problem.startedAtMs = trace.startedMs + trace.durationMs - key.observedMs;
+            // The idle time or an earlier command may know an older start, but neither proves it.
+            if (const Milliseconds held(key.heldMs.value_or(0));
+                !key.holdsData && held >= Milliseconds(key.observedMs) + threshold::blockingHoldOfUnknownAge) {
+                problem.verdict.heldFor = held;
+                problem.verdict.isAgeProven = false;
+                problem.startedAtMs = trace.startedMs + trace.durationMs - held.count();
+            }
         } else if (Problem& known = problems[byGroup.value(group)]; !known.keys.contains(key.key)) {
             known.keys += key.key;
             known.verdict.holdsData = known.verdict.holdsData || key.holdsData;

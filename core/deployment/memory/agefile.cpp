@@ -10,6 +10,7 @@
 #include "base/text/bytetext.h"
 #include "recording/problems/storedservers.h"
 #include "watch/holds/earlierholds.h"
+#include "watch/holds/presumedgap.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
@@ -183,7 +184,8 @@ void keepDeadlineOfLastRenewal(LockRecord& lock, const LockRecord& stored, Stead
 /// The holder may have renewed the lock since, which a later command can still presume.
 bool mayStillBeHeld(const LockRecord& hold, SteadyTime now)
 {
-    return hold.deadline > now || now - hold.verifiedAt <= threshold::longestPresumedGap;
+    return hold.deadline > now
+        || now - hold.verifiedAt <= std::max(threshold::longestPresumedGap, longestRenewedGap(hold));
 }
 
 /// Another process may have stored a greater age since this one read the file.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/lockmemory.h"
 
-#include "assessment/assessment.h"
 #include "assessment/deadlinereading.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
@@ -13,6 +12,7 @@
 #include "deployment/memory/incidentproblems.h"
 #include "deployment/memory/leadfile.h"
 #include "deployment/memory/othernames.h"
+#include "deployment/memory/presumedages.h"
 #include "deployment/recordingplace.h"
 #include "families/familyregistry.h"
 #include "families/separatelocks.h"
@@ -54,39 +54,6 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
         return true;
     const bool hasHold = !problem.locks.empty();
     return origin == ServerOrigin::Unidentified ? source.isOfLiveSource || hasHold : source.isOfLiveSource && hasHold;
-}
-
-/// A diagnosis presumes an age through the hold's evidence, so that its advice asks for a check first.
-SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince)
-{
-    HoldEvidence evidence = evidenceIn(*lock);
-    const bool isAgeKnown = evidence.isStartKnown
-        || (evidence.heldSince != unknownTime && evidence.heldSince <= heldSince + threshold::slack);
-    if (lock->hasDeadline() || lock->ageDoubt == AgeDoubt::Rewritten || isAgeKnown
-        || heldSince + threshold::slack >= lock->surelyHeldSince())
-        return lock;
-
-    // A presumption must not put in doubt a warning that the present proves, so only its age is then unproven.
-    const Assessment own = assess(*lock, steadyNow());
-    const bool isWarned = own.isWarning();
-    if (isWarned && !identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family)))
-        return lock;
-
-    if (!lock->extras->evidence) {
-        evidence.observedUntil = lock->verifiedAt;
-        evidence.queuedWaiters = lock->extras->waiters;
-    }
-    evidence.heldSince = heldSince;
-    LockRecord aged = *lock;
-    if (isWarned)
-        aged.ageDoubt = AgeDoubt::Unchecked;
-    else if (!evidence.isPresumed())
-        evidence.presumedFrom = lock->firstSeen;
-    aged.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
-
-    // What an earlier command presumed must neither make a healthy lock look less certain, nor change a problem.
-    const Assessment verdict = assess(aged, steadyNow());
-    return verdict.isWarning() && (!isWarned || verdict.rule == own.rule) ? SharedLock(std::move(aged)) : lock;
 }
 
 } // namespace
@@ -262,18 +229,45 @@ void LockMemory::readNext()
     m_places.ownRecording = own.isWriting ? own.file : QString();
     m_places.needsHolds = m_isShort || steadyNow() < m_holdsNeededUntil;
     const auto work = [](Reading& reading) { reading.contents = readMemory(reading.places, reading.query); };
-    runInPool<Reading>(this, { m_places, m_requests.front().query }, work, [this](Reading reading) {
-        takeContents(std::move(reading));
-        if (m_watch && m_watch->isSettled())
-            useEarlierHolds();
-        followHoldTimes();
-        m_requests.front().done();
-        m_requests.pop_front();
-        if (!m_requests.empty())
-            return readNext();
-        for (UniqueFunction<void()>& task : std::exchange(m_waiting, {}))
-            task();
+    runInPool<Reading>(this, { m_places, m_requests.front().query }, work,
+        [this](Reading reading) { checkLoadedData(std::make_shared<Reading>(std::move(reading))); });
+}
+
+/// The question takes a connection, so the server is asked only while its answer could keep the age of a flag.
+void LockMemory::checkLoadedData(const std::shared_ptr<Reading>& reading)
+{
+    const SteadyTime start = m_watch && m_loadCheck ? serverStart() : unknownTime;
+    const bool isJustStarted = start != unknownTime && steadyNow() - start <= threshold::longestPresumption;
+    const auto none = [](const LockPlace&) { return SharedLock(); };
+    const std::vector<LockRecord> holds = isJustStarted
+        ? possiblyLoadedHolds(reading->contents.holds, { none, start }, reading->contents.lineage)
+        : std::vector<LockRecord>();
+    m_hasLoadedData = false;
+    if (holds.empty())
+        return finishRequest(std::move(*reading));
+
+    m_loadCheck(holds.front().key, [this, reading](bool hasLoaded) {
+        // The reply may be a cancellation during the shutdown.
+        QTimer::singleShot(0, this, [this, reading, hasLoaded] {
+            m_hasLoadedData = hasLoaded;
+            finishRequest(std::move(*reading));
+        });
     });
+}
+
+void LockMemory::finishRequest(Reading reading)
+{
+    takeContents(std::move(reading));
+    if (m_watch && m_watch->isSettled())
+        useEarlierHolds();
+    followHoldTimes();
+
+    m_requests.front().done();
+    m_requests.pop_front();
+    if (!m_requests.empty())
+        return readNext();
+    for (UniqueFunction<void()>& task : std::exchange(m_waiting, {}))
+        task();
 }
 
 void LockMemory::takeContents(Reading reading)
@@ -322,6 +316,8 @@ void LockMemory::useEarlierHolds(const PresentServers& present)
 {
     m_hasNewHolds = false;
     std::vector<LockRecord> holds = inheritedHolds(m_contents.holds, present, m_places.lineage);
+    if (m_hasLoadedData)
+        std::ranges::move(possiblyLoadedHolds(m_contents.holds, present, m_places.lineage), std::back_inserter(holds));
     for (const LockRecord& hold : holds) {
         if (isFlagHold(hold) && size_t(m_storedFlags.size()) < mostStoredAges)
             m_storedFlags.insert({ hold.database, hold.key });
@@ -353,7 +349,7 @@ LockSnapshot LockMemory::snapshot()
         if (m_presumesAges || (hasSeparateLocks(aged) && all.locks[i]->ageDoubt == AgeDoubt::Rewritten))
             all.locks[i] = std::move(aged);
         else if (!m_needsProvenAges)
-            all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince());
+            all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince(), steadyNow());
     }
     return all;
 }
@@ -403,6 +399,11 @@ void LockMemory::saveAges()
         AgeUpdate update = m_watch ? watchedAges() : AgeUpdate { m_places.lineage };
         // A window adds key names only if the operator allows recordings. Its reads must still not erase a stored age.
         update.addsNoKeys = m_hasWindow && !m_recorder;
+        // A watch can outlast the trace that has seen a key, and must not keep storing an outdated record.
+        m_read.removeIf([this, start](const auto& read) {
+            const bool isOutdated = start - read.value().verifiedAt > threshold::longestPresumedGap;
+            return m_watch && (isOutdated || m_watch->find(read.key().first, read.key().second));
+        });
         for (const LockRecord& lock : std::as_const(m_read))
             update.locks.emplace_back(lock);
         if (!update.locks.empty() || !update.ended.isEmpty() || !update.lineage.predecessors.isEmpty())
@@ -446,6 +447,20 @@ bool LockMemory::noteRead(LockRecord lock)
         m_ageSave.start(m_read.contains(place) ? shortAgeSaveInterval : firstAgeSaveInterval / 4);
     m_read.insert(place, lock);
     return true;
+}
+
+LockRecord LockMemory::noteUnlisted(LockRecord lock)
+{
+    std::ignore = m_holds->earlier().recognize(lock, true);
+    const LockPlace place(lock.database, lock.key);
+    const bool hasRoom = size_t(m_read.size()) < mostStoredAges || m_read.contains(place);
+    if (m_files.ages.isEmpty() || !hasRoom || holdsWorthStoring({ lock }).empty())
+        return lock;
+
+    m_read.insert(place, lock);
+    if (!m_ageSave.isActive())
+        m_ageSave.start(shortAgeSaveInterval);
+    return lock;
 }
 
 void LockMemory::noteServer(const ServerIdentity& server)

@@ -36,6 +36,9 @@ public:
     /// The recorder of this process; null for none. A window stores evidence only while it has one.
     void setRecorder(std::shared_ptr<const LockRecorder> recorder);
     void useRecorder(const RecorderCopy& copy);
+    /// As OperationService::checkLoadedData().
+    using LoadCheck = std::function<void(const QByteArray& key, UniqueFunction<void(bool)> handler)>;
+    void setLoadCheck(LoadCheck check) { m_loadCheck = std::move(check); }
 
     /// Runs `task` once the holds of all sources are known; at once if they are.
     void whenLoaded(UniqueFunction<void()> task);
@@ -46,6 +49,8 @@ public:
     /// Keeps the age of a lock that was read without a watch, because the read may have reset its idle time. Returns
     /// whether the age is worth keeping.
     bool noteRead(LockRecord lock);
+    /// Keeps the age of a key that the watch does not list. Returns `lock` with the presumed age of an earlier command.
+    [[nodiscard]] LockRecord noteUnlisted(LockRecord lock);
     /// Names a server on which such a lock was read.
     void noteServer(const ServerIdentity& server);
     /// Saves the latest ages and hold times. Call it before the watch stops.
@@ -66,6 +71,8 @@ private:
 
     void read(const RecallQuery& query, UniqueFunction<void()> done);
     void readNext();
+    void checkLoadedData(const std::shared_ptr<Reading>& reading);
+    void finishRequest(Reading reading);
     void takeContents(Reading reading);
     void readOtherNamesNow();
     void awaitIdentity();
@@ -94,6 +101,7 @@ private:
     const bool m_needsProvenAges;
     EvidenceKeeper m_evidence;
     std::shared_ptr<const LockRecorder> m_recorder;
+    LoadCheck m_loadCheck;
     MemoryPlaces m_places;
     MemoryContents m_contents; // of the latest read, without its holds once the watch has them
     std::deque<Request> m_requests; // the first one is being read
@@ -101,7 +109,7 @@ private:
     QList<ServerIdentity> m_replacedServers; // until a scan shows whether their data has survived
     HoldTimesKeeper m_holdTimes;
     AgeWriter m_ages;
-    QHash<LockPlace, LockRecord> m_read; // the locks that were read without a watch
+    QHash<LockPlace, LockRecord> m_read; // the locks that were read without a watch, or that it does not list
     QSet<LockPlace> m_storedFlags; // the stored holds that have neither a TTL nor an idle time
     QTimer m_ageSave;
     QTimer m_identityCheck; // runs until the servers have answered or failed
@@ -112,6 +120,7 @@ private:
     bool m_hasRead = false; // a read has begun
     bool m_wasScanned = false;
     bool m_hasNewHolds = false; // in m_contents
+    bool m_hasLoadedData = false; // the server has just restarted with data; only checked if m_contents needs it
 };
 
 } // namespace lockscope

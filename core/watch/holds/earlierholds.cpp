@@ -5,6 +5,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
+#include "watch/holds/presumedgap.h"
 #include "watch/holds/stoppedholders.h"
 
 namespace lockscope {
@@ -32,12 +33,18 @@ HoldIdentity earlierIdentityOf(const LockRecord& earlier, const HoldIdentity& cu
         .isRenewed = earlier.renewals > 0 };
 }
 
-/// `heldFor` is the age that the earlier hold had reached.
-bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& current, Milliseconds heldFor)
+/// `record` is the source of `earlier`.
+bool hasProbablyContinued(const HoldIdentity& earlier, const HoldIdentity& current, const LockRecord& record)
 {
     if (isUntouchedSince(earlier, current))
         return true;
     const auto gap = current.observedAt - earlier.observedAt;
+    const bool namesHolder = current.scope != TokenScope::Shared;
+    const Milliseconds renewedGap = longestRenewedGap(record);
+    if (namesHolder && current.deadline != noDeadline && renewedGap.count() > 0 && gap <= renewedGap)
+        return true;
+
+    const Milliseconds heldFor = record.surelyHeldFor(record.verifiedAt);
     const bool isWithoutTtl = earlier.deadline == noDeadline && current.deadline == noDeadline;
     // Waiters reset the idle time, so without a TTL, a generated token is all that remains of the hold's age.
     if (identifiesHold(current.scope))
@@ -111,8 +118,7 @@ bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges
     const HoldIdentity before = earlierIdentityOf(earlier, current);
     const Sameness sameness = compareHolds(before, current);
     if (sameness == Sameness::Different
-        || (sameness == Sameness::CannotTell
-            && !hasProbablyContinued(before, current, earlier.surelyHeldFor(earlier.verifiedAt))))
+        || (sameness == Sameness::CannotTell && !hasProbablyContinued(before, current, earlier)))
         return false;
     // Without a TTL, an age that was presumed once stays presumed. With a TTL, it stays unproven.
     const bool isDoubted = earlier.ageDoubt == AgeDoubt::Rewritten;

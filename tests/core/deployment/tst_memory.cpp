@@ -8,7 +8,9 @@
 #include "deployment/memory/incidentproblems.h"
 #include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/leadfile.h"
+#include "deployment/memory/presumedages.h"
 #include "deployment/memory/recordedgroups.h"
+#include "deployment/memory/stalledages.h"
 #include "recording/incidentfile.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
@@ -150,6 +152,10 @@ private Q_SLOTS:
     void onlyASurvivingHoldProvesARestart();
     void aServerThatRanBesideTheStoredOneIsNoRestart();
     void aHolderNameKeepsItsAgeAcrossARestart();
+    void aFlagKeepsAPresumedAgeAcrossARestart();
+    void aRenewedLockKeepsAPresumedAge();
+    void aWarningAboutARenewedLockHasThePresumedAge();
+    void aKeyThatOnlyTracesKnowKeepsItsAge();
     void aConcurrentSaveErasesNoAge();
     void aFlagAgesAcrossObservationsUntilItsEndIsSeen();
     void quickCommandsDoNotSilenceARenewingHolder();
@@ -543,6 +549,115 @@ void MemoryTest::aHolderNameKeepsItsAgeAcrossARestart()
     QCOMPARE(ageAfterRestart(processToken, 3'600'000, 3'600'000, false), 0min);
     QCOMPARE(ageAfterRestart(processToken, -1, -1, false), 0min);
     QCOMPARE(ageAfterRestart("1", 3'600'000, 3'000'000, false), 0min);
+}
+
+void MemoryTest::aFlagKeepsAPresumedAgeAcrossARestart()
+{
+    const auto recalled = [](Milliseconds uptime) {
+        AssessedLocks locks;
+        LockRecord old = locks.put("lock:a", "1", -1);
+        old.firstSeen -= 20min;
+        locks.clock.advance(2min);
+        LockRecord lock = locks.put("lock:a", "1", -1);
+
+        const PresentServers present { [lock](const LockPlace&) { return SharedLock(lock); },
+            locks.clock.now() - uptime };
+        EarlierHolds earlier;
+        earlier.replace(
+            possiblyLoadedHolds({ { { serverNamed("a") }, { storedAs(old) } } }, present, { { serverNamed("b") } }));
+        const bool isUsedForSelection = earlier.recognize(lock, false);
+        std::ignore = earlier.recognize(lock, true);
+        return std::tuple(lock.heldFor(locks.clock.now()), lock.isAgeProven(), isUsedForSelection);
+    };
+    QVERIFY(recalled(1min) == std::tuple(Milliseconds(22min), false, false));
+    // This server ran beside the stored one.
+    QVERIFY(recalled(3min) == std::tuple(0ms, true, false));
+}
+
+void MemoryTest::aRenewedLockKeepsAPresumedAge()
+{
+    const auto ageAfter = [](const QByteArray& token, Milliseconds heldFor, Milliseconds pause) {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"ages.json"_s);
+        AssessedLocks locks;
+        LockRecord old = locks.put("lock:a", token, 30'000);
+        old.firstSeen -= heldFor;
+        old.renewals = 2;
+        std::ignore = saveAges(file, { {}, { old } }, locks.now());
+
+        // A command about other keys saves the file in between.
+        locks.clock.advance(pause);
+        std::ignore = saveAges(file, {}, locks.now());
+        const LockRecord lock = recalledFrom(file, locks.put("lock:a", token, 30'000), locks.now());
+        const bool isPresumed = !lock.isAgeProven() && !assess(lock, locks.clock.now()).isAgeProven;
+        return isPresumed ? lock.heldFor(locks.clock.now()) : 0ms;
+    };
+    for (const char* token : { randomToken, processToken }) {
+        QCOMPARE(ageAfter(token, 25s, 4min), 265s);
+        QCOMPARE(ageAfter(token, 10h, 1h), 11h);
+        QCOMPARE(ageAfter(token, 25s, 1h), 0s);
+    }
+    QCOMPARE(ageAfter(processToken, 5s, 30s), 0s);
+    QCOMPARE(ageAfter("1", 10h, 30s), 0s);
+}
+
+void MemoryTest::aWarningAboutARenewedLockHasThePresumedAge()
+{
+    for (const int waiters : { 0, 2 }) {
+        AssessedLocks locks;
+        locks.put("lock:a", processToken, 30'000);
+        locks.clock.advance(20s);
+        locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:a", 20'000, waiters), "worker", 1000) }));
+        const SteadyTime now = locks.clock.now();
+        const SharedLock aged = withPresumedAge(locks.shown("lock:a"), now - 4min, now);
+
+        const Assessment verdict = assess(*aged, now);
+        QCOMPARE(verdict.isWarning(), waiters > 0);
+        QCOMPARE(verdict.heldFor, waiters > 0 ? 4min : 20s);
+        QVERIFY(waiters == 0 || (!verdict.isAgeProven && verdict.liveness == Liveness::Alive));
+    }
+}
+
+void MemoryTest::aKeyThatOnlyTracesKnowKeepsItsAge()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    AssessedLocks locks;
+    QByteArray token = randomToken;
+    const auto read = [&](const LockPlace& place, UniqueFunction<void(LockRecord)> handler) {
+        handler(locks.put(place.second, token, -1));
+    };
+    const auto keep = [&](const LockRecord& lock) {
+        std::ignore = saveAges(file, { {}, { lock } }, locks.now());
+        return recalledFrom(file, lock, locks.now());
+    };
+    const auto diagnose = [&](StalledAges& ages) {
+        locks.clock.advance(2min);
+        locks.put("scheduler", token, -1);
+        TraceReport report;
+        for (qint64 ms = 10'000; ms <= 40'000; ms += 10'000) {
+            locks.clock.advance(10s);
+            report = locks.report({ locks.traced("scheduler", ms, 1) });
+            report.stalledKeys = std::exchange(report.locks, {});
+            ages.take(report, locks.clock.now());
+        }
+        return locks.finder.diagnose(&report, locks.now()).problems.at(0);
+    };
+
+    StalledAges first(read, keep);
+    const qint64 startedMs = diagnose(first).startedAtMs;
+    QCOMPARE(startedMs, locks.now().wallMs - 40'000);
+    StalledAges second(read, keep);
+    const Problem problem = diagnose(second);
+    QCOMPARE(problem.startedAtMs, startedMs);
+    QVERIFY(problem.severity == TraceSeverity::Info && !suggestsRelease(problem));
+    QVERIFY(problemEvidence(problem, locks.clock.now()).value(0).endsWith(u"3 m 20 s, but that age is unproven."));
+
+    // A window remembers its own trace, until the key has another holder.
+    QVERIFY(QFile::remove(file));
+    QCOMPARE(diagnose(second).verdict.heldFor, 6min);
+    token = processToken;
+    QCOMPARE(diagnose(second).verdict.heldFor, 0s);
 }
 
 /// The second command has read the file before the first one saved it, and the key after the first one touched it.
