@@ -60,6 +60,12 @@ void EndedProblems::take(const LockDelta& delta)
         if (const std::optional<HoldEnd> ending = holdEndOf(event))
             noteEnding(event, *ending);
     }
+    // A window skips events that its recorder still receives, and a flush can drop more locks than it takes at once.
+    if (delta.eventsDropped > 0 && !delta.events.empty()) {
+        const qint64 firstMs = delta.events.front().atMs;
+        for (Ended& ended : m_ended)
+            ended.problem.isKeyCountExact = ended.problem.isKeyCountExact && ended.problem.endedAtMs < firstMs;
+    }
     for (const SharedLock& lock : delta.changed) {
         const LockPlace place(lock->database, lock->key);
         const bool isKnown = !m_suspects.isEmpty() && m_suspects.contains(place);
@@ -206,14 +212,14 @@ std::vector<Problem> EndedProblems::problems(const LockAccount& account) const
             same->keys = QSet(keys.begin(), keys.end()).values();
             std::ranges::sort(same->keys);
             same->endedAtMs = endedAtMs;
-            same->isKeyCountExact = !m_isCapped;
+            same->isKeyCountExact = same->isKeyCountExact && ended.problem.isKeyCountExact && !m_isCapped;
             same->isWaiterCountExact = false;
             continue;
         }
         Problem& problem = problems.emplace_back(ended.problem);
         problem.keys = ended.keys.values();
         std::ranges::sort(problem.keys);
-        problem.isKeyCountExact = !m_isCapped;
+        problem.isKeyCountExact = problem.isKeyCountExact && !m_isCapped;
         // The values are those of the first hold.
         problem.isWaiterCountExact = problem.isWaiterCountExact && problem.keys.size() == 1;
     }

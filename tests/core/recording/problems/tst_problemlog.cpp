@@ -121,6 +121,7 @@ private Q_SLOTS:
     void aServerThatAcceptsWritesHasRecovered();
     void aLossStaysInTheWindowWithoutARecording();
     void aLossIsReportedAfterManyOthers();
+    void theWindowTakesTheCountOfItsRecorder();
     void aReportFromAnotherThreadUndoesNoRelease();
     void anOlderFileImpliesTheState();
 };
@@ -455,6 +456,24 @@ void ProblemLogTest::aLossIsReportedAfterManyOthers()
     clock.advance(1min);
     log.take(flushOf(1, log.now().wallMs));
     QCOMPARE(log.update(nullptr).problems.at(0).endedAtMs, log.now().wallMs);
+}
+
+/// The window receives only the latest events of a large delta.
+void ProblemLogTest::theWindowTakesTheCountOfItsRecorder()
+{
+    SteppedClock clock;
+    ProblemLog recorder(clock);
+    recorder.take(flushOf(80, recorder.now().wallMs));
+    LockDelta shown = flushOf(50, recorder.now().wallMs);
+    shown.eventsDropped = 30;
+    WatchedProblems window(clock);
+    window.take(shown);
+    QVERIFY(!window.update(nullptr).problems.at(0).isKeyCountExact);
+
+    window.remember({}, { rememberedProblemOf(recorder.entries().incidents().constFirst()) });
+    const ProblemReport report = window.update(nullptr);
+    QCOMPARE(report.counts(), oneEnded);
+    QCOMPARE(report.problems.at(0).keyCount, 80);
 }
 
 void ProblemLogTest::aReportFromAnotherThreadUndoesNoRelease()
