@@ -35,6 +35,8 @@ constexpr Milliseconds stoppedLookLateness = 2s;
 /// The watch reports a stall within a second.
 constexpr Milliseconds lookDelayAfterStop = 1500ms;
 
+bool wantsPendingAlerts(const AlertHook& hook) { return hook.states.contains(NoticeState::Pending); }
+
 bool setAside(const QString& path)
 {
     const QString aside = path + QStringLiteral(".damaged");
@@ -47,7 +49,7 @@ bool setAside(const QString& path)
 AlertKeeper::AlertKeeper(const Options& options, const Clock& clock)
     : m_options(options)
     , m_clock(clock)
-    , m_judge(options.setting)
+    , m_judge(std::make_unique<AlertJudge>(options.setting))
     , m_lock(options.files.state)
     , m_rulesFollower(options.rulesFile)
     , m_silencesFollower(options.files.silences)
@@ -137,7 +139,7 @@ Status AlertKeeper::begin()
 
 void AlertKeeper::resume(const AlertState& state)
 {
-    m_judge.remember(state.memory, moment());
+    m_judge->remember(state.memory, moment());
     m_runs += state.runs;
     m_runs = m_runs.last(std::min(m_runs.size(), mostKeptRuns));
 
@@ -153,7 +155,85 @@ void AlertKeeper::resume(const AlertState& state)
     save();
 }
 
-void AlertKeeper::takeOver(const AlertFiles& other, const ServerLineage& lineage)
+void AlertKeeper::takeOver(const QList<AlertFiles>& others, const ServerLineage& lineage)
+{
+    // Hooks know these alerts by this keeper's IDs, so the other program's alerts must not replace them.
+    const bool keepsAlerts = m_duty == Duty::Covering || !m_sentIds.isEmpty();
+    std::optional<LockDelta> locks;
+    if (keepsAlerts)
+        cover();
+    else if (m_duty == Duty::Standby)
+        locks = restartJudge();
+
+    setDuty(Duty::Active);
+    for (const AlertFiles& other : others)
+        takeOverState(other, lineage, !keepsAlerts);
+    if (locks)
+        take(*locks);
+}
+
+/// Forgets the alerts, as a new process would. Returns the locks, which the new judge must still receive.
+LockDelta AlertKeeper::restartJudge()
+{
+    const auto former = std::exchange(m_judge, std::make_unique<AlertJudge>(m_options.setting));
+    m_judge->setTellsPending(std::ranges::any_of(std::as_const(m_hookList), wantsPendingAlerts));
+    m_judge->setRules(former->rules(), moment());
+    m_judge->setSilences(m_silences);
+
+    LockDelta whole;
+    whole.reset = true;
+    whole.status = former->locks().status();
+    former->locks().each([&whole](const SharedLock& lock) { whole.changed.push_back(lock); });
+    return whole;
+}
+
+void AlertKeeper::standBy(const QString& server)
+{
+    if (m_duty == Duty::Active) {
+        for (const QList<Notice> sent = m_judge->activeNotices(moment()); const Notice& notice : sent)
+            m_sentIds.insert(notice.id);
+    }
+    m_activeServer = server;
+    setDuty(Duty::Standby);
+}
+
+void AlertKeeper::cover()
+{
+    if (m_duty != Duty::Standby)
+        return;
+
+    setDuty(Duty::Covering);
+    QList<HookTask> tasks;
+    for (const QList<Notice> active = m_judge->activeNotices(moment()); const Notice& notice : active) {
+        if (!m_sentIds.contains(notice.id))
+            tasks += tasksOf(notice);
+        m_sentIds.insert(notice.id);
+    }
+    deliver(tasks);
+}
+
+void AlertKeeper::setDuty(Duty duty)
+{
+    if (std::exchange(m_duty, duty) == duty)
+        return;
+
+    if (duty == Duty::Active)
+        m_sentIds.clear();
+    save();
+    Q_EMIT dutyChanged(dutyText());
+}
+
+QString AlertKeeper::dutyText() const
+{
+    if (m_duty == Duty::Standby) {
+        return AlertText::tr("The recorder of %1 evaluates the same rules for this server, and runs the hooks. Add "
+                             "silences for that address.")
+            .arg(m_activeServer);
+    }
+    return AlertText::tr("This recorder now runs the hooks in place of the recorder of %1.").arg(m_activeServer);
+}
+
+void AlertKeeper::takeOverState(const AlertFiles& other, const ServerLineage& lineage, bool withAlerts)
 {
     FileLock lock(other.state);
     const Result<AlertState> state = lock.take(0ms).and_then([&other] { return readAlertState(other); });
@@ -162,6 +242,9 @@ void AlertKeeper::takeOver(const AlertFiles& other, const ServerLineage& lineage
         return;
 
     takeOverSilences(other);
+    if (!withAlerts)
+        return;
+
     // An earlier process may have ended before it had emptied the other file.
     const QList<Notice> own = notices();
     const auto isOwn = [&own](const Notice& notice) { return std::ranges::count(own, notice.id, &Notice::id) > 0; };
@@ -221,9 +304,8 @@ Result<bool> AlertKeeper::readRules()
         m_repeat.start(repeatCheckInterval);
     else
         m_repeat.stop();
-    m_judge.setTellsPending(std::any_of(m_hookList.begin(), m_hookList.end(),
-        [](const AlertHook& hook) { return hook.states.contains(NoticeState::Pending); }));
-    m_judge.setRules(contents.rules, moment());
+    m_judge->setTellsPending(std::ranges::any_of(std::as_const(m_hookList), wantsPendingAlerts));
+    m_judge->setRules(contents.rules, moment());
     return true;
 }
 
@@ -238,7 +320,7 @@ bool AlertKeeper::readSilences()
     if (!read || *read == m_silences)
         return isNewError;
     m_silences = *read;
-    m_judge.setSilences(m_silences);
+    m_judge->setSilences(m_silences);
     return true;
 }
 
@@ -259,7 +341,7 @@ void AlertKeeper::reloadSilences()
 
 void AlertKeeper::take(const LockDelta& delta)
 {
-    tell(m_judge.take(delta, moment()));
+    tell(m_judge->take(delta, moment()));
     forward(delta.announcements.received);
     plan();
 }
@@ -272,13 +354,13 @@ void AlertKeeper::take(const ProblemReport& problems)
     if (m_look.isActive() && (wasStopped || awaitsWatch))
         return;
 
-    tell(m_judge.take(problems, moment()));
+    tell(m_judge->take(problems, moment()));
     plan();
 }
 
 void AlertKeeper::look()
 {
-    tell(m_judge.look(moment()));
+    tell(m_judge->look(moment()));
     plan();
 }
 
@@ -287,7 +369,7 @@ void AlertKeeper::lookIfDue()
 {
     if (steadyNow() - m_lookDueAt > stoppedLookLateness)
         startLookTimer(lookDelayAfterStop);
-    else if (m_clock.now() < m_judge.nextLook())
+    else if (m_clock.now() < m_judge->nextLook())
         plan();
     else
         look();
@@ -301,11 +383,11 @@ void AlertKeeper::startLookTimer(Milliseconds delay)
 
 void AlertKeeper::plan()
 {
-    const SteadyTime next = m_judge.nextLook();
+    const SteadyTime next = m_judge->nextLook();
     if (next != SteadyTime::max())
         startLookTimer(
             std::clamp<Milliseconds>(std::chrono::ceil<Milliseconds>(next - m_clock.now()), 1ms, longestLookDelay));
-    if (m_judge.changes() != m_savedChanges && m_save.remainingTimeAsDuration() > m_saveDelay)
+    if (m_judge->changes() != m_savedChanges && m_save.remainingTimeAsDuration() > m_saveDelay)
         m_save.start(m_saveDelay);
 }
 
@@ -313,7 +395,7 @@ QList<HookTask> AlertKeeper::tasksOf(const Notice& notice) const
 {
     QList<HookTask> tasks;
     for (const AlertHook& hook : m_hookList) {
-        if (hook.wants(notice))
+        if (hook.wants(notice) && maySend(notice))
             tasks += HookTask { hook, notice };
     }
     return tasks;
@@ -323,8 +405,8 @@ bool AlertKeeper::startTrace(const Notice& notice)
 {
     const auto asksForTrace
         = [&notice](const AlertRule& rule) { return rule.traces && notice.rules.contains(rule.name); };
-    if (!m_options.trace || m_traced || notice.state != NoticeState::Firing || notice.silenced
-        || std::ranges::none_of(m_judge.rules(), asksForTrace))
+    if (!m_options.trace || !runsHooks() || m_traced || notice.state != NoticeState::Firing || notice.silenced
+        || std::ranges::none_of(m_judge->rules(), asksForTrace))
         return false;
     const auto onTraced = [self = QPointer(this)](const QString& failure) {
         if (self)
@@ -342,7 +424,7 @@ void AlertKeeper::finishTrace(const QString& failure)
     if (!m_traced)
         return;
     Notice notice = *std::exchange(m_traced, std::nullopt);
-    const QList<Notice> active = m_judge.activeNotices(moment());
+    const QList<Notice> active = m_judge->activeNotices(moment());
     if (const auto current = std::ranges::find(active, notice.id, &Notice::id); current != active.end()) {
         notice.locks = current->locks;
         notice.holder = current->holder;
@@ -375,8 +457,13 @@ void AlertKeeper::send(const QList<Notice>& notices)
     if (notices.isEmpty())
         return;
     QList<HookTask> tasks;
-    for (const Notice& notice : notices)
+    for (const Notice& notice : notices) {
         tasks += tasksOf(notice);
+        if (notice.state == NoticeState::Resolved)
+            m_sentIds.remove(notice.id);
+        else if (m_duty == Duty::Covering && notice.state != NoticeState::Pending)
+            m_sentIds.insert(notice.id);
+    }
     deliver(tasks);
     for (const Notice& notice : notices) {
         if (notice.state == NoticeState::Resolved)
@@ -414,9 +501,9 @@ void AlertKeeper::repeat()
             continue;
         due = now.now + hook.repeat;
         if (!active)
-            active = m_judge.activeNotices(now);
+            active = m_judge->activeNotices(now);
         for (const Notice& notice : std::as_const(*active)) {
-            if (hook.wants(notice))
+            if (hook.wants(notice) && maySend(notice))
                 m_hooks.add({ hook, notice, 0, true });
         }
     }
@@ -447,18 +534,22 @@ void AlertKeeper::save()
     state.server = m_options.setting.server;
     state.scope = m_options.scope;
     state.heartbeatMs = m_heartbeat.count();
-    state.blindness = m_judge.blindness();
-    if (!m_judge.hasStatus())
+    state.blindness = m_judge->blindness();
+    if (!m_judge->hasStatus())
         state.blindness = Blindness { now.wallMs, AlertText::tr("the scan is not complete yet") };
-    state.remarks = m_judge.remarks(now);
+    state.remarks = m_judge->remarks(now);
     if (!m_isForWindow && !m_faults.isEmpty())
         state.remarks.lines += m_faults;
-    state.notices = m_judge.notices(now);
+    if (m_duty != Duty::Active)
+        state.remarks.lines += dutyText();
+    state.notices = m_judge->notices(now);
     state.runs = m_runs;
     state.open = m_hooks.open() + m_open + (m_traced ? tasksOf(*m_traced) : QList<HookTask>());
     state.open.removeIf([](const HookTask& task) { return task.isRepeat; });
-    m_savedChanges = m_judge.changes();
-    const Status saved = saveAlertState(m_options.files, state, m_isForWindow ? QByteArray("{}") : m_judge.memory(now));
+    m_savedChanges = m_judge->changes();
+    // Only one program's state names the servers, and its successor continues from that state.
+    const bool keepsMemory = !m_isForWindow && m_duty == Duty::Active;
+    const Status saved = saveAlertState(m_options.files, state, keepsMemory ? m_judge->memory(now) : QByteArray("{}"));
     if (!saved)
         markAlertStateOutdated(m_options.files);
     const auto took = std::chrono::ceil<Milliseconds>(m_clock.now() - now.now);

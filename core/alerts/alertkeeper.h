@@ -6,6 +6,8 @@
 #include "base/files/filefollower.h"
 #include "base/files/savefile.h"
 
+#include <QSet>
+
 namespace lockscope {
 
 /// Evaluates the operator's rules against a live watch, runs hooks, and saves what must survive a restart. It follows
@@ -34,16 +36,24 @@ public:
     [[nodiscard]] static std::unique_ptr<AlertKeeper> startForWindow(const Options& options);
     ~AlertKeeper() override; ///< keeps what is known
 
-    /// Moves here the alerts, undelivered messages and silences that a stopped program with the same scope has left
-    /// under another address of these servers. Call it before the first delta with locks. Blocks.
-    void takeOver(const AlertFiles& other, const ServerLineage& lineage);
+    /// Moves here the alerts, undelivered messages and silences that stopped programs with the same scope have left
+    /// under other addresses of these servers. Call it before the first delta with locks, or to end a standby. Blocks.
+    void takeOver(const QList<AlertFiles>& others, const ServerLineage& lineage);
+    /// Leaves the hooks to the program that evaluates the same rules under the address `server`. The rules are still
+    /// evaluated, and an alert that this keeper has sent is still resolved.
+    void standBy(const QString& server);
+    /// Runs the hooks during a standby, starting with the alerts that fire now, until standBy() is called again.
+    void cover();
+    [[nodiscard]] bool runsHooks() const { return m_duty != Duty::Standby; }
+    /// Writes the state now. Blocks.
+    void save();
     /// Every delta of the watch, in their order.
     void take(const LockDelta& delta);
     /// The latest report of the watch's problem log, about once a second.
     void take(const ProblemReport& problems);
 
-    [[nodiscard]] const AlertJudge& judge() const { return m_judge; }
-    [[nodiscard]] QList<Notice> notices() const { return m_judge.notices(moment()); }
+    [[nodiscard]] const AlertJudge& judge() const { return *m_judge; }
+    [[nodiscard]] QList<Notice> notices() const { return m_judge->notices(moment()); }
     /// What is wrong in the rules file, each as `alerts.conf:12: …`; the last good rules stay in use. After start()
     /// also that the state of the last run was damaged.
     [[nodiscard]] const QStringList& faults() const { return m_faults; }
@@ -62,11 +72,19 @@ Q_SIGNALS:
     void rulesRead(); ///< again, good or not
     void silencesRead(); ///< again; after a silencesError(), the previous ones stay in use
     void saveFailed(const lockscope::Error& error); ///< a restart would not know what is known now
+    void dutyChanged(const QString& text); ///< a translated sentence that says which program runs the hooks
 
 private:
+    enum class Duty : quint8 { Active, Standby, Covering };
+
     AlertKeeper(const Options& options, const Clock& clock);
     [[nodiscard]] Status begin();
     void resume(const AlertState& state);
+    void takeOverState(const AlertFiles& other, const ServerLineage& lineage, bool withAlerts);
+    [[nodiscard]] LockDelta restartJudge();
+    void setDuty(Duty duty);
+    [[nodiscard]] QString dutyText() const;
+    [[nodiscard]] bool maySend(const Notice& notice) const { return runsHooks() || m_sentIds.contains(notice.id); }
     void takeOverSilences(const AlertFiles& other);
     /// Whether they are others than before. Errors: Unreadable.
     [[nodiscard]] Result<bool> readRules();
@@ -85,12 +103,11 @@ private:
     void lookIfDue();
     void plan();
     void startLookTimer(Milliseconds delay);
-    void save();
     [[nodiscard]] AlertMoment moment() const { return { m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch() }; }
 
     const Options m_options;
     const Clock& m_clock;
-    AlertJudge m_judge;
+    std::unique_ptr<AlertJudge> m_judge; ///< not null
     FileLock m_lock;
     HookRunner m_hooks;
     QList<AlertHook> m_hookList;
@@ -114,6 +131,9 @@ private:
     std::optional<Error> m_saveError;
     QList<HookTask> m_open; ///< that are about to be begun
     std::optional<Notice> m_traced; ///< is sent when its trace has ended
+    Duty m_duty = Duty::Active;
+    QString m_activeServer; ///< the argument of standBy()
+    QSet<QString> m_sentIds; ///< of the unresolved alerts that hooks were sent; empty while the duty is Active
     bool m_isBegun = false;
 };
 

@@ -10,6 +10,8 @@
 #include "deployment/enginethread.h"
 #include "deployment/markfile.h"
 #include "deployment/memory/lockmemory.h"
+#include "deployment/memory/othernames.h"
+#include "deployment/recordingplace.h"
 #include "deployment/traceservice.h"
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
@@ -476,6 +478,14 @@ Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
     scoped.watched.matches = d->options.watch.matches;
     for (const FamilyId family : std::as_const(d->options.watch.families))
         scoped.watched.families.append(QString(FamilyRegistry::instance().name(family)).toUtf8());
+    // A file that the operator names contains only what was recorded to it.
+    if (const QList<ConnectionSpec>& specs = d->options.specs;
+        specs.first().topology != Topology::Sandbox && scoped.file == standardRecording(specs)) {
+        scoped.otherIncidents = [specs, databases = d->options.watch.databases, watched = scoped.watched](
+                                    const QList<ServerIdentity>& servers) {
+            return incidentsOfOtherNames(specs, servers, databases, watched);
+        };
+    }
     Result<std::unique_ptr<LockRecorder>> started = LockRecorder::start(scoped, std::move(told));
     if (!started)
         return fail(started.error());

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/watchsession.h"
 
-#include "audit/auditplace.h"
 #include "base/errortext.h"
 #include "base/logging.h"
+#include "deployment/alertduty.h"
 #include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
-#include "deployment/memory/othernames.h"
 #include "deployment/problemwatch.h"
 #include "deployment/recordingplace.h"
 #include "families/familyregistry.h"
@@ -15,7 +14,7 @@
 #include "watch/watchoptions.h"
 
 #include <QCryptographicHash>
-#include <QDir>
+#include <QFileInfo>
 
 namespace lockscope {
 
@@ -128,30 +127,10 @@ Status WatchSession::startAlerts()
     options.trace = [this](const Notice& notice, AlertKeeper::TraceHandler handler) {
         return m_tracer->trace(notice, std::move(handler));
     };
-    return AlertKeeper::start(options).map(
-        [this](std::unique_ptr<AlertKeeper> keeper) { m_alerts = std::move(keeper); });
-}
-
-/// Only the server's first reply tells under which other addresses its alerts may be stored.
-void WatchSession::takeOverAlerts(const WatchStatus& status)
-{
-    const QList<ServerIdentity> servers = identifiedServers(addressedServers(status));
-    if (servers.isEmpty() || isSandboxSession(m_options))
-        return;
-    m_hasSoughtAlerts = true;
-
-    const QFileInfo own(AlertFiles::beside(standardRecording(m_options.masters)).state);
-    QStringList names = own.dir().entryList({ QStringLiteral("*.alerts.json") }, QDir::Files, QDir::Time);
-    names.removeAll(own.fileName());
-    if (names.isEmpty())
-        return;
-
-    const ServerLineage lineage = storedLineage(m_options.masters, servers);
-    for (const QString& name : std::as_const(names)) {
-        const AlertFiles other = AlertFiles::beside(own.dir().filePath(name.section(u'.', 0, -3) + u".lockrec"));
-        if (mentionsServers(other.state, lineage))
-            m_alerts->takeOver(other, lineage);
-    }
+    return AlertKeeper::start(options).map([this](std::unique_ptr<AlertKeeper> keeper) {
+        m_alerts = std::move(keeper);
+        m_duty = std::make_unique<AlertDuty>(*m_alerts, m_options.masters, m_options.scope);
+    });
 }
 
 /// The alert rules get the latest problems, and the recording gets the alerts that fire.
@@ -160,6 +139,8 @@ void WatchSession::exchangeWithLog()
     if (!m_deployment)
         return;
 
+    if (m_duty)
+        m_duty->review();
     if (const auto problems = m_alerts ? m_deployment->recordedProblems() : nullptr)
         m_alerts->take(*problems);
     if (m_options.windowAlerts && m_options.windowProblems)
@@ -176,10 +157,8 @@ void WatchSession::pull()
     if (m_options.hasMetrics)
         m_meter.take(*delta);
     prefetchChangedLocks(delta->changed);
-    if (m_alerts && !m_hasSoughtAlerts)
-        takeOverAlerts(delta->status);
-    if (m_alerts)
-        m_alerts->take(*delta);
+    if (m_duty)
+        m_duty->take(*delta);
     if (m_options.windowAlerts)
         m_options.windowAlerts->take(*delta);
     if (!m_options.consumer)

@@ -11,6 +11,7 @@
 
 namespace lockscope {
 
+class AlertDuty;
 class AlertTracer;
 class AlertWatch;
 class ProblemWatch;
@@ -58,7 +59,6 @@ public:
 private:
     WatchSession(Deployment& deployment, Options options);
     [[nodiscard]] Status startAlerts();
-    void takeOverAlerts(const WatchStatus& status);
     void exchangeWithLog();
     void pull();
 
@@ -66,10 +66,10 @@ private:
     const Options m_options;
     std::unique_ptr<AlertTracer> m_tracer; // with m_alerts
     std::unique_ptr<AlertKeeper> m_alerts;
+    std::unique_ptr<AlertDuty> m_duty; // with m_alerts
     LockMeter m_meter;
     QTimer m_pull;
     QTimer m_logExchange;
-    bool m_hasSoughtAlerts = false; // under other addresses
 };
 
 } // namespace lockscope

@@ -610,8 +610,10 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
 /// Each view must give the same number of locks, but an incident that keeps growing must not be saved every second.
 void IncidentTracker::noteKeyCount(Open& open)
 {
+    // The holders of a stopped fleet are found one after another, just when an operator first looks at its incident.
+    const bool isNew = m_now.wallMs - open.reportedMs < problemGraceMs;
     const bool hasRested = Milliseconds(std::abs(m_now.wallMs - open.announcedMs)) >= threshold::currentEvidence;
-    if (open.incident.keyCount == open.announcedKeyCount || !hasRested)
+    if (open.incident.keyCount == open.announcedKeyCount || (!isNew && !hasRested))
         return;
     open.announcedKeyCount = open.incident.keyCount;
     open.announcedMs = m_now.wallMs;

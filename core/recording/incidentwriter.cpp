@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/incidentwriter.h"
 
+#include "assessment/holdidentity.h"
+#include "audit/auditplace.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "recording/incidentfile.h"
+#include "recording/problems/incidentstate.h"
 
 #include <algorithm>
 
@@ -19,6 +22,41 @@ constexpr qint64 incidentShare = 16;
 /// As in the recording: beyond this, the wall clock was set.
 constexpr qint64 incidentClockToleranceMs = 1500;
 
+/// Adds the entries of another log. Of two entries for one problem, the more recent one remains. Returns whether
+/// `known` has changed.
+bool addIncidentsOfOtherLog(QList<RecordedIncident>& known, const QList<RecordedIncident>& others)
+{
+    QList<ProblemIdentity> identities;
+    for (const RecordedIncident& incident : std::as_const(known))
+        identities.append(identityOfIncident(incident));
+    const auto recencyOf = [](const RecordedIncident& one) { return std::pair(one.lastSeenMs, one.endedMs); };
+
+    bool hasChanged = false;
+    for (const RecordedIncident& other : others) {
+        const ProblemIdentity identity = identityOfIncident(other);
+        qsizetype same = known.size() - 1;
+        while (same >= 0
+            && (known.at(same).kind != other.kind || !isSameProblem(identities.at(same), identity)
+                || !isSameDeployment(known.at(same).servers, other.servers)))
+            --same;
+
+        if (same < 0) {
+            known.append(other);
+            identities.append(identity);
+            hasChanged = true;
+        } else if (recencyOf(other) > recencyOf(known.at(same))) {
+            const qint64 startedMs = std::min(known.at(same).startedMs, other.startedMs);
+            known[same] = other;
+            known[same].startedMs = startedMs;
+            identities[same] = identityOfIncident(known.at(same));
+            hasChanged = true;
+        }
+    }
+    std::stable_sort(
+        known.begin(), known.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
+    return hasChanged;
+}
+
 } // namespace
 
 IncidentWriter::IncidentWriter(const QString& recording, const RecordingLimits& limits, const Clock& clock)
@@ -31,6 +69,12 @@ IncidentWriter::IncidentWriter(const QString& recording, const RecordingLimits& 
 
 void IncidentWriter::take(const LockDelta& delta)
 {
+    // The entries must be known before the first scan, which confirms their holds.
+    if (m_otherIncidents && m_isLoaded) {
+        if (const QList<ServerIdentity> servers = identifiedServers(addressedServers(delta.status)); !servers.isEmpty())
+            adopt(std::exchange(m_otherIncidents, {})(servers));
+    }
+
     m_log.take(delta);
     m_alerted.take(delta);
 }
@@ -55,6 +99,17 @@ void IncidentWriter::load()
         qCWarning(logDeployment).noquote() << errorMessage(stored.error());
     m_maySave = stored || stored.error().kind != ErrorKind::NotSupported;
     m_log.resume(m_alerted.resume(stored.value_or(QList<RecordedIncident>())));
+}
+
+void IncidentWriter::adopt(const QList<RecordedIncident>& others)
+{
+    QList<RecordedIncident> all = m_alerted.mergedWith(m_log.entries().incidents());
+    if (others.isEmpty() || !addIncidentsOfOtherLog(all, others))
+        return;
+
+    m_log.resume(m_alerted.resume(all));
+    m_isUnsaved = true;
+    m_savedMs = 0;
 }
 
 void IncidentWriter::tick(const EvidenceMoment& now, bool ownsRecording, bool isLast)

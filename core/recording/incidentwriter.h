@@ -5,6 +5,8 @@
 #include "recording/problems/problemlog.h"
 #include "recording/segmentfile.h"
 
+#include <functional>
+
 namespace lockscope {
 
 /// Keeps the problem log of a recorder, and saves its entries beside the recording. Blocks; the recorder's thread.
@@ -13,6 +15,11 @@ public:
     /// `clock` outlives this object.
     IncidentWriter(
         const QString& recording, const RecordingLimits& limits, const Clock& clock = SystemClock::instance());
+
+    using IncidentSource = std::function<QList<RecordedIncident>(const QList<ServerIdentity>&)>;
+    /// `source` returns the incidents that other recordings have of these servers. It is called once, when the watch
+    /// has identified them, and the log continues those incidents. May be empty.
+    void setOtherIncidents(IncidentSource source) { m_otherIncidents = std::move(source); }
 
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
@@ -32,9 +39,11 @@ public:
 
 private:
     void load();
+    void adopt(const QList<RecordedIncident>& others);
 
     const QString m_file;
     const RecordingLimits m_limits;
+    IncidentSource m_otherIncidents; // empty once it has been called
     ProblemLog m_log;
     ProblemReport m_report;
     std::optional<TraceReport> m_trace;

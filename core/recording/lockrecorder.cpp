@@ -139,6 +139,7 @@ void LockRecorder::run()
     SteadyTime nextTry = steadyNow() + reopenInterval;
     RecorderPauses pauses(m_writer, m_clock);
     IncidentWriter incidents(m_options.file, m_options.limits, m_clock);
+    incidents.setOtherIncidents(m_options.otherIncidents);
     AnnouncementWriter announcements(m_options.file, m_options.limits);
     const auto saveDocuments = [&](bool isLast) {
         incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), isLast);

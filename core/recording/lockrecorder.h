@@ -13,6 +13,7 @@
 namespace lockscope {
 
 struct ProblemReport;
+struct RecordedIncident;
 
 struct RecordingOptions {
     QString file; ///< made with its folder where it is missing
@@ -22,6 +23,8 @@ struct RecordingOptions {
     /// How many leading bytes of each token are recorded, but never more than half of a token. 0: none.
     int tokenPrefix = 0;
     LockSelection watched {}; ///< what the watch is limited to, so that readers do not take the rest for unlocked
+    /// As IncidentWriter::setOtherIncidents(); runs in the recorder's thread. May be empty.
+    std::function<QList<RecordedIncident>(const QList<ServerIdentity>&)> otherIncidents {};
 };
 
 /// How a recording fares.

@@ -176,8 +176,14 @@ Status selectForExport(HistoryQuery& query, const LockHistory& history)
     return {};
 }
 
-void writeIncidentText(Session& session, const RecordedIncident& incident)
+void writeIncidentEntry(Session& session, const RecordedIncident& incident)
 {
+    if (session.invocation().json) {
+        JsonWriter json;
+        writePastIncident(json, incident);
+        return session.write(json.take() + '\n');
+    }
+
     constexpr int labelWidth = 8;
     session.writeLine(pastIncidentTitle(incident));
     for (const auto& [label, text] : pastIncidentLines(incident))
@@ -424,15 +430,8 @@ Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& quer
     const Result<QList<RecordedIncident>> incidents = knownIncidents(session, query);
     if (!incidents)
         return fail(incidents.error());
-    for (const RecordedIncident& incident : *incidents) {
-        if (invocation().json) {
-            JsonWriter json;
-            writePastIncident(json, incident);
-            session.write(json.take() + '\n');
-        } else {
-            writeIncidentText(session, incident);
-        }
-    }
+    for (const RecordedIncident& incident : *incidents)
+        writeIncidentEntry(session, incident);
     if (incidents->isEmpty())
         session.note(Cli::tr("no matching incidents were recorded. Exports and recordings from version 0.3.0 or "
                              "earlier contain none"));
@@ -464,19 +463,25 @@ Status HistoryCommand::writeActions(Session& session, const HistoryQuery& query)
     return {};
 }
 
-/// Diagnoses remember some events even if no recorder has run.
+/// Diagnoses remember some events even if no recorder has run. The command still fails, because scripts rely on its
+/// exit code to tell that nothing is recorded.
 void HistoryCommand::writeWithoutRecording(Session& session, HistoryQuery query) const
 {
-    if (invocation().json || m_statistics || m_actions || !m_out.isEmpty() || !m_holder.isEmpty())
+    const bool isJson = invocation().json;
+    if ((isJson && !m_incidents) || m_statistics || m_actions || !m_out.isEmpty() || !m_holder.isEmpty())
         return;
-    if (const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name)) {
+
+    // Scripts pass keys that may be free, so the matches of such a key as a name are not in JSON.
+    if (const std::optional<LockQuery> asked = lockQueryOf(invocation(), m_name);
+        asked && (!isJson || asked->kind() != LockQuery::Kind::KeyOrName)) {
         query.key.reset();
         query.filter = [asked = *asked](
                            const QByteArray& key, const QByteArray&) { return asked.fit(key) >= NameFit::Substring; };
     }
     for (const auto incidents = withDiagnosed(session, {}, query); const RecordedIncident& incident : incidents)
-        writeIncidentText(session, incident);
-    writeDiagnosedLeads(session, query, m_lineage);
+        writeIncidentEntry(session, incident);
+    if (!isJson)
+        writeDiagnosedLeads(session, query, m_lineage);
 }
 
 Result<Recording> HistoryCommand::open(Session& session, HistoryQuery& query)

@@ -105,6 +105,7 @@ void RecordJob::reportAlerts(AlertKeeper& alerts)
             complain(hookText(run));
     });
     connect(&alerts, &AlertKeeper::saveFailed, this, [this](const Error& error) { complain(errorMessage(error)); });
+    connect(&alerts, &AlertKeeper::dutyChanged, this, &RecordJob::complain);
     const auto reportSilences = [this, &alerts] {
         if (const std::optional<Error>& error = alerts.silencesError())
             complain(errorMessage(*error));

@@ -2,6 +2,8 @@
 #include "deployment/memory/othernames.h"
 
 #include "deployment/memory/agefile.h"
+#include "deployment/recordingplace.h"
+#include "recording/incidentfile.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -87,6 +89,37 @@ ServerLineage storedLineage(const QList<ConnectionSpec>& specs, const QList<Serv
             lineage.inherit(other.servers, other.predecessors);
     }
     return lineage;
+}
+
+QList<RecordedIncident> incidentsOfOtherNames(const QList<ConnectionSpec>& specs, const QList<ServerIdentity>& present,
+    const DatabaseChoice& databases, const LockSelection& selection)
+{
+    const QFileInfo own(incidentFileOf(standardRecording(specs)));
+    QStringList names = own.dir().entryList({ QStringLiteral("*.incidents.json") }, QDir::Files, QDir::Time);
+    names.removeAll(own.fileName());
+    if (names.isEmpty())
+        return {};
+
+    const ServerLineage lineage = storedLineage(specs, present);
+    const QList<qint32> numbers
+        = databases.numbers.isEmpty() ? QList { qint32(specs.first().database) } : databases.numbers;
+    const auto isWatched = [&](const RecordedIncident& incident) {
+        const auto isSelected = [&](const QByteArray& key) {
+            return selection.accepts(key, incident.database, incident.holds.value(0).family.toUtf8());
+        };
+        const bool isOfDatabase = databases.all || numbers.contains(incident.database);
+        return isInherited(lineage.originOf(incident.servers))
+            && (incident.keys.isEmpty() || (isOfDatabase && std::ranges::any_of(incident.keys, isSelected)));
+    };
+
+    QList<RecordedIncident> found;
+    for (qsizetype i = 0; i < std::min(names.size(), mostSearchedNames); ++i) {
+        const QString file = own.dir().filePath(names.at(i));
+        if (mentionsServers(file, lineage))
+            std::ranges::copy_if(
+                readIncidents(file).value_or(QList<RecordedIncident>()), std::back_inserter(found), isWatched);
+    }
+    return found;
 }
 
 } // namespace lockscope

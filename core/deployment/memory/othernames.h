@@ -2,6 +2,7 @@
 #pragma once
 
 #include "deployment/memory/memoryfiles.h"
+#include "locks/status/databasechoice.h"
 
 // Files are named after an address, but their contents belong to a server, which can have several addresses. Every
 // function blocks on I/O; any thread.
@@ -17,5 +18,9 @@ namespace lockscope {
 [[nodiscard]] QList<EvidenceFiles> filesOfAllNames(const QList<ConnectionSpec>& specs, const ServerLineage& lineage);
 /// The lineage of these servers, with the predecessors that earlier commands have found.
 [[nodiscard]] ServerLineage storedLineage(const QList<ConnectionSpec>& specs, const QList<ServerIdentity>& present);
+/// The incidents about these servers and locks beside the standard recordings other than that of `specs`. Files that
+/// cannot be read are skipped.
+[[nodiscard]] QList<RecordedIncident> incidentsOfOtherNames(const QList<ConnectionSpec>& specs,
+    const QList<ServerIdentity>& present, const DatabaseChoice& databases, const LockSelection& selection);
 
 } // namespace lockscope

@@ -135,6 +135,9 @@ private Q_SLOTS:
     void anotherServerInheritsNothing();
     void aRestartWithDataKeepsMemory();
     void alertsFollowTheServerToItsOtherAddress();
+    void twoRecordersOfOneServerPageOnce();
+    void incidentsFollowTheServerToItsOtherAddress();
+    void historyListsDiagnosedIncidentsWithoutARecording();
     void anEmptyRestartLeavesOnlyHistory();
     void aFailoverKeepsMemory();
     void aClusterIsOneServerByEachOfItsNodes();
@@ -249,6 +252,67 @@ void CliServerMemoryTest::alertsFollowTheServerToItsOtherAddress()
     one.usePort();
     QCOMPARE(one.run(u"record --duration 1s" + options).status, 0);
     QCOMPARE(messages(), 2);
+}
+
+void CliServerMemoryTest::twoRecordersOfOneServerPageOnce()
+{
+    ForwardedPort one;
+    const QString rules = one.cli.path(u"alerts.conf"_s);
+    const QString told = one.cli.path(u"told"_s);
+    QVERIFY(writeFile(rules, "[rule cron]\nfilter = lock:cron:*\n[hook file]\ncommand = tee -a " + told.toUtf8()));
+    const QString options = u" --alerts --rules " + rules;
+    one.ask({ "SET", oldKey, oldToken, "EX", "3600" });
+    QVERIFY(one.record(options));
+    QTRY_COMPARE_WITH_TIMEOUT(fileContents(told).count('\n'), 1, 60'000);
+
+    one.useSocket();
+    const auto second = one.cli.start(QString(u"record" + options).split(u' '));
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"alerts --json"_s).out.contains(R"("state":"firing")"), 60'000);
+    QVERIFY(one.run(u"alerts"_s).err.contains("and runs the hooks"));
+
+    // The second recorder resolves the alert of the first one.
+    one.stopRecording();
+    one.ask({ "DEL", oldKey });
+    QTRY_VERIFY_WITH_TIMEOUT(fileContents(told).contains(R"("state":"resolved")"), 60'000);
+    second->terminate();
+    QCOMPARE(CliFixture::finish(*second).err.count("now runs the hooks"), 1);
+    const QByteArrayList messages = fileContents(told).trimmed().split('\n');
+    QCOMPARE(messages.size(), 2);
+    QCOMPARE(QJsonDocument::fromJson(messages.at(1))[u"id"], QJsonDocument::fromJson(messages.at(0))[u"id"]);
+}
+
+void CliServerMemoryTest::incidentsFollowTheServerToItsOtherAddress()
+{
+    ForwardedPort one;
+    one.holdSinceYesterday("0");
+    QVERIFY(one.record());
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"history --incidents"_s).out.contains(oldKey), 60'000);
+    one.stopRecording();
+
+    one.ask({ "DEL", oldKey });
+    one.useSocket();
+    const QString first = one.file(u".incidents.json"_s);
+    const auto second = one.cli.start({ u"record"_s });
+    QTRY_COMPARE_WITH_TIMEOUT(QFileInfo(first).dir().entryList({ u"*.incidents.json"_s }).size(), 2, 60'000);
+    second->terminate();
+    std::ignore = CliFixture::finish(*second);
+    const auto incidents = one.run(u"history --incidents --json"_s).lines();
+    QCOMPARE(incidents.size(), 1);
+    QCOMPARE(incidents.first()[u"keys"][0].toString(), QLatin1StringView(oldKey));
+}
+
+void CliServerMemoryTest::historyListsDiagnosedIncidentsWithoutARecording()
+{
+    ForwardedPort one;
+    one.holdSinceYesterday("0");
+    QVERIFY(one.run(u"diagnose --no-trace --duration 5s"_s).out.contains("Abandoned"));
+
+    const CliResult history = one.run(u"history --incidents --json"_s);
+    QCOMPARE(history.status, 3);
+    QCOMPARE(history.lines().size(), 1);
+    QCOMPARE(history.lines().constFirst()[u"keys"][0].toString(), QLatin1StringView(oldKey));
+    QVERIFY(one.run(u"history report --incidents --json"_s).out.isEmpty());
+    QVERIFY(one.run(u"history --name report --incidents --json"_s).out.contains(oldKey));
 }
 
 void CliServerMemoryTest::anEmptyRestartLeavesOnlyHistory()

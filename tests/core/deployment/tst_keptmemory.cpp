@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
+#include "deployment/alertduty.h"
 #include "deployment/incidenthistory.h"
 #include "deployment/memory/holdtimes.h"
 #include "deployment/memory/memoryfiles.h"
@@ -9,6 +10,8 @@
 #include "support/await.h"
 #include "support/buildpaths.h"
 #include "support/deploymentfixture.h"
+#include "support/nodestatuses.h"
+#include "support/steppedclock.h"
 #include "support/testfiles.h"
 #include "support/testsupport.h"
 #include "watch/holds/holdhistory.h"
@@ -63,6 +66,33 @@ LockRecord holdOfYesterday(std::optional<Milliseconds> ttl)
     return hold;
 }
 
+/// A recorder with alerts that watches the same server under each address.
+struct AlertingProcess {
+    AlertingProcess(const QString& address, const QString& rulesFile, const Clock& clock)
+        : keeper(AlertKeeper::start({ .setting = { .server = address },
+                                        .rulesFile = rulesFile,
+                                        .files = AlertFiles::beside(standardRecording(specsOfAddress(address))) },
+            clock)
+                     .value())
+        , duty(*keeper, specsOfAddress(address), {}, clock)
+    {
+    }
+
+    void see(bool isReachable, const std::vector<SharedLock>& changed = {})
+    {
+        LockDelta delta;
+        delta.changed = changed;
+        delta.status = statusOfNodes({ isReachable });
+        delta.status.nodes.first().identity.runId = "production";
+        duty.take(delta);
+        keeper->save();
+        duty.review();
+    }
+
+    std::unique_ptr<AlertKeeper> keeper;
+    AlertDuty duty;
+};
+
 } // namespace
 
 /// What one process has stored survives the actions of the next one, and applies only where it belongs.
@@ -74,6 +104,9 @@ private Q_SLOTS:
     void nothingErasesAStoredAge();
     void aWriteWithoutAStoredAgeStoresNothing();
     void aStoppedHolderIsStoredButProvesNothing();
+    void aFlagKeepsItsAgeOnlyIfTheRestartLoadedData();
+    void aTraceRecallsTheAgeOfAnUnlistedKey();
+    void aStandbyRunsTheHooksOfABlindRecorder();
     void holdTimesBelongToTheServer();
     void holdTimesWithoutAnIdentityStillApply();
     void anUndoneReleaseEndsNoDiagnosedProblem();
@@ -209,6 +242,115 @@ void KeptMemoryTest::aStoppedHolderIsStoredButProvesNothing()
         QCOMPARE(assess(next).liveness == Liveness::Gone, !needsProof);
         QVERIFY(needsProof || (next.extras->doubts->identity == keptToken && next.extras->rhythm->overdue > 60));
     }
+}
+
+void KeptMemoryTest::aFlagKeepsItsAgeOnlyIfTheRestartLoadedData()
+{
+    if (!ask({ "INFO", "persistence" }).contains("rdb_last_load_keys_loaded"))
+        QSKIP("This server does not tell whether it has loaded data.");
+    LockRecord flag = holdOfYesterday({});
+    flag.token = "1";
+
+    for (const bool hasData : { false, true }) {
+        QFile::remove(files().ages);
+        VERIFY_RESULT(
+            saveAges(files().ages, { { { identity() } }, { flag } }, EvidenceMoment::of(SystemClock::instance())));
+        if (hasData)
+            ask({ "SAVE" });
+        QVERIFY(m_server->restart());
+        m_client = std::make_unique<BlockingClient>(m_server->socketPath());
+        if (!hasData)
+            ask({ "SET", keptKey, "1" });
+
+        DeploymentOptions list;
+        list.watch.follow = false;
+        list.presumesAges = true;
+        const auto process = start(list);
+        const Result<LockSnapshot> listed = await(process->completeSnapshot());
+        VERIFY_RESULT(listed);
+        QCOMPARE(listed->locks.size(), size_t(1));
+        QCOMPARE(listed->locks.front()->heldFor(steadyNow()) / 1h, hasData ? 30 : 0);
+        QVERIFY(!hasData || !listed->locks.front()->isAgeProven());
+    }
+}
+
+void KeptMemoryTest::aTraceRecallsTheAgeOfAnUnlistedKey()
+{
+    LockRecord hold = holdOfYesterday({});
+    hold.key = "importFeed";
+    hold.token = "1";
+    hold.verifiedAt = steadyNow() - 1min;
+    ask({ "SET", hold.key, hold.token });
+    VERIFY_RESULT(
+        saveAges(files().ages, { { { identity() } }, { hold } }, EvidenceMoment::of(SystemClock::instance())));
+    DeploymentOptions diagnosis;
+    diagnosis.watch.probesEagerly = true;
+    const auto process = start(diagnosis);
+    VERIFY_RESULT(await(process->completeSnapshot()));
+
+    qint64 heldMs = 0;
+    connect(process.get(), &Deployment::traceProgressed, process.get(),
+        [&heldMs](const TraceReport& report) { heldMs = report.stalledKeys.value(0).heldMs.value_or(0); });
+    TraceRequest request;
+    request.duration = 5min;
+    request.hasConsent = request.force = true;
+    const QFuture<Result<TraceReport>> trace = process->trace(request);
+    const auto hasStoredAgeAgain = [&] {
+        ask({ "SET", hold.key, hold.token, "NX" });
+        QTest::qWait(200);
+        const StoredAges ages
+            = readAges(files().ages, EvidenceMoment::of(SystemClock::instance())).value_or(StoredAges());
+        const bool isStored = !ages.holds.empty() && ages.holds.front().verifiedAt > hold.verifiedAt + 30s;
+        return isStored && Milliseconds(heldMs) / 1h == 30;
+    };
+    QVERIFY(QTest::qWaitFor(hasStoredAgeAgain, 60'000));
+}
+
+void KeptMemoryTest::aStandbyRunsTheHooksOfABlindRecorder()
+{
+    const QString rules = m_folder->filePath(u"alerts.conf"_s);
+    const QString told = m_folder->filePath(u"told"_s);
+    QVERIFY(writeFile(rules, "[rule cron]\nfilter = lock:cron:*\n[hook file]\ncommand = tee -a " + told.toUtf8()));
+    const auto messages = [&told] { return fileContents(told).count(R"("rule":"cron")"); };
+    SteppedClock clock;
+    AlertingProcess first(u"127.0.0.1:1"_s, rules, clock);
+    AlertingProcess second(u"localhost:1"_s, rules, clock);
+    const auto pass = [&](Milliseconds time, bool doesFirstSee, bool doesSecondSee) {
+        for (; time > 0ms; time -= 1s) {
+            clock.advance(1s);
+            first.see(doesFirstSee);
+            second.see(doesSecondSee);
+        }
+    };
+    pass(1s, true, true);
+    QVERIFY(first.keeper->runsHooks() && !second.keeper->runsHooks());
+
+    // An outage of the server is no failure of the first recorder.
+    pass(2 * AlertDuty::patience, false, false);
+    pass(2s, false, true);
+    QVERIFY(!second.keeper->runsHooks());
+
+    LockRecord lock;
+    lock.id = { 1, 1 };
+    lock.key = keptKey;
+    lock.token = keptToken;
+    lock.confidence = 1.0F;
+    lock.firstSeen = lock.verifiedAt = clock.now();
+    lock.deadline = clock.now() + 1h;
+    second.see(true, { lock });
+    pass(AlertDuty::patience, false, true);
+    QVERIFY(second.keeper->runsHooks());
+    QTRY_COMPARE_WITH_TIMEOUT(messages(), 1, 60'000);
+
+    // The standby still resolves the alert that it has sent.
+    pass(10s, true, true);
+    QVERIFY(!second.keeper->runsHooks());
+    LockDelta release;
+    release.removed = { lock.id };
+    release.status = second.keeper->judge().locks().status();
+    second.duty.take(release);
+    pass(1min, true, true);
+    QTRY_COMPARE_WITH_TIMEOUT(messages(), 2, 60'000);
 }
 
 void KeptMemoryTest::holdTimesBelongToTheServer()

@@ -32,6 +32,7 @@ private Q_SLOTS:
     void aHoldThatEndedDuringARestartIsNotStillHeld();
     void lostLocksAreOneIncident();
     void aRestartKeepsTheMetricOfALoss();
+    void aRecorderContinuesTheIncidentsOfAnotherAddress();
     void anIncidentContinuesOnARestartedServer();
     void everyFiringAlertHasAnIncident();
     void anAlertSharesTheIncidentOfItsProblem();
@@ -214,9 +215,13 @@ void IncidentsTest::theFileFollowsAGrowingIncident()
         LockDelta delta;
         delta.changed = { m_lock };
         send(delta);
-        pass(3s);
+        // Only an older incident is saved less often.
+        if (count == 4)
+            pass(3s);
         QCOMPARE(stored().size(), 1);
         QCOMPARE(stored().constFirst().keyCount, count);
+        if (count == 3)
+            pass(1min);
     }
 }
 
@@ -315,6 +320,35 @@ void IncidentsTest::aRestartKeepsTheMetricOfALoss()
 }
 
 /// The token could recur, so nothing but the incident itself connects the two servers.
+void IncidentsTest::aRecorderContinuesTheIncidentsOfAnotherAddress()
+{
+    m_runId = "first";
+    block();
+    const QList<RecordedIncident> outdated = stored();
+    pass(5s);
+    end(LockEventKind::Released);
+    LockDelta flush;
+    LockEvent& event = flush.events.emplace_back();
+    event.kind = LockEventKind::Forgotten;
+    event.loss = LossCause::Flush;
+    event.atMs = nowMs();
+    event.key = "lock:payout";
+    send(flush);
+    const QList<RecordedIncident> latest = stored();
+
+    // Either address can have the more recent entries.
+    for (const auto& [own, other] : { std::pair(outdated, latest), std::pair(latest, outdated) }) {
+        QVERIFY(saveIncidents(incidentFileOf(recording()), own, mostIncidentFileBytes));
+        restart();
+        m_writer->setOtherIncidents([incidents = other](const QList<ServerIdentity>&) { return incidents; });
+        pass(1s);
+        send({});
+        QCOMPARE(criticalProblemCounts(m_writer->report()).at(AlertCondition::Lost), 1);
+        QCOMPARE(stored().size(), 2);
+        QCOMPARE(stored().constFirst().ending, HoldEnd::Released);
+    }
+}
+
 void IncidentsTest::anIncidentContinuesOnARestartedServer()
 {
     m_runId = "first";
