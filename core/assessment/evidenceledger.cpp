@@ -175,7 +175,7 @@ void addEarlierLease(TraceFinding& finding, const LedgerEntry& entry, const Evid
 {
     const LockStory story = finding.story;
     const auto expiry = std::ranges::find(story, StoryStep::Expired, &StoryEvent::step);
-    if (expiry == story.end() || story.first().step != StoryStep::Found)
+    if (finding.unseenLeaseEvidence.isEmpty() || expiry == story.end() || story.first().step != StoryStep::Found)
         return;
 
     LockStory steps = keptLeaseSteps(entry, story.first(), now);
@@ -186,19 +186,18 @@ void addEarlierLease(TraceFinding& finding, const LedgerEntry& entry, const Evid
 
     const StoryEvent& first = steps.constFirst();
     finding.story = LockStory(steps + story).mid(0, mostStoredStoryEvents);
-    finding.evidence += u' '
-        + QCoreApplication::translate("lockscope::Assessment", "An earlier trace saw %1 set a TTL of %2.")
-              .arg(first.client, durationText(Milliseconds(steps.constLast().ttlMs)));
 
     const auto lateUse = std::ranges::find_if(expiry, story.end(), [&first](const StoryEvent& event) {
         return event.step == StoryStep::UsedLate && event.client == first.client;
     });
-    if (first.step == StoryStep::Acquired && lateUse != story.end()) {
-        finding.evidence += u' '
-            + QCoreApplication::translate(
-                "lockscope::Assessment", "Counted from the acquisition in that trace, the work took at least %1.")
-                  .arg(durationText(Milliseconds(lateUse->atMs - first.atMs)));
-    }
+    const Milliseconds work((lateUse == story.end() ? expiry : lateUse)->atMs - first.atMs);
+
+    // The earlier trace knows the TTL and more of the work, so its sentences replace those of this trace.
+    finding.evidence.chop(std::exchange(finding.unseenLeaseEvidence, {}).size());
+    finding.evidence += u' '
+        + QCoreApplication::translate(
+            "lockscope::Assessment", "An earlier trace saw %1 set a TTL of %2. The work took at least %3.")
+              .arg(first.client, durationText(Milliseconds(steps.constLast().ttlMs)), durationText(work));
 }
 
 } // namespace

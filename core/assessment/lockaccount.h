@@ -45,6 +45,7 @@ struct GroupSummary {
     qint64 unknownEndings = 0;
     qint64 ongoing = 0; ///< `held`, plus further holders of shared locks and locks that only the trace recognizes
     qint64 failedCommands = -1; ///< lock commands that are known to have returned an error
+    bool isSemaphore = false; ///< its keys admit several holders; `role` still selects the rules
 
     [[nodiscard]] qint64 endings() const { return releases + expiries + overwritten + removed + unknownEndings; }
 };

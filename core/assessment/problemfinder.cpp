@@ -736,6 +736,7 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     if (const std::optional<BlindSpot> unseen = waitersUnseenSpot(m_status); unseen && !diagnosis.wasTraced)
         diagnosis.coverage.add(*unseen);
     diagnosis.duration = Milliseconds(trace ? trace->durationMs : 0);
+    diagnosis.tracedFor = diagnosis.wasTraced ? diagnosis.duration : Milliseconds(0);
     diagnosis.takenAt = now.steady;
     diagnosis.takenAtMs = now.wallMs;
     return diagnosis;

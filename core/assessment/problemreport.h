@@ -131,6 +131,7 @@ struct ProblemReport {
     quint64 otherSuspects = 0; ///< locks that are possibly stuck, but part of no problem
     bool wasTraced = false; ///< MONITOR ran
     Milliseconds duration { 0 }; ///< of the observation
+    Milliseconds tracedFor { 0 }; ///< the part of `duration` in which MONITOR ran
     SteadyTime takenAt {};
     qint64 takenAtMs = 0; ///< wall clock
 

@@ -5,7 +5,6 @@
 #include "assessment/results/reportgroups.h"
 #include "assessment/rules/multilocks.h"
 #include "assessment/thresholds.h"
-#include "base/durationtext.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -141,13 +140,6 @@ ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) cons
             *answer = std::move(found);
     } else {
         joinStoppedGroups(result, m_log.finder().account());
-    }
-    // The trace's own blind spot gives the reason, and makes the result incomplete.
-    if (result.wasTraced && m_trace && m_trace->stop != TraceStop::None && m_trace->stop != TraceStop::Cancelled) {
-        result.coverage.add({ BlindSpot::Kind::TraceStopped,
-            QCoreApplication::translate("lockscope::Assessment", "Only %1 of the observation ran with MONITOR")
-                .arg(durationText(Milliseconds(m_trace->durationMs))),
-            false });
     }
     if (hasUnjudgedWaiters()) {
         result.coverage.add({ BlindSpot::Kind::NotChecked,

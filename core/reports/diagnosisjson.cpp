@@ -211,6 +211,7 @@ QByteArray incidentToJson(const Incident& incident)
     json.field("traced", diagnosis.wasTraced);
     json.fieldOrNull("trace_refusal", incident.traceRefusal);
     writeProblemCount(json, "duration_ms", diagnosis.duration.count());
+    writeProblemCount(json, "traced_ms", diagnosis.tracedFor.count());
     writeCoverage(json, diagnosis.coverage);
     writeProblemCount(json, "lock_count", qint64(diagnosis.lockCount));
     writeProblemCount(json, "possibly_stuck", qint64(diagnosis.otherSuspects));

@@ -351,11 +351,10 @@ QString observationLengthText(const ProblemReport& diagnosis)
 {
     const QString length = evidenceAgeText(diagnosis.duration);
 
-    // ObservationPeriod discloses the length of a trace that ended before the observation did.
-    for (const QList<BlindSpot> spots = diagnosis.coverage.blindSpots(); const BlindSpot& spot : spots) {
-        if (spot.kind == BlindSpot::Kind::TraceStopped && !spot.couldChangeAnswer)
-            return IncidentText::tr("Observation: %1. %2.").arg(length, spot.message);
-    }
+    const bool wasCutShort = diagnosis.wasTraced && diagnosis.coverage.has(BlindSpot::Kind::TraceStopped);
+    if (const QString traced = evidenceAgeText(diagnosis.tracedFor); wasCutShort && traced != length)
+        return IncidentText::tr("Observation: %1, but only %2 with MONITOR.").arg(length, traced);
+
     return (diagnosis.wasTraced ? IncidentText::tr("Observation: %1 with MONITOR.")
                                 : IncidentText::tr("Observation: %1 without MONITOR."))
         .arg(length);

@@ -228,6 +228,7 @@ void KeyTrace::noteChange(qint64 nowUs)
     m_waits.noteHandover();
     m_changedUs = nowUs;
     m_writtenUs = nowUs;
+    m_presumedRefusals = 0;
 }
 
 TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs, const PeerRef& peer)
@@ -679,11 +680,33 @@ void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token
 {
     // A client that has failed to acquire the lock may still send its release script.
     const TokenTrail* trail = m_waits.trail(token.id);
-    const bool cannotAcquire = effect.isRenewal || state() == TracedLock::State::Free;
-    if (m_mistakes.judgeRefusedRenewal(effect, token, cannotAcquire && (!trail || trail->isAmbiguous)))
+    const bool isFree = state() == TracedLock::State::Free;
+    const bool cannotAcquire = effect.isRenewal || isFree;
+    if (m_mistakes.judgeRefusedRenewal(effect, token, cannotAcquire && (!trail || trail->isAmbiguous))) {
         m_waits.endWait(effect.peer(), token);
-    else if (effect.type == KeyType::String && !effect.servesOtherWork)
-        noteFailure(effect, token, true);
+        return;
+    }
+
+    // A free key refuses nobody, so the script was a late renewal or release.
+    if (isFree || effect.type != KeyType::String || effect.servesOtherWork)
+        return;
+
+    const qint64 earlierRefusals = m_waits.failedAttempts();
+    noteFailure(effect, token, true);
+    if (state() == TracedLock::State::Unknown)
+        m_presumedRefusals += m_waits.failedAttempts() - earlierRefusals;
+}
+
+/// A reading shows whether the scripts since the last change of holder have met a holder at all.
+void KeyTrace::settlePresumedRefusals(bool isFree)
+{
+    const qint64 presumed = std::exchange(m_presumedRefusals, 0);
+    if (!isFree || presumed == 0)
+        return;
+
+    for (qint64 i = 0; i < presumed; ++i)
+        m_waits.retractFailure();
+    m_waits.noteHandover();
 }
 
 /// A command outside a script asks whether the token is a member, as Redisson's isHeldByCurrentThread() does.
@@ -879,6 +902,7 @@ bool KeyTrace::apply(const KeyState& state, qint64 readUs)
     });
     if (m_writtenUs >= readUs || mayHaveChanged)
         return false;
+    settlePresumedRefusals(state.holders.empty() && m_holds.empty());
     advance(readUs);
     const auto isListed = [&](const TracedHold& hold) {
         return std::ranges::any_of(state.holders, [&](const KeyState::Holder& holder) {

@@ -115,6 +115,7 @@ private:
     void applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64 idleSeconds);
     void inferExpiredHold(const LockEffect& effect, const TokenFacts& token);
     void revokeAssumption();
+    void settlePresumedRefusals(bool isFree);
     void noteChange(qint64 nowUs);
 
     std::vector<TracedHold> m_holds;
@@ -140,6 +141,7 @@ private:
     qint64 m_expiredUs = 0;
     qint64 m_longestReleasedUs = 0;
     qint64 m_leaseUs = 0;
+    qint64 m_presumedRefusals = 0; // of scripts that compared a token while the state was unknown
 };
 
 } // namespace lockscope

@@ -309,6 +309,11 @@ void addMistakeFindings(
         if (finding.kind == FindingKind::MissedWakeup && finding.count >= threshold::conclusiveLateWakeups)
             finding.severity = TraceSeverity::Warning;
         finding.evidence = incidentEvidence(finding, mistakes[first]);
+
+        const LockMistake& described = mistakes[first];
+        if (finding.kind == FindingKind::WorkOutlastsTtl && !described.overruns
+            && described.incident.lease.leaseUs == 0)
+            finding.unseenLeaseEvidence = expiredLeaseEvidence(described.incident.lease);
         findings.append(finding);
     }
 }

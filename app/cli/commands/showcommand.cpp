@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/applicationdata.h"
+#include "assessment/advice/earliertraces.h"
 #include "assessment/assessment.h"
-#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -77,16 +77,21 @@ QString looksStateText(const LockInspection& seen)
 }
 
 /// One read shows neither the client that holds a lock nor the clients that poll it.
-QString nextStepText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const CommandTarget& target)
+QString nextStepText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const Invocation& invocation)
 {
     const LockInspection& seen = impact.seen;
     const bool isLock = mark ? mark == KeyMark::Lock : verdictAt(seen.confidence) == Verdict::Lock;
-    // The diagnosis that traced this hold, or doubted that its value is a lock, has sent the operator here.
+    // The diagnosis that doubted that the value is a lock has sent the operator here.
     const LockRecord record = assessedRecordOf(impact);
-    const HoldEvidence& evidence = evidenceIn(record);
-    const bool wasJustTraced = evidence.isTraced() && seen.at - evidence.tracedUntil <= threshold::freshWaiters;
-    if (!seen.held || !isLock || wasJustTraced || holdsApplicationData(record) || mayHoldApplicationData(record))
+    if (!seen.held || !isLock || holdsApplicationData(record) || mayHoldApplicationData(record))
         return {};
+
+    const Result<QList<AuditEntry>> traces
+        = AuditBook(invocation.deployment.auditFile).entriesNow(recentTracesQuery(seen.node.split(u','), seen.atMs));
+    if (!isWorthTracing(record, traces.value_or(QList<AuditEntry>()), { seen.at, seen.atMs }))
+        return {};
+
+    const CommandTarget target = commandTarget(invocation);
     return Cli::tr("to identify the holder and the waiters, run: %1")
         .arg(SuggestedCommand("diagnose").key(seen.key).database(seen.database).text(target.orNode(seen.node)));
 }
@@ -167,7 +172,7 @@ QString freeKeyText(const LockInspection& seen, const ShownFacts& facts)
 }
 
 QString lookText(
-    const ReleaseImpact& impact, const ShownFacts& facts, std::optional<KeyMark> mark, const CommandTarget& target)
+    const ReleaseImpact& impact, const ShownFacts& facts, std::optional<KeyMark> mark, const Invocation& invocation)
 {
     const LockInspection& seen = impact.seen;
     QString text = placeLookText(seen);
@@ -221,7 +226,7 @@ QString lookText(
     for (const AuxiliaryFound& found : seen.auxiliary)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
     text += pastLookText(facts);
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "next"), nextStepText(impact, mark, target));
+    line(QT_TRANSLATE_NOOP("lockscope::Cli", "next"), nextStepText(impact, mark, invocation));
     return text;
 }
 
@@ -313,7 +318,7 @@ Result<int> ShowCommand::run(Session& session)
     }
     const QString server = MarkFile::serverName(invocation().deployment.specs);
     const std::optional<KeyMark> mark = MarkFile().markOf(server, impact->seen);
-    session.writeReport(lookText(*impact, facts, mark, commandTarget(invocation())).toUtf8());
+    session.writeReport(lookText(*impact, facts, mark, invocation()).toUtf8());
     return 0;
 }
 

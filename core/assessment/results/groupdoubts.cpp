@@ -95,8 +95,8 @@ MaybeDoubt unservedDoubt(const GroupCase& group)
         const qint64 waitMs = std::max(lock->queuedWhileFreeMs, lock->sleptWhileFreeMs);
         if (Milliseconds(waitMs) < threshold::lateWakeup)
             continue;
+        waited.lead.lacksPermits = lock->isExhaustedCounter && (waited.lead.count == 0 || waited.lead.lacksPermits);
         ++waited.lead.count;
-        waited.lead.total += lock->isExhaustedCounter ? 1 : 0; // a missing semaphore is not free
         waited.lead.durationMs = std::max(waited.lead.durationMs, waitMs);
         waited.keys += lock->key;
     }

@@ -68,6 +68,7 @@ struct Lead {
     QString name {}; ///< of the job, of the hash field, or of the inner lock; ready for display; may be empty
     QString setting {}; ///< the library's own setting that concerns the cause; may be empty
     qint64 diagnosedMs = 0; ///< the end of the earlier diagnosis that found it, by the wall clock; 0: this one did
+    bool lacksPermits = false; ///< WaitedWhileFree: each of the keys is a semaphore without permits, and so is not free
     // joinStoppedGroups() sets these three.
     qint64 commonStopMs = 0; ///< when this group stopped together with others, by the wall clock; 0: it did not
     qint64 stoppedGroups = 0; ///< their number, in the one lead that stands for all of them; else 0

@@ -69,8 +69,7 @@ LeadText failingLeadText(const Lead& lead)
 
 LeadText unservedLeadText(const Lead& lead)
 {
-    // unservedDoubt() counts the semaphores without permits in `total`.
-    if (lead.cause == LeadCause::WaitedWhileFree && lead.total == lead.count) {
+    if (lead.cause == LeadCause::WaitedWhileFree && lead.lacksPermits) {
         return { {},
             LeadWords::tr("Clients waited for at least %1 for a semaphore that has no permits.")
                 .arg(leadSpan(lead.durationMs)),

@@ -3,6 +3,8 @@
 
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/thresholds.h"
+#include "families/familyregistry.h"
 #include "families/lockrole.h"
 
 #include <QSet>
@@ -35,6 +37,77 @@ void markUncountedPermits(QList<GroupSummary>& groups, const std::vector<SharedL
     }
 }
 
+bool isFamilyOfSemaphores(FamilyId family)
+{
+    return family != FamilyId::None && FamilyRegistry::instance().family(family).isSemaphore();
+}
+
+void markSemaphores(QList<GroupSummary>& groups, const LockAccount& account, const std::vector<SharedLock>& held,
+    const TraceReport* trace)
+{
+    QSet<LockPlace> semaphores;
+    for (auto it = account.totals().cbegin(); it != account.totals().cend(); ++it) {
+        if (isFamilyOfSemaphores(it->family))
+            semaphores << it.key();
+    }
+    for (const SharedLock& lock : held) {
+        if (lock->mode == LockMode::Semaphore)
+            semaphores << LockPlace(lock->database, groupPatternOf(lock->key));
+    }
+    for (const QList<TracedLock> traced = trace ? trace->locks + trace->stalledKeys : QList<TracedLock>();
+         const TracedLock& lock : traced) {
+        if (lock.isExhaustedCounter || isFamilyOfSemaphores(FamilyRegistry::instance().byName(lock.family.toUtf8())))
+            semaphores << LockPlace(lock.database, groupPatternOf(lock.key));
+    }
+
+    for (GroupSummary& group : groups)
+        group.isSemaphore = !group.glob.isEmpty() && semaphores.contains({ group.database, group.glob });
+}
+
+/// A key that no scan recognizes is a held lock too if clients wait for it.
+void countTracedHolds(ProblemReport& report, const TraceReport& trace)
+{
+    if (Milliseconds(report.takenAtMs - trace.startedMs - trace.durationMs) > threshold::slowestRetry)
+        return;
+
+    // The watch has been following the others, and knows better whether they are still held.
+    QHash<LockPlace, qint64> counts;
+    for (const TracedLock& lock : trace.locks) {
+        if (lock.state == TracedLock::State::Held && !lock.waiters.isEmpty() && !lock.isRecognised)
+            ++counts[{ lock.database, groupPatternOf(lock.key) }];
+    }
+    raiseHeldCounts(report.groups, counts);
+}
+
+/// The holds that a problem is about can be in a database or under a name that the watch does not cover.
+void countProblemHolds(ProblemReport& report)
+{
+    QSet<LockPlace> keys;
+    for (const Problem& problem : report.problems) {
+        for (size_t i = 0; problem.isAboutCurrentHolds() && i < problem.locks.size(); ++i)
+            keys << LockPlace(problem.locks[i]->database, problem.locks[i]->key);
+    }
+
+    QHash<LockPlace, qint64> counts;
+    for (const auto& [database, key] : std::as_const(keys))
+        ++counts[{ database, groupPatternOf(key) }];
+    raiseHeldCounts(report.groups, counts);
+}
+
+/// The totals of a trace omit the keys that it has not recognized as locks, although their facts show refusals.
+void countRefusalsOfStalledKeys(QList<GroupSummary>& groups, const TraceReport& trace)
+{
+    QHash<LockPlace, qint64> counts;
+    for (const TracedLock& key : trace.stalledKeys) {
+        if (key.failedAttempts > 0 && !trace.find(key.database, key.key))
+            counts[{ key.database, groupPatternOf(key.key) }] += key.failedAttempts;
+    }
+    for (GroupSummary& group : groups) {
+        if (const qint64 count = counts.value({ group.database, group.glob }); count > 0)
+            group.refusals = std::max<qint64>(group.refusals, 0) + count;
+    }
+}
+
 /// The watch alone takes a lock that is never released for a throttle.
 void correctObservedRoles(ProblemReport& report)
 {
@@ -52,6 +125,17 @@ void correctObservedRoles(ProblemReport& report)
 
 } // namespace
 
+void raiseHeldCounts(QList<GroupSummary>& groups, const QHash<LockPlace, qint64>& counts)
+{
+    for (GroupSummary& group : groups) {
+        const qint64 missing = std::max<qint64>(counts.value({ group.database, group.glob }) - group.held, 0);
+        // The account may already have them among the holds that only a trace recognizes.
+        const qint64 accounted = std::clamp<qint64>(group.ongoing - group.held, 0, missing);
+        group.held += accounted;
+        addUnsampledHolds(group, missing - accounted);
+    }
+}
+
 void addGroupsToReport(ProblemReport& report, const ProblemFinder& finder, const std::vector<SharedLock>& held,
     const TraceReport* trace, const QHash<LockPlace, qint64>& counts)
 {
@@ -63,6 +147,18 @@ void addGroupsToReport(ProblemReport& report, const ProblemFinder& finder, const
         markUncountedPermits(report.groups, held);
     correctObservedRoles(report);
     addGroupResults(report, finder, held, trace);
+
+    // These steps also concern the groups that only a result has added.
+    markSemaphores(report.groups, finder.account(), held, trace);
+    countProblemHolds(report);
+    if (trace) {
+        countTracedHolds(report, *trace);
+        countRefusalsOfStalledKeys(report.groups, *trace);
+    }
+
+    report.lockCount = 0;
+    for (const GroupSummary& group : std::as_const(report.groups))
+        report.lockCount += quint64(group.held);
 }
 
 } // namespace lockscope

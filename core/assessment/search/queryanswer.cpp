@@ -3,6 +3,7 @@
 
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
+#include "assessment/results/reportgroups.h"
 #include "assessment/search/storednames.h"
 #include "assessment/suspicions.h"
 #include "assessment/thresholds.h"
@@ -14,6 +15,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <numeric>
 
 namespace lockscope {
 
@@ -45,6 +47,7 @@ void addReportedMatches(
         const TracedLock* traced = trace ? trace->find(possible.database, possible.key) : nullptr;
         match.exists = true;
         match.isHeld = !traced || traced->state != TracedLock::State::Free;
+        match.lastHeldMs = match.isHeld ? report.takenAtMs : 0;
         matcher.add(match);
     }
 }
@@ -115,17 +118,21 @@ void countMatchingLocks(ProblemReport& report, const QueryAnswer& answer, const 
     const auto suspects = std::ranges::count_if(held, [&named](const SharedLock& lock) {
         return isProbablyStuck(*lock) && !named.contains({ lock->database, lock->key });
     });
-    const auto matching
-        = std::ranges::count_if(answer.matches, [](const LockMatch& match) { return match.isHeld && match.isLock; });
-    // The watch has not counted the locks of the other databases.
-    for (GroupSummary& group : report.groups) {
-        const auto isHeldInGroup = [&group](const LockMatch& match) {
-            return match.isHeld && match.database == group.database && groupPatternOf(match.key) == group.glob;
-        };
-        if (group.held == 0 && !report.databases.contains(group.database))
-            group.held = std::ranges::count_if(answer.matches, isHeldInGroup);
+
+    // The watch has not counted the matches that are in other databases, or that it takes for possible locks.
+    QHash<LockPlace, qint64> counts;
+    QSet<LockPlace> listed;
+    for (const SharedLock& lock : held) {
+        ++counts[{ lock->database, groupPatternOf(lock->key) }];
+        listed.insert({ lock->database, lock->key });
     }
-    report.lockCount = std::max(quint64(held.size()), quint64(matching));
+    for (const LockMatch& match : answer.matches) {
+        if (match.isHeld && match.isLock && !listed.contains({ match.database, match.key }))
+            ++counts[{ match.database, groupPatternOf(match.key) }];
+    }
+    raiseHeldCounts(report.groups, counts);
+    report.lockCount = quint64(std::accumulate(counts.cbegin(), counts.cend(), qint64(0)));
+
     report.otherSuspects = std::min(report.otherSuspects, quint64(suspects));
     report.possibleLocks = quint64(
         std::ranges::count_if(answer.matches, [](const LockMatch& match) { return match.isHeld && !match.isLock; }));

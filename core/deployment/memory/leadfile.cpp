@@ -43,7 +43,7 @@ QJsonObject storedLeadJson(const RememberedLead& stored)
         { u"count"_s, lead.count }, { u"total"_s, lead.total }, { u"duration_ms"_s, lead.durationMs },
         { u"usual_ms"_s, lead.usualMs }, { u"last_ms"_s, lead.lastMs }, { u"diagnosed_ms"_s, lead.diagnosedMs },
         { u"error"_s, QString::fromLatin1(lead.errorCode) }, { u"name"_s, lead.name.left(longestLeadKey) },
-        { u"setting"_s, lead.setting } };
+        { u"setting"_s, lead.setting }, { u"lacks_permits"_s, lead.lacksPermits } };
 }
 
 std::optional<RememberedLead> leadOfStoredJson(const QJsonObject& json, qint64 nowMs)
@@ -65,7 +65,8 @@ std::optional<RememberedLead> leadOfStoredJson(const QJsonObject& json, qint64 n
         .errorCode = json[u"error"].toString().toLatin1(),
         .name = json[u"name"].toString(),
         .setting = json[u"setting"].toString(),
-        .diagnosedMs = number(u"diagnosed_ms") };
+        .diagnosedMs = number(u"diagnosed_ms"),
+        .lacksPermits = json[u"lacks_permits"].toBool() };
     // A time in the future was written under another clock setting.
     const bool isValid = stored.lead.diagnosedMs >= nowMs - storedLeadLifetimeMs
         && std::max(stored.lead.diagnosedMs, stored.lead.lastMs) <= nowMs + threshold::slack.count();

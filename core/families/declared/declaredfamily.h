@@ -19,6 +19,7 @@ public:
     [[nodiscard]] QLatin1StringView name() const override;
     [[nodiscard]] std::optional<KeyType> keyType() const override { return m_declared.type; }
     [[nodiscard]] ValueSizes valueSizes() const override { return m_declared.sizes; }
+    [[nodiscard]] bool isSemaphore() const override { return m_declared.mode == LockMode::Semaphore; }
     [[nodiscard]] FamilyFacts facts() const override;
     [[nodiscard]] Recognition recognise(const KeySample& sample) const override;
     [[nodiscard]] LockReading read(const KeySample& sample) const override;

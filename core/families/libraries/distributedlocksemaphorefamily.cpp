@@ -17,6 +17,7 @@ constexpr const char* ticketsWithoutTtl = QT_TRANSLATE_NOOP(
 class DistributedLockSemaphore final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("distributedlock-semaphore"); }
+    [[nodiscard]] bool isSemaphore() const override { return true; }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override

@@ -58,6 +58,7 @@ return {'released', holder}
 class RedisSemaphorePermits final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redis-semaphore-permits"); }
+    [[nodiscard]] bool isSemaphore() const override { return true; }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override

@@ -56,6 +56,7 @@ QByteArray semaphoreOf(const QByteArray& key)
 class RedissonPermits final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redisson-permits"); }
+    [[nodiscard]] bool isSemaphore() const override { return true; }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::SortedSet; }
 
     [[nodiscard]] FamilyFacts facts() const override

@@ -42,6 +42,7 @@ bool isTimeTaken(const KeyElement& field)
 class RubySemaphore final : public LockFamily {
 public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView("redis-semaphore-ruby"); }
+    [[nodiscard]] bool isSemaphore() const override { return true; }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return KeyType::Hash; }
 
     [[nodiscard]] FamilyFacts facts() const override

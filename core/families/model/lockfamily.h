@@ -151,6 +151,8 @@ public:
     [[nodiscard]] virtual QList<QByteArray> parts(const QByteArray& /*key*/) const { return {}; }
     /// Whether locks with the same holder and expiry time may be the parts of a multi-lock.
     [[nodiscard]] virtual bool formsMultiLocks() const { return false; }
+    /// Whether each of its keys is a semaphore, even while no permit is held.
+    [[nodiscard]] virtual bool isSemaphore() const { return false; }
     /// The key in which the next holder appears after a release of `key`.
     [[nodiscard]] virtual QByteArray nextHolderKey(const QByteArray& key) const { return key; }
     /// Whether a holder's watchdog stops permanently once a renewal has found the lock missing.

@@ -212,6 +212,8 @@ struct TraceFinding {
     LockStory story {}; ///< of the first key; only the worst findings have one
     SteadyTime seenAt = SteadyTime::min(); ///< the end of the report that had it; set only in a hold's evidence
     bool isDataCollision = false; ///< the cause is that the application stores data under the lock's key
+    /// WorkOutlastsTtl: the end of `evidence`, if it describes a hold whose TTL was set before the trace. Not stored.
+    QString unseenLeaseEvidence {};
 
     [[nodiscard]] qint64 keyTotal() const { return keyCount > 0 ? keyCount : keys.size(); }
     /// Whether the finding lists this lock.

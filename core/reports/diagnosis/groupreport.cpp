@@ -25,6 +25,13 @@ bool isOtherGroup(const GroupSummary& group) { return group.pattern.isEmpty(); }
 
 QString groupJsonText(const QByteArray& bytes) { return isUtf8(bytes) ? QString::fromUtf8(bytes) : displayText(bytes); }
 
+/// A semaphore follows the rules of a mutex, but is none.
+QLatin1StringView groupRoleCell(const GroupSummary& group)
+{
+    return group.isSemaphore && group.role == LockRole::Mutex ? QLatin1StringView("semaphore")
+                                                              : lockRoleName(group.role);
+}
+
 QStringList groupCells(const GroupSummary& group)
 {
     const auto span = [](qint64 ms, const char16_t* bound = u"") {
@@ -35,7 +42,7 @@ QStringList groupCells(const GroupSummary& group)
     if (group.database != 0)
         name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
     const qint64 leastLongestMs = std::max(group.oldestHoldMs, group.longestEndedMs);
-    return { name, lockRoleName(group.role), count(group.held), count(group.acquisitions), span(group.holdP50Ms),
+    return { name, groupRoleCell(group), count(group.held), count(group.acquisitions), span(group.holdP50Ms),
         leastLongestMs > group.holdMaxMs ? span(leastLongestMs, u"\u2265 ") : span(group.holdMaxMs),
         count(group.refusals), group.waitTotalMs > 0 ? span(group.waitTotalMs) : count(group.waitTotalMs) };
 }
@@ -78,6 +85,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         json.endArray();
         json.field("role", lockRoleName(group.role));
         json.field("role_source", roleSourceName(group.roleSource));
+        json.field("semaphore", group.isSemaphore);
         write("held", group.held);
         write("oldest_hold_ms", group.oldestHoldMs);
         write("acquisitions", group.acquisitions);

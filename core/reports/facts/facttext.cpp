@@ -251,17 +251,37 @@ QString clientsSummaryText(const QList<KeyAccess>& accesses)
     return factsWithSemicolons(texts);
 }
 
+/// All clients of a Unix socket have one address, so only the command can tell Lockscope's reads from the others.
+bool mayBeLockscopesRead(const KeyActivity& activity, const KeyAccess& access)
+{
+    static constexpr std::array reads { u"TYPE", u"PTTL", u"HPTTL", u"STRLEN", u"GETRANGE", u"HLEN", u"HSCAN", u"SCARD",
+        u"SSCAN", u"ZCARD", u"ZRANGE", u"LLEN", u"LRANGE", u"OBJECT", u"MEMORY", u"DUMP" };
+    const auto isSent = [&access](QStringView read) { return access.command == read; };
+    return activity.mayIncludeLockscope && access.client.address.startsWith("unix:")
+        && std::ranges::any_of(reads, isSent);
+}
+
+QList<KeyAccess> applicationAccesses(const KeyActivity& activity)
+{
+    QList<KeyAccess> accesses = activity.accesses;
+    accesses.removeIf([&activity](const KeyAccess& access) { return mayBeLockscopesRead(activity, access); });
+    return accesses;
+}
+
 QString clientsFactsText(const FactSheet& sheet, const KeyActivity& activity, bool isEachListed)
 {
+    const QList<KeyAccess> accesses = applicationAccesses(activity);
     QStringList lines;
-    if (activity.accesses.isEmpty())
+    if (accesses.isEmpty())
         lines += FactWords::tr("no command in %1").arg(factAge(activity.untilMs - activity.sinceMs));
     else if (!isEachListed)
-        lines += clientsSummaryText(activity.accesses);
-    for (qsizetype i = 0; isEachListed && i < activity.accesses.size(); ++i)
-        lines += keyAccessText(activity.accesses.at(i));
+        lines += clientsSummaryText(accesses);
+    for (qsizetype i = 0; isEachListed && i < accesses.size(); ++i)
+        lines += keyAccessText(accesses.at(i));
 
-    if (activity.mayIncludeLockscope && !activity.accesses.isEmpty())
+    if (accesses.size() < activity.accesses.size())
+        lines += FactWords::tr("reads like Lockscope's own are omitted");
+    else if (activity.mayIncludeLockscope && !accesses.isEmpty())
         lines += FactWords::tr("may include Lockscope's own reads");
 
     // The clients of an earlier hold must not read as those of the present one. A running trace lags by less than 1 s.
@@ -348,7 +368,7 @@ bool isWorthABriefLine(const FactSheet& sheet, FactPart part)
     case FactPart::Waiters:
         return sheet.waiters && sheet.waiters->isContended && !sheet.waiters->areAmongClients;
     case FactPart::Clients:
-        return sheet.activity && !sheet.activity->accesses.isEmpty();
+        return sheet.activity && !applicationAccesses(*sheet.activity).isEmpty();
     case FactPart::Server:
         return sheet.server && (sheet.server->evictions.value_or(0) > 0 || !sheet.server->errors.isEmpty());
     default:

@@ -83,6 +83,7 @@ private Q_SLOTS:
     void aDamagedSourceIsABlindSpot();
     void aLaterDiagnosisKnowsAnEarlierLead();
     void aNameFindsAnEarlierSighting();
+    void showDoesNotPointBackToADiagnosis();
 };
 
 void CliMemoryTest::noLaterCommandGivesAYoungerAge()
@@ -283,6 +284,18 @@ void CliMemoryTest::aNameFindsAnEarlierSighting()
     QVERIFY2(later.out.contains("lock:releasecommits:5201  (last seen held at"), later.out.constData());
     QVERIFY2(!later.out.contains("No lock was seen"), later.out.constData());
     QVERIFY(one.diagnose(u"invoices"_s).out.contains("No lock was seen"));
+}
+
+/// No evidence is stored about a lock that has a TTL and no clients.
+void CliMemoryTest::showDoesNotPointBackToADiagnosis()
+{
+    Operator one;
+    one.holdSinceYesterday("lock:export", "64800000");
+    QVERIFY(one.run(u"show lock:export"_s).out.contains("diagnose lock:export"));
+
+    QVERIFY(one.run(u"trace --yes --force --duration 1s --json"_s).json().contains(u"locks"));
+    const QByteArray shown = one.run(u"show lock:export"_s).out;
+    QVERIFY2(shown.contains("fingerprint") && !shown.contains("diagnose"), shown.constData());
 }
 
 QTEST_GUILESS_MAIN(CliMemoryTest)

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/earliertraces.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/results/reportgroups.h"
 #include "base/text/globpattern.h"
 #include "families/declared/familyfile.h"
 #include "locks/evidence/clientlist.h"
@@ -10,6 +12,8 @@
 #include "locks/names/keypattern.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
+#include "reports/diagnosis/groupreport.h"
+#include "reports/diagnosis/matchreport.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
@@ -108,6 +112,33 @@ void checkGroupFacts(DiagnosedScenario& run, const GroupSummary& group)
         run.require(lead.total <= group.refusals, "the refusals have two counts", group.pattern);
 }
 
+qint64 heldInGroupOf(const ProblemReport& report, const LockRecord& lock)
+{
+    const auto found = std::ranges::find_if(report.groups, [&lock](const GroupSummary& group) {
+        return group.database == lock.database && group.glob == groupPatternOf(lock.key);
+    });
+    return found == report.groups.end() ? 0 : found->held;
+}
+
+/// The headline, the problems and the table count the same locks.
+void checkHeldCounts(DiagnosedScenario& run)
+{
+    quint64 inTable = 0;
+    for (const GroupSummary& group : std::as_const(run.report.groups)) {
+        inTable += quint64(group.held);
+        run.require(group.acquisitions < 0 || group.acquisitions + group.found - group.endings() == group.ongoing,
+            "the account does not balance", group.pattern);
+    }
+
+    // The group of a match can have locks that do not match.
+    const bool agrees = run.answer ? run.report.lockCount <= inTable : run.report.lockCount == inTable;
+    run.require(agrees, "the held locks have two counts", "report");
+    for (const Problem& problem : run.report.problems) {
+        if (problem.isAboutCurrentHolds() && !problem.locks.empty())
+            run.require(heldInGroupOf(run.report, *problem.locks.front()) > 0, "it is not held", problem.keys.value(0));
+    }
+}
+
 /// The keys that belong to a lock must not appear among the unrelated results of a diagnosis of that lock.
 void checkOwnKeys(DiagnosedScenario& named, const LockRecord& lock)
 {
@@ -154,6 +185,9 @@ private Q_SLOTS:
     void noVerdictContradictsItsFacts_data();
     void noVerdictContradictsItsFacts();
     void aShortLeaseNamesItsTtlAndOrigin();
+    void aPossibleLockThatMatchesIsCountedOnce();
+    void aSemaphoreIsNoMutex();
+    void aTraceIsNotAdvisedTwice();
     void namesWithNumbersKeepTheirWords();
     void everyKeyMatchesItsGroup();
     void holdTimesOfTheFormerStarGroupStillApply();
@@ -184,6 +218,7 @@ void VerdictInvariantsTest::noVerdictContradictsItsFacts()
             checkProblemFacts(*run, problem);
         for (const GroupSummary& group : std::as_const(run->report.groups))
             checkGroupFacts(*run, group);
+        checkHeldCounts(*run);
     }
     QStringList contradictions = passive.contradictions + traced.contradictions;
 
@@ -192,6 +227,7 @@ void VerdictInvariantsTest::noVerdictContradictsItsFacts()
         const LockRecord& lock = *problems.front().locks.front();
         DiagnosedScenario named(scenario, true, lock.key);
         checkOwnKeys(named, lock);
+        checkHeldCounts(named);
         contradictions += named.contradictions;
     }
     QVERIFY2(contradictions.isEmpty(), qPrintable(contradictions.join(QStringLiteral("; "))));
@@ -209,6 +245,69 @@ void VerdictInvariantsTest::aShortLeaseNamesItsTtlAndOrigin()
                       u"took at least 12.0 s."));
     QVERIFY(evidenceOf("late-delete-on-a-pooled-connection")
                 .endsWith(u"The acquisition had set a TTL of 5.0 s. The work took at least 7.0 s."));
+}
+
+void VerdictInvariantsTest::aPossibleLockThatMatchesIsCountedOnce()
+{
+    DiagnosedScenario run(
+        *std::ranges::find(std::as_const(m_scenarios), "coriolis-73", &Scenario::name), true, "scheduler");
+    checkHeldCounts(run);
+    QCOMPARE(run.contradictions, QStringList());
+    QCOMPARE(run.report.lockCount, 1U);
+    QCOMPARE(run.report.groups.at(0).held, 1);
+    QVERIFY(run.report.groups.at(0).refusals > 0);
+
+    const QString match
+        = matchLines(run.answer.value_or(QueryAnswer()).matches, { 0 }, 1, run.report.takenAtMs).value(0);
+    QCOMPARE(match, u"dramatiq-scheduler  (held)");
+}
+
+void VerdictInvariantsTest::aSemaphoreIsNoMutex()
+{
+    const auto tableOf = [this](const char* name) {
+        const DiagnosedScenario run(*std::ranges::find(std::as_const(m_scenarios), name, &Scenario::name), true);
+        return groupTable(run.report.groups, 1).value(1).simplified();
+    };
+    QCOMPARE(tableOf("redisson-4401").section(u' ', 1, 1), u"semaphore");
+    QCOMPARE(tableOf("coriolis-73").section(u' ', 1, 1), u"mutex");
+
+    // Without a trace, a held permit or the library tells.
+    AssessedLocks locks;
+    locks.put("lock:held", renewedToken, 30'000).mode = LockMode::Semaphore;
+    LockDelta delta;
+    LockEvent& event = delta.events.emplace_back();
+    event.kind = LockEventKind::Released;
+    event.family = FamilyRegistry::instance().byName("redisson-permits");
+    event.key = "{pool}:timeout";
+    locks.finder.take(delta);
+
+    ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
+    addGroupsToReport(report, locks.finder, { locks.shown("lock:held") }, nullptr);
+    QCOMPARE(groupTable(report.groups, 2).join(u'\n').count(u" semaphore "), 2);
+}
+
+void VerdictInvariantsTest::aTraceIsNotAdvisedTwice()
+{
+    AssessedLocks locks;
+    LockRecord hold = locks.put("lock:a", renewedToken, -1);
+    AuditEntry trace;
+    trace.atMs = trace.outcomeAtMs = locks.now().wallMs;
+    locks.clock.advance(10min);
+    QVERIFY(isWorthTracing(hold, {}, locks.now()));
+    QVERIFY(recentTracesQuery({}, locks.now().wallMs).sinceMs.value_or(trace.atMs) < trace.atMs);
+
+    hold.acquiredAt = unknownTime;
+    for (const char* key : { "", "lock:a", "lock:b" }) {
+        trace.key = key;
+        QCOMPARE(isWorthTracing(hold, { trace }, locks.now()), trace.key == "lock:b");
+    }
+
+    // A later hold is new to a trace, unless the server refuses traces.
+    hold.acquiredAt = locks.clock.now() - 1min;
+    trace.key = hold.key;
+    QVERIFY(isWorthTracing(hold, { trace }, locks.now()));
+    trace.outcome = QStringLiteral("refused");
+    QVERIFY(!isWorthTracing(hold, { trace }, locks.now()));
 }
 
 void VerdictInvariantsTest::namesWithNumbersKeepTheirWords()

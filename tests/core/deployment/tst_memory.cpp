@@ -788,6 +788,8 @@ void MemoryTest::aLaterTraceKnowsTheLease()
         finding.kind = TraceFinding::Kind::WorkOutlastsTtl;
         finding.severity = TraceSeverity::Warning;
         finding.keys = { "lock:a" };
+        finding.unseenLeaseEvidence = u" Its TTL was set before the trace. The work took at least 13.0 s."_s;
+        finding.evidence = u"w1 was late." + finding.unseenLeaseEvidence;
         const QString client = clientNameText(held.holders.first().client);
         finding.story = { { .step = StoryStep::Found, .atMs = acquiredMs + 12'000, .key = "lock:a" },
             { .step = StoryStep::Expired, .atMs = acquiredMs + expiredMs, .key = "lock:a" },
@@ -803,7 +805,9 @@ void MemoryTest::aLaterTraceKnowsTheLease()
             const QString evidence = report.findings.constFirst().evidence;
             const bool isSameLease = expiredMs == 21'000;
             QVERIFY2(evidence.count(u"set a TTL of 20") == (isSameLease ? 1 : 0), qPrintable(evidence));
-            QVERIFY2(evidence.contains(u"the work took at least 25") == isSameLease, qPrintable(evidence));
+            QVERIFY2(evidence.contains(u"The work took at least 25") == isSameLease, qPrintable(evidence));
+            QVERIFY2(evidence.contains(u"before the trace") != isSameLease, qPrintable(evidence));
+            QVERIFY2(evidence.startsWith(u"w1 was late. ") && evidence.count(u"work took") == 1, qPrintable(evidence));
         }
     }
 }

@@ -8,6 +8,7 @@
 #include "reports/facts/reportfacts.h"
 #include "support/assessedlocks.h"
 #include "support/replay/replay.h"
+#include "support/tracedcapture.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -109,6 +110,9 @@ private Q_SLOTS:
     void anAnonymousSheetNamesNobody();
     void aLeadAboutSeveralKeysNamesTheirGroup();
     void aScriptOnAFreeKeyIsNoRefusal();
+    void lateScriptsAreNoRefusals_data();
+    void lateScriptsAreNoRefusals();
+    void lockscopeIsNoClientOfAUnixSocket();
     void anOverwrittenTokenWasNotReleased();
     void aStoppedTraceStatesItsLength();
     void aSemaphoreWithoutPermitsIsNotFree();
@@ -440,6 +444,61 @@ void FactSheetTest::aScriptOnAFreeKeyIsNoRefusal()
     QCOMPARE(matcher.matches().value(0).lastHeldMs, 0);
 }
 
+void FactSheetTest::lateScriptsAreNoRefusals_data()
+{
+    QTest::addColumn<bool>("isReadFirst");
+    QTest::addColumn<QByteArray>("value");
+    QTest::addColumn<int>("refusals");
+    QTest::newRow("known to be free") << true << QByteArray() << 0;
+    QTest::newRow("found to be free") << false << QByteArray() << 0;
+    QTest::newRow("known to be held") << true << QByteArray(sheetToken) << 3;
+    QTest::newRow("found to be held") << false << QByteArray(sheetToken) << 3;
+}
+
+/// The first script may be a renewal in any state, so it never counts.
+void FactSheetTest::lateScriptsAreNoRefusals()
+{
+    QFETCH(bool, isReadFirst);
+    QFETCH(QByteArray, value);
+    QFETCH(int, refusals);
+    TracedCapture capture(u"node"_s);
+    capture.node().addSeed({ "lock:export", 0, KeyType::String });
+    if (isReadFirst)
+        capture.read("lock:export", value);
+    for (int i = 0; i < 4; ++i, capture.wait(100)) {
+        capture.script(TracedCapture::client(1), { "lock:export", "stalled" }, { TracedCapture::token(1), "30000" },
+            { { "GET", "lock:export" }, { "SISMEMBER", "stalled", "7" } });
+    }
+    capture.read("lock:export", value);
+
+    const TraceReport report = capture.report();
+    QCOMPARE(report.groups.value(0).refusals, refusals);
+    // The chronicle shows each waiter as refused.
+    QCOMPARE(capture.lock("lock:export").waiters.isEmpty(), refusals == 0);
+}
+
+void FactSheetTest::lockscopeIsNoClientOfAUnixSocket()
+{
+    const auto sheetAfter = [](const QList<QByteArrayList>& commands) {
+        TracedCapture capture(u"node"_s);
+        capture.read("lock:a", sheetToken);
+        capture.command("unix:/tmp/redis.sock", { "PING", "lockscope-trace:0123:1" });
+        for (const QByteArrayList& words : commands)
+            capture.command("unix:/tmp/redis.sock", words);
+        const TraceReport trace = capture.report();
+        return factSheetOf({ .key = "lock:a", .trace = &trace });
+    };
+    const QList<QByteArrayList> own { { "TYPE", "lock:a" }, { "OBJECT", "IDLETIME", "lock:a" },
+        { "GETRANGE", "lock:a", "0", "255" }, { "PTTL", "lock:a" } };
+    QCOMPARE(std::ranges::count(factLines(sheetAfter(own), FactDetail::Brief), FactPart::Clients, &FactLine::part), 0);
+
+    const QString clients
+        = factText(sheetAfter(own + QList<QByteArrayList> { { "SET", "lock:a", TracedCapture::token(2), "NX" } }),
+            FactPart::Clients);
+    QVERIFY2(clients.endsWith(u": SET refused; reads like Lockscope's own are omitted") && !clients.contains(u"PTTL"),
+        qPrintable(clients));
+}
+
 void FactSheetTest::anOverwrittenTokenWasNotReleased()
 {
     LockDelta delta = deltaWithRelease("price:7");
@@ -474,7 +533,12 @@ void FactSheetTest::aStoppedTraceStatesItsLength()
     locks.clock.advance(45s);
 
     const QString text = incidentToText({ period.report(), {}, {} }, false);
-    QVERIFY2(text.contains(u"Observation: 45 s. Only 3.0 s of the observation ran with MONITOR."), qPrintable(text));
+    QVERIFY2(text.contains(u"Observation: 45 s, but only 3.0 s with MONITOR."), qPrintable(text));
+
+    const QJsonObject json = QJsonDocument::fromJson(incidentToJson({ period.report(), {}, {} })).object();
+    QCOMPARE(json[u"traced_ms"].toInt(), 3000);
+    QCOMPARE(
+        std::ranges::count(period.report().coverage.blindSpots(), BlindSpot::Kind::TraceStopped, &BlindSpot::kind), 1);
 }
 
 void FactSheetTest::aSemaphoreWithoutPermitsIsNotFree()
@@ -491,6 +555,7 @@ void FactSheetTest::aSemaphoreWithoutPermitsIsNotFree()
 
         const QString text = incidentToText({ report, {}, {} }, false);
         QVERIFY2(text.contains(isSemaphore ? u"has no permits" : u"had become free"), qPrintable(text));
+        QCOMPARE(report.groups.at(0).lead.lacksPermits, isSemaphore);
     }
 }
 
