@@ -11,6 +11,7 @@
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
+#include "locks/evidence/keyactivity.h"
 #include "locks/status/serverlineage.h"
 
 #include <QCoreApplication>
@@ -81,6 +82,17 @@ void dropRefusedHolders(QList<TracedHolder>& holders, const QList<QByteArray>& r
         return holder.lastActiveMs == 0 && holder.lastRenewedMs == 0 && holder.certainty == TraceCertainty::Probable
             && refused.contains(holder.client.address) && !holder.client.address.startsWith("unix:");
     });
+}
+
+/// A trace knows only the holders that have sent a command during it, but its list of clients has the others too.
+void confirmEarlierConnections(QList<TracedHolder>& holders, const TraceReport& report)
+{
+    for (TracedHolder& holder : holders) {
+        const bool isUnknown = !holder.isConnected && holder.lastActiveMs > 0;
+        if (isUnknown && report.activity
+            && report.activity->isConnectedSince(holder.client.address, holder.lastActiveMs))
+            holder.isConnected = true;
+    }
 }
 
 std::pair<int, qint32> publishedVerdict(const LockRecord& record)
@@ -381,6 +393,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     entry->traceStartedMs = m_trace.startedMs;
     entry->hold = entry->beforeTrace ? accumulated(traced, *entry->beforeTrace) : traced;
     dropRefusedHolders(entry->hold.holders, entry->refused);
+    confirmEarlierConnections(entry->hold.holders, report);
     // One reader or permit can stay while the others change hands.
     if (hasHandovers)
         entry->hold.heldSince = traced.heldSince;

@@ -314,6 +314,19 @@ Milliseconds youngestOpenHold(const LockRecord& lock)
     return lock.hasDeadline() ? threshold::blockingHold : threshold::shortestSilence;
 }
 
+/// Whether regular renewals were seen to pause for longer than any usual interval. No rule reports that while most of
+/// the lease is left, but it is no sign of progress either.
+bool haveRenewalsPaused(const LockRecord& lock, const HoldFacts& facts)
+{
+    if (facts.liveness != Liveness::Unknown || !facts.mayStillRenew() || !facts.wasRenewed || facts.isLastSignEstimated
+        || !lock.hasDeadline() || isHeartbeat(lock))
+        return false;
+
+    const SteadyTime observedUntil = std::max(lock.verifiedAt, evidenceIn(lock).tracedUntil);
+    return observedUntil >= facts.lastSign
+        + std::max(threshold::longestExpectedRenewal, threshold::unusualHoldFactor * facts.renewalInterval);
+}
+
 /// The lead that this hold alone would give.
 std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, SteadyTime now)
 {
@@ -337,7 +350,8 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job };
     if (jobStateOf(lock) == JobState::Missing)
         return lead;
-    if (facts.mayStillRenew() || lock.state == LockState::Minority)
+    const bool isPaused = haveRenewalsPaused(lock, facts);
+    if ((facts.mayStillRenew() && !isPaused) || lock.state == LockState::Minority)
         return {};
     // The watch's record has the refusals of only one field, so this field may also be refusing clients.
     const bool mayRefuse = isPresent && group.summary.refusals >= threshold::blockingRefusals;
@@ -346,7 +360,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         : (mayRefuse ? threshold::blockingHold : threshold::oldHold);
     const std::optional<bool> isFresh = isTtlFresh(lock, asOf);
     // The application may have chosen a shorter TTL than its library's default.
-    const bool isOverdue = facts.haveRenewalsStopped || facts.liveness == Liveness::Gone
+    const bool isOverdue = isPaused || facts.haveRenewalsStopped || facts.liveness == Liveness::Gone
         || (!isFresh.value_or(true) && age >= threshold::longestExpectedRenewal);
     if ((!isOverdue && (age < old || isFresh.value_or(false))) || isHoldExcused(group, lock, lead, now))
         return {};

@@ -91,6 +91,8 @@ public:
     /// The commands on TraceScope::key that come after `position`, oldest first; advances `position`. Repetitions are
     /// collapsed within each second. An entry never changes in a later report, so it can be printed at once.
     [[nodiscard]] virtual QList<KeyCommand> followedAfter(Position& position) const = 0;
+    /// Whether the latest CLIENT LIST has a connection from this address that was already open at `sinceMs`.
+    [[nodiscard]] virtual bool isConnectedSince(const QByteArray& address, qint64 sinceMs) const = 0;
 };
 
 /// The activity of a key, from a live or a final report. Empty if it is unknown: MONITOR did not run, the key was no

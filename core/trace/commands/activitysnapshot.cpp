@@ -36,6 +36,7 @@ public:
     /// `commands` is null for a key that no client has used.
     [[nodiscard]] KeyActivity activity(const KeyCommands* commands, const QByteArray& key) const;
     [[nodiscard]] KeyCommand command(const LoggedCommand& entry, const QByteArray& key) const;
+    [[nodiscard]] bool isConnectedSince(const QByteArray& address, qint64 sinceMs) const;
 
 private:
     [[nodiscard]] qint64 reportedMs(qint64 timeUs) const { return timeUs / traceMillisecond + m_node.clockOffsetMs; }
@@ -72,6 +73,13 @@ std::optional<bool> NodeActivityReader::isConnected(const CountedAccess& row) co
     if (listed(row.address))
         return true;
     return row.lastUs > m_node.clientsListedUs ? std::nullopt : std::optional(false);
+}
+
+bool NodeActivityReader::isConnectedSince(const QByteArray& address, qint64 sinceMs) const
+{
+    // A younger connection has reused the port. The server counts ages in whole seconds.
+    const ListedClient* known = listed(address);
+    return known && reportedMs(m_node.clientsListedUs) - (qint64(known->ageSeconds) + 2) * 1000 <= sinceMs;
 }
 
 KeyAccess NodeActivityReader::access(const CountedAccess& row) const
@@ -159,6 +167,12 @@ public:
 
     [[nodiscard]] std::optional<KeyActivity> find(qint32 database, const QByteArray& key) const override;
     [[nodiscard]] QList<KeyCommand> followedAfter(Position& position) const override;
+    [[nodiscard]] bool isConnectedSince(const QByteArray& address, qint64 sinceMs) const override
+    {
+        return std::ranges::any_of(m_nodes, [&](const NodeActivity& node) {
+            return NodeActivityReader(node, m_names).isConnectedSince(address, sinceMs);
+        });
+    }
 
 private:
     const std::vector<NodeActivity> m_nodes;

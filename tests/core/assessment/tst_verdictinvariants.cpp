@@ -187,6 +187,7 @@ private Q_SLOTS:
     void aShortLeaseNamesItsTtlAndOrigin();
     void aPossibleLockThatMatchesIsCountedOnce();
     void aSemaphoreIsNoMutex();
+    void aSlowStepIsALeadAndLaterNoAbandonedLock();
     void aTraceIsNotAdvisedTwice();
     void namesWithNumbersKeepTheirWords();
     void everyKeyMatchesItsGroup();
@@ -260,6 +261,22 @@ void VerdictInvariantsTest::aPossibleLockThatMatchesIsCountedOnce()
     const QString match
         = matchLines(run.answer.value_or(QueryAnswer()).matches, { 0 }, 1, run.report.takenAtMs).value(0);
     QCOMPARE(match, u"dramatiq-scheduler  (held)");
+}
+
+/// The first diagnosis sees the renewals pause. In the second one, the holder sends nothing but is still connected.
+void VerdictInvariantsTest::aSlowStepIsALeadAndLaterNoAbandonedLock()
+{
+    const Scenario& scenario
+        = *std::ranges::find(std::as_const(m_scenarios), "renewals-pause-in-a-long-lease", &Scenario::name);
+    ModelWorkload workload(scenario, scenario.originMs);
+    workload.runUntil(scenario.originMs, [](const QByteArray&) {});
+    Replay first(workload, true);
+    QCOMPARE(first.diagnose().groups.at(0).lead.cause, LeadCause::RenewalOverdue);
+
+    const ProblemReport second = Replay(workload, true, first.evidenceFile()).diagnose();
+    QCOMPARE(second.problems.size(), 1U);
+    QCOMPARE(second.problems.front().severity, TraceSeverity::Info);
+    QVERIFY(!advisesRelease(second.problems.front()));
 }
 
 void VerdictInvariantsTest::aSemaphoreIsNoMutex()
