@@ -115,12 +115,7 @@ void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
     QVERIFY(!visibleText(*dialog).contains(stored));
     dialog->findChild<QAbstractButton*>(u"moreOptions"_s)->click();
     QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*dialog).contains(stored), qPrintable(visibleText(*dialog)), patience);
-    QTest::qWait(300);
-    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
-        applyTheme(mode);
-        QTest::qWait(300);
-        keepPicture(*dialog, u"facts-release-%1"_s.arg(themeModeName(mode)));
-    }
+    keepPicture(*dialog, u"facts-release"_s);
     dialog->reject();
 }
 
