@@ -28,7 +28,7 @@ bool isWorthTracing(const LockRecord& hold, const QList<AuditEntry>& traces, con
     return std::ranges::none_of(traces, [&](const AuditEntry& trace) {
         const bool coversKey = trace.key.isEmpty() || (trace.key == hold.key && trace.database == hold.database);
         const bool predatesHold
-            = hold.hasUpperBound() && std::max(trace.atMs, trace.outcomeAtMs) < now.wallOf(hold.acquiredAt);
+            = hold.acquiredAt != unknownTime && std::max(trace.atMs, trace.outcomeAtMs) < now.wallOf(hold.acquiredAt);
         return trace.outcome == u"refused" || (coversKey && !predatesHold);
     });
 }
