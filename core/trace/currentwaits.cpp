@@ -24,7 +24,9 @@ bool isAsleepOnLock(const NodeTrace& node, const KeyTrace& trace, const TracedWa
 
 bool isStillAttempting(const NodeTrace& node, const KeyTrace& trace, const TracedWait& wait, qint64 queued)
 {
-    if (wait.attempts == 0 || (wait.isAmbiguous && wait.attempts == 1))
+    // A script that can acquire the lock would have taken a free key.
+    const bool mayBeLateHolder = wait.isAmbiguous && (wait.attempts == 1 || trace.state() == TracedLock::State::Free);
+    if (wait.attempts == 0 || mayBeLateHolder)
         return false;
     const auto isAssumedHolder = [&wait](const TracedHold& hold) {
         return !hold.isCertain && hold.sinceUs >= wait.lastUs

@@ -701,12 +701,8 @@ void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token
 void KeyTrace::settlePresumedRefusals(bool isFree)
 {
     const qint64 presumed = std::exchange(m_presumedRefusals, 0);
-    if (!isFree || presumed == 0)
-        return;
-
-    for (qint64 i = 0; i < presumed; ++i)
+    for (qint64 i = 0; isFree && i < presumed; ++i)
         m_waits.retractFailure();
-    m_waits.noteHandover();
 }
 
 /// A command outside a script asks whether the token is a member, as Redisson's isHeldByCurrentThread() does.

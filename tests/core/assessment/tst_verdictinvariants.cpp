@@ -258,9 +258,8 @@ void VerdictInvariantsTest::aPossibleLockThatMatchesIsCountedOnce()
     QCOMPARE(run.report.groups.at(0).held, 1);
     QVERIFY(run.report.groups.at(0).refusals > 0);
 
-    const QString match
-        = matchLines(run.answer.value_or(QueryAnswer()).matches, { 0 }, 1, run.report.takenAtMs).value(0);
-    QCOMPARE(match, u"dramatiq-scheduler  (held)");
+    const QList<LockMatch> matches = run.answer ? run.answer->matches : QList<LockMatch>();
+    QCOMPARE(matchLines(matches, { 0 }, 1, run.report.takenAtMs).value(0), u"dramatiq-scheduler  (held)");
 }
 
 /// The first diagnosis sees the renewals pause. In the second one, the holder sends nothing but is still connected.

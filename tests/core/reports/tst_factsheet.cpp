@@ -533,7 +533,7 @@ void FactSheetTest::aStoppedTraceStatesItsLength()
     locks.clock.advance(45s);
 
     const QString text = incidentToText({ period.report(), {}, {} }, false);
-    QVERIFY2(text.contains(u"Observation: 45 s, but only 3.0 s with MONITOR."), qPrintable(text));
+    QVERIFY2(text.contains(u"Observation: 45 s, but only 3 s with MONITOR."), qPrintable(text));
 
     const QJsonObject json = QJsonDocument::fromJson(incidentToJson({ period.report(), {}, {} })).object();
     QCOMPARE(json[u"traced_ms"].toInt(), 3000);
