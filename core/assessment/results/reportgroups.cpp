@@ -73,7 +73,7 @@ void countTracedHolds(ProblemReport& report, const TraceReport& trace)
     // The watch has been following the others, and knows better whether they are still held.
     QHash<LockPlace, qint64> counts;
     for (const TracedLock& lock : trace.locks) {
-        if (lock.state == TracedLock::State::Held && !lock.waiters.isEmpty() && !lock.isRecognised)
+        if (lock.state == TracedLock::State::Held && !lock.waiters.isEmpty() && !lock.isRecognised && !lock.holdsData)
             ++counts[{ lock.database, groupPatternOf(lock.key) }];
     }
     raiseHeldCounts(report.groups, counts);
@@ -84,7 +84,9 @@ void countProblemHolds(ProblemReport& report)
 {
     QSet<LockPlace> keys;
     for (const Problem& problem : report.problems) {
-        for (size_t i = 0; problem.isAboutCurrentHolds() && i < problem.locks.size(); ++i)
+        // Application data under a lock's key is no hold.
+        const bool hasHolds = problem.isAboutCurrentHolds() && !problem.verdict.holdsData;
+        for (size_t i = 0; hasHolds && i < problem.locks.size(); ++i)
             keys << LockPlace(problem.locks[i]->database, problem.locks[i]->key);
     }
 

@@ -134,7 +134,7 @@ void checkHeldCounts(DiagnosedScenario& run)
     const bool agrees = run.answer ? run.report.lockCount <= inTable : run.report.lockCount == inTable;
     run.require(agrees, "the held locks have two counts", "report");
     for (const Problem& problem : run.report.problems) {
-        if (problem.isAboutCurrentHolds() && !problem.locks.empty())
+        if (problem.isAboutCurrentHolds() && !problem.locks.empty() && !problem.verdict.holdsData)
             run.require(heldInGroupOf(run.report, *problem.locks.front()) > 0, "it is not held", problem.keys.value(0));
     }
 }
