@@ -61,6 +61,7 @@ public:
     void splitWholeSelection();
     void structureChanged();
     void keepScrolled();
+    void keepCurrentInSelection();
     void currentMayHaveChanged();
     void selectionMayHaveChanged();
     void paintEmptyText();
@@ -298,6 +299,7 @@ void LockTableView::Private::structureChanged()
     isChanging = false;
     keepScrolled();
     holds->followRows();
+    keepCurrentInSelection();
     selectionMayHaveChanged();
     currentMayHaveChanged();
     if (!visibleTimer.isActive())
@@ -317,6 +319,23 @@ void LockTableView::Private::keepScrolled()
     q->viewport()->setUpdatesEnabled(false);
     bar->setValue(bar->value() + move * q->verticalHeader()->defaultSectionSize());
     q->viewport()->setUpdatesEnabled(true);
+}
+
+/// The details follow the current row. If that row is gone, they must show a lock that is still selected.
+void LockTableView::Private::keepCurrentInSelection()
+{
+    if (q->currentIndex().isValid() || !q->selectionModel()->hasSelection())
+        return;
+
+    const QList<int> rows = holds->rows();
+    const auto first = std::ranges::find_if(rows, [this](int row) { return model->recordAt(row) != nullptr; });
+    if (first == rows.cend())
+        return;
+
+    const QScopedValueRollback changing(isChanging, true);
+    q->setAutoScroll(false);
+    q->selectionModel()->setCurrentIndex(model->index(*first, firstColumn()), QItemSelectionModel::NoUpdate);
+    q->setAutoScroll(true);
 }
 
 void LockTableView::Private::currentMayHaveChanged()

@@ -13,6 +13,7 @@
 #include "common/widgets/viewsetup.h"
 #include "operations/grantpanel.h"
 
+#include <QApplication>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
@@ -77,6 +78,10 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
         m_grant->setLock(item ? item->data(KeyColumn, holdingIdRole).toULongLong() : 0);
         updateState();
     });
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget* before, const QWidget* now) {
+        if (isAncestorOf(before) != isAncestorOf(now))
+            Q_EMIT choiceChanged();
+    });
     connect(m_releaseAll, &QPushButton::clicked, m_locks, &HeldLocks::releaseAll);
     connect(m_forget, &QPushButton::clicked, this, [this] {
         setFocus(); // otherwise the focus moves on to "Release all" when this button is disabled
@@ -84,8 +89,7 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
     });
     connect(m_timer, &QTimer::timeout, this, &HoldingsPanel::tick);
     new ListKeys(this, m_list, [this] {
-        const QTreeWidgetItem* item = m_list->currentItem();
-        if (const HeldLock* lock = item ? m_locks->find(item->data(KeyColumn, holdingIdRole).toULongLong()) : nullptr)
+        if (const HeldLock* lock = chosenLock())
             copyBytes(lock->grant.key);
     });
     updateState();
@@ -115,6 +119,14 @@ void HoldingsPanel::setShowsDetails(bool showsDetails)
 {
     m_showsDetails = showsDetails;
     updateState();
+}
+
+bool HoldingsPanel::isFocused() const { return isVisible() && isAncestorOf(window()->focusWidget()); }
+
+const HeldLock* HoldingsPanel::chosenLock() const
+{
+    const QTreeWidgetItem* item = m_list->currentItem();
+    return item ? m_locks->find(item->data(KeyColumn, holdingIdRole).toULongLong()) : nullptr;
 }
 
 void HoldingsPanel::select(quint64 id)
@@ -178,6 +190,9 @@ void HoldingsPanel::updateState()
         m_timer->stop();
     else if (!m_timer->isActive())
         m_timer->start(holdingsTick);
+
+    if (isFocused())
+        Q_EMIT choiceChanged();
 }
 
 } // namespace lockscope

@@ -36,6 +36,21 @@ QLabel* cardLine(QWidget* parent)
     return label;
 }
 
+/// Qt 6.4 keeps the former position of a hidden row, and gives no height to the visible row that takes that position.
+/// A widget that is added again has no position.
+void forgetPositionsOfHiddenRows(QFormLayout& form)
+{
+    for (int row = 0; row < form.rowCount(); ++row) {
+        for (const QFormLayout::ItemRole role : { QFormLayout::LabelRole, QFormLayout::FieldRole }) {
+            QWidget* widget = form.itemAt(row, role)->widget();
+            if (!widget->isHidden())
+                continue;
+            form.removeWidget(widget);
+            form.setWidget(row, role, widget);
+        }
+    }
+}
+
 QString withColon(const QString& subject)
 {
     return subject.endsWith(u'?') || subject.endsWith(u'\uff1f') ? subject : TargetCard::tr("%1:").arg(subject);
@@ -289,6 +304,10 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
         font.setBold(lines.at(i).worrying);
         m_impact.at(i)->setFont(font);
     }
+
+    // The dialog derives its tab order from the order of the rows before it appears.
+    if (isVisible())
+        forgetPositionsOfHiddenRows(*m_form);
 }
 
 void TargetCard::showDifference(const ReleaseCandidate& candidate)

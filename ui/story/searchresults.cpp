@@ -13,6 +13,25 @@
 
 namespace lockscope {
 
+namespace {
+
+constexpr int mostListedRows = 100;
+
+/// A lock that has ended keeps its row for a while, and for as long as the pointer rests on the list.
+bool hasEndedRow(const LockTableModel& table, const LockMatch& match)
+{
+    for (int row = 0; row < std::min(table.rowCount(), mostListedRows); ++row) {
+        const ExtraRow* extra = table.rows().extraAt(row);
+        const bool isMatch = extra && extra->kind == ExtraRow::Kind::Match;
+        const LockRecord* ended = table.isGhost(row) && !isMatch ? table.recordAt(row) : nullptr;
+        if (ended && ended->key == match.key && ended->database == match.database)
+            return true;
+    }
+    return false;
+}
+
+} // namespace
+
 SearchResults::SearchResults(const Session& session, LockTableModel& table, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
@@ -70,7 +89,6 @@ void SearchResults::takeEvents(const std::vector<LockEvent>& events)
 
 void SearchResults::readTable()
 {
-    constexpr int mostListedRows = 100;
     constexpr qsizetype locksPerRestMs = 100; // each read compares every key with the name
     m_next.stop();
     if (!m_query)
@@ -110,6 +128,8 @@ void SearchResults::refresh()
     QList<ExtraRow> rows;
     for (qsizetype i = 0; i < answer.matches.size(); ++i) {
         const LockMatch& match = answer.matches.at(i);
+        if (!match.isHeld && hasEndedRow(m_table, match))
+            continue;
         const auto held = std::find_if(m_excluded.cbegin(), m_excluded.cend(),
             [&match](const LockRecord& lock) { return lock.key == match.key && lock.database == match.database; });
         rows.append({ .kind = ExtraRow::Kind::Match, .match = match, .text = answer.lines.at(i) });
@@ -120,7 +140,7 @@ void SearchResults::refresh()
     Q_EMIT heldMatchesChanged(std::ranges::count(answer.matches, true, &LockMatch::isHeld));
 
     m_places->setText(answer.places);
-    m_holders->setVisible(isFinal && rows.isEmpty() && !m_recording.isEmpty() && m_query->mayBeName());
+    m_holders->setVisible(isFinal && answer.matches.isEmpty() && !m_recording.isEmpty() && m_query->mayBeName());
     setHidden(m_table.liveRowCount() > 0);
     if (!isFinal)
         return;

@@ -17,6 +17,7 @@
 #include "operations/forcereleasedialog.h"
 #include "operations/holdingspanel.h"
 #include "operations/releasetext.h"
+#include "recording/recordedlock.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 
@@ -28,6 +29,17 @@ namespace lockscope {
 namespace {
 
 constexpr int longestLostKey = 120;
+
+/// The token makes any other holder of the key a new choice.
+LockSubject subjectOfOwnLock(const HeldLock* own, qint32 connectedDatabase)
+{
+    if (!own)
+        return {};
+    const AcquireGrant& grant = own->grant;
+    const qint32 database = grant.place.database < 0 ? connectedDatabase : grant.place.database;
+    return { .locks = { { .key = grant.key, .database = database, .recordedToken = tokenPrintOf(grant.token) } },
+        .mostReleased = own->state == HoldState::Held ? -1 : 0 };
+}
 
 } // namespace
 
@@ -70,6 +82,7 @@ void OperationControl::wireReleases()
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
     connect(&m_table, &TableControl::selectionChanged, this, &OperationControl::updateActions);
     connect(&m_details, &LockDetailsPanel::lockChanged, this, &OperationControl::updateActions);
+    connect(m_holdings, &HoldingsPanel::choiceChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
         [this](const QList<ForceReleaseResult>& results) {
             m_context.notice.showMessage(
@@ -169,7 +182,7 @@ bool OperationControl::showsList() const { return m_context.pages.current() == A
 
 bool OperationControl::hasSelection() const
 {
-    if (showsList())
+    if (showsList() && !m_holdings->isFocused())
         return m_table.hasLiveSelection() || m_details.unlisted();
     const LockSubject subject = selection();
     return !subject.locks.isEmpty() && subject.mostReleased != 0;
@@ -182,6 +195,8 @@ LockSubject OperationControl::selection() const
         return bar ? bar->subject() : LockSubject();
     }
 
+    if (m_holdings->isFocused())
+        return subjectOfOwnLock(m_holdings->chosenLock(), m_context.session.status().database);
     if (LockSubject subject = m_table.selection(); !subject.locks.isEmpty())
         return subject;
 

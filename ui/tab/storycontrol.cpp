@@ -24,6 +24,23 @@
 
 namespace lockscope {
 
+namespace {
+
+/// Selects and focuses the row of a key that only the search has found, so that the list's shortcuts act on it.
+void focusUnlistedMatch(const TableControl& table, const QByteArray& key, qint32 database)
+{
+    const LockTableModel* model = table.model();
+    for (int row = int(model->rows().sections().rowCount()); row < model->rowCount(); ++row) {
+        const ExtraRow* extra = model->rows().extraAt(row);
+        if (model->recordAt(row) || extra->match.key != key || extra->match.database != database)
+            continue;
+        table.view()->selectRow(row);
+        return table.view()->setFocus(Qt::OtherFocusReason);
+    }
+}
+
+} // namespace
+
 StoryControl::StoryControl(
     const WindowContext& context, TableControl& table, const LockDetailsPanel& details, PastControl& past)
     : QObject(context.window)
@@ -63,6 +80,8 @@ void StoryControl::wireSearch()
         &SearchResults::chooseFirst);
     connect(
         m_results, &SearchResults::keyChosen, this, [this](const QByteArray& key, qint32 database, bool showsDetails) {
+            if (showsDetails)
+                focusUnlistedMatch(m_table, key, database);
             sendLockRequest(*m_results, showsDetails ? LockRequest::Action::Show : LockRequest::Action::History,
                 { { { key, database } } });
         });

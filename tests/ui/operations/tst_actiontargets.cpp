@@ -4,18 +4,25 @@
 #include "audit/batchrestoredialog.h"
 #include "common/lockactionbar.h"
 #include "incidents/incidentspage.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "operations/acquiredialog.h"
+#include "operations/holderpicker.h"
+#include "operations/holdingspanel.h"
 #include "recording/incidentfile.h"
 #include "recording/recordedlock.h"
+#include "story/searchresults.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "table/lockrows.h"
 #include "ui/livewindow.h"
 #include "ui/operations/livereleases.h"
+#include "ui/shell/overlaps.h"
 
 #include <QListWidget>
+#include <QSignalSpy>
 #include <QTableView>
 #include <QToolButton>
 #include <QTreeWidget>
@@ -35,6 +42,11 @@ private Q_SLOTS:
     void aReleaseInAnotherDatabaseIsUndoneThere();
     void aRecordedHoldIsTheTarget();
     void aShortcutIgnoresTheSelectionOfAnotherPage();
+    void aShortcutInMyLocksActsOnMyLock();
+    void aMatchInAnotherDatabaseIsReleasedByKeyboard();
+    void theDetailsShowALockThatIsStillSelected();
+    void anEndedMatchHasOneRow();
+    void theFieldsOfAHashDoNotCoverTheCard();
     void theNextHolderNeedsANewChoice_data();
     void theNextHolderNeedsANewChoice();
     void aFilterAddsNoLocks();
@@ -51,6 +63,7 @@ private:
     }
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_live->window->forceRelease()->dialog(); }
     [[nodiscard]] QByteArrayList takeDialogKeys() const;
+    void search(const QString& text) const;
 
     QTemporaryDir m_folder;
     std::unique_ptr<LiveWindow> m_live;
@@ -90,6 +103,14 @@ QByteArrayList ActionTargetsTest::takeDialogKeys() const
         keys += dialog()->review().at(i).seen.key;
     delete dialog();
     return keys;
+}
+
+void ActionTargetsTest::search(const QString& text) const
+{
+    QWidget* box = m_live->window->filterBar()->searchBox();
+    box->setFocus();
+    QTest::keyClicks(box, text);
+    QTest::keyClick(box, Qt::Key_Return);
 }
 
 void ActionTargetsTest::anIncidentDoesNotReleaseTheOtherLocksOfItsAlert()
@@ -187,6 +208,92 @@ void ActionTargetsTest::aShortcutIgnoresTheSelectionOfAnotherPage()
     QTRY_VERIFY(release->isEnabled());
     release->trigger();
     QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:b" });
+}
+
+void ActionTargetsTest::aShortcutInMyLocksActsOnMyLock()
+{
+    const SharedLock other = hold("lock:other", processToken("web-1:7", 1));
+    request(LockRequest::Action::Acquire, { .locks = { { "lock:mine", 0 } } });
+    auto* acquire = m_live->part<AcquireDialog>();
+    buttonIn(*acquire, u"Acquire"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*acquire, u"Copy token"_s), releasePatience);
+    acquire->close();
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->totalCount(), 2, releasePatience);
+    m_live->window->view()->selectLock(other->id);
+
+    QAction* release = m_live->action(ActionId::ForceRelease);
+    m_live->part<HoldingsPanel>()->findChild<QTreeWidget*>()->setFocus();
+    release->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
+    QCOMPARE(dialog()->review().targetCount(), 1);
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:mine" });
+
+    m_live->window->view()->setFocus();
+    release->trigger();
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:other" });
+}
+
+void ActionTargetsTest::aMatchInAnotherDatabaseIsReleasedByKeyboard()
+{
+    m_live->cli.ask({ "SELECT", "2" });
+    m_live->hold("lock:payroll", processToken("web-2:472", 1));
+    search(u"payroll"_s);
+    QAction* release = m_live->action(ActionId::ForceRelease);
+    QTRY_VERIFY_WITH_TIMEOUT(release->isEnabled(), releasePatience);
+    QCOMPARE(m_live->host->shell.focusWidget(), m_live->window->view());
+    QVERIFY(m_live->window->view()->selectionModel()->isRowSelected(0));
+
+    release->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
+    QCOMPARE(dialog()->review().targetCount(), 1);
+    QCOMPARE(dialog()->review().at(0).seen.database, 2);
+}
+
+void ActionTargetsTest::theDetailsShowALockThatIsStillSelected()
+{
+    const SharedLock first = hold("lock:a", processToken("web-1:7", 1));
+    const SharedLock second = hold("lock:b", processToken("web-1:7", 2));
+    const auto keyInDetails = [this] { return m_live->window->details()->lock().value_or(LockRecord()).key; };
+    m_live->window->view()->selectHolds({ first, second });
+    QCOMPARE(keyInDetails(), "lock:a");
+
+    m_live->cli.ask({ "DEL", "lock:a" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->rowCount(), 1, releasePatience);
+    QCOMPARE(keyInDetails(), "lock:b");
+}
+
+void ActionTargetsTest::anEndedMatchHasOneRow()
+{
+    QVERIFY(hold("lock:tax-sync", processToken("web-1:7", 1)));
+    LockTableModel* model = m_live->window->model();
+    model->setGhostTime(std::chrono::hours(1));
+    search(u"tax-sync"_s);
+    const auto* results = m_live->part<SearchResults>();
+    const auto rowsOfKey = [model] {
+        int count = 0;
+        for (int row = 0; row < model->rowCount(); ++row)
+            count += model->recordAt(row) || model->rows().extraAt(row) ? 1 : 0;
+        return count;
+    };
+
+    // The search has answered once it names the places that it has read, and it repeats its answer regularly.
+    m_live->cli.ask({ "DEL", "lock:tax-sync" });
+    QTRY_VERIFY_WITH_TIMEOUT(model->liveRowCount() == 0 && results->isVisible(), releasePatience);
+    QSignalSpy answers(results, &SearchResults::heldMatchesChanged);
+    QTRY_VERIFY_WITH_TIMEOUT(answers.size() >= 3, releasePatience);
+    QCOMPARE(rowsOfKey(), 1);
+}
+
+void ActionTargetsTest::theFieldsOfAHashDoNotCoverTheCard()
+{
+    m_live->cli.ask({ "HSET", "huey.results.shop", "shop.lock.sync-invoices", "1", "shop.lock.other-job", "1" });
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->liveRowCount(), 1, releasePatience);
+    const SharedLock hash(*m_live->window->model()->recordAt(0));
+    request(LockRequest::Action::Release, { .locks = { { hash->key, 0, hash } }, .filter = u"sync-invoices"_s });
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(dialog()->findChild<HolderPicker*>()->isVisible(), releasePatience);
+    keepPicture(*dialog(), u"hash-fields"_s);
+    QTRY_COMPARE(overlapsIn(*dialog()), QStringList());
 }
 
 void ActionTargetsTest::theNextHolderNeedsANewChoice_data()
