@@ -145,8 +145,8 @@ void ForceReleaseDialog::build(const Options& options)
     addParts(layout, { m_anyWarning, m_form, m_progress, buildButtons() });
     orderTabs(layout);
     m_form->focusReason();
-    // There is room for what the server's reply adds and for the fact sheet, so that the buttons stay where they are.
-    const int lines = 34 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    // There is room for what the server's reply adds, so that the buttons stay where they are.
+    const int lines = 25 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
     resize(fitToScreen(*this, m_keepsSize ? QSize(900, 640) : QSize(700, lines * fontMetrics().height())));
 }
 
