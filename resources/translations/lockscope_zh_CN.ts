@@ -2389,6 +2389,14 @@
         <source>%1 locks have a critical problem that a trace found</source>
         <translation>%1 个锁存在追踪发现的严重问题</translation>
     </message>
+    <message>
+        <source>The recorder of %1 evaluates the same rules for this server, and runs the hooks. Add silences for that address.</source>
+        <translation>%1 的录制器正在为此服务器评估相同的规则，并负责运行钩子。请为该地址添加静默。</translation>
+    </message>
+    <message>
+        <source>This recorder now runs the hooks in place of the recorder of %1.</source>
+        <translation>此录制器现已接替 %1 的录制器运行钩子。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Announcements</name>
@@ -4070,14 +4078,6 @@
         <translation>观察时长：%1（未使用 MONITOR）。</translation>
     </message>
     <message>
-        <source>An earlier trace saw %1 set a TTL of %2.</source>
-        <translation>之前的一次跟踪观察到 %1 将 TTL 设置为 %2。</translation>
-    </message>
-    <message>
-        <source>Counted from the acquisition in that trace, the work took at least %1.</source>
-        <translation>从该次跟踪中的获取算起，这项工作至少耗时 %1。</translation>
-    </message>
-    <message>
         <source>Check whether the holder is still running. If it has stopped, remove the lock with force-release, because a lock without a TTL refuses every later attempt.</source>
         <translation>请检查持有者是否仍在运行。如果已停止，请用 force-release 移除该锁，因为没有 TTL 的锁会拒绝之后的每次尝试。</translation>
     </message>
@@ -4098,16 +4098,20 @@
         <translation>请检查应用程序是否在使用信号量之前设置了许可。</translation>
     </message>
     <message>
-        <source>Only %1 of the observation ran with MONITOR</source>
-        <translation>观察期间仅有 %1 使用了 MONITOR</translation>
-    </message>
-    <message>
         <source>The job may not have been due, or it may be waiting inside its own process. If you expected a lock, observe for longer with --duration, and check the server address.</source>
         <translation>任务可能尚未到执行时间，也可能正在其自身进程内等待。如果预期应有锁，请用 --duration 延长观察时间，并检查服务器地址。</translation>
     </message>
     <message>
-        <source>Observation: %1. %2.</source>
-        <translation>观察时长：%1。%2。</translation>
+        <source>An earlier trace saw %1 set a TTL of %2. The work took at least %3.</source>
+        <translation>之前的一次跟踪观察到 %1 将 TTL 设置为 %2。工作至少耗时 %3。</translation>
+    </message>
+    <message>
+        <source>The key has probably had this value for at least %1, but that age is unproven.</source>
+        <translation>该键保持此值可能已至少 %1，但该时长未经证实。</translation>
+    </message>
+    <message>
+        <source>Observation: %1, but only %2 with MONITOR.</source>
+        <translation>观察时长：%1（其中仅 %2 使用了 MONITOR）。</translation>
     </message>
 </context>
 <context>
@@ -13053,6 +13057,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>waiters during incidents: %1</source>
         <translation>事故期间的等待者：%1</translation>
+    </message>
+    <message>
+        <source>reads like Lockscope&apos;s own are omitted</source>
+        <translation>已省略与 Lockscope 自身读取相同的命令</translation>
     </message>
 </context>
 <context>
