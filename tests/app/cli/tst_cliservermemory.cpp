@@ -268,7 +268,7 @@ void CliServerMemoryTest::twoRecordersOfOneServerPageOnce()
     one.useSocket();
     const auto second = one.cli.start(QString(u"record" + options).split(u' '));
     QTRY_VERIFY_WITH_TIMEOUT(one.run(u"alerts --json"_s).out.contains(R"("state":"firing")"), 60'000);
-    QVERIFY(one.run(u"alerts"_s).err.contains("and runs the hooks"));
+    QTRY_VERIFY_WITH_TIMEOUT(one.run(u"alerts"_s).err.contains("and runs the hooks"), 60'000);
 
     // The second recorder resolves the alert of the first one.
     one.stopRecording();

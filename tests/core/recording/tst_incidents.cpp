@@ -319,7 +319,6 @@ void IncidentsTest::aRestartKeepsTheMetricOfALoss()
     QCOMPARE(losses(), 0);
 }
 
-/// The token could recur, so nothing but the incident itself connects the two servers.
 void IncidentsTest::aRecorderContinuesTheIncidentsOfAnotherAddress()
 {
     m_runId = "first";
@@ -349,6 +348,7 @@ void IncidentsTest::aRecorderContinuesTheIncidentsOfAnotherAddress()
     }
 }
 
+/// The token could recur, so nothing but the incident itself connects the two servers.
 void IncidentsTest::anIncidentContinuesOnARestartedServer()
 {
     m_runId = "first";
