@@ -11,6 +11,7 @@
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
+#include "families/separatelocks.h"
 #include "locks/evidence/keyactivity.h"
 #include "locks/status/serverlineage.h"
 
@@ -102,6 +103,25 @@ std::pair<int, qint32> publishedVerdict(const LockRecord& record)
     return { verdict.problem ? 16 * int(*verdict.problem) + 2 * level + int(verdict.isPresumed) : -1, verdict.waiters };
 }
 
+/// What the watch's latest reading says about the deadline and the holder's signs of life.
+HoldEvidence watchedEvidenceOf(const LockRecord& record)
+{
+    HoldEvidence watched;
+    watched.observedUntil = record.verifiedAt;
+    watched.deadline = record.deadline;
+    watched.deadlineError = Milliseconds(record.extras->deadlineErrorMs);
+
+    const bool wasWritten = record.renewals > 0 || record.ageDoubt == AgeDoubt::Rewritten;
+    if (!record.hasDeadline() && !wasWritten && !isWaitedFor(record))
+        watched.quietSince = record.idleSince();
+    if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
+        watched.lastSign = rhythm->lastBeat;
+        watched.wasRenewed = true;
+        watched.renewalInterval = Milliseconds(rhythm->periodMs);
+    }
+    return watched;
+}
+
 /// Adds a reading of the watch to the evidence. A renewal shows only once the deadline has moved by more than the
 /// slack, so the deadline of the last known renewal must remain the one to compare with.
 HoldEvidence withWatchedReading(const HoldEvidence& known, HoldEvidence watched)
@@ -113,15 +133,38 @@ HoldEvidence withWatchedReading(const HoldEvidence& known, HoldEvidence watched)
     if (sum.lastSign == unknownTime || sum.lastSign > known.lastSign)
         return sum;
 
+    // After a renewal at an unknown time, the known sign is only a lower bound.
+    const bool wasRenewedSince = showsRenewal(DeadlineReading::of(known), DeadlineReading::of(sum), sum.observedUntil);
     sum.lastSign = known.lastSign;
-    sum.isLastSignEstimated = known.isLastSignEstimated;
-    const bool hasCrept = sum.deadline != noDeadline && sum.deadline > known.deadline
-        && !showsRenewal(DeadlineReading::of(known), DeadlineReading::of(sum), sum.observedUntil);
+    sum.isLastSignEstimated = known.isLastSignEstimated || wasRenewedSince;
+    const bool hasCrept = sum.deadline != noDeadline && sum.deadline > known.deadline && !wasRenewedSince;
     if (hasCrept && !isCappedDeadline(sum.deadline, sum.observedUntil)) {
         sum.deadline = known.deadline;
         sum.deadlineError = known.deadlineError;
     }
     return sum;
+}
+
+/// A watch cannot tell which field of a hash was written, so a write does not refute a problem that a trace has proven
+/// for one field. Returns `hold` if it proves one and the watch has found that field in every reading since then.
+std::optional<HoldEvidence> provenFieldEvidence(
+    const HoldEvidence& hold, const HoldIdentity& earlier, const LockRecord& record, const HoldIdentity& observed)
+{
+    const bool isSameField = hasSeparateLocks(record) && earlier.watched == record.id
+        && compareHolds(earlier, observed) == Sameness::CannotTell;
+    if (!isSameField || !hold.isTraced())
+        return {};
+
+    LockRecord traced = record;
+    traced.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(hold));
+    if (!assess(traced, hold.tracedUntil).isWarning())
+        return {};
+
+    // Without the trace, a release that is followed at once by an acquisition can go unnoticed.
+    HoldEvidence kept = hold;
+    if (!kept.isPresumed() && observed.observedAt > hold.tracedUntil + threshold::currentEvidence)
+        kept.presumedFrom = observed.observedAt;
+    return kept;
 }
 
 /// A trace that has ended after this time may have found a fixed lease to be too short again.
@@ -594,7 +637,9 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
         return lock;
     const Tracked* entry = found == m_entries.cend() ? &none : &*found;
     const HoldIdentity observed = holdIdentityOf(*lock, m_servers);
-    const std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
+    std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
+    if (!own && observed.wasRewritten)
+        own = provenFieldEvidence(entry->hold, identityOf({ lock->database, lock->key }, *entry), *lock, observed);
     SharedLock known = withEvidence(lock, *entry, own, observed);
     if (!own || !own->isPresumed())
         return known;
@@ -667,7 +712,9 @@ void EvidenceLedger::observe(const LockRecord& record)
     const HoldIdentity observed = holdIdentityOf(record, m_servers);
     const auto known = m_entries.find(place);
     if (known != m_entries.end() && !known->tokenIds.isEmpty()) {
-        const std::optional<HoldEvidence> own = evidenceFor(*known, observed);
+        std::optional<HoldEvidence> own = evidenceFor(*known, observed);
+        if (!own && observed.wasRewritten)
+            own = provenFieldEvidence(known->hold, identityOf(place, *known), record, observed);
         // A record that was read before the latest report can still show the previous holder.
         if (!own && record.verifiedAt <= known->hold.observedUntil + ledgerSlack)
             return;
@@ -685,21 +732,11 @@ void EvidenceLedger::observe(const LockRecord& record)
     if (entry->id != record.id)
         m_listed.remove(std::exchange(entry->id, record.id));
     m_listed.insert(record.id, place);
-    HoldEvidence watched;
+    HoldEvidence watched = watchedEvidenceOf(record);
     watched.holdsData = entry->hold.holdsData && hasDataValue(record);
-    watched.observedUntil = record.verifiedAt;
-    watched.deadline = record.deadline;
-    watched.deadlineError = Milliseconds(record.extras->deadlineErrorMs);
     watched.heldSince = record.mode == LockMode::Exclusive ? record.surelyHeldSince()
         : isKnown                                          ? entry->hold.heldSince
                                                            : record.firstSeen;
-    if (!record.hasDeadline() && record.renewals == 0 && !isWaitedFor(record))
-        watched.quietSince = record.idleSince();
-    if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
-        watched.lastSign = rhythm->lastBeat;
-        watched.wasRenewed = true;
-        watched.renewalInterval = Milliseconds(rhythm->periodMs);
-    }
     if (!isKnown) {
         entry->tokenIds = observed.tokenIds;
         entry->hold = watched;

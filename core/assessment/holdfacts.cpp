@@ -58,8 +58,9 @@ void findLastSign(HoldFacts& facts, const LockRecord& record, SteadyTime now)
         isEstimated = !evidence.isLeaseFromHolder;
         renewedAt = std::max(evidence.observedUntil, isEstimated ? unknownTime : inferredWriteTime(record, now));
     }
-    if (renewedAt > facts.lastSign) {
-        facts.lastSign = renewedAt;
+    // After a renewal at an unknown time, the known sign is only a lower bound.
+    if (renewedAt > facts.lastSign || isEstimated) {
+        facts.lastSign = std::max(facts.lastSign, renewedAt);
         facts.isLastSignEstimated = isEstimated;
         facts.wasRenewed = true;
     }

@@ -45,6 +45,8 @@ private Q_SLOTS:
     void aRecurringTokenNeedsTheSameDeadline();
     void aRandomTokenKeepsOnlyItsHolderAcrossALongGap();
     void waitersThatExtendTheTtlAreNoSignOfLife();
+    void aRenewalBetweenTwoProcessesIsNotMissed();
+    void aWrittenHashKeepsOnlyATracedProblem();
     void aSlowReplyIsNoRenewal();
     void aLaggingTraceIsNoRenewal();
     void oneWriteAfterTheAcquisitionIsNoRhythm();
@@ -190,6 +192,54 @@ void EvidenceLedgerTest::waitersThatExtendTheTtlAreNoSignOfLife()
         locks.publish();
     }
     QCOMPARE(locks.summary("lock:a"), u"blocking/silent/2");
+}
+
+void EvidenceLedgerTest::aRenewalBetweenTwoProcessesIsNotMissed()
+{
+    // The last reading of the first process was that of a renewal.
+    AssessedLocks first;
+    first.put("lock:a", firstToken, 10'000);
+    first.clock.advance(20s);
+    LockRecord& renewed = first.edit("lock:a");
+    renewed.verifiedAt = first.clock.now();
+    renewed.deadline = renewed.verifiedAt + 10s;
+    renewed.extras.set(&LockExtras::waiters, 1);
+    RenewalRhythm rhythm;
+    rhythm.lastBeat = renewed.verifiedAt;
+    rhythm.periodMs = 3000;
+    renewed.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
+    first.publish();
+
+    for (const bool isRenewed : { true, false }) {
+        AssessedLocks next;
+        next.continueFrom(first, 9s);
+        const SharedLock lock = next.put("lock:a", firstToken, isRenewed ? 10'000 : 1000);
+        QCOMPARE(assess(*next.ledger.annotated(lock), next.clock.now()).haveRenewalsStopped, !isRenewed);
+        QCOMPARE(next.verdict("lock:a").haveRenewalsStopped, !isRenewed);
+    }
+}
+
+void EvidenceLedgerTest::aWrittenHashKeepsOnlyATracedProblem()
+{
+    // The watch cannot tell a write to another field from a release that is followed at once by an acquisition.
+    for (const bool isStuck : { true, false }) {
+        AssessedLocks locks;
+        LockRecord& hash = locks.put("huey.results.shop", "shop.lock.sync", -1);
+        hash.family = FamilyRegistry::instance().byName("huey");
+        hash.type = KeyType::Hash;
+        hash.ageDoubt = AgeDoubt::Rewritten;
+        locks.clock.advance(2min);
+        hash.verifiedAt = locks.clock.now() - 1s;
+        locks.ledger.add(locks.report({ locks.traced("huey.results.shop", isStuck ? 35'000 : 20'000, 0) }));
+        locks.publish();
+
+        for (const Milliseconds pause : { 2s, 2s, 30s, 600s }) {
+            locks.clock.advance(pause);
+            locks.edit("huey.results.shop").verifiedAt = locks.clock.now();
+            QCOMPARE(locks.verdict("huey.results.shop").isWarning(), isStuck);
+        }
+        QCOMPARE(locks.verdict("huey.results.shop").isPresumed, isStuck);
+    }
 }
 
 void EvidenceLedgerTest::aSlowReplyIsNoRenewal()

@@ -347,6 +347,8 @@ private Q_SLOTS:
     void everyViewHasTheSameProblems();
     void onlyEvidenceEndsAProblem_data() { addRows(true); }
     void onlyEvidenceEndsAProblem();
+    void writesToOtherFieldsEndNoProblem_data();
+    void writesToOtherFieldsEndNoProblem();
 
 private:
     void addRows(bool onlySteady = false) const;
@@ -570,6 +572,48 @@ void ScenariosTest::onlyEvidenceEndsAProblem()
                     problem.kind == ProblemKind::Deadlock || openIncidentsFor(problem, stored) <= 1, qPrintable(file));
         }
     }
+}
+
+void ScenariosTest::writesToOtherFieldsEndNoProblem_data()
+{
+    QTest::addColumn<qint64>("retryMs");
+    QTest::addColumn<bool>("isStuck");
+    QTest::newRow("refused once a minute") << qint64(60'000) << true;
+    QTest::newRow("refused every few seconds") << qint64(4000) << true;
+    QTest::newRow("released and acquired again") << qint64(20'000) << false;
+}
+
+void ScenariosTest::writesToOtherFieldsEndNoProblem()
+{
+    QFETCH(const qint64, retryMs);
+    QFETCH(const bool, isStuck);
+    constexpr qint64 releaseMs = 480'000;
+    Scenario scenario;
+    const auto send = [&scenario](qint64 atMs, qint64 everyMs, const QByteArray& client, const QByteArray& command) {
+        scenario.commands.append({ atMs, everyMs, never, client, command.split(' ') });
+    };
+    send(-61'000, never, "10.0.0.7:4000", "HSETNX huey.results.shop shop.lock.sync 1");
+    send(-1000, retryMs, "10.0.0.7:4000", "HSETNX huey.results.shop shop.lock.sync 1");
+    send(isStuck ? releaseMs : -1010, retryMs, "10.0.0.7:4000", "HDEL huey.results.shop shop.lock.sync");
+    send(-9700, 2000, "10.0.0.8:4001", "HSET huey.results.shop 8c1f2a done");
+    send(-8700, 2000, "10.0.0.9:4002", "HDEL huey.results.shop 8c1f2a");
+
+    Stage stage(scenario);
+    Replay replay(stage.workload, false);
+    replay.openWindow();
+    replay.record();
+    replay.watchFor(30s);
+    replay.traceFor(35s);
+
+    for (Milliseconds passed = 65s; passed < Milliseconds(releaseMs); passed += 1s) {
+        QVERIFY2(currentWarnings(replay.window()).size() == (isStuck ? 1 : 0),
+            QByteArray::number(passed.count()).constData());
+        replay.watchFor(1s);
+    }
+    QCOMPARE(replay.incidents().size(), isStuck ? 1 : 0);
+
+    replay.watchFor(10s);
+    QVERIFY(currentWarnings(replay.window()).isEmpty());
 }
 
 QTEST_GUILESS_MAIN(ScenariosTest)
