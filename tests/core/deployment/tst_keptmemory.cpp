@@ -66,14 +66,19 @@ LockRecord holdOfYesterday(std::optional<Milliseconds> ttl)
     return hold;
 }
 
+AlertKeeper::Options keeperOptionsOf(const QString& address, const QString& rulesFile)
+{
+    AlertKeeper::Options options;
+    options.setting.server = address;
+    options.rulesFile = rulesFile;
+    options.files = AlertFiles::beside(standardRecording(specsOfAddress(address)));
+    return options;
+}
+
 /// A recorder with alerts that watches the same server under each address.
 struct AlertingProcess {
     AlertingProcess(const QString& address, const QString& rulesFile, const Clock& clock)
-        : keeper(AlertKeeper::start({ .setting = { .server = address },
-                                        .rulesFile = rulesFile,
-                                        .files = AlertFiles::beside(standardRecording(specsOfAddress(address))) },
-            clock)
-                     .value())
+        : keeper(AlertKeeper::start(keeperOptionsOf(address, rulesFile), clock).value())
         , duty(*keeper, specsOfAddress(address), {}, clock)
     {
     }
