@@ -3,8 +3,8 @@
 
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "deployment/alertduty.h"
-#include "deployment/alerttracer.h"
+#include "deployment/alerting/alertduty.h"
+#include "deployment/alerting/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
 #include "deployment/problemwatch.h"

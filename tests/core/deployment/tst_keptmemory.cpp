@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
-#include "deployment/alertduty.h"
+#include "deployment/alerting/alertduty.h"
 #include "deployment/incidenthistory.h"
 #include "deployment/memory/holdtimes.h"
 #include "deployment/memory/memoryfiles.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "deployment/alertduty.h"
+#include "deployment/alerting/alertduty.h"
 
 #include "alerts/alertmemory.h"
 #include "audit/auditplace.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "deployment/alerttracer.h"
+#include "deployment/alerting/alerttracer.h"
 
 #include "assessment/observation.h"
 #include "base/errortext.h"
