@@ -5,6 +5,7 @@
 #include "trace/tracesafety.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <algorithm>
 
@@ -16,9 +17,15 @@ struct TracePlanText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Trace)
 };
 
-/// The buffers of the trace's four connections, and the latency histogram that Redis 7 allocates at the first use of
-/// each of the five commands that only a trace sends.
-constexpr qint64 fixedTraceBytes = qint64(4 * 32 + 5 * 25) * 1024;
+constexpr qint64 serverConnectionBytes = qint64(32) * 1024;
+/// Redis 7 allocates a latency histogram at the first use of each command, and keeps it.
+constexpr qint64 commandHistogramBytes = qint64(25) * 1024;
+/// The connections and the commands that only a trace uses.
+constexpr qint64 fixedTraceBytes = 4 * serverConnectionBytes + 5 * commandHistogramBytes;
+/// Those of the watch that runs beside every trace.
+constexpr qint64 fixedWatchBytes = 3 * serverConnectionBytes + 17 * commandHistogramBytes;
+/// The fixed costs and half a mebibyte of output.
+constexpr qint64 smallTraceBytes = fixedTraceBytes + fixedWatchBytes + qint64(512) * 1024;
 /// The server builds the reply to CLIENT LIST in memory.
 constexpr qint64 listedClientBytes = 400;
 /// A trace takes at most a quarter of the free or evictable memory. The rest absorbs a burst during the deadline.
@@ -42,6 +49,13 @@ qint64 evictingTraceAllowance(const TraceNodeLoad& load)
     return hasEvictionPolicy(load) ? std::min(load.memoryLimitBytes / 100, load.evictableBytes / traceMemoryShare) : 0;
 }
 
+/// The most that the trace and its watch use together. The watch can need all of a small allowance. It runs without a
+/// trace too, so refusing the trace would not save that memory.
+qint64 boundOfTraceAndWatch(qint64 allowance)
+{
+    return std::clamp(smallTraceBytes, allowance, allowance + fixedWatchBytes);
+}
+
 /// Whether the server's own limit closes a stalled MONITOR connection before the memory is full.
 bool hasFittingBufferLimit(const TraceNodeLoad& load)
 {
@@ -63,16 +77,19 @@ std::optional<TracePlan> planWithDeadline(const TraceNodeLoad& load, const Trace
     const qint64 fromFree = freeTraceAllowance(load);
     const qint64 fromEviction = request.allowsEviction ? evictingTraceAllowance(load) : 0;
     TracePlan plan { request.duration };
-    plan.budgetBytes = std::max(fromFree, fromEviction) - fixedTraceBytes - load.clients * listedClientBytes;
+    const qint64 fixedBytes = fixedTraceBytes + fixedWatchBytes + load.clients * listedClientBytes;
+    plan.budgetBytes = boundOfTraceAndWatch(std::max(fromFree, fromEviction)) - fixedBytes;
     if (plan.budgetBytes <= 0 || !traceDeadlineOf(load, plan, monitorBytesPerSecond(load)))
         return {};
 
     plan.reliesOnEviction = fromEviction > fromFree;
     if (plan.reliesOnEviction) {
+        // The size depends only on maxmemory, so that each load check gives the warning that the operator has accepted.
+        const QString size = QLocale().formattedDataSize(boundOfTraceAndWatch(load.memoryLimitBytes / 100), 1);
         plan.evictionWarning
             = TracePlanText::tr("%1 is near its memory limit, so the trace can make it evict keys, including held "
-                                "locks (policy: %2). Lockscope limits the trace to a hundredth of maxmemory.")
-                  .arg(load.node, displayText(load.evictionPolicy));
+                                "locks (policy: %2). Lockscope uses up to about %3 of the server's memory.")
+                  .arg(load.node, displayText(load.evictionPolicy), size);
     }
     return plan;
 }

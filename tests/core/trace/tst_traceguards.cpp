@@ -8,6 +8,7 @@
 #include "trace/guards/traceplan.h"
 #include "trace/tracesafety.h"
 
+#include <QLocale>
 #include <QRandomGenerator>
 #include <QSignalSpy>
 #include <QTest>
@@ -56,6 +57,7 @@ class TraceGuardsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void tracesFullAndBusyCaches();
+    void countsTheWatchInTheMemoryOfATrace();
     void shortensATraceThatTheServerCannotEnd();
     void keepsEveryPlanWithinItsBound();
     void measuresTheLatestSecond();
@@ -79,6 +81,27 @@ void TraceGuardsTest::tracesFullAndBusyCaches()
     TraceRequest unattended = minuteTrace();
     unattended.allowsEviction = false;
     QVERIFY(!planTrace(cacheLoad(48, 0, 100), unattended).risks.isEmpty());
+}
+
+void TraceGuardsTest::countsTheWatchInTheMemoryOfATrace()
+{
+    // A first diagnosis costs Redis 7.0 this much in connections and statistics, before any output is buffered.
+    constexpr qint64 diagnosisBytes = qint64(700) * 1024;
+    for (const qint64 mebibytes : { 128, 250, 4096 }) {
+        const TraceNodeLoad load = cacheLoad(mebibytes, 0, 100);
+        const TracePlan plan = planTrace(load, minuteTrace());
+        QVERIFY(plan.budgetBytes > 0 && plan.budgetBytes + diagnosisBytes <= load.memoryLimitBytes / 100);
+        QVERIFY(plan.evictionWarning.contains(QLocale().formattedDataSize(load.memoryLimitBytes / 100, 1)));
+    }
+
+    // A smaller cache is still traced, and the warning states more than its hundredth.
+    TraceNodeLoad small = cacheLoad(64, 0, 100);
+    const TracePlan plan = planTrace(small, minuteTrace());
+    QVERIFY(plan.risks.isEmpty() && plan.budgetBytes + diagnosisBytes < 11 * guardMebibyte / 10);
+    QVERIFY(plan.evictionWarning.contains(QLocale().formattedDataSize(11 * guardMebibyte / 10, 1)));
+
+    small.clients = 200;
+    QCOMPARE(planTrace(small, minuteTrace()).evictionWarning, plan.evictionWarning);
 }
 
 void TraceGuardsTest::shortensATraceThatTheServerCannotEnd()
