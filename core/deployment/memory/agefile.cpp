@@ -8,6 +8,7 @@
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
+#include "base/text/jsonwriter.h"
 #include "recording/problems/storedservers.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/holds/presumedgap.h"
@@ -87,18 +88,28 @@ void readStoredStop(LockRecord& lock, const QJsonObject& stop, const EvidenceMom
         lock.extras.set(&LockExtras::doubts, std::move(link));
 }
 
-/// The token of `lock` is its fingerprint.
-QJsonArray ageRowOf(const LockRecord& lock, const EvidenceMoment& now)
+/// Writes the columns in the order of AgeColumn. The token of `lock` is its fingerprint.
+void writeAgeRow(JsonWriter& json, const LockRecord& lock, const EvidenceMoment& now)
 {
+    static const QByteArray unescapedInKeys = " :/@{}[]|";
     const bool isExact = lock.acquiredAt != unknownTime && !lock.isAcquiredAtEarliest;
-    QJsonArray row { lock.database, QString::fromLatin1(lock.key.toPercentEncoding(" :/@{}[]|")),
-        QString::fromLatin1(lock.token), now.wallOf(lock.verifiedAt), now.wallOf(lock.firstSeen), lock.idleSeconds(),
-        storedDoubtNames[size_t(lock.ageDoubt)], isExact ? now.wallOf(lock.acquiredAt) : 0,
-        lock.hasDeadline() ? now.wallOf(lock.deadline) : 0, lock.lease.count(), qint64(lock.renewals),
-        lock.extras->rhythm ? now.wallOf(lock.extras->rhythm->lastBeat) : 0 };
+
+    json.beginArray();
+    json.integer(lock.database);
+    json.string(QByteArrayView(lock.key.toPercentEncoding(unescapedInKeys)));
+    json.string(QString::fromLatin1(lock.token));
+    json.integer(now.wallOf(lock.verifiedAt));
+    json.integer(now.wallOf(lock.firstSeen));
+    json.integer(lock.idleSeconds());
+    json.string(storedDoubtNames[size_t(lock.ageDoubt)]);
+    json.integer(isExact ? now.wallOf(lock.acquiredAt) : 0);
+    json.integer(lock.hasDeadline() ? now.wallOf(lock.deadline) : 0);
+    json.integer(lock.lease.count());
+    json.integer(lock.renewals);
+    json.integer(lock.extras->rhythm ? now.wallOf(lock.extras->rhythm->lastBeat) : 0);
     if (const QJsonObject stop = storedStopOf(lock, now); !stop.isEmpty())
-        row.append(stop);
-    return row;
+        json.written(QJsonDocument(stop).toJson(QJsonDocument::Compact));
+    json.endArray();
 }
 
 /// Empty if the row is invalid or obsolete. Numbers are limited, so that no arithmetic on them can overflow.
@@ -142,6 +153,7 @@ ServerHolds holdsOfAgeSection(const QJsonObject& section, const EvidenceMoment& 
     ages.runningAt = now.steadyOf(std::clamp<qint64>(section[u"running_ms"].toInteger(), 0, now.wallMs));
 
     const QJsonArray rows = section[u"holds"].toArray();
+    ages.holds.reserve(std::min(size_t(rows.size()), mostStoredAges));
     for (qsizetype i = 0; i < rows.size() && ages.holds.size() < mostStoredAges; ++i) {
         const QJsonArray row = rows[i].toArray();
         if (std::optional<LockRecord> hold = row.size() > Beat ? holdOfAgeRow(row, now) : std::nullopt)
@@ -150,19 +162,46 @@ ServerHolds holdsOfAgeSection(const QJsonObject& section, const EvidenceMoment& 
     return ages;
 }
 
-/// Writes at most `room` holds, and subtracts them from it.
-QJsonObject ageSectionOf(const ServerHolds& ages, size_t& room, const EvidenceMoment& now)
+/// Writes the fields of a section with at most `room` holds, and subtracts these from it.
+void writeAgeSection(JsonWriter& json, const ServerHolds& ages, size_t& room, const EvidenceMoment& now)
 {
-    QJsonArray rows;
-    for (size_t i = 0; i < ages.holds.size() && room > 0; ++i, --room)
-        rows.append(ageRowOf(ages.holds[i], now));
-
-    QJsonObject section { { u"servers"_s, storedServersJson(ages.servers) }, { u"holds"_s, rows } };
-    if (ages.runningAt != unknownTime)
-        section.insert(u"running_ms", now.wallOf(ages.runningAt));
+    const auto writeServers = [&json](QByteArrayView name, const QList<ServerIdentity>& servers) {
+        json.name(name);
+        json.written(QJsonDocument(storedServersJson(servers)).toJson(QJsonDocument::Compact));
+    };
+    writeServers("servers", ages.servers);
     if (!ages.predecessors.isEmpty())
-        section.insert(u"predecessors", storedServersJson(ages.predecessors));
-    return section;
+        writeServers("predecessors", ages.predecessors);
+    if (ages.runningAt != unknownTime)
+        json.field("running_ms", now.wallOf(ages.runningAt));
+
+    json.beginArray("holds");
+    for (size_t i = 0; i < ages.holds.size() && room > 0; ++i, --room)
+        writeAgeRow(json, ages.holds[i], now);
+    json.endArray();
+}
+
+/// Builds no QJsonDocument, which takes several times as long, because a command waits for its last save.
+QByteArray ageFileText(const ServerHolds& own, const std::vector<ServerHolds>& others, const EvidenceMoment& now)
+{
+    JsonWriter json;
+    json.beginObject();
+    json.field("version", ageFileVersion);
+    size_t room = mostStoredAges;
+    writeAgeSection(json, own, room, now);
+
+    if (!others.empty()) {
+        room = mostStoredAges;
+        json.beginArray("others");
+        for (const ServerHolds& section : others) {
+            json.beginObject();
+            writeAgeSection(json, section, room, now);
+            json.endObject();
+        }
+        json.endArray();
+    }
+    json.endObject();
+    return json.take().append('\n');
 }
 
 SteadyTime lastBeatOf(const LockRecord& lock)
@@ -192,6 +231,7 @@ bool mayStillBeHeld(const LockRecord& hold, SteadyTime now)
 std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, const AgeUpdate& update, SteadyTime now)
 {
     QHash<std::pair<qint32, QByteArray>, const LockRecord*> remaining;
+    remaining.reserve(std::ssize(stored));
     for (const LockRecord& hold : stored) {
         if (!update.ended.contains({ hold.database, hold.key }))
             remaining.insert({ hold.database, hold.key }, &hold);
@@ -200,6 +240,7 @@ std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, cons
     earlier.replace(stored);
 
     std::vector<LockRecord> holds;
+    holds.reserve(update.locks.size() + stored.size());
     for (LockRecord lock : update.locks) {
         const LockRecord* before = remaining.take({ lock.database, lock.key });
         if (!before && update.addsNoKeys)
@@ -243,16 +284,25 @@ Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now)
 
 std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks)
 {
-    std::vector<SharedLock> old;
-    std::ranges::copy_if(locks, std::back_inserter(old), [](const SharedLock& lock) {
-        return lock->hasToken && lock->state != LockState::Stale && lock->key.size() <= longestAgedKey
-            && lock->verifiedAt - lock->surelyHeldSince() > threshold::slack;
-    });
-    if (old.size() > mostStoredAges) {
-        std::ranges::nth_element(
-            old, old.begin() + mostStoredAges, {}, [](const SharedLock& lock) { return lock->surelyHeldSince(); });
-        old.resize(mostStoredAges);
+    // The selection compares each start several times, and the records are scattered in memory.
+    std::vector<std::pair<SteadyTime::rep, const SharedLock*>> starts;
+    for (const SharedLock& shared : locks) {
+        const LockRecord& lock = *shared;
+        const SteadyTime start = lock.surelyHeldSince();
+        const bool isStorable = lock.hasToken && lock.state != LockState::Stale && lock.key.size() <= longestAgedKey;
+        if (isStorable && lock.verifiedAt - start > threshold::slack)
+            starts.emplace_back(start.time_since_epoch().count(), &shared);
     }
+    if (starts.size() > mostStoredAges) {
+        const auto isOlder = [](const auto& one, const auto& other) { return one.first < other.first; };
+        std::nth_element(starts.begin(), starts.begin() + mostStoredAges, starts.end(), isOlder);
+        starts.resize(mostStoredAges);
+    }
+
+    std::vector<SharedLock> old;
+    old.reserve(starts.size());
+    for (const auto& start : starts)
+        old.push_back(*start.second);
     return old;
 }
 
@@ -283,7 +333,8 @@ Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMome
         if (lineage.originOf(section.servers) == ServerOrigin::ThisServer) {
             own.servers = unitedServers(own.servers, section.servers);
             own.runningAt = std::max(own.runningAt, section.lastSeenRunning());
-            std::ranges::move(section.holds, std::back_inserter(own.holds));
+            own.holds.insert(own.holds.end(), std::make_move_iterator(section.holds.begin()),
+                std::make_move_iterator(section.holds.end()));
             continue;
         }
         std::erase_if(section.holds, [&now](const LockRecord& hold) { return !mayStillBeHeld(hold, now.steady); });
@@ -294,17 +345,7 @@ Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMome
         return {};
     own.holds = updatedHolds(own.holds, update, now.steady);
     own.predecessors = lineage.predecessors;
-
-    size_t room = mostStoredAges;
-    QJsonObject document = ageSectionOf(own, room, now);
-    room = mostStoredAges;
-    QJsonArray otherSections;
-    for (const ServerHolds& section : others)
-        otherSections.append(ageSectionOf(section, room, now));
-    if (!otherSections.isEmpty())
-        document.insert(u"others", otherSections);
-    document.insert(u"version", ageFileVersion);
-    return saveFile(file, QJsonDocument(document).toJson(QJsonDocument::Compact) + '\n');
+    return saveFile(file, ageFileText(own, others, now));
 }
 
 } // namespace lockscope

@@ -179,6 +179,7 @@ bool EarlierHolds::takeStoppedHolder(LockRecord& lock, const LockRecord& own) co
 void EarlierHolds::replace(std::vector<LockRecord> holds, bool needsProof)
 {
     decltype(m_holds) table;
+    table.reserve(std::min<qsizetype>(std::ssize(holds), mostHolds));
     for (size_t i = 0; i < holds.size() && table.size() < mostHolds; ++i) {
         const std::pair place(holds[i].database, holds[i].key);
         if (holds[i].hasToken)
@@ -218,11 +219,15 @@ bool EarlierHolds::restore(LockRecord& lock)
 bool EarlierHolds::recognize(LockRecord& lock, bool mayPresume) const
 {
     const std::lock_guard guard(m_mutex);
+    auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key });
+    if (earlier == end)
+        return false;
+
     // A presumed age must not help to identify the hold for the next source.
     const LockRecord own = lock;
     const RememberedAges accepted = mayPresume ? RememberedAges::Presumed : m_restored;
     bool hasChanged = false;
-    for (auto [earlier, end] = m_holds.equal_range({ lock.database, lock.key }); earlier != end; ++earlier) {
+    for (; earlier != end; ++earlier) {
         LockRecord aged = own;
         if (takeEarlierHold(aged, earlier->lock, accepted) && (!hasChanged || knowsMoreOfAge(aged, lock))) {
             lock = std::move(aged);

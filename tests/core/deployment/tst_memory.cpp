@@ -144,6 +144,7 @@ private Q_SLOTS:
     void aVacancyLastsUntilASuccessorComes();
     void aGroupIsRegularIfItsLongestPauseRecurs();
     void readsTheSampleFiles();
+    void storesTheOldestHoldsOfALargeTable();
     void keepsTheFileOfALaterVersion();
     void survivesDamagedAges();
     void keepsTheLatestLeadOfEachGroupForADay();
@@ -359,6 +360,32 @@ void MemoryTest::readsTheSampleFiles()
     const auto events = readIncidents(samples + u"version1.events.json").value_or(QList<RecordedIncident>());
     QCOMPARE(events.value(0).loss, LossCause::Restart);
     QCOMPARE(events.value(0).alerts, QStringList { u"lost"_s });
+}
+
+void MemoryTest::storesTheOldestHoldsOfALargeTable()
+{
+    AssessedLocks locks;
+    const QByteArray prefix = "lock:\"\\\n\xff%:";
+    const LockRecord model = locks.put(prefix, randomToken, -1);
+    constexpr qint64 youngHolds = 500;
+    std::vector<SharedLock> table;
+    for (qint64 i = 0; i < qint64(mostStoredAges) + youngHolds; ++i) {
+        LockRecord lock = model;
+        lock.key += QByteArray::number(60 + i);
+        lock.setIdleSeconds(60 + i);
+        table.emplace_back(std::move(lock));
+    }
+
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"ages.json"_s);
+    QVERIFY(saveAges(file, { {}, holdsWorthStoring(table) }, locks.now()));
+
+    const StoredAges ages = readAges(file, locks.now()).value_or(StoredAges());
+    QCOMPARE(ages.holds.size(), mostStoredAges);
+    for (const LockRecord& hold : ages.holds) {
+        QVERIFY(hold.idleSeconds() >= 60 + youngHolds);
+        QCOMPARE(hold.key, QByteArray(prefix + QByteArray::number(hold.idleSeconds())));
+    }
 }
 
 void MemoryTest::keepsTheFileOfALaterVersion()
