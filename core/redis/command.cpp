@@ -31,14 +31,23 @@ char* appendCount(char* to, char kind, qsizetype count)
     return to;
 }
 
-/// A connection keeps the name until the reply arrives, so the commands that read each changed key allocate none.
+/// A connection keeps the name until the reply arrives, so the commands that read each key allocate none.
 QByteArray upperCaseName(QByteArrayView name)
 {
     if (name == QByteArrayView("GETRANGE"))
         return QByteArrayLiteral("GETRANGE");
     if (name == QByteArrayView("PTTL"))
         return QByteArrayLiteral("PTTL");
+    if (name == QByteArrayView("OBJECT"))
+        return QByteArrayLiteral("OBJECT");
     return name.toByteArray().toUpper();
+}
+
+QByteArray subcommandName(const QByteArray& container, QByteArrayView subcommand)
+{
+    if (container == "OBJECT" && subcommand == QByteArrayView("IDLETIME"))
+        return QByteArrayLiteral("OBJECT IDLETIME");
+    return container + ' ' + subcommand.toByteArray().toUpper();
 }
 
 } // namespace
@@ -73,7 +82,7 @@ template <typename Arguments> void Command::encode(const Arguments& arguments)
         return;
     m_name = upperCaseName(first);
     if (count > 1 && isContainer(m_name))
-        m_name += ' ' + QByteArrayView(*(arguments.begin() + 1)).toByteArray().toUpper();
+        m_name = subcommandName(m_name, *(arguments.begin() + 1));
 }
 
 } // namespace lockscope

@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <string_view>
 
 namespace lockscope {
 
@@ -64,6 +65,13 @@ std::optional<QByteArray> placeholderName(QByteArrayView text, qsizetype& at, QS
     }
     at = end + 1;
     return name.toByteArray();
+}
+
+/// The size of `name` if it does not have this byte at or after `from`.
+qsizetype placeOfByte(QByteArrayView name, qsizetype from, char byte)
+{
+    const std::string_view text(name.data(), size_t(name.size()));
+    return qsizetype(std::min(text.find(byte, size_t(from)), text.size()));
 }
 
 } // namespace
@@ -178,7 +186,7 @@ void NamePattern::noteEnds()
     m_ends = { byteOf(m_elements.front()), byteOf(m_elements.back()), qsizetype(m_elements.size()) - stars };
 }
 
-bool NamePattern::takes(const Element& element, char byte) const
+inline bool NamePattern::takes(const Element& element, char byte) const
 {
     return element.kind == Kind::AnyByte || (element.kind == Kind::Byte && element.byte == byte)
         || (element.kind == Kind::Set && m_sets[size_t(element.index)].test(quint8(byte)));
@@ -187,7 +195,10 @@ bool NamePattern::takes(const Element& element, char byte) const
 // Only the last star is ever lengthened: whatever an earlier one took beyond its shortest could be taken by a later.
 bool NamePattern::match(QByteArrayView name, QList<QByteArray>* taken) const
 {
-    // A scan matches every key, and most keys already differ in the part after the last star.
+    // A scan matches every key. Most keys already differ in their length, or in the part after the last star.
+    const bool hasStar = std::ssize(m_elements) > m_ends.leastBytes;
+    if (!hasStar && name.size() != m_ends.leastBytes)
+        return false;
     qsizetype last = name.size();
     for (auto tail = m_elements.rbegin(); tail != m_elements.rend() && tail->kind != Kind::Star; ++tail) {
         if (last == 0 || !takes(*tail, name[--last]))
@@ -214,7 +225,7 @@ bool NamePattern::match(QByteArrayView name, QList<QByteArray>* taken) const
             element = star + 1;
             ++starEnd;
             if (element < m_elements.size() && m_elements[element].kind == Kind::Byte)
-                starEnd = std::find(name.begin() + starEnd, name.end(), m_elements[element].byte) - name.begin();
+                starEnd = placeOfByte(name, starEnd, m_elements[element].byte);
             at = starEnd;
         } else {
             return false;

@@ -32,10 +32,14 @@ constexpr std::array<quint8, 256> makeKinds()
 
 constexpr std::array<quint8, 256> kinds = makeKinds();
 
+/// Runs many times for each lock. The quick build would not inline the layers of std::all_of().
 bool consistsOf(QByteArrayView bytes, int allowed)
 {
-    return !bytes.isEmpty()
-        && std::all_of(bytes.begin(), bytes.end(), [allowed](char c) { return kinds[quint8(c)] & allowed; });
+    const char* at = bytes.begin();
+    const char* const end = bytes.end();
+    while (at != end && (kinds[quint8(*at)] & allowed) != 0)
+        ++at;
+    return at == end && !bytes.isEmpty();
 }
 
 bool isVariant(char c) { return c == '8' || c == '9' || c == 'a' || c == 'b'; }

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <array>
+#include <bitset>
+#include <numeric>
 #include <string_view>
 
 namespace lockscope {
@@ -310,31 +312,58 @@ private:
     bool m_isDataResource = true;
 };
 
-/// A quick test that is true for every name that nameSuggestsWork() accepts. A scan runs it for every key.
-bool hasWorkWord(QByteArrayView key)
+bool isWorkWord(Word word)
 {
     const WordTopics work = WordTopics(WordTopic::Work) | WordTopic::Activity | WordTopic::Exclusion
         | WordTopic::Schedule | WordTopic::Permits;
+    return word.size() > 2
+        && (topicsWithDerivedForms(word).testAnyFlags(work) || word == "progress" || word == "active");
+}
+
+/// `letters` has no separators, but its capitals can divide it into words.
+bool hasWorkWordAmong(QByteArrayView letters)
+{
+    const bool isOneWord = std::ranges::all_of(letters, [](char c) { return isSmall(c); });
+    if (isOneWord && letters.size() <= longestNameWord)
+        return isWorkWord({ letters.data(), size_t(letters.size()) });
+
     WordBuffer room {};
-    for (qsizetype end = 1; end <= key.size(); ++end) {
-        if (!isLetter(key[end - 1]) || !isWordBoundary(key, end))
-            continue;
-        const Word word = wordEndingAt(key, end, room);
-        if (word.size() > 2
-            && (topicsWithDerivedForms(word).testAnyFlags(work) || word == "progress" || word == "active"))
+    for (qsizetype end = 1; end <= letters.size(); ++end) {
+        if (isWordBoundary(letters, end) && isWorkWord(wordEndingAt(letters, end, room)))
             return true;
     }
     return false;
 }
 
-/// The bytes with which lockWordAt() finds something.
-std::array<bool, 256> lockWordBeginnings()
+/// A quick test that is true for every name that nameSuggestsWork() accepts. A scan runs it for every key.
+bool hasWorkWord(QByteArrayView key)
 {
-    std::array<bool, 256> beginnings {};
+    qsizetype letters = 0;
+    for (qsizetype at = 0; at < key.size(); ++at) {
+        // Letters and digits alternate at random in an identifier, so a branch for each byte would be slow.
+        const qsizetype before = letters;
+        letters = (before + 1) * qsizetype(isSmall(char(key[at] | 0x20)));
+        const bool hasLongRunEnded = before - letters > 2;
+        if (hasLongRunEnded && hasWorkWordAmong(key.sliced(at - before, before)))
+            return true;
+    }
+    return letters > 2 && hasWorkWordAmong(key.last(letters));
+}
+
+/// A trigram has the low five bits of three adjacent bytes, which are the same for both cases of a letter.
+constexpr size_t trigramCount = 1U << 15U;
+constexpr qsizetype trigramBytes = 3;
+using Trigrams = std::bitset<trigramCount>;
+
+size_t nextTrigram(size_t trigram, char byte) { return (trigram * 32 + uchar(byte) % 32U) % trigramCount; }
+
+/// The trigrams at which lockWordAt() can find something.
+Trigrams lockWordBeginnings()
+{
+    Trigrams beginnings;
     const auto add = [&beginnings](QByteArrayView word) {
-        beginnings[uchar(word.front())] = true;
-        if (isSmall(word.front()))
-            beginnings[uchar(word.front() - 'a' + 'A')] = true;
+        Q_ASSERT(word.size() >= trigramBytes);
+        beginnings.set(std::accumulate(word.begin(), word.begin() + trigramBytes, size_t(0), nextTrigram));
     };
     for (const char* word : { "lock", "lease", "mutex", "semaphore" })
         add(word);
@@ -348,12 +377,14 @@ std::array<bool, 256> lockWordBeginnings()
 
 LockWord lockWordIn(QByteArrayView key)
 {
-    static const std::array<bool, 256> beginnings = lockWordBeginnings();
+    static const Trigrams beginnings = lockWordBeginnings();
     LockWord best = LockWord::None;
-    for (qsizetype at = 0; at < key.size(); ++at) {
-        if (!beginnings[uchar(key[at])])
+    size_t trigram = 0;
+    for (qsizetype end = 1; end <= key.size(); ++end) {
+        trigram = nextTrigram(trigram, key[end - 1]);
+        if (!beginnings[trigram] || end < trigramBytes)
             continue;
-        best = std::max(best, lockWordAt(key, at));
+        best = std::max(best, lockWordAt(key, end - trigramBytes));
         if (best == LockWord::Lock)
             break;
     }

@@ -7,6 +7,7 @@
 #include "locks/names/namewords.h"
 
 #include <bit>
+#include <string_view>
 
 namespace lockscope {
 
@@ -42,6 +43,13 @@ bool isLongerString(QByteArrayView key, const KeyKind& kind, qint64 valueBytes)
 bool hasPlausibleSize(QByteArrayView key, const KeyKind& kind, qint64 ttlMs)
 {
     return !isLongerString(key, kind, ttlMs >= 0 && ttlMs <= usualLeaseMs ? maximumShapeBytes : usualTokenBytes);
+}
+
+/// QByteArrayView would measure each literal again for every key of a scan.
+bool endsInHolderWord(QByteArrayView key)
+{
+    const std::string_view name(key.data(), size_t(key.size()));
+    return name.ends_with(":owner") || name.ends_with(":holder");
 }
 
 } // namespace
@@ -96,8 +104,7 @@ KeySelector::Hint KeySelector::nameHintOf(QByteArrayView key)
 {
     if (m_indexed != &m_known.registry())
         indexFamilies();
-    if (hasLockLikeName(key) || m_known.isMarked(key) || key.endsWith(":owner") || key.endsWith(":holder")
-        || nameSuggestsWork(key))
+    if (hasLockLikeName(key) || m_known.isMarked(key) || endsInHolderWord(key) || nameSuggestsWork(key))
         return Hint::Strong;
     NameIndex::Owners owners = m_patterns.ownersOf(key);
     if (m_crowded && !m_hasCatchAll && owners.test(size_t(Hint::Crowded) + *m_crowded) && owners.count() == 1)

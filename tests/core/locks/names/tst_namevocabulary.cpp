@@ -3,6 +3,7 @@
 
 #include "base/config/confreader.h"
 #include "locks/names/leadername.h"
+#include "locks/names/namewords.h"
 #include "locks/names/wordset.h"
 #include "support/testsupport.h"
 
@@ -17,7 +18,32 @@ private Q_SLOTS:
     void everyWordOfTheFileIsRead();
     void listsMatchWholeWordsInAnyCase();
     void leadersAreNamedByWholeWords();
+    void theQuickTestsMissNoWord();
 };
+
+// Both functions skip most of a name by a few bytes of each word.
+void NameVocabularyTest::theQuickTestsMissNoWord()
+{
+    const auto namesWith = [](const QByteArray& word) {
+        const QByteArray capitalized = word.first(1).toUpper() + word.sliced(1);
+        return QByteArrayList { word, word.toUpper(), word + ":9f3e", "9f3e:" + word, "giraffe" + capitalized,
+            QByteArray(40, 'x') + capitalized };
+    };
+
+    const WordLists& all = wordLists();
+    for (const WordList* list : { &all.foreignWords, &all.foreignParts, &all.lockAbbreviations }) {
+        for (const QByteArrayView word : list->words()) {
+            QVERIFY2(word.size() >= 3, word.toByteArray().constData());
+            for (const QByteArrayList names = namesWith(word.toByteArray()); const QByteArray& name : names)
+                QVERIFY2(lockWordIn(name) != LockWord::None, name.constData());
+        }
+    }
+
+    for (const char* word : { "sem", "busy", "scheduler" }) {
+        for (const QByteArrayList names = namesWith(word); const QByteArray& name : names)
+            QVERIFY2(nameSuggestsWork(name), name.constData());
+    }
+}
 
 void NameVocabularyTest::leadersAreNamedByWholeWords()
 {
