@@ -72,6 +72,11 @@ QString unknownLivenessText(const LockRecord& record, const Assessment& verdict)
     return AssessmentText::tr("The holder's status is unknown: no renewal was observed.");
 }
 
+QString missingJobText()
+{
+    return AssessmentText::tr("The job that holds the lock is not queued, scheduled, retrying or running.");
+}
+
 QString waiterCountText(const Assessment& verdict)
 {
     if (verdict.waiters <= 0)
@@ -242,7 +247,7 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
         return AssessmentText::tr("No client holds this key as a lock. Its value is application data, unlike the "
                                   "values that clients write to acquire it.");
     if (jobStateOf(record) == JobState::Missing && verdict.liveness != Liveness::Alive)
-        return AssessmentText::tr("No job remains that would release the lock.");
+        return missingJobText();
     const QString quiet = evidenceAgeText(verdict.quietFor);
     switch (verdict.liveness) {
     case Liveness::Alive:
@@ -320,8 +325,9 @@ QString withEvidenceAge(const QString& phrase, const Assessment& verdict)
     if (verdict.isPresumed && (!verdict.finding || verdict.rule == Rule::WaitCycle))
         return AssessmentText::tr("%1 (presumed from an earlier observation)").arg(phrase);
     const Milliseconds age = ageOfVerdict(verdict);
-    if (age.count() == 0 && !verdict.isAgeProven && !verdict.finding && verdict.rule != Rule::RenewalsStopped
-        && verdict.rule != Rule::HolderGone)
+    const bool restsOnAge = !verdict.finding && verdict.rule != Rule::RenewalsStopped
+        && verdict.rule != Rule::HolderGone && verdict.rule != Rule::RefusingKey;
+    if (age.count() == 0 && !verdict.isAgeProven && restsOnAge)
         return AssessmentText::tr("%1 (the age is unproven)").arg(phrase);
     return age.count() > 0 ? AssessmentText::tr("%1 (observed %2 earlier)").arg(phrase, evidenceAgeText(age)) : phrase;
 }
@@ -409,7 +415,7 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     if (rules::isTakenOver(record))
         texts += AssessmentText::tr("An operator has taken this lock over with Lockscope.");
     if (jobStateOf(record) == JobState::Missing)
-        texts += AssessmentText::tr("The job that holds the lock is not queued, scheduled, retrying or running.");
+        texts += missingJobText();
     for (const Suspicion& suspicion : suspicionsOf(record))
         texts += suspicionEvidence(record, suspicion.kind, now);
     if (!evidence)

@@ -270,8 +270,8 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
     }
     const QString text = mayBeCooldown(problem)
         ? StepText::tr("If this key is a cooldown that is meant to expire, leave it. Otherwise, check whether the "
-                       "holder is still running. If it is not, release the lock.")
-        : StepText::tr("Check whether the holder is still running. If it is not, release the lock.");
+                       "holder is still running. If not, release the lock.")
+        : StepText::tr("Check whether the holder is still running. If not, release the lock.");
     return steps + releaseSteps(problem, text, target, batchSize);
 }
 
@@ -342,8 +342,8 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
             {} };
     case Rule::WaitersOnFreeLock:
         if (problem.values.longestHoldMs > 0)
-            return { StepText::tr("Check that notifications reach the waiting clients, especially through a proxy. If "
-                                  "the clients poll, shorten their retry interval."),
+            return { StepText::tr("Check that notifications reach the waiters, especially through a proxy. If they "
+                                  "poll, shorten their retry interval."),
                 {} };
         if (problem.values.isSemaphoreMissing)
             return { StepText::tr(

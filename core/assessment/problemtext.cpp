@@ -114,7 +114,7 @@ QString refusingKeyEvidence(const Problem& problem)
                        .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
     if (!problem.verdict.isAgeProven && problem.verdict.heldFor.count() > 0) {
         text += u' '
-            + ProblemText::tr("The key has probably had this value for at least %1, but that age is unproven.")
+            + ProblemText::tr("Its value is probably at least %1 old (unproven).")
                   .arg(evidenceAgeText(problem.verdict.heldFor));
     }
     return text;

@@ -82,13 +82,20 @@ QString expiryOutlook(const Problem& problem, SteadyTime now)
                                     .arg(evidenceAgeText(std::chrono::duration_cast<Milliseconds>(last - now)));
 }
 
-/// Whether expiryOutlook() would only repeat the TTL of the problem's fact sheet.
-bool isExpiryInSheet(const Problem& problem, const FactSheet* sheet, SteadyTime now)
+/// Whether expiryOutlook() would only repeat the TTL in the problem's summary or fact sheet.
+bool isExpiryStated(const Problem& problem, const FactSheet* sheet, SteadyTime now)
 {
+    if (problem.rule == Rule::NoTtl && problem.locks.size() > 1)
+        return true;
     if (!sheet || !sheet->stored || problem.locks.size() != 1)
         return false;
     const LockRecord& lock = *problem.locks.front();
     return !isCappedDeadline(lock.deadline, now) && !storedDeadlineMs(lock);
+}
+
+bool isStatedByFacts(const QString& evidence, const QList<FactLine>& facts)
+{
+    return std::ranges::any_of(facts, [&evidence](const FactLine& fact) { return fact.text.contains(evidence); });
 }
 
 void addFactLines(IncidentSection& section, const QList<FactLine>& facts)
@@ -182,11 +189,13 @@ IncidentSection problemSection(
     const LockRecord* lock = problem.representative();
     if (lock)
         add(IncidentText::tr("Job"), lock->extras->job);
-    if (isFull || (index == 0 && !isExpiryInSheet(problem, sheets.sheetOf(problem), now)))
+    if (isFull || (index == 0 && !isExpiryStated(problem, sheets.sheetOf(problem), now)))
         add(IncidentText::tr("Expiry"), expiryOutlook(problem, now));
     const QStringList evidence = problemEvidence(problem, now);
-    for (qsizetype i = 0; i < (isFull ? evidence.size() : needsEvidence(problem) ? 1 : 0); ++i)
-        add(IncidentText::tr("Evidence"), evidence[i]);
+    for (qsizetype i = 0; i < (isFull ? evidence.size() : needsEvidence(problem) ? 1 : 0); ++i) {
+        if (!isStatedByFacts(evidence[i], facts))
+            add(IncidentText::tr("Evidence"), evidence[i]);
+    }
     const bool showsClients = std::ranges::count(facts, FactPart::Clients, &FactLine::part) > 0;
     if (lock && !isFull && index == 0 && !needsEvidence(problem) && !problem.hasEnded() && !showsClients)
         add(IncidentText::tr("Evidence"), sharedAddressText(*lock));
@@ -212,12 +221,26 @@ IncidentSection problemSection(
     return section;
 }
 
+/// A lead about expired holds has the TTL that was granted, and any other lead has the TTL that is left.
+bool isTtlOfLeadInSheet(const Incident& incident, const GroupSummary& lead, const QList<FactLine>& facts)
+{
+    const auto has = [&facts](FactPart part) { return std::ranges::count(facts, part, &FactLine::part) > 0; };
+    if (!isAboutPastEvents(lead.lead.cause))
+        return has(FactPart::Stored);
+
+    // A watch measures the TTL, and the application may have changed it since.
+    constexpr qint64 measuringErrorMs = 1000;
+    const FactSheet* sheet = findFactSheet(incident.facts, lead.database, lead.keys.value(0));
+    return has(FactPart::Lease) && sheet && sheet->lease
+        && qAbs(sheet->lease->lengthMs - lead.lead.usualMs) < measuringErrorMs;
+}
+
 IncidentSection leadSection(
     const Incident& incident, const GroupSummary& lead, qsizetype index, bool isFull, SheetPrinter& sheets)
 {
     const QList<FactLine> facts = sheets.linesOf(lead);
-    const bool hasTtlLine = std::ranges::count(facts, FactPart::Stored, &FactLine::part) > 0;
-    const LeadText text = leadText(lead, incident.diagnosis, incident.target, isFull || !hasTtlLine);
+    const bool statesTtl = isFull || !isTtlOfLeadInSheet(incident, lead, facts);
+    const LeadText text = leadText(lead, incident.diagnosis, incident.target, statesTtl);
     IncidentSection section {
         QStringLiteral("%1. %2  %3").arg(QString::number(index + 1), IncidentText::tr("Unverified"), text.subject),
         TraceSeverity::Info, { { IncidentText::tr("Seen"), text.facts } }, lead.keys

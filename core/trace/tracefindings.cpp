@@ -38,7 +38,7 @@ QString lossEvidence(const TracedIncident& incident, const QString& client, cons
     case LockLoss::Overwrite:
         return TraceFindingText::tr(
             "A write without NX replaced the token of %2 while %1 held the lock. The holder then "
-            "tried to renew or release it. Use separate keys for a lock and its data.")
+            "tried to renew or release it.")
             .arg(client, key);
     case LockLoss::SharedRelease:
         return TraceFindingText::tr("Another holder's release deleted the shared lock %2 while %1 held it too. That "
@@ -102,19 +102,18 @@ QString acquireEvidence(const QString& client, const QString& key, const QString
 QString expiredLeaseEvidence(const ExpiredLease& lease)
 {
     const QString ttl = tracedSpanText(lease.leaseUs);
-    QStringList sentences { QString() };
-    if (lease.leaseUs == 0) {
-        sentences += TraceFindingText::tr("Its TTL was set before the trace.");
-    } else if (!lease.isFromRenewal) {
-        sentences += TraceFindingText::tr("The acquisition had set a TTL of %1.").arg(ttl);
-    } else if (const QString first = tracedSpanText(lease.firstLeaseUs); lease.firstLeaseUs > 0 && first != ttl) {
-        sentences += TraceFindingText::tr("The last renewal had set a TTL of %1, whereas the acquisition had set %2.")
-                         .arg(ttl, first);
-    } else {
-        sentences += TraceFindingText::tr("The last renewal had set a TTL of %1.").arg(ttl);
+    const QString work = tracedSpanText(lease.workUs);
+    if (lease.leaseUs == 0)
+        return u' ' + TraceFindingText::tr("The work took at least %1. The TTL was set before the trace.").arg(work);
+    if (!lease.isFromRenewal)
+        return u' ' + TraceFindingText::tr("The work took at least %1, but the TTL was %2.").arg(work, ttl);
+
+    if (const QString first = tracedSpanText(lease.firstLeaseUs); lease.firstLeaseUs > 0 && first != ttl) {
+        return u' '
+            + TraceFindingText::tr("The work took at least %1. A renewal changed the TTL from %2 to %3.")
+                  .arg(work, first, ttl);
     }
-    sentences += TraceFindingText::tr("The work took at least %1.").arg(tracedSpanText(lease.workUs));
-    return sentences.join(u' ');
+    return u' ' + TraceFindingText::tr("The work took at least %1. The last renewal set a TTL of %2.").arg(work, ttl);
 }
 
 /// Describes the first client and key of the finding, which are those of `first`.
@@ -137,7 +136,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
         return TraceFindingText::tr("%1 deleted the lock %2 while %3 held it. The token was not checked atomically.")
             .arg(client, key, victim);
     case FindingKind::WorkOutlastsTtl:
-        return TraceFindingText::tr("%1 tried to use %2 up to %3 after the lock had expired.")
+        return TraceFindingText::tr("%1 tried to use %2 up to %3 after its expiry.")
                    .arg(client, key, tracedSpanText(measureUs))
             + takeover + expiredLeaseEvidence(first.incident.lease);
     case FindingKind::LostLock:

@@ -27,28 +27,29 @@ QString leadWait(qint64 ms) { return ms < 1000 ? LeadWords::tr("%1 ms").arg(ms) 
 
 QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
 
-QString withExpiryDetails(const QString& count, const Lead& lead)
+QString withExpiryDetails(const QString& count, const Lead& lead, bool statesTtl)
 {
     QStringList facts { count };
-    if (lead.usualMs > 0)
+    if (lead.usualMs > 0 && statesTtl)
         facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
     if (lead.lastMs > 0)
-        facts += LeadWords::tr("The latest expiry was at %1.").arg(leadTime(lead.lastMs));
+        facts += LeadWords::tr("Latest expiry: %1.").arg(leadTime(lead.lastMs));
     return facts.join(u' ');
 }
 
 /// `Lead::total` counts the expiries, and `Lead::count` the errors.
-QString errorRepliesFacts(const Lead& lead)
+QString errorRepliesFacts(const Lead& lead, bool statesTtl)
 {
     return withExpiryDetails(
-               LeadWords::tr("%n holds expired instead of being released.", nullptr, pluralCount(lead.total)), lead)
+               LeadWords::tr("%n holds expired instead of being released.", nullptr, pluralCount(lead.total)), lead,
+               statesTtl)
         + u' ' + LeadWords::tr("A holder's script read the key, but did not delete it.") + u' '
         + LeadWords::tr(
             "The server also sent %n replies with error %1, for unknown keys.", nullptr, pluralCount(lead.count))
               .arg(displayText(lead.errorCode));
 }
 
-LeadText failingLeadText(const Lead& lead)
+LeadText failingLeadText(const Lead& lead, bool statesTtl)
 {
     if (lead.cause == LeadCause::RejectedAttempts && !lead.errorCode.isEmpty()) {
         return { {}, LeadWords::tr("%n lock commands returned an error.", nullptr, pluralCount(lead.count)),
@@ -62,7 +63,7 @@ LeadText failingLeadText(const Lead& lead)
             LeadWords::tr("A client may compute its TTL from a deadline that had just passed."),
             LeadWords::tr("Search the application's log for \"invalid expire time\".") };
     }
-    return { {}, errorRepliesFacts(lead),
+    return { {}, errorRepliesFacts(lead, statesTtl),
         LeadWords::tr("The server does not say which keys caused the errors, so they may concern other commands."),
         LeadWords::tr("Search the application's log for errors of its lock commands or scripts.") };
 }
@@ -98,7 +99,7 @@ LeadText unservedLeadText(const Lead& lead)
                       "with the length of a hold.") };
 }
 
-LeadText unbalancedLeadText(const Lead& lead)
+LeadText unbalancedLeadText(const Lead& lead, bool statesTtl)
 {
     if (lead.cause == LeadCause::StrayReleases) {
         return { {}, LeadWords::tr("%n releases found the lock already free.", nullptr, pluralCount(lead.count)),
@@ -123,15 +124,14 @@ LeadText unbalancedLeadText(const Lead& lead)
     const QString count
         = LeadWords::tr("%1 of %n holds expired instead of being released.", nullptr, pluralCount(lead.total))
               .arg(lead.count);
-    QString facts = withExpiryDetails(count, lead);
+    QString facts = withExpiryDetails(count, lead, statesTtl);
     if (!lead.errorCode.isEmpty())
         facts += u' '
             + LeadWords::tr("The server also sent replies with error %1, which may concern other keys.")
                   .arg(displayText(lead.errorCode));
     return { {}, facts,
         LeadWords::tr("A holder may have been restarted, or the application may leave this lock to expire."),
-        LeadWords::tr("Check whether the work takes longer than the TTL. A longer diagnosis can show a holder that "
-                      "returns to its expired lock.") };
+        LeadWords::tr("Check whether the work outlasts the TTL. A longer diagnosis may show that.") };
 }
 
 QString stalledJobFact(const Lead& lead)
@@ -141,7 +141,7 @@ QString stalledJobFact(const Lead& lead)
     if (lead.cause == LeadCause::JobUnlocked)
         return LeadWords::tr("A job is listed as running, but its lock or lease has expired.");
     if (lead.cause == LeadCause::JobUnclaimed) {
-        return LeadWords::tr("A job has held this lock since %1, but a worker has since reported that it runs no job.")
+        return LeadWords::tr("A job has held this lock since %1, but a worker later reported no running jobs.")
             .arg(leadTime(lead.lastMs));
     }
     return LeadWords::tr("A job lost its lock or lease while it ran, and was queued again.");
@@ -292,9 +292,9 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
         return commonStopText(lead);
     using enum LeadCause;
     const LeadCause cause = lead.lead.cause;
-    LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
+    LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead, statesTtl)
         : cause <= GaveUp                 ? unservedLeadText(lead.lead)
-        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead)
+        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead, statesTtl)
         : cause <= JobUnclaimed           ? stalledJobLeadText(lead.lead)
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))

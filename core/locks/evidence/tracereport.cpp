@@ -34,8 +34,7 @@ constexpr FindingKindRow findingKindRows[] = {
     { TraceFinding::Kind::WorkOutlastsTtl, "work_outlasts_ttl",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Work outlasts the TTL"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
-            "Set a TTL longer than the work's worst-case duration, or renew the lock during the work. Use a "
-            "fencing token if overlapping work can corrupt data.") },
+            "Raise the TTL, or renew the lock during the work. Use a fencing token if overlaps can corrupt data.") },
     { TraceFinding::Kind::NonAtomicRelease, "non_atomic_release",
         QT_TRANSLATE_NOOP("lockscope::Trace", "Non-atomic release"),
         QT_TRANSLATE_NOOP("lockscope::Trace",
@@ -227,8 +226,7 @@ QString traceFindingFix(const TraceFinding& finding)
     if (finding.kind != TraceFinding::Kind::LostLock)
         return dataCollisionFix();
     return QCoreApplication::translate("lockscope::Trace",
-        "If that write stores data, give the lock a key of its own. If it is meant to acquire the lock, add NX. Then "
-        "check whether the work ran twice.");
+        "If that write stores data, give the lock its own key. Otherwise, add NX. Check whether the work ran twice.");
 }
 
 QString traceKindFix(TraceFinding::Kind kind)

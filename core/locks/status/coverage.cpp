@@ -213,8 +213,8 @@ void addJobQueueSpots(Coverage& coverage, const WatchStatus& status)
 BlindSpot sampledKeysSpot(quint64 keys)
 {
     return { BlindSpot::Kind::SampledKeys,
-        QCoreApplication::translate("lockscope::Omissions",
-            "%n keys were skipped because a sample of similar keys contained no locks", nullptr, pluralCount(keys)),
+        QCoreApplication::translate(
+            "lockscope::Omissions", "%n keys were skipped based on sampling", nullptr, pluralCount(keys)),
         false };
 }
 

@@ -190,7 +190,7 @@ QList<AlikeAccesses> groupedAccesses(const QList<KeyAccess>& accesses)
     return groups;
 }
 
-QString alikeClientsText(const QList<KeyAccess>& members)
+QString alikeClientsText(const QList<KeyAccess>& members, bool statesAge)
 {
     QStringList names;
     std::optional<qint64> youngestMs;
@@ -205,7 +205,7 @@ QString alikeClientsText(const QList<KeyAccess>& members)
     QString text = factsWithCommas(names.mid(0, mostSummarizedClients));
     if (names.size() > mostSummarizedClients)
         text = FactWords::tr("%1 and %2 more").arg(text, QString::number(names.size() - mostSummarizedClients));
-    if (!youngestMs)
+    if (!youngestMs || !statesAge)
         return text;
     return (members.size() == 1 ? FactWords::tr("%1 (connected %2 ago)") : FactWords::tr("%1 (last connected %2 ago)"))
         .arg(text, factAge(*youngestMs));
@@ -232,16 +232,21 @@ QString clientsSummaryText(const QList<KeyAccess>& accesses)
     const QList<AlikeAccesses> groups = groupedAccesses(accesses);
     QStringList texts;
     QStringList otherCommands;
-    QString previousClients;
+    QStringList earlierClients;
     for (const AlikeAccesses& group : groups) {
         if (texts.size() >= mostSummarizedCommands) {
             otherCommands += group.command;
             continue;
         }
-        const QString clients = alikeClientsText(group.members);
-        texts += clients == previousClients ? alikeCommandText(group)
-                                            : FactWords::tr("%1: %2").arg(clients, alikeCommandText(group));
-        previousClients = clients;
+        const QString clients = alikeClientsText(group.members, true);
+        const QString command = alikeCommandText(group);
+        if (!earlierClients.isEmpty() && clients == earlierClients.constLast())
+            texts += command;
+        else if (earlierClients.contains(clients))
+            texts += FactWords::tr("%1: %2").arg(alikeClientsText(group.members, false), command);
+        else
+            texts += FactWords::tr("%1: %2").arg(clients, command);
+        earlierClients += clients;
     }
 
     // A rare command can be the cause, so each is at least named.

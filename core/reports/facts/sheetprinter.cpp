@@ -54,6 +54,95 @@ void removeRoutineLines(QList<FactLine>& lines, const FactSheet& sheet, bool isA
     lines.removeIf([&routine](const FactLine& line) { return routine.contains(line.part); });
 }
 
+void nameKeyInFirstLine(QList<FactLine>& lines, const FactSheet& sheet)
+{
+    if (!lines.isEmpty())
+        lines.first().text = SheetWords::tr("%1: %2").arg(displayText(sheet.key), lines.first().text);
+}
+
+/// Whether one hold at most had this ending, and all others were released.
+bool isOnlyUnusualEnding(const FactSheet& sheet, HoldEnd ending)
+{
+    const auto count
+        = [&sheet](HoldEnd end) { return std::ranges::count(sheet.lastHolds, end, &HoldEndFacts::ending); };
+    return count(ending) <= 1 && count(ending) + count(HoldEnd::Released) == sheet.lastHolds.size();
+}
+
+/// False if the TTL has changed since the expiry that the finding describes.
+bool isLeaseOfExpiredHold(const FactSheet& sheet, const TraceFinding& finding)
+{
+    qint64 grantedMs = 0;
+    for (const StoryEvent& event : finding.story) {
+        if (event.step == StoryStep::Expired)
+            return sheet.lease && sheet.lease->lengthMs == grantedMs;
+        if (event.step == StoryStep::Acquired || event.step == StoryStep::Renewed)
+            grantedMs = event.ttlMs;
+    }
+    return false;
+}
+
+/// The age of a connection tells whether a holder has restarted. A holder that returns to its lost lock has not.
+void removeConnectionAges(QList<FactLine>& lines, FactSheet sheet, const TraceFinding& finding)
+{
+    const auto isReturn
+        = [](const StoryEvent& event) { return event.step == StoryStep::UsedLate || event.step == StoryStep::Deleted; };
+    const auto clients = std::ranges::find(lines, FactPart::Clients, &FactLine::part);
+    if (!sheet.activity || clients == lines.end() || std::ranges::none_of(finding.story, isReturn))
+        return;
+
+    for (KeyAccess& access : sheet.activity->accesses)
+        access.connectionAgeMs.reset();
+    clients->text = factText(sheet, FactPart::Clients);
+}
+
+/// A brief report prints the evidence below the sheet, so the sheet omits what the evidence states.
+void removeFactsOfEvidence(QList<FactLine>& lines, const FactSheet& sheet, const Problem& problem)
+{
+    QList<FactPart> stated;
+    if (problem.values.isSemaphoreMissing && sheet.stored && !sheet.stored->exists())
+        stated += FactPart::Stored;
+
+    // The evidence of a finding describes its first key.
+    const TraceFinding* finding
+        = problem.finding && problem.finding->keys.value(0) == sheet.key ? &*problem.finding : nullptr;
+    const bool isOverrun = finding && finding->kind == TraceFinding::Kind::WorkOutlastsTtl;
+    if (isOverrun || (finding && finding->kind == TraceFinding::Kind::LostLock)) {
+        removeConnectionAges(lines, sheet, *finding);
+        if (isOnlyUnusualEnding(sheet, isOverrun ? HoldEnd::Expired : HoldEnd::Unknown))
+            stated += FactPart::Endings;
+    }
+    if (isOverrun && isLeaseOfExpiredHold(sheet, *finding))
+        stated += FactPart::Lease;
+
+    lines.removeIf([&stated](const FactLine& line) { return stated.contains(line.part); });
+}
+
+/// The holder's line without the age and the presumption, if the problem's summary states them.
+QString holderTextBelowSummary(FactSheet sheet, const Problem& problem)
+{
+    if (!sheet.holder || problem.finding)
+        return factText(sheet, FactPart::Holder);
+
+    HolderFacts& holder = *sheet.holder;
+    const Assessment& verdict = problem.verdict;
+    const bool statesAge = problem.rule == Rule::NoHandover || problem.rule == Rule::NoTtl;
+    // A summary has only one remark, and the age of its evidence comes before a doubt about the age of the hold.
+    const bool omitsDoubt = !holder.isAgeProven && !verdict.isPresumed && verdict.evidenceAge.count() > 0;
+    if (statesAge && !omitsDoubt)
+        holder.heldMs = 0;
+    holder.isPresumed = holder.isPresumed && !verdict.isPresumed;
+    return factText(sheet, FactPart::Holder);
+}
+
+/// Whether the endings only repeat a lead about one hold that expired. A renewed hold lasts longer than its TTL.
+bool areEndingsInLead(const FactSheet& sheet, const Lead& lead)
+{
+    if (lead.cause != LeadCause::Expiries || sheet.lastHolds.size() != 1)
+        return false;
+    const HoldEndFacts& hold = sheet.lastHolds.first();
+    return hold.ending == HoldEnd::Expired && hold.heldMs.value_or(0) <= lead.usualMs + 1000;
+}
+
 } // namespace
 
 SheetPrinter::SheetPrinter(const QList<FactSheet>& sheets, SteadyTime now, bool isFull, bool showsStory)
@@ -81,8 +170,8 @@ QList<FactLine> SheetPrinter::takeLines(const FactSheet* sheet, FactDetail detai
         lines.removeIf([](const FactLine& line) { return line.part == FactPart::Endings; });
     if (detail == FactDetail::Brief)
         removeRoutineLines(lines, *sheet, isAboutPast && !m_showsStory);
-    if (namesKey && !lines.isEmpty())
-        lines.first().text = SheetWords::tr("%1: %2").arg(displayText(sheet->key), lines.first().text);
+    if (namesKey)
+        nameKeyInFirstLine(lines, *sheet);
     return lines;
 }
 
@@ -93,14 +182,17 @@ QList<FactLine> SheetPrinter::holdLinesOf(const Problem& problem, const FactShee
         return {};
 
     const bool isDescribed = problem.isAboutCurrentHolds() && describesHold(sheet, *lock);
-    QString holder = isDescribed ? factText(*sheet, FactPart::Holder) : problemHolderText(problem, m_now);
+    const bool isBrief = m_detail == FactDetail::Brief;
+    QString holder = !isDescribed ? problemHolderText(problem, m_now)
+        : isBrief                 ? holderTextBelowSummary(*sheet, problem)
+                                  : factText(*sheet, FactPart::Holder);
     if (isDescribed && problem.isOneProcess)
         holder = SheetWords::tr("One process: %1").arg(holder);
 
     const bool hasOwnWaiters = problem.isContended && !problem.finding && !problem.hasEnded()
         && (problem.locks.size() == 1 || problem.waiters == problem.verdict.waiters);
-    const bool areAmongClients
-        = m_detail == FactDetail::Brief && isDescribed && sheet->waiters && sheet->waiters->areAmongClients;
+    const bool hasSheetOfWaiters = isDescribed || (sheet && problem.verdict.holdsData);
+    const bool areAmongClients = isBrief && hasSheetOfWaiters && sheet->waiters && sheet->waiters->areAmongClients;
     const QString waiters = hasOwnWaiters && !areAmongClients ? waitersText(*lock, problem.verdict, m_now) : QString();
 
     QList<FactLine> lines { { FactPart::Holder, factLabel(FactPart::Holder), holder },
@@ -113,10 +205,14 @@ QList<FactLine> SheetPrinter::linesOf(const Problem& problem)
 {
     const FactSheet* sheet = sheetOf(problem);
     const bool isAboutPast = !problem.isAboutCurrentHolds();
-    QList<FactLine> lines = takeLines(sheet, m_detail, problem.keys.size() > 1, isAboutPast);
+    QList<FactLine> lines = takeLines(sheet, m_detail, false, isAboutPast);
+    if (m_detail == FactDetail::Brief && sheet && !problem.remembered)
+        removeFactsOfEvidence(lines, *sheet, problem);
 
     // The current holder of a key need not be the client that made an earlier mistake.
     lines.removeIf(isAboutTheHold);
+    if (sheet && problem.keys.size() > 1)
+        nameKeyInFirstLine(lines, *sheet);
     lines += holdLinesOf(problem, sheet);
     std::ranges::stable_sort(lines, {}, &FactLine::part);
     return lines;
@@ -131,6 +227,8 @@ QList<FactLine> SheetPrinter::linesOf(const GroupSummary& lead)
     // The lead itself states the age of an open hold.
     if (m_detail == FactDetail::Brief && sheet && sheet->holder && isHolderBlank(*sheet->holder))
         lines.removeIf([](const FactLine& line) { return line.part == FactPart::Holder; });
+    if (m_detail == FactDetail::Brief && sheet && lead.keys.size() == 1 && areEndingsInLead(*sheet, lead.lead))
+        lines.removeIf([](const FactLine& line) { return line.part == FactPart::Endings; });
     return lines;
 }
 

@@ -238,7 +238,7 @@ void AdviceTest::anOverwriteIsFixedFirst()
 {
     AdviceStage stage(scenarioNamed("data-replaces-the-token"));
     const QString advice = adviceFor(Replay(stage.workload, true).diagnose());
-    QVERIFY2(advice.startsWith(u"If that write stores data, give the lock a key of its own."), qPrintable(advice));
+    QVERIFY2(advice.startsWith(u"If that write stores data, give the lock its own key."), qPrintable(advice));
     QVERIFY(!advisesRelease(advice));
 }
 

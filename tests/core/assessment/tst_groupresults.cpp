@@ -432,7 +432,7 @@ void GroupResultsTest::errorsWithoutAKeyNeverReplaceAnExpiry()
     const QString unrelated = leadAfter(150s);
     QVERIFY2(unrelated.startsWith(u"unbalanced: 1 of") && !unrelated.contains(u"ERR"), qPrintable(unrelated));
     const QString recent = leadAfter(5s);
-    QVERIFY2(recent.startsWith(u"unbalanced: 1 of") && recent.contains(u"The latest expiry was at")
+    QVERIFY2(recent.startsWith(u"unbalanced: 1 of") && recent.contains(u"Latest expiry: ")
             && recent.contains(u"replies with error ERR, which may concern other keys"),
         qPrintable(recent));
 }

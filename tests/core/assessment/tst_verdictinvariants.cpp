@@ -14,11 +14,13 @@
 #include "operations/release/acttext.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/matchreport.h"
+#include "reports/diagnosisreport.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
 #include "support/testseed.h"
 
+#include <QRegularExpression>
 #include <QTest>
 #include <QUuid>
 
@@ -35,6 +37,7 @@ constexpr const char* redissonClient = "3f2b8c1e-5d4a-4e6f-9a7b-1c2d3e4f5a6b";
 struct DiagnosedScenario {
     ProblemReport report;
     std::optional<QueryAnswer> answer;
+    QList<FactSheet> facts;
     QHash<QByteArray, qint64> trueExpiries; ///< by group
     QStringList contradictions;
 
@@ -51,6 +54,7 @@ struct DiagnosedScenario {
             replay.ask(LockQuery::ofArgument(askedKey));
         report = replay.diagnose();
         answer = replay.answer();
+        facts = replay.facts(report);
 
         const QHash<QByteArray, ModelServer::Changes> changes = workload.server().takeChanges();
         for (auto it = changes.begin(); it != changes.end(); ++it)
@@ -156,6 +160,35 @@ void checkOwnKeys(DiagnosedScenario& named, const LockRecord& lock)
     }
 }
 
+/// Each pattern finds one fact twice in a numbered entry of a brief report.
+void checkRepetitions(DiagnosedScenario& run)
+{
+    static const QList<std::pair<const char*, QRegularExpression>> repetitions = [] {
+        const auto pattern = [](const char* text) {
+            return QRegularExpression(QString::fromLatin1(text), QRegularExpression::DotMatchesEverythingOption);
+        };
+        return QList<std::pair<const char*, QRegularExpression>> {
+            { "the TTL is stated twice", pattern(R"(Lease +([\d. m]+s)\b.*(TTL was|TTL of|TTL from [^\n]* to) \1)") },
+            { "a lead states the TTL twice", pattern(R"(TTL was (\d+)\.\d s.*Lease +\1\.)") },
+            { "the expiry is stated twice", pattern(R"(Endings +(probably )?expired[^\n(,]*\n.*after its expiry)") },
+            { "the age is stated twice",
+                pattern(R"((holder|held) for at least ([\d dhm]+[hms])\b.*held for at least \2)") },
+            { "the presumption is stated twice", pattern("presumed from.*presumed from") },
+            { "a connection's age is stated twice", pattern(R"( (\S+ \(connected [^)]*\)): .*; \1: )") },
+            { "the missing TTL is stated again", pattern("with no TTL.*Without a TTL, the problem") },
+            { "a sentence is stated twice", pattern(R"(\s([A-Z][a-z]* [a-z][^.\n]{20,}\.)\s.*\1)") },
+        };
+    }();
+    static const QRegularExpression entryStart(QStringLiteral(R"(\n(?=\d+\. ))"));
+
+    const Incident incident { .diagnosis = run.report, .server = {}, .target = {}, .facts = run.facts };
+    for (const QStringList entries = incidentToText(incident, false).split(entryStart);
+         const QString& entry : entries) {
+        for (const auto& [invariant, repetition] : repetitions)
+            run.require(!entry.contains(repetition), invariant, entry.toUtf8());
+    }
+}
+
 void renewRegularly(LockRecord& lock, SteadyTime now)
 {
     RenewalRhythm rhythm;
@@ -220,6 +253,7 @@ void VerdictInvariantsTest::noVerdictContradictsItsFacts()
         for (const GroupSummary& group : std::as_const(run->report.groups))
             checkGroupFacts(*run, group);
         checkHeldCounts(*run);
+        checkRepetitions(*run);
     }
     QStringList contradictions = passive.contradictions + traced.contradictions;
 
@@ -240,12 +274,10 @@ void VerdictInvariantsTest::aShortLeaseNamesItsTtlAndOrigin()
         const DiagnosedScenario run(*std::ranges::find(std::as_const(m_scenarios), name, &Scenario::name), true);
         return run.report.problems.at(0).finding.value_or(TraceFinding()).evidence;
     };
-    QVERIFY(
-        evidenceOf("renewal-shortens-the-lease")
-            .endsWith(u"The last renewal had set a TTL of 7.0 s, whereas the acquisition had set 1 m 00 s. The work "
-                      u"took at least 12.0 s."));
+    QVERIFY(evidenceOf("renewal-shortens-the-lease")
+                .endsWith(u"The work took at least 12.0 s. A renewal changed the TTL from 1 m 00 s to 7.0 s."));
     QVERIFY(evidenceOf("late-delete-on-a-pooled-connection")
-                .endsWith(u"The acquisition had set a TTL of 5.0 s. The work took at least 7.0 s."));
+                .endsWith(u"The work took at least 7.0 s, but the TTL was 5.0 s."));
 }
 
 void VerdictInvariantsTest::aPossibleLockThatMatchesIsCountedOnce()

@@ -678,7 +678,7 @@ void MemoryTest::aKeyThatOnlyTracesKnowKeepsItsAge()
     const Problem problem = diagnose(second);
     QCOMPARE(problem.startedAtMs, startedMs);
     QVERIFY(problem.severity == TraceSeverity::Info && !suggestsRelease(problem));
-    QVERIFY(problemEvidence(problem, locks.clock.now()).value(0).endsWith(u"3 m 20 s, but that age is unproven."));
+    QVERIFY(problemEvidence(problem, locks.clock.now()).value(0).endsWith(u"3 m 20 s old (unproven)."));
 
     // A window remembers its own trace, until the key has another holder.
     QVERIFY(QFile::remove(file));

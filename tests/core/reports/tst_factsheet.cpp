@@ -99,6 +99,7 @@ private Q_SLOTS:
     void aLeadHasTheSheetInPlaceOfItsHedges();
     void aBriefReportSaysEachThingOnce_data();
     void aBriefReportSaysEachThingOnce();
+    void aShortLeaseOmitsOnlyWhatItsEvidenceStates();
     void anIncidentTellsEarlierClients();
     void aClosedConnectionIsStated();
     void relatedKeysHaveTheirDeadlines();
@@ -272,6 +273,23 @@ void FactSheetTest::aBriefReportSaysEachThingOnce()
     const QString text = incidentToText(diagnosedWithFacts(lines, true), false);
     const qsizetype words = QString(text).replace(standardFamilyFile(), u"FILE"_s).simplified().split(u' ').size();
     QVERIFY2(words <= mostWords, qPrintable(u"%1 words:\n%2"_s.arg(words).arg(text)));
+}
+
+void FactSheetTest::aShortLeaseOmitsOnlyWhatItsEvidenceStates()
+{
+    const QByteArray late = "worker key=lock:export ttl=8s work=12s start=1s\n";
+    const Incident incident = diagnosedWithFacts(late, true);
+    const QString brief = incidentToText(incident, false);
+    QVERIFY2(brief.contains(u"but the TTL was 8.0 s.") && brief.contains(u"   Clients   "), qPrintable(brief));
+    QVERIFY2(!brief.contains(u"   Lease") && !brief.contains(u"   Endings"), qPrintable(brief));
+
+    const QString full = incidentToText(incident, true);
+    QVERIFY2(full.contains(u"   Lease     8.0 s") && full.contains(u"   Endings   expired"), qPrintable(full));
+
+    // The next holder has another TTL.
+    const QString raised
+        = incidentToText(diagnosedWithFacts(late + "worker key=lock:export ttl=50s start=10s\n", true), false);
+    QVERIFY2(raised.contains(u"the TTL was 8.0 s.") && raised.contains(u"   Lease     50.0 s"), qPrintable(raised));
 }
 
 void FactSheetTest::anIncidentTellsEarlierClients()
