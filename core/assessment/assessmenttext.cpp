@@ -104,7 +104,7 @@ QString rulePhrase(const Assessment& verdict)
             return AssessmentText::tr("the holder is waiting for its own lock");
         return AssessmentText::tr("the holders are waiting for each other");
     case Rule::WorkOutlastsTtl:
-        return AssessmentText::tr("the lock expires while its holder is still working");
+        return AssessmentText::tr("the lock expires during the work");
     case Rule::RepeatedExpiry:
         return AssessmentText::tr("holds repeatedly expire instead of being released");
     case Rule::DroppedByServer:

@@ -79,10 +79,10 @@ QString successorEvidence(const QString& client, const QString& victim, const Pe
 {
     // All clients of a Unix socket have one address, so it does not show that they share a connection.
     if (successor && successor->isAnonymous)
-        return u' ' + TraceFindingText::tr("Another client acquired the lock in the meantime.");
+        return u' ' + TraceFindingText::tr("Meanwhile, another client acquired the lock.");
     const QString sentence = victim == client
-        ? TraceFindingText::tr("Another thread acquired the lock on the same connection in the meantime.")
-        : TraceFindingText::tr("%1 acquired the lock in the meantime.").arg(victim);
+        ? TraceFindingText::tr("Meanwhile, another thread on that connection acquired the lock.")
+        : TraceFindingText::tr("Meanwhile, %1 acquired the lock.").arg(victim);
     return victim.isEmpty() ? victim : QString(u' ' + sentence);
 }
 

@@ -54,6 +54,13 @@ void removeRoutineLines(QList<FactLine>& lines, const FactSheet& sheet, bool isA
     lines.removeIf([&routine](const FactLine& line) { return routine.contains(line.part); });
 }
 
+/// Without a command, the lease is the longest TTL that was read, which may hardly differ from the present one.
+bool doesLeaseRepeatTtl(const FactSheet& sheet)
+{
+    return sheet.lease && !sheet.lease->isExact && sheet.stored
+        && sheet.stored->ttlMs.value_or(0) >= sheet.lease->lengthMs / 10 * 9;
+}
+
 void nameKeyInFirstLine(QList<FactLine>& lines, const FactSheet& sheet)
 {
     if (!lines.isEmpty())
@@ -68,17 +75,18 @@ bool isOnlyUnusualEnding(const FactSheet& sheet, HoldEnd ending)
     return count(ending) <= 1 && count(ending) + count(HoldEnd::Released) == sheet.lastHolds.size();
 }
 
-/// False if the TTL has changed since the expiry that the finding describes.
+/// False if the TTL has changed since the expiries in the finding's story.
 bool isLeaseOfExpiredHold(const FactSheet& sheet, const TraceFinding& finding)
 {
     qint64 grantedMs = 0;
+    QSet<qint64> expiredLeases;
     for (const StoryEvent& event : finding.story) {
-        if (event.step == StoryStep::Expired)
-            return sheet.lease && sheet.lease->lengthMs == grantedMs;
+        if (event.step == StoryStep::Expired && grantedMs > 0)
+            expiredLeases += grantedMs;
         if (event.step == StoryStep::Acquired || event.step == StoryStep::Renewed)
             grantedMs = event.ttlMs;
     }
-    return false;
+    return sheet.lease && expiredLeases.size() == 1 && expiredLeases.contains(sheet.lease->lengthMs);
 }
 
 /// The age of a connection tells whether a holder has restarted. A holder that returns to its lost lock has not.
@@ -143,6 +151,21 @@ bool areEndingsInLead(const FactSheet& sheet, const Lead& lead)
     return hold.ending == HoldEnd::Expired && hold.heldMs.value_or(0) <= lead.usualMs + 1000;
 }
 
+/// A lead about an open hold states its age, but not that the age is unproven.
+void removeAgeOfLead(QList<FactLine>& lines, FactSheet sheet, const Lead& lead)
+{
+    const auto line = std::ranges::find(lines, FactPart::Holder, &FactLine::part);
+    const bool statesAge = isAboutOpenHolds(lead.cause) && lead.cause != LeadCause::RenewalOverdue;
+    if (line == lines.end() || !statesAge || !sheet.holder || !sheet.holder->isAgeProven
+        || sheet.holder->heldMs / 1000 != lead.durationMs / 1000)
+        return;
+
+    // The line may begin with the key.
+    line->text.chop(factText(sheet, FactPart::Holder).size());
+    sheet.holder->heldMs = 0;
+    line->text += factText(sheet, FactPart::Holder);
+}
+
 } // namespace
 
 SheetPrinter::SheetPrinter(const QList<FactSheet>& sheets, SteadyTime now, bool isFull, bool showsStory)
@@ -170,6 +193,9 @@ QList<FactLine> SheetPrinter::takeLines(const FactSheet* sheet, FactDetail detai
         lines.removeIf([](const FactLine& line) { return line.part == FactPart::Endings; });
     if (detail == FactDetail::Brief)
         removeRoutineLines(lines, *sheet, isAboutPast && !m_showsStory);
+    const bool showsTtl = std::ranges::count(std::as_const(lines), FactPart::Stored, &FactLine::part) > 0;
+    if (detail == FactDetail::Brief && showsTtl && doesLeaseRepeatTtl(*sheet))
+        lines.removeIf([](const FactLine& line) { return line.part == FactPart::Lease; });
     if (namesKey)
         nameKeyInFirstLine(lines, *sheet);
     return lines;
@@ -224,10 +250,14 @@ QList<FactLine> SheetPrinter::linesOf(const GroupSummary& lead)
     const FactSheet* sheet = isAboutKey ? findFactSheet(m_sheets, lead.database, lead.keys.first()) : nullptr;
     QList<FactLine> lines = takeLines(sheet, m_detail, lead.keys.size() > 1, isAboutPastEvents(lead.lead.cause));
 
+    if (m_detail != FactDetail::Brief || !sheet)
+        return lines;
+
     // The lead itself states the age of an open hold.
-    if (m_detail == FactDetail::Brief && sheet && sheet->holder && isHolderBlank(*sheet->holder))
+    if (sheet->holder && isHolderBlank(*sheet->holder))
         lines.removeIf([](const FactLine& line) { return line.part == FactPart::Holder; });
-    if (m_detail == FactDetail::Brief && sheet && lead.keys.size() == 1 && areEndingsInLead(*sheet, lead.lead))
+    removeAgeOfLead(lines, *sheet, lead.lead);
+    if (lead.keys.size() == 1 && areEndingsInLead(*sheet, lead.lead))
         lines.removeIf([](const FactLine& line) { return line.part == FactPart::Endings; });
     return lines;
 }

@@ -6,6 +6,7 @@
 #include "reports/facts/facttext.h"
 #include "reports/facts/rememberedfacts.h"
 #include "reports/facts/reportfacts.h"
+#include "reports/facts/sheetprinter.h"
 #include "support/assessedlocks.h"
 #include "support/replay/replay.h"
 #include "support/tracedcapture.h"
@@ -100,6 +101,7 @@ private Q_SLOTS:
     void aBriefReportSaysEachThingOnce_data();
     void aBriefReportSaysEachThingOnce();
     void aShortLeaseOmitsOnlyWhatItsEvidenceStates();
+    void aLeaseThatRepeatsTheTtlIsOmitted();
     void anIncidentTellsEarlierClients();
     void aClosedConnectionIsStated();
     void relatedKeysHaveTheirDeadlines();
@@ -278,7 +280,7 @@ void FactSheetTest::aBriefReportSaysEachThingOnce()
 void FactSheetTest::aShortLeaseOmitsOnlyWhatItsEvidenceStates()
 {
     const QByteArray late = "worker key=lock:export ttl=8s work=12s start=1s\n";
-    const Incident incident = diagnosedWithFacts(late, true);
+    const Incident incident = diagnosedWithFacts(late + "worker key=lock:export ttl=8s start=10s\n", true);
     const QString brief = incidentToText(incident, false);
     QVERIFY2(brief.contains(u"but the TTL was 8.0 s.") && brief.contains(u"   Clients   "), qPrintable(brief));
     QVERIFY2(!brief.contains(u"   Lease") && !brief.contains(u"   Endings"), qPrintable(brief));
@@ -290,6 +292,23 @@ void FactSheetTest::aShortLeaseOmitsOnlyWhatItsEvidenceStates()
     const QString raised
         = incidentToText(diagnosedWithFacts(late + "worker key=lock:export ttl=50s start=10s\n", true), false);
     QVERIFY2(raised.contains(u"the TTL was 8.0 s.") && raised.contains(u"   Lease     50.0 s"), qPrintable(raised));
+}
+
+void FactSheetTest::aLeaseThatRepeatsTheTtlIsOmitted()
+{
+    const auto hasLease = [](qint64 ttlMs, bool isExact, bool isFull) {
+        const QList<FactSheet> sheets { { .key = "lock:a",
+            .stored = StoredFacts { .type = "string", .ttlMs = ttlMs },
+            .lease = LeaseFacts { 60'000, isExact } } };
+        GroupSummary lead;
+        lead.keys = { "lock:a" };
+        const QList<FactLine> lines = SheetPrinter(sheets, {}, isFull, false).linesOf(lead);
+        return std::ranges::count(lines, FactPart::Lease, &FactLine::part) > 0;
+    };
+    QVERIFY(!hasLease(58'000, false, false));
+    QVERIFY(hasLease(20'000, false, false));
+    QVERIFY(hasLease(58'000, true, false));
+    QVERIFY(hasLease(58'000, false, true));
 }
 
 void FactSheetTest::anIncidentTellsEarlierClients()

@@ -344,7 +344,7 @@ void LockStoryTest::clientsOfASocketShareNoConnection()
     capture.wait(2000);
     capture.release(socket, storyKey, storyToken(1), false);
     const QString evidence = storyReportOf(capture).findings.value(0).evidence;
-    QVERIFY2(evidence.contains(u"Another client acquired the lock in the meantime."), qPrintable(evidence));
+    QVERIFY2(evidence.contains(u"Meanwhile, another client acquired the lock."), qPrintable(evidence));
 }
 
 QTEST_GUILESS_MAIN(LockStoryTest)
