@@ -81,9 +81,10 @@ QString waiterCountText(const Assessment& verdict)
 {
     if (verdict.waiters <= 0)
         return AssessmentText::tr("clients are probably waiting");
+    // The count includes earlier traces, so it can exceed that of the fact sheet and of the table of groups.
     if (verdict.isOnlyRefused())
-        return AssessmentText::tr(
-            "at least %n attempts refused", nullptr, pluralCount(std::max<qint64>(verdict.refusals, 1)));
+        return AssessmentText::tr("at least %n attempts refused during the hold", nullptr,
+            pluralCount(std::max<qint64>(verdict.refusals, 1)));
     return verdict.isWaiterCountExact ? AssessmentText::tr("%n clients waiting", nullptr, verdict.waiters)
                                       : AssessmentText::tr("at least %n clients waiting", nullptr, verdict.waiters);
 }

@@ -121,10 +121,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>at least %n attempts refused</source>
+        <source>at least %n attempts refused during the hold</source>
         <translation>
-            <numerusform>at least %n attempt refused</numerusform>
-            <numerusform>at least %n attempts refused</numerusform>
+            <numerusform>at least %n attempt refused during the hold</numerusform>
+            <numerusform>at least %n attempts refused during the hold</numerusform>
         </translation>
     </message>
     <message numerus="yes">

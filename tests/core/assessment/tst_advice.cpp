@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "families/declared/familyfile.h"
@@ -120,6 +121,7 @@ private Q_SLOTS:
     void rememberedDataIsNeverReleased();
     void aRememberedDeadlockNeedsACheck();
     void aKeyThatMayBeACooldownIsCalledOne();
+    void theSummaryStatesThePeriodOfItsRefusals();
     void aDeclarationEndsARememberedWarning();
     void aDeclaredThrottleMayExpireWhileClientsRetry();
 
@@ -351,6 +353,16 @@ void AdviceTest::aKeyThatMayBeACooldownIsCalledOne()
         const QString advice = adviceFor(Replay(stage.workload, true).diagnose());
         QVERIFY2(advice.contains(u"cooldown") == mayBeCooldown, qPrintable(QLatin1StringView(name) + advice));
     }
+}
+
+void AdviceTest::theSummaryStatesThePeriodOfItsRefusals()
+{
+    AdviceStage stage(scenarioNamed("rivals-try-once"));
+    const ProblemReport report = Replay(stage.workload, true).diagnose();
+    QCOMPARE(report.problems.size(), size_t(1));
+
+    const QString summary = problemPhrase(report.problems.front().verdict);
+    QVERIFY2(summary.contains(u"attempts refused during the hold"), qPrintable(summary));
 }
 
 void AdviceTest::aDeclarationEndsARememberedWarning()
