@@ -24,14 +24,24 @@ bool isSerializedData(QByteArrayView name, QByteArrayView rest)
     return name.size() == 1 && (rest.startsWith('{') || rest.startsWith('"'));
 }
 
-/// A thread's name or number, as opposed to a fraction or a piece of structured data.
-bool isThreadWord(QByteArrayView bytes)
+/// Thread IDs are decimal, without leading zeros, and have either up to seven digits or as many as an address.
+bool isThreadNumber(QByteArrayView bytes)
 {
-    const qsizetype point = bytes.indexOf('.');
-    if (isDecimal(bytes.first(point < 0 ? 0 : point)) && isDecimal(bytes.sliced(point + 1)))
+    constexpr qsizetype randomDigits = 8; // a 32-bit number in hexadecimal that happens to have no letters
+    return isDecimal(bytes) && bytes.size() != randomDigits && (bytes.size() == 1 || bytes.front() != '0');
+}
+
+/// A few random characters can look like any word, so only the words that runtimes use for their threads count:
+/// `main`, `Thread-3`, `http-nio-8080-exec-7`, `scheduling-1`.
+bool isThreadName(QByteArrayView bytes)
+{
+    constexpr std::array words { "thread", "main", "worker", "exec", "pool", "schedul", "task", "fiber" };
+    const auto isReadable = [](char c) { return c >= ' ' && c <= '~' && !QByteArrayView("{}\";=").contains(c); };
+    if (isHex(bytes) || !std::ranges::all_of(bytes, isReadable)) // most random parts end here, without a copy
         return false;
-    return std::ranges::all_of(
-        bytes, [](char c) { return c >= ' ' && c <= '~' && !QByteArrayView("{}\";=").contains(c); });
+
+    const QByteArray name = bytes.toByteArray().toLower();
+    return std::ranges::any_of(words, [&name](const char* word) { return name.contains(word); });
 }
 
 /// A host name or an IPv4 address: something that nobody would take for a random string or a plain word with a number.
@@ -145,21 +155,6 @@ std::optional<qint64> unixTimeMs(QByteArrayView text)
     return ms >= 1'500'000'000'000 && ms < 2'200'000'000'000 ? std::optional(ms) : std::nullopt;
 }
 
-/// Thread names are words with at most a number at the end. Thread IDs are decimal, without leading zeros, and have
-/// either up to seven digits or as many as an address.
-static bool isRandomTokenPart(QByteArrayView part)
-{
-    constexpr qsizetype shortestRandomPart = 6;
-    constexpr qsizetype randomDigits = 8; // a 32-bit number in hexadecimal that happens to have no letters
-    if (part.size() < shortestRandomPart
-        || !std::ranges::all_of(part, [](char c) { return isDigit(c) || isLetter(c); }))
-        return false;
-    if (std::ranges::all_of(part, isDigit))
-        return part.size() == randomDigits || part.front() == '0';
-    const auto* firstDigit = std::ranges::find_if(part, isDigit);
-    return isHex(part) || std::any_of(firstDigit, part.end(), isLetter);
-}
-
 std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token)
 {
     if (token.size() > maximumShapeBytes)
@@ -183,10 +178,11 @@ std::optional<HostAndPid> decodeHostAndPid(QByteArrayView token)
         return {};
     if (const qsizetype end = thread.indexOf(':'); end >= 0)
         thread = thread.first(end);
-    // What follows the process may be its thread or just random: only a short, readable word is worth showing.
-    const bool random = tokenShape(thread) != TokenShape::None || thread.size() > 40 || isRandomTokenPart(thread);
+    // What follows the process may be a time, its thread, or just random.
+    constexpr qsizetype longestThread = 40;
     result.timeMs = unixTimeMs(thread).value_or(0);
-    if (!random && result.timeMs == 0 && isThreadWord(thread))
+    const bool mayBeThread = result.timeMs == 0 && thread.size() <= longestThread;
+    if (mayBeThread && (isThreadNumber(thread) || isThreadName(thread)) && tokenShape(thread) == TokenShape::None)
         result.thread = thread.toByteArray();
     return result;
 }

@@ -252,6 +252,13 @@ void TestPlainFamily::ownerHints_data()
         QTest::newRow(data) << QByteArray(data) << QString() << QByteArrayList();
     QTest::newRow("random behind") << QByteArray("build-7:4711:00112233445566778899aabbccddeeff")
                                    << QStringLiteral("build-7 · pid 4711") << QByteArrayList { "host", "pid" };
+    for (const char* random : { "abc", "9f3a", "x7Kq", "qwzrtplk", "k3_-Zp", "0421", "48213307", "0.8312" })
+        QTest::newRow(random) << QByteArray("h1:7:" + QByteArray(random)) << QStringLiteral("h1 · pid 7")
+                              << QByteArrayList { "host", "pid" };
+    for (const char* thread : { "31", "MainThread", "pool-1-thread-3", "http-nio-8080-exec-7", "scheduling-1" })
+        QTest::newRow(thread) << QByteArray("h1:7:" + QByteArray(thread))
+                              << QStringLiteral("h1 · pid 7 · thread %1").arg(QLatin1StringView(thread))
+                              << QByteArrayList { "host", "pid", "thread" };
     QTest::newRow("uuid1") << QByteArray("c232ab00-9414-11ec-b3c8-9e6bdeced846")
                            << QStringLiteral("node 9e:6b:de:ce:d8:46") << QByteArrayList { "created_at", "node" };
     QTest::newRow("json") << QByteArray("{\"host\":\"h\",\"pid\":12,\"secret\":\"s\"}") << QStringLiteral("h · pid 12")
