@@ -146,6 +146,7 @@ void ProblemList::foldLeads()
     }
     if (!isStill || !m_isArranging)
         wrapLeads();
+    executeDelayedItemsLayout(); // until then, Qt paints no line at all after one was added or removed
     setVisible(count() > 0 && !m_showsPast);
     updateGeometry();
     viewport()->update();
@@ -203,7 +204,7 @@ ProblemLine* ProblemList::selectedLine() const
     return selected && !selected->isFold() && !selected->isOutdated ? selected : nullptr;
 }
 
-QList<FindingRowText> ProblemList::withheldProblems() const
+QByteArrayList ProblemList::withheldProblems() const
 {
     if (m_showsPast)
         return {};
@@ -211,12 +212,21 @@ QList<FindingRowText> ProblemList::withheldProblems() const
     QSet<QByteArray> shown;
     for (int i = 0; i < count(); ++i)
         shown.insert(isRowHidden(i) ? QByteArray() : line(i)->row.id);
-    QList<FindingRowText> withheld;
+    QByteArrayList withheld;
     for (const OutlineRow& row : m_outline.rows()) {
         if (row.isProblem() && !shown.contains(row.id))
-            withheld += findingRowText(row, m_report, !Presentation::isOn());
+            withheld += row.id;
     }
     return withheld;
+}
+
+std::optional<FindingRowText> ProblemList::problemText(const QByteArray& id) const
+{
+    const QList<OutlineRow>& rows = m_outline.rows();
+    const auto row = std::ranges::find(rows, id, &OutlineRow::id);
+    if (m_showsPast || row == rows.end() || !row->isProblem())
+        return {};
+    return findingRowText(*row, m_report, !Presentation::isOn());
 }
 
 int ProblemList::shownHeight() const
@@ -253,12 +263,23 @@ std::optional<LockRequest::Action> ProblemList::buttonAt(const QPoint& point) co
     return {};
 }
 
-void ProblemList::chooseFirst()
+void ProblemList::choose(const QByteArray& id)
 {
-    window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the focus would not be marked
-    setFocus(Qt::ShortcutFocusReason);
+    if (m_showsPast)
+        return;
+
+    const QList<OutlineRow> rows = wantedRows();
     clearSelection();
-    setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
+    placeLines(rows);
+    foldLeads();
+    if (!rows.isEmpty()) {
+        const auto chosen = std::ranges::find(rows, id, &OutlineRow::id);
+        window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the focus would not be marked
+        setFocus(Qt::ShortcutFocusReason);
+        clearSelection();
+        setCurrentRow(chosen == rows.end() ? 0 : int(chosen - rows.begin()), QItemSelectionModel::ClearAndSelect);
+    }
+    Q_EMIT refreshed();
 }
 
 void ProblemList::leaveEvent(QEvent*)

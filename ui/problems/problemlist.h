@@ -23,13 +23,16 @@ public:
     void forget(); ///< for another deployment
     void setShowsPast(bool showsPast); ///< problems are those of the present, so the list is then hidden
     void setLeadsExpanded(bool isExpanded);
-    void chooseFirst(); ///< takes the focus, and selects the most severe problem
+    /// Gives each problem its line even while the rows hold still, takes the focus, and selects the line with this id.
+    /// Without such a line, it selects the most severe problem.
+    void choose(const QByteArray& id = {});
 
     [[nodiscard]] const LockOutline& outline() const { return m_outline; }
     [[nodiscard]] ProblemLine* line(int index) const { return static_cast<ProblemLine*>(item(index)); }
     [[nodiscard]] ProblemLine* selectedLine() const; ///< null unless a current problem or lead is selected
-    /// The problems that have no line because the rows hold still, the worst first.
-    [[nodiscard]] QList<FindingRowText> withheldProblems() const;
+    /// The ids of the problems that have no line because the rows hold still, the worst first.
+    [[nodiscard]] QByteArrayList withheldProblems() const;
+    [[nodiscard]] std::optional<FindingRowText> problemText(const QByteArray& id) const; ///< none unless it is current
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;

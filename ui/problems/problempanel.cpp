@@ -57,6 +57,8 @@ ProblemPanel::ProblemPanel(const Session& session, QWidget* totals, QAction* exp
     refresh();
 }
 
+void ProblemPanel::addBanner(QWidget* banner) { m_line->insertWidget(m_line->indexOf(m_summary), banner); }
+
 void ProblemPanel::resizeEvent(QResizeEvent*)
 {
     // In a narrow line, the answer needs the room.

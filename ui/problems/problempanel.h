@@ -20,6 +20,9 @@ public:
     /// `session` and `exportAction` outlive it. It takes ownership of `totals`.
     ProblemPanel(const Session& session, QWidget* totals, QAction* exportAction, QWidget* parent);
 
+    /// Puts `banner` after the totals, and takes ownership of it. It must not be higher than a flat button.
+    void addBanner(QWidget* banner);
+
     /// Shows the server's load and asks for consent.
     void askToDiagnose();
     /// Diagnoses with consent already given. If the safety check has anything to report, the panel asks anyway.

@@ -1,80 +1,112 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/withheldproblems.h"
 
+#include "common/presentation.h"
+#include "common/style/icons.h"
 #include "common/urgencytone.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaintip.h"
 #include "problems/problemlist.h"
 
-#include <QAbstractScrollArea>
-#include <QMouseEvent>
-
-#include <algorithm>
+#include <QPainter>
 
 namespace lockscope {
 
 namespace {
 
-constexpr qsizetype mostNamedWithheldProblems = 5;
-constexpr int withheldProblemsMargin = 8;
-constexpr int withheldProblemsPadding = 64; // for the icon and the frame
+constexpr qsizetype mostNamedWithheldProblems = 10;
+constexpr int withheldProblemsPadding = 7;
+constexpr int withheldProblemsIconSize = 14;
+constexpr int withheldProblemsTextLeft = 2 * withheldProblemsPadding + withheldProblemsIconSize;
+/// The problems get their lines as soon as the pointer leaves the list, which is before it reaches the banner.
+constexpr std::chrono::seconds withheldProblemsLinger { 3 };
 
 } // namespace
 
-WithheldProblems::WithheldProblems(const ProblemList& problems, QAbstractScrollArea& locks)
-    : QObject(&locks)
-    , m_locks(locks)
-    , m_message(new MessageStrip(&locks))
+WithheldProblems::WithheldProblems(ProblemList& problems, QWidget* parent)
+    : QAbstractButton(parent)
+    , m_problems(problems)
 {
-    m_message->setObjectName(QStringLiteral("withheldProblems"));
-    locks.viewport()->installEventFilter(this);
-    locks.installEventFilter(this); // for the keyboard
-    connect(&problems, &ProblemList::refreshed, this, [this, list = &problems] { refresh(*list); });
+    setObjectName(QStringLiteral("withheldProblems"));
+    setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    setFocusPolicy(Qt::NoFocus); // "Go to the problems" does the same by keyboard
+    setCursor(Qt::PointingHandCursor);
+    hide();
+
+    m_linger.setInterval(withheldProblemsLinger);
+    connect(&m_linger, &QTimer::timeout, this, [this] {
+        if (!underMouse())
+            dismiss();
+    });
+    connect(&problems, &ProblemList::refreshed, this, &WithheldProblems::refresh);
+    connect(&Presentation::instance(), &Presentation::changed, this, &WithheldProblems::refresh);
+    connect(this, &QAbstractButton::clicked, this, [this] {
+        m_problems.choose(m_announced.value(0));
+        dismiss();
+    });
 }
 
-bool WithheldProblems::eventFilter(QObject* watched, QEvent* event)
+void WithheldProblems::refresh()
 {
-    if (event->type() == QEvent::MouseMove)
-        m_pointerY = static_cast<QMouseEvent*>(event)->position().toPoint().y();
-    else if (event->type() == QEvent::Leave || event->type() == QEvent::KeyPress)
-        m_pointerY = -1;
-    else if (event->type() == QEvent::Resize && !m_message->isHidden())
-        place();
-    return QObject::eventFilter(watched, event);
-}
+    if (QByteArrayList withheld = m_problems.withheldProblems(); !withheld.isEmpty()) {
+        m_announced = std::move(withheld);
+        m_linger.stop();
+    } else {
+        m_announced.removeIf([this](const QByteArray& id) { return !m_problems.problemText(id); });
+        if (m_announced.isEmpty())
+            return dismiss();
+        if (!m_linger.isActive())
+            m_linger.start();
+    }
 
-void WithheldProblems::refresh(const ProblemList& problems)
-{
-    const QList<FindingRowText> withheld = problems.withheldProblems();
-    if (withheld.isEmpty())
-        return m_message->clear();
-
-    const int width = m_locks.viewport()->width() - 2 * withheldProblemsMargin - withheldProblemsPadding;
     QStringList lines;
-    for (const FindingRowText& text : withheld.mid(0, mostNamedWithheldProblems))
-        lines
-            += m_message->fontMetrics().elidedText(tr("%1: %2").arg(text.badge, text.headline), Qt::ElideRight, width);
-    if (withheld.size() > lines.size())
-        lines += tr("and %L1 more").arg(withheld.size() - lines.size());
+    for (const QByteArray& id : m_announced.mid(0, mostNamedWithheldProblems)) {
+        const FindingRowText problem = m_problems.problemText(id).value_or(FindingRowText());
+        if (lines.isEmpty())
+            m_tone = urgencyTone(problem.urgency);
+        lines += tr("%1: %2").arg(problem.badge, problem.headline);
+    }
+    if (m_announced.size() > lines.size())
+        lines += tr("and %L1 more").arg(m_announced.size() - lines.size());
 
-    m_isAtTop = m_pointerY > m_locks.viewport()->height() / 2;
-    // The keyboard holds the rows too, but only for a few seconds.
-    const QString title = m_pointerY < 0 ? tr("New problems: %L1")
-                                         : tr("New problems: %L1. Move the pointer off the list to select them.");
-    m_message->showMessage(urgencyTone(withheld.constFirst().urgency), title.arg(withheld.size()), lines.join(u'\n'));
-    place();
+    const QString title = tr("New problems: %L1").arg(m_announced.size());
+    // A key must not define a shortcut.
+    setText(QString(title + u" \u00b7 " + lines.constFirst()).replace(u'&', QStringLiteral("&&")));
+    setAccessibleName(title + u'\n' + lines.join(u'\n'));
+    setToolTip(plainTip(lines.join(u'\n')));
+    show();
 }
 
-void WithheldProblems::place()
+void WithheldProblems::dismiss()
 {
-    // The count of new locks is shown at the very bottom.
-    const int bottomMargin = withheldProblemsMargin + 2 * m_locks.fontMetrics().height();
-    const QRect area = m_locks.viewport()->geometry().marginsRemoved(
-        { withheldProblemsMargin, withheldProblemsMargin, withheldProblemsMargin, bottomMargin });
-    const int wanted
-        = m_message->hasHeightForWidth() ? m_message->heightForWidth(area.width()) : m_message->sizeHint().height();
-    const int height = std::min(wanted, area.height() / 2);
-    m_message->setGeometry(area.left(), m_isAtTop ? area.top() : area.bottom() - height, area.width(), height);
-    m_message->raise();
+    m_announced.clear();
+    m_linger.stop();
+    hide();
+}
+
+QSize WithheldProblems::sizeHint() const
+{
+    // The advance is rounded, and a text that lacks a fraction of a pixel is elided.
+    return { withheldProblemsTextLeft + fontMetrics().horizontalAdvance(text()) + 1 + withheldProblemsPadding,
+        fontMetrics().height() + 8 };
+}
+
+QSize WithheldProblems::minimumSizeHint() const { return { withheldProblemsTextLeft, sizeHint().height() }; }
+
+void WithheldProblems::paintEvent(QPaintEvent*)
+{
+    const QColor color = currentColors().tone(m_tone);
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(color);
+    painter.setBrush(currentColors().ground(m_tone));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    painter.drawPixmap(withheldProblemsPadding, (height() - withheldProblemsIconSize) / 2,
+        tintedPixmap(toneIcon(m_tone), color, withheldProblemsIconSize, devicePixelRatioF()));
+
+    const QRect area = rect().adjusted(withheldProblemsTextLeft, 0, -withheldProblemsPadding, 0);
+    painter.drawText(area, int(Qt::AlignVCenter) | Qt::TextHideMnemonic,
+        fontMetrics().elidedText(text(), Qt::ElideRight, area.width(), Qt::TextShowMnemonic));
 }
 
 } // namespace lockscope

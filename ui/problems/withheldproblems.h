@@ -1,35 +1,38 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QObject>
+#include "common/style/theme.h"
 
-class QAbstractScrollArea;
+#include <QAbstractButton>
+#include <QTimer>
 
 namespace lockscope {
 
-class MessageStrip;
 class ProblemList;
 
-/// Counts and names the problems that have no line because the rows must not move. Its message floats over the edge of
-/// the lock list that is farther from the pointer. GUI thread.
-class WithheldProblems final : public QObject {
+/// Counts the problems that have no line because the rows must not move, and names the worst. A click selects that
+/// problem. The banner is as high as the line of totals, so it neither covers nor moves a row. GUI thread.
+class WithheldProblems final : public QAbstractButton {
     Q_OBJECT
 
 public:
-    /// `locks` owns it.
-    WithheldProblems(const ProblemList& problems, QAbstractScrollArea& locks);
+    /// `problems` is in the same window.
+    WithheldProblems(ProblemList& problems, QWidget* parent);
+
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override;
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
 
 private:
-    void refresh(const ProblemList& problems);
-    void place();
+    void refresh();
+    void dismiss();
 
-    QAbstractScrollArea& m_locks;
-    MessageStrip* m_message;
-    int m_pointerY = -1; // in the viewport; -1: elsewhere
-    bool m_isAtTop = false;
+    ProblemList& m_problems;
+    QByteArrayList m_announced; // the ids of their lines, the worst first
+    QTimer m_linger; // runs once they have lines
+    Tone m_tone = Tone::Warning;
 };
 
 } // namespace lockscope

@@ -217,7 +217,7 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(page, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock() || details()->hasFinding()); });
-    new WithheldProblems(*problems, *view());
+    m_problems->panel()->addBanner(new WithheldProblems(*problems, m_problems->panel()));
     connect(page, &LocksPage::detailsClosed, this, [this, rows] {
         view()->setFocus(Qt::OtherFocusReason);
         rows->clear();

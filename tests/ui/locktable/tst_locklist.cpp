@@ -128,7 +128,10 @@ private Q_SLOTS:
     void rowsStayUnderARestingPointer();
     void anUnattendedListShowsNewLocks();
     void linesHoldStillAndTheSelectionFollows();
+    void newProblemsAreInSightUnderARestingPointer_data();
     void newProblemsAreInSightUnderARestingPointer();
+    void tooManyLocksAreRefusedWithAReason();
+    void aNewLineLeavesNoBlankFrame();
     void longLeadsWrap();
     void holdersAreReadableBesideTheDetails();
     void aHolderHasARateAndATimeline();
@@ -247,7 +250,7 @@ void LockListTest::leadsFoldIntoOneLine()
     QCOMPARE(list.sizeHint().height(), line);
     QVERIFY2(spokenText(list.line(0)).contains(u"16 leads"), qPrintable(spokenText(list.line(0))));
 
-    list.chooseFirst();
+    list.choose();
     QTest::keyClick(&list, Qt::Key_Return);
     QVERIFY(list.sizeHint().height() > 5 * line && !list.line(16)->isHidden());
     QTest::keyClick(&list, Qt::Key_Left);
@@ -451,12 +454,19 @@ void LockListTest::linesHoldStillAndTheSelectionFollows()
     QTRY_VERIFY_WITH_TIMEOUT(isShown(), listPatience);
 }
 
+void LockListTest::newProblemsAreInSightUnderARestingPointer_data()
+{
+    QTest::addColumn<bool>("isClicked");
+    QTest::newRow("click") << true;
+    QTest::newRow("shortcut") << false;
+}
+
 void LockListTest::newProblemsAreInSightUnderARestingPointer()
 {
+    QFETCH(bool, isClicked);
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
-    const QPoint pointer = cellCenter(*ui.view, 4);
-    pointAt(*ui.view, pointer);
+    pointAt(*ui.view, cellCenter(*ui.view, 4));
     const QMap<QByteArray, int> before = ui.places();
     for (const char* key : { "mail:lock", "report:lock", "backup:lock" }) {
         LockRecord lock;
@@ -466,19 +476,70 @@ void LockListTest::newProblemsAreInSightUnderARestingPointer()
         ui.fake->putRecord(lock);
     }
 
-    const auto* message = ui.view->findChild<MessageStrip*>(u"withheldProblems"_s);
-    QTRY_VERIFY2_WITH_TIMEOUT(message->text().contains(u"New problems: 3"), qPrintable(message->text()), listPatience);
+    auto* banner = ui.window.findChild<QAbstractButton*>(u"withheldProblems"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(banner->text().contains(u"New problems: 3"), qPrintable(banner->text()), listPatience);
+    QCoreApplication::processEvents(); // lays the page out
     for (const auto* key : { u"mail:lock", u"report:lock", u"backup:lock" })
-        QVERIFY2(visibleText(*message).contains(QStringView(key)), qPrintable(visibleText(*message)));
-    QVERIFY(message->text().contains(u"Move the pointer"));
-    QVERIFY(!message->geometry().contains(ui.view->viewport()->mapTo(ui.view, pointer)));
+        QVERIFY2(banner->toolTip().contains(QStringView(key)), qPrintable(banner->toolTip()));
+    const ProblemList* problems = problemsOf(ui.window);
+    QVERIFY(banner->isVisible() && banner->width() > 300);
+    QVERIFY(banner->mapToGlobal(banner->rect().bottomLeft()).y() < problems->mapToGlobal(QPoint()).y());
     for (auto place = before.cbegin(); place != before.cend(); ++place)
         QCOMPARE(ui.places().value(place.key()), place.value());
     ui.keepPictures(u"list-new-problems"_s);
 
-    pointAway(*ui.view);
-    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(ui.window)->count(), 6, listPatience);
-    QVERIFY(message->isHidden());
+    if (isClicked) {
+        // The banner waits for the click, although the problems have their lines by then.
+        banner->setAttribute(Qt::WA_UnderMouse);
+        pointAway(*ui.view);
+        QTRY_COMPARE_WITH_TIMEOUT(problems->count(), 6, listPatience);
+        QVERIFY(banner->isVisible());
+        const QString named = banner->text();
+        QTest::mouseClick(banner, Qt::LeftButton);
+        QVERIFY(banner->isHidden() && problems->selectedLine());
+        const QByteArrayList released = ui.releasedKeys();
+        QVERIFY(released.size() == 1 && named.contains(QString::fromLatin1(released.first())));
+    } else {
+        ui.action(ActionId::FocusProblems)->trigger();
+        QCOMPARE(problems->count(), 6);
+        QCOMPARE(problems->selectedLine(), problems->line(0));
+    }
+}
+
+void LockListTest::tooManyLocksAreRefusedWithAReason()
+{
+    const WindowFixture ui({ .locks = 10'001 });
+    LockTableView* view = ui.window.view();
+    const LockTableModel* model = ui.window.model();
+    QTRY_VERIFY_WITH_TIMEOUT(model->liveRowCount() > 10'000, listPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(model->liveRowCount(), ui.fake->lockCount(), listPatience);
+
+    QTest::keyClick(view, Qt::Key_A, Qt::ControlModifier);
+    QVERIFY(view->selectedLocks().isEmpty());
+    const QString shown = visibleText(ui.window);
+    for (const QString& part : { u"The locks were not selected"_s, u"at most %L1"_s.arg(10'000),
+             u"The list has %L1 locks. Use the filter"_s.arg(model->liveRowCount()) })
+        QVERIFY2(shown.contains(part), qPrintable(shown));
+}
+
+void LockListTest::aNewLineLeavesNoBlankFrame()
+{
+    ProblemReport report;
+    const LockTableModel table;
+    const LockTrends trends;
+    ProblemList list(report, table, trends, nullptr);
+    list.resize(1000, 400);
+    for (const char* key : { "lock:a", "lock:b" }) {
+        Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed);
+        problem.keys = { key };
+        report.problems.push_back(problem);
+        QCoreApplication::processEvents();
+        list.refresh();
+    }
+
+    const QImage first = list.viewport()->grab().toImage();
+    list.doItemsLayout();
+    QCOMPARE(first, list.viewport()->grab().toImage());
 }
 
 void LockListTest::longLeadsWrap()

@@ -57,8 +57,7 @@ RowControl::RowControl(const WindowContext& context, const Parts& parts)
     });
     connect(context.registry.action(ActionId::FocusProblems), &QAction::triggered, this, [this] {
         m_context.pages.open(ActionId::FocusTable);
-        if (m_parts.problems.isVisible())
-            m_parts.problems.chooseFirst();
+        m_parts.problems.choose();
     });
 }
 
