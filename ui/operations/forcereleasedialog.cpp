@@ -42,6 +42,8 @@ namespace lockscope {
 
 namespace {
 
+constexpr QSize wideReleaseDialog { 900, 640 };
+
 /// The warnings that the card of the lock at `shown` does not contain.
 QStringList hiddenWarnings(const ReleaseReview& review, qsizetype shown)
 {
@@ -147,7 +149,7 @@ void ForceReleaseDialog::build(const Options& options)
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
     const int lines = 25 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
-    resize(fitToScreen(*this, m_keepsSize ? QSize(900, 640) : QSize(700, lines * fontMetrics().height())));
+    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(700, lines * fontMetrics().height())));
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)
@@ -211,11 +213,12 @@ void ForceReleaseDialog::wire()
     connect(&m_release, &LockRelease::acted, this, &ForceReleaseDialog::showOutcome);
     connect(&m_release, &LockRelease::failed, m_heading->strip(), &MessageStrip::showError);
     connect(m_commandBox, &CommandBox::toggled, this, [this](bool shown) {
+        makeRoom();
         // After the layouts: it opens at the lower end of what is seen.
         if (shown)
             QTimer::singleShot(0, this, [this] { m_area->ensureWidgetVisible(m_commandBox); });
     });
-    connect(m_more, &QToolButton::toggled, this, &ForceReleaseDialog::refresh);
+    connect(m_more, &QToolButton::toggled, this, &ForceReleaseDialog::showMore);
     if (m_ask)
         connect(m_ask, &AskStrip::audienceChanged, this, &ForceReleaseDialog::refresh);
     connect(m_anyToken, &QCheckBox::toggled, this,
@@ -293,10 +296,25 @@ void ForceReleaseDialog::setConnected(bool isConnected)
         refresh();
 }
 
+void ForceReleaseDialog::showMore(bool isShown)
+{
+    refresh();
+    if (m_keepsSize || !isVisible())
+        return;
+
+    if (isShown) {
+        // Fewer facts wrap in a wide dialog, so that a low screen has room for them.
+        m_foldedGeometry = geometry();
+        const int added = std::max(fitToScreen(*this, wideReleaseDialog).width() - width(), 0);
+        setGeometry(m_foldedGeometry.adjusted(-added / 2, 0, added - added / 2, 0));
+    } else if (m_foldedGeometry.isValid()) {
+        setGeometry(m_foldedGeometry);
+    }
+}
+
 void ForceReleaseDialog::makeRoom()
 {
-    // The details scroll, so that the buttons stay where they are.
-    if (!m_keepsSize && !m_more->isChecked())
+    if (!m_keepsSize)
         m_area->makeRoom();
     if (!m_list)
         return;

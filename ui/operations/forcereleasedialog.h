@@ -88,6 +88,7 @@ private:
     void refresh();
     void refreshAct();
     void refreshCard();
+    void showMore(bool isShown);
     void makeRoom();
     void refreshWarning();
     void refreshButtons();
@@ -104,6 +105,7 @@ private:
     const qsizetype m_leftCount;
     const bool m_isSelectionComplete;
     const bool m_keepsSize; ///< with several locks, the content changes too often for the size to follow it
+    QRect m_foldedGeometry; ///< before the user opened More options
     ReleaseForm* m_form;
     ReleaseHeading* m_heading;
     MessageStrip* m_limit; ///< says how much of the selection is left

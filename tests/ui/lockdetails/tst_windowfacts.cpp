@@ -3,6 +3,7 @@
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/formarea.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasedialog.h"
 #include "problems/problempanel.h"
@@ -12,6 +13,7 @@
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
+#include <QScreen>
 #include <QToolButton>
 
 using namespace lockscope;
@@ -113,9 +115,25 @@ void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
     auto* dialog = m_tab->findChild<ForceReleaseDialog*>();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
     QVERIFY(!visibleText(*dialog).contains(stored));
-    dialog->findChild<QAbstractButton*>(u"moreOptions"_s)->click();
+    auto* more = dialog->findChild<QAbstractButton*>(u"moreOptions"_s);
+    QCoreApplication::processEvents(); // the dialog makes room for what it has read
+    const QSize folded = dialog->size();
+    const QRect screen = dialog->screen()->availableGeometry();
+    dialog->move(screen.left(), screen.bottom() - dialog->frameGeometry().height());
+    more->click();
     QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*dialog).contains(stored), qPrintable(visibleText(*dialog)), patience);
+
+    // The opened facts need no scrolling on a screen of 720 lines, and the buttons stay on the screen.
+    const auto* area = dialog->findChild<FormArea*>();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->height() > folded.height(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(area->widget()->heightForWidth(area->width()) <= area->height(), patience);
+    QVERIFY2(dialog->height() <= 680, qPrintable(QString::number(dialog->height())));
+    QVERIFY(dialog->geometry().bottom() <= screen.bottom());
     keepPicture(*dialog, u"facts-release"_s);
+
+    const int openedHeight = dialog->height();
+    more->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->width() == folded.width() && dialog->height() < openedHeight, patience);
     dialog->reject();
 }
 

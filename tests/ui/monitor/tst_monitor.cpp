@@ -140,8 +140,8 @@ void MonitorTest::aProblemWithoutALineIsNamed()
     pointAt(*m_tab->view(), cellCenter(*m_tab->view(), 0));
     m_poller->startWaiter();
     m_importer->startWaiter();
-    const auto* banner = m_tab->view()->findChild<MessageStrip*>(u"withheldProblems"_s);
-    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*banner).contains(u"lock:"), qPrintable(allText(*banner)), patience);
+    const auto* banner = m_tab->findChild<QAbstractButton*>(u"withheldProblems"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(banner->isVisible() && banner->text().contains(u"lock:"), patience);
     pointAway(*m_tab->view());
     QTRY_VERIFY_WITH_TIMEOUT(banner->isHidden(), patience);
 }
@@ -230,13 +230,6 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Release…"_s));
     ForceReleaseDialog* dialog = m_tab->forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
-    QCoreApplication::processEvents(); // the dialog makes room for what it has read
-    const QSize size = dialog->size();
-    for (int click = 0; click < 2; ++click) {
-        dialog->findChild<QAbstractButton*>(u"moreOptions"_s)->click();
-        QTest::qWait(100); // to show that the dialog does not grow
-        QCOMPARE(dialog->size(), size);
-    }
     m_poller->stopWaiter();
     dialog->findChild<QLineEdit*>()->setText(u"<b>poller</b> hung"_s);
     buttonIn(*dialog, u"Force-release"_s)->click();

@@ -9,6 +9,7 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QLayout>
+#include <QScreen>
 #include <QScrollBar>
 #include <QTimer>
 
@@ -38,7 +39,15 @@ void FormArea::makeRoom()
         const int needed
             = widget()->hasHeightForWidth() ? widget()->heightForWidth(seen.width()) : widget()->sizeHint().height();
         const QSize wanted = fitToScreen(*dialog, { dialog->width(), dialog->height() + needed - seen.height() });
-        if (wanted.height() > dialog->height())
+        if (wanted.height() <= dialog->height())
+            return;
+
+        // A window grows downward, which can push its buttons off the screen.
+        const int added = wanted.height() - dialog->height();
+        const int overhang = dialog->frameGeometry().bottom() + added - dialog->screen()->availableGeometry().bottom();
+        if (dialog->isVisible() && overhang > 0)
+            dialog->setGeometry(dialog->geometry().adjusted(0, 0, 0, added).translated(0, -overhang));
+        else
             dialog->resize(dialog->width(), wanted.height());
     });
 }
