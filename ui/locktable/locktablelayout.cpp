@@ -465,8 +465,9 @@ void LockTableLayout::buildSortMenu()
         QAction* action = m_sortMenu->addAction(lockColumnTitle(LockColumn(i)));
         action->setCheckable(true);
         columns->addAction(action);
-        connect(action, &QAction::triggered, this,
-            [this, i] { m_header->setSortIndicator(i, m_header->sortIndicatorOrder()); });
+        // The order of the previous column says nothing about this one.
+        const Qt::SortOrder order = LockColumn(i) == usualLockSort.column ? usualLockSort.order : Qt::AscendingOrder;
+        connect(action, &QAction::triggered, this, [this, i, order] { m_header->setSortIndicator(i, order); });
     }
     m_sortMenu->addSeparator();
     QAction* descending = m_sortMenu->addAction(tr("&Descending"));

@@ -736,6 +736,9 @@ void TestLockTableView::sortsByMenu()
     QCOMPARE(m_model->recordAt(0)->key, QByteArray("lock:2"));
     Q_EMIT menu->aboutToShow();
     QVERIFY(actions.last()->isChecked());
+
+    actions[int(LockColumn::Remaining)]->trigger();
+    QCOMPARE(m_model->sortSpec(), (LockSort { LockColumn::Remaining, Qt::AscendingOrder }));
 }
 
 void TestLockTableView::visibleLocksAreTold()
