@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/pagelist.h"
 
+#include <QBoxLayout>
 #include <QEvent>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -9,6 +10,25 @@
 namespace lockscope {
 
 namespace {
+
+/// The height that wrapped text adds to the minimum of a page's column. Parts that stretch can shrink instead.
+int wrappedTextHeight(const QWidget& page, int width)
+{
+    const auto* column = qobject_cast<const QVBoxLayout*>(page.layout());
+    if (!column)
+        return 0;
+
+    const QMargins margins = column->contentsMargins();
+    int added = 0;
+    for (int i = 0; i < column->count(); ++i) {
+        const QLayoutItem* part = column->itemAt(i);
+        if (column->stretch(i) > 0 || !part->hasHeightForWidth())
+            continue;
+        const int needed = part->heightForWidth(width - margins.left() - margins.right());
+        added += std::max(needed - part->minimumSize().height(), 0);
+    }
+    return added;
+}
 
 /// Gives a page all of its room, and reports only the page's minimum size. With a layout instead, the scroll area would
 /// use the preferred height of wrapped text and scroll needlessly.
@@ -20,14 +40,20 @@ public:
         page->setParent(this, Qt::Widget);
         page->move(0, 0);
     }
-    [[nodiscard]] QSize minimumSizeHint() const override { return m_page ? m_page->minimumSizeHint() : QSize(); }
+    [[nodiscard]] QSize minimumSizeHint() const override
+    {
+        if (!m_page)
+            return {};
+        const QSize least = m_page->minimumSizeHint();
+        return least + QSize(0, wrappedTextHeight(*m_page, std::max(width(), least.width())));
+    }
 
 protected:
     bool event(QEvent* event) override
     {
-        if (event->type() == QEvent::LayoutRequest)
+        if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize)
             updateGeometry();
-        else if (event->type() == QEvent::Resize && m_page)
+        if (event->type() == QEvent::Resize && m_page)
             m_page->resize(size());
         return QWidget::event(event);
     }

@@ -5,6 +5,7 @@
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
 #include "incidents/incidentstory.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -21,6 +22,7 @@
 #include "tab/pastcontrol.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
+#include "ui/shell/overlaps.h"
 #include "ui/shell/shellfixture.h"
 
 #include <QAccessible>
@@ -44,6 +46,7 @@ private Q_SLOTS:
     void theSearchNeverContradictsItself();
     void theSearchFollowsTheLocks();
     void noLaneIsEmpty();
+    void wrappedTextCoversNothingOnALowPage();
     void thePageOpensWithTheHoldAndKeepsItAsTheTarget();
     void aPendingAlertHasNotFired();
     void detailsExplainAProblemWithoutALock();
@@ -340,6 +343,24 @@ void StoryPageTest::noLaneIsEmpty()
         QVERIFY(!clicked.isEmpty());
         QCOMPARE(clicked.takeLast().constFirst().toInt() / 2, lane);
     }
+}
+
+void StoryPageTest::wrappedTextCoversNothingOnALowPage()
+{
+    recordTwoHolds();
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
+    const auto* page = m_tab->findChild<StoryPage*>();
+    QTRY_VERIFY_WITH_TIMEOUT(page->findChild<StoryView*>()->isVisible(), patience);
+    auto* message = page->findChild<MessageStrip*>(QString(), Qt::FindDirectChildrenOnly);
+    message->showMessage(Tone::Info, u"A long message wraps. "_s.repeated(80));
+    m_window->shell->resize(1000, 500);
+
+    const auto isWhole = [&] {
+        const bool isLaidOut = message->width() > page->width() / 2 && page->width() < 1000;
+        return isLaidOut && message->height() >= message->heightForWidth(message->width());
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isWhole(), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(overlapsIn(*page), QStringList(), patience);
 }
 
 void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
