@@ -60,7 +60,7 @@ void EndedProblems::take(const LockDelta& delta)
         if (const std::optional<HoldEnd> ending = holdEndOf(event))
             noteEnding(event, *ending);
     }
-    // A window skips events that its recorder still receives, and a flush can drop more locks than it takes at once.
+    // A flush can drop more locks than one delta has room for.
     if (delta.eventsDropped > 0 && !delta.events.empty()) {
         const qint64 firstMs = delta.events.front().atMs;
         for (Ended& ended : m_ended)

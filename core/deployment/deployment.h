@@ -26,6 +26,7 @@
 namespace lockscope {
 
 class HoldHistory;
+class ProblemKeeper;
 struct ProblemReport;
 struct Recall;
 struct RecallQuery;
@@ -167,10 +168,11 @@ public:
     [[nodiscard]] virtual std::optional<RecorderStatus> recorderStatus() const { return {}; }
     /// Where the watch learns usual hold times, for the WatchSession to restore and save; null if it learns none.
     [[nodiscard]] virtual std::shared_ptr<HoldHistory> holdHistory() const { return {}; }
-    /// The latest report of the recorder's problem log, about a second old; null if there is none yet.
-    [[nodiscard]] virtual std::shared_ptr<const ProblemReport> recordedProblems() const { return {}; }
-    /// All alerts that fire now, so that the recording has an incident for each. By default nothing happens.
-    virtual void recordAlerts(const QList<FiringAlert>& /*alerts*/) { }
+    /// The one problem log of the watch, which lasts as long as this object. Null until record() or showProblems() has
+    /// started it.
+    [[nodiscard]] virtual ProblemKeeper* problemLog() const { return nullptr; }
+    /// Has the problem log publish a view from now on. Errors: as ProblemKeeper::start(); by default NotSupported.
+    [[nodiscard]] virtual Status showProblems() { return fail(ErrorKind::NotSupported); }
 
     // Memory: stored evidence, the local recording and a shared recorder. Snapshots, deltas and assess() include what
     // it knows of the current holds.
@@ -188,6 +190,7 @@ public:
 
 Q_SIGNALS:
     void recordingChanged(); ///< recorderStatus() writes again, or no longer
+    void problemsPublished(); ///< ProblemKeeper::takeView() has something; again only after it was called
     void writeAccessChanged(); ///< armed or disarmed; not when the time is over: writeAccess() says when that is
     void deltaReady(); ///< takeDelta() has something; again only after it was called
     /// So many parts of the examination that runs (not of the capabilities only) are through.

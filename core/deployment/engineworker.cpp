@@ -14,6 +14,7 @@
 #include "deployment/memory/lockmemory.h"
 #include "deployment/memory/stalledages.h"
 #include "deployment/memory/writtenages.h"
+#include "deployment/problems/problemkeeper.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
 #include "operations/inspect/inspectionrecord.h"
@@ -111,8 +112,8 @@ void EngineWorker::start()
     m_traces = std::make_unique<TraceService>(*m_topology, m_watch.get(), m_memory->evidence(), m_gate, m_options);
     m_traces->setAgeSource(stalledAgeSource(*m_operations, *m_memory));
     connect(m_traces.get(), &TraceService::allLocksTraced, this, [this](const TraceReport& report) {
-        if (m_recorder)
-            m_recorder->take(report);
+        if (m_problems)
+            m_problems->take(report);
     });
     m_topology->start();
 }
@@ -361,7 +362,7 @@ void EngineWorker::publishDelta()
 {
     if (!hasDelta() || !m_mailbox.isEmpty() || m_taken)
         return;
-    if (const std::shared_ptr<const ProblemReport> problems = m_recorder ? m_recorder->problems() : nullptr)
+    if (const std::shared_ptr<const ProblemReport> problems = m_problems ? m_problems->report() : nullptr)
         m_memory->evidence().dropFixedMistakes(*problems);
     m_taken = m_watch->takeDelta();
     m_memory->evidence().apply(*m_taken);
@@ -380,6 +381,8 @@ void EngineWorker::publishTaken()
         m_announcements->inbox().apply(delta, SystemClock::instance().wallNow().toMSecsSinceEpoch());
     if (m_recorder && m_watch)
         m_recorder->take(delta);
+    if (m_problems && m_watch)
+        m_problems->take(delta);
     if (m_allTaken) {
         LockDelta all = m_mailbox.take().value_or(LockDelta());
         all.reset = true;
@@ -424,13 +427,24 @@ void EngineWorker::recordTo(std::shared_ptr<LockRecorder> recorder)
     m_recorder = std::move(recorder);
     if (m_memory)
         m_memory->setRecorder(m_recorder);
-    if (!m_recorder || !m_watch)
-        return;
+    if (m_recorder && m_watch)
+        m_recorder->take(wholeDelta());
+}
+
+void EngineWorker::logTo(std::shared_ptr<ProblemKeeper> problems)
+{
+    m_problems = std::move(problems);
+    if (m_watch)
+        m_problems->take(wholeDelta());
+}
+
+LockDelta EngineWorker::wholeDelta() const
+{
     LockDelta all;
     all.reset = true;
     all.changed = m_memory->snapshot().locks;
     all.status = m_watch->status();
-    m_recorder->take(all);
+    return all;
 }
 
 void EngineWorker::onWatchStatus()

@@ -26,6 +26,7 @@ class TraceService;
 class ForcedEndings;
 class LockMemory;
 class HoldLearner;
+class ProblemKeeper;
 
 /// Everything of one deployment that lives in the engine thread: the watch, the operations, the sandbox and its demo.
 /// Made and destroyed there; the facade reaches it by posted calls only.
@@ -54,6 +55,8 @@ public:
     void tellAll();
     /// From now on this one gets all that the consumer gets, and first what is there; null: nobody.
     void recordTo(std::shared_ptr<LockRecorder> recorder);
+    /// The same for the problem log, which also gets each trace of all locks; not null.
+    void logTo(std::shared_ptr<ProblemKeeper> problems);
     [[nodiscard]] WatchEngine* watch() const { return m_watch.get(); } ///< null where nothing is watched
     [[nodiscard]] LockMemory* memory() const { return m_memory.get(); } ///< null if the start failed
     void completeSnapshot(Completion<LockSnapshot> completion);
@@ -90,6 +93,7 @@ private:
     void scheduleDelta();
     void publishDelta();
     void publishTaken();
+    [[nodiscard]] LockDelta wholeDelta() const;
     void onWatchStatus();
     void settleSnapshots();
     /// Why no complete pass can be waited for, if that is so.
@@ -131,6 +135,7 @@ private:
     quint64 m_workSinceTrim = 0; // scanned keys and events
     quint64 m_eventsAtLastScan = 0;
     std::shared_ptr<LockRecorder> m_recorder;
+    std::shared_ptr<ProblemKeeper> m_problems;
     std::unique_ptr<ForcedEndings> m_forced; // with the watch
     std::unique_ptr<HoldLearner> m_learner; // with the watch
     ChangeBacklog m_backlog; // only with WatchOptions::batchesChanges

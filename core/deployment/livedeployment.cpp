@@ -11,6 +11,7 @@
 #include "deployment/markfile.h"
 #include "deployment/memory/lockmemory.h"
 #include "deployment/memory/othernames.h"
+#include "deployment/problems/problemkeeper.h"
 #include "deployment/recordingplace.h"
 #include "deployment/traceservice.h"
 #include "families/familyregistry.h"
@@ -95,6 +96,16 @@ public:
                 task(*worker.memory());
         });
     }
+    /// Does nothing if the log is running. Errors: as ProblemKeeper::start().
+    [[nodiscard]] Status startProblemLog(LiveDeployment* q)
+    {
+        if (problems)
+            return {};
+        auto published = [box = answers, q] { box->push([q] { Q_EMIT q->problemsPublished(); }); };
+        return ProblemKeeper::start(std::move(published)).map([this](std::unique_ptr<ProblemKeeper> keeper) {
+            problems = std::move(keeper);
+        });
+    }
 
     DeploymentOptions options;
     std::shared_ptr<CommandGate> gate;
@@ -104,6 +115,7 @@ public:
     std::shared_ptr<AnswerBox> answers;
     std::shared_ptr<LockRecorder> recorder; ///< fed by the engine; null: nothing is recorded
     RecordingOptions recording; ///< as given for `recorder`
+    std::shared_ptr<ProblemKeeper> problems; ///< fed by the engine; null until it is needed
     std::unique_ptr<PodNames> pods; ///< null without Kubernetes
     quint64 traceStops = 0; ///< calls of stopTrace(), which also cancel a trace that waits for pod names
 };
@@ -136,6 +148,9 @@ LiveDeployment::~LiveDeployment()
     if (d->thread.isRunning())
         d->thread.post([](EngineWorker& worker) { worker.shutDown(); });
     d->thread.join();
+    disconnect(this, &Deployment::problemsPublished, nullptr, nullptr);
+    if (d->problems)
+        d->problems->finish();
     d->pods.reset();
     // Everything has an answer by now, Cancelled at least.
     d->answers->run();
@@ -290,6 +305,8 @@ void LiveDeployment::stopTrace(TraceStop reason)
 
 void LiveDeployment::useHostNames(const HostNames& names)
 {
+    if (d->problems)
+        d->problems->take(names);
     d->thread.post([names](EngineWorker& worker) {
         if (worker.memory())
             worker.memory()->evidence().applyNames(names);
@@ -468,11 +485,16 @@ Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
         return {};
     d->thread.post([](EngineWorker& worker) { worker.recordTo(nullptr); });
     // The engine drops its reference later. Until then, the next recorder would find the file locked.
-    if (d->recorder)
+    if (d->recorder) {
+        d->problems->stopStoring();
         d->recorder->finish();
+    }
     d->recorder.reset();
     if (!options)
         return {};
+    if (const Status logging = d->startProblemLog(this); !logging)
+        return logging;
+
     auto told = [answers = d->answers, this] { answers->push([this] { Q_EMIT recordingChanged(); }); };
     RecordingOptions scoped = *options;
     scoped.watched.matches = d->options.watch.matches;
@@ -491,7 +513,12 @@ Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
         return fail(started.error());
     d->recorder = std::move(*started);
     d->recording = *options;
-    d->thread.post([recorder = d->recorder](EngineWorker& worker) { worker.recordTo(recorder); });
+    d->problems->storeBeside(d->recorder);
+    // The log has just learned of the stored incidents, and needs all locks to recognize their holds.
+    d->thread.post([recorder = d->recorder, problems = d->problems](EngineWorker& worker) {
+        worker.recordTo(recorder);
+        worker.logTo(problems);
+    });
     return {};
 }
 
@@ -502,23 +529,28 @@ std::optional<RecorderStatus> LiveDeployment::recorderStatus() const
 
 std::shared_ptr<HoldHistory> LiveDeployment::holdHistory() const { return d->options.watch.holds; }
 
-std::shared_ptr<const ProblemReport> LiveDeployment::recordedProblems() const
-{
-    return d->recorder ? d->recorder->problems() : nullptr;
-}
+ProblemKeeper* LiveDeployment::problemLog() const { return d->problems.get(); }
 
-void LiveDeployment::recordAlerts(const QList<FiringAlert>& alerts)
+Status LiveDeployment::showProblems()
 {
-    if (d->recorder)
-        d->recorder->take(alerts);
+    if (const Status started = d->startProblemLog(this); !started)
+        return started;
+    d->problems->openView();
+    d->thread.post([problems = d->problems](EngineWorker& worker) { worker.logTo(problems); });
+    return {};
 }
 
 QFuture<Result<std::shared_ptr<const Recall>>> LiveDeployment::recall(const RecallQuery& query)
 {
+    // The log gets the result in the engine thread, so that it cannot miss the end of a remembered hold.
+    LockMemory::RecallListener listener;
+    if (query.updatesProblemLog && d->problems)
+        listener = [problems = d->problems](const Recall& known) { problems->remember(known); };
+
     Completion<std::shared_ptr<const Recall>> completion(d->answers);
     QFuture<Result<std::shared_ptr<const Recall>>> future = completion.future();
-    d->tellMemory([query, completion = std::move(completion)](
-                      LockMemory& memory) mutable { memory.recall(query, std::move(completion)); });
+    d->tellMemory([query, listener, completion = std::move(completion)](
+                      LockMemory& memory) mutable { memory.recall(query, std::move(completion), listener); });
     return future;
 }
 

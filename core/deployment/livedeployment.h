@@ -81,8 +81,8 @@ public:
     [[nodiscard]] Status record(const std::optional<RecordingOptions>& options) override;
     [[nodiscard]] std::optional<RecorderStatus> recorderStatus() const override;
     [[nodiscard]] std::shared_ptr<HoldHistory> holdHistory() const override;
-    [[nodiscard]] std::shared_ptr<const ProblemReport> recordedProblems() const override;
-    void recordAlerts(const QList<FiringAlert>& alerts) override;
+    [[nodiscard]] ProblemKeeper* problemLog() const override;
+    [[nodiscard]] Status showProblems() override;
     [[nodiscard]] QFuture<Result<std::shared_ptr<const Recall>>> recall(const RecallQuery& query) override;
     void useRecorder(const RecorderCopy& copy) override;
     void memorize(const ProblemReport& report) override;

@@ -3,18 +3,19 @@
 
 #include "assessment/observation.h"
 #include "assessment/results/groupresults.h"
-#include "base/async/workerpool.h"
+#include "base/errortext.h"
+#include "base/logging.h"
 #include "deployment/deployment.h"
+#include "deployment/problems/problemkeeper.h"
 
 namespace lockscope {
 
 namespace {
 
-constexpr Milliseconds problemUpdateInterval { 1000 };
-/// Assessing more locks than this would delay a frame of the window.
-constexpr qsizetype mostForegroundCandidates = 200;
-/// The same for the groups and the traced locks together.
-constexpr qsizetype mostForegroundGroups = 200;
+/// At two moments, a view waits for the log, which normally answers within a frame. A later report is shown as usual.
+constexpr Milliseconds longestWaitForLog { 250 };
+/// Waiting for the assessment of more locks than this would delay a frame of the window.
+constexpr quint64 mostAwaitedLocks = 500;
 
 /// The rows carry a trace's findings until their deployment learns that these are fixed.
 void reportFixedLeases(Deployment& deployment, const ProblemReport& report)
@@ -36,60 +37,49 @@ void reportFixedLeases(Deployment& deployment, const ProblemReport& report)
 ProblemWatch::ProblemWatch(TraceFlow& trace, QObject* parent)
     : QObject(parent)
     , m_trace(trace)
-    , m_memory([this](const Recall& recall) { remember(recall); })
-    , m_update(this)
+    , m_memory([this](const Recall& recall) { m_recording = recall.recording; })
 {
-    m_update.setSingleShot(true);
-    connect(&m_update, &QTimer::timeout, this, &ProblemWatch::update);
     connect(&trace, &TraceFlow::changed, this, &ProblemWatch::onTraceChanged);
     connect(&trace, &TraceFlow::reportChanged, this, &ProblemWatch::onReport);
 }
 
-void ProblemWatch::take(const LockDelta& delta)
+ProblemKeeper* ProblemWatch::problemLog() const
 {
-    const bool wasScanned = m_problems.wasScanned();
-    m_problems.take(delta);
-    m_journal.take(delta);
-    // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
-    if (m_problems.wasScanned() && !wasScanned) {
-        m_update.start(0);
-        m_memory.follow(m_trace.deployment());
-    }
-    scheduleUpdate();
+    Deployment* deployment = m_trace.deployment();
+    return deployment ? deployment->problemLog() : nullptr;
 }
 
-void ProblemWatch::remember(const Recall& recall)
+void ProblemWatch::followDeployment()
 {
-    m_problems.remember(*recall.memory, recall.problems);
-    m_recording = recall.recording;
-    scheduleUpdate();
-}
-
-void ProblemWatch::clear()
-{
-    m_problems = WatchedProblems();
+    disconnect(m_publications);
     m_journal = KeyJournal();
     m_memory.follow(nullptr);
     m_recording.clear();
     m_diagnosis = {};
-    m_update.stop();
-    ++m_latestUpdate;
+    m_account = {};
+    m_wasScanned = false;
+
+    if (Deployment* deployment = m_trace.deployment()) {
+        m_publications = connect(deployment, &Deployment::problemsPublished, this, &ProblemWatch::showPublished);
+        if (const Status shown = deployment->showProblems(); !shown)
+            qCWarning(logDeployment).noquote() << errorMessage(shown.error());
+        // A deployment that was shown before may have announced a view already.
+        showPublished();
+    }
     Q_EMIT changed();
 }
 
-void ProblemWatch::scheduleUpdate()
+void ProblemWatch::take(const LockDelta& delta)
 {
-    const auto sinceLast = std::chrono::duration_cast<Milliseconds>(steadyNow() - m_diagnosis.takenAt);
-    if (!m_update.isActive())
-        m_update.start(std::max(problemUpdateInterval - sinceLast, Milliseconds(0)));
-}
+    m_journal.take(delta);
+    if (m_wasScanned || !delta.status.completeness.complete)
+        return;
 
-// Displaying a problem also takes time for each of its locks.
-Milliseconds ProblemWatch::updateInterval() const
-{
-    const qsizetype surplus = std::clamp<qsizetype>(
-        m_problems.candidateCount() - mostForegroundCandidates, 0, ProblemFinder::mostCandidates);
-    return problemUpdateInterval + Milliseconds(isDiagnosing() ? 0 : surplus);
+    // The table shows the verdicts of the first scan at once, so the problems must not lag behind it.
+    m_wasScanned = true;
+    const Milliseconds wait = delta.status.locks <= mostAwaitedLocks ? longestWaitForLog : Milliseconds(0);
+    QTimer::singleShot(0, this, [this, wait] { updateNow(wait); });
+    m_memory.follow(m_trace.deployment());
 }
 
 // A trace of one key says nothing about the other locks.
@@ -99,29 +89,25 @@ const TraceReport* ProblemWatch::traceOfAllLocks() const
     return report && !m_trace.reportKey() ? &*report : nullptr;
 }
 
-void ProblemWatch::update()
+void ProblemWatch::updateNow(Milliseconds longestWait)
 {
-    const TraceReport* trace = traceOfAllLocks();
-    if (m_problems.candidateCount() <= mostForegroundCandidates
-        && m_problems.groupCount() + (trace ? trace->locks.size() : 0) <= mostForegroundGroups)
-        return updateNow();
-    m_update.start(updateInterval());
-    if (std::exchange(m_isUpdating, true))
-        return;
-    runInPool<WatchedProblems::Job>(
-        this, m_problems.beginUpdate(trace), &WatchedProblems::Job::run,
-        [this, number = ++m_latestUpdate](WatchedProblems::Job job) {
-            m_isUpdating = false;
-            if (number == m_latestUpdate)
-                show(m_problems.finishUpdate(std::move(job.result)));
-        },
-        Haste::Background);
+    if (ProblemKeeper* log = problemLog()) {
+        log->update(longestWait);
+        showPublished();
+    }
 }
 
-void ProblemWatch::updateNow()
+void ProblemWatch::showPublished()
 {
-    ++m_latestUpdate;
-    show(m_problems.update(traceOfAllLocks()));
+    ProblemKeeper* log = problemLog();
+    if (!log)
+        return;
+
+    ProblemKeeper::View view = log->takeView();
+    if (view.account)
+        m_account = std::move(*view.account);
+    if (view.report)
+        show(std::move(*view.report));
 }
 
 void ProblemWatch::show(ProblemReport diagnosis)
@@ -129,10 +115,7 @@ void ProblemWatch::show(ProblemReport diagnosis)
     const ProblemReport before = std::exchange(m_diagnosis, std::move(diagnosis));
     if (Deployment* deployment = m_trace.deployment(); deployment && before.counts() != m_diagnosis.counts())
         reportFixedLeases(*deployment, m_diagnosis);
-    if (m_problems.candidateCount() > 0 || m_diagnosis.wasTraced || m_diagnosis.lockCount > 0
-        || m_diagnosis.counts() != ProblemCounts()
-        || (m_diagnosis.memory && m_diagnosis.memory->groups.size() + m_diagnosis.memory->leads.size() > 0))
-        m_update.start(updateInterval());
+
     const ResultCounts counts = countResults(m_diagnosis);
     if (!before.problems.empty() || !m_diagnosis.problems.empty() || before.coverage != m_diagnosis.coverage
         || counts.unverified > 0 || counts != countResults(before) || before.counts() != m_diagnosis.counts()
@@ -159,7 +142,7 @@ void ProblemWatch::onTraceChanged()
     if (!m_previousDuration || !isOver)
         return;
     m_trace.setDuration(*std::exchange(m_previousDuration, std::nullopt));
-    updateNow();
+    updateNow(longestWaitForLog);
     Q_EMIT changed();
 }
 
@@ -170,7 +153,6 @@ void ProblemWatch::onReport()
         && hasObservedWarning(m_diagnosis, Milliseconds(report->durationMs))
         && !needsMoreObservation(*report, m_trace.request().duration))
         m_trace.finishEarly();
-    scheduleUpdate();
 }
 
 } // namespace lockscope

@@ -3,29 +3,29 @@
 
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
-#include "monitor/watchedproblems.h"
 #include "reports/facts/keyjournal.h"
 
 namespace lockscope {
 
-/// Keeps the WatchedProblems of a deployment up to date, for the window and the terminal UI. Use it from the
-/// deployment's thread.
+class ProblemKeeper;
+
+/// The view of a deployment's problem log, for the window and the terminal UI. Use it from the deployment's thread.
 class ProblemWatch final : public QObject {
     Q_OBJECT
 public:
     /// `trace` belongs to the same deployment and outlives this object.
     explicit ProblemWatch(TraceFlow& trace, QObject* parent = nullptr);
 
-    /// Every delta of the watch, in order. Cheap.
+    /// Starts over with the deployment that the trace has now, which may be null.
+    void followDeployment();
+    /// Every delta that the views show, in order. Cheap. The log gets its own deltas from the deployment.
     void take(const LockDelta& delta);
-    /// Forgets all locks, for another deployment.
-    void clear();
     /// Prepares a trace of all locks that ends early only after a warning, once more observation would not change a
     /// verdict. The operator consents through TraceFlow::start(), as for any trace.
     void diagnose(const QList<qint32>& databases);
 
     [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
-    [[nodiscard]] const LockAccount& account() const { return m_problems.account(); }
+    [[nodiscard]] const LockAccount& account() const { return m_account; }
     [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
     /// The running or latest trace, unless it covers only one key; else null.
     [[nodiscard]] const TraceReport* traceOfAllLocks() const;
@@ -39,24 +39,21 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void remember(const Recall& recall);
-    void scheduleUpdate();
-    void update();
-    void updateNow();
+    [[nodiscard]] ProblemKeeper* problemLog() const;
+    void updateNow(Milliseconds longestWait);
+    void showPublished();
     void show(ProblemReport diagnosis);
-    [[nodiscard]] Milliseconds updateInterval() const;
     void onTraceChanged();
     void onReport();
 
     TraceFlow& m_trace;
-    WatchedProblems m_problems;
+    QMetaObject::Connection m_publications;
     KeyJournal m_journal;
     MemoryFollower m_memory;
     QString m_recording;
     ProblemReport m_diagnosis;
-    QTimer m_update;
-    quint64 m_latestUpdate = 0; // the result of an earlier one is outdated
-    bool m_isUpdating = false; // in the background
+    LockAccount m_account;
+    bool m_wasScanned = false;
     std::optional<Milliseconds> m_previousDuration; // of ordinary traces, while a diagnosis runs
 };
 

@@ -16,6 +16,8 @@ void nameTracedClients(TracedLock& lock, const HostNames& names)
         waiter.client.host = names.nameOf(waiter.client.address);
 }
 
+} // namespace
+
 void applyHostNames(TraceReport& report, const HostNames& names)
 {
     for (TracedLock& lock : report.locks)
@@ -29,8 +31,6 @@ void applyHostNames(TraceReport& report, const HostNames& names)
             step.client.host = names.nameOf(step.client.address);
     }
 }
-
-} // namespace
 
 TraceFlow::TraceFlow(QObject* parent)
     : QObject(parent)

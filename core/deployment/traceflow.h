@@ -10,6 +10,9 @@
 
 namespace lockscope {
 
+/// Gives each client in `report` the name that `names` has for its address, or none.
+void applyHostNames(TraceReport& report, const HostNames& names);
+
 /// An interactive trace, shared by the window and the terminal UI: load check, consent, MONITOR and results. Only
 /// start() begins MONITOR. Use it from the deployment's thread.
 class TraceFlow final : public QObject {

@@ -7,7 +7,7 @@
 #include "deployment/alerting/alerttracer.h"
 #include "deployment/alertwatch.h"
 #include "deployment/markfile.h"
-#include "deployment/problemwatch.h"
+#include "deployment/problems/problemkeeper.h"
 #include "deployment/recordingplace.h"
 #include "families/familyregistry.h"
 #include "locks/changes/lockprefetch.h"
@@ -141,12 +141,16 @@ void WatchSession::exchangeWithLog()
 
     if (m_duty)
         m_duty->review();
-    if (const auto problems = m_alerts ? m_deployment->recordedProblems() : nullptr)
-        m_alerts->take(*problems);
-    if (m_options.windowAlerts && m_options.windowProblems)
-        m_options.windowAlerts->take(std::make_shared<const ProblemReport>(m_options.windowProblems->diagnosis()));
+    ProblemKeeper* log = m_deployment->problemLog();
+    if (!log)
+        return;
 
-    m_deployment->recordAlerts(m_alerts ? m_alerts->judge().firing() : m_options.windowAlerts->firing());
+    const std::shared_ptr<const ProblemReport> problems = log->report();
+    if (problems && m_alerts)
+        m_alerts->take(*problems);
+    if (problems && m_options.windowAlerts)
+        m_options.windowAlerts->take(problems);
+    log->take(m_alerts ? m_alerts->judge().firing() : m_options.windowAlerts->firing());
 }
 
 void WatchSession::pull()

@@ -14,7 +14,6 @@ namespace lockscope {
 class AlertDuty;
 class AlertTracer;
 class AlertWatch;
-class ProblemWatch;
 struct WatchOptions;
 
 /// The one consumer of a watched deployment, in the window as in the recorder. It pulls each delta once and feeds the
@@ -31,15 +30,12 @@ public:
         /// Nothing: the session leaves the deployment's recording as it is.
         std::optional<RecordingOptions> recording {};
         bool hasMetrics = false;
-        /// Evaluates this rules file in this thread, with the problem log of `recording`, and runs its hooks. Empty:
-        /// no.
+        /// Evaluates this rules file in this thread, and runs its hooks. Empty: no.
         QString rulesFile {};
         /// With `rulesFile`: the result of scopeOf().
         QString scope {};
         /// Evaluates the rules in the background, without hooks. Outlives the session; may be null.
         AlertWatch* windowAlerts = nullptr;
-        /// The problem log from which `windowAlerts` selects, fed by `consumer`. Outlives the session; may be null.
-        const ProblemWatch* windowProblems = nullptr;
     };
     static constexpr size_t mostShownEvents = 5000;
 

@@ -9,6 +9,9 @@ namespace lockscope {
 
 namespace {
 
+/// As in the recording: beyond this, the wall clock was set.
+constexpr qint64 problemClockToleranceMs = 1500;
+
 /// An operator must still check whether work ran twice after a lock was lost or expired under its holder.
 bool isListedAfterItsEnd(const Problem& problem)
 {
@@ -32,26 +35,68 @@ void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const 
 
 } // namespace
 
-void WatchedProblems::Job::run(Job& job)
-{
-    const ProblemFinder finder = std::exchange(job.finder, {});
-    const TraceReport* trace = job.trace ? &*job.trace : nullptr;
-    job.result = finder.diagnose(trace, job.now);
-    addWatchedGroups(job.result, finder, job.memory, job.held, trace);
-}
-
 WatchedProblems::WatchedProblems(const Clock& clock)
     : m_log(clock)
+    , m_startedMs(m_log.now().wallMs)
 {
+}
+
+void WatchedProblems::startStoring(std::unique_ptr<IncidentWriter> store)
+{
+    m_store = std::move(store);
+    m_hasStoredEntries = true;
+    m_log.setKeepsAllEntries(true);
+}
+
+void WatchedProblems::setOwnsRecording(bool owns)
+{
+    if (m_store)
+        m_store->setOwnsRecording(owns, m_log);
+}
+
+bool WatchedProblems::stopStoring()
+{
+    save(true);
+    const bool isSaved = !isStoreBehind();
+    m_store.reset();
+    m_log.setKeepsAllEntries(false);
+    return isSaved;
+}
+
+void WatchedProblems::followClock(const EvidenceMoment& now)
+{
+    // A delta that waited in the queue still has the time from before the change.
+    if (m_clockSeen.wallMs != 0 && now.steady < m_clockSeen.steady)
+        return;
+    const EvidenceMoment before = std::exchange(m_clockSeen, now);
+    if (before.wallMs == 0)
+        return;
+    const qint64 setByMs = now.wallMs - before.wallOf(now.steady);
+    if (std::abs(setByMs) < problemClockToleranceMs)
+        return;
+
+    m_log.entries().shiftOpenIncidents(setByMs);
+    m_startedMs += std::min<qint64>(setByMs, 0);
+    m_trace.reset(); // its times are those of the old clock
 }
 
 void WatchedProblems::take(const LockDelta& delta)
 {
+    if (m_store)
+        m_store->take(delta, m_log);
     m_log.take(delta);
-    m_held.take(delta);
+    if (m_held)
+        m_held->take(delta);
+
     if (delta.status.link != LinkState::Ready || delta.status.gapOpen || delta.eventsDropped > 0 || !m_wasScanned)
         m_recalled.restartAt(m_log.now().wallMs);
     m_wasScanned = m_wasScanned || delta.status.completeness.complete;
+}
+
+void WatchedProblems::take(QList<FiringAlert> alerts)
+{
+    if (m_store)
+        m_store->take(std::move(alerts));
 }
 
 void WatchedProblems::remember(const Recollection& memory, std::vector<Problem> problems)
@@ -59,22 +104,36 @@ void WatchedProblems::remember(const Recollection& memory, std::vector<Problem> 
     m_log.remember(m_recalled.take(memory, account(), m_log.now().wallMs), std::move(problems));
 }
 
-ProblemReport WatchedProblems::update(const TraceReport* trace)
+void WatchedProblems::update(const EvidenceMoment& now, bool withGroups)
 {
-    ProblemReport report = m_log.find(trace, m_log.now());
-    addWatchedGroups(report, m_log.finder(), m_recalled, m_held.sample(), trace);
-    return finishUpdate(std::move(report));
+    followClock(now);
+    m_report = m_log.find(trace(), now);
+    if (withGroups && m_held)
+        addWatchedGroups(m_report, m_log.finder(), m_recalled, m_held->sample(), trace());
+    m_isChanged = m_log.enter(m_report) || m_isChanged;
+
+    // An outdated trace only takes memory. One that was refused explains a blind spot.
+    if (!m_report.wasTraced && m_trace && m_trace->commands > 0)
+        m_trace.reset();
 }
 
-WatchedProblems::Job WatchedProblems::beginUpdate(const TraceReport* trace)
+void WatchedProblems::save(bool isForced)
 {
-    return { m_log.beginFinding(), m_recalled, m_held.sample(), trace ? std::optional(*trace) : std::nullopt,
-        m_log.now() };
+    const bool isChanged = std::exchange(m_isChanged, false);
+    if (m_store)
+        m_store->save(m_log, { m_report.takenAt, m_report.takenAtMs }, isChanged, isForced);
 }
 
-ProblemReport WatchedProblems::finishUpdate(ProblemReport result)
+ProblemReport WatchedProblems::view() const
 {
-    m_log.enter(result);
+    ProblemReport result = m_report;
+    // Memory decides which of the problems before this watch concern it, such as only those of this server.
+    std::erase_if(result.settled, [this](const Problem& problem) {
+        const bool isEarlier = m_hasStoredEntries && problem.remembered && problem.endedAtMs < m_startedMs;
+        return isEarlier
+            && (problem.resolution != Resolution::Declared || problem.remembered->origin == ServerOrigin::OtherServer);
+    });
+
     for (Problem& problem : std::exchange(result.problems, {})) {
         // Nothing may offer to release a hold that has ended.
         if (problem.hasEnded())

@@ -224,31 +224,105 @@ RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdent
 
 void IncidentTracker::resume(const QList<RecordedIncident>& stored)
 {
-    m_open.clear();
-    m_byKey.clear();
+    m_open.remove_if([this](const Open& open) {
+        if (open.number == 0)
+            forgetKeysOf(open);
+        return open.number == 0;
+    });
     m_ended.clear();
-    m_unconfirmed.clear();
-    m_vacant.clear();
     m_scannedMs = 0;
+
     for (const RecordedIncident& incident : stored) {
-        if (incident.endedMs != 0) {
-            m_ended.append(incident);
+        if (continueInReported(incident))
             continue;
-        }
-        Open& open = m_open.emplace_back(Open { .incident = incident, .isInherited = true });
-        m_hasInherited = true;
-        for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
-            m_vacant.insert({ incident.database, incident.keys[i] });
-        for (qsizetype i = 0; i < incident.holds.size(); ++i) {
-            if (incident.holds[i].ending != HoldEnd::StillHeld)
-                continue;
-            open.heldKeys.insert(incident.holds[i].key, i);
-            m_byKey.insert({ incident.database, incident.holds[i].key }, &open);
-            m_unconfirmed.insert({ incident.database, incident.holds[i].key });
-        }
+        if (incident.endedMs != 0)
+            m_ended.append(incident);
+        else
+            inherit(incident);
     }
+
     // After the first scan, only the problems can confirm a hold.
     m_doubted = m_hasTakenDelta ? m_unconfirmed : QSet<LockPlace>();
+}
+
+/// Returns whether an entry that a report has had is about the same problem. It then has what `stored` knows.
+bool IncidentTracker::continueInReported(const RecordedIncident& stored)
+{
+    if (stored.endedMs != 0 && stored.resolution != Resolution::NotSeen)
+        return false;
+
+    for (Open& open : m_open) {
+        if (open.number == 0 || open.incident.database != stored.database)
+            continue;
+        QList<RecordedIncident> merged { stored };
+        mergeIncident(merged, open.incident);
+        if (merged.size() > 1)
+            continue;
+
+        const qsizetype ownHolds = open.incident.holds.size();
+        open.incident = merged.takeFirst();
+        open.incident.alerts += stored.alerts;
+        open.incident.alerts.removeDuplicates();
+        inheritHolds(open, ownHolds);
+        return true;
+    }
+    return false;
+}
+
+/// Without the trace of the other process, this one has taken each lock of the deadlock for a problem of its own.
+void IncidentTracker::dropEntriesOf(const RecordedIncident& deadlock)
+{
+    for (const IncidentHold& hold : deadlock.holds) {
+        const Open* own = m_byKey.value({ deadlock.database, hold.key });
+        if (!own || own->number == 0 || hold.ending != HoldEnd::StillHeld
+            || own->incident.holds[own->heldKeys.value(hold.key)].fingerprint != hold.fingerprint)
+            continue;
+        forgetKeysOf(*own);
+        m_open.remove_if([own](const Open& open) { return &open == own; });
+    }
+}
+
+void IncidentTracker::inherit(const RecordedIncident& stored)
+{
+    if (stored.kind == ProblemKind::Deadlock)
+        dropEntriesOf(stored);
+
+    Open& open = m_open.emplace_back(Open { .incident = stored, .isInherited = true });
+    m_hasInherited = true;
+    for (qsizetype i = 0; isIncidentOfVacancy(stored) && i < stored.keys.size(); ++i)
+        m_vacant.insert({ stored.database, stored.keys[i] });
+    inheritHolds(open, 0);
+}
+
+/// Follows the stored holds from index `first` on, except those of keys that a reported entry follows.
+void IncidentTracker::inheritHolds(Open& open, qsizetype first)
+{
+    for (qsizetype i = first; i < open.incident.holds.size(); ++i) {
+        IncidentHold& hold = open.incident.holds[i];
+        if (hold.ending != HoldEnd::StillHeld)
+            continue;
+
+        const LockPlace place(open.incident.database, hold.key);
+        if (const Open* other = m_byKey.value(place); other && other->number != 0) {
+            hold.ending = HoldEnd::Unknown;
+            continue;
+        }
+        open.heldKeys.insert(hold.key, i);
+        m_byKey.insert(place, &open);
+        m_unconfirmed.insert(place);
+    }
+}
+
+/// Call it before `open` is erased.
+void IncidentTracker::forgetKeysOf(const Open& open)
+{
+    const RecordedIncident& incident = open.incident;
+    for (auto held = open.heldKeys.cbegin(); held != open.heldKeys.cend(); ++held) {
+        m_byKey.remove({ incident.database, held.key() });
+        m_unconfirmed.remove({ incident.database, held.key() });
+    }
+    for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
+        m_vacant.remove({ incident.database, incident.keys[i] });
 }
 
 void IncidentTracker::endHold(Open& open, const QByteArray& key, HoldEnd ending, qint64 atMs)
@@ -548,7 +622,7 @@ void IncidentTracker::addHold(Open& open, const LockRecord& lock)
 /// `keepsCycle`: the holds of a deadlock stay those of its cycle.
 void IncidentTracker::addHolds(Open& open, const Problem& problem, bool keepsCycle)
 {
-    // The window's thread must not hash thousands of unchanged tokens for each report.
+    // Hashing thousands of unchanged tokens for each report would be slow.
     const size_t digest = digestOfRecords(problem.locks);
     const bool hasManyLocks = std::ssize(problem.locks) > RecordedIncident::mostNamed;
     if (hasManyLocks && digest == open.notedDigest && m_now.wallMs - open.notedMs < problemGraceMs)
@@ -661,12 +735,7 @@ RecordedIncident IncidentTracker::closed(const Open& open) const
 void IncidentTracker::close(Open& open)
 {
     const RecordedIncident incident = closed(open);
-    for (auto held = open.heldKeys.cbegin(); held != open.heldKeys.cend(); ++held) {
-        m_byKey.remove({ incident.database, held.key() });
-        m_unconfirmed.remove({ incident.database, held.key() });
-    }
-    for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
-        m_vacant.remove({ incident.database, incident.keys[i] });
+    forgetKeysOf(open);
     const bool wasMerged = incident.keys.isEmpty() && !incident.holds.isEmpty();
     if (!wasMerged)
         m_ended.append(incident);
@@ -829,6 +898,27 @@ QList<RecordedIncident> IncidentTracker::incidents() const
     std::stable_sort(all.begin(), all.end(),
         [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
     return all;
+}
+
+QList<RecordedIncident> IncidentTracker::replaceableIncidents() const
+{
+    QList<RecordedIncident> all = m_ended;
+    for (const Open& open : m_open) {
+        if (open.number == 0)
+            all.append(withNamedHolds(open.incident));
+    }
+    return all;
+}
+
+qint64 IncidentTracker::lostLockCount(const Problem& loss) const
+{
+    qint64 count = 0;
+    for (const RecordedIncident& incident : m_ended) {
+        if (incident.rule == ruleName(Rule::DroppedByServer) && incident.loss == loss.values.loss
+            && incident.database == loss.database && incident.endedMs >= loss.startedAtMs)
+            count += incident.keyCount;
+    }
+    return count;
 }
 
 QList<RecordedIncident> IncidentTracker::overSince(qint64 ms, qsizetype most) const

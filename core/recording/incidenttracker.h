@@ -32,7 +32,8 @@ public:
     Q_DISABLE_COPY(IncidentTracker)
     ~IncidentTracker() = default;
 
-    /// Continues from stored incidents, before the first update().
+    /// Continues from stored incidents, in place of its own. Only the open entries that update() has given to a problem
+    /// remain, and each of them continues the stored incident of that problem.
     void resume(const QList<RecordedIncident>& stored);
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
@@ -49,6 +50,10 @@ public:
     /// In the order of their start. Only open incidents of abandoned locks have more than RecordedIncident::mostNamed
     /// holds.
     [[nodiscard]] QList<RecordedIncident> incidents() const;
+    /// The same without the entries that resume() keeps.
+    [[nodiscard]] QList<RecordedIncident> replaceableIncidents() const;
+    /// The number of locks in the entries of a problem of Rule::DroppedByServer.
+    [[nodiscard]] qint64 lostLockCount(const Problem& loss) const;
     /// The latest `most` incidents that were over no earlier than `ms`. An open one whose problem is absent counts as
     /// over.
     [[nodiscard]] QList<RecordedIncident> overSince(qint64 ms, qsizetype most) const;
@@ -71,6 +76,11 @@ private:
         std::optional<Resolution> resolution {}; ///< if evidence other than the end of a hold has ended the problem
     };
 
+    void dropEntriesOf(const RecordedIncident& deadlock);
+    [[nodiscard]] bool continueInReported(const RecordedIncident& stored);
+    void inherit(const RecordedIncident& stored);
+    void inheritHolds(Open& open, qsizetype first);
+    void forgetKeysOf(const Open& open);
     void endHold(Open& open, const QByteArray& key, HoldEnd ending, qint64 atMs);
     void confirmResumedHolds(const LockDelta& delta);
     void endUnconfirmedHolds();

@@ -9,49 +9,40 @@
 
 namespace lockscope {
 
-/// Keeps the problem log of a recorder, and saves its entries beside the recording. Blocks; the recorder's thread.
+/// Stores the entries of a problem log beside a recording, and continues those that are stored there. Every call must
+/// pass the same log. Blocks; the log's thread.
 class IncidentWriter {
 public:
-    /// `clock` outlives this object.
-    IncidentWriter(
-        const QString& recording, const RecordingLimits& limits, const Clock& clock = SystemClock::instance());
-
+    /// Returns the incidents that other recordings have of these servers.
     using IncidentSource = std::function<QList<RecordedIncident>(const QList<ServerIdentity>&)>;
-    /// `source` returns the incidents that other recordings have of these servers. It is called once, when the watch
-    /// has identified them, and the log continues those incidents. May be empty.
-    void setOtherIncidents(IncidentSource source) { m_otherIncidents = std::move(source); }
 
-    /// Every delta of one watch, in order.
-    void take(const LockDelta& delta);
-    /// The latest report of a trace of all locks, which replaces the previous one.
-    void take(TraceReport trace) { m_trace = std::move(trace); }
+    /// `otherIncidents` is called once, when the watch has identified its servers, and the log continues those
+    /// incidents. It may be empty.
+    IncidentWriter(const QString& recording, const RecordingLimits& limits, IncidentSource otherIncidents = {});
+
+    /// Only the process that writes the recording may write its incidents. When it begins to, `log` gets the stored
+    /// ones.
+    void setOwnsRecording(bool owns, ProblemLog& log);
+    /// Every delta of one watch, in order, before `log` takes it.
+    void take(const LockDelta& delta, ProblemLog& log);
     /// All alerts that fire now. Each gets an incident.
     void take(QList<FiringAlert> alerts) { m_firing = std::move(alerts); }
-    /// Call it about once a second. Only the process that writes the recording may write its incidents, which
-    /// `ownsRecording` says. With `isLast`, everything is saved now.
-    void tick(const EvidenceMoment& now, bool ownsRecording, bool isLast = false);
-    /// Call it with the time of a delta before take(), so that a change of the wall clock is noticed before its events.
-    void followClock(const EvidenceMoment& now);
-    /// As of the latest tick(), also while another process has the recording. It has no groups.
-    [[nodiscard]] const ProblemReport& report() const { return m_report; }
+    /// Call it after each ProblemLog::enter(), whose result is `isChanged`. With `isLast`, everything is saved now.
+    void save(ProblemLog& log, const EvidenceMoment& now, bool isChanged, bool isLast);
     /// Whether the file lacks changes because it could not be replaced.
     [[nodiscard]] bool isBehind() const { return m_hasFailed || (m_isUnsaved && !m_maySave); }
 
 private:
-    void load();
-    void adopt(const QList<RecordedIncident>& others);
+    void load(IncidentTracker& entries);
+    void adopt(const QList<RecordedIncident>& others, IncidentTracker& entries);
 
     const QString m_file;
     const RecordingLimits m_limits;
     IncidentSource m_otherIncidents; // empty once it has been called
-    ProblemLog m_log;
-    ProblemReport m_report;
-    std::optional<TraceReport> m_trace;
     QList<FiringAlert> m_firing;
     AlertIncidents m_alerted;
-    EvidenceMoment m_clockSeen; // the latest
     qint64 m_savedMs = 0; // of the last attempt
-    bool m_isLoaded = false;
+    bool m_ownsRecording = false;
     bool m_maySave = true; // false: the file is from a later version
     bool m_isUnsaved = false;
     bool m_hasFailed = false; // the last attempt

@@ -3,7 +3,6 @@
 
 #include "base/files/savefile.h"
 #include "recording/announcements/announcementwriter.h"
-#include "recording/incidentwriter.h"
 #include "recording/recordertroubles.h"
 
 namespace lockscope {
@@ -100,12 +99,6 @@ RecorderStatus LockRecorder::status() const
     return m_status;
 }
 
-std::shared_ptr<const ProblemReport> LockRecorder::problems() const
-{
-    const std::lock_guard guard(m_mutex);
-    return m_problems;
-}
-
 void LockRecorder::take(const LockDelta& delta)
 {
     Taken taken { delta, m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch() };
@@ -121,16 +114,10 @@ void LockRecorder::take(const LockDelta& delta)
     m_wake.notify_one();
 }
 
-void LockRecorder::take(const TraceReport& trace)
+void LockRecorder::setIncidentsBehind(bool isBehind)
 {
     const std::lock_guard guard(m_mutex);
-    m_trace = trace;
-}
-
-void LockRecorder::take(const QList<FiringAlert>& alerts)
-{
-    const std::lock_guard guard(m_mutex);
-    m_alerts = alerts;
+    m_areIncidentsBehind = isBehind;
 }
 
 void LockRecorder::run()
@@ -138,19 +125,12 @@ void LockRecorder::run()
     SteadyTime nextTick = steadyNow();
     SteadyTime nextTry = steadyNow() + reopenInterval;
     RecorderPauses pauses(m_writer, m_clock);
-    IncidentWriter incidents(m_options.file, m_options.limits, m_clock);
-    incidents.setOtherIncidents(m_options.otherIncidents);
     AnnouncementWriter announcements(m_options.file, m_options.limits);
-    const auto saveDocuments = [&](bool isLast) {
-        incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting(), isLast);
+    bool areIncidentsBehind = false;
+    const auto saveDocuments = [&] {
         announcements.tick(m_clock.wallNow().toMSecsSinceEpoch(), m_writer.isWriting());
-        noteTroubles(incidents.isBehind() || announcements.isBehind(), announcements.droppedAtMs());
-        auto problems = std::make_shared<const ProblemReport>(incidents.report());
-        const std::lock_guard guard(m_mutex);
-        m_problems.swap(problems);
+        noteTroubles(areIncidentsBehind || announcements.isBehind(), announcements.droppedAtMs());
     };
-    // The stored incidents must be known before the first scan, which confirms their holds.
-    incidents.tick(EvidenceMoment::of(m_clock), m_writer.isWriting());
     while (true) {
         std::vector<Taken> queue;
         bool isEnding = false;
@@ -160,30 +140,25 @@ void LockRecorder::run()
             queue = std::exchange(m_queue, {});
             m_queuedEvents = 0;
             isEnding = m_isEnding;
-            if (m_trace)
-                incidents.take(*std::exchange(m_trace, std::nullopt));
-            if (m_alerts)
-                incidents.take(*std::exchange(m_alerts, std::nullopt));
+            areIncidentsBehind = m_areIncidentsBehind;
         }
         for (const Taken& taken : queue) {
             pauses.noteRunning(taken.now, taken.wallMs);
             m_writer.write(taken.delta, taken.now, taken.wallMs);
             pauses.noteStatus(taken.delta.status);
-            incidents.followClock({ taken.now, taken.wallMs });
-            incidents.take(taken.delta);
             announcements.take(taken.delta.announcements);
         }
         pauses.noteRunning(m_clock.now(), m_clock.wallNow().toMSecsSinceEpoch());
         flush();
         if (isEnding) {
-            saveDocuments(true);
+            saveDocuments();
             m_writer.tick(m_clock.now()); // until this moment all is known
             return m_writer.writeTo(nullptr);
         }
         const SteadyTime now = steadyNow();
         if (now >= nextTick) {
             lookAtFile();
-            saveDocuments(false);
+            saveDocuments();
             nextTick = now + tickInterval;
         }
         if (!m_writer.isWriting() && now >= nextTry) {

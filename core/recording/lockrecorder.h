@@ -2,9 +2,7 @@
 #pragma once
 
 #include "base/async/plainthread.h"
-#include "locks/evidence/tracereport.h"
 #include "recording/deltawriter.h"
-#include "recording/problems/firingalert.h"
 
 #include <condition_variable>
 #include <functional>
@@ -12,7 +10,6 @@
 
 namespace lockscope {
 
-struct ProblemReport;
 struct RecordedIncident;
 
 struct RecordingOptions {
@@ -23,7 +20,7 @@ struct RecordingOptions {
     /// How many leading bytes of each token are recorded, but never more than half of a token. 0: none.
     int tokenPrefix = 0;
     LockSelection watched {}; ///< what the watch is limited to, so that readers do not take the rest for unlocked
-    /// As IncidentWriter::setOtherIncidents(); runs in the recorder's thread. May be empty.
+    /// As IncidentWriter::IncidentSource; runs in the thread of the problem log. May be empty.
     std::function<QList<RecordedIncident>(const QList<ServerIdentity>&)> otherIncidents {};
 };
 
@@ -51,13 +48,10 @@ public:
 
     /// Every delta of one watch, in their order. Cheap: shares the records. One thread.
     void take(const LockDelta& delta);
-    /// The latest report of a trace of all locks, whose warnings become incidents. Any thread.
-    void take(const TraceReport& trace);
-    /// All alerts that fire now, each of which gets an incident. Any thread.
-    void take(const QList<FiringAlert>& alerts);
+    /// Whether the incidents beside the recording could not be saved, which its readers must learn. Any thread.
+    void setIncidentsBehind(bool isBehind);
+    [[nodiscard]] const RecordingOptions& options() const { return m_options; } ///< any thread
     [[nodiscard]] RecorderStatus status() const; ///< any thread
-    /// The latest report of the problem log, even if nothing can be written; null before the first one. Any thread.
-    [[nodiscard]] std::shared_ptr<const ProblemReport> problems() const;
     /// Writes what is queued and unlocks the file before it returns. Later deltas are not recorded. Owner's thread.
     void finish();
 
@@ -83,10 +77,8 @@ private:
     mutable std::mutex m_mutex;
     std::condition_variable m_wake;
     std::vector<Taken> m_queue; // under m_mutex, as what follows
-    std::optional<TraceReport> m_trace;
-    std::optional<QList<FiringAlert>> m_alerts;
-    std::shared_ptr<const ProblemReport> m_problems;
     size_t m_queuedEvents = 0;
+    bool m_areIncidentsBehind = false;
     bool m_isEnding = false;
     RecorderStatus m_status;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/fakedeployment.h"
 
+#include "deployment/problems/problemkeeper.h"
+
 #include <QPromise>
 
 #include <algorithm>
@@ -57,6 +59,8 @@ std::optional<LockDelta> FakeDeployment::takeDelta()
     m_delta.status = m_status;
     if (m_recorder)
         m_recorder->take(m_delta);
+    if (m_problems)
+        m_problems->take(m_delta);
     return std::exchange(m_delta, LockDelta());
 }
 
@@ -272,15 +276,36 @@ void FakeDeployment::disarm()
 
 Status FakeDeployment::record(const std::optional<RecordingOptions>& options)
 {
+    if (m_recorder)
+        m_problems->stopStoring();
     m_recorder.reset();
     m_recording = options;
     if (!options)
         return {};
+    if (const Status logging = startProblemLog(); !logging)
+        return logging;
+
     Result<std::unique_ptr<LockRecorder>> started = LockRecorder::start(*options);
     if (!started)
         return fail(started.error());
     m_recorder = std::move(*started);
+    m_problems->storeBeside(m_recorder);
     return {};
+}
+
+Status FakeDeployment::startProblemLog()
+{
+    if (m_problems)
+        return {};
+    const auto published
+        = [this] { QMetaObject::invokeMethod(this, &Deployment::problemsPublished, Qt::QueuedConnection); };
+    return ProblemKeeper::start(published).map(
+        [this](std::unique_ptr<ProblemKeeper> keeper) { m_problems = std::move(keeper); });
+}
+
+Status FakeDeployment::showProblems()
+{
+    return startProblemLog().map([this] { m_problems->openView(); });
 }
 
 std::optional<RecorderStatus> FakeDeployment::recorderStatus() const
@@ -391,6 +416,21 @@ void FakeDeployment::remove(const QByteArray& key, LockEventKind kind)
     std::erase_if(m_delta.changed, [&](const LockRecord& changed) { return changed.id == record.id; });
     m_delta.removed.push_back(record.id);
     addEvent(kind, record);
+    publish();
+}
+
+void FakeDeployment::flushUnlisted(int locks)
+{
+    LockRecord record;
+    record.family = plainFamily;
+    record.confidence = 0.9F;
+    record.firstSeen = record.verifiedAt = now();
+    for (int i = 0; i < locks; ++i) {
+        record.id = { m_nextSlot++, 1 };
+        record.key = "lock:order:" + QByteArray::number(i);
+        addEvent(LockEventKind::Forgotten, record);
+        m_delta.events.back().loss = LossCause::Flush;
+    }
     publish();
 }
 

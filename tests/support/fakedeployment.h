@@ -71,6 +71,9 @@ public:
     /// Records what takeDelta() tells.
     [[nodiscard]] Status record(const std::optional<RecordingOptions>& options) override;
     [[nodiscard]] std::optional<RecorderStatus> recorderStatus() const override;
+    /// The log gets what takeDelta() tells.
+    [[nodiscard]] ProblemKeeper* problemLog() const override { return m_problems.get(); }
+    [[nodiscard]] Status showProblems() override;
 
     // The script.
 
@@ -84,6 +87,8 @@ public:
         const QByteArray& key, const QByteArray& token, Milliseconds ttl, LockEventKind kind = LockEventKind::Acquired);
     LockId putRecord(LockRecord record);
     void remove(const QByteArray& key, LockEventKind kind = LockEventKind::Released);
+    /// The "server" loses this many locks, which were never listed, in one delta.
+    void flushUnlisted(int locks);
     /// Gives the key another token on the "server" without telling the watch.
     void changeSilently(const QByteArray& key, const QByteArray& token) { m_silent.insert(key, token); }
     void act(int steps); ///< so many random acquires, renewals, releases and hand-overs
@@ -146,6 +151,7 @@ public:
     [[nodiscard]] int examinationCancellations() const { return m_examinationCancellations; }
 
 private:
+    [[nodiscard]] Status startProblemLog();
     template <typename T> QFuture<Result<T>> answer(Result<T> result);
     [[nodiscard]] QList<NodeAnswer> votes(SteadyTime validUntil) const;
     void generate();
@@ -209,7 +215,8 @@ private:
     Result<ServerFacts> m_serverFacts;
     int m_serverInspections = 0;
     std::optional<RecordingOptions> m_recording;
-    std::unique_ptr<LockRecorder> m_recorder;
+    std::shared_ptr<LockRecorder> m_recorder;
+    std::unique_ptr<ProblemKeeper> m_problems; // saves beside the recording when it is destroyed
     std::optional<RecorderStatus> m_recorderStatus;
     Result<DoctorReport> m_doctorReport;
     int m_examinations = 0;

@@ -17,7 +17,7 @@ SessionTrace::SessionTrace(Session* session)
     connect(session, &Session::deploymentChanged, this, [this] {
         m_flow->setDeployment(m_session.deployment());
         m_counter = {};
-        m_problems->clear();
+        m_problems->followDeployment();
     });
     connect(session, &Session::statusChanged, this, &SessionTrace::countProblems);
     connect(m_problems, &ProblemWatch::changed, this, &SessionTrace::countProblems);

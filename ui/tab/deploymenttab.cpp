@@ -447,7 +447,6 @@ void DeploymentTab::followDeployment()
     WatchSession::Options options { choice.masters(), commandTarget(choice), frameTime };
     options.consumer = [this](LockDelta&& delta) { showDelta(std::move(delta)); };
     options.windowAlerts = &m_alerts->watch();
-    options.windowProblems = &m_session->trace().problems();
     if (Result<std::unique_ptr<WatchSession>> opened = WatchSession::open(*deployment(), std::move(options)))
         m_watch = std::move(*opened);
     else

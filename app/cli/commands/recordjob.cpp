@@ -9,6 +9,7 @@
 #include "base/text/plural.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/options/commandtarget.h"
+#include "deployment/problems/problemkeeper.h"
 #include "families/familyfilewatcher.h"
 
 namespace lockscope::cli {
@@ -206,11 +207,12 @@ void RecordJob::reportStorage()
 void RecordJob::writeMetrics(MetricsWriter& writer, quint64 forcedEnds) const
 {
     const AlertKeeper* alerts = m_watch ? m_watch->alerts() : nullptr;
+    const ProblemKeeper* log = m_deployment ? m_deployment->problemLog() : nullptr;
     writer.setDeployment(m_name);
     meter().write(writer,
         { m_deployment ? m_deployment->recorderStatus() : RecorderStatus(), forcedEnds,
             alerts ? &alerts->judge() : nullptr, alerts ? alerts->hookCounts() : QList<HookCounts>(),
-            m_deployment ? m_deployment->recordedProblems() : nullptr });
+            log ? log->report() : nullptr });
 }
 
 SharedDeployment RecordJob::shared() const

@@ -68,6 +68,7 @@ LockBoard::LockBoard(const TableChoice& choice, Deployment* deployment, PastPlay
     connect(&m_terminal, &Terminal::pressed, this, &LockBoard::onPressed);
     connect(&m_table, &BoardTable::changed, this, &LockBoard::draw);
     m_trace.setDeployment(deployment);
+    m_problems.followDeployment();
     connect(&m_trace, &TraceFlow::changed, this, &LockBoard::draw);
     connect(&m_trace, &TraceFlow::reportChanged, this, &LockBoard::draw);
     connect(&m_problems, &ProblemWatch::changed, &m_soon, qOverload<>(&QTimer::start));

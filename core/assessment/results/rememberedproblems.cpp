@@ -51,10 +51,6 @@ bool removeObservedPart(Problem& remembered, const std::vector<ObservedProblem>&
         if (match == ProblemMatch::Same && remembered.state() != ProblemState::Ended
             && (own.problem->startedAtMs == 0 || own.problem->startedAtMs > remembered.startedAtMs))
             own.problem->startedAtMs = remembered.startedAtMs;
-        // A recorder has counted the locks that the observation had to skip.
-        const qint64 count = std::max<qint64>(own.problem->keyCount, own.problem->keys.size());
-        if (match == ProblemMatch::Same && !own.problem->isKeyCountExact && remembered.keyCount > count)
-            own.problem->keyCount = remembered.keyCount;
         if (!hasParts)
             return true;
         std::erase_if(

@@ -5,6 +5,7 @@
 // - Main: the widgets or the CLI command, the table and the Deployment facade, with its signals deltaReady and failed.
 // - Engine, one per deployment: sockets, the watch and operations. Posted values go in; deltas and futures come out.
 // - Recorder: writes the recording five times a second. Deltas go in; its status is under a mutex.
+// - Problem log, at most one per deployment: finds problems and saves incidents. Deltas go in; reports come out.
 // - Decompressor: reads ahead in a long recording segment. Its bytes are under a mutex.
 // - Audit, at most one per deployment: writes the audit log, and waits for the disk. Results are posted back.
 // - Stress director and workers: servers, faults and the report; virtual clients. StressRun reaches them through a

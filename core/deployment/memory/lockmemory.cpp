@@ -563,11 +563,17 @@ std::shared_ptr<const Recall> LockMemory::recalled(const RecallQuery& query)
     return std::make_shared<const Recall>(std::move(recall));
 }
 
-void LockMemory::recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion)
+void LockMemory::recall(
+    const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion, const RecallListener& listener)
 {
     if (!m_identityCheck.isActive())
         followServers();
-    auto reply = [this, query, completion = std::move(completion)]() mutable { completion.finish(recalled(query)); };
+    auto reply = [this, query, listener, completion = std::move(completion)]() mutable {
+        const std::shared_ptr<const Recall> known = recalled(query);
+        if (listener)
+            listener(*known);
+        completion.finish(known);
+    };
     if (query.extent == RecallQuery::Extent::Holds)
         whenLoaded(std::move(reply));
     else

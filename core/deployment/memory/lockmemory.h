@@ -55,7 +55,10 @@ public:
     void noteServer(const ServerIdentity& server);
     /// Saves the latest ages and hold times. Call it before the watch stops.
     void finish();
-    void recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion);
+    using RecallListener = std::function<void(const Recall&)>;
+    /// `listener` gets the result in this thread, and may be empty.
+    void recall(const RecallQuery& query, Completion<std::shared_ptr<const Recall>> completion,
+        const RecallListener& listener = {});
     void memorize(const ProblemReport& report);
 
 private:

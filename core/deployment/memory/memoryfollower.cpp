@@ -49,7 +49,7 @@ void MemoryFollower::recall()
 {
     if (!m_deployment)
         return;
-    onFinished(m_deployment->recall({ RecallQuery::Extent::Everything }), this,
+    onFinished(m_deployment->recall({ .extent = RecallQuery::Extent::Everything, .updatesProblemLog = true }), this,
         [this, number = ++m_latestRequest, start = steadyNow()](const Result<std::shared_ptr<const Recall>>& known) {
             m_lastTook = std::chrono::duration_cast<Milliseconds>(steadyNow() - start);
             if (known && *known && number == m_latestRequest)

@@ -12,7 +12,7 @@ namespace lockscope {
 
 class Deployment;
 
-/// Keeps the recall of a watch without an end current, for the window and the terminal UI. The deployment's thread.
+/// Keeps the memory in a deployment's problem log current, for the window and the terminal UI. The deployment's thread.
 class MemoryFollower final : public QObject {
 public:
     /// `receiver` gets each new recall, from the event loop.

@@ -23,6 +23,7 @@ struct RecallQuery {
     Extent extent = Extent::Holds;
     std::optional<qint64> sinceMs {}; ///< by default, `defaultRecallPeriod` before `observedSinceMs`
     qint64 observedSinceMs = 0; ///< the caller has seen the groups' activity from then on; 0: now
+    bool updatesProblemLog = false; ///< the deployment's problem log uses the result from now on
 };
 
 /// The local copy of a shared recorder's files.

@@ -20,8 +20,6 @@ ProblemLog::ProblemLog(const Clock& clock)
     m_finder.keepEndedProblems();
 }
 
-void ProblemLog::resume(const QList<RecordedIncident>& stored) { m_entries.resume(stored); }
-
 void ProblemLog::remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
 {
     m_finder.remember(std::move(memory), std::move(problems));
@@ -31,11 +29,7 @@ void ProblemLog::take(const LockDelta& delta)
 {
     m_succession.take(delta, m_clock->now());
     m_finder.take(delta);
-    if (!m_deferred)
-        return m_entries.take(delta);
-    LockDelta& deferred = m_deferred->emplace_back();
-    deferred.events = delta.events;
-    deferred.status = delta.status;
+    m_entries.take(delta);
 }
 
 void ProblemLog::take(const LockSnapshot& snapshot)
@@ -55,13 +49,6 @@ bool ProblemLog::isOfReplacedServer(const Problem& problem, const EvidenceMoment
         && seenMs < now.wallOf(m_succession.replacedAt());
 }
 
-void ProblemLog::catchUp()
-{
-    for (const auto deferred = std::exchange(m_deferred, {}).value_or(std::vector<LockDelta>());
-         const LockDelta& delta : deferred)
-        m_entries.take(delta);
-}
-
 ProblemReport ProblemLog::update(const TraceReport* trace, const EvidenceMoment& moment)
 {
     ProblemReport report = find(trace, moment);
@@ -69,17 +56,20 @@ ProblemReport ProblemLog::update(const TraceReport* trace, const EvidenceMoment&
     return report;
 }
 
-ProblemReport ProblemLog::find(const TraceReport* trace, const EvidenceMoment& moment)
+ProblemReport ProblemLog::find(const TraceReport* trace, const EvidenceMoment& moment) const
 {
-    catchUp();
     return m_finder.diagnose(trace, moment);
 }
 
-ProblemFinder ProblemLog::beginFinding()
+/// The finder names a limited number of keys, but the entries count all of them.
+void ProblemLog::countLostLocks(ProblemReport& report) const
 {
-    catchUp();
-    m_deferred.emplace();
-    return m_finder.snapshot();
+    for (Problem& problem : report.problems) {
+        if (problem.rule != Rule::DroppedByServer || problem.remembered || problem.isKeyCountExact)
+            continue;
+        if (const qint64 count = m_entries.lostLockCount(problem); count > problem.keys.size())
+            problem.keyCount = count;
+    }
 }
 
 bool ProblemLog::enter(ProblemReport& report)
@@ -93,11 +83,11 @@ bool ProblemLog::enter(ProblemReport& report)
             problem.resolve(Resolution::NotSeen, lastEvidenceMs(problem, report.takenAtMs));
     }
     const bool isChanged = m_entries.update(report);
+    countLostLocks(report);
 
     std::ranges::copy_if(report.problems, std::back_inserter(report.settled), isReplaced);
     std::erase_if(report.problems, isReplaced);
     addSettled(report);
-    catchUp();
 
     const qint64 oldestMs = report.takenAtMs - threshold::mistakeLifetime.count();
     m_finder.forgetEndedBefore(oldestMs);

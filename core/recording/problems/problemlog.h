@@ -15,8 +15,6 @@ public:
     /// `clock` outlives this object.
     explicit ProblemLog(const Clock& clock = SystemClock::instance());
 
-    /// Continues from the stored entries of an earlier process, in place of its own.
-    void resume(const QList<RecordedIncident>& stored);
     /// What other logs know; as ProblemFinder::remember().
     void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems);
     /// Every delta of one watch, in order.
@@ -28,17 +26,14 @@ public:
     [[nodiscard]] ProblemReport update(const TraceReport* trace) { return update(trace, now()); }
     [[nodiscard]] ProblemReport update(const TraceReport* trace, const EvidenceMoment& moment);
     /// What the rules and memory say at this moment, without the groups. It is not in the log until enter() has it.
-    [[nodiscard]] ProblemReport find(const TraceReport* trace, const EvidenceMoment& moment);
-    /// For a caller that runs ProblemFinder::diagnose() on another thread instead of find(). Until the next call of
-    /// enter() or find(), the entries do not learn of later events, so that the report cannot undo them.
-    [[nodiscard]] ProblemFinder beginFinding();
+    [[nodiscard]] ProblemReport find(const TraceReport* trace, const EvidenceMoment& moment) const;
     /// Opens, continues and closes entries. Gives each warning its entry and start, and moves the problems of a
     /// replaced server and the other recent entries to ProblemReport::settled. Returns whether the entries have changed
     /// enough to be saved at once.
     bool enter(ProblemReport& report);
 
     /// Whether prune() of the entries is left to the caller. By default, only recent ones are kept.
-    void keepAllEntries() { m_keepsAll = true; }
+    void setKeepsAllEntries(bool keepsAll) { m_keepsAll = keepsAll; }
     [[nodiscard]] IncidentTracker& entries() { return m_entries; }
     [[nodiscard]] const ProblemFinder& finder() const { return m_finder; }
     [[nodiscard]] qsizetype candidateCount() const { return m_finder.candidateCount(); }
@@ -46,13 +41,12 @@ public:
 
 private:
     [[nodiscard]] bool isOfReplacedServer(const Problem& problem, const EvidenceMoment& now) const;
-    void catchUp();
+    void countLostLocks(ProblemReport& report) const;
     void addSettled(ProblemReport& report) const;
 
     const Clock* m_clock;
     ProblemFinder m_finder;
     IncidentTracker m_entries;
-    std::optional<std::vector<LockDelta>> m_deferred; // since beginFinding(), without their locks
     ServerSuccession m_succession;
     bool m_keepsAll = false;
 };

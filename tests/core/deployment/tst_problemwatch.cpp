@@ -1,86 +1,171 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/alertwatch.h"
+#include "deployment/problems/problemkeeper.h"
 #include "deployment/problemwatch.h"
-#include "support/assessedlocks.h"
+#include "deployment/watchsession.h"
+#include "recording/incidentfile.h"
+#include "support/fakedeployment.h"
 
-#include <QFutureWatcher>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace lockscope;
+using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-/// Where and when ProblemWatch assesses the locks. The verdicts are covered by tst_assessment.
+namespace {
+
+constexpr int logPatience = 60'000;
+
+/// The parts of a window that use the problem log, on a deployment without locks.
+struct LoggedWindow {
+    LoggedWindow()
+    {
+        trace.setDeployment(&deployment);
+        problems.followDeployment();
+
+        ConnectionSpec sandbox;
+        sandbox.topology = Topology::Sandbox;
+        WatchSession::Options options { .masters = { sandbox }, .target = {} };
+        options.consumer = [this](LockDelta&& delta) { problems.take(delta); };
+        options.windowAlerts = &alerts;
+        session = WatchSession::open(deployment, std::move(options)).value();
+    }
+
+    [[nodiscard]] bool setRecording(bool isOn)
+    {
+        return deployment.record(isOn ? std::optional(RecordingOptions { recording, {} }) : std::nullopt).has_value();
+    }
+    /// Adds old locks without a TTL.
+    void abandon(int count)
+    {
+        for (int i = 0; i < count; ++i) {
+            LockRecord lock;
+            lock.key = "lock:job:" + QByteArray::number(i);
+            lock.token = "7f9c2ba4e88f827d616045507605853e";
+            lock.deadline = noDeadline;
+            lock.firstSeen = steadyNow() - 2min;
+            deployment.putRecord(lock);
+        }
+    }
+    /// The only problem; one without keys if there is none, or several.
+    [[nodiscard]] Problem problem() const
+    {
+        const std::vector<Problem>& all = problems.diagnosis().problems;
+        return all.size() == 1 ? all.front() : Problem();
+    }
+    [[nodiscard]] QList<RecordedIncident> stored() const
+    {
+        return readIncidents(incidentFileOf(recording)).value_or(QList<RecordedIncident>());
+    }
+
+    QTemporaryDir folder;
+    QString recording = folder.filePath(u"window.lockrec"_s);
+    FakeDeployment deployment { { .locks = 0 } };
+    TraceFlow trace;
+    ProblemWatch problems { trace };
+    AlertWatch alerts { folder.filePath(u"alerts.conf"_s) };
+    std::unique_ptr<WatchSession> session;
+};
+
+} // namespace
+
+/// The window, its alerts and its recording use one problem log. The verdicts are covered by tst_assessment.
 class ProblemWatchTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void fewLocksAreAssessedAtOnce();
-    void manyLocksAreAssessedInTheBackground();
-    void manyLocksAreAssessedLessOften();
-    void aResultForAnotherDeploymentIsDropped();
-
-private:
-    static constexpr int patience = 30'000;
-    static constexpr int manyLocks = 1000;
-
-    /// Gives the watch old locks without a TTL, and runs the timer of its first update, but no later event.
-    static void takeAbandonedLocks(ProblemWatch& watch, int count);
+    void manyLocksAreOneProblem();
+    void theWindowTheIncidentAndTheAlertAgreeOnALargeLoss();
+    void switchingTheRecordingKeepsTheProblem();
+    void theLastDeltaIsSavedOnExit();
+    void aViewOfAnotherDeploymentIsDropped();
 };
 
-void ProblemWatchTest::takeAbandonedLocks(ProblemWatch& watch, int count)
+void ProblemWatchTest::manyLocksAreOneProblem()
 {
-    AssessedLocks locks;
-    LockDelta delta;
-    for (int i = 0; i < count; ++i) {
-        LockRecord& lock = locks.put("lock:job:" + QByteArray::number(i), "7f9c2ba4e88f827d616045507605853e", -1);
-        lock.verifiedAt = steadyNow();
-        lock.firstSeen = lock.verifiedAt - 2min;
-        delta.changed.emplace_back(lock);
+    LoggedWindow window;
+    window.deployment.start();
+    window.abandon(1000);
+    QTRY_COMPARE_WITH_TIMEOUT(window.problem().keys.size(), 1000, logPatience);
+}
+
+void ProblemWatchTest::theWindowTheIncidentAndTheAlertAgreeOnALargeLoss()
+{
+    constexpr int lost = 4 * int(WatchSession::mostShownEvents);
+    LoggedWindow window;
+    QVERIFY(window.setRecording(true));
+    window.deployment.start();
+    QTRY_VERIFY_WITH_TIMEOUT(!window.alerts.isBlind(), logPatience);
+
+    window.deployment.flushUnlisted(lost);
+    QTRY_COMPARE_WITH_TIMEOUT(window.problem().keyCount, lost, logPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(window.alerts.notices().value(0).keyCount, quint64(lost), logPatience);
+    QCOMPARE(window.alerts.notices().size(), 1);
+
+    // The alert is named in the problem's incident, and has none of its own.
+    const QStringList rule { window.alerts.notices().constFirst().rule };
+    QTRY_COMPARE_WITH_TIMEOUT(window.stored().value(0).alerts, rule, logPatience);
+    const QList<RecordedIncident> incidents = window.stored();
+    QCOMPARE(incidents.size(), 1);
+    QVERIFY(!incidents.constFirst().isAlertOnly);
+    QCOMPARE(incidents.constFirst().keyCount, lost);
+    QCOMPARE(incidents.constFirst().startedMs, window.problem().startedAtMs);
+    QCOMPARE(incidents.constFirst().endedMs, window.problem().endedAtMs);
+}
+
+void ProblemWatchTest::switchingTheRecordingKeepsTheProblem()
+{
+    LoggedWindow window;
+    window.deployment.start();
+    window.abandon(3);
+    QTRY_COMPARE_WITH_TIMEOUT(window.problem().keys.size(), 3, logPatience);
+    const Problem first = window.problem();
+    QVERIFY(first.entry != 0);
+
+    for (const bool isOn : { true, false, true, false }) {
+        QVERIFY(window.setRecording(isOn));
+        const SteadyTime switchedAt = steadyNow();
+        window.deployment.problemLog()->update(0ms);
+        QTRY_VERIFY_WITH_TIMEOUT(window.problems.diagnosis().takenAt >= switchedAt, logPatience);
+        QCOMPARE(window.problems.diagnosis().counts(), ProblemCounts { .current = 1 });
+        QCOMPARE(window.problem().entry, first.entry);
     }
-    watch.take(delta);
-    QVERIFY(QMetaObject::invokeMethod(watch.findChild<QTimer*>(), "timeout"));
+
+    const QList<RecordedIncident> incidents = window.stored();
+    QCOMPARE(incidents.size(), 1);
+    QCOMPARE(incidents.constFirst().endedMs, 0);
+    // Each report converts the age of the holds to the wall clock anew.
+    QVERIFY(std::abs(incidents.constFirst().startedMs - first.startedAtMs) < 60'000);
 }
 
-void ProblemWatchTest::fewLocksAreAssessedAtOnce()
+void ProblemWatchTest::theLastDeltaIsSavedOnExit()
 {
-    TraceFlow trace;
-    ProblemWatch watch(trace);
-    takeAbandonedLocks(watch, 30);
-    QCOMPARE(watch.diagnosis().problems.size(), 1U);
+    const QTemporaryDir folder;
+    const QString recording = folder.filePath(u"exit.lockrec"_s);
+    {
+        FakeDeployment deployment({ .locks = 0 });
+        QVERIFY(deployment.record(RecordingOptions { recording, {} }).has_value());
+        deployment.start();
+        deployment.flushUnlisted(3);
+        QVERIFY(deployment.takeDelta());
+    }
+    QCOMPARE(readIncidents(incidentFileOf(recording)).value().value(0).keyCount, 3);
 }
 
-void ProblemWatchTest::manyLocksAreAssessedInTheBackground()
+void ProblemWatchTest::aViewOfAnotherDeploymentIsDropped()
 {
-    TraceFlow trace;
-    ProblemWatch watch(trace);
-    takeAbandonedLocks(watch, manyLocks);
-    QVERIFY(watch.diagnosis().problems.empty());
-    QTRY_COMPARE_WITH_TIMEOUT(watch.diagnosis().problems.size(), 1U, patience);
-    QCOMPARE(watch.diagnosis().problems.front().keys.size(), manyLocks);
-}
+    LoggedWindow window;
+    window.deployment.start();
+    window.abandon(3);
+    QVERIFY(window.deployment.takeDelta());
+    window.deployment.problemLog()->update(Milliseconds(logPatience));
 
-void ProblemWatchTest::manyLocksAreAssessedLessOften()
-{
-    const auto intervalFor = [](int locks) {
-        TraceFlow trace;
-        ProblemWatch watch(trace);
-        takeAbandonedLocks(watch, locks);
-        return watch.findChild<QTimer*>()->intervalAsDuration();
-    };
-    QVERIFY(intervalFor(30) == 1s);
-    QVERIFY(intervalFor(manyLocks) > 1s);
-    QVERIFY(intervalFor(5 * manyLocks) > intervalFor(manyLocks));
-    QVERIFY(intervalFor(5 * manyLocks) <= 3s);
-}
-
-void ProblemWatchTest::aResultForAnotherDeploymentIsDropped()
-{
-    TraceFlow trace;
-    ProblemWatch watch(trace);
-    takeAbandonedLocks(watch, manyLocks);
-    watch.clear();
-    const QSignalSpy changes(&watch, &ProblemWatch::changed);
-    QTRY_VERIFY_WITH_TIMEOUT(!watch.findChild<QFutureWatcherBase*>(), patience);
-    QVERIFY(changes.isEmpty() && watch.diagnosis().problems.empty());
+    window.trace.setDeployment(nullptr);
+    window.problems.followDeployment();
+    const QSignalSpy changes(&window.problems, &ProblemWatch::changed);
+    QCoreApplication::processEvents();
+    QVERIFY(changes.isEmpty() && window.problems.diagnosis().problems.empty());
 }
 
 QTEST_GUILESS_MAIN(ProblemWatchTest)

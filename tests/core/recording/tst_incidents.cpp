@@ -2,9 +2,9 @@
 #include "alerts/problems/criticalproblems.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "monitor/watchedproblems.h"
 #include "recording/announcements/announcedhistory.h"
 #include "recording/incidentfile.h"
-#include "recording/incidentwriter.h"
 #include "recording/problems/incidentstate.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "support/buildpaths.h"
@@ -45,9 +45,13 @@ private Q_SLOTS:
     void anIncidentIsConfirmedWithItsProblem();
     void returningWaitersContinueTheIncident();
     void aRestartedHolderRemainsAHungOne();
+    void switchingTheRecordingKeepsTheIncident();
+    void aWatchThatTakesOverContinuesTheIncident_data();
+    void aWatchThatTakesOverContinuesTheIncident();
 
 private:
-    void restart() { m_writer = std::make_unique<IncidentWriter>(recording(), RecordingLimits(), m_clock); }
+    void restart(const IncidentWriter::IncidentSource& others = {});
+    void startStoring(const IncidentWriter::IncidentSource& others = {});
     [[nodiscard]] QString recording() const { return m_folder->filePath(QStringLiteral("shop.lockrec")); }
     [[nodiscard]] QList<RecordedIncident> stored() const { return readIncidents(incidentFileOf(recording())).value(); }
     [[nodiscard]] qint64 nowMs() const { return m_clock.wallNow().toMSecsSinceEpoch() + m_wallSetMs; }
@@ -61,7 +65,7 @@ private:
     qint64 m_wallSetMs = 0;
     QByteArray m_runId; // empty: the status names no server
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<IncidentWriter> m_writer;
+    std::unique_ptr<WatchedProblems> m_log;
     LockRecord m_lock;
 };
 
@@ -74,14 +78,25 @@ void IncidentsTest::init()
     restart();
 }
 
+void IncidentsTest::restart(const IncidentWriter::IncidentSource& others)
+{
+    m_log = std::make_unique<WatchedProblems>(m_clock);
+    startStoring(others);
+}
+
+void IncidentsTest::startStoring(const IncidentWriter::IncidentSource& others)
+{
+    m_log->startStoring(std::make_unique<IncidentWriter>(recording(), RecordingLimits(), others));
+}
+
 void IncidentsTest::send(LockDelta delta, LinkState link)
 {
     delta.status.link = link;
     delta.status.completeness.complete = link == LinkState::Ready;
     if (!m_runId.isEmpty())
         delta.status.nodes.emplace_back().identity.runId = m_runId;
-    m_writer->followClock({ m_clock.now(), nowMs() });
-    m_writer->take(delta);
+    m_log->followClock({ m_clock.now(), nowMs() });
+    m_log->take(delta);
     pass(1s);
 }
 
@@ -89,7 +104,9 @@ void IncidentsTest::pass(std::chrono::seconds time)
 {
     for (; time > 0s; --time) {
         m_clock.advance(1s);
-        m_writer->tick({ m_clock.now(), nowMs() }, true);
+        m_log->setOwnsRecording(true);
+        m_log->update({ m_clock.now(), nowMs() }, false);
+        m_log->save();
     }
 }
 
@@ -293,7 +310,7 @@ void IncidentsTest::lostLocksAreOneIncident()
 
 void IncidentsTest::aRestartKeepsTheMetricOfALoss()
 {
-    const auto losses = [this] { return criticalProblemCounts(m_writer->report()).at(AlertCondition::Lost); };
+    const auto losses = [this] { return criticalProblemCounts(m_log->report()).at(AlertCondition::Lost); };
     m_runId = "first";
     pass(1s);
     LockDelta flush;
@@ -338,11 +355,10 @@ void IncidentsTest::aRecorderContinuesTheIncidentsOfAnotherAddress()
     // Either address can have the more recent entries.
     for (const auto& [own, other] : { std::pair(outdated, latest), std::pair(latest, outdated) }) {
         QVERIFY(saveIncidents(incidentFileOf(recording()), own, mostIncidentFileBytes));
-        restart();
-        m_writer->setOtherIncidents([incidents = other](const QList<ServerIdentity>&) { return incidents; });
+        restart([incidents = other](const QList<ServerIdentity>&) { return incidents; });
         pass(1s);
         send({});
-        QCOMPARE(criticalProblemCounts(m_writer->report()).at(AlertCondition::Lost), 1);
+        QCOMPARE(criticalProblemCounts(m_log->report()).at(AlertCondition::Lost), 1);
         QCOMPARE(stored().size(), 2);
         QCOMPARE(stored().constFirst().ending, HoldEnd::Released);
     }
@@ -378,14 +394,14 @@ void IncidentsTest::everyFiringAlertHasAnIncident()
         m_lock.token = "worker-7:4711";
         m_lock.firstSeen = m_lock.verifiedAt = m_clock.now();
         const bool isEvent = label == Rule::RepeatedExpiry || label == Rule::DroppedByServer || label == Rule::Misuse;
-        m_writer->take(
+        m_log->take(
             QList<FiringAlert> { { QStringLiteral("mine"), label, TraceSeverity::Warning, m_lock, nowMs(), isEvent } });
         pass(3s);
         QCOMPARE(stored().size(), 1);
         QCOMPARE(stored().constFirst().alerts, QStringList { QStringLiteral("mine") });
         QCOMPARE(stored().constFirst().endedMs != 0, isEvent);
         QVERIFY(stored().constFirst().isAlertOnly);
-        QVERIFY(m_writer->report().problems.empty());
+        QVERIFY(m_log->report().problems.empty());
         // The rules learn of the release later than the recorder does.
         end(LockEventKind::Released);
         pass(2s);
@@ -399,7 +415,7 @@ void IncidentsTest::anAlertSharesTheIncidentOfItsProblem()
     block();
     const QList<FiringAlert> firing { { QStringLiteral("mine"), Rule::NoHandover, TraceSeverity::Info, m_lock,
         nowMs() } };
-    m_writer->take(firing);
+    m_log->take(firing);
     pass(2min);
     QCOMPARE(stored().size(), 1);
     QCOMPARE(stored().constFirst().alerts, QStringList { QStringLiteral("mine") });
@@ -525,7 +541,7 @@ void IncidentsTest::aWarningOfATraceIsAnIncident()
     counter.isExhaustedCounter = true;
     counter.observedMs = trace.durationMs;
     counter.waiterCount = counter.waitingCount = 3;
-    m_writer->take(trace);
+    m_log->take(trace);
     const qint64 tracedMs = nowMs();
     pass(10min);
     QCOMPARE(stored().size(), 1);
@@ -613,6 +629,65 @@ void IncidentsTest::aClockChangeKeepsTheDurationAndTheEnding()
         durations += incident.endedMs - incident.startedMs;
     }
     QCOMPARE(durations, QList<qint64>(3, durations.first()));
+}
+
+void IncidentsTest::switchingTheRecordingKeepsTheIncident()
+{
+    pass(1s);
+    block();
+    const Problem before = m_log->report().problems.at(0);
+    for (int round = 0; round < 2; ++round) {
+        QVERIFY(m_log->stopStoring());
+        pass(5min);
+        startStoring();
+        pass(1s);
+
+        const Problem& after = m_log->report().problems.at(0);
+        QVERIFY(after.isCurrent() && after.entry == before.entry && after.startedAtMs == before.startedAtMs);
+        QCOMPARE(stored().size(), 1);
+        QCOMPARE(stored().constFirst().startedMs, before.startedAtMs);
+        QCOMPARE(stored().constFirst().lastSeenMs, nowMs());
+        QCOMPARE(stored().constFirst().endedMs, 0);
+    }
+
+    // The log has seen the end, although nothing was recorded at that time.
+    QVERIFY(m_log->stopStoring());
+    end(LockEventKind::Released);
+    startStoring();
+    pass(1s);
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(stored().constFirst().ending, HoldEnd::Released);
+}
+
+void IncidentsTest::aWatchThatTakesOverContinuesTheIncident_data()
+{
+    QTest::addColumn<bool>("isDeadlock");
+    QTest::newRow("same kind") << false;
+    QTest::newRow("only the other process has traced the cycle") << true;
+}
+
+void IncidentsTest::aWatchThatTakesOverContinuesTheIncident()
+{
+    QFETCH(const bool, isDeadlock);
+    pass(1s);
+    block();
+    QVERIFY(m_log->stopStoring());
+
+    RecordedIncident other = stored().constFirst();
+    other.kind = isDeadlock ? ProblemKind::Deadlock : other.kind;
+    other.startedMs -= 60'000;
+    other.alerts = { QStringLiteral("blocking") };
+    QVERIFY(saveIncidents(incidentFileOf(recording()), { other }, mostIncidentFileBytes));
+    startStoring();
+    pass(40s);
+    end(LockEventKind::Released);
+
+    QCOMPARE(stored().size(), 1);
+    const RecordedIncident incident = stored().constFirst();
+    QCOMPARE(incident.kind, other.kind);
+    QCOMPARE(incident.startedMs, other.startedMs);
+    QCOMPARE(incident.alerts, other.alerts);
+    QCOMPARE(incident.ending, HoldEnd::Released);
 }
 
 QTEST_GUILESS_MAIN(IncidentsTest)

@@ -12,22 +12,26 @@
 
 namespace lockscope::replay {
 
-ModelRecording::ModelRecording(ModelServer& server, const QString& file)
+ModelRecording::ModelRecording(ModelServer& server, const QString& file, WatchedProblems& problems)
     : m_server(server)
     , m_file(file)
+    , m_problems(problems)
 {
     auto segments = SegmentWriter::open(m_file, {}, server.nowMs());
     if (!segments)
         qFatal("cannot create %s", qPrintable(m_file));
     m_writer.writeTo(std::move(*segments));
-    m_incidents.tick(EvidenceMoment::of(m_server), true);
+
+    m_problems.startStoring(std::make_unique<IncidentWriter>(m_file, RecordingLimits()));
+    m_problems.setOwnsRecording(true);
+    m_problems.update(EvidenceMoment::of(m_server), false);
 }
 
-ModelRecording::~ModelRecording() { m_incidents.tick(EvidenceMoment::of(m_server), true, true); }
+ModelRecording::~ModelRecording() { m_problems.stopStoring(); }
 
 QList<RecordedIncident> ModelRecording::incidents()
 {
-    m_incidents.tick(EvidenceMoment::of(m_server), true, true);
+    m_problems.save(true);
     return readIncidents(incidentFileOf(m_file)).value_or(QList<RecordedIncident>());
 }
 
@@ -36,8 +40,6 @@ void ModelRecording::take(const LockDelta& delta)
     m_writer.write(delta, m_server.now(), m_server.nowMs());
     m_writer.flush();
     m_writer.tick(m_server.now());
-    m_incidents.take(delta);
-    m_incidents.tick(EvidenceMoment::of(m_server), true);
 }
 
 Recall recallFiles(

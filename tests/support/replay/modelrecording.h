@@ -2,8 +2,8 @@
 #pragma once
 
 #include "deployment/memory/recall.h"
+#include "monitor/watchedproblems.h"
 #include "recording/deltawriter.h"
-#include "recording/incidentwriter.h"
 #include "support/replay/modelwatch.h"
 
 #include <QTemporaryDir>
@@ -26,14 +26,13 @@ struct ModelFiles {
 /// The files of a recorder on a virtual clock. The product's own classes write and read them.
 class ModelRecording {
 public:
-    /// `server` outlives this object.
-    ModelRecording(ModelServer& server, const QString& file);
+    /// Stores the entries of `problems`. It and `server` outlive this object.
+    ModelRecording(ModelServer& server, const QString& file, WatchedProblems& problems);
     Q_DISABLE_COPY_MOVE(ModelRecording)
     ~ModelRecording();
 
     /// Every delta of the recorder's watch, once a second.
     void take(const LockDelta& delta);
-    void take(const TraceReport& trace) { m_incidents.take(trace); }
     /// Saves the incidents as they are now, and reads them.
     [[nodiscard]] QList<RecordedIncident> incidents();
 
@@ -42,7 +41,7 @@ private:
     const QString m_file;
     TokenSource m_tokens;
     DeltaWriter m_writer { m_tokens };
-    IncidentWriter m_incidents { m_file, {}, m_server };
+    WatchedProblems& m_problems;
 };
 
 } // namespace lockscope::replay

@@ -77,12 +77,13 @@ void Replay::record()
 {
     if (!m_files)
         m_files = std::make_shared<ModelFiles>();
-    m_recording.emplace(m_server, m_files->recording);
+    m_recording.emplace(m_server, m_files->recording, m_log);
 }
 
 void Replay::openWindow()
 {
-    m_window.emplace(m_server);
+    m_hasWindow = true;
+    m_log.followGroups();
     recallForWindow();
 }
 
@@ -91,7 +92,7 @@ void Replay::recallForWindow()
     if (!m_files)
         return;
     Recall recall = recallFiles(*m_files, m_server, m_watch, *m_holds, m_recording ? m_startMs : 0);
-    m_window->remember(*recall.memory, std::move(recall.problems));
+    m_log.remember(*recall.memory, std::move(recall.problems));
 }
 
 QList<RecordedIncident> Replay::incidents()
@@ -158,8 +159,7 @@ void Replay::reportTrace(bool isFinal)
     m_ledger.correct(report);
     if (m_period)
         m_period->take(report);
-    if (m_recording)
-        m_recording->take(report);
+    m_log.take(report);
     m_latestTrace = std::move(report);
 }
 
@@ -176,15 +176,18 @@ void Replay::publish()
         m_story.take(delta, *matcher, m_server.nowMs());
     if (m_recording)
         m_recording->take(delta);
-    if (m_window) {
-        m_window->take(delta);
-        m_windowReport = m_window->update(m_latestTrace ? &*m_latestTrace : nullptr);
-        m_ledger.dropFixedMistakes(m_windowReport);
-    }
     m_meter.take(delta);
     m_journal.take(delta);
+
     m_log.take(delta);
-    m_problems = std::make_shared<const ProblemReport>(m_log.update(m_latestTrace ? &*m_latestTrace : nullptr));
+    m_log.update(EvidenceMoment::of(m_server), m_hasWindow);
+    m_log.save();
+    m_problems = std::make_shared<const ProblemReport>(m_log.report());
+    if (m_hasWindow)
+        m_windowReport = m_log.view();
+    if (m_hasWindow || m_recording)
+        m_ledger.dropFixedMistakes(*m_problems);
+
     const AlertMoment moment { m_server.now(), m_server.nowMs() };
     noteMessages(m_judge.take(delta, moment));
     noteMessages(m_judge.take(*m_problems, moment));
@@ -218,7 +221,7 @@ void Replay::step()
     if ((m_server.nowMs() - m_startMs) % 1000 != 0)
         return;
     m_watch.review();
-    if (m_window && (m_server.nowMs() - m_startMs) % windowRecallMs == 0)
+    if (m_hasWindow && (m_server.nowMs() - m_startMs) % windowRecallMs == 0)
         recallForWindow();
     if (m_trace)
         reportTrace(false);

@@ -28,6 +28,7 @@ public:
     void openWindow();
     /// Writes what this process sees from now on, as `record` does.
     void record();
+    void stopRecording() { m_recording.reset(); }
     /// The next diagnosis uses the recording and the hold times of `recorder`, which has run until now and outlives it.
     void remember(Replay& recorder) { m_recorder = &recorder; }
     /// Gives the diagnosis an argument. Call it before diagnose().
@@ -81,8 +82,8 @@ private:
     const std::shared_ptr<HoldHistory> m_holds = std::make_shared<HoldHistory>();
     ModelWatch m_watch;
     std::shared_ptr<ModelFiles> m_files;
+    WatchedProblems m_log { m_server }; // of the window, the incidents and the alert rules
     std::optional<ModelRecording> m_recording;
-    std::optional<WatchedProblems> m_window;
     ProblemReport m_windowReport;
     std::optional<TraceReport> m_latestTrace;
     Replay* m_recorder = nullptr;
@@ -94,13 +95,13 @@ private:
     TraceScope m_scope;
     std::optional<TraceAnalysis> m_analysis;
     NodeTrace* m_trace = nullptr; // while MONITOR runs
-    ProblemLog m_log { m_server }; // of the alert rules
     std::shared_ptr<const ProblemReport> m_problems;
     AlertJudge m_judge;
     LockMeter m_meter;
     QList<Notice> m_alerts;
     QList<Notice> m_messages;
     bool m_isTraced;
+    bool m_hasWindow = false;
 };
 
 } // namespace lockscope::replay

@@ -121,8 +121,8 @@ private Q_SLOTS:
     void aServerThatAcceptsWritesHasRecovered();
     void aLossStaysInTheWindowWithoutARecording();
     void aLossIsReportedAfterManyOthers();
-    void theWindowTakesTheCountOfItsRecorder();
-    void aReportFromAnotherThreadUndoesNoRelease();
+    void aLossCountsTheLocksThatItDoesNotName();
+    void aViewOmitsTheStoredLossOfAnEarlierProcess();
     void anOlderFileImpliesTheState();
 };
 
@@ -439,13 +439,15 @@ void ProblemLogTest::aLossStaysInTheWindowWithoutARecording()
     WatchedProblems watch(clock);
     watch.take(flushOf(3, EvidenceMoment::of(clock).wallMs));
     clock.advance(14min);
-    const ProblemReport report = watch.update(nullptr);
+    watch.update(EvidenceMoment::of(clock), false);
+    const ProblemReport report = watch.view();
     QCOMPARE(report.counts(), oneEnded);
     QCOMPARE(report.problems.at(0).keys.size(), 3);
 
     clock.advance(2min);
-    std::ignore = watch.update(nullptr);
-    QCOMPARE(watch.update(nullptr).counts(), ProblemCounts());
+    watch.update(EvidenceMoment::of(clock), false);
+    watch.update(EvidenceMoment::of(clock), false);
+    QCOMPARE(watch.view().counts(), ProblemCounts());
 }
 
 void ProblemLogTest::aLossIsReportedAfterManyOthers()
@@ -458,51 +460,31 @@ void ProblemLogTest::aLossIsReportedAfterManyOthers()
     QCOMPARE(log.update(nullptr).problems.at(0).endedAtMs, log.now().wallMs);
 }
 
-/// The window receives only the latest events of a large delta.
-void ProblemLogTest::theWindowTakesTheCountOfItsRecorder()
+void ProblemLogTest::aLossCountsTheLocksThatItDoesNotName()
 {
     SteppedClock clock;
-    ProblemLog recorder(clock);
-    recorder.take(flushOf(80, recorder.now().wallMs));
-    LockDelta shown = flushOf(50, recorder.now().wallMs);
-    shown.eventsDropped = 30;
-    WatchedProblems window(clock);
-    window.take(shown);
-    QVERIFY(!window.update(nullptr).problems.at(0).isKeyCountExact);
-
-    window.remember({}, { rememberedProblemOf(recorder.entries().incidents().constFirst()) });
-    const ProblemReport report = window.update(nullptr);
-    QCOMPARE(report.counts(), oneEnded);
-    QCOMPARE(report.problems.at(0).keyCount, 80);
+    ProblemLog log(clock);
+    log.take(flushOf(int(EndedProblems::mostHolds) + 7, log.now().wallMs));
+    QCOMPARE(log.update(nullptr).problems.at(0).keyCount, EndedProblems::mostHolds + 7);
 }
 
-void ProblemLogTest::aReportFromAnotherThreadUndoesNoRelease()
+void ProblemLogTest::aViewOmitsTheStoredLossOfAnEarlierProcess()
 {
     SteppedClock clock;
-    LockRecord lock;
-    lock.id = { 1, 1 };
-    lock.key = "lock:billing";
-    lock.token = "worker-7:4711";
-    lock.confidence = 1.0F;
-    lock.acquiredAt = lock.firstSeen = clock.now() - 10min;
-    lock.verifiedAt = clock.now();
-    lock.deadline = clock.now() + 1h;
-    lock.extras.set(&LockExtras::waiters, 3);
-    LockDelta blocked;
-    blocked.changed = { lock };
-    LockDelta released;
-    released.removed = { lock.id };
-    released.events = { lockEventOf(lock, LockEventKind::Released, LockEventSource::Notification, clock) };
+    const ModelFiles files;
+    for (const bool isFirst : { true, false }) {
+        WatchedProblems watch(clock);
+        watch.startStoring(std::make_unique<IncidentWriter>(files.recording, RecordingLimits()));
+        watch.setOwnsRecording(true);
+        watch.take(flushOf(isFirst ? 3 : 0, EvidenceMoment::of(clock).wallMs));
+        watch.update(EvidenceMoment::of(clock), false);
 
-    WatchedProblems watch(clock);
-    watch.take(blocked);
-    WatchedProblems::Job job = watch.beginUpdate(nullptr);
-    watch.take(released);
-    WatchedProblems::Job::run(job);
-    QCOMPARE(watch.finishUpdate(job.result).counts(), oneCurrent);
-    const ProblemReport report = watch.update(nullptr);
-    QCOMPARE(report.counts(), oneEnded);
-    QCOMPARE(report.settled.at(0).ending, HoldEnd::Released);
+        // The metrics need the entry. Whether it concerns this server is for memory to tell.
+        QCOMPARE(watch.report().counts(), oneEnded);
+        QCOMPARE(watch.view().counts(), isFirst ? oneEnded : ProblemCounts());
+        QVERIFY(watch.stopStoring());
+        clock.advance(1min);
+    }
 }
 
 void ProblemLogTest::anOlderFileImpliesTheState()
