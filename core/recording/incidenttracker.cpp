@@ -261,6 +261,7 @@ bool IncidentTracker::continueInReported(const RecordedIncident& stored)
 
         const qsizetype ownHolds = open.incident.holds.size();
         open.incident = merged.takeFirst();
+        open.incident.aliveMs = std::max(open.incident.aliveMs, stored.aliveMs);
         open.incident.alerts += stored.alerts;
         open.incident.alerts.removeDuplicates();
         inheritHolds(open, ownHolds);

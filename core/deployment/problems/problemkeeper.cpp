@@ -42,6 +42,7 @@ private:
     void takeTrace(Inbox& inbox);
     void takeDeltas(Inbox& inbox);
     void update(const EvidenceMoment& now, bool isRequested);
+    [[nodiscard]] Milliseconds restAfter(SteadyTime::duration work) const;
     [[nodiscard]] Milliseconds viewInterval();
 
     ProblemKeeper& m_keeper;
@@ -67,9 +68,8 @@ void ProblemKeeper::Worker::process(Inbox inbox, const EvidenceMoment& now)
 
     if (m_isViewed && inbox.events > 0)
         m_keeper.publish({}, { .account = m_problems.account() });
-    const auto took = std::chrono::duration_cast<Milliseconds>(steadyNow() - now.steady);
-    m_restsUntil = steadyNow()
-        + (m_isViewed ? std::clamp(took * restAfterDeltas, shortestKeeperRest, longestKeeperRest) : longestKeeperRest);
+    if (!inbox.deltas.empty())
+        m_restsUntil = steadyNow() + restAfter(steadyNow() - now.steady);
 
     if (inbox.request == 0 && now.steady < m_nextUpdate)
         return;
@@ -125,6 +125,12 @@ void ProblemKeeper::Worker::takeTrace(Inbox& inbox)
 
     if (TraceReport* trace = m_problems.trace(); trace && (inbox.trace || inbox.names) && !m_names.isEmpty())
         applyHostNames(*trace, m_names);
+}
+
+Milliseconds ProblemKeeper::Worker::restAfter(SteadyTime::duration work) const
+{
+    const auto rest = std::chrono::duration_cast<Milliseconds>(work * restAfterDeltas);
+    return m_isViewed ? std::clamp(rest, shortestKeeperRest, longestKeeperRest) : longestKeeperRest;
 }
 
 Milliseconds ProblemKeeper::Worker::viewInterval()
