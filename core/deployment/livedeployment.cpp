@@ -443,9 +443,10 @@ QFuture<Result<ReleaseImpact>> LiveDeployment::assess(const InspectRequest& requ
         const Result<OperationService*> operations = worker.operations();
         if (!operations)
             return completion.finish(fail(operations.error()));
-        worker.memory()->whenLoaded([service = *operations, request, completion = std::move(completion)]() mutable {
-            service->assess(request, std::move(completion));
-        });
+        worker.memory()->whenLoadedFor(
+            request.key, [service = *operations, request, completion = std::move(completion)]() mutable {
+                service->assess(request, std::move(completion));
+            });
     });
     return future;
 }

@@ -170,16 +170,20 @@ void OperationService::identifyMaster(
         });
 }
 
-void OperationService::checkLoadedData(const QByteArray& key, UniqueFunction<void(bool)> handler)
+void OperationService::checkLoadedData(const QByteArray& key, UniqueFunction<void(SteadyTime)> handler)
 {
-    const Act<bool> ask = [](LockTarget& target, Handler<bool> answered) {
-        target.anyMaster().send(
-            { "INFO", "persistence" }, [answered = std::move(answered)](const Result<ReplyView>& reply) mutable {
-                answered(reply && infoNumber(reply->bytes(), "rdb_last_load_keys_loaded") > 0);
-            });
+    const Act<SteadyTime> ask = [](LockTarget& target, Handler<SteadyTime> answered) {
+        target.anyMaster().send({ "INFO" }, [answered = std::move(answered)](const Result<ReplyView>& reply) mutable {
+            const bool hasLoaded = reply && infoNumber(reply->bytes(), "rdb_last_load_keys_loaded") > 0;
+            const qint64 uptime = hasLoaded ? infoNumber(reply->bytes(), "uptime_in_seconds") : -1;
+            answered(
+                uptime < 0 ? unknownTime : steadyNow() - std::chrono::seconds(std::min(uptime, maximumTtlMs / 1000)));
+        });
     };
-    m_router.perform<bool>(m_router.routeTo(key, {}), ask,
-        [handler = std::move(handler)](const Result<bool>& hasLoaded) mutable { handler(hasLoaded.value_or(false)); });
+    m_router.perform<SteadyTime>(
+        m_router.routeTo(key, {}), ask, [handler = std::move(handler)](const Result<SteadyTime>& start) mutable {
+            handler(start.value_or(unknownTime));
+        });
 }
 
 void OperationService::readValue(const ValueRequest& request, Completion<ValuePage> completion)

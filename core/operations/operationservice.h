@@ -62,9 +62,9 @@ public:
     /// Asks the master of this key who it is. `handler` is called exactly once, with empty fields if that fails.
     void identifyMaster(
         const QByteArray& key, const LockLocation& place, UniqueFunction<void(const ServerIdentity&)> handler);
-    /// Asks the master of this key whether it loaded keys at its start. `handler` is called exactly once, with false if
-    /// that is unknown, as before Redis 7.0.
-    void checkLoadedData(const QByteArray& key, UniqueFunction<void(bool)> handler);
+    /// Asks the master of this key whether it loaded keys at its start. `handler` is called exactly once, with the time
+    /// of that start. It gets unknownTime if no key was loaded or that is unknown, as before Redis 7.0.
+    void checkLoadedData(const QByteArray& key, UniqueFunction<void(SteadyTime)> handler);
     /// inspect() for the engine itself. `handler` is called exactly once.
     void read(const InspectRequest& request, UniqueFunction<void(Result<LockInspection>)> handler)
     {

@@ -210,6 +210,30 @@ void LockMemory::whenLoaded(UniqueFunction<void()> task)
         m_waiting.push_back(std::move(task));
 }
 
+/// Without a watch, nothing has told when the server started. It is asked only if that could keep the age of a flag.
+void LockMemory::whenLoadedFor(const QByteArray& key, UniqueFunction<void()> task)
+{
+    whenLoaded([this, key, task = std::move(task)]() mutable {
+        const auto hasFlag = [&key](const ServerHolds& stored) {
+            return std::ranges::any_of(
+                stored.holds, [&key](const LockRecord& hold) { return hold.key == key && !hold.hasDeadline(); });
+        };
+        if (m_watch || !m_loadCheck || !m_hasNewHolds || std::ranges::none_of(m_contents.holds, hasFlag))
+            return task();
+
+        m_loadCheck(key, [this, task = std::move(task)](SteadyTime loadedAt) mutable {
+            // The reply may be a cancellation during the shutdown.
+            QTimer::singleShot(
+                0, this, [this, loadedAt, next = std::make_shared<UniqueFunction<void()>>(std::move(task))] {
+                    const bool isRecent
+                        = loadedAt != unknownTime && steadyNow() - loadedAt <= threshold::longestPresumption;
+                    m_loadedAt = isRecent ? loadedAt : unknownTime;
+                    (*next)();
+                });
+        });
+    });
+}
+
 void LockMemory::read(const RecallQuery& query, UniqueFunction<void()> done)
 {
     if (std::exchange(m_isStale, false) && m_holdsNeededUntil != SteadyTime::max())
@@ -242,14 +266,15 @@ void LockMemory::checkLoadedData(const std::shared_ptr<Reading>& reading)
     const std::vector<LockRecord> holds = isJustStarted
         ? possiblyLoadedHolds(reading->contents.holds, { none, start }, reading->contents.lineage)
         : std::vector<LockRecord>();
-    m_hasLoadedData = false;
+    if (m_watch)
+        m_loadedAt = unknownTime;
     if (holds.empty())
         return finishRequest(std::move(*reading));
 
-    m_loadCheck(holds.front().key, [this, reading](bool hasLoaded) {
+    m_loadCheck(holds.front().key, [this, reading](SteadyTime loadedAt) {
         // The reply may be a cancellation during the shutdown.
-        QTimer::singleShot(0, this, [this, reading, hasLoaded] {
-            m_hasLoadedData = hasLoaded;
+        QTimer::singleShot(0, this, [this, reading, loadedAt] {
+            m_loadedAt = loadedAt;
             finishRequest(std::move(*reading));
         });
     });
@@ -316,7 +341,7 @@ void LockMemory::useEarlierHolds(const PresentServers& present)
 {
     m_hasNewHolds = false;
     std::vector<LockRecord> holds = inheritedHolds(m_contents.holds, present, m_places.lineage);
-    if (m_hasLoadedData)
+    if (m_loadedAt != unknownTime)
         std::ranges::move(possiblyLoadedHolds(m_contents.holds, present, m_places.lineage), std::back_inserter(holds));
     for (const LockRecord& hold : holds) {
         if (isFlagHold(hold) && size_t(m_storedFlags.size()) < mostStoredAges)
@@ -487,7 +512,7 @@ void LockMemory::apply(ReleaseImpact& impact)
             const auto find = [&read](const LockPlace& place) {
                 return place == LockPlace(read->database, read->key) ? read : SharedLock();
             };
-            useEarlierHolds({ find });
+            useEarlierHolds({ find, m_loadedAt });
         }
     }
     if (!lock || lock->token != seen.token || lock->state == LockState::Stale) {

@@ -37,11 +37,13 @@ public:
     void setRecorder(std::shared_ptr<const LockRecorder> recorder);
     void useRecorder(const RecorderCopy& copy);
     /// As OperationService::checkLoadedData().
-    using LoadCheck = std::function<void(const QByteArray& key, UniqueFunction<void(bool)> handler)>;
+    using LoadCheck = std::function<void(const QByteArray& key, UniqueFunction<void(SteadyTime)> handler)>;
     void setLoadCheck(LoadCheck check) { m_loadCheck = std::move(check); }
 
     /// Runs `task` once the holds of all sources are known; at once if they are.
     void whenLoaded(UniqueFunction<void()> task);
+    /// The same, before apply() for this key.
+    void whenLoadedFor(const QByteArray& key, UniqueFunction<void()> task);
     /// The watch's locks, with all that is known of their holds. Requires a watch.
     [[nodiscard]] LockSnapshot snapshot();
     /// Sets ReleaseImpact::known, and raises the age in ReleaseImpact::seen.
@@ -119,11 +121,11 @@ private:
     QDeadlineTimer m_identityLimit;
     SteadyTime m_holdsNeededUntil = SteadyTime::max(); // until the first scan has ended
     QTimer m_holdsExpiry;
+    SteadyTime m_loadedAt = unknownTime; // of a recent restart with data; only checked if m_contents needs it
     bool m_isStale = true; // a source has appeared since the latest request
     bool m_hasRead = false; // a read has begun
     bool m_wasScanned = false;
     bool m_hasNewHolds = false; // in m_contents
-    bool m_hasLoadedData = false; // the server has just restarted with data; only checked if m_contents needs it
 };
 
 } // namespace lockscope

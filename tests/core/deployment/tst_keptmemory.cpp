@@ -109,6 +109,7 @@ private Q_SLOTS:
     void nothingErasesAStoredAge();
     void aWriteWithoutAStoredAgeStoresNothing();
     void aStoppedHolderIsStoredButProvesNothing();
+    void aFlagKeepsItsAgeOnlyIfTheRestartLoadedData_data();
     void aFlagKeepsItsAgeOnlyIfTheRestartLoadedData();
     void aTraceRecallsTheAgeOfAnUnlistedKey();
     void aStandbyRunsTheHooksOfABlindRecorder();
@@ -249,8 +250,16 @@ void KeptMemoryTest::aStoppedHolderIsStoredButProvesNothing()
     }
 }
 
+void KeptMemoryTest::aFlagKeepsItsAgeOnlyIfTheRestartLoadedData_data()
+{
+    QTest::addColumn<bool>("isShown");
+    QTest::newRow("list") << false;
+    QTest::newRow("show") << true;
+}
+
 void KeptMemoryTest::aFlagKeepsItsAgeOnlyIfTheRestartLoadedData()
 {
+    QFETCH(const bool, isShown);
     if (!ask({ "INFO", "persistence" }).contains("rdb_last_load_keys_loaded"))
         QSKIP("This server does not tell whether it has loaded data.");
     LockRecord flag = holdOfYesterday({});
@@ -266,6 +275,17 @@ void KeptMemoryTest::aFlagKeepsItsAgeOnlyIfTheRestartLoadedData()
         m_client = std::make_unique<BlockingClient>(m_server->socketPath());
         if (!hasData)
             ask({ "SET", keptKey, "1" });
+
+        if (isShown) {
+            DeploymentOptions show;
+            show.watchLocks = false;
+            const auto process = start(show);
+            const Result<ReleaseImpact> impact = await(process->assess({ keptKey }));
+            VERIFY_RESULT(impact);
+            QCOMPARE(Milliseconds(impact->seen.heldMs) / 1h, hasData ? 30 : 0);
+            QVERIFY(!hasData || !impact->known->isAgeProven());
+            continue;
+        }
 
         DeploymentOptions list;
         list.watch.follow = false;
