@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/tracedevidence.h"
 #include "base/async/plainthread.h"
 #include "deployment/memory/recall.h"
 #include "locks/changes/lockdelta.h"
