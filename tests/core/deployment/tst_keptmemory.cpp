@@ -283,7 +283,8 @@ void KeptMemoryTest::aFlagKeepsItsAgeOnlyIfTheRestartLoadedData()
             const Result<ReleaseImpact> impact = await(process->assess({ keptKey }));
             VERIFY_RESULT(impact);
             QCOMPARE(Milliseconds(impact->seen.heldMs) / 1h, hasData ? 30 : 0);
-            QVERIFY(!hasData || !impact->known->isAgeProven());
+            // A release is judged by this record, which must not have a presumed age.
+            QVERIFY(impact->known->surelyHeldFor(steadyNow()) < 1h);
             continue;
         }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "deployment/alertwatch.h"
+#include "alerts/alertjudge.h"
 #include "deployment/problems/problemkeeper.h"
 #include "deployment/problemwatch.h"
 #include "deployment/watchsession.h"
@@ -24,15 +24,22 @@ struct LoggedWindow {
     {
         trace.setDeployment(&deployment);
         problems.followDeployment();
-
-        ConnectionSpec sandbox;
-        sandbox.topology = Topology::Sandbox;
-        WatchSession::Options options { .masters = { sandbox }, .target = {} };
-        options.consumer = [this](LockDelta&& delta) { problems.take(delta); };
-        options.windowAlerts = &alerts;
-        session = WatchSession::open(deployment, std::move(options)).value();
     }
 
+    /// Takes the next delta, and returns when the log has a report of it, and the alert rules have selected from that.
+    void pull()
+    {
+        const AlertMoment now { steadyNow(), QDateTime::currentMSecsSinceEpoch() };
+        const LockDelta delta = deployment.takeDelta().value();
+        problems.take(delta);
+        std::ignore = alerts.take(delta, now);
+
+        ProblemKeeper& log = *deployment.problemLog();
+        log.update(Milliseconds(logPatience));
+        std::ignore = alerts.take(*log.report(), now);
+        notices = alerts.notices(now);
+        log.take(alerts.firing());
+    }
     [[nodiscard]] bool setRecording(bool isOn)
     {
         return deployment.record(isOn ? std::optional(RecordingOptions { recording, {} }) : std::nullopt).has_value();
@@ -65,8 +72,8 @@ struct LoggedWindow {
     FakeDeployment deployment { { .locks = 0 } };
     TraceFlow trace;
     ProblemWatch problems { trace };
-    AlertWatch alerts { folder.filePath(u"alerts.conf"_s) };
-    std::unique_ptr<WatchSession> session;
+    AlertJudge alerts;
+    QList<Notice> notices;
 };
 
 } // namespace
@@ -87,6 +94,7 @@ void ProblemWatchTest::manyLocksAreOneProblem()
     LoggedWindow window;
     window.deployment.start();
     window.abandon(1000);
+    window.pull();
     QTRY_COMPARE_WITH_TIMEOUT(window.problem().keys.size(), 1000, logPatience);
 }
 
@@ -96,19 +104,20 @@ void ProblemWatchTest::theWindowTheIncidentAndTheAlertAgreeOnALargeLoss()
     LoggedWindow window;
     QVERIFY(window.setRecording(true));
     window.deployment.start();
-    QTRY_VERIFY_WITH_TIMEOUT(!window.alerts.isBlind(), logPatience);
+    window.pull();
 
     window.deployment.flushUnlisted(lost);
+    window.pull();
     QTRY_COMPARE_WITH_TIMEOUT(window.problem().keyCount, lost, logPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(window.alerts.notices().value(0).keyCount, quint64(lost), logPatience);
-    QCOMPARE(window.alerts.notices().size(), 1);
+    QCOMPARE(window.notices.size(), 1);
+    QCOMPARE(window.notices.constFirst().keyCount, quint64(lost));
 
     // The alert is named in the problem's incident, and has none of its own.
-    const QStringList rule { window.alerts.notices().constFirst().rule };
-    QTRY_COMPARE_WITH_TIMEOUT(window.stored().value(0).alerts, rule, logPatience);
+    QVERIFY(window.setRecording(false));
     const QList<RecordedIncident> incidents = window.stored();
     QCOMPARE(incidents.size(), 1);
     QVERIFY(!incidents.constFirst().isAlertOnly);
+    QCOMPARE(incidents.constFirst().alerts, QStringList { window.notices.constFirst().rule });
     QCOMPARE(incidents.constFirst().keyCount, lost);
     QCOMPARE(incidents.constFirst().startedMs, window.problem().startedAtMs);
     QCOMPARE(incidents.constFirst().endedMs, window.problem().endedAtMs);
@@ -119,6 +128,7 @@ void ProblemWatchTest::switchingTheRecordingKeepsTheProblem()
     LoggedWindow window;
     window.deployment.start();
     window.abandon(3);
+    window.pull();
     QTRY_COMPARE_WITH_TIMEOUT(window.problem().keys.size(), 3, logPatience);
     const Problem first = window.problem();
     QVERIFY(first.entry != 0);
@@ -158,8 +168,7 @@ void ProblemWatchTest::aViewOfAnotherDeploymentIsDropped()
     LoggedWindow window;
     window.deployment.start();
     window.abandon(3);
-    QVERIFY(window.deployment.takeDelta());
-    window.deployment.problemLog()->update(Milliseconds(logPatience));
+    window.pull();
 
     window.trace.setDeployment(nullptr);
     window.problems.followDeployment();
