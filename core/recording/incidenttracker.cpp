@@ -430,7 +430,11 @@ void IncidentTracker::addLoss(const LockEvent& event, const WatchStatus& status)
         m_hasNews = true;
     }
     incident->lastSeenMs = incident->endedMs = std::max(incident->endedMs, event.atMs);
-    m_hasNews = m_hasNews || incident->keys.size() < RecordedIncident::mostNamed;
+    ++m_lossesTaken;
+
+    // A flush is noticed over several seconds, but evictions that go on must not be saved every second.
+    const bool isNew = event.atMs - incident->startedMs < problemGraceMs;
+    m_hasNews = m_hasNews || isNew || incident->keys.size() < RecordedIncident::mostNamed;
     if (incident->keys.contains(event.key))
         return;
     ++incident->keyCount;

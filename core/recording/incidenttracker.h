@@ -47,6 +47,8 @@ public:
     bool prune(qint64 ms, qsizetype most);
 
     [[nodiscard]] bool hasOpenIncidents() const { return !m_open.empty(); }
+    /// Grows with each lost lock, also if update() does not ask for a save.
+    [[nodiscard]] quint64 lossesTaken() const { return m_lossesTaken; }
     /// In the order of their start. Only open incidents of abandoned locks have more than RecordedIncident::mostNamed
     /// holds.
     [[nodiscard]] QList<RecordedIncident> incidents() const;
@@ -110,6 +112,7 @@ private:
     QSet<LockPlace> m_doubted; // of these, those whose keys may still be held
     QSet<LockPlace> m_vacant; // the keys of open incidents of leaders, until a successor holds them
     quint64 m_lastNumber = 0;
+    quint64 m_lossesTaken = 0;
     EvidenceMoment m_now; // of the latest report
     qint64 m_scannedMs = 0; // of the first report with all locks after resume()
     bool m_hasTakenDelta = false;

@@ -122,7 +122,9 @@ void IncidentWriter::save(ProblemLog& log, const EvidenceMoment& now, bool isCha
     if (!m_ownsRecording)
         return;
 
-    m_isUnsaved = m_isUnsaved || isChanged || isPruned || entries.hasOpenIncidents() || m_alerted.hasOpenIncidents();
+    const bool hasNewLosses = std::exchange(m_lossesSeen, entries.lossesTaken()) != entries.lossesTaken();
+    const bool hasOpenIncidents = entries.hasOpenIncidents() || m_alerted.hasOpenIncidents();
+    m_isUnsaved = m_isUnsaved || isChanged || isPruned || hasNewLosses || hasOpenIncidents;
     const bool isDue = isLast || (isChanged && !m_hasFailed) || std::abs(now.wallMs - m_savedMs) >= incidentRefreshMs;
     if (!m_isUnsaved || !isDue || !m_maySave)
         return;

@@ -42,6 +42,7 @@ private:
     QList<FiringAlert> m_firing;
     AlertIncidents m_alerted;
     qint64 m_savedMs = 0; // of the last attempt
+    quint64 m_lossesSeen = 0; // IncidentTracker::lossesTaken() at the latest save()
     bool m_ownsRecording = false;
     bool m_maySave = true; // false: the file is from a later version
     bool m_isUnsaved = false;

@@ -45,6 +45,7 @@ private Q_SLOTS:
     void anIncidentIsConfirmedWithItsProblem();
     void returningWaitersContinueTheIncident();
     void aRestartedHolderRemainsAHungOne();
+    void theFileFollowsAGrowingLoss();
     void switchingTheRecordingKeepsTheIncident();
     void aWatchThatTakesOverContinuesTheIncident_data();
     void aWatchThatTakesOverContinuesTheIncident();
@@ -629,6 +630,33 @@ void IncidentsTest::aClockChangeKeepsTheDurationAndTheEnding()
         durations += incident.endedMs - incident.startedMs;
     }
     QCOMPARE(durations, QList<qint64>(3, durations.first()));
+}
+
+void IncidentsTest::theFileFollowsAGrowingLoss()
+{
+    qint64 lost = 0;
+    const auto evict = [&] {
+        LockDelta delta;
+        for (int i = 0; i < 2 * RecordedIncident::mostNamed; ++i) {
+            LockEvent& event = delta.events.emplace_back();
+            event.kind = LockEventKind::Evicted;
+            event.atMs = nowMs();
+            event.key = "lock:order:" + QByteArray::number(++lost);
+        }
+        send(delta);
+    };
+    pass(1s);
+    evict();
+    evict();
+    QCOMPARE(stored().constFirst().keyCount, lost);
+
+    // A loss that goes on is saved with the periodic refresh.
+    for (int i = 0; i < 40; ++i)
+        evict();
+    QVERIFY(stored().constFirst().keyCount < lost);
+    pass(29s);
+    QCOMPARE(stored().constFirst().keyCount, lost);
+    QCOMPARE(stored().size(), 1);
 }
 
 void IncidentsTest::switchingTheRecordingKeepsTheIncident()
