@@ -566,7 +566,11 @@ void ScenariosTest::onlyEvidenceEndsAProblem()
         QVERIFY2(currentWarnings(report).contains(lasting), warningsText(currentWarnings(report), lasting).constData());
         // However many processes have seen a problem, each file has one open entry for it.
         for (const QString& file : { files->events, incidentFileOf(files->recording) }) {
-            const QList<RecordedIncident> stored = readIncidents(file).value_or(QList<RecordedIncident>());
+            QList<RecordedIncident> stored = readIncidents(file).value_or(QList<RecordedIncident>());
+            // A diagnosis without a trace stores the locks of a deadlock beside it; see mergeIncident().
+            stored.removeIf([&](const RecordedIncident& one) {
+                return file == files->events && one.kind == ProblemKind::Deadlock;
+            });
             for (const Problem& problem : report.problems)
                 QVERIFY2(
                     problem.kind == ProblemKind::Deadlock || openIncidentsFor(problem, stored) <= 1, qPrintable(file));
