@@ -28,7 +28,6 @@ public:
     void openWindow();
     /// Writes what this process sees from now on, as `record` does.
     void record();
-    void stopRecording() { m_recording.reset(); }
     /// The next diagnosis uses the recording and the hold times of `recorder`, which has run until now and outlives it.
     void remember(Replay& recorder) { m_recorder = &recorder; }
     /// Gives the diagnosis an argument. Call it before diagnose().
