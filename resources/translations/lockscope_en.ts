@@ -1104,13 +1104,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys were skipped because a sample of similar keys contained no locks</source>
-        <translation>
-            <numerusform>%n key was skipped because a sample of similar keys contained no locks</numerusform>
-            <numerusform>%n keys were skipped because a sample of similar keys contained no locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</source>
         <translation>
             <numerusform>%n key could not be read and may be a lock: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</numerusform>
@@ -1122,6 +1115,13 @@
         <translation>
             <numerusform>%n non-empty database was not scanned: %1. Select it with --db</numerusform>
             <numerusform>%n non-empty databases were not scanned: %1. Select them with --db</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were skipped based on sampling</source>
+        <translation>
+            <numerusform>%n key was skipped based on sampling</numerusform>
+            <numerusform>%n keys were skipped based on sampling</numerusform>
         </translation>
     </message>
 </context>

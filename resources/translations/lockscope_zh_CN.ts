@@ -2647,10 +2647,6 @@
         <translation>%1 个在等待：%2</translation>
     </message>
     <message>
-        <source>the lock expires while its holder is still working</source>
-        <translation>持有者仍在工作时锁就已过期</translation>
-    </message>
-    <message>
         <source>The last trace of this lock ended %1 ago.</source>
         <translation>该锁的上一次追踪在 %1前结束。</translation>
     </message>
@@ -2669,10 +2665,6 @@
     <message>
         <source>Trace the lock to identify its holder and waiters.</source>
         <translation>追踪该锁以确定其持有者和等待者。</translation>
-    </message>
-    <message>
-        <source>Check whether the holder is still running. If it is not, release the lock.</source>
-        <translation>请检查持有者是否仍在运行。如果已不再运行，请释放该锁。</translation>
     </message>
     <message numerus="yes">
         <source>%n locks like %1</source>
@@ -2905,12 +2897,6 @@
     <message>
         <source>clients are probably waiting</source>
         <translation>可能有客户端在等待</translation>
-    </message>
-    <message numerus="yes">
-        <source>at least %n attempts refused</source>
-        <translation>
-            <numerusform>至少 %n 次获取被拒绝</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n clients waiting</source>
@@ -3309,10 +3295,6 @@
         <translation>该键一直阻挡客户端，可能是卡住的锁</translation>
     </message>
     <message>
-        <source>No job remains that would release the lock.</source>
-        <translation>已没有会释放该锁的作业。</translation>
-    </message>
-    <message>
         <source>%1 refused, and not known to wait: %2</source>
         <translation>%1 个被拒绝，不确定是否在等待：%2</translation>
     </message>
@@ -3403,10 +3385,6 @@
     <message>
         <source>The release script stops before it deletes the key. Look for its error in the application&apos;s log, and run ACL LOG to see whether one of its commands is denied.</source>
         <translation>释放脚本在删除键之前就中止了。请在应用日志中查找其错误，并运行 ACL LOG 查看它的命令是否被拒绝。</translation>
-    </message>
-    <message>
-        <source>Check that notifications reach the waiting clients, especially through a proxy. If the clients poll, shorten their retry interval.</source>
-        <translation>请检查通知能否到达等待的客户端，尤其是经过代理时。如果客户端采用轮询，请缩短重试间隔。</translation>
     </message>
     <message>
         <source>No release is needed: unless it is renewed, the lock expires within a minute. The holder may only be stalled, so check whether its process is paused or overloaded.</source>
@@ -3551,16 +3529,8 @@
         <translation>TTL 为 %1。</translation>
     </message>
     <message>
-        <source>The latest expiry was at %1.</source>
-        <translation>最近一次过期发生在 %1。</translation>
-    </message>
-    <message>
         <source>A holder may have been restarted, or the application may leave this lock to expire.</source>
         <translation>持有者可能已重启，或者应用本就让此锁自行过期。</translation>
-    </message>
-    <message>
-        <source>Check whether the work takes longer than the TTL. A longer diagnosis can show a holder that returns to its expired lock.</source>
-        <translation>请检查工作耗时是否超过 TTL。更长的诊断可以发现再次使用已过期锁的持有者。</translation>
     </message>
     <message numerus="yes">
         <source>At least %n holds are old, including %1.</source>
@@ -3844,10 +3814,6 @@
         <translation>某任务被记录为正在运行，但其锁或租约已过期。</translation>
     </message>
     <message>
-        <source>A job has held this lock since %1, but a worker has since reported that it runs no job.</source>
-        <translation>某任务自 %1 起持有此锁，但此后有工作进程报告其没有正在运行的任务。</translation>
-    </message>
-    <message>
         <source>A job lost its lock or lease while it ran, and was queued again.</source>
         <translation>某任务在运行期间失去了锁或租约，并已重新入队。</translation>
     </message>
@@ -3907,10 +3873,6 @@
         <translation>
             <numerusform>服务器还返回了 %n 次 %1 错误，涉及的键未知。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>If this key is a cooldown that is meant to expire, leave it. Otherwise, check whether the holder is still running. If it is not, release the lock.</source>
-        <translation>如果此键是本应自行过期的冷却键，请保留它。否则，请检查持有者是否仍在运行；如果已停止，请释放该锁。</translation>
     </message>
     <message>
         <source>A holder&apos;s script read the key, but did not delete it.</source>
@@ -4106,12 +4068,46 @@
         <translation>之前的一次跟踪观察到 %1 将 TTL 设置为 %2。工作至少耗时 %3。</translation>
     </message>
     <message>
-        <source>The key has probably had this value for at least %1, but that age is unproven.</source>
-        <translation>该键保持此值可能已至少 %1，但该时长未经证实。</translation>
-    </message>
-    <message>
         <source>Observation: %1, but only %2 with MONITOR.</source>
         <translation>观察时长：%1（其中仅 %2 使用了 MONITOR）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>at least %n attempts refused during the hold</source>
+        <translation>
+            <numerusform>持有期间至少 %n 次获取被拒绝</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the lock expires during the work</source>
+        <translation>锁在工作期间过期</translation>
+    </message>
+    <message>
+        <source>If this key is a cooldown that is meant to expire, leave it. Otherwise, check whether the holder is still running. If not, release the lock.</source>
+        <translation>如果此键是本应自行过期的冷却键，请保留它。否则，请检查持有者是否仍在运行；如果已停止，请释放该锁。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running. If not, release the lock.</source>
+        <translation>请检查持有者是否仍在运行。如果已不再运行，请释放该锁。</translation>
+    </message>
+    <message>
+        <source>Check that notifications reach the waiters, especially through a proxy. If they poll, shorten their retry interval.</source>
+        <translation>请检查通知能否到达等待者，尤其是经过代理时。如果等待者采用轮询，请缩短重试间隔。</translation>
+    </message>
+    <message>
+        <source>Its value is probably at least %1 old (unproven).</source>
+        <translation>该键保持此值可能已至少 %1（未经证实）。</translation>
+    </message>
+    <message>
+        <source>Latest expiry: %1.</source>
+        <translation>最近一次过期：%1。</translation>
+    </message>
+    <message>
+        <source>Check whether the work outlasts the TTL. A longer diagnosis may show that.</source>
+        <translation>请检查工作耗时是否超过 TTL。更长的诊断也许能证实这一点。</translation>
+    </message>
+    <message>
+        <source>A job has held this lock since %1, but a worker later reported no running jobs.</source>
+        <translation>某任务自 %1 起持有此锁，但此后有工作进程报告其没有正在运行的任务。</translation>
     </message>
 </context>
 <context>
@@ -17806,12 +17802,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys were skipped because a sample of similar keys contained no locks</source>
-        <translation>
-            <numerusform>已跳过 %n 个键，因为对同类键抽样时未发现锁</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys could not be read and may include locks: %1. To grant this user the missing permission, run ACL SETUSER %2 &apos;%3&apos;</source>
         <translation>
             <numerusform>有 %n 个键无法读取，其中可能有锁：%1。要为此用户授予缺少的权限，请运行 ACL SETUSER %2 &apos;%3&apos;</numerusform>
@@ -17826,6 +17816,12 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>other databases contain keys: %1</source>
         <translation>其他数据库中有键：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were skipped based on sampling</source>
+        <translation>
+            <numerusform>根据抽样结果跳过了 %n 个键</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -25494,10 +25490,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>如果等待过久，请缩短临界区或使用粒度更细的锁。</translation>
     </message>
     <message>
-        <source>%1 acquired the lock in the meantime.</source>
-        <translation>其间 %1 获取了锁。</translation>
-    </message>
-    <message>
         <source>%1 acquired %2 without a TTL and set the TTL with a second command. If the client crashes in between, the lock never expires.</source>
         <translation>%1 获取 %2 时未设置 TTL，而是用第二条命令设置。如果客户端在两条命令之间崩溃，锁将永不过期。</translation>
     </message>
@@ -25780,10 +25772,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>%1 每隔 %3 为 %2 续期，随后停止续期，导致锁过期。持有者的连接仍未关闭，因此持有者可能仍在工作。</translation>
     </message>
     <message>
-        <source>%1 tried to use %2 up to %3 after the lock had expired.</source>
-        <translation>%1 在锁过期后最多 %3 仍尝试使用 %2。</translation>
-    </message>
-    <message>
         <source>the trace dropped locks without waiters to limit its memory use, so the counts of each lock are lower bounds</source>
         <translation>追踪为限制内存用量丢弃了没有等待者的锁，因此各个锁的计数只是下限</translation>
     </message>
@@ -25852,10 +25840,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>%1 和 %3 都在不检查令牌的情况下不断为 %2 续期。它们运行在不同的主机上，因此很可能都把自己当作唯一的持有者。</translation>
     </message>
     <message>
-        <source>A write without NX replaced the token of %2 while %1 held the lock. The holder then tried to renew or release it. Use separate keys for a lock and its data.</source>
-        <translation>%1 持有锁期间，一次不带 NX 的写入替换了 %2 的令牌。随后持有者尝试续期或释放该锁。请为锁及其数据使用不同的键。</translation>
-    </message>
-    <message>
         <source>%1 kept waiting for a notification, although %2 had been free for %3.</source>
         <translation>%2 已空闲 %3，但 %1 仍在等待通知。</translation>
     </message>
@@ -25870,10 +25854,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>%1 tried to renew %2, but had already lost the lock. The client may still be working as if it held the lock. Unless the key was deleted or evicted, its TTL elapsed before the renewal.</source>
         <translation>%1 尝试为 %2 续期，但此前已失去该锁。该客户端可能仍以为自己持有锁并继续工作。如果该键没有被删除或淘汰，则其 TTL 在续期之前已到期。</translation>
-    </message>
-    <message>
-        <source>Another thread acquired the lock on the same connection in the meantime.</source>
-        <translation>在此期间，另一个线程通过同一连接获取了该锁。</translation>
     </message>
     <message>
         <source>%1 found %2 free and then wrote it without NX. %3 acquired the lock between the two commands, so both clients held it.</source>
@@ -25908,10 +25888,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>请为锁使用单独的键，例如加上前缀 lock:。释放会删除数据。</translation>
     </message>
     <message>
-        <source>If that write stores data, give the lock a key of its own. If it is meant to acquire the lock, add NX. Then check whether the work ran twice.</source>
-        <translation>如果该写入用于存储数据，请为锁使用单独的键。如果它用于获取锁，请加上 NX。然后检查任务是否执行了两次。</translation>
-    </message>
-    <message>
         <source>MONITOR runs for up to %1; the load is unknown.</source>
         <translation>MONITOR 最多运行 %1；负载未知。</translation>
     </message>
@@ -25924,40 +25900,12 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>服务器拒绝列出频道（+pubsub|channels +pubsub|shardchannels），因此可能遗漏在 Redisson 频道上等待的客户端</translation>
     </message>
     <message>
-        <source>Another client acquired the lock in the meantime.</source>
-        <translation>在此期间，另一个客户端获取了该锁。</translation>
-    </message>
-    <message>
-        <source>Its TTL was set before the trace.</source>
-        <translation>其 TTL 是在跟踪开始前设置的。</translation>
-    </message>
-    <message>
-        <source>The acquisition had set a TTL of %1.</source>
-        <translation>获取锁时设置的 TTL 为 %1。</translation>
-    </message>
-    <message>
-        <source>The last renewal had set a TTL of %1, whereas the acquisition had set %2.</source>
-        <translation>最后一次续期设置的 TTL 为 %1，而获取锁时设置的是 %2。</translation>
-    </message>
-    <message>
-        <source>The last renewal had set a TTL of %1.</source>
-        <translation>最后一次续期设置的 TTL 为 %1。</translation>
-    </message>
-    <message>
-        <source>The work took at least %1.</source>
-        <translation>工作至少耗时 %1。</translation>
-    </message>
-    <message>
         <source>The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. Lockscope keeps client addresses and the commands for locks, but discards all values.</source>
         <translation>追踪将运行 MONITOR，持续 %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 保留客户端地址和针对锁的命令，但丢弃所有值。</translation>
     </message>
     <message>
         <source>If the trace stalls, %1 can run out of memory and evict keys, including held locks (policy: %2).</source>
         <translation>如果追踪停滞，%1 可能耗尽内存并淘汰键，包括正被持有的锁（策略：%2）。</translation>
-    </message>
-    <message>
-        <source>%1 is near its memory limit, so the trace can make it evict keys, including held locks (policy: %2). Lockscope limits the trace to a hundredth of maxmemory.</source>
-        <translation>%1 已接近内存上限，因此追踪可能导致它淘汰键，包括正被持有的锁（策略：%2）。Lockscope 将追踪的内存用量限制为 maxmemory 的百分之一。</translation>
     </message>
     <message>
         <source>A trace needs less memory if the server can end it with CLIENT KILL, which is not available (%1).</source>
@@ -25976,12 +25924,56 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>在服务器结束追踪之前，输出占用的内存可能超过安全范围。</translation>
     </message>
     <message>
-        <source>Set a TTL longer than the work&apos;s worst-case duration, or renew the lock during the work. Use a fencing token if overlapping work can corrupt data.</source>
-        <translation>请设置比最长工作时间更长的 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
-    </message>
-    <message>
         <source>Check the holder&apos;s log or a thread dump, and restart the holder only if its work is hung or over. A release could let a second worker run concurrently.</source>
         <translation>请检查持有者的日志或线程转储，仅在其工作已挂起或结束时才重启它。释放锁可能导致第二个工作进程并发运行。</translation>
+    </message>
+    <message>
+        <source>Raise the TTL, or renew the lock during the work. Use a fencing token if overlaps can corrupt data.</source>
+        <translation>请增大 TTL，或在工作期间为锁续期。如果工作重叠可能损坏数据，请使用防护令牌。</translation>
+    </message>
+    <message>
+        <source>If that write stores data, give the lock its own key. Otherwise, add NX. Check whether the work ran twice.</source>
+        <translation>如果该写入用于存储数据，请为锁使用单独的键；否则请加上 NX。请检查任务是否执行了两次。</translation>
+    </message>
+    <message>
+        <source>%1 is near its memory limit, so the trace can make it evict keys, including held locks (policy: %2). Lockscope uses up to about %3 of the server&apos;s memory.</source>
+        <translation>%1 已接近内存上限，因此追踪可能导致它淘汰键，包括正被持有的锁（策略：%2）。Lockscope 最多占用该服务器约 %3 的内存。</translation>
+    </message>
+    <message>
+        <source>A write without NX replaced the token of %2 while %1 held the lock. The holder then tried to renew or release it.</source>
+        <translation>%1 持有锁期间，一次不带 NX 的写入替换了 %2 的令牌。随后持有者尝试续期或释放该锁。</translation>
+    </message>
+    <message>
+        <source>Meanwhile, another client acquired the lock.</source>
+        <translation>在此期间，另一个客户端获取了该锁。</translation>
+    </message>
+    <message>
+        <source>Meanwhile, another thread on that connection acquired the lock.</source>
+        <translation>在此期间，同一连接上的另一个线程获取了该锁。</translation>
+    </message>
+    <message>
+        <source>Meanwhile, %1 acquired the lock.</source>
+        <translation>在此期间，%1 获取了该锁。</translation>
+    </message>
+    <message>
+        <source>The work took at least %1. The TTL was set before the trace.</source>
+        <translation>工作至少耗时 %1。TTL 是在跟踪开始前设置的。</translation>
+    </message>
+    <message>
+        <source>The work took at least %1, but the TTL was %2.</source>
+        <translation>工作至少耗时 %1，但 TTL 为 %2。</translation>
+    </message>
+    <message>
+        <source>The work took at least %1. A renewal changed the TTL from %2 to %3.</source>
+        <translation>工作至少耗时 %1。续期将 TTL 从 %2 改为 %3。</translation>
+    </message>
+    <message>
+        <source>The work took at least %1. The last renewal set a TTL of %2.</source>
+        <translation>工作至少耗时 %1。最后一次续期设置的 TTL 为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 tried to use %2 up to %3 after its expiry.</source>
+        <translation>%1 在锁过期后最多 %3 仍尝试使用 %2。</translation>
     </message>
 </context>
 <context>
@@ -26819,10 +26811,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>and %L1 more</source>
         <translation>另有 %L1 个</translation>
-    </message>
-    <message>
-        <source>New problems: %L1. Move the pointer off the list to select them.</source>
-        <translation>新问题：%L1 个。将指针移出列表后即可选择。</translation>
     </message>
     <message>
         <source>New problems: %L1</source>
