@@ -4,11 +4,29 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/tablefreeze.h"
 
+#include <QBoxLayout>
+#include <QHeaderView>
 #include <QLabel>
 #include <QMouseEvent>
+#include <QScrollBar>
+#include <QStackedWidget>
 #include <QTableView>
 
+#include <algorithm>
+
 namespace lockscope {
+
+namespace {
+
+/// Null if `widget` is not on a page of a stack.
+QVBoxLayout* layoutOfStackedPage(QWidget* widget)
+{
+    while (widget && !qobject_cast<QStackedWidget*>(widget->parentWidget()))
+        widget = widget->parentWidget();
+    return widget ? qobject_cast<QVBoxLayout*>(widget->layout()) : nullptr;
+}
+
+} // namespace
 
 PointerGuard::PointerGuard(QTableView& view, LockTableModel& model)
     : QObject(&view)
@@ -28,10 +46,15 @@ PointerGuard::PointerGuard(QTableView& view, LockTableModel& model)
     m_timer.setInterval(std::chrono::milliseconds(250));
     connect(&m_timer, &QTimer::timeout, this, &PointerGuard::admit);
     connect(m_freeze, &TableFreeze::changed, this, [this](bool isStill) {
+        if (!isStill)
+            unpinRows();
         m_model.setStill(isStill);
         isStill ? m_timer.start() : m_timer.stop();
         showWaiting();
     });
+    // The view resets the range with each layout, which would undo the scrolling of a short list.
+    connect(view.verticalScrollBar(), &QScrollBar::rangeChanged, this,
+        [this] { allowScrollingTo(m_view.verticalScrollBar()->value()); });
 }
 
 void PointerGuard::release()
@@ -42,23 +65,109 @@ void PointerGuard::release()
 
 bool PointerGuard::eventFilter(QObject* watched, QEvent* event)
 {
+    // Queued, because the layout is still in progress. The call precedes the next paint.
+    if (event->type() == QEvent::Move && m_pin)
+        QMetaObject::invokeMethod(this, &PointerGuard::keepRowsPinned, Qt::QueuedConnection);
+    if (watched != m_view.viewport())
+        return QObject::eventFilter(watched, event);
+
     // A click without a movement also shows where the user aims.
     const bool isClick = event->type() == QEvent::MouseButtonPress && m_view.viewport()->underMouse();
     if (event->type() == QEvent::MouseMove || isClick) {
-        m_pointerY = static_cast<QMouseEvent*>(event)->position().toPoint().y();
-        if (m_model.rowCount() > 0)
+        m_pointerY = topOfRows() + static_cast<QMouseEvent*>(event)->position().toPoint().y();
+        if (m_model.rowCount() > 0) {
+            pinRows();
             m_freeze->pointerMoved();
+        }
     } else if (event->type() == QEvent::Leave || event->type() == QEvent::Hide) {
         m_freeze->pointerLeft();
     }
     return QObject::eventFilter(watched, event);
 }
 
+int PointerGuard::topOfRows() const { return m_view.viewport()->mapTo(m_view.window(), QPoint()).y(); }
+
+void PointerGuard::pinRows()
+{
+    if (m_pin)
+        return;
+
+    m_pin = Pin { .top = topOfRows() };
+    for (QWidget* widget = &m_view; !widget->isWindow(); widget = widget->parentWidget())
+        widget->installEventFilter(this);
+}
+
+// The list scrolls by as much as its top edge has moved. If that would hide the row under the pointer, or if the list
+// cannot scroll further up, its page shifts by the remainder.
+void PointerGuard::keepRowsPinned()
+{
+    if (!m_pin)
+        return;
+
+    QScrollBar* bar = m_view.verticalScrollBar();
+    const QHeaderView* rows = m_view.verticalHeader();
+    const int unshiftedTop = topOfRows() - (m_pageShift ? m_pageShift->sizeHint().height() : 0);
+    const int unscrolled = bar->value() - m_pin->scrolled;
+    const int rowsHeight = rows->length() - unscrolled;
+
+    // Below the last row, the pointer aims at nothing.
+    if (m_pointerY >= std::max(unshiftedTop, m_pin->top) + rowsHeight)
+        m_pin->top = unshiftedTop;
+    const int moved = unshiftedTop - m_pin->top;
+    const int roomAbovePointer
+        = std::max(0, std::min(m_pointerY - m_pin->top, rowsHeight) - rows->defaultSectionSize());
+
+    m_pin->scrolled = std::max(-unscrolled, std::min(moved, roomAbovePointer));
+    allowScrollingTo(unscrolled + m_pin->scrolled);
+    bar->setValue(unscrolled + m_pin->scrolled);
+    shiftPage(m_pin->scrolled - moved);
+}
+
+// A spacer can have a negative height, but a margin cannot.
+void PointerGuard::shiftPage(int pixels)
+{
+    QVBoxLayout* layout = layoutOfStackedPage(&m_view);
+    if (!layout || pixels == (m_pageShift ? m_pageShift->sizeHint().height() : 0))
+        return;
+
+    if (!m_pageShift) {
+        m_pageShift = new QSpacerItem(0, 0);
+        layout->insertSpacerItem(0, m_pageShift);
+    }
+    m_pageShift->changeSize(0, pixels, QSizePolicy::Minimum, QSizePolicy::Fixed);
+    layout->invalidate();
+    layout->activate();
+}
+
+void PointerGuard::unpinRows()
+{
+    const std::optional<Pin> pin = std::exchange(m_pin, std::nullopt);
+    if (!pin)
+        return;
+
+    shiftPage(0);
+
+    // A list that showed its first row shows it again.
+    QScrollBar* bar = m_view.verticalScrollBar();
+    if (bar->value() == pin->scrolled)
+        bar->setValue(0);
+    if (pin->scrolled != 0)
+        m_view.doItemsLayout(); // restores the range
+}
+
+void PointerGuard::allowScrollingTo(int value)
+{
+    QScrollBar* bar = m_view.verticalScrollBar();
+    if (m_pin && m_pin->scrolled != 0 && value > bar->maximum())
+        bar->setMaximum(value);
+}
+
 void PointerGuard::admit()
 {
+    const int pointedRow = m_view.rowAt(m_pointerY - topOfRows());
     const QItemSelection selection = m_view.selectionModel()->selection();
     const auto isChosen = [&](int row) {
-        return row == m_view.rowAt(m_pointerY) || row == m_view.currentIndex().row()
+        return row == pointedRow || row == m_view.currentIndex().row()
             || std::ranges::any_of(selection,
                 [row](const QItemSelectionRange& range) { return range.top() <= row && row <= range.bottom(); });
     };

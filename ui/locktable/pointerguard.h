@@ -4,7 +4,10 @@
 #include <QObject>
 #include <QTimer>
 
+#include <optional>
+
 class QLabel;
+class QSpacerItem;
 class QTableView;
 
 namespace lockscope {
@@ -13,7 +16,8 @@ class LockTableModel;
 class TableFreeze;
 
 /// Keeps the rows of the lock list still while the user aims at one. Meanwhile it counts the new locks, and once the
-/// pointer rests, it lets them take rows whose locks have ended, or new rows at the end. GUI thread.
+/// pointer rests, it lets them take rows whose locks have ended, or new rows at the end. The rows also keep
+/// their place in the window when anything above the list appears, disappears or changes its height. GUI thread.
 class PointerGuard final : public QObject {
     Q_OBJECT
 
@@ -31,13 +35,26 @@ protected:
 private:
     void admit();
     void showWaiting();
+    [[nodiscard]] int topOfRows() const; // in the window
+    void pinRows();
+    void keepRowsPinned();
+    void unpinRows();
+    void allowScrollingTo(int value);
+    void shiftPage(int pixels); // down if positive
+
+    struct Pin {
+        int top = 0; // topOfRows() when the pointer arrived
+        int scrolled = 0; // pixels by which the list has scrolled to compensate
+    };
 
     QTableView& m_view;
     LockTableModel& m_model;
     TableFreeze* m_freeze;
     QLabel* m_waiting;
     QTimer m_timer;
-    int m_pointerY = -1; // in the viewport
+    int m_pointerY = -1; // in the window
+    std::optional<Pin> m_pin;
+    QSpacerItem* m_pageShift = nullptr; // owned by the layout of the page
 };
 
 } // namespace lockscope

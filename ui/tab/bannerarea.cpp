@@ -20,6 +20,19 @@ bool isAlarmingBanner(const QWidget* banner)
     return strip && (strip->tone() == Tone::Warning || strip->tone() == Tone::Danger);
 }
 
+bool isPrivateBanner(BannerArea::Kind kind)
+{
+    return kind == BannerArea::Kind::Private || kind == BannerArea::Kind::News;
+}
+
+bool isMessageBanner(BannerArea::Kind kind) { return kind == BannerArea::Kind::Result || isPrivateBanner(kind); }
+
+bool staysInFrontOfBanner(BannerArea::Kind shown, BannerArea::Kind added)
+{
+    using Kind = BannerArea::Kind;
+    return (shown == Kind::Question && added != Kind::Question) || (shown == Kind::Private && added == Kind::News);
+}
+
 } // namespace
 
 BannerArea::BannerArea(QWidget* parent)
@@ -40,7 +53,7 @@ BannerArea::BannerArea(QWidget* parent)
     });
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
         for (Entry& entry : m_queue)
-            entry.isWithheld = Presentation::isOn() && (entry.kind == Kind::Result || entry.kind == Kind::Private);
+            entry.isWithheld = Presentation::isOn() && isMessageBanner(entry.kind);
         showFirst();
     });
     addParts(flushLayout<QHBoxLayout>(this, 0), { { m_column, 1 }, m_next });
@@ -58,8 +71,7 @@ void BannerArea::add(QWidget* banner, Kind kind)
     m_column->addWidget(holder);
     m_all.append({ banner, kind });
     banner->installEventFilter(this);
-    if (const auto* strip = qobject_cast<MessageStrip*>(banner);
-        strip && (kind == Kind::Result || kind == Kind::Private))
+    if (const auto* strip = qobject_cast<MessageStrip*>(banner); strip && isMessageBanner(kind))
         connect(strip, &MessageStrip::messageShown, this, [this, banner] { enqueue(banner); });
     if (hasMessage)
         enqueue(banner);
@@ -80,13 +92,13 @@ void BannerArea::enqueue(const QObject* banner)
 {
     const auto isIt = [banner](const Entry& entry) { return entry.banner == banner; };
     Entry added = *std::ranges::find_if(m_all, isIt);
-    added.isWithheld = added.kind == Kind::Private && Presentation::isOn();
+    added.isWithheld = isPrivateBanner(added.kind) && Presentation::isOn();
     m_queue.removeIf(isIt);
     qsizetype place = added.kind == Kind::Hint ? m_queue.size() : 0;
     while (place > 0 && m_queue.at(place - 1).kind == Kind::Hint && isAlarmingBanner(added.banner)
         && !isAlarmingBanner(m_queue.at(place - 1).banner))
         --place;
-    while (added.kind != Kind::Question && place < m_queue.size() && m_queue.at(place).kind == Kind::Question)
+    while (place < m_queue.size() && staysInFrontOfBanner(m_queue.at(place).kind, added.kind))
         ++place;
     m_queue.insert(place, added);
     showFirst();

@@ -18,6 +18,7 @@ public:
         Question, ///< needs an answer; no other kind replaces it
         Result, ///< a MessageStrip that comes to the front with each new message
         Private, ///< a Result that is never shown in presentation mode
+        News, ///< like Private, but not caused by the user, so it does not replace a Private banner
         State, ///< comes to the front when it appears
         Hint, ///< waits behind the others, but a warning passes hints that are none
     };

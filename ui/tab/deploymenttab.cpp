@@ -238,7 +238,7 @@ void DeploymentTab::buildCentre()
     banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
     banners->add(m_families, BannerArea::Kind::Hint);
     m_announcements = makeAnnouncementStrip(this);
-    banners->add(m_announcements, BannerArea::Kind::Private);
+    banners->add(m_announcements, BannerArea::Kind::News);
     banners->add(m_notice, BannerArea::Kind::Result);
     banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
     auto* content = new QVBoxLayout;
@@ -301,6 +301,9 @@ void DeploymentTab::wireActions()
     m_registry->action(ActionId::LockFamilies)->setEnabled(false); // until there is a file
     on(ActionId::WallBoard, &DeploymentTab::toggleBoard);
     on(ActionId::CloseTab, &QWidget::close);
+    // These need the top of the page, which may have shifted out of view to keep the rows still.
+    for (const ActionId id : { ActionId::Filter, ActionId::Diagnose })
+        on(id, [this] { view()->releasePointer(); });
     on(ActionId::Filter, [this] {
         m_pages->open(ActionId::FocusTable);
         filterBar()->focusSearch();

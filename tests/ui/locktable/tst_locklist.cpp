@@ -121,11 +121,15 @@ private Q_SLOTS:
     void threeProblemsLeaveRoomForFifteenLocks();
     void aUuidIsWholeOnALargeScreen();
     void aProblemSelectsItsLocks();
+    void detailsWrapALongKey();
     void leadsFoldIntoOneLine();
     void allLocksAreTwoKeysAway();
     void groupsKeepTheirRatesAndOpenOnlyOnRequest();
     void aProcessIsOneHolder();
     void rowsStayUnderARestingPointer();
+    void bannersMoveNoRowUnderThePointer_data();
+    void bannersMoveNoRowUnderThePointer();
+    void anAnnouncementWaitsBehindTheRestoreOffer();
     void anUnattendedListShowsNewLocks();
     void linesHoldStillAndTheSelectionFollows();
     void newProblemsAreInSightUnderARestingPointer_data();
@@ -233,6 +237,23 @@ void LockListTest::aProblemSelectsItsLocks()
         lineRect(problemRowOf(ui.window, "import:lock")).center());
     QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
     QVERIFY(allText(ui.window).contains(u"import:lock"));
+}
+
+void LockListTest::detailsWrapALongKey()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    LockDetailsPanel* details = ui.window.details();
+    const QString text = u"The lock _lock"_s + u"guidebook:detail:40622:"_s.repeated(8) + u"end expired."_s;
+    details->setFinding(text);
+    const QList<QLabel*> labels = details->findChildren<QLabel*>();
+    const auto label = std::ranges::find(labels, text, &QLabel::text);
+    QVERIFY(label != labels.end());
+
+    constexpr int width = 280;
+    const QFontMetrics metrics = (*label)->fontMetrics();
+    QVERIFY((*label)->heightForWidth(width) >= metrics.horizontalAdvance(text) / width * metrics.height());
+    ui.keepPictures(u"details-long-key"_s);
 }
 
 void LockListTest::leadsFoldIntoOneLine()
@@ -381,6 +402,73 @@ void LockListTest::rowsStayUnderARestingPointer()
     pointAway(*ui.view);
     QTRY_COMPARE_WITH_TIMEOUT(ui.rowOf(u"a:lock:first"_s), 0, listPatience);
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "archive:lock"), listPatience);
+}
+
+void LockListTest::bannersMoveNoRowUnderThePointer_data()
+{
+    QTest::addColumn<QSize>("size");
+    QTest::addColumn<QString>("filter");
+    QTest::addColumn<int>("row");
+    QTest::newRow("long list") << QSize(1280, 720) << QString() << 8;
+    QTest::newRow("first row") << QSize(1280, 720) << QString() << 0;
+    QTest::newRow("short list") << QSize(1920, 1080) << u"lock:order:1"_s << 6;
+}
+
+void LockListTest::bannersMoveNoRowUnderThePointer()
+{
+    QFETCH(QSize, size);
+    QFETCH(QString, filter);
+    QFETCH(int, row);
+    ListWindow ui;
+    ui.shell.resize(size);
+    QVERIFY(ui.waitForRows());
+    ui.window.filterBar()->setText(filter);
+    QTRY_VERIFY_WITH_TIMEOUT(filter.isEmpty() || ui.model->liveRowCount() == 10, listPatience);
+    QCoreApplication::processEvents(); // lays the page out
+
+    auto* banner = ui.window.findChild<MessageStrip*>(u"announcements"_s);
+    const auto setBanner = [&](bool isShown) {
+        isShown ? banner->showMessage(Tone::Info, u"bob force-released lock:a"_s) : banner->clear();
+        for (int level = 0; level < 5; ++level)
+            QCoreApplication::processEvents(); // each nested layout posts its own request
+    };
+    const QWidget* rows = ui.view->viewport();
+    const auto placeOfRow = [&] { return rows->mapToGlobal(cellCenter(*ui.view, row)).y(); };
+
+    for (const bool appears : { true, false }) {
+        pointAt(*ui.view, cellCenter(*ui.view, row));
+        const int place = placeOfRow();
+        setBanner(appears);
+        QCOMPARE(banner->isVisible(), appears);
+        QCOMPARE(placeOfRow(), place);
+        QVERIFY(rows->visibleRegion().contains(cellCenter(*ui.view, row)));
+        ui.keepPictures(u"list-banner-%1-%2"_s.arg(row).arg(int(appears)));
+
+        pointAway(*ui.view);
+        QTRY_VERIFY_WITH_TIMEOUT(appears ? placeOfRow() > place : placeOfRow() < place, listPatience);
+        setBanner(appears);
+        QCOMPARE(ui.view->rowViewportPosition(0), 0);
+    }
+
+    // A pointer below the last row is no reason to hide rows.
+    if (!filter.isEmpty()) {
+        pointAt(*ui.view, QPoint(10, rows->height() - 10));
+        setBanner(true);
+        QCOMPARE(ui.view->rowViewportPosition(0), 0);
+    }
+}
+
+void LockListTest::anAnnouncementWaitsBehindTheRestoreOffer()
+{
+    const WindowFixture ui({ .locks = 0 });
+    auto* offer = ui.window.findChild<MessageStrip*>(u"undoOffer"_s);
+    auto* announcement = ui.window.findChild<MessageStrip*>(u"announcements"_s);
+    offer->showMessage(Tone::Positive, u"Released lock:a"_s);
+    announcement->showMessage(Tone::Info, u"bob force-released lock:b"_s);
+    QVERIFY(offer->isVisible() && !announcement->isVisible());
+
+    offer->clear();
+    QVERIFY(announcement->isVisible());
 }
 
 void LockListTest::anUnattendedListShowsNewLocks()
