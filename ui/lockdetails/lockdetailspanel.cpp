@@ -25,6 +25,7 @@
 #include "locks/verdict.h"
 #include "monitor/decisionfacts.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QAction>
 #include <QCoreApplication>
 #include <QHeaderView>
@@ -33,6 +34,7 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QTableView>
+#include <QTextDocument>
 #include <QTimer>
 #include <QToolButton>
 
@@ -51,6 +53,27 @@ QToolButton* makeButton(QAction* action, Qt::ToolButtonStyle style, QWidget* par
     button->setDefaultAction(action);
     button->setToolButtonStyle(style);
     return button;
+}
+
+/// Lets a selectable label break a word that is wider than the label, such as a key. Inserted break characters would
+/// be copied with the text. QLabel has no such option, and resets the wrap mode of its document with each layout.
+void breakLongWordsIn(QLabel& label)
+{
+    // A label creates its document with its first text.
+    const QString text = label.text();
+    label.setText(text + u' ');
+    label.setText(text);
+    auto* document = label.findChild<QTextDocument*>();
+    if (!document)
+        return;
+
+    QObject::connect(document->documentLayout(), &QAbstractTextDocumentLayout::update, document, [document] {
+        QTextOption option = document->defaultTextOption();
+        if (option.wrapMode() != QTextOption::WordWrap)
+            return;
+        option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+        document->setDefaultTextOption(option);
+    });
 }
 
 } // namespace
@@ -88,6 +111,11 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& action
     m_pages->addWidget(buildFindingPage());
     flushLayout<QVBoxLayout>(this)->addWidget(m_pages);
     setMinimumWidth(280);
+    for (const QList<QLabel*> labels = findChildren<QLabel*>(); QLabel * label : labels) {
+        if (label->wordWrap())
+            breakLongWordsIn(*label);
+    }
+
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_history->clear();
         showNothing();
