@@ -31,6 +31,16 @@ constexpr int widestProblemKey = 1000;
 constexpr int widestProblemToken = 16;
 constexpr qsizetype mostSubjectKeys = 2;
 
+/// The time belongs to the lock group, so the expiry may be that of a key which the problem does not name.
+QString withLatestExpiryText(const QString& phrase, const Problem& problem)
+{
+    const QByteArray key = problem.keys.value(0);
+    const bool isAloneInGroup = key.isEmpty() || groupPatternOf(key) == key;
+    const QString text = isAloneInGroup ? ProblemText::tr("%1; latest expiry at %2")
+                                        : ProblemText::tr("%1; latest expiry in its lock group at %2");
+    return text.arg(phrase, wallTimeText(problem.values.lastSeenMs).section(u'.', 0, -2));
+}
+
 QString phraseOfProblem(const Problem& problem)
 {
     if (problem.remembered)
@@ -68,8 +78,7 @@ QString phraseOfProblem(const Problem& problem)
         // The expiries continue, so the age of the trace is not that of the problem.
         if (problem.kind == ProblemKind::LeaseTooShort)
             verdict.findingAge = Milliseconds(0);
-        return ProblemText::tr("%1; latest expiry at %2")
-            .arg(problemPhrase(verdict), wallTimeText(problem.values.lastSeenMs).section(u'.', 0, -2));
+        return withLatestExpiryText(problemPhrase(verdict), problem);
     }
     if (!problem.hasEnded())
         return problemPhrase(verdict);
@@ -238,10 +247,11 @@ QString blockedRowText(const Problem& problem)
     if (problem.waiters <= 0)
         return {};
     const bool blocks = isKnownToBlock(problem);
+    const bool onlyWaits = !blocks && (isBlockingUnconfirmed(problem) || problem.kind == ProblemKind::Misuse);
     QString counted = (problem.isWaiterCountExact ? u"" : u"\u2265")
-        + (!blocks && (isBlockingUnconfirmed(problem) || problem.kind == ProblemKind::Misuse)
-                ? ProblemText::tr("%1 waiting").arg(problem.waiters)
-                : ProblemText::tr("%n blocked", "clients", problem.waiters));
+        + (areClientsOnlyRefused(problem) ? ProblemText::tr("%1 refused", "clients").arg(problem.waiters)
+                : onlyWaits               ? ProblemText::tr("%1 waiting").arg(problem.waiters)
+                                          : ProblemText::tr("%n blocked", "clients", problem.waiters));
     if (!isWaiterCountOld(problem) || problem.hasEnded())
         return counted;
     const QString age = evidenceAgeText(problem.verdict.evidenceAge);

@@ -32,8 +32,8 @@ void addToTally(ProblemTally& tally, const Problem& problem)
     if (urgency != Urgency::Blocking)
         return;
     tally.blocked += currentlyBlocked(problem);
-    tally.isBlockedExact
-        = tally.isBlockedExact && !isWaiterCountOld(problem) && problem.waiters >= 0 && problem.isWaiterCountExact;
+    tally.isBlockedExact = tally.isBlockedExact && !isWaiterCountOld(problem) && !areClientsOnlyRefused(problem)
+        && problem.waiters >= 0 && problem.isWaiterCountExact;
 }
 
 } // namespace

@@ -21,10 +21,16 @@ namespace lockscope {
     return problem.verdict.evidenceAge > threshold::freshWaiters;
 }
 
+/// Whether every counted client tried once and gave up. Its work was skipped, but it is not blocked now.
+[[nodiscard]] inline bool areClientsOnlyRefused(const Problem& problem)
+{
+    return problem.kind != ProblemKind::Deadlock && problem.waiters > 0 && problem.waiting == 0;
+}
+
 /// A lower bound, for a problem that blocks clients. After a count has become old, only polling shows a client.
 [[nodiscard]] inline qint32 currentlyBlocked(const Problem& problem)
 {
-    if (!isWaiterCountOld(problem))
+    if (!isWaiterCountOld(problem) && !areClientsOnlyRefused(problem))
         return std::max(problem.waiters, problem.isContended ? 1 : 0);
     const auto isPolled
         = [](const SharedLock& lock) { return lock->extras->doubts && lock->extras->doubts->isPolled(); };

@@ -243,13 +243,15 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
     for (const auto& [distance, index] : nearest) {
         HeldInterval held = history.intervals[size_t(-index)];
         part.locks.push_back(history.locks[std::exchange(held.lock, quint32(part.locks.size()))]);
-        part.intervals.push_back(held);
         m_endMs = std::max(m_endMs, held.untilMs);
         const HistoryHolder holder = history.holderOf(held);
         const StoryParty party = partyOfHolder(holder);
         m_recordedParties.insert(holderText(holder), party);
-        if (party.kind == StoryParty::Kind::Lock)
+        if (party.kind == StoryParty::Kind::Lock) {
             m_keysOfSeveralLocks.insert({ part.locks.back().database, part.locks.back().key });
+            held.renewals = 0; // the count is that of the key, and includes writes to its other fields
+        }
+        part.intervals.push_back(held);
     }
     std::erase_if(part.gaps, [this](const RecordedGap& gap) { return m_result.isExcerpt && gap.sinceMs > m_endMs; });
     m_result.story = storyOf(part);
@@ -495,7 +497,10 @@ bool ChronicleWriter::tellIncidentOrLead()
         if (group.result != GroupResult::Unverified || !namesSelected(group.database, group.keys))
             continue;
         const LeadText text = leadText(group, *m_sources.report);
-        m_result.sentence = m_sources.hidesClients ? urgencyText(Urgency::WorthChecking) : text.facts;
+        // The facts may be those of another key than the selected one.
+        const QString facts
+            = group.keys.size() > 1 ? ChronicleText::tr("Lock group %1: %2").arg(text.subject, text.facts) : text.facts;
+        m_result.sentence = m_sources.hidesClients ? urgencyText(Urgency::WorthChecking) : facts;
         m_result.fix = m_sources.hidesClients ? QString() : QString(text.innocent + u' ' + text.decision);
         m_result.urgency = Urgency::WorthChecking;
         return true;

@@ -181,6 +181,12 @@ void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()
         return texts.join(u" | ");
     };
     QCOMPARE(counts(), u"6 | 3 blocked | 3 blocked"_s);
+
+    // Clients that gave up after one attempt are not blocked now.
+    watch.report.problems.back().waiting = 0;
+    QCOMPARE(counts(), u"≥ 3 | 3 blocked | 3 refused"_s);
+    watch.report.problems.back().waiting = -1;
+
     for (Problem& problem : watch.report.problems)
         problem.verdict.evidenceAge = 87s;
     QCOMPARE(counts(), u"≥ 1 | ≥1 blocked now (1 m 27 s ago: 3) | 1 m 27 s ago: 3 blocked"_s);

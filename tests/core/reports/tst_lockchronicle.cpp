@@ -15,6 +15,7 @@ private Q_SLOTS:
     void anOldExpiryIsFoundAmongManyHolds();
     void aStoredTraceShowsTheWorkWithoutTheLock();
     void aHealthyLockHasNoFix();
+    void theFactsOfAGroupAreNotThoseOfOneKey();
     void anExportKeepsNamesAsText();
     void onlyPlainFiltersAreSearches();
     void aHoldDoesNotCoverAWait();
@@ -121,6 +122,25 @@ void LockChronicleTest::aHealthyLockHasNoFix()
     QVERIFY2(chronicle.sentence.endsWith(u"released.") && chronicle.fix.isEmpty(), qPrintable(chronicle.sentence));
     QCOMPARE(chronicle.urgency, Urgency::None);
     QVERIFY(lockChronicle({}).lanes.isEmpty());
+}
+
+void LockChronicleTest::theFactsOfAGroupAreNotThoseOfOneKey()
+{
+    ProblemReport report;
+    report.groups += GroupSummary {
+        .pattern = "lock:doc:*", .result = GroupResult::Unverified, .keys = { "lock:doc:1", "lock:doc:2" }
+    };
+    ChronicleSources sources { .report = &report };
+    sources.selection.key = "lock:doc:1";
+    const QString lead = lockChronicle(sources).sentence;
+    QVERIFY2(lead.startsWith(u"Lock group lock:doc:*: "), qPrintable(lead));
+
+    Problem& problem = report.problems.emplace_back(
+        Problem::of(Rule::RepeatedExpiry, TraceSeverity::Warning, TraceCertainty::Probable));
+    problem.keys = { "lock:doc:1" };
+    problem.values.lastSeenMs = startMs;
+    const QString warning = lockChronicle(sources).sentence;
+    QVERIFY2(warning.contains(u"; latest expiry in its lock group at "), qPrintable(warning));
 }
 
 void LockChronicleTest::anExportKeepsNamesAsText()
