@@ -28,6 +28,7 @@ WithheldProblems::WithheldProblems(ProblemList& problems, QWidget* parent)
     , m_problems(problems)
 {
     setObjectName(QStringLiteral("withheldProblems"));
+    setAccessibleName(tr("New problems: %L1").arg(0));
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setFocusPolicy(Qt::NoFocus); // "Go to the problems" does the same by keyboard
     setCursor(Qt::PointingHandCursor);
