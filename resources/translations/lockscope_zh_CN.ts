@@ -4109,6 +4109,15 @@
         <source>A job has held this lock since %1, but a worker later reported no running jobs.</source>
         <translation>某任务自 %1 起持有此锁，但此后有工作进程报告其没有正在运行的任务。</translation>
     </message>
+    <message>
+        <source>%1; latest expiry in its lock group at %2</source>
+        <translation>%1；所在锁组最近一次过期于 %2</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <comment>clients</comment>
+        <translation>%1 个被拒绝</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -22514,6 +22523,10 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>holder of token %1</source>
         <translation>令牌 %1 的持有者</translation>
+    </message>
+    <message>
+        <source>Lock group %1: %2</source>
+        <translation>锁组 %1：%2</translation>
     </message>
 </context>
 <context>
