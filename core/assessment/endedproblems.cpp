@@ -3,6 +3,7 @@
 
 #include "assessment/commoncause.h"
 #include "assessment/holdidentity.h"
+#include "assessment/results/sameproblem.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "families/libraryhabits.h"
@@ -139,6 +140,14 @@ void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEven
     if (isFull && problem.rule != Rule::DroppedByServer)
         return;
     Ended& ended = m_ended[{ event.database, cause }];
+
+    // Each flush, restart or failover is a problem of its own, as it is an incident. Evictions go on.
+    const bool isServerEvent = problem.rule == Rule::DroppedByServer && problem.values.loss != LossCause::Eviction;
+    if (isServerEvent && !ended.keys.isEmpty() && event.atMs - ended.problem.endedAtMs >= problemGraceMs) {
+        const LockPlace earlier(event.database, cause + '@' + QByteArray::number(ended.firstMs));
+        m_ended.insert(earlier, std::exchange(ended, {}));
+    }
+
     // A cause that keeps recurring must not collect the keys of days.
     if (!ended.keys.isEmpty() && Milliseconds(event.atMs - ended.firstMs) > threshold::mistakeLifetime)
         m_holds -= std::exchange(ended.keys, {}).size();

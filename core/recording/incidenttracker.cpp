@@ -920,7 +920,8 @@ qint64 IncidentTracker::lostLockCount(const Problem& loss) const
     qint64 count = 0;
     for (const RecordedIncident& incident : m_ended) {
         if (incident.rule == ruleName(Rule::DroppedByServer) && incident.loss == loss.values.loss
-            && incident.database == loss.database && incident.endedMs >= loss.startedAtMs)
+            && incident.database == loss.database && incident.endedMs >= loss.startedAtMs
+            && incident.startedMs <= loss.endedAtMs)
             count += incident.keyCount;
     }
     return count;

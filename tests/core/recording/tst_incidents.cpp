@@ -49,10 +49,15 @@ private Q_SLOTS:
     void switchingTheRecordingKeepsTheIncident();
     void aWatchThatTakesOverContinuesTheIncident_data();
     void aWatchThatTakesOverContinuesTheIncident();
+    void aWatchThatTakesOverKeepsAnEndedIncident_data();
+    void aWatchThatTakesOverKeepsAnEndedIncident();
+    void aWatchThatTakesOverRepeatsNoLoss();
+    void eachFlushIsOneProblemAndOneIncident();
 
 private:
     void restart(const IncidentWriter::IncidentSource& others = {});
     void startStoring(const IncidentWriter::IncidentSource& others = {});
+    void loseInFlush(const QByteArray& prefix, int locks);
     [[nodiscard]] QString recording() const { return m_folder->filePath(QStringLiteral("shop.lockrec")); }
     [[nodiscard]] QList<RecordedIncident> stored() const { return readIncidents(incidentFileOf(recording())).value(); }
     [[nodiscard]] qint64 nowMs() const { return m_clock.wallNow().toMSecsSinceEpoch() + m_wallSetMs; }
@@ -716,6 +721,86 @@ void IncidentsTest::aWatchThatTakesOverContinuesTheIncident()
     QCOMPARE(incident.startedMs, other.startedMs);
     QCOMPARE(incident.alerts, other.alerts);
     QCOMPARE(incident.ending, HoldEnd::Released);
+}
+
+void IncidentsTest::aWatchThatTakesOverKeepsAnEndedIncident_data() { aWatchThatTakesOverContinuesTheIncident_data(); }
+
+void IncidentsTest::aWatchThatTakesOverKeepsAnEndedIncident()
+{
+    QFETCH(const bool, isDeadlock);
+    pass(1s);
+    block();
+    end(LockEventKind::Released);
+    QVERIFY(m_log->stopStoring());
+
+    // The other process saw the end a moment earlier, and knows more.
+    RecordedIncident other = stored().constFirst();
+    other.kind = isDeadlock ? ProblemKind::Deadlock : other.kind;
+    other.waiters += 5;
+    other.lastSeenMs -= 5;
+    other.endedMs -= 5;
+    QVERIFY(saveIncidents(incidentFileOf(recording()), { other }, mostIncidentFileBytes));
+    startStoring();
+    pass(1s);
+
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(stored().constFirst().kind, other.kind);
+    QCOMPARE(stored().constFirst().waiters, other.waiters);
+    QCOMPARE(stored().constFirst().endedMs, other.endedMs);
+}
+
+void IncidentsTest::loseInFlush(const QByteArray& prefix, int locks)
+{
+    LockDelta delta;
+    for (int i = 0; i < locks; ++i) {
+        LockEvent& event = delta.events.emplace_back();
+        event.kind = LockEventKind::Forgotten;
+        event.loss = LossCause::Flush;
+        event.atMs = nowMs();
+        event.key = prefix + QByteArray::number(i);
+    }
+    send(delta);
+}
+
+void IncidentsTest::aWatchThatTakesOverRepeatsNoLoss()
+{
+    pass(1s);
+    loseInFlush("lock:order:", 200);
+    QVERIFY(m_log->stopStoring());
+
+    // The other process noticed the keys in another order.
+    RecordedIncident other = stored().constFirst();
+    for (QByteArray& key : other.keys)
+        key.replace("order", "cart");
+    for (IncidentHold& hold : other.holds)
+        hold.key.replace("order", "cart");
+    QVERIFY(saveIncidents(incidentFileOf(recording()), { other }, mostIncidentFileBytes));
+    startStoring();
+    pass(1s);
+
+    QCOMPARE(stored().size(), 1);
+    QCOMPARE(stored().constFirst().keys, other.keys);
+    QCOMPARE(stored().constFirst().keyCount, 200);
+}
+
+void IncidentsTest::eachFlushIsOneProblemAndOneIncident()
+{
+    pass(1s);
+    loseInFlush("lock:order:", 200);
+    pass(2min);
+    loseInFlush("lock:cart:", 30);
+
+    using Loss = std::tuple<qint64, qint64, qint64>;
+    std::vector<Loss> shown;
+    for (const ProblemReport view = m_log->view(); const Problem& problem : view.problems)
+        shown.emplace_back(problem.startedAtMs, problem.endedAtMs, problem.keys.size());
+    std::ranges::sort(shown);
+    std::vector<Loss> saved;
+    for (const QList<RecordedIncident> incidents = stored(); const RecordedIncident& incident : incidents)
+        saved.emplace_back(incident.startedMs, incident.endedMs, incident.keyCount);
+
+    QCOMPARE(saved.size(), size_t(2));
+    QVERIFY(shown == saved);
 }
 
 QTEST_GUILESS_MAIN(IncidentsTest)

@@ -457,7 +457,11 @@ void ProblemLogTest::aLossIsReportedAfterManyOthers()
     log.take(flushOf(int(EndedProblems::mostHolds) + 1, log.now().wallMs));
     clock.advance(1min);
     log.take(flushOf(1, log.now().wallMs));
-    QCOMPARE(log.update(nullptr).problems.at(0).endedAtMs, log.now().wallMs);
+
+    const ProblemReport report = log.update(nullptr);
+    QCOMPARE(report.problems.size(), size_t(2));
+    QCOMPARE(report.problems.at(0).keyCount, EndedProblems::mostHolds + 1);
+    QCOMPARE(report.problems.at(1).endedAtMs, log.now().wallMs);
 }
 
 void ProblemLogTest::aLossCountsTheLocksThatItDoesNotName()
