@@ -60,7 +60,9 @@ void ProblemWatch::followDeployment()
     m_wasScanned = false;
 
     if (Deployment* deployment = m_trace.deployment()) {
-        m_publications = connect(deployment, &Deployment::problemsPublished, this, &ProblemWatch::showPublished);
+        // Queued, so that a WatchSession updates the list first.
+        m_publications = connect(
+            deployment, &Deployment::problemsPublished, this, &ProblemWatch::showPublished, Qt::QueuedConnection);
         if (const Status shown = deployment->showProblems(); !shown)
             qCWarning(logDeployment).noquote() << errorMessage(shown.error());
         // A deployment that was shown before may have announced a view already.

@@ -79,6 +79,9 @@ WatchSession::WatchSession(Deployment& deployment, Options options)
         if (!m_pull.isActive())
             m_pull.start();
     });
+    // The problem log gets each delta at once, and the list must not be behind the problems that it shows.
+    if (m_options.consumer)
+        connect(&deployment, &Deployment::problemsPublished, this, &WatchSession::pull);
     connect(&m_logExchange, &QTimer::timeout, this, &WatchSession::exchangeWithLog);
 }
 

@@ -84,6 +84,7 @@ class ProblemWatchTest final : public QObject {
 private Q_SLOTS:
     void manyLocksAreOneProblem();
     void theWindowTheIncidentAndTheAlertAgreeOnALargeLoss();
+    void theListIsUpdatedBeforeTheProblems();
     void switchingTheRecordingKeepsTheProblem();
     void theLastDeltaIsSavedOnExit();
     void aViewOfAnotherDeploymentIsDropped();
@@ -121,6 +122,27 @@ void ProblemWatchTest::theWindowTheIncidentAndTheAlertAgreeOnALargeLoss()
     QCOMPARE(incidents.constFirst().keyCount, lost);
     QCOMPARE(incidents.constFirst().startedMs, window.problem().startedAtMs);
     QCOMPARE(incidents.constFirst().endedMs, window.problem().endedAtMs);
+}
+
+void ProblemWatchTest::theListIsUpdatedBeforeTheProblems()
+{
+    QStringList updates;
+    LoggedWindow window;
+    WatchSession::Options options { { ConnectionSpec() }, {}, 1h };
+    options.consumer = [&updates](LockDelta&&) { updates += u"list"_s; };
+    const Result<std::unique_ptr<WatchSession>> session = WatchSession::open(window.deployment, std::move(options));
+    QVERIFY(session.has_value());
+    connect(&window.problems, &ProblemWatch::changed, this, [&updates] { updates += u"problems"_s; });
+
+    // The log has a report to show, and the list has a delta to pull.
+    window.deployment.start();
+    window.abandon(3);
+    QVERIFY(window.deployment.takeDelta().has_value());
+    window.deployment.problemLog()->update(Milliseconds(logPatience));
+    window.abandon(4);
+
+    QTRY_VERIFY_WITH_TIMEOUT(updates.contains(u"problems"_s), logPatience);
+    QCOMPARE(updates.constFirst(), u"list"_s);
 }
 
 void ProblemWatchTest::switchingTheRecordingKeepsTheProblem()

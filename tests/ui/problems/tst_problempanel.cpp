@@ -567,8 +567,14 @@ void ProblemPanelTest::theFocusFollowsItsProblem()
 
 void ProblemPanelTest::anOldFindingSparesTheNextHolder()
 {
-    m_server->client.run({ "SET", "lock:billing:run", QUuid::createUuid().toByteArray(QUuid::Id128), "PX", "600000" });
-    QTRY_VERIFY_WITH_TIMEOUT(ShellFixture::select(m_tab, "lock:billing:run"), incidentPatience);
+    const QByteArray token = QUuid::createUuid().toByteArray(QUuid::Id128);
+    m_server->client.run({ "SET", "lock:billing:run", token, "PX", "600000" });
+    const auto isNextHolderListed = [&] {
+        return ShellFixture::select(m_tab, "lock:billing:run")
+            && m_tab->view()->selectedLocks().value(0).token == token;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isNextHolderListed(), incidentPatience);
+
     const QList<TraceFindingCard*> cards = openTrace(*m_tab)->findChildren<TraceFindingCard*>();
     const auto card
         = std::ranges::find_if(cards, [](const QWidget* one) { return one->accessibleName().startsWith(u"Blocking"); });
