@@ -17,13 +17,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// As many as a recorder keeps. The last one is still open.
-bool saveWeekOfIncidents(const QString& recording, qint64 endMs)
+/// As many as a recorder keeps. The last one is still open. Without the server's run ID, a diagnosis would ignore them.
+bool saveWeekOfIncidents(const QString& recording, qint64 endMs, const QByteArray& serverInfo)
 {
+    const ServerIdentity server { .runId = serverInfo.mid(serverInfo.indexOf("run_id:") + 7, 40) };
     QList<RecordedIncident> incidents;
     for (qint64 left = 2000; left-- > 0;) {
         RecordedIncident& incident = incidents.emplace_back();
         incident.keys = { "lock:order:" + QByteArray::number(left) };
+        incident.servers = { server };
         incident.lastSeenMs = endMs - left * 300'000;
         incident.startedMs = incident.lastSeenMs - 60'000;
         incident.endedMs = left == 0 ? 0 : incident.lastSeenMs;
@@ -66,7 +68,7 @@ int main(int argc, char** argv)
     const QString file = standardRecording({ parseConnectionUri(cli.uri()).value_or(ConnectionSpec()) });
     const qint64 endMs = QDateTime::currentMSecsSinceEpoch();
     if (!makeFolderOf(file) || !bench::recordWeek(file, endMs, perSecond)
-        || !saveWeekOfIncidents(file, QDateTime::currentMSecsSinceEpoch()))
+        || !saveWeekOfIncidents(file, QDateTime::currentMSecsSinceEpoch(), cli.ask({ "INFO", "server" })))
         return 1;
     cli.ask({ "EVAL",
         "for n = 1, ARGV[1] do redis.call('SET', 'cache:page:' .. n, '<p>page ' .. n .. '</p>', 'EX', 3600) end "
