@@ -378,12 +378,23 @@ void OperationService::keepLease(const Result<AcquireGrant>& grant)
         m_gate->keepLease(ownLease(grant->key, grant->token, grant->validUntil));
 }
 
+void OperationService::cancelPending()
+{
+    ++m_cancellations;
+    m_router.cancelPending();
+}
+
 void OperationService::acquire(const AcquireRequest& request, Completion<AcquireGrant> completion)
 {
     if (const Status writable = checkWritable(auditaction::acquire, request.key); !writable)
         return completion.finish(fail(writable.error()));
     const SteadyTime waitUntil = SystemClock::instance().now() + request.wait;
-    const Act<AcquireGrant> take = [this, request, waitUntil](LockTarget& target, Handler<AcquireGrant> answered) {
+    const Act<AcquireGrant> take = [this, request, waitUntil, cancellations = m_cancellations](
+                                       LockTarget& target, Handler<AcquireGrant> answered) {
+        // The router cannot cancel a request while its audit entry is being written.
+        if (m_cancellations != cancellations)
+            return answered(fail(ErrorKind::Cancelled));
+
         AcquireRequest now = request;
         now.wait = std::max(std::chrono::ceil<Milliseconds>(waitUntil - SystemClock::instance().now()), 0ms);
         target.acquire(now, [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {

@@ -73,7 +73,7 @@ public:
     /// Other families from now on; they outlive this object.
     void useFamilies(const FamilyRegistry& registry) { m_router.useFamilies(registry); }
     /// Acquires that wait, and whatever waits for the link, end with Cancelled.
-    void cancelPending() { m_router.cancelPending(); }
+    void cancelPending();
     /// Begins nothing new and gives up what waits; `idle` follows unless it is idle already.
     void shutDown() { m_router.shutDown(); }
     [[nodiscard]] bool isIdle() const { return m_tasks == 0 && m_router.isIdle(); }
@@ -132,6 +132,7 @@ private:
     std::optional<ConnectionSpec> m_sentinels;
     QList<qint32> m_databases;
     QSet<qint32> m_actedDatabases; // of force-releases, which can reach a database that is not watched
+    quint64 m_cancellations = 0; // calls of cancelPending()
     int m_tasks = 0; // under way, also between two trips to the masters
 };
 

@@ -28,6 +28,7 @@ private Q_SLOTS:
     void cleanup();
     void anAcquisitionIsAwaited();
     void whatNobodyWantsAnyMoreIsNotAskedFor();
+    void anAcquisitionIsCanceledDuringItsAuditEntry();
     void aForceReleaseIsAwaited();
     void aRestoreIsAwaited();
     void whoeverWillNotWaitGoes();
@@ -145,6 +146,13 @@ void LeavingTest::whatNobodyWantsAnyMoreIsNotAskedFor()
     m_host->shell.end(); // waits until nobody takes a lock any more
     QTRY_VERIFY_WITH_TIMEOUT(!m_host->shell.isVisible(), 60000);
     QVERIFY(!question());
+}
+
+void LeavingTest::anAcquisitionIsCanceledDuringItsAuditEntry()
+{
+    // With an open connection, the audit entry is the first step that takes time.
+    VERIFY_RESULT(await(m_window->deployment()->inspect({ "lock:mine", {} })));
+    whatNobodyWantsAnyMoreIsNotAskedFor();
 }
 
 void LeavingTest::aForceReleaseIsAwaited()
