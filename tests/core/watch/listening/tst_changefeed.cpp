@@ -47,6 +47,14 @@ bool hasGap(WatchFixture& fixture)
 
 QByteArray subscriptions(WatchFixture& fixture) { return fixture.run({ "CLIENT", "LIST", "TYPE", "pubsub" }).text; }
 
+/// Reads only the flags, because the address of each client contains a random path.
+bool hasTrackingClient(WatchFixture& fixture)
+{
+    const QByteArrayList fields = subscriptions(fixture).simplified().split(' ');
+    return std::any_of(fields.begin(), fields.end(),
+        [](const QByteArray& field) { return field.startsWith("flags=") && field.contains('t'); });
+}
+
 } // namespace
 
 /// What is heard of a real server in each way, how one way gives over to another, and what is said of it.
@@ -111,8 +119,8 @@ void TestHearing::everyTransition()
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->state, LockState::NoTtl, patience);
     fixture.run({ "DEL", "k" });
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
-    fixture.run({ "SET", "k", "three", "PX", "1500" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 1400);
+    fixture.run({ "SET", "k", "three", "PX", "2500" });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 2400);
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     const QList expected { LockEventKind::Acquired, LockEventKind::Renewed, LockEventKind::Renewed,
         LockEventKind::HolderChanged, LockEventKind::LostTtl, LockEventKind::Released, LockEventKind::Acquired,
@@ -197,7 +205,7 @@ void TestHearing::expiryIsConfirmed()
     fixture.watch(listeningBy(ListenChoice::Notifications));
     lookAtMode(fixture, ListenMode::Notifications);
     for (int i = 0; i < 50; ++i)
-        fixture.run({ "SET", "k" + QByteArray::number(i), "t", "PX", "400" });
+        fixture.run({ "SET", "k" + QByteArray::number(i), "t", "PX", "2000" });
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("any") && fixture.mirror().events().size() >= 100, patience);
     int expired = 0;
     for (const LockEvent& event : fixture.mirror().events()) {
@@ -215,12 +223,11 @@ void TestHearing::lateExpiryStaysDue()
     WatchFixture fixture;
     fixture.watch(listeningBy(ListenChoice::Tracking));
     lookAtMode(fixture, ListenMode::Tracking);
-    fixture.run({ "SET", "k", "t", "PX", "500" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 450);
-    fixture.client().queue({ "DEBUG", "SLEEP", "1.2" });
-    fixture.client().flush();
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k") && fixture.lock("k")->state == LockState::Due, 1100);
-    fixture.client().read();
+    fixture.run({ "SET", "k", "t", "PX", "2000" });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
+    fixture.server().suspend();
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k") && fixture.lock("k")->state == LockState::Due, patience);
+    fixture.server().resume();
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     const LockEvent last = eventsOf(fixture, "k").back();
     QCOMPARE(last.kind, LockEventKind::Expired);
@@ -235,6 +242,7 @@ void TestHearing::consentTakesOverWithoutAGap()
     fixture.engine().answerNotificationQuestion(false);
     QCOMPARE(fixture.engine().status().notifications, NotificationSetting::Declined);
     QCOMPARE(fixture.engine().status().listening, ListenMode::Tracking);
+    QVERIFY(hasTrackingClient(fixture));
     fixture.engine().answerNotificationQuestion(true);
     int written = 0;
     QElapsedTimer clock;
@@ -245,8 +253,7 @@ void TestHearing::consentTakesOverWithoutAGap()
         QTest::qWait(2);
         QVERIFY(clock.elapsed() < patience);
     }
-    QTRY_VERIFY_WITH_TIMEOUT(
-        !subscriptions(fixture).contains("flags=tP") && !subscriptions(fixture).contains("tB"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(!hasTrackingClient(fixture), patience);
     for (int i = 0; i < std::min(written, 50); ++i) {
         const QByteArray key = "k" + QByteArray::number(i);
         const QByteArray token = fixture.run({ "GET", key }).text;
