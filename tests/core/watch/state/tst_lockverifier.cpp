@@ -107,19 +107,22 @@ void LockVerifierTest::aDelayedDeadlineIsMeasuredAgain()
     const auto error = [&] {
         return std::chrono::abs(tracker.find("lock:a")->deadline - clock.now() - Milliseconds(untilMs - wallMs()));
     };
+    const auto uncertainty = [&] { return std::chrono::microseconds(qint64(tracker.find("lock:a")->uncertaintyUs)); };
+    const Milliseconds delay = 600ms;
     hold(untilMs);
     ServerClock& serverClock = verifier.queue().serverClock();
     if (kind.endsWith("TIME")) {
-        serverClock.note(clock.now() - 600ms, clock.now(), wallMs());
+        serverClock.note(clock.now() - delay, clock.now(), wallMs());
     } else {
         fixture.server().suspend();
-        QTimer::singleShot(600ms, &verifier, [&fixture] { fixture.server().resume(); });
+        QTimer::singleShot(delay, &verifier, [&fixture] { fixture.server().resume(); });
     }
     verifier.verifyKeys({ "lock:a" });
     QTRY_VERIFY(error() < 10s);
     serverClock.note(clock.now(), clock.now(), wallMs());
-    // The round of known locks would take a minute.
-    QTRY_VERIFY_WITH_TIMEOUT(error() < 40ms, 20'000);
+    // The delayed read is uncertain by half the delay, and the round of known locks would take a minute. The next read
+    // is as precise as its own round trip allows, which depends on the load.
+    QTRY_VERIFY_WITH_TIMEOUT(uncertainty() < delay / 4 && error() < uncertainty() + 15ms, 20'000);
 }
 
 void LockVerifierTest::aSlowLinkIsNotAskedInVain()
