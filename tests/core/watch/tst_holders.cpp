@@ -37,8 +37,9 @@ void TestHolders::aHolderThatStopsRenewing()
     running.start();
     constexpr int period = 400;
     for (int i = 1; i <= 6; ++i) {
-        QTRY_VERIFY_WITH_TIMEOUT(running.elapsed() >= i * period, patienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(running.elapsed() >= period, patienceMs);
         fixture.run({ "PEXPIRE", "lock:job", "60000" });
+        running.start(); // a late renewal must not shorten the next interval
         // The server merges what comes faster than it is read: each is waited for.
         QTRY_COMPARE_WITH_TIMEOUT(int(fixture.lock("lock:job")->renewals), i, patienceMs);
     }

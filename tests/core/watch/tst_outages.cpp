@@ -130,19 +130,26 @@ void TestOutages::killedConnection()
 void TestOutages::serverAsleep()
 {
     WatchFixture fixture;
-    fixture.run({ "SET", "short", "t", "PX", "700" });
     fixture.run({ "SET", "long", "t", "PX", "60000" });
     fixture.watch();
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    fixture.client().queue({ "DEBUG", "SLEEP", "1.5" });
-    fixture.client().flush();
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("short") && fixture.lock("short")->state == LockState::Due, 1400);
-    fixture.client().read();
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("long"), patience);
+    // The server reads its clock at some time between the request and the reply.
+    const auto hasTrueDeadline = [&fixture] {
+        const SteadyTime askedAt = steadyNow();
+        const auto truth = Milliseconds(fixture.run({ "PTTL", "long" }).number);
+        const LockRecord* lock = fixture.lock("long");
+        return lock && lock->remaining(askedAt) > truth - 50ms && lock->remaining(steadyNow()) < truth + 50ms;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(hasTrueDeadline(), patience);
+
+    fixture.run({ "SET", "short", "t", "PX", "2000" });
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("short"), patience);
+    fixture.server().suspend();
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("short") && fixture.lock("short")->state == LockState::Due, patience);
+    fixture.server().resume();
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("short"), promised);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("long") && fixture.lock("long")->state == LockState::Held, promised);
-    const auto truth = Milliseconds(fixture.run({ "PTTL", "long" }).number);
-    const auto seen = fixture.lock("long")->remaining(steadyNow());
-    QVERIFY(std::chrono::abs(truth - seen) < 50ms);
+    QVERIFY(hasTrueDeadline());
     QCOMPARE(fixture.lock("long")->renewals, 0U);
 }
 
@@ -170,7 +177,8 @@ void TestOutages::aSilentServerMakesThePictureOld()
 void TestOutages::stoppedServerIsGivenUp()
 {
     WatchFixture fixture;
-    fixture.run({ "SET", "short", "t", "PX", "800" });
+    fixture.run({ "SET", "short", "t", "PX", "3000" });
+    const SteadyTime expiredAt = steadyNow() + 3s;
     fixture.run({ "SET", "long", "t", "PX", "60000" });
     WatchOptions options = WatchFixture::allKeys();
     options.commandTimeout = 500ms; // so that the link is given up while the server stands still
@@ -183,6 +191,7 @@ void TestOutages::stoppedServerIsGivenUp()
     // The gap begins with the last word, not when the silence had lasted too long.
     constexpr qint64 silence = 700; // at least 1.6 times the timeout, by another clock
     QVERIFY(QDateTime::currentMSecsSinceEpoch() - fixture.engine().status().gapSinceMs >= silence);
+    QTRY_VERIFY_WITH_TIMEOUT(steadyNow() > expiredAt, patience);
     fixture.server().resume();
     QTRY_VERIFY_WITH_TIMEOUT(
         !fixture.lock("short") && fixture.lock("long")->state == LockState::Held && fixture.isWhole(), promised);

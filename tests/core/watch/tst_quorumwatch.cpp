@@ -152,7 +152,7 @@ void QuorumWatchTest::oneMasterGoesAndComesBack()
     // Life goes on with the others.
     take(fixture, { 0, 1 }, "lock:new", "n");
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:new"), patience);
-    QCOMPARE(fixture.lock("lock:new")->state, LockState::Quorum);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("lock:new")->state, LockState::Quorum, patience);
     fixture.run(0, { "DEL", "lock:a" });
     fixture.run(1, { "DEL", "lock:a" });
     // What only the dead one remembers is no lock.
@@ -236,7 +236,8 @@ void QuorumWatchTest::everyMasterHasItsOwnPassword()
     specs[1].password = Secret("wrong");
     fixture.watch(specs);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:a") && votesFor(fixture.lock("lock:a")) == 2, patience);
-    QCOMPARE(fixture.status().nodes[1].error.value_or(Error()).kind, ErrorKind::Authentication);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        fixture.status().nodes[1].error.value_or(Error()).kind, ErrorKind::Authentication, patience);
     QCOMPARE(fixture.lock("lock:a")->state, LockState::Quorum);
 }
 

@@ -133,15 +133,17 @@ void TestStructureLocks::permitsEndByTheServersClock()
 {
     WatchFixture fixture;
     const qint64 now = serverMs(fixture);
-    fixture.run({ "ZADD", "k", QByteArray::number(now + 1500), "short", QByteArray::number(now + 3000), "long" });
+    fixture.run({ "ZADD", "k", QByteArray::number(now + 2500), "short", QByteArray::number(now + 4500), "long" });
     fixture.watch(structures());
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("k") && fixture.lock("k")->extras->holders, 1400);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("k") && fixture.lock("k")->extras->holders, 2400);
     // Nothing is written any more, so nothing is announced: each permit ends at its own time.
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k")->token == "long", patience);
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     QCOMPARE(fixture.mirror().kindsOf("k"), (QList { LockEventKind::Found, LockEventKind::Expired }));
-    const qint64 late = serverMs(fixture) - now - 3000;
-    QVERIFY2(late >= -5 && late < 500, QByteArray::number(late).constData());
+    QVERIFY(serverMs(fixture) - now - 4500 >= -5);
+    // The event's own time does not include the delay until this test has noticed it.
+    const qint64 late = fixture.mirror().events().back().atMs - now - 4500;
+    QVERIFY2(late < 500, QByteArray::number(late).constData());
 }
 
 void TestStructureLocks::pollsWithoutNotifications()

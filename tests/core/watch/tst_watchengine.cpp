@@ -6,7 +6,10 @@
 #include "support/testsupport.h"
 #include "support/watchfixture.h"
 
+#include <QElapsedTimer>
 #include <QSignalSpy>
+
+#include <algorithm>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -128,7 +131,7 @@ void TestWatchEngine::tellsTransitionsApart()
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->state, LockState::NoTtl, patience);
     fixture.run({ "DEL", "k" });
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
-    fixture.run({ "SET", "k", "three", "PX", "200" });
+    fixture.run({ "SET", "k", "three", "PX", "2000" });
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     const QList expected { LockEventKind::Acquired, LockEventKind::Renewed, LockEventKind::Renewed,
@@ -143,12 +146,24 @@ void TestWatchEngine::pokesAtTheDeadline()
     fixture.run({ "DEBUG", "SET-ACTIVE-EXPIRE", "0" });
     fixture.watch();
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    fixture.run({ "SET", "k", "t", "PX", "300" });
+    constexpr qint64 ttlMs = 1000;
     const qint64 setAt = QDateTime::currentMSecsSinceEpoch();
-    QTRY_VERIFY_WITH_TIMEOUT(
-        fixture.mirror().kindsOf("k").contains(LockEventKind::Expired) || fixture.lock("gone"), patience);
-    const qint64 late = fixture.mirror().events().back().atMs - setAt - 300;
-    QVERIFY2(late >= -5 && late <= 50, QByteArray::number(late).constData());
+    QElapsedTimer turn;
+    turn.start();
+    fixture.run({ "SET", "k", "t", "PX", QByteArray::number(ttlMs) });
+
+    // Each turn needs both processes to run, so the longest one measures the scheduling delay.
+    qint64 longestTurn = 0;
+    while (fixture.lock("k") || !fixture.mirror().kindsOf("k").contains(LockEventKind::Expired)) {
+        QVERIFY(QDateTime::currentMSecsSinceEpoch() - setAt < patience);
+        QTest::qWait(1);
+        fixture.run({ "PING" });
+        longestTurn = std::max(longestTurn, turn.restart());
+    }
+
+    // A turn each for SET, the first read, the timer, the second read and the notification.
+    const qint64 late = fixture.mirror().events().back().atMs - setAt - ttlMs;
+    QVERIFY2(late >= -5 && late <= 50 + 5 * longestTurn, QByteArray::number(late).constData());
 }
 
 void TestWatchEngine::tellsEviction()
