@@ -37,10 +37,17 @@ private:
     std::unique_ptr<SandboxServer> m_other;
 };
 
-static ConnectionOptions learning()
+/// Reconnects quickly, but does not take a slow reply for a lost one.
+static ConnectionOptions awaitingReplies()
 {
     ConnectionOptions options = impatient();
     options.commandTimeout = Milliseconds(5000);
+    return options;
+}
+
+static ConnectionOptions learning()
+{
+    ConnectionOptions options = awaitingReplies();
     options.findsClosedCommands = true;
     return options;
 }
@@ -234,7 +241,7 @@ void BetweenTest::aSubscriberGivesUpAtAProxy()
 {
     CommandProxy proxy({ m_server->socketPath() });
     proxy.closeAt("PSUBSCRIBE");
-    Subscriber subscriber(proxy.spec(), openGate(), impatient());
+    Subscriber subscriber(proxy.spec(), openGate(), awaitingReplies());
     std::optional<Error> last;
     connect(&subscriber, &Subscriber::lost, this, [&last](const Error& error) { last = error; });
     subscriber.open({ "__keyspace@0__:*" });
@@ -255,7 +262,7 @@ void BetweenTest::severalServersBehindOneAddressAreNoticed()
 {
     QFETCH(int, servers);
     CommandProxy proxy(QStringList { m_server->socketPath(), m_other->socketPath() }.mid(0, servers));
-    Connection connection(proxy.spec(), openGate(), impatient());
+    Connection connection(proxy.spec(), openGate(), awaitingReplies());
     connection.open();
     QTRY_VERIFY(connection.isReady());
     std::optional<bool> areSeveral;

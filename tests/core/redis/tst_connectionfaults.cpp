@@ -29,6 +29,14 @@ private Q_SLOTS:
     void whoeverWaitsOutlastsAllButWhatIsFinal();
 };
 
+/// For a link that the server ends: a command timeout must not come first.
+static ConnectionOptions oncePatiently()
+{
+    ConnectionOptions options = once();
+    options.commandTimeout = Milliseconds(60'000);
+    return options;
+}
+
 void ConnectionFaultsTest::halfRepliesArePutTogether()
 {
     const QByteArray reply = "*2\r\n$4\r\nab\r\n\r\n:7\r\n";
@@ -66,7 +74,7 @@ void ConnectionFaultsTest::garbageEndsTheLink()
     QFETCH(QByteArray, bytes);
     ScriptedServer server;
     server.addConnection(ScriptedServer::handshake().expect("SET").send(bytes));
-    Connection connection(server.spec(), openGate(), once());
+    Connection connection(server.spec(), openGate(), oncePatiently());
     connection.open();
     QTRY_VERIFY(connection.isReady());
     Outcome outcome;
@@ -82,7 +90,7 @@ void ConnectionFaultsTest::aLostAnswerIsUnknownForAWriteOnly()
 {
     ScriptedServer server;
     server.addConnection(ScriptedServer::handshake().expect("GET").expect("SET").expect("NEWCOMMAND").close());
-    Connection connection(server.spec(), openGate(), once());
+    Connection connection(server.spec(), openGate(), oncePatiently());
     connection.open();
     QTRY_VERIFY(connection.isReady());
     Outcome read;
@@ -170,7 +178,7 @@ void ConnectionFaultsTest::whatIsSentToADeadLinkHasNotLeft()
     ScriptedServer server(ScriptedServer::Link::Tcp);
     server.addConnection(ScriptedServer::handshake().expect("GET").pause().send(answers).close());
     const LogCapture log;
-    Connection connection(server.spec(), openGate(), once());
+    Connection connection(server.spec(), openGate(), oncePatiently());
     connection.open();
     QTRY_VERIFY(connection.isReady());
     Outcome write;

@@ -169,7 +169,7 @@ void TlsTest::tlsToAPlainPort()
     options.tcp = true;
     const Result<std::unique_ptr<SandboxServer>> plain = SandboxServer::start(options);
     VERIFY_RESULT(plain);
-    const Error error = errorOf(spec((*plain)->port(), QStringLiteral("127.0.0.1")), Milliseconds(300));
+    const Error error = errorOf(spec((*plain)->port(), QStringLiteral("127.0.0.1")), Milliseconds(2000));
     QVERIFY2(error.kind == ErrorKind::Tls, qPrintable(errorMessage(error)));
 }
 

@@ -100,14 +100,15 @@ void ConnectionTest::aclUserWithOddPassword()
     const Result<ConnectionSpec> spec = parseConnectionUri(
         QStringLiteral("unix://al%40ice:p@ss%25w%2Fo rd@") + m_server->socketPath() + QStringLiteral("?db=2"));
     VERIFY_RESULT(spec);
-    Connection connection(*spec, openGate(), once());
+    Connection connection(*spec, openGate());
     connection.open();
     QTRY_VERIFY(connection.isReady());
     Outcome whoami;
     Outcome info;
     connection.send({ "ACL", "WHOAMI" }, whoami.handler());
     connection.send({ "CLIENT", "INFO" }, info.handler());
-    QTRY_COMPARE(whoami.bytes, QByteArray("al@ice"));
+    QTRY_COMPARE(info.calls, 1);
+    QCOMPARE(whoami.bytes, QByteArray("al@ice"));
     QVERIFY(info.bytes.contains(" db=2 "));
     QVERIFY(info.bytes.contains(" name=lockscope "));
 }
