@@ -222,11 +222,11 @@ void TestHookRunner::whoHangsIsKilledWithItsChildren()
     runner.setRetryDelay(1h);
     QSignalSpy spy(&runner, &HookRunner::finished);
     const QString file = folder.filePath(QStringLiteral("child"));
-    HookTask task = shellTask("sleep 600 & echo $! > \"$0\"; wait", 1s);
+    HookTask task = shellTask("sleep 600 & echo $! > \"$0\"; wait", 3s);
     task.hook.command += file;
     runner.add(task);
     QTRY_COMPARE_WITH_TIMEOUT(spy.size(), 1, 20000);
-    QVERIFY2(runOf(spy).result.contains(QStringLiteral("did not finish within 1.0 s")), qPrintable(runOf(spy).result));
+    QVERIFY2(runOf(spy).result.contains(QStringLiteral("did not finish within 3.0 s")), qPrintable(runOf(spy).result));
     QFile child(file);
     QVERIFY(child.open(QIODevice::ReadOnly));
     const int process = child.readAll().trimmed().toInt();

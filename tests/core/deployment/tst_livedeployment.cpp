@@ -324,7 +324,7 @@ void LiveDeploymentTest::theTokenOfALostAcquireIsNotInTheAuditLog()
     options.specs = { m_server->spec() };
     options.watchLocks = false;
     options.auditFile = m_auditFile;
-    options.timeout = 500ms;
+    options.timeout = 2s; // also limits the connection and the first lookup, which must succeed
     const auto deployment = LiveDeployment::create(options);
     VERIFY_RESULT(deployment);
     (*deployment)->start();
@@ -357,7 +357,7 @@ void LiveDeploymentTest::whoDoesNotAnswerGetsNothingToDo()
     options.specs = { m_server->spec() };
     options.watchLocks = false;
     options.auditFile = m_auditFile;
-    options.timeout = 300ms;
+    options.timeout = 2s; // also limits the connection and the first lookup, which must succeed
     const auto deployment = std::move(*LiveDeployment::create(options));
     deployment->start();
     VERIFY_RESULT(await(deployment->inspect({ "lock:a" })));

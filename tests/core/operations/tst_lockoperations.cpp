@@ -263,9 +263,9 @@ void LockOperationsTest::extendNeedsTheToken()
         return QTest::qWaitFor([&] { return answer.has_value(); }) ? *answer : fail(ErrorKind::Internal);
     };
     QCOMPARE(extend("mine", 1s).error().kind, ErrorKind::NotHeld);
-    ask({ "SET", "lock:a", "mine", "PX", "1000" });
+    ask({ "SET", "lock:a", "mine", "PX", "20000" });
     QCOMPARE(extend("other", 60s).error().kind, ErrorKind::NotHeld);
-    QVERIFY(ask({ "PTTL", "lock:a" }).toLongLong() <= 1000);
+    QVERIFY(ask({ "PTTL", "lock:a" }).toLongLong() <= 20000);
     const auto grant = extend("mine", 60s);
     VERIFY_RESULT(grant);
     QVERIFY(grant->validity > 55s);

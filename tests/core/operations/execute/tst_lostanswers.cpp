@@ -231,7 +231,8 @@ void LostAnswersTest::extendAndReleaseAreUnknownAndSentOnce()
     QFETCH(QString, operation);
     QFETCH(QList<Script>, scripts);
     QFETCH(int, evals);
-    connectTo(scripts, 300ms);
+    // Only the server that never answers needs the timeout. The others must get to the end of their scripts.
+    connectTo(scripts, scripts.size() == 1 ? 300ms : 5000ms);
     int calls = 0;
     ErrorKind kind = ErrorKind::Internal;
     if (operation == QLatin1StringView("extend")) {

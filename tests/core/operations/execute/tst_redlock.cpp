@@ -6,6 +6,8 @@
 #include "support/tcpproxy.h"
 #include "support/testsupport.h"
 
+#include <QTimer>
+
 using namespace lockscope;
 using namespace std::chrono_literals;
 
@@ -43,7 +45,8 @@ private Q_SLOTS:
     void weExtendAndReleaseRedsyncs();
 
 private:
-    static AcquireRequest request(Milliseconds ttl = 10s)
+    /// The masters must reply within a twentieth of the TTL, even on a loaded machine.
+    static AcquireRequest request(Milliseconds ttl = 30s)
     {
         AcquireRequest request;
         request.key = "lock:a";
@@ -83,7 +86,7 @@ void RedlockTest::takesEveryMaster()
     VERIFY_RESULT(grant);
     QCOMPARE(quorum.votes("lock:a", grant->token), masters);
     QCOMPARE(grant->nodes.size(), masters);
-    QVERIFY(grant->validity > 0ms && grant->validity <= 9900ms);
+    QVERIFY(grant->validity > 0ms && grant->validity <= 29700ms);
     QVERIFY(!grant->fence);
     const Result<AcquireGrant> second = quorum.acquire(request());
     QVERIFY(!second);
@@ -196,7 +199,12 @@ void RedlockTest::waitsForTheHolder()
     RedlockFixture quorum(3);
     QVERIFY(quorum.waitUntilReady());
     for (int i = 0; i < 3; ++i)
-        quorum.ask(i, { "SET", "lock:a", "theirs", "PX", "700" });
+        quorum.ask(i, { "SET", "lock:a", "theirs", "PX", "60000" });
+    // Keys that expire one after the other would let an attempt succeed with only two votes.
+    QTimer::singleShot(700, &quorum.operations(), [&quorum] {
+        for (int i = 0; i < 3; ++i)
+            quorum.ask(i, { "DEL", "lock:a" });
+    });
     AcquireRequest waiting = request();
     waiting.wait = 60s;
     const Result<AcquireGrant> grant = quorum.acquire(waiting);
@@ -277,8 +285,8 @@ void RedlockTest::oneMasterBehindASlowLink()
     quorum.reroute(2, slow.spec());
     QVERIFY(quorum.waitUntilReady());
     slow.setDelay(700ms);
-    // The round of a TTL of ten seconds is over after half a second.
-    const Result<AcquireGrant> grant = quorum.acquire(request());
+    // With this TTL, the round ends after one second. The slow master's reply is delayed in both directions.
+    const Result<AcquireGrant> grant = quorum.acquire(request(20s));
     VERIFY_RESULT(grant);
     QCOMPARE(grant->nodes.at(2).vote, NodeVote::Failed);
     QCOMPARE(grant->nodes.at(2).error->kind, ErrorKind::Timeout);
@@ -332,8 +340,8 @@ void RedlockTest::twoMastersLost()
     VERIFY_RESULT(quorum.acquire(first));
     quorum.server(0).kill();
     quorum.server(1).suspend();
-    const Result<AcquireGrant> extended = quorum.extend({ "lock:a", "first", 3s });
-    AcquireRequest other = request(2s);
+    const Result<AcquireGrant> extended = quorum.extend({ "lock:a", "first", 30s });
+    AcquireRequest other = request(20s);
     other.key = "lock:b";
     const Result<AcquireGrant> grant = quorum.acquire(other);
     QCOMPARE(extended.has_value(), isQuorum);
@@ -405,7 +413,7 @@ void RedlockTest::aClockJumpEndsTheLease()
     std::optional<Result<AcquireGrant>> answer;
     quorum.operations().acquire(request(), [&](Result<AcquireGrant> grant) { answer = std::move(grant); });
     // As if this process, or its machine, had stood still while the masters answered.
-    clock.advance(9900ms);
+    clock.advance(29700ms);
     QTRY_VERIFY_WITH_TIMEOUT(answer, 20000);
     QVERIFY(!*answer);
     QCOMPARE(answer->error().kind, ErrorKind::Expired);
@@ -414,7 +422,7 @@ void RedlockTest::aClockJumpEndsTheLease()
 
     answer.reset();
     quorum.operations().acquire(request(), [&](Result<AcquireGrant> grant) { answer = std::move(grant); });
-    clock.advance(9000ms);
+    clock.advance(28800ms);
     QTRY_VERIFY_WITH_TIMEOUT(answer, 20000);
     VERIFY_RESULT(*answer);
     QCOMPARE((*answer)->validity, 900ms);

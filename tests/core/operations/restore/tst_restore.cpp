@@ -171,13 +171,16 @@ void RestoreTest::busyKeyIsDecidedByTheServer()
 
 void RestoreTest::aLeaseThatWouldHaveEndedStaysEnded()
 {
-    number({ "PEXPIRE", "lock:a", "400" });
+    // The lease must outlast the creation of the audit log, which waits for the disk.
+    constexpr qint64 leaseMs = 4000;
     const auto deployment = open();
+    VERIFY_RESULT(await(deployment->inspect({ "lock:a" })));
+    number({ "PEXPIRE", "lock:a", QByteArray::number(leaseMs) });
     const auto released = release(*deployment);
     VERIFY_RESULT(released);
     QCOMPARE(released->outcome, ReleaseOutcome::Released);
-    const qint64 end = entries().first().valueReadAt + 400;
-    QTRY_VERIFY(QDateTime::currentMSecsSinceEpoch() > end);
+    const qint64 end = entries().first().valueReadAt + leaseMs;
+    QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentMSecsSinceEpoch() > end, 20'000);
     const auto restored = await(deployment->restore({ released->auditId, {}, false, false }));
     VERIFY_RESULT(restored);
     QCOMPARE(restored->outcome, RestoreOutcome::Expired);
