@@ -3,6 +3,7 @@
 #include "support/httpvisit.h"
 #include "support/testsupport.h"
 
+#include <QSignalSpy>
 #include <QUrl>
 
 #include <memory>
@@ -107,9 +108,11 @@ void PageServerTest::whoDawdlesIsSentAway()
     QFETCH(QByteArray, request);
     start(50ms);
     QTcpSocket visitor;
+    // The connection may be closed again before its state is polled.
+    const QSignalSpy connections(&visitor, &QTcpSocket::connected);
     visitor.connectToHost(QHostAddress(QHostAddress::LocalHost), port());
     visitor.write(request);
-    QTRY_COMPARE_WITH_TIMEOUT(visitor.state(), QAbstractSocket::ConnectedState, 20000);
+    QTRY_COMPARE_WITH_TIMEOUT(connections.size(), 1, 20000);
     QTRY_COMPARE_WITH_TIMEOUT(visitor.state(), QAbstractSocket::UnconnectedState, 20000);
     QCOMPARE(m_written, 0);
 }

@@ -271,10 +271,16 @@ void StressRunTest::aClockThatJumpsMisleadsWhoTrustsIt()
     config.keys = 1;
     config.ttl = Milliseconds(200);
     config.hold = { Milliseconds(500), Milliseconds(900) }; // ended by the lease, as long as the clock is right
-    const auto report = runUntil(config, [](const StressProgress& progress) { return progress.oracle.overlaps > 0; });
+    // On a loaded machine, a client may also overstay its lease before the jump.
+    const auto byJump = [](const auto& seen) {
+        return std::any_of(seen.violations.begin(), seen.violations.end(),
+            [](const Violation& violation) { return violation.cause == ViolationCause::ClockJumped; });
+    };
+    const auto report = runUntil(
+        config, [&byJump](const StressProgress& progress) { return progress.oracle.overlaps > 0 && byJump(progress); });
     QVERIFY(report);
     QVERIFY(report->oracle.overlaps > 0);
-    QCOMPARE(causeName(report->violations.front().cause), causeName(ViolationCause::ClockJumped));
+    QVERIFY(byJump(*report));
 }
 
 // Planned starts: of the requests that were due within a stall of S seconds in a run of T, the part (S - x) / T waits
@@ -306,8 +312,9 @@ void StressRunTest::renewalKeepsALongSection()
 {
     StressConfig config = baseConfig();
     config.renew = true;
-    config.ttl = Milliseconds(600);
-    config.hold = { Milliseconds(1500), Milliseconds(1600) };
+    config.ttl = Milliseconds(1500); // a renewal may be late by two thirds of this
+    config.hold = { Milliseconds(3200), Milliseconds(3300) };
+    config.wait = config.duration;
     config.sections = 4;
     const auto report = run(config);
     QVERIFY(report);

@@ -497,11 +497,11 @@ void TraceModelTest::liveFieldLockAndFreeSession()
     QCOMPARE(tracedEntry(all, "locks", "key", results)[u"acquisitions"].toInt(), 0);
     QCOMPARE(tracedParties(all, "UserCache~lock"), u'<' + reader.address());
 
+    fixture.client.run({ "CONFIG", "RESETSTAT" });
     const auto process = fixture.startTrace(QString::fromLatin1(session) + u" --duration 3s --force");
     const auto wasRead = [&] {
         return fixture.client.run({ "INFO", "commandstats" }).text.contains("cmdstat_getrange");
     };
-    fixture.client.run({ "CONFIG", "RESETSTAT" });
     QTRY_VERIFY_WITH_TIMEOUT(wasRead(), 20'000);
     const CliResult one = finishWhile(*process, [&] {
         worker.run({ "SET", session, "web-1|4711", "NX", "PX", "3600000" });
