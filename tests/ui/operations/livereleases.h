@@ -24,6 +24,12 @@ inline QByteArray processToken(const QByteArray& process, int lock)
     return process + ':' + QCryptographicHash::hash(QByteArray::number(lock), QCryptographicHash::Md5).toHex();
 }
 
+/// Whether the dialog shows that all locks have been read. In a large batch, it refreshes later than its review.
+inline bool showsAllReads(const ForceReleaseDialog& dialog)
+{
+    return dialog.review().allLooked() && !visibleText(dialog).contains(u"Reading the locks");
+}
+
 /// The release dialog over a real deployment, without the rest of the window.
 struct LiveReleases {
     explicit LiveReleases(const ConnectionSpec& spec, Environment environment = Environment::Unspecified)
@@ -65,7 +71,7 @@ struct LiveReleases {
         delete controller->dialog();
         controller->open(locks);
         reason()->setText(QStringLiteral("crashed"));
-        return QTest::qWaitFor([this] { return review().allLooked(); }, releasePatience);
+        return QTest::qWaitFor([this] { return showsAllReads(dialog()); }, releasePatience);
     }
     void confirm(const QString& typed = {}) const
     {

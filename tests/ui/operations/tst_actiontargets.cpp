@@ -356,7 +356,7 @@ void ActionTargetsTest::aBatchIsOneAuditRowWithOneUndo()
     m_live->action(ActionId::ForceRelease)->trigger();
     dialog()->findChild<QLineEdit*>()->setText(u"crashed"_s);
     dialog()->findChild<TypedConfirmation*>()->setText(QString::number(count));
-    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(showsAllReads(*dialog()), releasePatience);
     buttonIn(*dialog(), u"Force-release"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), releasePatience);
     dialog()->close();
