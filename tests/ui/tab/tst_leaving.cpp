@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditappender.h"
 #include "audit/auditwindow.h"
 #include "audit/restoredialog.h"
 #include "deployment/livedeployment.h"
@@ -14,6 +15,8 @@
 #include "ui/windowfixture.h"
 
 #include <QLineEdit>
+#include <QSqlDatabase>
+#include <QSqlQuery>
 #include <QTemporaryDir>
 
 namespace lockscope {
@@ -152,7 +155,26 @@ void LeavingTest::anAcquisitionIsCanceledDuringItsAuditEntry()
 {
     // With an open connection, the audit entry is the first step that takes time.
     VERIFY_RESULT(await(m_window->deployment()->inspect({ "lock:mine", {} })));
-    whatNobodyWantsAnyMoreIsNotAskedFor();
+    const QString file = m_folder->filePath(QStringLiteral("audit.db"));
+    AuditIntent intent;
+    intent.action = auditaction::writeArmed;
+    VERIFY_RESULT(AuditAppender(file).appendIntents({ intent })); // creates the log
+
+    // Another writer delays the entry until the dialog is closed. A command that has been sent cannot be canceled.
+    {
+        QSqlDatabase writer = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QStringLiteral("writer"));
+        writer.setDatabaseName(file);
+        QVERIFY(writer.open());
+        QVERIFY(QSqlQuery(writer).exec(QStringLiteral("BEGIN IMMEDIATE")));
+        acquireFromAHangingServer(QStringLiteral("lock:mine"));
+        m_window->findChild<AcquireDialog*>()->close();
+        writer.close();
+    }
+    QSqlDatabase::removeDatabase(QStringLiteral("writer"));
+
+    m_host->shell.end();
+    QTRY_VERIFY_WITH_TIMEOUT(!m_host->shell.isVisible(), 60000);
+    QVERIFY(!question());
 }
 
 void LeavingTest::aForceReleaseIsAwaited()
