@@ -19,6 +19,7 @@
 
 #include <QApplication>
 #include <QHeaderView>
+#include <QRegularExpression>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -176,7 +177,10 @@ void LockListTest::threeProblemsLeaveRoomForFifteenLocks()
         ui.keepPictures(u"list-720-%1"_s.arg(int(hasDetails)));
     }
     QCOMPARE(ui.shell.size(), QSize(1280, 720));
-    QCOMPARE(allText(ui.window).count(QString::number(listedLocks)), 1); // one lock count
+
+    // The lock count appears once. The same digits can be part of a time or a duration.
+    const QRegularExpression lockCount(uR"((?<![\w:.,-])%1(?![\w:-]|[.,]\d| (?:ms|s|m)\b))"_s.arg(listedLocks));
+    QCOMPARE(allText(ui.window).count(lockCount), 1);
 
     const LockRecord* lock = ui.fake->lock("lock:order:10");
     const QString spoken = ui.model->index(ui.model->rowOf(lock->id), 0).data(Qt::AccessibleTextRole).toString();
