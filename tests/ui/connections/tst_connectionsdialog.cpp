@@ -24,11 +24,13 @@
 #include <QDirIterator>
 #include <QElapsedTimer>
 #include <QHBoxLayout>
+#include <QHostAddress>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -380,19 +382,16 @@ void ConnectionsDialogTest::testSaysWhatIsWrong()
 {
     const auto server = tcpServer();
     QVERIFY(server);
-    quint16 freePort = 0;
-    {
-        const auto other = tcpServer();
-        QVERIFY(other);
-        freePort = other->port();
-    }
+    // A socket that does not listen refuses connections, and keeps other servers from getting its port.
+    QTcpSocket refusing;
+    QVERIFY(refusing.bind(QHostAddress(QHostAddress::LocalHost)));
     struct Case {
         QString uri;
         QString text;
     };
     const QList<Case> cases { { QStringLiteral("redis://nobody@127.0.0.1:%1/0").arg(server->port()),
                                   QStringLiteral("Authenticate") },
-        { QStringLiteral("redis://127.0.0.1:%1/0").arg(freePort), QStringLiteral("\u2192") },
+        { QStringLiteral("redis://127.0.0.1:%1/0").arg(refusing.localPort()), QStringLiteral("\u2192") },
         { QStringLiteral("rediss://127.0.0.1:%1/0").arg(server->port()), QStringLiteral("uses TLS") } };
     for (const Case& one : cases) {
         DialogFixture fixture;
