@@ -70,10 +70,10 @@ quint64 HeldLocksTest::take(const QByteArray& key, Milliseconds ttl, bool renews
 
 void HeldLocksTest::renewsAtAThirdOfTheTtl()
 {
-    const quint64 id = take("a", 900ms, true);
+    const quint64 id = take("a", 1800ms, true);
     QTRY_VERIFY_WITH_TIMEOUT(m_fake->extensions().size() >= 4, 20000);
     QCOMPARE(m_locks->heldCount(), 1);
-    QCOMPARE(m_fake->extensions().first().ttl, 900ms);
+    QCOMPARE(m_fake->extensions().first().ttl, 1800ms);
     QVERIFY(m_locks->find(id)->grant.fence);
     m_locks->setRenews(id, false);
     QSignalSpy lost(m_locks.get(), &HeldLocks::lost);

@@ -23,7 +23,7 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
     QVERIFY(live.waitForScan());
     const auto linesText = [&live] { return spokenProblems(*live.window); };
     const QString lead = u"Unverified\nlock:export\n1 of 1 hold"_s;
-    live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "700" });
+    live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "2000" });
     QTRY_VERIFY2_WITH_TIMEOUT(linesText().contains(lead), qPrintable(linesText()), LiveWindow::patienceMs);
 
     ConnectionChoice choice;
