@@ -285,12 +285,13 @@ void CliAlertsTest::shippedRulesFire()
     QTRY_VERIFY_WITH_TIMEOUT(!told().isEmpty(), 60000);
     QCOMPARE(text(told().first(), "rule").toUtf8(), rule);
     QCOMPARE(text(told().first(), "state"), QStringLiteral("firing"));
+
+    // This rule selects from the problem log, of which a rehearsal has its own. That log can report up to a second
+    // later, so the recording must go on.
+    if (rule == "lost")
+        QTRY_COMPARE_WITH_TIMEOUT(text(run("alerts --rehearse --json").lines().value(0), "rule").toUtf8(), rule, 20000);
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
-
-    // This rule selects from the problem log, of which a rehearsal has its own.
-    if (rule == "lost")
-        QCOMPARE(text(run("alerts --rehearse --json").lines().value(0), "rule").toUtf8(), rule);
 }
 
 QTEST_GUILESS_MAIN(CliAlertsTest)

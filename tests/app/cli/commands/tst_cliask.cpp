@@ -104,7 +104,11 @@ void CliAskTest::theNoteTellsWhatWasDone()
         held.out.startsWith("## Lock `lock:a`\n") && held.out.contains("lockscope://open?uri="), held.out.constData());
     // Who had it before and after is told where somebody has recorded it.
     QVERIFY(!held.out.contains("### Who had it"));
-    QCOMPARE(m_cli->run({ QStringLiteral("record"), QStringLiteral("--duration"), QStringLiteral("1s") }).status, 0);
+    const auto recorder = m_cli->start({ QStringLiteral("record") });
+    const QStringList history { QStringLiteral("history"), QStringLiteral("lock:a"), QStringLiteral("--json") };
+    QTRY_VERIFY_WITH_TIMEOUT(m_cli->run(history).out.contains("still_held"), 30'000);
+    recorder->terminate();
+    QCOMPARE(CliFixture::finish(*recorder).status, 130);
     const CliResult recorded = m_cli->run(note);
     const qsizetype holds = recorded.out.indexOf("### Who had it");
     QVERIFY2(holds > 0 && recorded.out.indexOf("pid 4242", holds) > 0, recorded.out.constData());

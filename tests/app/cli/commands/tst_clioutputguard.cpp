@@ -43,7 +43,10 @@ void CliOutputGuardTest::initTestCase()
     QVERIFY(QFile::link(QStringLiteral("lockscope/marks.json"), m_cli.path(QStringLiteral("dangling.json"))));
     QVERIFY(QFile::link(QStringLiteral("audit.sqlite"), m_cli.path(QStringLiteral("link.json"))));
     m_cli.ask({ "SET", "lock:old", "worker-1", "PX", "600000" });
-    QCOMPARE(run("record --duration 0.3s").status, 0);
+    const auto recorder = m_cli.start({ QStringLiteral("record") });
+    QTRY_VERIFY_WITH_TIMEOUT(run("history lock:old --json").out.contains("still_held"), 30'000);
+    recorder->terminate();
+    QCOMPARE(CliFixture::finish(*recorder).status, 130);
     QCOMPARE(run("force-release lock:old --any-token --reason test --yes").status, 0);
     QVERIFY(QFile::copy(m_cli.auditFile(), m_cli.path(QStringLiteral("other-audit"))));
 }
