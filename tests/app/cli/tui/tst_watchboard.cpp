@@ -4,6 +4,9 @@
 #include "support/pseudoterminal.h"
 #include "support/testsupport.h"
 
+#include <QRegularExpression>
+
+#include <algorithm>
 #include <csignal>
 
 using namespace lockscope;
@@ -53,6 +56,8 @@ private:
     std::unique_ptr<Board> open(const QStringList& options = {}, QSize size = { 80, 24 });
     /// Ends it with q, and answers what is left on the terminal.
     static QByteArray leave(Board& board);
+    /// Returns the lowest age on the screen as soon as it is at least `seconds`, or -1.
+    static int waitForAge(Board& board, int seconds);
     QString onlyEntry(); ///< the reason of the audit log's first entry
 
     std::unique_ptr<CliFixture> m_cli;
@@ -91,6 +96,22 @@ QByteArray WatchBoardTest::leave(Board& board)
     const bool isBack = board.terminal.waitFor("\x1b[?1049l");
     const QByteArray& output = board.terminal.output();
     return status == 0 && isBack ? output.mid(output.lastIndexOf("\x1b[?1049l")) : QByteArray("did not end well");
+}
+
+// A late redraw skips a second, so no particular age is certain to appear.
+int WatchBoardTest::waitForAge(Board& board, int seconds)
+{
+    static const QRegularExpression age(QStringLiteral("\u2265 (\\d+) s"));
+    int lowest = -1;
+    const auto isReached = [&] {
+        (void)board.terminal.waitForScreen(QString()); // only reads the pending output
+        QList<int> ages;
+        for (auto matches = age.globalMatch(board.terminal.picture().text()); matches.hasNext();)
+            ages += matches.next().captured(1).toInt();
+        lowest = ages.isEmpty() ? -1 : *std::min_element(ages.cbegin(), ages.cend());
+        return lowest >= seconds;
+    };
+    return QTest::qWaitFor(isReached, 20'000) ? lowest : -1;
 }
 
 QString WatchBoardTest::onlyEntry()
@@ -416,7 +437,7 @@ void WatchBoardTest::coloursAreLeftOut()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("stuck?")));
     board->terminal.type("\x1b[B"); // the chosen row has no colour of its own
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("\u2265 2 s")) || !hasColours);
+    QVERIFY(waitForAge(*board, 2) > 0 || !hasColours);
     QCOMPARE(board->terminal.output().contains("\x1b[33m") || board->terminal.output().contains(";33m"), hasColours);
     board->terminal.type("q");
     QCOMPARE(CliFixture::finish(*board->process).status, 0);
@@ -437,10 +458,12 @@ void WatchBoardTest::onlyWhatChangedIsSent()
     for (int i = 0; i < 40; ++i)
         m_cli->ask({ "SET", "lock:job:" + QByteArray::number(i), "t", "PX", "600000" });
     const auto board = open();
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("\u2265 2 s")));
+    const int firstAge = waitForAge(*board, 2);
+    QVERIFY(firstAge > 0);
     const qsizetype before = board->terminal.output().size();
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("\u2265 7 s")));
-    const qsizetype aSecond = (board->terminal.output().size() - before) / 5;
+    const int lastAge = waitForAge(*board, firstAge + 5);
+    QVERIFY(lastAge > 0);
+    const qsizetype aSecond = (board->terminal.output().size() - before) / (lastAge - firstAge);
     QVERIFY2(aSecond < 600, qPrintable(QString::number(aSecond))); // the whole screen is 2 000 bytes
     leave(*board);
 }
