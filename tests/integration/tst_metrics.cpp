@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/groupfixture.h"
 #include "support/httpvisit.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
@@ -11,7 +12,6 @@
 #include <QRegularExpression>
 #include <QSet>
 #include <QStandardPaths>
-#include <QTcpServer>
 #include <QUrl>
 
 using namespace lockscope;
@@ -296,10 +296,7 @@ void MetricsTest::prometheusScrapesTenRecorders()
                    .arg(sourceDir("/") + rulesFile, targets.join(QLatin1Char(',')))
                    .toUtf8());
     file.close();
-    const quint16 port = [] {
-        QTcpServer free;
-        return free.listen(QHostAddress::LocalHost) ? free.serverPort() : quint16(0);
-    }();
+    const quint16 port = freeLoopbackPort();
     QProcess server;
     server.setProcessChannelMode(QProcess::MergedChannels);
     server.start(prometheus,

@@ -4,6 +4,7 @@
 #include "cli/tui/boardtexts.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/groupfixture.h"
 #include "support/pseudoterminal.h"
 #include "support/testauthority.h"
 #include "support/testsupport.h"
@@ -12,7 +13,6 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QRegularExpression>
-#include <QTcpServer>
 
 using namespace lockscope;
 
@@ -251,10 +251,7 @@ void CliHabitsTest::tlsOptionsConnect()
 {
     const TestAuthority authority;
     authority.issue(QStringLiteral("server"), QStringLiteral("IP:127.0.0.1"));
-    QTcpServer probe;
-    QVERIFY(probe.listen(QHostAddress::LocalHost));
-    const quint16 port = probe.serverPort();
-    probe.close();
+    const quint16 port = freeLoopbackPort();
     startTcpServer(authority.serverArguments(port, QStringLiteral("server")));
     const QString line = QStringLiteral("list -h 127.0.0.1 -p %1 --tls").arg(port);
     QCOMPARE(run(line).status, 3);
@@ -451,7 +448,7 @@ void CliHabitsTest::terminalUiHelpFitsEightyColumns()
     terminal.type("?");
     QVERIFY2(terminal.waitForScreen(QStringLiteral("how the hold ended")), qPrintable(terminal.picture().text()));
     for (const QString& line : cli::helpLines(false))
-        QVERIFY2(terminal.picture().text().contains(line.trimmed()), qPrintable(line));
+        QVERIFY2(terminal.waitForScreen(line.trimmed()), qPrintable(line));
     process->terminate();
     QCOMPARE(CliFixture::finish(*process).status, 130);
 }

@@ -82,10 +82,11 @@ void CliAcquireTest::aTakenLockIsStatusOne()
 
 void CliAcquireTest::aTakenLockIsTheWholeStoryInALine()
 {
-    m_cli->ask({ "SET", "lock:a", "web-3:2231:1", "PX", "60000" });
+    // The text of 36.5 hours does not depend on how long the program takes to start.
+    m_cli->ask({ "SET", "lock:a", "web-3:2231:1", "EX", "131400" });
     const CliResult result = run(QStringLiteral("acquire lock:a --conflict-exit 75 -- false"));
     QCOMPARE(result.status, 75);
-    QVERIFY2(result.err.contains("the lock is already held: lock:a, held by web-3:2231:1, for another 59."),
+    QVERIFY2(result.err.contains("the lock is already held: lock:a, held by web-3:2231:1, for another 1 d 12 h"),
         result.err.constData());
     QCOMPARE(result.err.count('\n'), 1);
     m_cli->ask({ "DEL", "lock:a" });
@@ -266,10 +267,10 @@ std::unique_ptr<QProcess> CliAcquireTest::startHolding(const QString& ttl)
 
 void CliAcquireTest::theLockIsRenewedWhileTheCommandRuns()
 {
-    const std::unique_ptr<QProcess> process = startHolding(QStringLiteral("900"));
+    const std::unique_ptr<QProcess> process = startHolding(QStringLiteral("2100"));
     const QByteArray token = m_cli->ask({ "GET", "lock:a" });
     // Three leases later it is the same holder.
-    QTest::qWait(2700);
+    QTest::qWait(6300);
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), token);
     QCOMPARE(process->state(), QProcess::Running);
     process->terminate();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/alertfixture.h"
 #include "support/buildpaths.h"
+#include "support/groupfixture.h"
 #include "support/httpreceiver.h"
 #include "support/testsupport.h"
 
@@ -27,16 +28,14 @@ QByteArray loopbackPage(quint16 port, const QByteArray& path)
 {
     QTcpSocket socket;
     socket.connectToHost(QHostAddress::LocalHost, port);
-    if (!socket.waitForConnected(1000))
+    if (!socket.waitForConnected(10'000))
         return {};
     socket.write("GET " + path + " HTTP/1.0\r\n\r\n");
     QByteArray reply;
-    while (socket.waitForReadyRead(1000))
+    while (socket.waitForReadyRead(10'000))
         reply += socket.readAll();
     return reply.mid(reply.indexOf("\r\n\r\n") + 4);
 }
-
-quint16 unusedLoopbackPort() { return HttpReceiver().serverPort(); }
 
 } // namespace
 
@@ -98,7 +97,7 @@ void CliDeliveryTest::failuresAreCountedAndKeepTheUrlSecret()
     HttpReceiver receiver;
     receiver.status = "500 Internal Server Error";
     m_alerts->writeRules(m_rule + shippedHookSection("webhook", receiver.url("/T0/made-up-secret")));
-    const quint16 port = unusedLoopbackPort();
+    const quint16 port = freeLoopbackPort();
     m_alerts->startRecorder({ QStringLiteral("--metrics"), QString::number(port) });
     const QByteArray noFailures = "lockscope_hook_failures_total{hook=\"webhook\"} 0\n";
     QTRY_VERIFY_WITH_TIMEOUT(loopbackPage(port, "/metrics").contains(noFailures), 30000);
@@ -136,7 +135,7 @@ void CliDeliveryTest::restartedAlertmanagerGetsTheAlertAgain()
     QVERIFY(
         config.open(QIODevice::WriteOnly) && config.write("route: {receiver: none}\nreceivers: [{name: none}]\n") > 0);
     config.close();
-    const quint16 port = unusedLoopbackPort();
+    const quint16 port = freeLoopbackPort();
     QProcess server;
     const auto stop = [&server] {
         server.kill();

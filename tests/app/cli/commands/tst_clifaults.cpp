@@ -172,7 +172,9 @@ void CliFaultsTest::aSilentServerIsATimeout()
     QVERIFY2(error.value(QLatin1StringView("code")) == QLatin1StringView("timeout")
             || error.value(QLatin1StringView("code")) == QLatin1StringView("connect"),
         result.err.constData());
-    QVERIFY2(!result.err.contains("5000"), result.err.constData());
+    // The port can contain the digits of the default timeout.
+    const QByteArray withoutPort = QByteArray(result.err).replace(QByteArray::number(silent.serverPort()), "PORT");
+    QVERIFY2(!withoutPort.contains("5000"), result.err.constData());
 }
 
 void CliFaultsTest::aRefusedReleaseIsNotHammered()

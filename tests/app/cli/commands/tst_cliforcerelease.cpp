@@ -4,6 +4,7 @@
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/groupfixture.h"
 #include "support/testsupport.h"
 
 #include <QDir>
@@ -14,7 +15,6 @@
 #include <QSqlQuery>
 #include <QSqlRecord>
 #include <QStandardPaths>
-#include <QTcpServer>
 
 using namespace lockscope;
 
@@ -409,7 +409,7 @@ void CliForceReleaseTest::actsNeedWhatTheyNeed_data()
     const auto act = [&](const char* name) {
         return one + QStringList { QStringLiteral("--act"), QString::fromLatin1(name) };
     };
-    const QStringList ttl { QStringLiteral("--ttl"), QStringLiteral("1000") };
+    const QStringList ttl { QStringLiteral("--ttl"), QStringLiteral("30000") }; // a shortened lock outlasts the command
     QTest::newRow("unknown act") << act("delete") << 2;
     QTest::newRow("shorten without a TTL") << act("shorten") << 2;
     QTest::newRow("release with a TTL") << act("release") + ttl << 2;
@@ -469,12 +469,10 @@ void CliForceReleaseTest::aConnectionIsClosedOnlyWithEvidence()
 
 void CliForceReleaseTest::inAClusterOnlyWhatOneScriptReaches()
 {
-    QTcpServer probe; // the cluster bus takes the port plus 10000 unless told otherwise
-    QVERIFY(probe.listen(QHostAddress::LocalHost));
+    // The cluster bus takes the port plus 10000 unless told otherwise.
     SandboxServer::Options cluster;
     cluster.arguments = { QStringLiteral("--cluster-enabled"), QStringLiteral("yes"), QStringLiteral("--cluster-port"),
-        QString::number(probe.serverPort()) };
-    probe.close();
+        QString::number(freeLoopbackPort()) };
     auto server = SandboxServer::start(cluster);
     VERIFY_RESULT(server);
     BlockingClient client((*server)->socketPath());

@@ -173,7 +173,7 @@ void CliSentinelTest::scansOnTheReplica()
     const QByteArray onReplica = "replica " + replica.toLatin1();
     const CliResult shown = run(QStringLiteral("list"));
     QVERIFY2(shown.err.contains(onReplica), shown.err.constData());
-    const CliResult watched = run(QStringLiteral("watch --duration 1"));
+    const CliResult watched = run(QStringLiteral("watch --duration 4"));
     QVERIFY2(watched.err.contains(onReplica), watched.err.constData());
     QVERIFY(!ask(0, { "INFO", "commandstats" }).contains("cmdstat_scan"));
     // Without it the master bears the list, and says why.
