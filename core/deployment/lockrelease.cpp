@@ -43,6 +43,11 @@ bool hasUnknownEnd(const ReleaseCandidate& candidate)
     return candidate.result && candidate.result->outcome == ReleaseOutcome::OutcomeUnknown;
 }
 
+bool isCheckingConnection(const LockRelease& release)
+{
+    return release.step() == LockRelease::Step::Checking && release.review().act().act == LockAct::KillConnection;
+}
+
 } // namespace
 
 LockRelease::LockRelease(Deployment& deployment, ReleaseReview review, const Options& options, QObject* parent)
@@ -138,12 +143,18 @@ void LockRelease::lookAt(qsizetype index)
     m_asked.insert(index);
     // What is known beside the lock changes seldom: the first look reads it, and that at a new holder. Whose connection
     // it is may change at any time.
-    const bool isKill = m_step == Step::Checking && m_review.act().act == LockAct::KillConnection;
+    const bool isKill = isCheckingConnection(*this);
     const bool isWeighed = (!candidate.impact || isKill) && !candidate.result
         && (m_review.count() <= mostWeighed || m_samples.contains(index));
     if (!isWeighed) {
-        onFinished(m_deployment->inspect(request), this,
-            [this, index](const Result<LockInspection>& seen) { take(index, seen); });
+        onFinished(m_deployment->inspect(request), this, [this, index, isKill](const Result<LockInspection>& seen) {
+            // A routine read that was in flight at the confirmation has no client list.
+            if (!isKill && isCheckingConnection(*this)) {
+                m_asked.remove(index);
+                return lookAt(index);
+            }
+            take(index, seen);
+        });
         return;
     }
     onFinished(m_deployment->assess(request), this, [this, index](const Result<ReleaseImpact>& impact) {

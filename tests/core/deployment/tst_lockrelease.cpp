@@ -18,6 +18,7 @@ private Q_SLOTS:
     void whatIsWatchedFollowsTheWorld();
     void aNewHolderIsReadAnew();
     void whatChangedSinceTheYesIsNotSent();
+    void aRoutineReadDoesNotConfirmAConnection();
     void stoppedBeforeItIsSent();
     void otherHoldersAreNoNextHolders();
     void anUnknownOutcomeIsLookedAtAgain();
@@ -86,6 +87,30 @@ void LockReleaseTest::whatChangedSinceTheYesIsNotSent()
     release->confirm({ QString::fromLatin1(why) });
     QTRY_VERIFY(release->differs());
     QCOMPARE(release->step(), LockRelease::Step::Deciding);
+    QVERIFY(m_fake->forceReleases().isEmpty());
+}
+
+void LockReleaseTest::aRoutineReadDoesNotConfirmAConnection()
+{
+    ClientSeen client;
+    client.id = 77;
+    client.address = "10.0.0.7:77";
+    m_fake->setImpact([client](ReleaseImpact& impact) {
+        impact.evidence.verdict = HolderEvidence::Verdict::Connected;
+        impact.evidence.clients = { client };
+    });
+    const auto release = begin(false);
+    release->decide([&client](ReleaseReview& review) { review.setAct({ LockAct::KillConnection, 0, client }); });
+
+    m_fake->holdAnswers();
+    release->lookAt(0);
+    m_fake->setImpact({}); // the connection closes
+    release->confirm({ QString::fromLatin1(why) });
+    QCOMPARE(release->step(), LockRelease::Step::Checking);
+    m_fake->answerHeld();
+
+    QTRY_VERIFY(release->step() != LockRelease::Step::Checking);
+    QVERIFY(release->differs());
     QVERIFY(m_fake->forceReleases().isEmpty());
 }
 
