@@ -179,6 +179,13 @@ void TraceRun::writeOutcome(const QByteArray& outcome, const QString& error)
     });
 }
 
+/// Neither the first seeds nor MONITOR show a hold that began during the load check.
+void TraceRun::addCurrentSeeds()
+{
+    if (const auto collect = std::exchange(m_setting.currentSeeds, {}))
+        std::ranges::move(collect(), std::back_inserter(m_setting.seeds));
+}
+
 std::vector<TraceSeed> TraceRun::seedsOf(const Node& node) const
 {
     std::vector<TraceSeed> seeds;
@@ -225,8 +232,12 @@ void TraceRun::monitor()
                         .arg(QLocale().formattedDataSize(m_request.maxBytes, 1)));
             }
         });
+        const auto seeds = [this, &node] {
+            addCurrentSeeds();
+            return seedsOf(node);
+        };
         if (m_phase == Phase::Monitoring)
-            tracer->monitor(*node.trace, seedsOf(node), plan);
+            tracer->monitor(*node.trace, seeds, plan);
     }
 }
 

@@ -21,6 +21,8 @@ struct TraceSetting {
     Coverage coverage = Coverage::complete(); ///< of the scan that found the seeds
     bool hasScannedOneKey = false; ///< the watch is limited to the traced key, so `seeds` omits all other locks
     LoadCheckSetting loadCheck {};
+    /// The locks that are known now, including those acquired since `seeds` was collected. May be empty.
+    std::function<std::vector<TraceSeed>()> currentSeeds {};
 };
 
 /// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is
@@ -57,6 +59,7 @@ private:
     void onRefused(const Error& error);
     void fallBack(const Error& refusal, const QString& detail);
     void conclude();
+    void addCurrentSeeds();
     [[nodiscard]] std::vector<TraceSeed> seedsOf(const Node& node) const;
     [[nodiscard]] std::function<void()> afterAllNodes(std::function<void()> next);
     [[nodiscard]] TraceReport report(bool isFinal);
@@ -64,7 +67,7 @@ private:
     void finish(const std::optional<Error>& error = {});
 
     const TraceRequest m_request;
-    const TraceSetting m_setting;
+    TraceSetting m_setting;
     TraceAnalysis m_analysis;
     std::vector<Node> m_nodes; // after the analysis, which the tracers refer to
     std::unique_ptr<AuditWriter> m_audit;

@@ -42,6 +42,35 @@ Coverage seedCoverageOf(const WatchStatus& status, bool isScanContinuing)
     return coverage;
 }
 
+struct OldestLocks {
+    std::vector<TraceSeed> seeds;
+    bool areAll = true;
+};
+
+OldestLocks oldestLocksIn(const LockSnapshot& snapshot)
+{
+    std::vector<const LockRecord*> locks;
+    for (const SharedLock& lock : snapshot.locks) {
+        if (!isPossible(*lock))
+            locks.push_back(&*lock);
+    }
+    const auto kept = locks.begin() + qsizetype(std::min(locks.size(), mostTraceSeeds));
+    std::partial_sort(locks.begin(), kept, locks.end(),
+        [](const LockRecord* a, const LockRecord* b) { return a->heldSince() < b->heldSince(); });
+
+    OldestLocks oldest { {}, kept == locks.end() };
+    const SteadyTime now = steadyNow();
+    for (const LockRecord* lock : std::span(locks.begin(), kept)) {
+        TraceSeed seed { lock->key, lock->database, lock->type, lock->family, traceTokenId(lock->token) };
+        seed.heldMs = lock->surelyHeldFor(now).count();
+        if (lock->idleSeconds() >= 0 && lock->renewals == 0)
+            seed.idleMs
+                = lock->idleSeconds() * 1000 + std::chrono::duration_cast<Milliseconds>(now - lock->firstSeen).count();
+        oldest.seeds.push_back(seed);
+    }
+    return oldest;
+}
+
 } // namespace
 
 TraceService::TraceService(ServerTopology& topology, WatchEngine* watch, EvidenceKeeper& evidence,
@@ -104,31 +133,20 @@ TraceSetting TraceService::setting(const TraceRequest& request) const
         return setting;
     if (!request.scope.key)
         setting.coverage = seedCoverageOf(m_knownLocks->status, m_options.watch.follow);
-    std::vector<const LockRecord*> locks;
-    for (const SharedLock& lock : m_knownLocks->locks) {
-        if (!isPossible(*lock))
-            locks.push_back(&*lock);
-    }
-    const auto kept = locks.begin() + qsizetype(std::min(locks.size(), mostTraceSeeds));
-    std::partial_sort(locks.begin(), kept, locks.end(),
-        [](const LockRecord* a, const LockRecord* b) { return a->heldSince() < b->heldSince(); });
-    const SteadyTime now = steadyNow();
-    for (const LockRecord* lock : std::span(locks.begin(), kept)) {
-        TraceSeed seed { lock->key, lock->database, lock->type, lock->family, traceTokenId(lock->token) };
-        seed.heldMs = lock->surelyHeldFor(now).count();
-        if (lock->idleSeconds() >= 0 && lock->renewals == 0)
-            seed.idleMs
-                = lock->idleSeconds() * 1000 + std::chrono::duration_cast<Milliseconds>(now - lock->firstSeen).count();
-        setting.seeds.push_back(seed);
-    }
+
+    OldestLocks oldest = oldestLocksIn(*m_knownLocks);
+    setting.seeds = std::move(oldest.seeds);
+    if (m_options.watch.follow && oldest.areAll)
+        setting.currentSeeds = [watch = m_watch] { return oldestLocksIn(watch->snapshot()).seeds; };
+
     // A watch that continues still knows the other locks.
-    if (kept != locks.end() && !request.scope.key) {
+    if (!oldest.areAll && !request.scope.key) {
         setting.coverage.add({ BlindSpot::Kind::NotChecked,
             TraceServiceText::tr("of the locks that no client accessed, the trace read only the oldest %1")
                 .arg(mostTraceSeeds),
             !m_options.watch.follow });
     }
-    if (kept != locks.end() || (!m_knownLocks->status.completeness.complete && m_options.watch.follow))
+    if (!oldest.areAll || (!m_knownLocks->status.completeness.complete && m_options.watch.follow))
         setting.notes
             += TraceServiceText::tr("Locks that were not accessed during the trace may be missing from the report.");
     return setting;

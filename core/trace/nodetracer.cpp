@@ -188,7 +188,7 @@ void NodeTracer::noteRefusal(const Result<ReplyView>& reply, const char* permiss
         m_missingPermissions += rule;
 }
 
-void NodeTracer::monitor(NodeTrace& trace, std::vector<TraceSeed> seeds, const TracePlan& plan)
+void NodeTracer::monitor(NodeTrace& trace, std::function<std::vector<TraceSeed>()> seeds, const TracePlan& plan)
 {
     m_trace = &trace;
     m_seeds = std::move(seeds);
@@ -413,7 +413,7 @@ void NodeTracer::completeRound()
         renewDeadline(round.sentAt);
     // The analysis needs the server's clock first.
     if (m_rounds == 1 && m_isMonitoring) {
-        for (const TraceSeed& seed : std::exchange(m_seeds, {}))
+        for (const TraceSeed& seed : m_seeds())
             m_trace->addSeed(seed);
         beginRound();
     }

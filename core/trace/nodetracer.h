@@ -47,8 +47,8 @@ public:
     }
     [[nodiscard]] bool isConnected() const { return m_control.isReady(); }
 
-    /// Starts MONITOR. `trace` outlives this object.
-    void monitor(NodeTrace& trace, std::vector<TraceSeed> seeds, const TracePlan& plan);
+    /// Starts MONITOR. `trace` outlives this object. `seeds` is called at most once, when MONITOR is already running.
+    void monitor(NodeTrace& trace, std::function<std::vector<TraceSeed>()> seeds, const TracePlan& plan);
     /// Reads the seeds once, without MONITOR, and calls `done`.
     void inspect(NodeTrace& trace, const std::vector<TraceSeed>& seeds, std::function<void()> done);
     /// Disconnects MONITOR.
@@ -116,7 +116,7 @@ private:
     std::function<void()> m_afterProbe;
     bool m_isProbing = false;
     NodeTrace* m_trace = nullptr;
-    std::vector<TraceSeed> m_seeds;
+    std::function<std::vector<TraceSeed>()> m_seeds;
     TraceNodeLoad m_load;
     LoadCheckSetting m_setting;
     ServerFacts m_facts; // before the trace

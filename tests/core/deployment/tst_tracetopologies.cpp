@@ -27,6 +27,7 @@ class TraceTopologiesTest : public QObject, DeploymentFixture {
 private Q_SLOTS:
     void init() { begin(); }
     void requiresConsentAndRunsOneAtATime();
+    void followsAHoldThatBeginsDuringTheLoadCheck();
     void readsOtherDatabases();
     void clusterOverTls();
     void sentinel();
@@ -78,6 +79,27 @@ void TraceTopologiesTest::requiresConsentAndRunsOneAtATime()
     QTRY_VERIFY_WITH_TIMEOUT(!ask({ "CLIENT", "LIST" }).contains("flags=O"), 20'000);
     QCOMPARE(entries().size(), 1);
     QCOMPARE(entries().constFirst().outcome, u"done");
+}
+
+void TraceTopologiesTest::followsAHoldThatBeginsDuringTheLoadCheck()
+{
+    const std::unique_ptr<LiveDeployment> deployment = start({});
+    QVERIFY(await(deployment->completeSnapshot()).has_value());
+    connect(deployment.get(), &Deployment::traceProgressed, this, [live = deployment.get()](const TraceReport& report) {
+        if (report.find(0, "lock:a"))
+            live->stopTrace(TraceStop::Cancelled);
+    });
+
+    TraceRequest request;
+    request.duration = Milliseconds(20'000);
+    request.hasConsent = true;
+    const qsizetype clients = ask({ "CLIENT", "LIST" }).count('\n');
+    const QFuture<Result<TraceReport>> running = deployment->trace(request);
+    QVERIFY(QTest::qWaitFor([&] { return ask({ "CLIENT", "LIST" }).count('\n') > clients; }, 20'000));
+    ask(lockCommand("lock:a", heldToken));
+
+    const TraceReport report = await(running).value_or(TraceReport());
+    QVERIFY(report.find(0, "lock:a"));
 }
 
 void TraceTopologiesTest::readsOtherDatabases()
