@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 
+#include <QRandomGenerator>
 #include <QSignalSpy>
 #include <QTcpServer>
 
@@ -111,10 +112,16 @@ bool GroupFixture::isWhole()
 
 quint16 freeLoopbackPort()
 {
-    QTcpServer probe;
-    if (!probe.listen(QHostAddress::LocalHost))
-        qFatal("no free port");
-    return probe.serverPort();
+    // The kernel could assign an ephemeral port to another test before the caller binds it, so this range is lower.
+    constexpr int firstPort = 10'000;
+    constexpr int portCount = 20'000;
+    static int next = QRandomGenerator::system()->bounded(portCount);
+    for (int attempt = 0; attempt < portCount; ++attempt) {
+        const auto port = quint16(firstPort + next++ % portCount);
+        if (QTcpServer().listen(QHostAddress::LocalHost, port))
+            return port;
+    }
+    qFatal("no free port");
 }
 
 } // namespace lockscope
