@@ -45,6 +45,13 @@ public:
         cli.ask({ "SET", key, "8c1c2d1e9a7b4c38b1d6e4f2a9c07722" });
         cli.ask({ "RESTORE", key, ttlMs, cli.ask({ "DUMP", key }), "REPLACE", "IDLETIME", "108100" });
     }
+    /// Waits until an access can no longer be taken for the last command's read. Since Redis 7.2, that read leaves the
+    /// idle time as it is.
+    [[nodiscard]] bool waitUntilReadIsOld(const QByteArray& key)
+    {
+        const auto idleSeconds = [&] { return cli.ask({ "OBJECT", "IDLETIME", key }).toInt(); };
+        return QTest::qWaitFor([&, before = idleSeconds()] { return idleSeconds() > before + 5; }, 60'000);
+    }
     [[nodiscard]] bool record(const QString& options, const QByteArray& rules = {})
     {
         const QString folder = cli.path(u"config/lockscope/"_s);
@@ -122,7 +129,7 @@ void CliMemoryTest::aProvenWarningKeepsTheEarlierAge()
 
     // The waiter resets the idle time, so only memory knows the age.
     const auto retry = [&one] { one.cli.ask({ "SET", "lock:export", "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d", "NX" }); };
-    QTRY_VERIFY_WITH_TIMEOUT(one.cli.ask({ "OBJECT", "IDLETIME", "lock:export" }).toInt() > 5, 60'000);
+    QVERIFY(one.waitUntilReadIsOld("lock:export"));
     retry();
     const auto diagnosis = one.cli.start(u"diagnose --yes --force --duration 2m --json"_s.split(u' '));
     QVERIFY(QTest::qWaitFor(
@@ -145,8 +152,7 @@ void CliMemoryTest::eachSheetOfAProblemHasTheEarlierAge()
         one.holdSinceYesterday(key, "0");
     QCOMPARE(one.hoursBy(u"list"_s), 30);
 
-    // This access comes too late to be taken for the read of `list`.
-    QTRY_VERIFY_WITH_TIMEOUT(one.cli.ask({ "OBJECT", "IDLETIME", keys.first() }).toInt() > 5, 60'000);
+    QVERIFY(one.waitUntilReadIsOld(keys.first()));
     for (const QByteArray& key : keys)
         one.cli.ask({ "GET", key });
 

@@ -85,7 +85,7 @@ SharedLock ActionTargetsTest::listed(const QByteArray& key, const QByteArray& to
             if (const LockRecord* lock = all.rows->at(slot); lock && lock->key == key && lock->token == token)
                 found = all.rows->shared(slot);
         }
-        return bool(found);
+        return found && m_live->window->model()->rowOf(found->id) >= 0; // a record gets its row a little later
     };
     return QTest::qWaitFor(isListed, releasePatience) ? found : SharedLock();
 }
@@ -264,8 +264,11 @@ void ActionTargetsTest::theDetailsShowALockThatIsStillSelected()
 
 void ActionTargetsTest::anEndedMatchHasOneRow()
 {
-    QVERIFY(hold("lock:tax-sync", processToken("web-1:7", 1)));
+    const SharedLock lock = hold("lock:tax-sync", processToken("web-1:7", 1));
+    QVERIFY(lock);
     LockTableModel* model = m_live->window->model();
+    // A shorter hold leaves no row of its own behind.
+    QTRY_VERIFY_WITH_TIMEOUT(model->now() - lock->firstSeen >= std::chrono::seconds(2), releasePatience);
     model->setGhostTime(std::chrono::hours(1));
     search(u"tax-sync"_s);
     const auto* results = m_live->part<SearchResults>();
