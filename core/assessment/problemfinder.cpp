@@ -589,14 +589,21 @@ void addExaminedServers(ProblemReport& diagnosis, const WatchStatus& status)
     diagnosis.databases = status.databases.isEmpty() ? QList<qint32> { status.database } : status.databases;
 }
 
-Coverage traceCoverageOf(const TraceReport* trace)
+void addTraceCoverage(Coverage& coverage, const TraceReport* trace)
 {
     if (!trace || trace->stop == TraceStop::MonitorRefused) {
-        return Coverage({ BlindSpot::Kind::TraceNotRun,
+        return coverage.add({ BlindSpot::Kind::TraceNotRun,
             FinderText::tr(
                 "MONITOR was not used, so deadlocks cannot be detected and some waiters and holders may be missed") });
     }
-    return trace->coverage;
+
+    // The trace repeats these counts of the watch, as they were when it started.
+    for (const QList<BlindSpot> spots = trace->coverage.blindSpots(); const BlindSpot& spot : spots) {
+        const bool isCount
+            = spot.kind == BlindSpot::Kind::SampledKeys || spot.kind == BlindSpot::Kind::DatabasesLeftOut;
+        if (!isCount || !coverage.has(spot.kind))
+            coverage.add(spot);
+    }
 }
 
 } // namespace
@@ -724,7 +731,7 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     std::ranges::sort(diagnosis.problems, isWorseProblem);
     diagnosis.expiryStreaks = rules::expiryStreaks(m_account, trace, diagnosis.problems, now.wallMs);
     diagnosis.coverage = coverageOf(m_status);
-    diagnosis.coverage.merge(traceCoverageOf(trace));
+    addTraceCoverage(diagnosis.coverage, trace);
     addOwnLimits(diagnosis.coverage);
     diagnosis.memory = m_memory;
     addExaminedServers(diagnosis, m_status);

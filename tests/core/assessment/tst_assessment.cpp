@@ -54,6 +54,8 @@ private Q_SLOTS:
     void ranksByBlockedClientsAndGroupsByCause();
     void releasesAreBoundAndBatched();
     void tooManyCandidatesAreABlindSpot();
+    void skippedKeysHaveOneCount();
+    void theEvidenceHasTheAgeOfTheVerdict();
     void observesUntilARenewalIsDue();
     void aKeyThatOnlyTheTraceKnowsHasItsGroupsRole();
     void locksThatWereTakenTogetherAreOneProblem();
@@ -274,6 +276,31 @@ void AssessmentTest::tooManyCandidatesAreABlindSpot()
     const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
     QVERIFY(found.coverage.has(BlindSpot::Kind::NotChecked));
     QCOMPARE(found.problems.size(), 1U);
+}
+
+void AssessmentTest::skippedKeysHaveOneCount()
+{
+    AssessedLocks locks;
+    TraceReport report;
+    report.coverage = Coverage(sampledKeysSpot(400));
+    locks.status.sampledOut = 500;
+    locks.publish();
+
+    const QList<BlindSpot> spots = locks.finder.diagnose(&report, locks.now()).coverage.blindSpots();
+    QCOMPARE(std::ranges::count(spots, BlindSpot::Kind::SampledKeys, &BlindSpot::kind), 1);
+    QVERIFY(spots.contains(sampledKeysSpot(500)));
+}
+
+void AssessmentTest::theEvidenceHasTheAgeOfTheVerdict()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", randomToken, -1);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 50'000, 1) }));
+    const Assessment verdict = locks.verdict("lock:a");
+    QCOMPARE(verdict.heldFor, 50s);
+
+    const QString evidence = evidenceTexts(locks.shown("lock:a"), verdict, locks.clock.now()).join(u' ');
+    QVERIFY2(evidence.contains(u"held for at least 50.0 s"), qPrintable(evidence));
 }
 
 void AssessmentTest::aKeyThatOnlyTheTraceKnowsHasItsGroupsRole()
