@@ -222,14 +222,25 @@ void countWaiters(HoldFacts& facts, const LockRecord& record, SteadyTime now)
         && (facts.mayStillRenew()
             || (facts.wasRenewed && facts.quietFor < threshold::longestExpectedRenewal
                 && facts.liveness == Liveness::Unknown));
-    const bool hasTraceSeenNone = evidence.waiterCount == 0 && evidence.isTraced()
+    const bool isTraceRecent = evidence.isTraced()
         && elapsedSince(evidence.tracedUntil, now)
-            <= (areReadsExplained ? threshold::explainedReads : threshold::freshWaiters)
-        && elapsedSince(evidence.quietSince, evidence.tracedUntil) >= threshold::blockingHold;
+            <= (areReadsExplained ? threshold::explainedReads : threshold::freshWaiters);
+    const Milliseconds tracedFor = isTraceRecent ? elapsedSince(evidence.quietSince, evidence.tracedUntil) : 0ms;
+    const bool hasTraceSeenNone = evidence.waiterCount == 0 && tracedFor >= threshold::blockingHold;
     const bool isPolled = !hasTraceSeenNone && ((doubts && doubts->isPolled()) || (isValid && evidence.wasPolled));
     facts.isContended = facts.waiters > 0 || isPolled;
     if (facts.isContended && facts.waiters == 0)
         facts.waiters = -1;
+    // Polling has continued since the trace. That trace shows that nobody waits only if it was long enough to see one
+    // more attempt than it did.
+    const bool isPolledSinceTrace
+        = doubts && doubts->isPolled() && doubts->lastPolled > evidence.tracedUntil + threshold::slack;
+    const bool hasTraceSeenTooLittle
+        = facts.refusals < threshold::blockingRefusals && tracedFor < threshold::blockingHold * (facts.refusals + 1);
+    if (isPolledSinceTrace && hasTraceSeenTooLittle && facts.isOnlyRefused()) {
+        facts.waiters = facts.waiting = -1;
+        facts.evidenceAge = 0ms;
+    }
     // A refused client may have moved on, but its work was skipped.
     if (!facts.isContended && facts.refusals > 0) {
         facts.isContended = true;

@@ -347,6 +347,7 @@ private Q_SLOTS:
     void everyViewHasTheSameProblems();
     void onlyEvidenceEndsAProblem_data() { addRows(true); }
     void onlyEvidenceEndsAProblem();
+    void aShortTraceWithdrawsNoWarning();
     void writesToOtherFieldsEndNoProblem_data();
     void writesToOtherFieldsEndNoProblem();
 
@@ -575,6 +576,22 @@ void ScenariosTest::onlyEvidenceEndsAProblem()
                 QVERIFY2(
                     problem.kind == ProblemKind::Deadlock || openIncidentsFor(problem, stored) <= 1, qPrintable(file));
         }
+    }
+}
+
+/// Depending on its length, the trace sees no attempt of the waiter, one, or two.
+void ScenariosTest::aShortTraceWithdrawsNoWarning()
+{
+    const auto scenario = std::ranges::find(m_scenarios, "slow-poller", &Scenario::name);
+    QVERIFY(scenario != m_scenarios.end());
+    for (int seconds = 1; seconds <= 25; seconds += 4) {
+        Stage stage(*scenario);
+        Replay replay(stage.workload, false);
+        replay.openWindow();
+        replay.watchFor(std::chrono::seconds(3));
+        replay.traceFor(std::chrono::seconds(seconds));
+        replay.watchFor(defaultDiagnosisDuration);
+        QVERIFY2(replay.window().hasWarnings(), QByteArray::number(seconds).constData());
     }
 }
 
