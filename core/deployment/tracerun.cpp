@@ -346,8 +346,12 @@ TraceReport TraceRun::report(bool isFinal)
     Milliseconds deadlineError { 0 };
     for (const Node& node : m_nodes)
         deadlineError = std::max(deadlineError, node.tracer->deadlineError(end));
-    for (TracedLock& lock : report.locks)
+    for (TracedLock& lock : report.locks) {
         lock.ttlErrorMs = deadlineError.count();
+        // Without MONITOR, clients that poll are invisible.
+        if (m_refusal && lock.waiterCount == 0)
+            lock.isWaiterCountExact = false;
+    }
     report.refusal = m_refusal;
     report.auditId = m_auditId;
     report.notes = m_notes + report.notes;

@@ -149,6 +149,7 @@ void CliTraceTest::fallsBackWithoutPermission()
     const QJsonObject lock = tracedEntry(result, "locks", "key", "lock:report");
     QCOMPARE(lock[u"holder"][u"certainty"].toString(), u"probable");
     QVERIFY(lock[u"idle_s"].toInt() >= 3);
+    QCOMPARE(lock[u"waiters_bound"].toString(), u"at_least");
 
     fixture.client.run({ "ACL", "SETUSER", "default", "+monitor", "-info" });
     const CliResult blind = fixture.trace(QStringLiteral("lock:report"));
