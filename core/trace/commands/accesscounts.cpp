@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 namespace lockscope {
 
@@ -23,6 +24,7 @@ void CountedAccess::add(const CountedAccess& more)
     lastUs = std::max(lastUs, more.lastUs);
     for (size_t i = 0; i < outcomes.size(); ++i)
         outcomes[i] += more.outcomes[i];
+    openAttempts += more.openAttempts;
 }
 
 void mergeAccessesByHost(std::vector<CountedAccess>& rows, size_t leastRows)
@@ -64,6 +66,9 @@ bool AccessCounts::addToRow(const CountedAccess& access)
 
 void AccessCounts::add(CountedAccess access, size_t mostRows)
 {
+    if (access.openAttempts > 0 && m_firstOpenUs == 0)
+        m_firstOpenUs = access.firstUs;
+
     if (addToRow(access))
         return;
     if (m_rows.size() == mostRows) {
@@ -83,6 +88,26 @@ void AccessCounts::add(CountedAccess access, size_t mostRows)
     }
     m_rows.reserve(m_rows.size() + 1);
     m_rows.push_back(std::move(access));
+}
+
+void AccessCounts::refuseOpenAttempts(qint64 heldSinceUs)
+{
+    if (m_firstOpenUs < heldSinceUs)
+        return abandonOpenAttempts();
+
+    for (CountedAccess& row : m_rows) {
+        row.outcomes[size_t(CommandOutcome::Unknown)] -= row.openAttempts;
+        row.outcomes[size_t(CommandOutcome::Refused)] += row.openAttempts;
+    }
+    abandonOpenAttempts();
+}
+
+void AccessCounts::abandonOpenAttempts()
+{
+    if (std::exchange(m_firstOpenUs, 0) == 0)
+        return;
+    for (CountedAccess& row : m_rows)
+        row.openAttempts = 0;
 }
 
 size_t AccessCounts::approximateBytes() const

@@ -33,6 +33,15 @@ LoggedCommand loggedCommandOf(const MonitorLine& line, const CommandVerdict& ver
     return command;
 }
 
+/// MONITOR shows no replies, so the attempts before the first reading or renewal of a lock are decided later.
+void settleOpenAttempts(AccessCounts& accesses, const CommandVerdict& verdict)
+{
+    if (verdict.isTurn && !verdict.isOpenAttempt)
+        accesses.abandonOpenAttempts();
+    else if (verdict.earlierHoldSinceUs != 0)
+        accesses.refuseOpenAttempts(verdict.earlierHoldSinceUs);
+}
+
 } // namespace
 
 CommandRecorder::CommandRecorder(
@@ -229,8 +238,10 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
         addTo(m_slice, command);
     }
 
+    settleOpenAttempts(commands.accesses, verdict);
     CountedAccess access { m_peer->address, interned(m_name), nowUs, nowUs };
     access.outcomes[size_t(verdict.outcome)] = 1;
+    access.openAttempts = verdict.isOpenAttempt ? 1 : 0;
     commands.accesses.add(std::move(access), slot.isNamed ? mostAccessRowsOfNamedKey : mostAccessRows);
     if (verdict.grantedUs > 0) {
         commands.leaseUs = verdict.grantedUs;

@@ -29,6 +29,17 @@ bool isEvidentLock(const TracedKey& key)
         || (key.isPinned ? lockWordIn(key.key) >= LockWord::Semaphore : key.isNamedLock);
 }
 
+/// See CommandVerdict::earlierHoldSinceUs. Only a generated token tells the holder from the clients that have tried.
+qint64 startOfEarlierHold(const KeyTrace& trace)
+{
+    if (trace.counts().acquisitions > 0 || trace.holds().size() != 1 || trace.needsReading())
+        return 0;
+    const TracedHold& hold = trace.holds().front();
+    const bool isOfNoAttempt
+        = !hold.isExact && hold.token.isGenerated && hold.token.isDistinct && !trace.waits().trail(hold.token.id);
+    return isOfNoAttempt ? hold.sinceUs : 0;
+}
+
 quint64 shownTokenId(std::string_view value) { return value.empty() ? 0 : traceTokenId(traceBytes(value)); }
 
 } // namespace
@@ -135,6 +146,10 @@ CommandVerdict CommandJudge::verdict() const
     verdict.expiries = trace.counts().expiries;
     verdict.grantedUs = hasSetTtl(verdict.outcome) ? std::max<qint64>(m_effect.leaseUs(), 0) : 0;
     verdict.knownLeaseUs = trace.leaseUs();
+
+    const bool isWholeLock = isLock && m_key.member.isEmpty();
+    verdict.isOpenAttempt = isWholeLock && m_effect.kind == Attempt && verdict.outcome == CommandOutcome::Unknown;
+    verdict.earlierHoldSinceUs = isWholeLock ? startOfEarlierHold(trace) : 0;
 
     const bool isHolders = isLock && m_holderId != 0 && !m_effect.hasNoToken;
     const std::string_view other = m_effect.expected.empty() ? m_effect.member : m_effect.expected;

@@ -12,6 +12,8 @@ struct CommandVerdict {
     bool isTurn = false; ///< it may have changed who holds the key
     bool isNotable = false; ///< the commands around it should be kept
     bool isAnomaly = false; ///< see KeyCommand
+    bool isOpenAttempt = false; ///< it tried to acquire a lock whose state was not known yet
+    qint64 earlierHoldSinceUs = 0; ///< of a proven hold that no traced attempt can have acquired; else 0
     quint64 mistake = 0; ///< the same for commands that led to the same kinds of finding; 0 for none
     qint64 expiries = 0; ///< of the key's holds, so far
     qint64 grantedUs = 0; ///< the TTL that it is known to have set; else 0

@@ -131,6 +131,8 @@ class KeyCommandsTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void showsOptionsAndCommandsThatNoRuleUnderstands();
+    void decidesEarlyAttemptsLater_data();
+    void decidesEarlyAttemptsLater();
     void showsEachArgumentByItsRole_data();
     void showsEachArgumentByItsRole();
     void showsAReleaseWithTheWrongToken();
@@ -175,6 +177,48 @@ void KeyCommandsTest::showsOptionsAndCommandsThatNoRuleUnderstands()
     QCOMPARE(json[u"commands"][1][u"client"].toString(), u"10.0.0.2:1");
     QCOMPARE(json[u"commands"][1][u"count"].toInt(), 21);
     QCOMPARE(keyActivityJson({}), R"({"accesses":null,"commands":null})");
+}
+
+void KeyCommandsTest::decidesEarlyAttemptsLater_data()
+{
+    // The steps are an attempt of the waiter (w), a reading of the holder's token (r) or of the waiter's (R), a renewal
+    // by the holder (n), a command that replaces the key (x), and the expiry of the waiter's lease (e).
+    QTest::addColumn<QString>("steps");
+    QTest::addColumn<int>("refused");
+    QTest::newRow("read first") << u"rww"_s << 2;
+    QTest::newRow("read after one attempt") << u"wrw"_s << 2;
+    QTest::newRow("read after many attempts") << u"wwwwrw"_s << 5;
+    QTest::newRow("renewed after one attempt") << u"wnwn"_s << 2;
+    QTest::newRow("renewed after many attempts") << u"wwwn"_s << 3;
+    QTest::newRow("never known") << u"www"_s << 0;
+    QTest::newRow("the first attempt succeeded") << u"wRw"_s << 1;
+    QTest::newRow("one of the attempts succeeded") << u"wwRw"_s << 1;
+    QTest::newRow("replaced in between") << u"wwxrw"_s << 1;
+    QTest::newRow("expired in between") << u"werw"_s << 1;
+}
+
+void KeyCommandsTest::decidesEarlyAttemptsLater()
+{
+    QFETCH(const QString, steps);
+    QFETCH(const int, refused);
+    CommandCapture capture("lock:a");
+    for (const QChar step : steps) {
+        capture.wait(step == u'e' ? 9000 : 50);
+        if (step == u'w')
+            capture.setNx(CommandCapture::client(2), "lock:a", CommandCapture::token(2));
+        else if (step == u'n')
+            capture.extend(CommandCapture::client(1), "lock:a", CommandCapture::token(1));
+        else if (step == u'x')
+            capture.command(CommandCapture::client(1), { "RENAME", "other", "lock:a" });
+        else if (step != u'e')
+            capture.read("lock:a", CommandCapture::token(step == u'r' ? 1 : 2));
+    }
+
+    const QList<KeyAccess> accesses = capture.activity("lock:a").accesses;
+    const auto attempts = std::ranges::find(accesses, u"SET"_s, &KeyAccess::command);
+    QVERIFY(attempts != accesses.end());
+    QCOMPARE(attempts->countOf(CommandOutcome::Refused), refused);
+    QCOMPARE(attempts->countOf(CommandOutcome::Unknown), steps.count(u'w') - refused);
 }
 
 void KeyCommandsTest::showsEachArgumentByItsRole_data()
