@@ -65,6 +65,7 @@ public:
     void expireGhosts();
     void reviewBrief();
     void showExtras(ExtraRow::Kind kind, const QList<ExtraRow>& extras);
+    [[nodiscard]] bool changesLockOfRow(const QList<ExtraRow>& extras) const;
     void removeExtras(ExtraRow::Kind kind);
     void recount();
     void scheduleRecounts();
@@ -380,10 +381,32 @@ void LockTableModel::Private::showExtras(ExtraRow::Kind kind, const QList<ExtraR
     if (!isStill && !rows.hasSameExtras(kind, extras))
         return relayOut(extras.size(), [&] { rows.setExtras(kind, extras); });
 
+    // The selection must learn that a row shows another lock, although no row moves.
+    const bool changesLocks = changesLockOfRow(extras);
+    if (changesLocks)
+        Q_EMIT q->structureAboutToChange();
+
     const QList<ExtraRow> added = rows.refreshExtras(kind, extras);
     appendRows(added.size(), [&] { rows.append(added); });
     if (!extras.isEmpty() || isStill)
         announceValues(int(rows.sections().rowCount()), q->rowCount() - 1);
+
+    if (changesLocks) {
+        Q_EMIT q->structureChanged();
+        Q_EMIT q->countsChanged();
+    }
+}
+
+bool LockTableModel::Private::changesLockOfRow(const QList<ExtraRow>& extras) const
+{
+    for (qsizetype row = rows.sections().rowCount(); row < rows.count(); ++row) {
+        const auto hasOtherLock = [shown = rows.extraAt(row)](const ExtraRow& next) {
+            return next.isAboutSame(*shown) && next.lock.last.id != shown->lock.last.id;
+        };
+        if (std::ranges::any_of(extras, hasOtherLock))
+            return true;
+    }
+    return false;
 }
 
 void LockTableModel::Private::removeExtras(ExtraRow::Kind kind)

@@ -61,6 +61,7 @@ public:
     void splitWholeSelection();
     void structureChanged();
     void keepScrolled();
+    void deselectAcquiredMatches();
     void keepCurrentInSelection();
     void currentMayHaveChanged();
     void selectionMayHaveChanged();
@@ -299,6 +300,7 @@ void LockTableView::Private::structureChanged()
     isChanging = false;
     keepScrolled();
     holds->followRows();
+    deselectAcquiredMatches();
     keepCurrentInSelection();
     selectionMayHaveChanged();
     currentMayHaveChanged();
@@ -319,6 +321,23 @@ void LockTableView::Private::keepScrolled()
     q->viewport()->setUpdatesEnabled(false);
     bar->setValue(bar->value() + move * q->verticalHeader()->defaultSectionSize());
     q->viewport()->setUpdatesEnabled(true);
+}
+
+/// A search result keeps its row when its key is acquired. The user has not chosen that hold, so the row must not look
+/// as if an action would take it.
+void LockTableView::Private::deselectAcquiredMatches()
+{
+    const QScopedValueRollback changing(isChanging, true);
+    for (auto row = int(model->rows().sections().rowCount()); row < model->rowCount(); ++row) {
+        const LockRecord* lock
+            = model->rows().extraAt(row)->kind == ExtraRow::Kind::Match ? model->recordAt(row) : nullptr;
+        const QModelIndex index = model->index(row, 0);
+        if (!lock || !q->selectionModel()->selection().contains(index) || holds->lockRows().contains(lock->id))
+            continue;
+        q->selectionModel()->select(index, QItemSelectionModel::Deselect | QItemSelectionModel::Rows);
+        // Commits the change, which the next Shift+click would otherwise undo.
+        q->selectionModel()->select(QItemSelection(), QItemSelectionModel::Select);
+    }
 }
 
 /// The details follow the current row. If that row is gone, they must show a lock that is still selected.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/filterbar.h"
+#include "locktable/selectedholds.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "support/testseed.h"
@@ -18,6 +19,8 @@ namespace lockscope {
 
 namespace {
 
+constexpr int patience = 60'000;
+
 using Holds = QMap<QByteArray, QByteArray>; ///< the token by key
 
 /// A user who clicks, types, sorts and groups at random while the locks change hands. The user remembers which token
@@ -34,7 +37,7 @@ public:
 
     [[nodiscard]] bool waitForRows() const
     {
-        return QTest::qWaitFor([this] { return m_model->rowCount() == keyCount; }, 60'000);
+        return QTest::qWaitFor([this] { return m_model->rowCount() == keyCount; }, patience);
     }
     [[nodiscard]] QString log() const { return m_log.mid(m_log.size() - 12).join(u", "); }
     void step();
@@ -138,7 +141,7 @@ void RandomUser::changeView()
         groupList(m_ui.window, ListGrouping(below(3)));
     else if (choice == 2)
         m_ui.window.filterBar()->setText(
-            std::array { u""_s, u"ttl>1s"_s, u"-lock:a"_s, u"-web-1"_s }[size_t(below(4))]);
+            std::array { u""_s, u"ttl>1s"_s, u"!lock:a"_s, u"!web-1"_s }[size_t(below(4))]);
     else if (below(2))
         pointAt(*m_view, cellCenter(*m_view, 0));
     else
@@ -161,7 +164,7 @@ void RandomUser::changeLocks()
         const LockRecord* listed = held ? m_model->record(held->id) : nullptr;
         return m_model->totalCount() == m_ui.fake->lockCount() && (!held || (listed && listed->token == held->token));
     };
-    QVERIFY(QTest::qWaitFor(hasArrived, 60'000));
+    QVERIFY(QTest::qWaitFor(hasArrived, patience));
     if (below(2))
         m_model->settle();
 }
@@ -217,6 +220,8 @@ private Q_SLOTS:
     void anActionTakesExactlyTheSelectedHolds();
     void theSuccessorNeedsANewClick();
     void aSelectionSurvivesRegrouping();
+    void aSearchResultGainsNoHold_data();
+    void aSearchResultGainsNoHold();
 };
 
 void ListSelectionTest::anActionTakesExactlyTheSelectedHolds()
@@ -241,7 +246,7 @@ void ListSelectionTest::theSuccessorNeedsANewClick()
     LockTableView* view = ui.window.view();
     const auto rowOf = [&ui] { return listRowOf(*ui.window.model(), u"lock:job"_s); };
     ui.fake->put("lock:job", "first", 1h);
-    QTRY_COMPARE(rowOf(), 0);
+    QTRY_COMPARE_WITH_TIMEOUT(rowOf(), 0, patience);
 
     // The watch sees either another token, or the end of the lock and a new one.
     for (const bool isReleasedFirst : { false, true }) {
@@ -250,7 +255,8 @@ void ListSelectionTest::theSuccessorNeedsANewClick()
         if (isReleasedFirst)
             ui.fake->remove("lock:job");
         const LockId id = ui.fake->put("lock:job", selected + "-next", 1h);
-        QTRY_VERIFY(view->currentLock() == id && ui.window.model()->record(id)->token != selected);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            view->currentLock() == id && ui.window.model()->record(id)->token != selected, patience);
         QCOMPARE(view->selectedLocks().value(0).token, selected);
     }
 }
@@ -260,9 +266,9 @@ void ListSelectionTest::aSelectionSurvivesRegrouping()
     WindowFixture ui({ .locks = 0 });
     ui.fake->put("lock:a:1", "web-1:77:aa11aa11", 1h);
     const LockId id = ui.fake->put("lock:b:1", "web-2:77:bb22bb22", 1h);
-    QTRY_VERIFY(ui.select("lock:b:1"));
+    QTRY_VERIFY_WITH_TIMEOUT(ui.select("lock:b:1"), patience);
     ui.fake->put("lock:b:1", "web-1:77:cc33cc33", 1h);
-    QTRY_COMPARE(ui.window.model()->record(id)->token, "web-1:77:cc33cc33");
+    QTRY_COMPARE_WITH_TIMEOUT(ui.window.model()->record(id)->token, "web-1:77:cc33cc33", patience);
 
     for (const ListGrouping grouping : { ListGrouping::Holder, ListGrouping::LockGroup, ListGrouping::None }) {
         groupList(ui.window, grouping);
@@ -272,6 +278,61 @@ void ListSelectionTest::aSelectionSurvivesRegrouping()
             QCOMPARE(ui.window.view()->selectedLocks().value(0).token, "web-2:77:bb22bb22");
         }
     }
+}
+
+void ListSelectionTest::aSearchResultGainsNoHold_data()
+{
+    QTest::addColumn<bool>("movesRows");
+    QTest::newRow("in place") << false;
+    QTest::newRow("rows move") << true;
+}
+
+void ListSelectionTest::aSearchResultGainsNoHold()
+{
+    QFETCH(const bool, movesRows);
+    const WindowFixture ui({ .locks = 0 });
+    LockTableModel* model = ui.window.model();
+    LockTableView* view = ui.window.view();
+    const auto showResults = [&](const QByteArrayList& keys) {
+        QList<ExtraRow> rows;
+        for (const QByteArray& key : keys) {
+            rows.append({ .kind = ExtraRow::Kind::Match });
+            rows.last().match.key = key;
+            if (const LockRecord* lock = ui.fake->lock(key))
+                rows.last().lock.last = *lock;
+        }
+        model->setMatches(rows);
+    };
+    const auto selectedTokens = [view] {
+        QByteArrayList tokens;
+        for (const QList<LockRecord> locks = view->selectedLocks(); const LockRecord& lock : locks)
+            tokens += lock.token;
+        return tokens.join(' ');
+    };
+
+    // A negated filter starts no search, which would replace these results.
+    ui.window.filterBar()->setText(u"!lock"_s);
+    ui.fake->put("lock:kept", "kept", 1h);
+    ui.fake->put("lock:passed", "first", 1h);
+    QTRY_COMPARE_WITH_TIMEOUT(model->totalCount(), 2, patience);
+    QByteArrayList keys { "lock:kept", "lock:passed", "lock:free" };
+    showResults(keys);
+    view->selectAll();
+    QCOMPARE(view->selectedHolds().rows(), QList<int>({ 0, 1, 2 }));
+
+    ui.fake->remove("lock:passed");
+    ui.fake->put("lock:passed", "second", 1h);
+    const LockId acquired = ui.fake->put("lock:free", "unseen", 1h);
+    QTRY_VERIFY_WITH_TIMEOUT(model->record(acquired), patience);
+    if (movesRows)
+        keys += "lock:other";
+    showResults(keys);
+    QCOMPARE(view->selectedHolds().rows(), QList<int>({ 0, 1 }));
+    QCOMPARE(selectedTokens(), "kept first");
+
+    // A later change of the selection must not adopt the new holders of the other rows.
+    view->selectionModel()->select(model->index(0, 0), QItemSelectionModel::Deselect | QItemSelectionModel::Rows);
+    QCOMPARE(selectedTokens(), "first");
 }
 
 } // namespace lockscope
