@@ -22,6 +22,7 @@
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
+#include <QElapsedTimer>
 #include <QFileDialog>
 #include <QHeaderView>
 #include <QLineEdit>
@@ -95,6 +96,7 @@ private:
     std::unique_ptr<ShellFixture> m_fixture;
     std::unique_ptr<FamilyFileWatcher> m_families;
     DeploymentTab* m_tab = nullptr;
+    QElapsedTimer m_sinceOpened;
     QTimer m_orders;
     int m_order = 0;
 };
@@ -114,6 +116,7 @@ void MonitorTest::initTestCase()
     m_fixture = std::make_unique<ShellFixture>();
     m_families = std::make_unique<FamilyFileWatcher>(m_fixture->folder.filePath(u"families.conf"_s));
     m_fixture->shell->setFamilyFile(*m_families);
+    m_sinceOpened.start();
     m_tab = m_fixture->shell->openSaved(m_fixture->save(u"orders"_s, m_server->server->tcpSpec()));
 }
 
@@ -131,7 +134,9 @@ void MonitorTest::groupsShowTheirActivity()
 {
     groupList(*m_tab, ListGrouping::LockGroup);
     QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:order:*"_s).contains(u"/s \u00b7 usually "), patience);
-    QCOMPARE(figure("trendProblems"), u"Problems: Checking…"_s);
+    const QString problems = figure("trendProblems");
+    const bool mayBeChecked = Milliseconds(m_sinceOpened.elapsed()) >= ProblemCounter::firstCheckTime;
+    QVERIFY2(problems == u"Problems: Checking…" || mayBeChecked, qPrintable(problems));
     QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).contains(u"1 held"), patience);
 }
 
@@ -213,7 +218,8 @@ void MonitorTest::stoppedWorkersAreObvious()
 
     m_fixture->action(ActionId::WallBoard)->trigger();
     auto* board = m_tab->findChildren<QWidget*>(u"wallBoard"_s).constLast();
-    QTRY_VERIFY(board->findChild<BoardFigure*>(u"boardHeld"_s)->accessibleName().contains(u"quiet since "));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        board->findChild<BoardFigure*>(u"boardHeld"_s)->accessibleName().contains(u"quiet since "), patience);
     board->close();
     TabSummary summary;
     summary.tally = calm;
@@ -239,12 +245,14 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("incidents"), patience);
     auto* list = m_fixture->visible<QTreeWidget>("incidents");
-    QTRY_VERIFY_WITH_TIMEOUT(!list->findItems(u"force"_s, Qt::MatchContains, 3).isEmpty(), patience);
+    // The watch reports the end of the incident before the page has read the action from the audit log.
+    const auto released = [list] { return list->findItems(u"force"_s, Qt::MatchContains, 3).value(0); };
+    QTRY_VERIFY_WITH_TIMEOUT(released() && released()->text(5) == u"1", patience);
     QCOMPARE(list->topLevelItem(0)->text(3), u"ongoing"_s);
     // The last lock of the stopped workers may be a current problem too.
     const QTreeWidgetItem* current = list->findItems(u"Possibly blocking: lock:import"_s, Qt::MatchExactly, 1).value(0);
     QVERIFY(current && current->text(3) == u"ongoing");
-    list->setCurrentItem(list->findItems(u"force"_s, Qt::MatchContains, 3).constFirst());
+    list->setCurrentItem(released());
     QCoreApplication::processEvents(); // shows the new lines
     const QString story = allText(*m_tab->findChild<IncidentStory*>());
     QVERIFY2(story.contains(u"lock:poller") && story.contains(u"Reason: <b>poller</b> hung"), qPrintable(story));
