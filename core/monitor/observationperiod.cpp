@@ -105,7 +105,7 @@ ProblemReport ObservationPeriod::allProblems() const
 {
     ProblemReport result = m_log.find(trace(), m_log.now());
     result.duration = elapsed();
-    rules::addMultiLockParts(result.problems, m_locks);
+    rules::addMultiLockParts(result.problems, m_locks, result.takenAt);
 
     // A verdict that more observation has withdrawn was no problem, so only memory's settled problems remain.
     std::vector<Problem> settled = std::exchange(result.settled, {});

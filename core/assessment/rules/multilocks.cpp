@@ -23,10 +23,23 @@ bool keepsWaitersOfAllPartsOut(const Problem& problem)
         && problem.severity != TraceSeverity::Info;
 }
 
-/// For two locks of one thread, of which `one` has a problem with this verdict.
-bool arePartsOfOneMultiLock(const LockRecord& one, const Assessment& verdict, const LockRecord& other)
+/// A thread that has leaked a lock goes on to acquire and release others. Those are brief, but the parts of a
+/// multi-lock are about as old as each other.
+bool isOldEnoughForPart(const LockRecord& part, const Assessment& verdict, SteadyTime now)
 {
-    if (one.family != other.family || one.database != other.database || !mayBeMultiLockPart(other))
+    // A lower bound of the age refutes nothing, so the deadline decides. That fails while the thread's locks are
+    // renewed, because each renewal sets the same deadline as a new acquisition.
+    if (part.heldBound(now) == HeldBound::AtLeast && !verdict.mayStillRenew())
+        return true;
+    return holdFactsOf(part, now).heldFor + threshold::commonDeadline
+        >= std::min(verdict.heldFor, threshold::blockingHold);
+}
+
+/// For two locks of one thread, of which `one` has a problem with this verdict.
+bool arePartsOfOneMultiLock(const LockRecord& one, const Assessment& verdict, const LockRecord& other, SteadyTime now)
+{
+    if (one.family != other.family || one.database != other.database || !mayBeMultiLockPart(other)
+        || !isOldEnoughForPart(other, verdict, now))
         return false;
     // A lock that is still renewed joins only a problem for which no release is suggested. Its deadline may have been
     // read one renewal earlier.
@@ -44,7 +57,7 @@ bool mayBeOneMultiLock(const Problem& problem)
     });
 }
 
-void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks)
+void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks, SteadyTime now)
 {
     QHash<QByteArray, std::pair<Problem*, SharedLock>> byHolder;
     QSet<std::pair<qint32, QByteArray>> reported;
@@ -60,7 +73,7 @@ void addMultiLockParts(std::vector<Problem>& problems, const LockMirror& locks)
         return;
     locks.each([&](const SharedLock& lock) {
         const auto first = byHolder.constFind(lock->token);
-        if (first == byHolder.cend() || !arePartsOfOneMultiLock(*first->second, first->first->verdict, *lock)
+        if (first == byHolder.cend() || !arePartsOfOneMultiLock(*first->second, first->first->verdict, *lock, now)
             || reported.contains({ lock->database, lock->key }))
             return;
         Problem& problem = *first->first;

@@ -25,6 +25,7 @@ private Q_SLOTS:
     void noReleaseIsSuggestedWhileTheJobExists();
     void aMultiLockIsReportedWhole();
     void aRenewedLockJoinsNoRelease();
+    void aBriefHoldIsNoPartOfAMultiLock();
     void aHolderIsSilentOnlyAfterItsLibrarysInterval();
     void rolesFollowFromWhatTheLibraryWrites();
     void theShippedSectionsAreValid();
@@ -114,14 +115,14 @@ void LibraryHabitsTest::aMultiLockIsReportedWhole()
     locks.apply(delta);
 
     std::vector<Problem> problems { blocking(first) };
-    rules::addMultiLockParts(problems, locks);
+    rules::addMultiLockParts(problems, locks, m_clock.now());
     QCOMPARE(problems.front().keys, QByteArrayList({ "account:17", "account:42" }));
     const QString command = nextSteps(problems.front(), {}, 10).value(1).command;
     QVERIFY2(command.contains(u"force-release") && command.contains(u"account:42"), qPrintable(command));
 
     problems = { blocking(first) };
     problems.front().verdict.liveness = Liveness::Alive;
-    rules::addMultiLockParts(problems, locks);
+    rules::addMultiLockParts(problems, locks, m_clock.now());
     QCOMPARE(problems.front().keys.size(), 2);
     for (const QList<NextStep> steps = nextSteps(problems.front(), {}, 10); const NextStep& step : steps)
         QVERIFY2(!step.command.contains(u"force-release"), qPrintable(step.command));
@@ -141,8 +142,39 @@ void LibraryHabitsTest::aRenewedLockJoinsNoRelease()
     LockMirror locks;
     locks.apply(delta);
     std::vector<Problem> problems { blocking(fixed) };
-    rules::addMultiLockParts(problems, locks);
+    rules::addMultiLockParts(problems, locks, m_clock.now());
     QCOMPARE(problems.front().keys, QByteArrayList { "account:17" });
+}
+
+void LibraryHabitsTest::aBriefHoldIsNoPartOfAMultiLock()
+{
+    const QByteArray thread = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:61";
+    const LockRecord leaked = lock("account:17", "redisson", thread, 29'000);
+    LockRecord brief = lock("brief", "redisson", thread, 29'800);
+    brief.acquiredAt = m_clock.now() - 200ms;
+    LockRecord ofUnknownAge = lock("unknown", "redisson", thread, 29'800);
+    ofUnknownAge.acquiredAt = unknownTime;
+
+    // The watchdog renews all locks of the thread at once, however young they are.
+    LockRecord renewed = lock("renewed", "redisson", thread, 29'900);
+    renewed.acquiredAt = brief.acquiredAt;
+    HoldEvidence evidence;
+    evidence.lastSign = m_clock.now() - 100ms;
+    renewed.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+
+    LockDelta delta;
+    delta.changed = { leaked, brief, renewed, ofUnknownAge, lock("part", "redisson", thread, 29'000) };
+    LockMirror locks;
+    locks.apply(delta);
+    const auto keysIf = [&](Liveness liveness) {
+        std::vector<Problem> problems { blocking(leaked) };
+        problems.front().verdict.heldFor = 10min;
+        problems.front().verdict.liveness = liveness;
+        rules::addMultiLockParts(problems, locks, m_clock.now());
+        return problems.front().keys;
+    };
+    QCOMPARE(keysIf(Liveness::Alive), QByteArrayList({ "account:17", "part" }));
+    QCOMPARE(keysIf(Liveness::Silent), QByteArrayList({ "account:17", "unknown", "part" }));
 }
 
 void LibraryHabitsTest::aHolderIsSilentOnlyAfterItsLibrarysInterval()

@@ -56,7 +56,7 @@ void ModelWorker::start(qint64 nowMs, MonitorCapture& out)
     if (!isRedisson())
         m_token = m_settings.text("token", "%").replace('%', random.toHex());
     else if (m_jobs == 0)
-        m_token = QUuid::fromRfc4122(random).toByteArray(QUuid::WithoutBraces) + ":57";
+        m_token = m_settings.text("token", QUuid::fromRfc4122(random).toByteArray(QUuid::WithoutBraces) + ":57");
     ++m_jobs;
     m_askedMs = nowMs;
     m_step = Step::Acquire;
