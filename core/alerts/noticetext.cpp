@@ -219,7 +219,7 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.database = record.database;
     lock.node = m_status.nodeName(record.node);
     lock.holder = holderOf(record);
-    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, record.heldFor(m_moment.now).count()));
+    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, shownAgeOf(record, m_moment.now).count()));
     lock.heldBound = record.heldBound(m_moment.now);
     lock.waiters = record.extras->waiters;
     lock.isWaiterCountExact = isWaiterCountExact(record);
@@ -249,7 +249,7 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
         text = AlertText::tr("The holder no longer has the lock.");
     else if (text.isEmpty())
         text = AlertText::tr("Held for %1.")
-                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(record.heldFor(m_moment.now))
+                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(shownAgeOf(record, m_moment.now))
                        + heldMark(record));
     if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled() && !finding.endedHoldMs)
         text += QLatin1Char(' ')

@@ -173,15 +173,6 @@ Milliseconds ageOfVerdict(const Assessment& verdict)
     return verdict.isContended || verdict.rule == Rule::InvalidTtl ? verdict.evidenceAge : Milliseconds(0);
 }
 
-/// A trace can prove a longer hold than the watch has seen, and a report must give only one age.
-LockRecord withAgeOfVerdict(LockRecord record, const Assessment& verdict, SteadyTime now)
-{
-    const bool isLowerBound = record.acquiredAt == unknownTime && record.firstSeen != unknownTime;
-    if (isLowerBound && verdict.heldFor > record.heldFor(now))
-        record.firstSeen -= verdict.heldFor - record.heldFor(now);
-    return record;
-}
-
 } // namespace
 
 QString problemKindTitle(ProblemKind kind)
@@ -427,7 +418,7 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     if (jobStateOf(record) == JobState::Missing)
         texts += missingJobText();
     for (const Suspicion& suspicion : suspicionsOf(record))
-        texts += suspicionEvidence(withAgeOfVerdict(record, verdict, now), suspicion.kind, now);
+        texts += suspicionEvidence(record, suspicion.kind, now);
     if (!evidence)
         return texts;
     if (evidence->ownerSeenAt != unknownTime && verdict.liveness != Liveness::Alive)

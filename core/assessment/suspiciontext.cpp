@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/suspiciontext.h"
 
+#include "assessment/holdfacts.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/libraryhabits.h"
@@ -29,7 +30,7 @@ QString renewalPeriodText(const RenewalRhythm& rhythm)
 
 QString noTtlText(const LockRecord& record, SteadyTime now)
 {
-    const QString held = durationText(record.heldFor(now));
+    const QString held = durationText(shownAgeOf(record, now));
     switch (record.heldBound(now)) {
     case HeldBound::AtLeast:
         return SuspicionText::tr(
@@ -65,7 +66,7 @@ QString missedText(const LockRecord& record, SteadyTime now)
 QString heldLongText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
-    const QString seen = durationText(record.heldFor(now));
+    const QString seen = durationText(shownAgeOf(record, now));
     const QString age = record.mayBeHeldLonger(now) ? SuspicionText::tr("at least %1").arg(seen) : seen;
     if (doubts.holdLength() == HoldLength::LongForItsTtl && certainHabitsOf(record).renewal == Renewal::Manual)
         return SuspicionText::tr("The lock has been held for %1. It expires in %2.")
@@ -98,6 +99,20 @@ QString linkText(const LockRecord& record, SteadyTime now)
 }
 
 } // namespace
+
+std::optional<Milliseconds> ageByEvidence(const LockRecord& record, SteadyTime now)
+{
+    if (!record.extras->evidence || record.heldBound(now) != HeldBound::AtLeast)
+        return {};
+
+    const HoldFacts facts = holdFactsOf(record, record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now);
+    return !facts.isPresumed && facts.heldFor > record.heldFor(now) ? std::optional(facts.heldFor) : std::nullopt;
+}
+
+Milliseconds shownAgeOf(const LockRecord& record, SteadyTime now)
+{
+    return ageByEvidence(record, now).value_or(record.heldFor(now));
+}
 
 QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTime now)
 {

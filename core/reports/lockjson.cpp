@@ -104,9 +104,11 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     // Without `at_most` beside it, the creation time of a token would pass for an observed acquisition.
     const bool isAcquisitionKnown = record.acquiredAt != unknownTime && record.acquiredAt == record.heldSince();
     json.timeField("acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
-    json.field("held_ms",
-        qMax<qint64>(0,
-            record.isAgeFrozen() ? record.heldFor(now.steady).count() : now.wallMs - now.wallOf(record.heldSince())));
+    // An age that is measured from one of the times above must be their exact difference.
+    const bool isSinceStart = !record.isAgeFrozen() && !ageByEvidence(record, now.steady);
+    const qint64 heldMs
+        = isSinceStart ? now.wallMs - now.wallOf(record.heldSince()) : shownAgeOf(record, now.steady).count();
+    json.field("held_ms", qMax<qint64>(0, heldMs));
     json.field("held_bound", heldBoundName(record.heldBound(now.steady)));
     json.field("held_proven", record.isAgeProven());
     json.field("idle_s", record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));

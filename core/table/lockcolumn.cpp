@@ -66,7 +66,7 @@ QString remainingCellValue(const ColumnCell& cell)
 QString heldCellValue(const ColumnCell& cell)
 {
     const HeldBound bound = cell.lock.heldBound(cell.now);
-    const QString age = cell.style.duration(cell.lock.heldFor(cell.now));
+    const QString age = cell.style.duration(shownAgeOf(cell.lock, cell.now));
     if (!cell.lock.isAgeProven())
         return heldSign(bound, true) + age;
     return bound == HeldBound::Exact

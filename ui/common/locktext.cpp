@@ -227,14 +227,6 @@ QString remainingText(const LockRecord& record, SteadyTime now)
     return durationText(record.remaining(now));
 }
 
-std::optional<Milliseconds> ageByEvidence(const LockRecord& record, SteadyTime now)
-{
-    if (!record.extras->evidence || record.heldBound(now) != HeldBound::AtLeast)
-        return {};
-    const HoldFacts facts = holdFactsOf(record, now);
-    return !facts.isPresumed && facts.heldFor > record.heldFor(now) ? std::optional(facts.heldFor) : std::nullopt;
-}
-
 QString heldText(const LockRecord& record, SteadyTime now)
 {
     if (const std::optional<Milliseconds> age = ageByEvidence(record, now))

@@ -23,9 +23,6 @@ struct LockStanding {
 /// Its colour alone; cheap. Danger if it blocks clients or has no quorum, and Warning if it is otherwise possibly
 /// stuck.
 [[nodiscard]] Tone lockTone(const LockRecord& record);
-/// The lower bound of the age that the lock's problem states, if an earlier observation makes it exceed the watch's
-/// own.
-[[nodiscard]] std::optional<Milliseconds> ageByEvidence(const LockRecord& record, SteadyTime now);
 /// Why the lock is in this state, with the facts used, in one or two sentences.
 [[nodiscard]] QString lockStateReason(const LockRecord& record, LinkState link, SteadyTime now);
 /// That, and the evidence: when the server confirmed it last, what was seen of its holder, and how sure it is that this

@@ -3,9 +3,12 @@
 #include "assessment/nextsteps.h"
 #include "assessment/observation.h"
 #include "assessment/problemtext.h"
+#include "assessment/suspiciontext.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "reports/lockjson.h"
 #include "support/assessedlocks.h"
+#include "table/lockcolumn.h"
 
 #include <QTest>
 
@@ -299,8 +302,24 @@ void AssessmentTest::theEvidenceHasTheAgeOfTheVerdict()
     const Assessment verdict = locks.verdict("lock:a");
     QCOMPARE(verdict.heldFor, 50s);
 
-    const QString evidence = evidenceTexts(locks.shown("lock:a"), verdict, locks.clock.now()).join(u' ');
-    QVERIFY2(evidence.contains(u"held for at least 50.0 s"), qPrintable(evidence));
+    const LockRecord lock = locks.shown("lock:a");
+    const SteadyTime now = locks.clock.now();
+    const QString sentence = suspicionEvidence(lock, SuspicionKind::NoTtl, now);
+    QVERIFY2(sentence.contains(u"held for at least 50.0 s"), qPrintable(sentence));
+    QVERIFY(evidenceTexts(lock, verdict, now).contains(sentence));
+
+    const QJsonObject json = lockToJson(lock, locks.status, locks.clock);
+    QCOMPARE(json[u"held_ms"].toInteger(), 50'000);
+    QCOMPARE(json[u"suspicions"][0][u"evidence"].toString(), sentence);
+
+    LockCellStyle style;
+    style.duration = [](Milliseconds age) { return QString::number(age.count()); };
+    QCOMPARE(lockCell(lock, LockColumn::Held, style, now, {}), u"50000");
+
+    // The age of an unconfirmed lock stands still, whatever its source.
+    LockRecord unconfirmed = lock;
+    unconfirmed.state = LockState::Stale;
+    QCOMPARE(shownAgeOf(unconfirmed, now + 1min), 50s);
 }
 
 void AssessmentTest::aKeyThatOnlyTheTraceKnowsHasItsGroupsRole()
