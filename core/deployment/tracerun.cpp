@@ -8,6 +8,7 @@
 
 #include <QDateTime>
 #include <QLocale>
+#include <QSet>
 
 #include <algorithm>
 
@@ -20,6 +21,19 @@ constexpr Milliseconds traceProgressInterval { 500 };
 bool isTraceRefusal(const std::optional<Error>& error) { return error && isRefusal(*error); }
 
 } // namespace
+
+std::vector<TraceSeed> updatedTraceSeeds(const std::vector<TraceSeed>& earlier, std::vector<TraceSeed> current)
+{
+    QSet<std::pair<qint32, QByteArray>> held;
+    for (const TraceSeed& seed : std::as_const(current))
+        held.insert({ seed.database, seed.key });
+
+    for (const TraceSeed& seed : earlier) {
+        if (!held.contains({ seed.database, seed.key }))
+            current.push_back(seed);
+    }
+    return current;
+}
 
 TraceRun::TraceRun(TraceRequest request, TraceSetting setting)
     : m_request(std::move(request))
@@ -183,7 +197,7 @@ void TraceRun::writeOutcome(const QByteArray& outcome, const QString& error)
 void TraceRun::addCurrentSeeds()
 {
     if (const auto collect = std::exchange(m_setting.currentSeeds, {}))
-        std::ranges::move(collect(), std::back_inserter(m_setting.seeds));
+        m_setting.seeds = updatedTraceSeeds(m_setting.seeds, collect());
 }
 
 std::vector<TraceSeed> TraceRun::seedsOf(const Node& node) const
@@ -346,12 +360,8 @@ TraceReport TraceRun::report(bool isFinal)
     Milliseconds deadlineError { 0 };
     for (const Node& node : m_nodes)
         deadlineError = std::max(deadlineError, node.tracer->deadlineError(end));
-    for (TracedLock& lock : report.locks) {
+    for (TracedLock& lock : report.locks)
         lock.ttlErrorMs = deadlineError.count();
-        // Without MONITOR, clients that poll are invisible.
-        if (m_refusal && lock.waiterCount == 0)
-            lock.isWaiterCountExact = false;
-    }
     report.refusal = m_refusal;
     report.auditId = m_auditId;
     report.notes = m_notes + report.notes;

@@ -25,6 +25,11 @@ struct TraceSetting {
     std::function<std::vector<TraceSeed>()> currentSeeds {};
 };
 
+/// One seed for each key: those of `current`, followed by the earlier ones for other keys. A lock that has been
+/// released since keeps its seed, which tells the trace that the key is a lock. Any thread.
+[[nodiscard]] std::vector<TraceSeed> updatedTraceSeeds(
+    const std::vector<TraceSeed>& earlier, std::vector<TraceSeed> current);
+
 /// One preflight or one trace of a deployment. The handler is called once, from the event loop, unless the object is
 /// destroyed first. Engine thread.
 class TraceRun final : public QObject {

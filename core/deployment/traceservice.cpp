@@ -136,6 +136,7 @@ TraceSetting TraceService::setting(const TraceRequest& request) const
 
     OldestLocks oldest = oldestLocksIn(*m_knownLocks);
     setting.seeds = std::move(oldest.seeds);
+    // Beyond the limit, a new hold is not among the oldest, so another snapshot would not add it.
     if (m_options.watch.follow && oldest.areAll)
         setting.currentSeeds = [watch = m_watch] { return oldestLocksIn(watch->snapshot()).seeds; };
 

@@ -158,6 +158,14 @@ void TraceReport::setStop(TraceStop reason, const QString& detail)
                               : (reason == TraceStop::MonitorRefused ? Kind::TraceNotRun : Kind::TraceStopped);
     if (reason != TraceStop::MalformedInput || !coverage.has(kind))
         coverage.add({ kind, detail.endsWith(u'.') ? detail.chopped(1) : detail });
+    if (reason != TraceStop::MonitorRefused)
+        return;
+
+    // Without MONITOR, clients that poll are invisible. One server's refusal also ends the trace on the others.
+    for (QList<TracedLock>* list : { &locks, &stalledKeys, &otherFields }) {
+        for (TracedLock& lock : *list)
+            lock.isWaiterCountExact = false;
+    }
 }
 
 bool TraceReport::hasWarnings() const

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "deployment/tracerun.h"
 #include "support/await.h"
 #include "support/clusterfixture.h"
 #include "support/deploymentfixture.h"
@@ -28,6 +29,8 @@ private Q_SLOTS:
     void init() { begin(); }
     void requiresConsentAndRunsOneAtATime();
     void followsAHoldThatBeginsDuringTheLoadCheck();
+    void seedsEachKeyOnce();
+    void aRefusedTraceHasNoExactCount();
     void readsOtherDatabases();
     void clusterOverTls();
     void sentinel();
@@ -100,6 +103,36 @@ void TraceTopologiesTest::followsAHoldThatBeginsDuringTheLoadCheck()
 
     const TraceReport report = await(running).value_or(TraceReport());
     QVERIFY(report.find(0, "lock:a"));
+}
+
+void TraceTopologiesTest::seedsEachKeyOnce()
+{
+    const auto seed = [](const char* key, qint32 database, quint64 tokenId) {
+        return TraceSeed { key, database, KeyType::String, FamilyId::None, tokenId };
+    };
+    const std::vector<TraceSeed> seeds
+        = updatedTraceSeeds({ seed("same", 0, 1), seed("ended", 0, 2), seed("changed", 0, 3) },
+            { seed("same", 0, 1), seed("changed", 0, 4), seed("ended", 1, 5) });
+
+    QList<quint64> tokens;
+    for (const TraceSeed& one : seeds)
+        tokens += one.tokenId;
+    QCOMPARE(tokens, QList<quint64>({ 1, 4, 5, 2 }));
+}
+
+/// One master has shown a waiter before another master refuses MONITOR.
+void TraceTopologiesTest::aRefusedTraceHasNoExactCount()
+{
+    TraceReport report;
+    report.locks.emplace_back().waiterCount = 1;
+    report.stalledKeys = report.locks;
+
+    report.setStop(TraceStop::Cancelled, QStringLiteral("The trace was canceled."));
+    QVERIFY(report.locks.constFirst().isWaiterCountExact);
+
+    report.setStop(TraceStop::MonitorRefused, QStringLiteral("The server rejected MONITOR."));
+    QVERIFY(!report.locks.constFirst().isWaiterCountExact);
+    QVERIFY(!report.stalledKeys.constFirst().isWaiterCountExact);
 }
 
 void TraceTopologiesTest::readsOtherDatabases()
