@@ -52,7 +52,7 @@ PointerGuard::PointerGuard(QTableView& view, LockTableModel& model)
         isStill ? m_timer.start() : m_timer.stop();
         showWaiting();
     });
-    // The view resets the range with each layout, which would undo the scrolling of a short list.
+    // The view resets the range with each layout, which would scroll a list that ends above its bottom edge.
     connect(view.verticalScrollBar(), &QScrollBar::rangeChanged, this,
         [this] { allowScrollingTo(m_view.verticalScrollBar()->value()); });
 }
@@ -66,7 +66,7 @@ void PointerGuard::release()
 bool PointerGuard::eventFilter(QObject* watched, QEvent* event)
 {
     // Queued, because the layout is still in progress. The call precedes the next paint.
-    if (event->type() == QEvent::Move && m_pin)
+    if ((event->type() == QEvent::Move || event->type() == QEvent::Resize) && m_pin)
         QMetaObject::invokeMethod(this, &PointerGuard::keepRowsPinned, Qt::QueuedConnection);
     if (watched != m_view.viewport())
         return QObject::eventFilter(watched, event);
@@ -92,32 +92,57 @@ void PointerGuard::pinRows()
     if (m_pin)
         return;
 
-    m_pin = Pin { .top = topOfRows() };
+    m_pin = Pin { .top = topOfRows(), .middle = topOfRows() + m_view.viewport()->height() / 2 };
     for (QWidget* widget = &m_view; !widget->isWindow(); widget = widget->parentWidget())
         widget->installEventFilter(this);
 }
 
-// The list scrolls by as much as its top edge has moved. If that would hide the row under the pointer, or if the list
-// cannot scroll further up, its page shifts by the remainder.
+int PointerGuard::unshiftedTopOfRows() const
+{
+    return topOfRows() - (m_pageShift ? m_pageShift->sizeHint().height() : 0);
+}
+
+int PointerGuard::roomAbovePointer() const
+{
+    const QHeaderView* rows = m_view.verticalHeader();
+    const int rowsHeight = rows->length() - (m_view.verticalScrollBar()->value() - m_pin->scrolled);
+    return std::max(0, std::min(m_pointerY - m_pin->top, rowsHeight) - rows->defaultSectionSize());
+}
+
+QRect PointerGuard::pointedRowRect() const
+{
+    const int row = m_view.rowAt(m_pointerY - topOfRows());
+    return row < 0 ? QRect() : QRect(0, m_view.rowViewportPosition(row), m_view.width(), m_view.rowHeight(row));
+}
+
+// Only the edge near the pointer is asked for, so a banner that fits at neither edge does not move back and forth.
+void PointerGuard::askForRoom()
+{
+    const bool isPointerHigh = m_pointerY < m_pin->middle;
+    if (isPointerHigh && unshiftedTopOfRows() - m_pin->top > roomAbovePointer())
+        Q_EMIT roomNeeded(Qt::TopEdge);
+    else if (!isPointerHigh && pointedRowRect().bottom() >= m_view.viewport()->height())
+        Q_EMIT roomNeeded(Qt::BottomEdge);
+}
+
+// The list scrolls by as much as its top edge has moved. If that would hide the row under the pointer even after the
+// banner has moved away, or if the list cannot scroll further up, its page shifts by the remainder.
 void PointerGuard::keepRowsPinned()
 {
     if (!m_pin)
         return;
 
     QScrollBar* bar = m_view.verticalScrollBar();
-    const QHeaderView* rows = m_view.verticalHeader();
-    const int unshiftedTop = topOfRows() - (m_pageShift ? m_pageShift->sizeHint().height() : 0);
     const int unscrolled = bar->value() - m_pin->scrolled;
-    const int rowsHeight = rows->length() - unscrolled;
+    const int rowsHeight = m_view.verticalHeader()->length() - unscrolled;
 
     // Below the last row, the pointer aims at nothing.
-    if (m_pointerY >= std::max(unshiftedTop, m_pin->top) + rowsHeight)
-        m_pin->top = unshiftedTop;
-    const int moved = unshiftedTop - m_pin->top;
-    const int roomAbovePointer
-        = std::max(0, std::min(m_pointerY - m_pin->top, rowsHeight) - rows->defaultSectionSize());
+    if (m_pointerY >= std::max(unshiftedTopOfRows(), m_pin->top) + rowsHeight)
+        m_pin->top = unshiftedTopOfRows();
+    askForRoom();
 
-    m_pin->scrolled = std::max(-unscrolled, std::min(moved, roomAbovePointer));
+    const int moved = unshiftedTopOfRows() - m_pin->top;
+    m_pin->scrolled = std::max(-unscrolled, std::min(moved, roomAbovePointer()));
     allowScrollingTo(unscrolled + m_pin->scrolled);
     bar->setValue(unscrolled + m_pin->scrolled);
     shiftPage(m_pin->scrolled - moved);
@@ -151,15 +176,21 @@ void PointerGuard::unpinRows()
     QScrollBar* bar = m_view.verticalScrollBar();
     if (bar->value() == pin->scrolled)
         bar->setValue(0);
-    if (pin->scrolled != 0)
+    if (pin->isRangeExtended)
         m_view.doItemsLayout(); // restores the range
 }
 
 void PointerGuard::allowScrollingTo(int value)
 {
     QScrollBar* bar = m_view.verticalScrollBar();
-    if (m_pin && m_pin->scrolled != 0 && value > bar->maximum())
+    if (!m_pin || value <= bar->maximum())
+        return;
+
+    const bool aimsAtRow = value + m_pointerY - m_pin->top < m_view.verticalHeader()->length();
+    if (m_pin->scrolled != 0 || aimsAtRow) {
+        m_pin->isRangeExtended = true;
         bar->setMaximum(value);
+    }
 }
 
 void PointerGuard::admit()
@@ -204,6 +235,8 @@ void PointerGuard::showWaiting()
     m_waiting->adjustSize();
     const QRect area = m_view.viewport()->geometry();
     m_waiting->move(area.center().x() - m_waiting->width() / 2, area.bottom() - m_waiting->height() - 4);
+    if (m_waiting->geometry().intersects(pointedRowRect().translated(area.topLeft())))
+        m_waiting->move(m_waiting->x(), area.top() + 4);
     m_waiting->raise();
 }
 

@@ -29,6 +29,11 @@ public:
     /// Lets the rows move again until the pointer does, because the user has asked for other rows.
     void release();
 
+Q_SIGNALS:
+    /// Something at the top or bottom edge of the page is about to hide the toolbar or the row under the pointer. A
+    /// directly connected receiver can move it to the opposite edge, and must then update the layout at once.
+    void roomNeeded(Qt::Edge edge);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
@@ -38,13 +43,19 @@ private:
     [[nodiscard]] int topOfRows() const; // in the window
     void pinRows();
     void keepRowsPinned();
+    void askForRoom();
+    [[nodiscard]] int unshiftedTopOfRows() const; // topOfRows() without the effect of shiftPage()
+    [[nodiscard]] int roomAbovePointer() const; // pixels of rows that may scroll out of view
+    [[nodiscard]] QRect pointedRowRect() const; // in the viewport; empty below the last row
     void unpinRows();
     void allowScrollingTo(int value);
     void shiftPage(int pixels); // down if positive
 
     struct Pin {
         int top = 0; // topOfRows() when the pointer arrived
+        int middle = 0; // of the viewport at that time, in the window
         int scrolled = 0; // pixels by which the list has scrolled to compensate
+        bool isRangeExtended = false; // of the scroll bar
     };
 
     QTableView& m_view;

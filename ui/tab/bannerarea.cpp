@@ -35,8 +35,9 @@ bool staysInFrontOfBanner(BannerArea::Kind shown, BannerArea::Kind added)
 
 } // namespace
 
-BannerArea::BannerArea(QWidget* parent)
+BannerArea::BannerArea(QVBoxLayout& column, QWidget* parent)
     : QWidget(parent)
+    , m_outerColumn(column)
     , m_column(new QVBoxLayout)
     , m_next(new QToolButton(this))
 {
@@ -57,6 +58,7 @@ BannerArea::BannerArea(QWidget* parent)
         showFirst();
     });
     addParts(flushLayout<QHBoxLayout>(this, 0), { { m_column, 1 }, m_next });
+    column.insertWidget(0, this);
 }
 
 void BannerArea::add(QWidget* banner, Kind kind)
@@ -75,6 +77,25 @@ void BannerArea::add(QWidget* banner, Kind kind)
         connect(strip, &MessageStrip::messageShown, this, [this, banner] { enqueue(banner); });
     if (hasMessage)
         enqueue(banner);
+}
+
+void BannerArea::moveAwayFrom(Qt::Edge edge)
+{
+    const bool isEmpty = std::ranges::all_of(std::as_const(m_queue), &Entry::isWithheld);
+    if (edge != m_edge || isEmpty)
+        return;
+
+    moveTo(edge == Qt::TopEdge ? Qt::BottomEdge : Qt::TopEdge);
+    parentWidget()->layout()->activate();
+}
+
+void BannerArea::moveTo(Qt::Edge edge)
+{
+    if (std::exchange(m_edge, edge) == edge)
+        return;
+
+    m_outerColumn.removeWidget(this);
+    m_outerColumn.insertWidget(edge == Qt::TopEdge ? 0 : m_outerColumn.count(), this);
 }
 
 bool BannerArea::eventFilter(QObject* watched, QEvent* event)
@@ -112,6 +133,8 @@ void BannerArea::showFirst()
         entry.banner->parentWidget()->setVisible(!offered.isEmpty() && entry.banner == offered.constFirst().banner);
     m_next->setText(tr("%Ln more", "messages", int(offered.size()) - 1));
     m_next->setVisible(offered.size() > 1);
+    if (offered.isEmpty())
+        moveTo(Qt::TopEdge);
 }
 
 } // namespace lockscope

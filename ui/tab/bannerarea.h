@@ -22,9 +22,13 @@ public:
         State, ///< comes to the front when it appears
         Hint, ///< waits behind the others, but a warning passes hints that are none
     };
-    explicit BannerArea(QWidget* parent);
+    /// Starts at the top of `column`, which lays out children of `parent`.
+    BannerArea(QVBoxLayout& column, QWidget* parent);
 
     void add(QWidget* banner, Kind kind); ///< takes ownership
+    /// Moves the area from that end of its column to the other, and lays the parent out. An empty area is always at the
+    /// top. The area does not return earlier by itself, because the user may be reaching for one of its buttons.
+    void moveAwayFrom(Qt::Edge edge);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -37,7 +41,10 @@ private:
     };
     void enqueue(const QObject* banner);
     void showFirst();
+    void moveTo(Qt::Edge edge);
 
+    QVBoxLayout& m_outerColumn;
+    Qt::Edge m_edge = Qt::TopEdge;
     QVBoxLayout* m_column;
     QToolButton* m_next;
     QList<Entry> m_all;

@@ -23,6 +23,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "locktable/pointerguard.h"
 #include "locktable/viewsmenu.h"
 #include "monitor/groupdeclarer.h"
 #include "monitor/trendsampler.h"
@@ -229,8 +230,10 @@ void DeploymentTab::buildCentre()
 {
     m_notice->setClosable(true);
     m_linkQuestion->hide();
-    // Above the pages, because they concern the whole deployment.
-    auto* banners = new BannerArea(this);
+    // Outside the pages, because they concern the whole deployment.
+    auto* content = new QVBoxLayout;
+    auto* banners = new BannerArea(*content, this);
+    connect(view()->findChild<PointerGuard*>(), &PointerGuard::roomNeeded, banners, &BannerArea::moveAwayFrom);
     banners->add(m_linkQuestion, BannerArea::Kind::Question);
     banners->add(m_past->strip(), BannerArea::Kind::State);
     m_connection->addBanners(*banners);
@@ -241,8 +244,6 @@ void DeploymentTab::buildCentre()
     banners->add(m_announcements, BannerArea::Kind::News);
     banners->add(m_notice, BannerArea::Kind::Result);
     banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
-    auto* content = new QVBoxLayout;
-    content->addWidget(banners);
     m_pageBar = new PageBar(*m_registry, *m_pages, this);
     content->addWidget(m_pageBar->viewBar());
     content->addWidget(m_pages->stack(), 1);

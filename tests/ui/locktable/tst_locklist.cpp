@@ -20,6 +20,7 @@
 #include <QApplication>
 #include <QHeaderView>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -108,9 +109,31 @@ struct ListWindow : WindowFixture {
         }
     }
 
+    /// Shows a banner of that many lines, or none, and lays the window out.
+    void setBanner(int lines) const
+    {
+        const QString text = u"bob force-released lock:a"_s;
+        lines > 0 ? banner->showMessage(Tone::Info, text, QStringList(lines - 1, text).join(u'\n')) : banner->clear();
+        for (int level = 0; level < 10; ++level)
+            QCoreApplication::processEvents(); // each nested layout posts its own request
+    }
+
+    MessageStrip* banner = window.findChild<MessageStrip*>(u"announcements"_s);
     LockTableModel* model = window.model();
     LockTableView* view = window.view();
 };
+
+bool isWhollyVisible(const QWidget& widget)
+{
+    for (const QWidget* outer = widget.parentWidget(); outer; outer = outer->parentWidget()) {
+        if (!outer->rect().contains(QRect(widget.mapTo(outer, QPoint()), widget.size())))
+            return false;
+    }
+
+    const QWidget* hit = widget.window()->childAt(widget.mapTo(widget.window(), widget.rect().center()));
+    const bool isSqueezed = widget.height() < widget.minimumSizeHint().height();
+    return (hit == &widget || widget.isAncestorOf(hit)) && !isSqueezed;
+}
 
 } // namespace
 
@@ -130,6 +153,9 @@ private Q_SLOTS:
     void rowsStayUnderARestingPointer();
     void bannersMoveNoRowUnderThePointer_data();
     void bannersMoveNoRowUnderThePointer();
+    void bannersHideNothing_data();
+    void bannersHideNothing();
+    void theCountOfNewLocksAvoidsThePointer();
     void anAnnouncementWaitsBehindTheRestoreOffer();
     void anUnattendedListShowsNewLocks();
     void linesHoldStillAndTheSelectionFollows();
@@ -414,7 +440,6 @@ void LockListTest::bannersMoveNoRowUnderThePointer_data()
     QTest::addColumn<QString>("filter");
     QTest::addColumn<int>("row");
     QTest::newRow("long list") << QSize(1280, 720) << QString() << 8;
-    QTest::newRow("first row") << QSize(1280, 720) << QString() << 0;
     QTest::newRow("short list") << QSize(1920, 1080) << u"lock:order:1"_s << 6;
 }
 
@@ -430,36 +455,107 @@ void LockListTest::bannersMoveNoRowUnderThePointer()
     QTRY_VERIFY_WITH_TIMEOUT(filter.isEmpty() || ui.model->liveRowCount() == 10, listPatience);
     QCoreApplication::processEvents(); // lays the page out
 
-    auto* banner = ui.window.findChild<MessageStrip*>(u"announcements"_s);
-    const auto setBanner = [&](bool isShown) {
-        isShown ? banner->showMessage(Tone::Info, u"bob force-released lock:a"_s) : banner->clear();
-        for (int level = 0; level < 5; ++level)
-            QCoreApplication::processEvents(); // each nested layout posts its own request
-    };
     const QWidget* rows = ui.view->viewport();
     const auto placeOfRow = [&] { return rows->mapToGlobal(cellCenter(*ui.view, row)).y(); };
 
     for (const bool appears : { true, false }) {
         pointAt(*ui.view, cellCenter(*ui.view, row));
         const int place = placeOfRow();
-        setBanner(appears);
-        QCOMPARE(banner->isVisible(), appears);
+        ui.setBanner(appears ? 1 : 0);
+        QCOMPARE(ui.banner->isVisible(), appears);
         QCOMPARE(placeOfRow(), place);
         QVERIFY(rows->visibleRegion().contains(cellCenter(*ui.view, row)));
         ui.keepPictures(u"list-banner-%1-%2"_s.arg(row).arg(int(appears)));
 
         pointAway(*ui.view);
         QTRY_VERIFY_WITH_TIMEOUT(appears ? placeOfRow() > place : placeOfRow() < place, listPatience);
-        setBanner(appears);
+        ui.setBanner(appears ? 1 : 0);
         QCOMPARE(ui.view->rowViewportPosition(0), 0);
     }
 
     // A pointer below the last row is no reason to hide rows.
     if (!filter.isEmpty()) {
         pointAt(*ui.view, QPoint(10, rows->height() - 10));
-        setBanner(true);
+        ui.setBanner(1);
         QCOMPARE(ui.view->rowViewportPosition(0), 0);
     }
+}
+
+void LockListTest::bannersHideNothing_data()
+{
+    QTest::addColumn<QSize>("size");
+    QTest::addColumn<int>("linesBefore");
+    QTest::newRow("small") << QSize(1280, 720) << 0;
+    QTest::newRow("large") << QSize(1920, 1080) << 0;
+    QTest::newRow("growing") << QSize(1280, 720) << 1;
+}
+
+void LockListTest::bannersHideNothing()
+{
+    QFETCH(QSize, size);
+    QFETCH(int, linesBefore);
+    ListWindow ui;
+    ui.shell.resize(size);
+    QVERIFY(ui.waitForRows());
+    ui.setBanner(linesBefore);
+
+    const QWidget* rows = ui.view->viewport();
+    const auto keepsAllInSight = [&](int pointed, int lines) {
+        const auto placeOfRow = [&] { return rows->mapToGlobal(cellCenter(*ui.view, pointed)); };
+        pointAt(*ui.view, cellCenter(*ui.view, pointed));
+        const int place = placeOfRow().y();
+        ui.setBanner(lines);
+        ui.keepPictures(
+            u"list-banner-%1-row%2-lines%3"_s.arg(QLatin1StringView(QTest::currentDataTag())).arg(pointed).arg(lines));
+        return placeOfRow().y() == place && ui.shell.childAt(ui.shell.mapFromGlobal(placeOfRow())) == rows
+            && (lines == 0 || isWhollyVisible(*ui.banner)) && isWhollyVisible(*ui.window.filterBar()->searchBox())
+            && isWhollyVisible(*ui.window.findChild<QWidget*>(u"forceReleaseTool"_s))
+            && isWhollyVisible(*problemsOf(ui.window));
+    };
+    QVERIFY(keepsAllInSight(0, linesBefore + 1));
+
+    LockRecord stuck;
+    stuck.key = "archive:lock";
+    stuck.token = "7f9c2ba4e88f827d-archive";
+    stuck.firstSeen = stuck.acquiredAt = steadyNow() - 100h;
+    ui.fake->putRecord(stuck);
+    const auto* newProblems = ui.window.findChild<QWidget*>(u"withheldProblems"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(newProblems->isVisible(), listPatience);
+    QVERIFY(keepsAllInSight(0, 4) && isWhollyVisible(*newProblems));
+
+    // The banner stays while the pointer travels to it.
+    const QPoint bannerPlace = ui.banner->mapToGlobal(QPoint());
+    pointAway(*ui.view);
+    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(ui.window)->count(), 4, listPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), listedLocks + 1, listPatience);
+    ui.setBanner(4);
+    QCOMPARE(ui.banner->mapToGlobal(QPoint()), bannerPlace);
+
+    // At the end of the list, the banner shrinks, grows over the pointer, and disappears.
+    ui.view->scrollToBottom();
+    const int last = ui.model->rowCount() - 1;
+    for (const int lines : { 1, 6, 0 })
+        QVERIFY2(keepsAllInSight(last, lines), QByteArray::number(lines).constData());
+}
+
+void LockListTest::theCountOfNewLocksAvoidsThePointer()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    const QWidget* rows = ui.view->viewport();
+    const QPoint pointer(rows->width() / 2, rows->height() - 12);
+    const auto* waiting = ui.view->findChild<QLabel*>(u"waitingRows"_s);
+
+    // A resting pointer lets a new lock in, so a slow machine may need a further one.
+    int added = 0;
+    const auto isCounted = [&] {
+        pointAt(*ui.view, pointer);
+        if (ui.model->rows().waitingCount() == 0)
+            ui.fake->put("new" + QByteArray::number(++added) + ":lock", ListWindow::uuid(), 1h);
+        return waiting->isVisible();
+    };
+    QVERIFY(QTest::qWaitFor(isCounted, listPatience));
+    QVERIFY(!waiting->geometry().contains(rows->mapTo(ui.view, pointer)));
 }
 
 void LockListTest::anAnnouncementWaitsBehindTheRestoreOffer()
