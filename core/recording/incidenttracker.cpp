@@ -1,17 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/incidenttracker.h"
 
-#include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
-#include "audit/auditplace.h"
-#include "base/config/typedbytes.h"
-#include "base/text/bytetext.h"
-#include "families/familyregistry.h"
-#include "families/lockrole.h"
-#include "families/model/jobname.h"
 #include "families/separatelocks.h"
-#include "recording/incidenthold.h"
+#include "recording/entries/incidentvalues.h"
 #include "recording/problems/incidentstate.h"
 
 #include <algorithm>
@@ -19,33 +12,6 @@
 namespace lockscope {
 
 namespace {
-
-/// A remembered lock has its fingerprint in place of the token.
-QString fingerprintOfHold(const LockRecord& lock)
-{
-    if (!lock.hasToken)
-        return {};
-    return isFingerprint(lock.token) ? QString::fromLatin1(lock.token.sliced(1)) : tokenFingerprint(lock.token);
-}
-
-void describeIncidentHolder(IncidentHold& hold, const LockRecord& lock)
-{
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    hold.family = registry.name(lock.family);
-    if (hold.owner.isEmpty())
-        hold.owner = withJobName(
-            lock.hasToken ? registry.ownerHints(lock.family, lock.token) : QList<OwnerHint>(), lock.extras->job);
-    const HoldEvidence* evidence = lock.extras->evidence.get();
-    const LockDoubts* doubts = lock.extras->doubts.get();
-    if (evidence && !evidence->holders.isEmpty()) {
-        hold.client = evidence->holders.first().client;
-        hold.clientCertainty = evidence->isPresumed() ? TraceCertainty::Probable : evidence->holders.first().certainty;
-    } else if (doubts && doubts->link != HolderLink::Unknown && !hold.client) {
-        hold.client.emplace();
-        hold.client->address = doubts->address;
-        hold.client->name = doubts->identity;
-    }
-}
 
 bool isIncidentOfVacancy(const RecordedIncident& incident) { return incident.rule == ruleName(Rule::LeaderExpired); }
 
@@ -90,19 +56,6 @@ bool isOfSameClosedConnection(const RecordedIncident& incident, const Problem& p
     });
 }
 
-/// Whether `earlier`, whose last hold has just passed to `incident`, was only a first view of the same event.
-bool isAbsorbedBy(const RecordedIncident& earlier, const RecordedIncident& incident)
-{
-    // Until a trace finds the cycle, each lock of a deadlock is an incident of its own.
-    if (incident.kind == ProblemKind::Deadlock)
-        return earlier.holds.size() == 1;
-
-    // The workers of a fleet are found one after another.
-    const auto hasEnded = [](const IncidentHold& hold) { return hold.endedMs != 0; };
-    return incident.kind == ProblemKind::Abandoned && earlier.rule == incident.rule
-        && std::ranges::none_of(earlier.holds, hasEnded);
-}
-
 /// An incident that continues after a restart or failover also belongs to the new servers. Returns whether it changed.
 bool addSuccessorServers(RecordedIncident& incident, const QList<ServerIdentity>& servers)
 {
@@ -120,129 +73,27 @@ std::tuple<TraceSeverity, bool, qsizetype> essentialsOfIncident(const RecordedIn
         std::ranges::count_if(incident.holds, [](const IncidentHold& hold) { return hold.client.has_value(); }) };
 }
 
-/// Changes when a record is replaced. Keeping the records to compare them would keep their outdated evidence alive.
-size_t digestOfRecords(const std::vector<SharedLock>& locks)
-{
-    size_t digest = 0;
-    for (const SharedLock& lock : locks)
-        digest = qHashMulti(digest, &*lock, lock->id, qint64(lock->verifiedAt.time_since_epoch().count()));
-    return digest;
-}
-
-/// When the first hold of a deadlock ended; empty for other incidents, and until then.
-std::optional<qint64> cycleBrokenMs(const RecordedIncident& incident)
-{
-    std::optional<qint64> first;
-    for (qsizetype i = 0; incident.kind == ProblemKind::Deadlock && i < incident.holds.size(); ++i) {
-        if (const qint64 endedMs = incident.holds[i].endedMs; endedMs != 0)
-            first = std::min(first.value_or(endedMs), endedMs);
-    }
-    return first;
-}
-
-/// Stories take most of an incident's bytes, and must not push older incidents out of the file.
-constexpr qsizetype mostEndedStories = 200;
-/// The story of an incident follows so many of its keys.
-constexpr qsizetype mostIncidentStoryKeys = 3;
-
-/// A hold that began before the recent events would be missing from the story.
-void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemReport& report)
-{
-    for (size_t i = 0; i < std::min(problem.locks.size(), size_t(mostIncidentStoryKeys)); ++i) {
-        const LockRecord& lock = *problem.locks[i];
-        story.append({ .step = StoryStep::Found,
-            .atMs = report.takenAtMs - lock.surelyHeldFor(report.takenAt).count(),
-            .database = lock.database,
-            .key = lock.key,
-            .client = lock.hasToken ? storyHolderName(lock.family, lock.token) : QString() });
-    }
-}
-
-RecordedIncident withNamedHolds(RecordedIncident incident)
-{
-    const bool keepsMore = incident.endedMs == 0 && incident.kind == ProblemKind::Abandoned;
-    const QList<IncidentHold> all = std::exchange(incident.holds, incident.holds.mid(0, RecordedIncident::mostNamed));
-    for (qsizetype i = RecordedIncident::mostNamed; keepsMore && i < all.size(); ++i) {
-        if (all[i].ending == HoldEnd::StillHeld && incident.holds.size() < RecordedIncident::mostAbandonedHolds)
-            incident.holds.append(all[i]);
-    }
-    return incident;
-}
-
 } // namespace
-
-IncidentHold incidentHoldOf(const LockRecord& lock)
-{
-    IncidentHold hold { .key = lock.key, .fingerprint = fingerprintOfHold(lock) };
-    describeIncidentHolder(hold, lock);
-    return hold;
-}
-
-qint64 lastEvidenceMs(const Problem& problem, qint64 nowMs)
-{
-    const qint64 tracedMs = nowMs - std::max(problem.verdict.evidenceAge, problem.verdict.findingAge).count();
-    // Only an expiry or a trace confirms a short lease, whoever holds the lock now.
-    if (problem.kind == ProblemKind::LeaseTooShort && problem.values.expiries.count > 0)
-        return std::max(problem.values.expiries.lastMs, problem.finding ? tracedMs : 0);
-    return problem.locks.empty() ? tracedMs : nowMs;
-}
-
-RecordedIncident endedIncidentOf(const Problem& problem, const QList<ServerIdentity>& servers)
-{
-    RecordedIncident incident;
-    incident.kind = problem.kind;
-    incident.rule = ruleName(problem.rule);
-    incident.severity = problem.severity;
-    incident.certainty = problem.certainty;
-    incident.servers = servers;
-    incident.database = problem.database;
-    incident.keys = problem.keys.mid(0, RecordedIncident::mostNamed);
-    incident.keyCount = std::max<qint64>(problem.keys.size(), problem.keyCount);
-    incident.waiters = problem.waiters;
-    incident.waiting = problem.waiting;
-    incident.isWaiterCountExact = problem.isWaiterCountExact;
-    incident.wasContended = problem.isContended;
-    incident.loss = problem.values.loss;
-    incident.alerts = problem.values.alerts;
-    incident.expiries = problem.values.expiries;
-    incident.resolution = problem.resolution;
-    incident.lastSeenMs = incident.endedMs = problem.endedAtMs;
-    incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, problem.endedAtMs) : problem.endedAtMs;
-    incident.ending = problem.ending == HoldEnd::StillHeld ? HoldEnd::Unknown : problem.ending;
-    if (problem.finding)
-        incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
-    for (size_t i = 0; problem.ending != HoldEnd::StillHeld && i < problem.locks.size(); ++i) {
-        const LockRecord& lock = *problem.locks[i];
-        incident.holds.append({ .key = lock.key,
-            .fingerprint = fingerprintOfHold(lock),
-            .ending = problem.ending,
-            .endedMs = problem.endedAtMs });
-        describeIncidentHolder(incident.holds.last(), lock);
-    }
-    return withNamedHolds(incident);
-}
 
 void IncidentTracker::resume(const QList<RecordedIncident>& stored)
 {
-    m_open.remove_if([this](const Open& open) {
+    m_open.remove_if([this](const OpenIncident& open) {
         if (open.number == 0)
             forgetKeysOf(open);
         return open.number == 0;
     });
-    m_ended.clear();
-    m_scannedMs = 0;
 
+    QList<RecordedIncident> ended;
     for (const RecordedIncident& incident : stored) {
         if (continueInReported(incident))
             continue;
         if (incident.endedMs != 0)
-            m_ended.append(incident);
+            ended.append(incident);
         else
             inherit(incident);
     }
-
-    // After the first scan, only the problems can confirm a hold.
-    m_doubted = m_hasTakenDelta ? m_unconfirmed : QSet<LockPlace>();
+    m_ended.reset(std::move(ended));
+    m_holds.awaitConfirmation();
 }
 
 /// Returns whether an entry that a report has had is about the same problem. It then has what `stored` knows.
@@ -251,7 +102,7 @@ bool IncidentTracker::continueInReported(const RecordedIncident& stored)
     if (stored.endedMs != 0 && stored.resolution != Resolution::NotSeen)
         return false;
 
-    for (Open& open : m_open) {
+    for (OpenIncident& open : m_open) {
         if (open.number == 0 || open.incident.database != stored.database)
             continue;
         QList<RecordedIncident> merged { stored };
@@ -264,7 +115,7 @@ bool IncidentTracker::continueInReported(const RecordedIncident& stored)
         open.incident.aliveMs = std::max(open.incident.aliveMs, stored.aliveMs);
         open.incident.alerts += stored.alerts;
         open.incident.alerts.removeDuplicates();
-        inheritHolds(open, ownHolds);
+        m_holds.inherit(open, ownHolds);
         return true;
     }
     return false;
@@ -274,12 +125,12 @@ bool IncidentTracker::continueInReported(const RecordedIncident& stored)
 void IncidentTracker::dropEntriesOf(const RecordedIncident& deadlock)
 {
     for (const IncidentHold& hold : deadlock.holds) {
-        const Open* own = m_byKey.value({ deadlock.database, hold.key });
+        const OpenIncident* own = m_holds.incidentAt({ deadlock.database, hold.key });
         if (!own || own->number == 0 || hold.ending != HoldEnd::StillHeld
             || own->incident.holds[own->heldKeys.value(hold.key)].fingerprint != hold.fingerprint)
             continue;
         forgetKeysOf(*own);
-        m_open.remove_if([own](const Open& open) { return &open == own; });
+        m_open.remove_if([own](const OpenIncident& open) { return &open == own; });
     }
 }
 
@@ -288,92 +139,26 @@ void IncidentTracker::inherit(const RecordedIncident& stored)
     if (stored.kind == ProblemKind::Deadlock)
         dropEntriesOf(stored);
 
-    Open& open = m_open.emplace_back(Open { .incident = stored, .isInherited = true });
+    OpenIncident& open = m_open.emplace_back(OpenIncident { .incident = stored, .isInherited = true });
     m_hasInherited = true;
     for (qsizetype i = 0; isIncidentOfVacancy(stored) && i < stored.keys.size(); ++i)
         m_vacant.insert({ stored.database, stored.keys[i] });
-    inheritHolds(open, 0);
-}
-
-/// Follows the stored holds from index `first` on, except those of keys that a reported entry follows.
-void IncidentTracker::inheritHolds(Open& open, qsizetype first)
-{
-    for (qsizetype i = first; i < open.incident.holds.size(); ++i) {
-        IncidentHold& hold = open.incident.holds[i];
-        if (hold.ending != HoldEnd::StillHeld)
-            continue;
-
-        const LockPlace place(open.incident.database, hold.key);
-        if (const Open* other = m_byKey.value(place); other && other->number != 0) {
-            hold.ending = HoldEnd::Unknown;
-            continue;
-        }
-        open.heldKeys.insert(hold.key, i);
-        m_byKey.insert(place, &open);
-        m_unconfirmed.insert(place);
-    }
+    m_holds.inherit(open, 0);
 }
 
 /// Call it before `open` is erased.
-void IncidentTracker::forgetKeysOf(const Open& open)
+void IncidentTracker::forgetKeysOf(const OpenIncident& open)
 {
     const RecordedIncident& incident = open.incident;
-    for (auto held = open.heldKeys.cbegin(); held != open.heldKeys.cend(); ++held) {
-        m_byKey.remove({ incident.database, held.key() });
-        m_unconfirmed.remove({ incident.database, held.key() });
-    }
+    m_holds.forget(open);
     for (qsizetype i = 0; isIncidentOfVacancy(incident) && i < incident.keys.size(); ++i)
         m_vacant.remove({ incident.database, incident.keys[i] });
-}
-
-void IncidentTracker::endHold(Open& open, const QByteArray& key, HoldEnd ending, qint64 atMs)
-{
-    IncidentHold& hold = open.incident.holds[open.heldKeys.take(key)];
-    hold.ending = ending;
-    hold.endedMs = atMs;
-    m_byKey.remove({ open.incident.database, key });
-    m_unconfirmed.remove({ open.incident.database, key });
-    m_hasNews = true;
-}
-
-/// Nobody watched the locks during the interruption, so each hold must be recognized again.
-void IncidentTracker::confirmResumedHolds(const LockDelta& delta)
-{
-    for (const SharedLock& lock : delta.changed) {
-        Open* open = m_unconfirmed.contains({ lock->database, lock->key })
-            ? m_byKey.value({ lock->database, lock->key })
-            : nullptr;
-        if (!open || lock->state == LockState::Stale)
-            continue;
-        const IncidentHold& hold = open->incident.holds[open->heldKeys.value(lock->key)];
-        const Sameness sameness = compareIncidentHold(open->incident, hold, *lock, m_now);
-        // The age of a hold whose token recurs may still be restored from the recording.
-        if (sameness == Sameness::Different)
-            endHold(*open, lock->key, HoldEnd::Unknown, 0);
-        else if (sameness == Sameness::Same || identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family)))
-            m_unconfirmed.remove({ lock->database, lock->key });
-        else
-            m_doubted.insert({ lock->database, lock->key });
-    }
-}
-
-/// A hold ends at once if a complete scan lacks its key, and otherwise if nothing confirms it in time.
-void IncidentTracker::endUnconfirmedHolds()
-{
-    if (!m_seesLocks)
-        return;
-    m_scannedMs = m_scannedMs == 0 ? m_now.wallMs : m_scannedMs;
-    const bool isOverdue = m_now.wallMs - m_scannedMs >= problemGraceMs;
-    for (const QSet<LockPlace> places = m_unconfirmed; const LockPlace& place : places) {
-        if (Open* open = m_byKey.value(place); open && (isOverdue || !m_doubted.contains(place)))
-            endHold(*open, place.second, HoldEnd::Unknown, 0);
-    }
 }
 
 void IncidentTracker::reviewInheritedHolds(const LockDelta& delta)
 {
     for (const SharedLock& lock : delta.changed) {
-        Open* open = m_byKey.value({ lock->database, lock->key });
+        OpenIncident* open = m_holds.incidentAt({ lock->database, lock->key });
         if (open && open->isInherited && contradictsAbandonment(open->incident, *lock))
             open->isInherited = false;
     }
@@ -391,7 +176,7 @@ void IncidentTracker::noteSuccessors(const LockDelta& delta)
 
 /// A new process cannot see again what an earlier one saw, such as the end of a holder's connection. The problem is
 /// current for as long as its evidence would have lasted in that process.
-void IncidentTracker::continueInherited(Open& open)
+void IncidentTracker::continueInherited(OpenIncident& open)
 {
     RecordedIncident& incident = open.incident;
     const Milliseconds age(m_now.wallMs - incident.startedMs);
@@ -399,7 +184,7 @@ void IncidentTracker::continueInherited(Open& open)
         open.isSeen = incident.kind == ProblemKind::LeaseTooShort && !isIncidentStale(incident, m_now.wallMs);
         return;
     }
-    const auto isConfirmed = [&](const QByteArray& key) { return !m_unconfirmed.contains({ incident.database, key }); };
+    const auto isConfirmed = [&](const QByteArray& key) { return !m_holds.isUnconfirmed({ incident.database, key }); };
     const bool lasts = isIncidentOfVacancy(incident) ? age <= threshold::mistakeLifetime
                                                      : incident.kind == ProblemKind::Abandoned
             && std::any_of(open.heldKeys.keyBegin(), open.heldKeys.keyEnd(), isConfirmed);
@@ -411,114 +196,35 @@ void IncidentTracker::continueInherited(Open& open)
     open.absentSinceMs = 0;
 }
 
-/// The locks that one server event drops are one incident, which ends as it begins.
-void IncidentTracker::addLoss(const LockEvent& event, const WatchStatus& status)
-{
-    const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
-    auto incident = std::find_if(m_ended.rbegin(), m_ended.rend(), [&](const RecordedIncident& known) {
-        return known.rule == ruleName(Rule::DroppedByServer) && known.loss == cause && known.database == event.database
-            && event.atMs - known.endedMs < problemGraceMs;
-    });
-    if (incident == m_ended.rend()) {
-        Problem problem = Problem::of(Rule::DroppedByServer, TraceSeverity::Critical, TraceCertainty::Observed);
-        problem.database = event.database;
-        problem.values.loss = cause;
-        problem.startedAtMs = problem.endedAtMs = event.atMs;
-        problem.ending = holdEndOf(event).value_or(HoldEnd::Lost);
-        m_ended.append(endedIncidentOf(problem, addressedServers(status)));
-        incident = m_ended.rbegin();
-        m_hasNews = true;
-    }
-    incident->lastSeenMs = incident->endedMs = std::max(incident->endedMs, event.atMs);
-    ++m_lossesTaken;
-
-    // A flush is noticed over several seconds, but evictions that go on must not be saved every second.
-    const bool isNew = event.atMs - incident->startedMs < problemGraceMs;
-    m_hasNews = m_hasNews || isNew || incident->keys.size() < RecordedIncident::mostNamed;
-    if (incident->keys.contains(event.key))
-        return;
-    ++incident->keyCount;
-    if (incident->keys.size() >= RecordedIncident::mostNamed)
-        return;
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    incident->keys.append(event.key);
-    incident->holds.append({ .key = event.key,
-        .family = registry.name(event.family),
-        .fingerprint = event.hasToken ? tokenFingerprint(event.token) : QString(),
-        .owner = event.hasToken ? registry.ownerHints(event.family, event.token) : QList<OwnerHint>(),
-        .ending = incident->ending,
-        .endedMs = event.atMs });
-}
-
 void IncidentTracker::take(const LockDelta& delta)
 {
-    m_hasTakenDelta = true;
     m_seesLocks = delta.status.link == LinkState::Ready && !delta.status.gapOpen && delta.status.completeness.complete;
-    m_recent.take(delta);
-    for (const LockEvent& event : delta.events) {
-        if (isLoss(event) && knownRoleOf(event.key, event.family).role != LockRole::Throttle)
-            addLoss(event, delta.status);
-        const std::optional<HoldEnd> ending = m_byKey.isEmpty() ? std::nullopt : holdEndOf(event);
-        Open* open = ending ? m_byKey.value({ event.database, event.key }) : nullptr;
-        if (!open)
-            continue;
-        if (m_unconfirmed.contains({ event.database, event.key })) {
-            endHold(*open, event.key, HoldEnd::Unknown, 0);
-            continue;
-        }
-        IncidentHold& hold = open->incident.holds[open->heldKeys.value(event.key)];
-        const bool isHandover = event.kind == LockEventKind::HolderChanged;
-        if ((isHandover ? event.hasPreviousToken : event.hasToken) && !hold.fingerprint.isEmpty()
-            && tokenFingerprint(isHandover ? event.previousToken : event.token) != hold.fingerprint)
-            continue; // another holder of the same lock
-        hold.forcedBy = event.forcedBy;
-        endHold(*open, event.key, event.inGap && !isLoss(event) ? HoldEnd::Unknown : *ending, event.atMs);
-    }
-    if (!m_unconfirmed.isEmpty())
-        confirmResumedHolds(delta);
+    m_stories.take(delta);
+    m_hasNews = m_ended.takeLosses(delta) || m_hasNews;
+    m_holds.take(delta, m_now);
     if (m_hasInherited)
         reviewInheritedHolds(delta);
     if (!m_vacant.isEmpty())
         noteSuccessors(delta);
 }
 
-IncidentTracker::Open* IncidentTracker::find(const Problem& problem, qint64 nowMs)
+OpenIncident* IncidentTracker::find(const Problem& problem)
 {
-    if (!problem.isAboutCurrentHolds()) {
-        ProblemIdentity identity = identityOfProblem(problem);
-        identity.startedMs = 0; // an open entry continues, however long its problem was not confirmed
-        const auto found = std::ranges::find_if(m_open, [&](const Open& open) {
-            return open.incident.holds.isEmpty() && open.incident.kind == problem.kind
-                && isSameProblem(identityOfIncident(open.incident), identity);
-        });
-        return found == m_open.end() ? nullptr : &*found;
-    }
-    for (const SharedLock& lock : problem.locks) {
-        Open* open = m_byKey.value({ lock->database, lock->key });
-        if (!open || open->incident.holds[open->heldKeys.value(lock->key)].fingerprint != fingerprintOfHold(*lock))
-            continue;
-        // After a deadlock is broken, its other holds block until their work is done. Keeping or abandoning them is
-        // another incident.
-        const bool isKept = problem.kind == ProblemKind::Blocking
-            && nowMs - cycleBrokenMs(open->incident).value_or(nowMs) > problemGraceMs;
-        if (open->incident.kind == ProblemKind::Deadlock && (problem.kind == ProblemKind::Abandoned || isKept)
-            && open->heldKeys.size() < open->incident.holds.size())
-            continue;
-        if (!m_unconfirmed.contains({ lock->database, lock->key }))
-            return open;
-        // Nobody watched the lock meanwhile, so a token that recurs needs an age that spans the interruption.
-        const IncidentHold& hold = open->incident.holds[open->heldKeys.value(lock->key)];
-        if (compareIncidentHold(open->incident, hold, *lock, m_now) != Sameness::Different
-            && (identifiesHold(tokenScopeOf(lock->token, lock->type, lock->family))
-                || nowMs - problem.verdict.heldFor.count() <= open->incident.lastSeenMs))
-            return open;
-    }
-    return nullptr;
+    if (problem.isAboutCurrentHolds())
+        return m_holds.incidentOf(problem, m_now);
+
+    ProblemIdentity identity = identityOfProblem(problem);
+    identity.startedMs = 0; // an open entry continues, however long its problem was not confirmed
+    const auto found = std::ranges::find_if(m_open, [&](const OpenIncident& open) {
+        return open.incident.holds.isEmpty() && open.incident.kind == problem.kind
+            && isSameProblem(identityOfIncident(open.incident), identity);
+    });
+    return found == m_open.end() ? nullptr : &*found;
 }
 
 /// When many workers stop, their locks become problems one after another, and some expire before others are reported.
 /// A lock that blocks clients keeps an incident of its own.
-IncidentTracker::Open* IncidentTracker::findCommonStop(const Problem& problem)
+OpenIncident* IncidentTracker::findCommonStop(const Problem& problem)
 {
     const bool isStopDated = (problem.rule == Rule::RenewalsStopped && problem.verdict.lastSign != unknownTime)
         || (problem.rule == Rule::LongerThanPeers && problem.locks.front()->acquiredAt != unknownTime);
@@ -529,119 +235,64 @@ IncidentTracker::Open* IncidentTracker::findCommonStop(const Problem& problem)
             && (incident.rule == ruleName(Rule::RenewalsStopped) || incident.rule == ruleName(Rule::LongerThanPeers))
             && incident.database == problem.database && !incident.wasContended;
     };
-    auto open = std::ranges::find_if(m_open, isSameStop, &Open::incident);
-    if (open == m_open.end()) {
-        const auto ended = std::ranges::find_if(m_ended, isSameStop);
-        if (ended == m_ended.end())
-            return nullptr;
-        reopen(ended - m_ended.begin());
-        open = std::prev(m_open.end());
-    }
+    const auto found = std::ranges::find_if(m_open, isSameStop, &OpenIncident::incident);
+    OpenIncident* open = found == m_open.end() ? reopen(isSameStop) : &*found;
+    if (!open)
+        return nullptr;
     open->incident.startedMs = std::min(open->incident.startedMs, problem.startedAtMs);
     open->incident.keyCount += problem.keys.size();
-    return &*open;
+    return open;
 }
 
 /// A problem of the same hold has returned after its waiters were absent or could not be seen, or after an undo.
-IncidentTracker::Open* IncidentTracker::findInterrupted(const Problem& problem)
+OpenIncident* IncidentTracker::findInterrupted(const Problem& problem)
 {
     if (!problem.isAboutCurrentHolds()) {
         // The mistake of a job that runs once a minute returns with each run, and keeps its start.
-        const auto same
-            = std::ranges::find_if(m_ended, [&, identity = identityOfProblem(problem)](const auto& incident) {
-                  return incident.holds.isEmpty() && incident.rule == ruleName(problem.rule) && problem.startedAtMs > 0
-                      && problem.startedAtMs < incident.lastSeenMs
-                      && isSameProblem(identityOfIncident(incident), identity);
-              });
-        return same == m_ended.end() ? nullptr : &reopen(same - m_ended.begin());
+        return reopen([&, identity = identityOfProblem(problem)](const RecordedIncident& incident) {
+            return incident.holds.isEmpty() && incident.rule == ruleName(problem.rule) && problem.startedAtMs > 0
+                && problem.startedAtMs < incident.lastSeenMs && isSameProblem(identityOfIncident(incident), identity);
+        });
     }
 
-    const auto undone = std::ranges::find_if(m_ended, [&](const RecordedIncident& incident) {
+    OpenIncident* undone = reopen([&](const RecordedIncident& incident) {
         return isOfSameClosedConnection(incident, problem)
             && m_now.wallOf(problem.locks.front()->extras->doubts->goneSince) <= incident.lastSeenMs;
     });
-    if (undone != m_ended.end())
-        return &reopen(undone - m_ended.begin());
+    if (undone)
+        return undone;
 
     if (problem.locks.size() != 1)
         return nullptr;
     const LockRecord& lock = *problem.locks.front();
-    const auto ended = std::ranges::find_if(m_ended, [&](const RecordedIncident& incident) {
+    if (m_holds.incidentAt({ lock.database, lock.key }))
+        return nullptr;
+    OpenIncident* open = reopen([&](const RecordedIncident& incident) {
         return incident.kind == problem.kind && incident.database == lock.database
             && problem.startedAtMs < incident.lastSeenMs && incident.holds.size() == 1
             && incident.holds.first().endedMs == 0 && incident.holds.first().key == lock.key
             && incident.holds.first().fingerprint == fingerprintOfHold(lock);
     });
-    if (ended == m_ended.end() || m_byKey.contains({ lock.database, lock.key }))
-        return nullptr;
-    Open& open = reopen(ended - m_ended.begin());
-    open.incident.holds.first().ending = HoldEnd::StillHeld;
-    open.heldKeys.insert(lock.key, 0);
-    m_byKey.insert({ lock.database, lock.key }, &open);
-    return &open;
-}
-
-IncidentTracker::Open& IncidentTracker::reopen(qsizetype ended)
-{
-    Open& open = m_open.emplace_back(Open { .incident = m_ended.takeAt(ended) });
-    open.toldEvents = m_recent.total();
-    open.incident.endedMs = 0;
-    open.incident.ending = HoldEnd::StillHeld;
+    if (open)
+        m_holds.resumeOnlyHold(*open);
     return open;
 }
 
-void IncidentTracker::addHold(Open& open, const LockRecord& lock)
+/// Reopens the first ended incident that matches. Returns null if none does.
+OpenIncident* IncidentTracker::reopen(const std::function<bool(const RecordedIncident&)>& matches)
 {
-    RecordedIncident& incident = open.incident;
-    const LockPlace place { lock.database, lock.key };
-    const QString fingerprint = fingerprintOfHold(lock);
-    Open* former = m_byKey.value(place);
-    if (former != &open || incident.holds[open.heldKeys.value(lock.key)].fingerprint != fingerprint) {
-        if (former) {
-            RecordedIncident& earlier = former->incident;
-            IncidentHold& hold = earlier.holds[former->heldKeys.take(lock.key)];
-            hold.ending = HoldEnd::Unknown;
-            if (former != &open && former->heldKeys.isEmpty() && hold.fingerprint == fingerprint
-                && isAbsorbedBy(earlier, incident)) {
-                incident.startedMs = std::min(incident.startedMs, earlier.startedMs);
-                earlier.keys.clear();
-            }
-        }
-        open.heldKeys.insert(lock.key, incident.holds.size());
-        m_byKey.insert(place, &open);
-        incident.holds.append({ .key = lock.key, .fingerprint = fingerprint });
-    }
-    m_unconfirmed.remove(place);
-    IncidentHold& current = incident.holds[open.heldKeys.value(lock.key)];
-    current.seenMs = m_now.wallMs;
-    current.deadlineMs = lock.hasDeadline() ? m_now.wallOf(lock.deadline) : -1;
-    if (const qsizetype index = open.heldKeys.value(lock.key); index < RecordedIncident::mostNamed)
-        describeIncidentHolder(incident.holds[index], lock);
-    const HoldEvidence* evidence = lock.extras->evidence.get();
-    for (const TracedClient& waiter : evidence ? evidence->waiters : QList<TracedClient>()) {
-        if (incident.waiterClients.size() < RecordedIncident::mostNamed && !incident.waiterClients.contains(waiter))
-            incident.waiterClients.append(waiter);
-    }
+    std::optional<RecordedIncident> ended = m_ended.takeFirst(matches);
+    if (!ended)
+        return nullptr;
+
+    OpenIncident& open = m_open.emplace_back(OpenIncident { .incident = std::move(*ended) });
+    m_stories.skipEarlierEvents(open);
+    open.incident.endedMs = 0;
+    open.incident.ending = HoldEnd::StillHeld;
+    return &open;
 }
 
-/// `keepsCycle`: the holds of a deadlock stay those of its cycle.
-void IncidentTracker::addHolds(Open& open, const Problem& problem, bool keepsCycle)
-{
-    // Hashing thousands of unchanged tokens for each report would be slow.
-    const size_t digest = digestOfRecords(problem.locks);
-    const bool hasManyLocks = std::ssize(problem.locks) > RecordedIncident::mostNamed;
-    if (hasManyLocks && digest == open.notedDigest && m_now.wallMs - open.notedMs < problemGraceMs)
-        return;
-
-    for (const SharedLock& lock : problem.locks) {
-        if (!keepsCycle || open.heldKeys.contains(lock->key) || !cycleBrokenMs(open.incident))
-            addHold(open, *lock);
-    }
-    open.notedDigest = digest;
-    open.notedMs = m_now.wallMs;
-}
-
-void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
+void IncidentTracker::add(OpenIncident& open, const Problem& problem, qint64 nowMs)
 {
     RecordedIncident& incident = open.incident;
     // What happens to the holders of a deadlock afterwards, such as a restart, does not replace the cause.
@@ -657,37 +308,18 @@ void IncidentTracker::add(Open& open, const Problem& problem, qint64 nowMs)
         incident.severity = problem.severity;
         incident.certainty = problem.certainty;
     }
-    incident.liveness = problem.verdict.liveness;
-    incident.lastSeenMs = std::max({ incident.lastSeenMs, incident.startedMs, lastEvidenceMs(problem, nowMs) });
-    if (problem.values.expiries.count > 0)
-        incident.expiries = problem.values.expiries;
+
+    addProblemMeasurements(incident, problem, nowMs);
     for (qsizetype i = 0; problem.rule == Rule::LeaderExpired && i < problem.keys.size(); ++i)
         m_vacant.insert({ problem.database, problem.keys[i] });
-    for (const QByteArray& key : problem.keys.mid(0, RecordedIncident::mostNamed)) {
-        if (incident.keys.size() < RecordedIncident::mostNamed && !incident.keys.contains(key))
-            incident.keys.append(key);
-    }
-    incident.keyCount
-        = std::max<qint64>({ incident.keyCount, incident.keys.size(), problem.keys.size(), problem.keyCount });
-    if (problem.waiters >= incident.waiters)
-        incident.isWaiterCountExact = problem.isWaiterCountExact;
-    incident.waiters = std::max(incident.waiters, problem.waiters);
-    incident.waiting = std::max(incident.waiting, problem.waiting);
-    if (problem.isContended && (incident.isUnconfirmed || !incident.wasContended))
-        incident.isUnconfirmed = isBlockingUnconfirmed(problem);
-    incident.wasContended = incident.wasContended || problem.isContended;
-    if (problem.isAboutCurrentHolds()) {
-        incident.heldMs = std::max<qint64>(incident.heldMs, problem.verdict.heldFor.count());
-        addHolds(open, problem, hidesDeadlock);
-    }
-    if (problem.finding && !problem.finding->story.isEmpty())
-        incident.story = problem.finding->story.mid(0, mostStoredStoryEvents);
+    if (problem.isAboutCurrentHolds())
+        m_holds.addHolds(open, problem, hidesDeadlock, m_now);
     open.isSeen = true;
     open.absentSinceMs = 0;
 }
 
 /// Each view must give the same number of locks, but an incident that keeps growing must not be saved every second.
-void IncidentTracker::noteKeyCount(Open& open)
+void IncidentTracker::noteKeyCount(OpenIncident& open)
 {
     // The holders of a stopped fleet are found one after another, just when an operator first looks at its incident.
     const bool isNew = m_now.wallMs - open.reportedMs < problemGraceMs;
@@ -699,7 +331,7 @@ void IncidentTracker::noteKeyCount(Open& open)
     m_hasNews = true;
 }
 
-bool IncidentTracker::isOver(Open& open, qint64 nowMs) const
+bool IncidentTracker::isOver(OpenIncident& open, qint64 nowMs) const
 {
     if (open.resolution)
         return true;
@@ -716,7 +348,7 @@ bool IncidentTracker::isOver(Open& open, qint64 nowMs) const
 }
 
 /// The incident as it would be stored if it ended now.
-RecordedIncident IncidentTracker::closed(const Open& open) const
+RecordedIncident IncidentTracker::closed(const OpenIncident& open) const
 {
     RecordedIncident incident = open.incident;
     const bool isDeclared = isIncidentDeclared(incident);
@@ -737,63 +369,24 @@ RecordedIncident IncidentTracker::closed(const Open& open) const
     return withNamedHolds(incident);
 }
 
-void IncidentTracker::close(Open& open)
+void IncidentTracker::close(OpenIncident& open)
 {
-    const RecordedIncident incident = closed(open);
+    m_ended.add(closed(open));
     forgetKeysOf(open);
-    const bool wasMerged = incident.keys.isEmpty() && !incident.holds.isEmpty();
-    if (!wasMerged)
-        m_ended.append(incident);
-    if (m_ended.size() > mostEndedStories)
-        m_ended[m_ended.size() - mostEndedStories - 1].story.clear();
 }
 
-/// A story keeps its beginning when it is full. A trace tells it better than the watch.
-void IncidentTracker::continueStories()
-{
-    QMultiHash<LockPlace, Open*> told;
-    for (Open& open : m_open) {
-        const RecordedIncident& incident = open.incident;
-        if (incident.story.value(0).isTraced || incident.story.size() >= mostStoredStoryEvents)
-            continue;
-        for (const QByteArrayList keys = incident.keys.mid(0, mostIncidentStoryKeys); const QByteArray& key : keys)
-            told.insert({ incident.database, key }, &open);
-    }
-    quint64 number = m_recent.total() - m_recent.events().size();
-    for (auto event = m_recent.events().begin(); !told.isEmpty() && event != m_recent.events().end(); ++event) {
-        ++number;
-        for (auto [one, end] = std::as_const(told).equal_range({ event->database, event->key }); one != end; ++one) {
-            RecordedIncident& incident = (*one)->incident;
-            // A problem that is not about a current hold begins when an earlier hold ends.
-            const qint64 leadMs = incident.holds.isEmpty() ? problemGraceMs : threshold::slack.count();
-            if (number <= (*one)->toldEvents || event->atMs < incident.startedMs - leadMs)
-                continue;
-            const auto isSameStart = [&event](const StoryEvent& known) {
-                return known.step == StoryStep::Found && known.key == event->key
-                    && Milliseconds(std::abs(known.atMs - event->atMs)) <= threshold::slack;
-            };
-            if (event->kind == LockEventKind::Acquired)
-                incident.story.removeIf(isSameStart);
-            incident.story += storyOf(*event).mid(0, mostStoredStoryEvents - incident.story.size());
-            orderStory(incident.story);
-        }
-    }
-    for (Open& open : m_open)
-        open.toldEvents = m_recent.total();
-}
-
-IncidentTracker::Open& IncidentTracker::entryFor(const Problem& problem, const ProblemReport& report)
+OpenIncident& IncidentTracker::entryFor(const Problem& problem, const ProblemReport& report)
 {
     const qint64 nowMs = report.takenAtMs;
-    if (Open* open = find(problem, nowMs))
+    if (OpenIncident* open = find(problem))
         return *open;
     m_hasNews = true;
-    if (Open* open = findInterrupted(problem))
+    if (OpenIncident* open = findInterrupted(problem))
         return *open;
-    if (Open* open = findCommonStop(problem))
+    if (OpenIncident* open = findCommonStop(problem))
         return *open;
 
-    Open& open = m_open.emplace_back();
+    OpenIncident& open = m_open.emplace_back();
     open.reportedMs = nowMs;
     open.incident.database = problem.database;
     open.incident.startedMs = problem.startedAtMs > 0 ? std::min(problem.startedAtMs, nowMs) : nowMs;
@@ -805,7 +398,7 @@ IncidentTracker::Open& IncidentTracker::entryFor(const Problem& problem, const P
 
 void IncidentTracker::noteResolved(const Problem& problem)
 {
-    Open* open = problem.resolution == Resolution::HoldEnded ? nullptr : find(problem, m_now.wallMs);
+    OpenIncident* open = problem.resolution == Resolution::HoldEnded ? nullptr : find(problem);
     if (!open || open->isSeen)
         return;
     open->resolution = problem.resolution;
@@ -815,7 +408,7 @@ void IncidentTracker::noteResolved(const Problem& problem)
 bool IncidentTracker::update(ProblemReport& report)
 {
     m_now = { report.takenAt, report.takenAtMs };
-    for (Open& open : m_open)
+    for (OpenIncident& open : m_open)
         open.isSeen = false;
     const QSet<const Problem*> furtherFields = problemsOfFurtherFields(report.problems);
     for (Problem& problem : report.problems) {
@@ -829,7 +422,7 @@ bool IncidentTracker::update(ProblemReport& report)
             noteResolved(problem);
             continue;
         }
-        Open& open = entryFor(problem, report);
+        OpenIncident& open = entryFor(problem, report);
         const auto before = essentialsOfIncident(open.incident);
         add(open, problem, m_now.wallMs);
         m_hasNews = m_hasNews || essentialsOfIncident(open.incident) != before;
@@ -845,9 +438,10 @@ bool IncidentTracker::update(ProblemReport& report)
         if (problem.startedAtMs == 0 || problem.startedAtMs > open.incident.startedMs)
             problem.startedAtMs = open.incident.startedMs;
     }
-    if (!m_unconfirmed.isEmpty())
-        endUnconfirmedHolds();
-    continueStories();
+    if (m_seesLocks)
+        m_holds.endUnconfirmed(m_now);
+    m_hasNews = m_holds.takeHasEnded() || m_hasNews;
+    m_stories.continueStories(m_open);
 
     for (auto open = m_open.begin(); open != m_open.end();) {
         const auto isVacant = [&](const QByteArray& key) {
@@ -866,14 +460,14 @@ bool IncidentTracker::update(ProblemReport& report)
         open = m_open.erase(open);
         m_hasNews = true;
     }
-    m_hasInherited = std::ranges::any_of(m_open, &Open::isInherited);
+    m_hasInherited = std::ranges::any_of(m_open, &OpenIncident::isInherited);
     return std::exchange(m_hasNews, false);
 }
 
 void IncidentTracker::shiftOpenIncidents(qint64 byMs)
 {
     const auto shift = [byMs](qint64& ms) { ms += ms == 0 ? 0 : byMs; };
-    for (Open& open : m_open) {
+    for (OpenIncident& open : m_open) {
         RecordedIncident& incident = open.incident;
         for (qint64* ms :
             { &incident.startedMs, &incident.aliveMs, &incident.lastSeenMs, &open.reportedMs, &open.absentSinceMs })
@@ -887,18 +481,10 @@ void IncidentTracker::shiftOpenIncidents(qint64 byMs)
     }
 }
 
-bool IncidentTracker::prune(qint64 ms, qsizetype most)
-{
-    const qsizetype before = m_ended.size();
-    m_ended.removeIf([ms](const RecordedIncident& incident) { return incident.endedMs < ms; });
-    m_ended.remove(0, std::max<qsizetype>(m_ended.size() - most, 0));
-    return m_ended.size() != before;
-}
-
 QList<RecordedIncident> IncidentTracker::incidents() const
 {
-    QList<RecordedIncident> all = m_ended;
-    for (const Open& open : m_open)
+    QList<RecordedIncident> all = m_ended.all();
+    for (const OpenIncident& open : m_open)
         all.append(withNamedHolds(open.incident));
     std::stable_sort(all.begin(), all.end(),
         [](const RecordedIncident& one, const RecordedIncident& other) { return one.startedMs < other.startedMs; });
@@ -907,36 +493,24 @@ QList<RecordedIncident> IncidentTracker::incidents() const
 
 QList<RecordedIncident> IncidentTracker::replaceableIncidents() const
 {
-    QList<RecordedIncident> all = m_ended;
-    for (const Open& open : m_open) {
+    QList<RecordedIncident> all = m_ended.all();
+    for (const OpenIncident& open : m_open) {
         if (open.number == 0)
             all.append(withNamedHolds(open.incident));
     }
     return all;
 }
 
-qint64 IncidentTracker::lostLockCount(const Problem& loss) const
-{
-    qint64 count = 0;
-    for (const RecordedIncident& incident : m_ended) {
-        if (incident.rule == ruleName(Rule::DroppedByServer) && incident.loss == loss.values.loss
-            && incident.database == loss.database && incident.endedMs >= loss.startedAtMs
-            && incident.startedMs <= loss.endedAtMs)
-            count += incident.keyCount;
-    }
-    return count;
-}
-
 QList<RecordedIncident> IncidentTracker::overSince(qint64 ms, qsizetype most) const
 {
     QList<RecordedIncident> over;
-    for (const Open& open : m_open) {
+    for (const OpenIncident& open : m_open) {
         // While the locks cannot be seen, no problem counts as absent.
         const bool isAbsent = !open.isSeen && open.absentSinceMs != 0;
         if (isAbsent && over.size() < most && (!open.incident.keys.isEmpty() || open.incident.holds.isEmpty()))
             over.append(closed(open));
     }
-    for (auto ended = m_ended.crbegin(); ended != m_ended.crend() && over.size() < most; ++ended) {
+    for (auto ended = m_ended.all().crbegin(); ended != m_ended.all().crend() && over.size() < most; ++ended) {
         if (ended->endedMs >= ms)
             over.append(*ended);
     }

@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "families/heuristics/plainfamily.h"
+#include "recording/entries/incidentvalues.h"
 #include "recording/incidenthold.h"
 #include "recording/incidenttracker.h"
 #include "recording/problems/incidentstate.h"

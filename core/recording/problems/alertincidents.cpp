@@ -3,7 +3,7 @@
 
 #include "audit/auditplace.h"
 #include "families/lockrole.h"
-#include "recording/incidenttracker.h"
+#include "recording/entries/incidentvalues.h"
 
 #include <QSet>
 

@@ -2,6 +2,7 @@
 #include "recording/problems/problemlog.h"
 
 #include "assessment/thresholds.h"
+#include "recording/entries/incidentvalues.h"
 #include "recording/problems/incidentstate.h"
 
 #include <algorithm>

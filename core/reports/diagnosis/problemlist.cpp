@@ -2,7 +2,7 @@
 #include "reports/diagnosis/problemlist.h"
 
 #include "assessment/results/groupresults.h"
-#include "recording/incidenttracker.h"
+#include "recording/entries/incidentvalues.h"
 #include "recording/problems/incidentstate.h"
 
 #include <algorithm>
