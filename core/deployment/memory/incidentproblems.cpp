@@ -64,10 +64,9 @@ std::optional<Resolution> resolutionOfOpenIncident(
     if (isCycleBroken || (held == 0 && !incident.holds.isEmpty() && incident.holds.size() >= incident.keyCount))
         return Resolution::HoldEnded;
 
-    // A diagnosis has stopped watching. Only a lock that was abandoned stays so for as long as its hold continues.
     const bool isProven = !continuing.locks.empty() && !continuing.isPresumed;
-    const bool isCurrent = incident.isFromDiagnosis ? isProven && incident.kind == ProblemKind::Abandoned
-                                                    : isProven || !isIncidentStale(incident, present.now.wallMs);
+    const bool isCurrent
+        = isOpenIncidentCurrent(incident, present.now.wallMs, isProven ? HoldProof::Continues : HoldProof::Unproven);
     return isCurrent ? std::nullopt : std::optional(Resolution::NotSeen);
 }
 

@@ -73,10 +73,25 @@ void addEarlierKnowledge(RecordedIncident& later, const RecordedIncident& earlie
 
 bool isIncidentStale(const RecordedIncident& incident, qint64 nowMs) { return nowMs > confirmedUntilMs(incident); }
 
+bool isOpenIncidentCurrent(const RecordedIncident& incident, qint64 nowMs, HoldProof holds)
+{
+    if (!incident.isFromDiagnosis)
+        return holds == HoldProof::Continues || !isIncidentStale(incident, nowMs);
+
+    // A diagnosis has stopped watching. Only a lock that was abandoned stays so for as long as its hold continues.
+    if (holds != HoldProof::NotRead)
+        return holds == HoldProof::Continues && incident.kind == ProblemKind::Abandoned;
+
+    // A stuck or vacant lock stays so until something happens, but any other problem needs new events.
+    const bool isStateOfLock = isKindOfStuckHolds(incident.kind) || incident.rule == ruleName(Rule::LeaderExpired);
+    return isStateOfLock && !isIncidentStale(incident, nowMs);
+}
+
 ProblemState stateOfIncident(const RecordedIncident& incident, qint64 nowMs)
 {
     if (incident.endedMs == 0)
-        return isIncidentStale(incident, nowMs) ? ProblemState::NotSeenAgain : ProblemState::Current;
+        return isOpenIncidentCurrent(incident, nowMs, HoldProof::NotRead) ? ProblemState::Current
+                                                                          : ProblemState::NotSeenAgain;
     return incident.resolution == Resolution::NotSeen ? ProblemState::NotSeenAgain : ProblemState::Ended;
 }
 

@@ -8,8 +8,17 @@
 
 namespace lockscope {
 
+/// What a view knows about the holds of an incident now.
+enum class HoldProof : quint8 {
+    NotRead, ///< the view has only the stored incident
+    Unproven, ///< the locks were read, and do not prove that a hold continues
+    Continues,
+};
+
 /// Whether a watch that still had the problem would have confirmed the open incident by `nowMs`.
 [[nodiscard]] bool isIncidentStale(const RecordedIncident& incident, qint64 nowMs);
+/// Whether an incident without an end is current. If it is not, it was not seen again. Every view decides this here.
+[[nodiscard]] bool isOpenIncidentCurrent(const RecordedIncident& incident, qint64 nowMs, HoldProof holds);
 [[nodiscard]] ProblemState stateOfIncident(const RecordedIncident& incident, qint64 nowMs);
 [[nodiscard]] ProblemIdentity identityOfIncident(const RecordedIncident& incident);
 /// The incident as a problem with Problem::remembered, and without locks.

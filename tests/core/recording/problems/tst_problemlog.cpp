@@ -2,6 +2,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "deployment/incidenthistory.h"
 #include "families/declared/familyfile.h"
 #include "recording/incidentfile.h"
 #include "recording/problems/incidentstate.h"
@@ -116,6 +117,8 @@ private Q_SLOTS:
     void aRaisedTtlEndsTheShortLease();
     void theNextDiagnosisConfirmsARaisedTtl();
     void theNextDiagnosisConfirmsARelease();
+    void theHistoryAndTheWindowAgreeAfterADiagnosis_data();
+    void theHistoryAndTheWindowAgreeAfterADiagnosis();
     void departedWaitersEndNothing();
     void aDeclarationEndsTheWarning();
     void aServerThatAcceptsWritesHasRecovered();
@@ -384,6 +387,40 @@ void ProblemLogTest::theNextDiagnosisConfirmsARelease()
     QCOMPARE(next.problems.at(0).keys, QByteArrayList { "lock:billing" });
     QCOMPARE(site.diagnosed().size(), 1);
     QCOMPARE(stateOfIncident(site.diagnosed().constFirst(), next.takenAtMs), ProblemState::Ended);
+}
+
+void ProblemLogTest::theHistoryAndTheWindowAgreeAfterADiagnosis_data()
+{
+    QTest::addColumn<QByteArrayList>("workers");
+    QTest::addColumn<QString>("state");
+    QTest::newRow("short lease") << QByteArrayList {
+        "key=lock:invoice ttl=2s work=3s pause=200ms retry=200ms count=2 until=40s"
+    } << u"not_seen_again"_s;
+    QTest::newRow("blocking") << QByteArrayList { "key=lock:billing ttl=1h",
+        "key=lock:billing ttl=1h retry=500ms start=-20s dies=40s" }
+                              << u"current"_s;
+    QTest::newRow("abandoned") << QByteArrayList {
+        "key=lock:render name=render-3 token=render-3:4121:% ttl=1h start=1s dies=3s"
+    } << u"current"_s;
+}
+
+void ProblemLogTest::theHistoryAndTheWindowAgreeAfterADiagnosis()
+{
+    QFETCH(const QByteArrayList, workers);
+    QFETCH(const QString, state);
+    Site site(workers);
+    QCOMPARE(replay::Replay(site.workload, true, site.files).diagnose(30s).counts(), oneCurrent);
+
+    site.skipTo(1min);
+    Window window(site);
+    window.watchFor(5s);
+    const QString noAuditLog = site.files->folder.filePath(u"audit.sqlite"_s);
+    const QList<RecordedIncident> history = diagnosedIncidents(site.files->events, noAuditLog, 0).value();
+    QCOMPARE(history.size(), 1);
+    QCOMPARE(problemStateName(stateOfIncident(history.constFirst(), site.workload.server().nowMs())), state);
+
+    const ProblemCounts expected = state == u"current" ? oneCurrent : ProblemCounts { .notSeenAgain = 1 };
+    QCOMPARE(window.window().counts(), expected);
 }
 
 void ProblemLogTest::departedWaitersEndNothing()
