@@ -35,7 +35,7 @@ Task<LockCallPtr> performWithFailure(Trial& trial, LockPhase phase, Failure fail
     const StepProxy& proxy = trial.proxy(A);
     const auto isStruck = [&] { return hasReplied() || proxy.log().size() > call->firstCommand + size_t(command); };
     co_await trial.waitUntil(isStruck, SteadyTime::max());
-    co_await trial.waitUntil(hasReplied, steadyNow() + commandFaultLength);
+    co_await trial.waitFor(hasReplied, commandFaultLength);
 
     trial.proxy(A).heal();
     co_await trial.finish(call);
@@ -61,10 +61,10 @@ Task<bool> completesRound(Trial& trial, bool forgetsScripts)
 /// A lock may fail once after a fault, so each round uses a new key. Only the last round's steps are kept.
 Task<> requireRecovery(Trial& trial, QString fault, Milliseconds limit, Mistake mistake)
 {
-    const SteadyTime deadline = steadyNow() + limit * trial.patience();
+    const SteadyTime::duration end = trial.runningTime() + limit * trial.patience();
     for (int attempt = 1;; ++attempt) {
         trial.noteFault(fault);
-        const bool isLastChance = attempt >= recoveryAttempts && steadyNow() > deadline;
+        const bool isLastChance = attempt >= recoveryAttempts && trial.runningTime() > end;
         const bool forgetsScripts = attempt == 1 && mistake == Mistake::NeverReloadsScripts;
         const bool hasRecovered = co_await completesRound(trial, forgetsScripts);
         if (hasRecovered)

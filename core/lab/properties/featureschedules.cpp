@@ -39,6 +39,7 @@ Task<> requireGrant(Trial& trial, LockCallPtr waiter, Milliseconds wait, Mistake
     if (steadyNow() + 3 * trial.ttl(B) > deadline)
         co_await trial.undecided();
 
+    const SteadyTime::duration freeSince = trial.runningTime();
     const auto hasReplied = [&waiter] { return waiter->reply.has_value(); };
     const bool isOver = co_await trial.waitUntil(hasReplied, deadline + trial.ttl(B));
     if (isOver)
@@ -47,7 +48,11 @@ Task<> requireGrant(Trial& trial, LockCallPtr waiter, Milliseconds wait, Mistake
         trial.noteFault(B, StressText::tr("%1 is still waiting several TTLs later."));
 
     // A waiter that is only woken by its own timeout has missed the lock just the same.
-    if (!waiter->isYes() || waiter->repliedAt >= deadline)
+    const bool isLate = !isOver || waiter->repliedAt >= deadline;
+    const bool hadChance = trial.runningTime() - freeSince >= trial.ttl(B);
+    if (isLate && !hadChance)
+        co_await trial.undecided();
+    if (isLate || !waiter->isYes())
         co_await trial.convict(mistake);
 }
 
@@ -74,7 +79,7 @@ Task<> waiterTimesOut(Trial& trial)
     const LockCallPtr grant = co_await acquireFree(trial, A);
     const LockCallPtr waiter = co_await beginWaiting(trial, shortWait);
     const auto hasReplied = [&waiter] { return waiter->reply.has_value(); };
-    const bool isOver = co_await trial.waitUntil(hasReplied, steadyNow() + 10 * shortWait);
+    const bool isOver = co_await trial.waitFor(hasReplied, 10 * shortWait);
     if (!isOver || !waiter->isYes()) // a library need not give up
         co_return;
 
@@ -179,7 +184,7 @@ Task<> threadsHandOver(Trial& trial, int command)
     // If the threads share one connection, B has to wait for the delayed reply.
     const LockCallPtr sibling = trial.begin(B, Acquire);
     const auto hasReplied = [&sibling] { return sibling->reply.has_value(); };
-    const bool isAhead = co_await trial.waitUntil(hasReplied, steadyNow() + threadHeadStart * trial.patience());
+    const bool isAhead = co_await trial.waitFor(hasReplied, threadHeadStart * trial.patience());
     if (isAhead)
         co_await trial.finish(sibling);
     proxy.heal();

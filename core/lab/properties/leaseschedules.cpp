@@ -25,7 +25,7 @@ Task<> resumeHolder(Trial& trial, Milliseconds limit)
     const auto hasWatchdogRun = [&] { return proxy.log().size() > commandsBefore && proxy.isIdle(); };
     trial.thaw(A);
 
-    const bool hasWatchdog = co_await trial.waitUntil(hasWatchdogRun, steadyNow() + limit);
+    const bool hasWatchdog = co_await trial.waitFor(hasWatchdogRun, limit);
     if (hasWatchdog) // it may send further commands
         co_await trial.sleep(limit / 2);
     trial.noteFault(A, StressText::tr("%1 resumes."));

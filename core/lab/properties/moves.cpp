@@ -49,10 +49,11 @@ Task<LockCallPtr> acquireFree(Trial& trial, Actor actor)
 
 Task<LockCallPtr> acquireSoon(Trial& trial, Actor actor)
 {
-    const SteadyTime deadline = steadyNow() + backgroundReleaseLimit * trial.patience();
+    const SteadyTime::duration end = trial.runningTime() + backgroundReleaseLimit * trial.patience();
     for (;;) {
+        const bool isLastChance = trial.runningTime() > end;
         const LockCallPtr call = co_await trial.perform(actor, Acquire);
-        if (call->isYes() || call->sentAt > deadline)
+        if (call->isYes() || isLastChance)
             co_return call;
         trial.forgetLastStep();
         co_await trial.sleep(retryPause);

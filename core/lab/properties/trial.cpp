@@ -15,6 +15,7 @@ namespace {
 constexpr Milliseconds stragglerLimit { 100 };
 constexpr Milliseconds inFlightLimit { 500 };
 constexpr Milliseconds longestTrialNap { 1000 };
+constexpr Milliseconds trialHeartbeat { 50 };
 
 QString lockCallText(const LockCall& call)
 {
@@ -59,6 +60,12 @@ Trial::Trial(CheckServers& servers, const LockProfile& profile, Clients clients,
     m_wakeUp.setSingleShot(true);
     m_wakeUp.setTimerType(Qt::PreciseTimer);
     connect(&m_wakeUp, &QTimer::timeout, this, &Trial::resume);
+
+    connect(&m_heartbeat, &QTimer::timeout, this, [this] {
+        m_runningTimeAtBeat = runningTime();
+        m_lastBeatAt = steadyNow();
+    });
+    m_heartbeat.start(trialHeartbeat);
 }
 
 Trial::~Trial()
@@ -236,7 +243,7 @@ Task<KeySnapshot> Trial::readKeys(bool shortensTtls)
     const auto isQuiet = [this] {
         return std::ranges::all_of(m_clients, [](const auto& client) { return client->proxy().hasNothingInFlight(); });
     };
-    co_await waitUntil(isQuiet, steadyNow() + inFlightLimit * m_patience);
+    co_await waitFor(isQuiet, inFlightLimit * m_patience);
 
     const auto read = std::make_shared<std::optional<Result<KeySnapshot>>>();
     const CheckServers::Selection selection { m_tag, m_fallbackKeys, shortensTtls };
@@ -286,6 +293,20 @@ Task<bool> Trial::waitUntil(std::function<bool()> condition, SteadyTime deadline
         co_await suspension;
     }
     co_return true;
+}
+
+Task<bool> Trial::waitFor(std::function<bool()> condition, Milliseconds limit)
+{
+    const auto isMet = [&condition] { return condition(); };
+    const SteadyTime::duration end = runningTime() + limit;
+    while (!isMet() && runningTime() < end)
+        co_await waitUntil(isMet, steadyNow() + (end - runningTime()));
+    co_return isMet();
+}
+
+SteadyTime::duration Trial::runningTime() const
+{
+    return m_runningTimeAtBeat + std::min<SteadyTime::duration>(steadyNow() - m_lastBeatAt, 2 * trialHeartbeat);
 }
 
 Task<> Trial::sleepUntil(SteadyTime time)

@@ -94,6 +94,10 @@ public:
     void thaw(Actor actor);
     /// Returns whether `condition` became true in time. It is evaluated after each reply and any traffic.
     Task<bool> waitUntil(std::function<bool()> condition, SteadyTime deadline);
+    /// Like waitUntil(), but `limit` is running time. Use this if a timeout is evidence of what a client does not do.
+    Task<bool> waitFor(std::function<bool()> condition, Milliseconds limit);
+    /// The trial's age without the stalls of its event loop, during which the proxies pass no traffic.
+    [[nodiscard]] SteadyTime::duration runningTime() const;
     Task<> sleepUntil(SteadyTime time);
     Task<> sleep(Milliseconds length) { return sleepUntil(steadyNow() + length); }
 
@@ -151,6 +155,9 @@ private:
     bool m_hasPassed = false; ///< only the cleanup remains
     bool m_isClean = false;
     QTimer m_wakeUp;
+    QTimer m_heartbeat;
+    SteadyTime m_lastBeatAt = steadyNow();
+    SteadyTime::duration m_runningTimeAtBeat {};
     std::coroutine_handle<> m_suspended;
     std::optional<Task<>> m_task;
 };

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/properties/schedules.h"
 #include "support/checkedlocks.h"
+
+#include <QThread>
 
 using namespace lockscope;
 using namespace lockscope::checkedlocks;
@@ -11,7 +14,26 @@ private Q_SLOTS:
     void initTestCase() { SKIP_WITHOUT(testPython()); }
     void mistakesAreNamed_data();
     void mistakesAreNamed();
+    void aStallDoesNotHideAMistake();
 };
+
+namespace {
+
+/// Blocks the event loop for longer than the second thread's head start, while the first thread's reply is withheld.
+Task<> handOverWithStalls(Trial& trial)
+{
+    co_await schedules::warmUp(trial);
+
+    auto* staller = new QTimer(&trial);
+    QObject::connect(staller, &QTimer::timeout, staller, [&trial, stalls = 0]() mutable {
+        if (trial.proxy(Actor::A).isWithholding() && ++stalls <= 3)
+            QThread::msleep(800);
+    });
+    staller->start(0);
+    co_await schedules::threadsHandOver(trial, 0);
+}
+
+} // namespace
 
 // Mistakes that do not hide each other share a row, which saves time.
 void RareLockMistakesTest::mistakesAreNamed_data()
@@ -48,6 +70,30 @@ void RareLockMistakesTest::mistakesAreNamed()
     QFETCH(const QString, quirks);
     QFETCH(const Findings, findings);
     compareFindings(runChecks(quirkyConfig(quirks, 1)), findings);
+}
+
+void RareLockMistakesTest::aStallDoesNotHideAMistake()
+{
+    const StressConfig config = quirkyConfig(QStringLiteral("threads clears-token"), 1);
+    std::optional<Status> opened;
+    CheckServers servers;
+    servers.open(1, [&opened](const Status& status) { opened = status; });
+    QTRY_VERIFY_WITH_TIMEOUT(opened, 60'000);
+    VERIFY_RESULT(*opened);
+
+    std::optional<TrialOutcome> outcome;
+    const LockProfile profile;
+    TrialQueue queue(config, servers, profile);
+    TrialQueue::Order order;
+    order.isSurvey = true; // one run decides
+    order.trial.clients = { PlannedTrial::Ttl::Long, PlannedTrial::Ttl::Long };
+    order.trial.script = handOverWithStalls;
+    order.onOutcome = [&outcome](const TrialOutcome& ended) { outcome = ended; };
+    queue.add(std::move(order));
+
+    QTRY_VERIFY_WITH_TIMEOUT(outcome, 120'000);
+    QCOMPARE(outcome->kind, TrialOutcome::Kind::Wrong);
+    QCOMPARE(outcome->mistake, Mistake::ReleaseErasesToken);
 }
 
 QTEST_GUILESS_MAIN(RareLockMistakesTest)
