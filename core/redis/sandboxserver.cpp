@@ -48,17 +48,42 @@ private:
     int m_fd;
 };
 
-quint16 anyFreePort()
+/// Binds to a loopback port, or to any free one if `port` is 0. Returns the bound port, or 0.
+quint16 bindLoopback(const Descriptor& socket, quint16 port)
 {
-    const Descriptor probe(openStreamSocket(AF_INET));
     sockaddr_in address {};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    address.sin_port = htons(port);
     socklen_t length = sizeof address;
     auto* generic = reinterpret_cast<sockaddr*>(&address);
-    if (::bind(probe.get(), generic, length) != 0 || ::getsockname(probe.get(), generic, &length) != 0)
+    if (::bind(socket.get(), generic, length) != 0 || ::getsockname(socket.get(), generic, &length) != 0)
         return 0;
     return ntohs(address.sin_port);
+}
+
+quint16 anyFreePort() { return bindLoopback(Descriptor(openStreamSocket(AF_INET)), 0); }
+
+void allowAddressReuse(const Descriptor& socket)
+{
+    const int on = 1;
+    ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+}
+
+/// A socket that is bound but does not listen. The system then assigns the port to no other program, and refuses
+/// connections while the server is down. Null if the port is in use, or if the server could not bind it too (BSD).
+std::unique_ptr<Descriptor> reserveLoopbackPort(quint16 port)
+{
+    auto reservation = std::make_unique<Descriptor>(openStreamSocket(AF_INET));
+    if (bindLoopback(*reservation, port) == 0)
+        return nullptr;
+    allowAddressReuse(*reservation);
+
+    const Descriptor likeServer(openStreamSocket(AF_INET));
+    allowAddressReuse(likeServer);
+    if (bindLoopback(likeServer, port) == 0)
+        return nullptr;
+    return reservation;
 }
 
 quint16 freePort()
@@ -120,6 +145,7 @@ public:
     QString configFile; ///< keeps the password out of the process list; empty without a password
     Secret password;
     quint16 port = 0;
+    std::unique_ptr<Descriptor> portReservation; ///< keeps the port for restart()
     ServerProcess process; // after the folder, so that it is killed before the folder is removed
     bool debugCommandKnown = true; ///< servers before 7.0 refuse the option that allows DEBUG
 };
@@ -187,8 +213,10 @@ Status SandboxServer::Private::launch()
     const bool keepPort = port != 0;
     Status launched;
     for (int attempt = 0; attempt < portAttempts; ++attempt) {
-        if (options.tcp && !keepPort)
+        if (options.tcp && !keepPort) {
             port = freePort();
+            portReservation = reserveLoopbackPort(port);
+        }
         launched = launchOnce();
         if (launched)
             return launched;

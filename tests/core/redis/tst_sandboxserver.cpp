@@ -6,6 +6,7 @@
 #include <QFileInfo>
 #include <QProcess>
 #include <QScopeGuard>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 
 #include <csignal>
@@ -39,6 +40,7 @@ private Q_SLOTS:
     void listensOnAPortOnRequest();
     void optionsArePassedOn();
     void killAndRestart();
+    void aKilledServerKeepsItsPort();
     void suspendAndResume();
     void nothingIsLeftBehind();
     void inheritsNoPassword();
@@ -119,6 +121,27 @@ void SandboxServerTest::killAndRestart()
     QCOMPARE(answerTo((*server)->tcpSpec(), { "EXISTS", "k" }), QByteArray());
     QCOMPARE(answerTo((*server)->spec(), { "GET", "k" }), QByteArray());
     VERIFY_RESULT((*server)->restart()); // while it runs
+    QCOMPARE(answerTo((*server)->tcpSpec(), { "ECHO", "x" }), QByteArray("x"));
+}
+
+void SandboxServerTest::aKilledServerKeepsItsPort()
+{
+#ifndef Q_OS_LINUX
+    QSKIP("Only Linux lets a server bind a reserved port.");
+#endif
+    SandboxServer::Options options;
+    options.tcp = true;
+    const Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start(options);
+    VERIFY_RESULT(server);
+    (*server)->kill();
+
+    QTcpSocket other;
+    QVERIFY(!other.bind(QHostAddress(QHostAddress::LocalHost), (*server)->port(), QAbstractSocket::DontShareAddress));
+    QTcpSocket client;
+    client.connectToHost(QHostAddress(QHostAddress::LocalHost), (*server)->port());
+    QTRY_COMPARE(client.error(), QAbstractSocket::ConnectionRefusedError);
+
+    VERIFY_RESULT((*server)->restart());
     QCOMPARE(answerTo((*server)->tcpSpec(), { "ECHO", "x" }), QByteArray("x"));
 }
 
