@@ -29,6 +29,7 @@ private Q_SLOTS:
     void theNewestWishWins();
     void theNoteOfASandboxTellsWhoHadTheLock();
     void violationsOfOneMillisecondAreAllReached();
+    void aViolationSelectsItsLockIfItHasARow();
 };
 
 namespace {
@@ -54,6 +55,7 @@ struct Violated {
     QByteArray key;
     qint64 fromMs;
     qint64 untilMs;
+    std::optional<LockId> id {}; ///< by default, each lock has its own slot
 };
 
 /// They must be in their order.
@@ -69,7 +71,7 @@ Status record(const QString& file, const std::vector<Violated>& all, qint64 star
         std::multimap<qint64, LockDelta> deltas;
         for (quint32 i = 0; i < all.size(); ++i) {
             LockRecord record;
-            record.id = { i, 1 };
+            record.id = all[i].id.value_or(LockId { i, 1 });
             record.key = all[i].key;
             record.token = "a";
             record.family = FamilyRegistry::instance().byName("plain");
@@ -243,6 +245,36 @@ void TimeTravelTest::violationsOfOneMillisecondAreAllReached()
     QVERIFY(isAt("e"));
     press("Next violation");
     QVERIFY(isAt("last"));
+}
+
+void TimeTravelTest::aViolationSelectsItsLockIfItHasARow()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("run.lockrec"));
+    // The last lock reuses the slot of the one before it.
+    const std::vector<Violated> all { { "lock:a", 1000, 1500 }, { "lock:b", 2000, 2500 }, { "lock:c", 2100, 2100 },
+        { "lock:d", 2200, 2700 }, { "lock:e", 2200, 2700 }, { "lock:f", 3000, 3100, LockId { 4, 2 } } };
+    VERIFY_RESULT(record(file, all, 1'700'000'000'000));
+    QByteArray reached;
+    WindowFixture fixture({}, false);
+    PastControl* past = fixture.window.past();
+    connect(past, &PastControl::overlapReached, past, [&reached](const LockName& lock) { reached = lock.key; });
+    past->openFile(file);
+
+    for (const Violated& violated : all) {
+        QTRY_COMPARE_WITH_TIMEOUT(reached, violated.key, 60'000);
+        QVERIFY(past->strip()->text().endsWith(QString::fromLatin1(violated.key)));
+
+        bool hasRow = false;
+        for (int row = 0; row < fixture.window.model()->rowCount(); ++row)
+            hasRow = hasRow || fixture.window.model()->recordAt(row)->key == violated.key;
+        QCOMPARE(hasRow, violated.untilMs > violated.fromMs);
+        if (hasRow) {
+            QVERIFY(fixture.window.details()->lock());
+            QCOMPARE(fixture.window.details()->lock()->key, violated.key);
+        }
+        past->goToOverlap(true);
+    }
 }
 
 } // namespace lockscope

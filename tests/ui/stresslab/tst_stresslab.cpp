@@ -215,11 +215,24 @@ void StressLabTest::aBrokenStrategyIsShown()
     }));
     QVERIFY(drawn->axis().length() < story.last().atMs - story.first().atMs);
     keepPicture(fixture.shell, QStringLiteral("story-violation"));
+
+    std::optional<LockName> reached;
+    const QObject receiver;
+    connect(past, &PastControl::overlapReached, &receiver, [&reached](const LockName& lock) { reached = lock; });
     past->goToOverlap(true);
-    QTRY_VERIFY(past->strip()->detail() != first);
-    const std::optional<LockRecord>& selected = fixture.window.details()->lock();
-    QVERIFY(selected && past->strip()->text().contains(QString::fromLatin1(selected->key)));
+    QTRY_VERIFY_WITH_TIMEOUT(reached, patience);
+    QVERIFY(past->strip()->detail() != first);
+    QVERIFY(past->strip()->text().contains(QString::fromLatin1(reached->key)));
     QCOMPARE(int(past->strip()->tone()), int(Tone::Danger));
+
+    // A lock that was released within the overlap's first millisecond has no row. tst_timetravel covers both cases.
+    for (int listed = 0; listed < fixture.window.model()->rowCount(); ++listed) {
+        if (fixture.window.model()->recordAt(listed)->key != reached->key)
+            continue;
+        const std::optional<LockRecord>& selected = fixture.window.details()->lock();
+        QVERIFY(selected);
+        QCOMPARE(selected->key, reached->key);
+    }
 }
 
 void StressLabTest::aSoundStrategyHolds()

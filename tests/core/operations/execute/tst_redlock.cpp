@@ -53,7 +53,26 @@ private:
         request.ttl = ttl;
         return request;
     }
+    static Result<AcquireGrant> extendHearing(RedlockFixture& quorum, int dissenter, const ExtendRequest& request);
 };
+
+/// A round waits only briefly for the last of three masters. So master 1, which completes the quorum, is stopped until
+/// the vote of `dissenter` has arrived.
+Result<AcquireGrant> RedlockTest::extendHearing(RedlockFixture& quorum, int dissenter, const ExtendRequest& request)
+{
+    const auto answer = std::make_shared<std::optional<Result<AcquireGrant>>>();
+    quorum.server(1).suspend();
+    quorum.operations().extend(request, [answer](Result<AcquireGrant> grant) { *answer = std::move(grant); });
+
+    // Replies arrive in order. The second PING follows the EVAL that a master without the script needs.
+    Connection& link = quorum.connection(dissenter);
+    link.send({ "PING" }, [&link, &quorum](const Result<ReplyView>&) {
+        link.send({ "PING" }, [&quorum](const Result<ReplyView>&) { quorum.server(1).resume(); });
+    });
+    if (!QTest::qWaitFor([&answer] { return answer->has_value(); }, 30'000))
+        return fail(ErrorKind::Internal, QStringLiteral("the extension never finished"));
+    return std::move(**answer);
+}
 
 void RedlockTest::quorumAndTimesAreThoseOfRedsync()
 {
@@ -94,10 +113,11 @@ void RedlockTest::takesEveryMaster()
     QCOMPARE(quorum.votes("lock:a", grant->token), masters);
     const Result<AcquireGrant> longer = quorum.extend({ "lock:a", grant->token, 60s });
     VERIFY_RESULT(longer);
+    // An extension and a release may return before the last master has run their script.
     for (int i = 0; i < masters; ++i)
-        QVERIFY(quorum.ask(i, { "PTTL", "lock:a" }).toInt() > 30000);
+        QTRY_VERIFY(quorum.ask(i, { "PTTL", "lock:a" }).toInt() > 30000);
     VERIFY_RESULT(quorum.release({ "lock:a", grant->token }));
-    QCOMPARE(quorum.votes("lock:a", "nil"), masters);
+    QTRY_COMPARE(quorum.votes("lock:a", "nil"), masters);
     const Status again = quorum.release({ "lock:a", grant->token });
     QVERIFY(!again);
     QCOMPARE(again.error().kind, ErrorKind::Expired);
@@ -170,7 +190,7 @@ void RedlockTest::aVoteCountsOnlyForTheExactToken()
     }
     // Two of three are enough again, and only these two count.
     quorum.ask(1, { "SET", "lock:a", "mine", "PX", "5000" });
-    const Result<AcquireGrant> extended = quorum.extend({ "lock:a", "mine", 60s });
+    const Result<AcquireGrant> extended = extendHearing(quorum, 2, { "lock:a", "mine", 60s });
     VERIFY_RESULT(extended);
     QCOMPARE(extended->nodes.at(2).vote, NodeVote::Taken);
     quorum.ask(1, { "SET", "lock:a", "theirs", "PX", "5000" });
@@ -250,7 +270,7 @@ void RedlockTest::oneMasterKilled()
     QCOMPARE(quorum.votes("lock:a", grant->token), masters - 1);
     VERIFY_RESULT(quorum.extend({ "lock:a", grant->token, 20s }));
     VERIFY_RESULT(quorum.release({ "lock:a", grant->token }));
-    QCOMPARE(quorum.votes("lock:a", "nil"), masters - 1);
+    QTRY_COMPARE(quorum.votes("lock:a", "nil"), masters - 1);
 }
 
 void RedlockTest::oneMasterStopped_data() { takesEveryMaster_data(); }
@@ -398,7 +418,7 @@ void RedlockTest::aMasterRestartedEmpty()
     QCOMPARE(other.error().kind, ErrorKind::Taken);
     QCOMPARE(quorum.tokenOn(0, "lock:a"), QByteArray("nil"));
     // The holder goes on with the two that remember, and the empty one does not get it back by an extension.
-    const Result<AcquireGrant> extended = quorum.extend({ "lock:a", grant->token, 60s });
+    const Result<AcquireGrant> extended = extendHearing(quorum, 0, { "lock:a", grant->token, 60s });
     VERIFY_RESULT(extended);
     QCOMPARE(extended->nodes.at(0).vote, NodeVote::Missing);
     QCOMPARE(extended->nodes.at(0).validUntil, SteadyTime());
@@ -490,8 +510,9 @@ void RedlockTest::weExtendAndReleaseRedsyncs()
     for (int i = 0; i < 3; ++i)
         QVERIFY(RedsyncClient(quorum.server(i).socketPath()).lock("lock:a", value, 8000));
     VERIFY_RESULT(quorum.extend({ "lock:a", value, 60s }));
-    QVERIFY(quorum.ask(0, { "PTTL", "lock:a" }).toInt() > 30000);
+    QTRY_VERIFY(quorum.ask(0, { "PTTL", "lock:a" }).toInt() > 30000);
     VERIFY_RESULT(quorum.release({ "lock:a", value }));
+    QTRY_COMPARE(quorum.votes("lock:a", "nil"), 3);
     for (int i = 0; i < 3; ++i)
         QCOMPARE(RedsyncClient(quorum.server(i).socketPath()).unlock("lock:a", value), -1);
 }

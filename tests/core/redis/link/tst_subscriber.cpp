@@ -259,12 +259,18 @@ void SubscriberTest::aSilentServerIsNoticed()
     QSignalSpy lost(&subscriber, &Subscriber::lost);
     QSignalSpy subscribed(&subscriber, &Subscriber::subscribed);
     subscriber.open({ "again:*" });
-    QTRY_COMPARE(subscribed.size(), 1);
+    QTRY_VERIFY_WITH_TIMEOUT(subscriber.isSubscribed(), 20'000);
+
+    // A busy machine can exceed the short timeout too, so only the signals after each step count.
+    lost.clear();
     m_server->suspend();
-    QTRY_VERIFY(!lost.isEmpty());
+    QTRY_VERIFY_WITH_TIMEOUT(!lost.isEmpty(), 20'000);
     QCOMPARE(lost.first().first().value<Error>().kind, ErrorKind::Timeout);
+    QVERIFY(!subscriber.isSubscribed());
+
+    subscribed.clear();
     m_server->resume();
-    QTRY_COMPARE(subscribed.size(), 2);
+    QTRY_VERIFY_WITH_TIMEOUT(!subscribed.isEmpty(), 20'000);
     QTRY_VERIFY(m_connection->isReady());
 }
 

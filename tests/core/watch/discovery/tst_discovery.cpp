@@ -9,9 +9,12 @@
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
 #include "support/familyfixture.h"
+#include "support/steppedclock.h"
 #include "support/testsupport.h"
+#include "watch/discovery/discovery.h"
 
 #include <QFile>
+#include <QTestEventLoop>
 
 #include <algorithm>
 
@@ -185,15 +188,38 @@ void DiscoveryTest::itFollowsTheServer()
 {
     constexpr int keys = 30'000;
     writeMany("order:", keys);
-    const auto deployment = open(Pace::Auto);
-    QVERIFY(deployment);
+    ask({ "CONFIG", "RESETSTAT" });
+
+    // The clock advances only while the reads wait for their budget, so the machine's speed does not count.
+    SteppedClock clock;
+    QTimer ticker;
+    connect(&ticker, &QTimer::timeout, this, [this, &clock, lastHits = QByteArray(), idleTicks = 0]() mutable {
+        const QByteArray stats = ask({ "INFO", "stats" }).text;
+        const QByteArray hits = stats.mid(stats.indexOf("keyspace_hits:")).split('\r').first();
+        const bool isIdle = std::exchange(lastHits, hits) == hits && hits != "keyspace_hits:0";
+        idleTicks = isIdle ? idleTicks + 1 : 0;
+        if (isIdle && idleTicks % 4 == 0)
+            clock.advance(50ms);
+    });
+    ticker.start(1ms);
+
     DiscoveryOptions options;
     options.mostRead = keys;
-    const auto report = await(deployment->discover(options));
-    VERIFY_RESULT(report);
-    QCOMPARE(report->keysRead, quint64(keys));
-    // At the rate of a watch that nobody waits for it would take fifteen seconds.
-    QVERIFY(report->server.completeness.passTime < 14s);
+    std::optional<Result<DiscoveryReport>> report;
+    QTestEventLoop loop; // unlike qWaitFor(), it does not sleep between batches
+    Discovery discovery(m_spec, std::make_shared<const CommandGate>(), options, WatchOptions(), clock);
+    discovery.start([&report, &loop](Result<DiscoveryReport> result) {
+        report = std::move(result);
+        loop.exitLoop();
+    });
+    loop.enterLoop(120);
+    QVERIFY(report);
+    VERIFY_RESULT(*report);
+    QCOMPARE((*report)->keysRead, quint64(keys));
+
+    // At the rate of a watch, the reads take fifteen seconds.
+    const Milliseconds took = (*report)->server.completeness.passTime;
+    QVERIFY2(took < 14s, QByteArray::number(took.count()).constData());
 }
 
 void DiscoveryTest::anEmptyDatabaseIsComplete()
