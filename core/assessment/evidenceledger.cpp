@@ -2,20 +2,17 @@
 #include "assessment/evidenceledger.h"
 
 #include "assessment/advice/applicationdata.h"
-#include "assessment/assessmenttext.h"
 #include "assessment/carriedevidence.h"
-#include "assessment/deadlinereading.h"
 #include "assessment/groupfacts.h"
 #include "assessment/holderpods.h"
+#include "assessment/ledger/annotatedrecord.h"
+#include "assessment/ledger/revisedfindings.h"
+#include "assessment/ledger/shortleases.h"
+#include "assessment/ledger/traceupdate.h"
+#include "assessment/ledger/watchedevidence.h"
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
-#include "assessment/unconfirmedblocking.h"
-#include "base/durationtext.h"
-#include "families/separatelocks.h"
-#include "locks/evidence/keyactivity.h"
 #include "locks/status/serverlineage.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -28,7 +25,6 @@ using namespace std::chrono_literals;
 constexpr Milliseconds ledgerSlack = threshold::slack;
 /// Old locks without waiters may use only this many entries, so that they cannot displace contended ones.
 constexpr qsizetype mostIdleEntries = 2000;
-constexpr qsizetype mostRefusedClients = 32;
 /// A cluster is recognized as long as one of these masters or its successor remains.
 constexpr qsizetype mostStampedServers = 3;
 
@@ -43,216 +39,9 @@ bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
     return std::ranges::any_of(one, [&other](quint64 id) { return other.contains(id); });
 }
 
-HoldIdentity tracedIdentity(const TracedLock& lock, const HoldEvidence& traced)
+EarlierLeaseEvidence earlierLeaseEvidenceOf(const LedgerEntry& entry)
 {
-    return { .database = lock.database,
-        .key = lock.key,
-        .tokenIds = lock.tokenIds,
-        .observedAt = traced.observedUntil,
-        .deadline = traced.deadline,
-        .heldSince = traced.heldSince };
-}
-
-QList<TraceFinding> deadlocksOfTracedLock(const TracedLock& lock, const TraceReport& report, SteadyTime seenAt)
-{
-    QList<TraceFinding> deadlocks;
-    for (const TraceFinding& finding : report.findings) {
-        if (ruleOf(finding) == Rule::WaitCycle && finding.names(lock.database, lock.key))
-            deadlocks.emplace_back(finding).seenAt = seenAt;
-    }
-    return deadlocks;
-}
-
-bool isWaitedFor(const LockRecord& record)
-{
-    return record.extras->waiters > 0 || (record.extras->doubts && record.extras->doubts->isPolled());
-}
-
-void noteRefusedClients(QList<QByteArray>& refused, const TracedLock& lock)
-{
-    for (qsizetype i = 0; !lock.onlyChecked && i < lock.waiters.size() && refused.size() < mostRefusedClients; ++i) {
-        if (!refused.contains(lock.waiters[i].client.address))
-            refused.append(lock.waiters[i].client.address);
-    }
-}
-
-/// A refused attempt leaves the same traces in CLIENT LIST as an acquisition, from which holders are guessed.
-void dropRefusedHolders(QList<TracedHolder>& holders, const QList<QByteArray>& refused)
-{
-    holders.removeIf([&refused](const TracedHolder& holder) {
-        return holder.lastActiveMs == 0 && holder.lastRenewedMs == 0 && holder.certainty == TraceCertainty::Probable
-            && refused.contains(holder.client.address) && !holder.client.address.startsWith("unix:");
-    });
-}
-
-/// A trace knows only the holders that have sent a command during it, but its list of clients has the others too.
-void confirmEarlierConnections(QList<TracedHolder>& holders, const TraceReport& report)
-{
-    for (TracedHolder& holder : holders) {
-        const bool isUnknown = !holder.isConnected && holder.lastActiveMs > 0;
-        if (isUnknown && report.activity
-            && report.activity->isConnectedSince(holder.client.address, holder.lastActiveMs))
-            holder.isConnected = true;
-    }
-}
-
-std::pair<int, qint32> publishedVerdict(const LockRecord& record)
-{
-    const Assessment verdict = assess(record);
-    const int level = 2 * int(verdict.severity) + (isBlockingUnconfirmed(record, verdict) ? 0 : 1);
-    return { verdict.problem ? 16 * int(*verdict.problem) + 2 * level + int(verdict.isPresumed) : -1, verdict.waiters };
-}
-
-/// What the watch's latest reading says about the deadline and the holder's signs of life.
-HoldEvidence watchedEvidenceOf(const LockRecord& record)
-{
-    HoldEvidence watched;
-    watched.observedUntil = record.verifiedAt;
-    watched.deadline = record.deadline;
-    watched.deadlineError = Milliseconds(record.extras->deadlineErrorMs);
-
-    const bool wasWritten = record.renewals > 0 || record.ageDoubt == AgeDoubt::Rewritten;
-    if (!record.hasDeadline() && !wasWritten && !isWaitedFor(record))
-        watched.quietSince = record.idleSince();
-    if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
-        watched.lastSign = rhythm->lastBeat;
-        watched.wasRenewed = true;
-        watched.renewalInterval = Milliseconds(rhythm->periodMs);
-    }
-    return watched;
-}
-
-/// Adds a reading of the watch to the evidence. A renewal shows only once the deadline has moved by more than the
-/// slack, so the deadline of the last known renewal must remain the one to compare with.
-HoldEvidence withWatchedReading(const HoldEvidence& known, HoldEvidence watched)
-{
-    if (watched.lastSign <= known.lastSign
-        && showsRenewal(DeadlineReading::of(known), DeadlineReading::of(watched), watched.observedUntil))
-        watched.lastSign = unknownTime;
-    HoldEvidence sum = accumulated(watched, known);
-    if (sum.lastSign == unknownTime || sum.lastSign > known.lastSign)
-        return sum;
-
-    // After a renewal at an unknown time, the known sign is only a lower bound.
-    const bool wasRenewedSince = showsRenewal(DeadlineReading::of(known), DeadlineReading::of(sum), sum.observedUntil);
-    sum.lastSign = known.lastSign;
-    sum.isLastSignEstimated = known.isLastSignEstimated || wasRenewedSince;
-    const bool hasCrept = sum.deadline != noDeadline && sum.deadline > known.deadline && !wasRenewedSince;
-    if (hasCrept && !isCappedDeadline(sum.deadline, sum.observedUntil)) {
-        sum.deadline = known.deadline;
-        sum.deadlineError = known.deadlineError;
-    }
-    return sum;
-}
-
-/// A watch cannot tell which field of a hash was written, so a write does not refute a problem that a trace has proven
-/// for one field. Returns `hold` if it proves one and the watch has found that field in every reading since then.
-std::optional<HoldEvidence> provenFieldEvidence(
-    const HoldEvidence& hold, const HoldIdentity& earlier, const LockRecord& record, const HoldIdentity& observed)
-{
-    const bool isSameField = hasSeparateLocks(record) && earlier.watched == record.id
-        && compareHolds(earlier, observed) == Sameness::CannotTell;
-    if (!isSameField || !hold.isTraced())
-        return {};
-
-    LockRecord traced = record;
-    traced.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(hold));
-    if (!assess(traced, hold.tracedUntil).isWarning())
-        return {};
-
-    // Without the trace, a release that is followed at once by an acquisition can go unnoticed.
-    HoldEvidence kept = hold;
-    if (!kept.isPresumed() && observed.observedAt > hold.tracedUntil + threshold::currentEvidence)
-        kept.presumedFrom = observed.observedAt;
-    return kept;
-}
-
-/// A trace that has ended after this time may have found a fixed lease to be too short again.
-SteadyTime latestSettledFinding(const Problem& fixed, const ProblemReport& report)
-{
-    if (fixed.finding && fixed.finding->seenAt != unknownTime)
-        return fixed.finding->seenAt + ledgerSlack;
-
-    // The problem ends with its last expiry, which the trace that found it has outlasted.
-    const SteadyTime lastExpiry = report.takenAt - Milliseconds(report.takenAtMs - fixed.endedAtMs);
-    return std::min(lastExpiry + threshold::longestPresumedGap, report.takenAt - threshold::currentEvidence);
-}
-
-bool isShortLeaseOf(const TraceFinding& finding, const QByteArray& key)
-{
-    return finding.kind == TraceFinding::Kind::WorkOutlastsTtl && finding.keys.value(0) == key;
-}
-
-/// The steps in which an earlier trace saw the holder acquire the lock and set its TTL. Empty unless that TTL is the
-/// one that ran out at `expiredMs`.
-LockStory earlierLeaseSteps(
-    const HoldEvidence& hold, const StoryEvent& found, qint64 expiredMs, const EvidenceMoment& now)
-{
-    if (!hold.isLeaseFromHolder || hold.isPresumed() || hold.holders.size() != 1)
-        return {};
-
-    const TracedHolder& holder = hold.holders.first();
-    LockStory steps;
-    const auto add = [&](StoryStep step, qint64 atMs) {
-        StoryEvent& event = steps.emplace_back(found);
-        event.step = step;
-        event.atMs = atMs;
-        event.untilMs = event.ttlMs = 0;
-        event.client = clientNameText(holder.client);
-    };
-    if (hold.isStartKnown)
-        add(StoryStep::Acquired, now.wallOf(hold.heldSince));
-    if (holder.lastRenewedMs > 0)
-        add(StoryStep::Renewed, holder.lastRenewedMs);
-    if (steps.isEmpty() || steps.constLast().atMs >= found.atMs
-        || Milliseconds(std::abs(steps.constLast().atMs + hold.lease.count() - expiredMs)) > ledgerSlack)
-        return {};
-
-    steps.last().ttlMs = hold.lease.count();
-    return steps;
-}
-
-/// The steps that an earlier report of the running trace has put before `found`. The entry's hold may since have become
-/// that of a successor.
-LockStory keptLeaseSteps(const LedgerEntry& entry, const StoryEvent& found, const EvidenceMoment& now)
-{
-    const auto known = std::ranges::find_if(
-        entry.mistakes, [&found](const TraceFinding& finding) { return isShortLeaseOf(finding, found.key); });
-    if (known == entry.mistakes.end() || entry.mistakesSeenAt < now.steadyOf(found.atMs))
-        return {};
-
-    const auto end = std::ranges::find(known->story, StoryStep::Found, &StoryEvent::step);
-    return end == known->story.end() ? LockStory() : LockStory(known->story.begin(), end);
-}
-
-/// A trace that begins during a hold sees neither its TTL nor its start, but an earlier trace may have seen both.
-void addEarlierLease(TraceFinding& finding, const LedgerEntry& entry, const EvidenceMoment& now)
-{
-    const LockStory story = finding.story;
-    const auto expiry = std::ranges::find(story, StoryStep::Expired, &StoryEvent::step);
-    if (finding.unseenLeaseEvidence.isEmpty() || expiry == story.end() || story.first().step != StoryStep::Found)
-        return;
-
-    LockStory steps = keptLeaseSteps(entry, story.first(), now);
-    if (steps.isEmpty())
-        steps = earlierLeaseSteps(entry.hold, story.first(), expiry->atMs, now);
-    if (steps.isEmpty())
-        return;
-
-    const StoryEvent& first = steps.constFirst();
-    finding.story = LockStory(steps + story).mid(0, mostStoredStoryEvents);
-
-    const auto lateUse = std::ranges::find_if(expiry, story.end(), [&first](const StoryEvent& event) {
-        return event.step == StoryStep::UsedLate && event.client == first.client;
-    });
-    const Milliseconds work((lateUse == story.end() ? expiry : lateUse)->atMs - first.atMs);
-
-    // The earlier trace knows the TTL and more of the work, so its sentences replace those of this trace.
-    finding.evidence.chop(std::exchange(finding.unseenLeaseEvidence, {}).size());
-    finding.evidence += u' '
-        + QCoreApplication::translate(
-            "lockscope::Assessment", "An earlier trace saw %1 set a TTL of %2. The work took at least %3.")
-              .arg(first.client, durationText(Milliseconds(steps.constLast().ttlMs)), durationText(work));
+    return { entry.hold, entry.mistakes, entry.mistakesSeenAt };
 }
 
 } // namespace
@@ -340,22 +129,15 @@ void EvidenceLedger::forget(const LockPlace& place) { endHold(place); }
 
 void EvidenceLedger::dropFixedMistakes(const ProblemReport& report)
 {
-    // A holder that outlasts its lease also releases the lock of its successor.
-    const auto isShortLease = [](const TraceFinding& finding) { return ruleOf(finding) == Rule::WorkOutlastsTtl; };
-    const auto isLateRelease
-        = [](const TraceFinding& finding) { return finding.kind == TraceFinding::Kind::ForeignRelease; };
-
     for (const std::vector<Problem>* list : { &report.problems, &report.settled }) {
         for (const Problem& problem : *list) {
             if (!problem.hasEnded() || problem.resolution != Resolution::ReleasedInTime)
                 continue;
             for (const QByteArray& key : problem.keys) {
                 const auto entry = m_entries.find({ problem.database, key });
-                if (entry == m_entries.end() || entry->mistakesSeenAt > latestSettledFinding(problem, report)
-                    || entry->mistakes.removeIf(isShortLease) == 0)
-                    continue;
-                entry->mistakes.removeIf(isLateRelease);
-                touch(entry.key(), *entry);
+                if (entry != m_entries.end()
+                    && dropFixedShortLeases(entry->mistakes, entry->mistakesSeenAt, problem, report))
+                    touch(entry.key(), *entry);
             }
         }
     }
@@ -394,12 +176,10 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
     traced.holdsData = traced.holdsData || (lock.hasDataValue && entry->hold.holdsData);
     traced.findings = deadlocksOfTracedLock(lock, report, end.steady);
     if (!entry->tokenIds.isEmpty()) {
-        HoldIdentity observed = tracedIdentity(lock, traced);
+        HoldIdentity observed = tracedIdentity(lock, traced, end.steady);
         observed.servers = m_servers;
         observed.scope = entry->scope;
         observed.watched = entry->id;
-        if (lock.idleSeconds >= 0)
-            observed.touchedAt = end.steady - Milliseconds(lock.observedMs) - std::chrono::seconds(lock.idleSeconds);
         const bool isSameTrace = entry->traceStartedMs == m_trace.startedMs;
         const bool wasAcquiredSince = traced.isStartKnown && traced.heldSince > entry->hold.heldSince + ledgerSlack;
         std::optional<HoldEvidence> before = isSameTrace ? std::nullopt : evidenceFor(*entry, observed);
@@ -408,14 +188,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         else if (before)
             entry->beforeTrace = std::make_shared<const HoldEvidence>(std::move(*before));
     }
-    // A trace that has found the deadlock again, or has lasted long enough to see every waiter, needs no presumption.
-    const bool isConclusive = traced.isTraced() && (traced.waiterCount > 0 || traced.deadline != noDeadline)
-        && end.steady - traced.quietSince >= 2 * threshold::slowestRetry;
-    if (entry->beforeTrace && entry->beforeTrace->isPresumed() && (isConclusive || !traced.findings.isEmpty())) {
-        entry->beforeTrace = identifiesHold(entry->scope)
-            ? std::make_shared<const HoldEvidence>(holderEvidenceOf(*entry->beforeTrace, traced.heldSince))
-            : nullptr;
-    }
+    entry->beforeTrace = evidenceKeptByTrace(entry->beforeTrace, entry->scope, traced, end.steady);
     stampServers(*entry);
     // On the local clock, every deadline seems to move while the trace lags behind the server.
     const SteadyTime tracedDeadline = traced.deadline == noDeadline
@@ -448,12 +221,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
 void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
 {
     constexpr qint64 conclusiveReleases = 3;
-    QHash<LockPlace, QList<TraceFinding>> mistakes;
-    for (const TraceFinding& finding : report.findings) {
-        const std::optional<Rule> rule = ruleOf(finding);
-        for (const QByteArray& key : rule&& rule != Rule::WaitCycle ? finding.keys : QList<QByteArray>())
-            mistakes[{ finding.database, key }].emplace_back(finding).seenAt = end;
-    }
+    const QHash<LockPlace, QList<TraceFinding>> mistakes = tracedMistakesByKey(report, end);
     for (const TracedLock& lock : report.locks) {
         const LockPlace place(lock.database, lock.key);
         const bool isCorrected = lock.releases >= conclusiveReleases && lock.expiries == 0 && m_entries.contains(place);
@@ -468,7 +236,7 @@ void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
         QList<TraceFinding> found = mistakes.value(place);
         for (TraceFinding& finding : found) {
             if (isShortLeaseOf(finding, lock.key) && isOfThisServer)
-                addEarlierLease(finding, *entry, { end, report.startedMs + report.durationMs });
+                addEarlierLease(finding, earlierLeaseEvidenceOf(*entry), { end, report.startedMs + report.durationMs });
         }
         entry->mistakes = found;
         entry->mistakesSeenAt = end;
@@ -497,41 +265,16 @@ void EvidenceLedger::correct(TraceReport& report) const
     for (TraceFinding& finding : report.findings) {
         if (const auto known = m_entries.constFind({ finding.database, finding.keys.value(0) });
             known != m_entries.cend() && isShortLeaseOf(finding, known.key().second))
-            addEarlierLease(finding, *known, EvidenceMoment::of(m_clock));
+            addEarlierLease(finding, earlierLeaseEvidenceOf(*known), EvidenceMoment::of(m_clock));
         if (finding.kind != TraceFinding::Kind::SilentHolder)
             continue;
         const TracedLock* lock = report.find(finding.database, finding.keys.value(0));
         const auto entry = lock ? m_entries.constFind({ lock->database, lock->key }) : m_entries.cend();
         if (entry == m_entries.cend() || !entry->beforeTrace || entry->traceStartedMs != m_trace.startedMs)
             continue;
-        const LockRecord record = tracedRecord(*lock, entry->hold);
-        const Assessment verdict = assess(record);
-        if (verdict.liveness != Liveness::Alive)
-            continue;
-        if (verdict.finding) {
-            finding = *verdict.finding;
-            finding.evidence = findingText(finding, record.verifiedAt);
-            continue;
-        }
-        finding.kind = verdict.problem ? TraceFinding::Kind::Blocking : TraceFinding::Kind::Contention;
-        finding.severity = verdict.severity;
-        finding.evidence = livenessText(record, verdict, record.verifiedAt);
-        if (verdict.isPresumed)
-            finding.evidence += u' ' + presumptionText();
-        finding.fix = traceFindingFix(finding);
-        finding.clients.clear();
-        for (const TracedHolder& holder : entry->hold.holders)
-            finding.clients.append(holder.client);
+        reviseSilentHolder(finding, *lock, entry->hold);
     }
-    // Each lock of a deadlock has brought the same finding.
-    QSet<std::pair<qint32, QList<QByteArray>>> cycles;
-    report.findings.removeIf([&cycles](const TraceFinding& finding) {
-        const std::pair cycle(finding.database, finding.keys);
-        const bool isRepeated = finding.kind == TraceFinding::Kind::Deadlock && cycles.contains(cycle);
-        if (finding.kind == TraceFinding::Kind::Deadlock)
-            cycles.insert(cycle);
-        return isRepeated;
-    });
+    dropRepeatedDeadlocks(report.findings);
     std::ranges::stable_sort(report.findings, std::greater(), &TraceFinding::severity);
 }
 
@@ -677,22 +420,8 @@ SharedLock EvidenceLedger::withEvidence(const SharedLock& lock, const Tracked& t
     if (hasMistakes)
         evidence.findings += tracked.mistakes;
     addGroupFacts(evidence, m_account.totalsOf(lock->database, lock->key));
-    const QList<quint64>& current = observed.tokenIds;
-    // A holder whose token is unknown could be any of those that have left.
-    const bool areAllHolding
-        = std::ranges::all_of(tracked.tokenIds, [&current](quint64 id) { return current.contains(id); });
-    evidence.holders.removeIf([&](const TracedHolder& holder) {
-        return holder.tokenId == 0 ? !areAllHolding : !current.contains(holder.tokenId);
-    });
-    evidence.reviewedAt = now;
-    evidence.queuedWaiters = lock->extras->waiters;
-    evidence.ownerByToken = lock->extras->owner;
-    LockRecord record = *lock;
-    if (!evidence.holders.isEmpty())
-        record.extras.set(&LockExtras::owner, tracedOwnerText(evidence.holders.first(), lock->extras->owner));
-    record.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
-    record.extras.set(&LockExtras::waiters, assess(record).waiters);
-    return record;
+    dropDepartedHolders(evidence, tracked.tokenIds, observed.tokenIds);
+    return annotatedRecord(*lock, std::move(evidence), now);
 }
 
 /// Reading a key resets its idle time on some servers, so the age of an old lock without a TTL is kept too.
@@ -744,15 +473,7 @@ void EvidenceLedger::observe(const LockRecord& record)
         entry->hold = withWatchedReading(entry->hold, watched);
     }
     entry->hold.ownerSeenAt = std::max(entry->hold.ownerSeenAt, m_owners.seenAt(record));
-    if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled()) {
-        // Frequent renewals interrupt the evidence of polling, which then seems to begin again.
-        if (entry->hold.isTraced() && doubts->polledSince <= entry->hold.tracedUntil)
-            entry->hold.hasOnlyReaders = entry->hold.waiterCount == 0;
-        // Polling confirms the waiters that a trace has counted.
-        entry->hold.wasPolled = entry->hold.waiterCount != 0;
-        if (entry->hold.wasPolled && entry->hold.waiterCount < 0)
-            entry->hold.waitersSeenAt = doubts->lastPolled;
-    }
+    addWatchedPolling(entry->hold, record);
     if (watched.observedUntil > entry->changedAt + 5 * ledgerSlack || !isKnown) {
         entry->changedAt = m_clock.now();
         ++m_changes;
