@@ -3,6 +3,7 @@
 
 #include "audit/auditplace.h"
 #include "families/familyregistry.h"
+#include "recording/recordedrenewals.h"
 
 #include <QVarLengthArray>
 
@@ -414,7 +415,7 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
         held.mode = now.mode;
         if (tokens.size() > 1 || isShared || held.isFromKnown)
             continue;
-        held.renewals = std::max(held.renewals, now.renewals);
+        held.renewals = std::max(held.renewals, observedRenewals(now));
         held.isFromKnown = now.acquiredMs >= 0 && !now.isAcquiredAtEarliest;
         // The server counts idle time in whole seconds.
         const qint64 idleSinceMs = now.firstSeenMs - 1000 * qint64(std::max(now.idleSeconds - 1, 0));

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
+#include "recording/recordedrenewals.h"
 
 #include <QCryptographicHash>
 #include <QHash>
@@ -141,13 +142,15 @@ LockRecord recordOf(
     record.token = lock.hasToken ? shownPrint(lock.token) : QByteArray();
     record.confidence = lock.confidence;
     record.extras.set(&LockExtras::waiters, lock.waiters);
-    record.renewals = lock.renewals;
+    record.renewals = observedRenewals(lock);
     record.deadline = lock.deadlineMs < 0 ? noDeadline : pastTime(lock.deadlineMs);
     record.firstSeen = pastTime(lock.firstSeenMs);
     record.acquiredAt = lock.acquiredMs < 0 ? unknownTime : pastTime(lock.acquiredMs);
     record.isAcquiredAtEarliest = lock.isAcquiredAtEarliest;
     record.setIdleSeconds(lock.idleSeconds);
     record.ageDoubt = lock.idleSeconds > 1 ? AgeDoubt::Unchecked : AgeDoubt::None;
+    if (isRecordedAsRewritten(lock))
+        record.ageDoubt = AgeDoubt::Rewritten;
     record.verifiedAt = pastTime(lock.verifiedMs);
     record.lease = Milliseconds(lock.leaseMs);
     if (holder)

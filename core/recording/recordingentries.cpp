@@ -5,6 +5,7 @@
 #include "base/bringnear.h"
 #include "families/familyregistry.h"
 #include "locks/fencing.h"
+#include "recording/recordedrenewals.h"
 
 #include <QCborArray>
 #include <QCborMap>
@@ -15,12 +16,6 @@
 namespace lockscope {
 
 namespace {
-
-/// A lock without a TTL that was written again counts as renewed, so that a reader does not trust its age.
-quint32 recordedRenewals(const LockRecord& lock)
-{
-    return std::max<quint32>(lock.renewals, lock.ageDoubt == AgeDoubt::Rewritten && !lock.hasDeadline() ? 1 : 0);
-}
 
 // These numbers are in files: none is ever given another meaning.
 enum EntryTag : quint8 {

@@ -52,6 +52,23 @@ public:
         end.removed = { record.id };
         write(end);
     }
+    /// A hold without a TTL that the watch finds now, and that outlasts the recording.
+    void findWithoutTtl(const QByteArray& key, AgeDoubt doubt)
+    {
+        LockRecord record;
+        ++m_holds;
+        record.id = { 1000 + m_holds, 1 };
+        record.key = key;
+        record.token = "1";
+        record.family = m_plain;
+        record.state = LockState::NoTtl;
+        record.firstSeen = record.verifiedAt = pastTime(m_nowMs);
+        record.ageDoubt = doubt;
+        LockDelta found;
+        found.events = { eventOf(record, LockEventKind::Found) };
+        found.changed = { record };
+        write(found);
+    }
     [[nodiscard]] qint64 nowMs() const { return m_nowMs; }
 
 private:

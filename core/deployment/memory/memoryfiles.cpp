@@ -298,7 +298,7 @@ void MemoryReader::readHolds(Recording& recording, const Source& source)
         .runningAt = runningMs > 0 ? pastTime(runningMs) + shift : unknownTime });
     for (const SharedLock& lock : past.snapshot.locks) {
         // Without a TTL, each write may have been a new acquisition.
-        if (lock->hasDeadline() || lock->renewals == 0)
+        if (lock->hasDeadline() || (lock->renewals == 0 && lock->ageDoubt != AgeDoubt::Rewritten))
             m_contents.holds.back().holds.push_back(liveHoldOf(*lock, shift, watchedUntil));
     }
 }

@@ -247,10 +247,8 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
         const HistoryHolder holder = history.holderOf(held);
         const StoryParty party = partyOfHolder(holder);
         m_recordedParties.insert(holderText(holder), party);
-        if (party.kind == StoryParty::Kind::Lock) {
+        if (party.kind == StoryParty::Kind::Lock)
             m_keysOfSeveralLocks.insert({ part.locks.back().database, part.locks.back().key });
-            held.renewals = 0; // the count is that of the key, and includes writes to its other fields
-        }
         part.intervals.push_back(held);
     }
     std::erase_if(part.gaps, [this](const RecordedGap& gap) { return m_result.isExcerpt && gap.sinceMs > m_endMs; });

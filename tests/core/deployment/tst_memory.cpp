@@ -8,6 +8,7 @@
 #include "deployment/memory/incidentproblems.h"
 #include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/leadfile.h"
+#include "deployment/memory/memoryfiles.h"
 #include "deployment/memory/presumedages.h"
 #include "deployment/memory/recordedgroups.h"
 #include "deployment/memory/stalledages.h"
@@ -16,6 +17,7 @@
 #include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testseed.h"
+#include "support/writtenrecording.h"
 #include "watch/holds/earlierholds.h"
 
 #include <QRandomGenerator>
@@ -137,6 +139,7 @@ private Q_SLOTS:
     void aNewHoldInheritsNoProvenAge();
     void aPresumedAgeStaysUnproven();
     void aTokenThatMayRecurProvesNoAge();
+    void aRecordedWriteLeavesNoAgeToRecall();
     void anOldHoldKeepsItsRenewals();
     void anIncidentReleasesOnlyItsOwnHold();
     void anIncidentWhoseLockIsGoneHasEnded();
@@ -247,6 +250,29 @@ void MemoryTest::aTokenThatMayRecurProvesNoAge()
             QVERIFY(lock.ageDoubt == AgeDoubt::Rewritten || (!lock.isAgeProven() && lock.firstSeen > old.firstSeen));
         }
     }
+}
+
+void MemoryTest::aRecordedWriteLeavesNoAgeToRecall()
+{
+    const AssessedLocks locks;
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"a.lockrec"_s);
+    {
+        WrittenRecording recording(file, locks.now().wallMs - 5000);
+        recording.findWithoutTtl("lock:untouched", AgeDoubt::None);
+        recording.findWithoutTtl("lock:written", AgeDoubt::Rewritten);
+    }
+
+    ConnectionSpec spec;
+    spec.topology = Topology::Sandbox; // has no files of its own
+    const MemoryPlaces places { .specs = { spec }, .recorder = RecorderCopy { file } };
+    const MemoryContents known = readMemory(places, { RecallQuery::Extent::Holds }, locks.clock);
+    QByteArrayList recalled;
+    for (const ServerHolds& server : known.holds) {
+        for (const LockRecord& hold : server.holds)
+            recalled += hold.key;
+    }
+    QCOMPARE(recalled, QByteArrayList { "lock:untouched" });
 }
 
 void MemoryTest::anOldHoldKeepsItsRenewals()

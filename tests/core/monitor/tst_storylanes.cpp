@@ -147,11 +147,6 @@ void StoryLanesTest::theFieldsOfAHashAreLocks()
     history.owners.insert(1, { { "lock", u"sync-invoices"_s } });
     history.owners.insert(2, { { "lock", u"refresh-prices"_s } });
 
-    // The recording counts a write to any field of the hash as a renewal.
-    history.intervals[0].renewals = 1;
-    const LockStory recorded = lockChronicle(sourcesOf(history)).story;
-    QVERIFY(std::ranges::find(recorded, StoryStep::Renewed, &StoryEvent::step) == recorded.end());
-
     // The trace finds the hold that the recording already has, and sees only the end of the other lock's hold.
     TraceReport trace;
     trace.startedMs = startMs + 65'000;

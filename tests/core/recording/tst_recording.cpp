@@ -112,6 +112,7 @@ private Q_SLOTS:
     void anExportOfOneHolderHasNoOtherHolder();
     void aFollowerNoticesATruncation();
     void aPermitDoesNotInheritTheAgeOfItsKey();
+    void aWriteWithoutALeaseIsNoRenewal();
 
 private:
     void happensToOne(std::vector<std::optional<LockRecord>>& locks, QRandomGenerator& random);
@@ -1239,6 +1240,46 @@ void RecordingTest::aFollowerNoticesATruncation()
     QCOMPARE((*read)->intervals.size(), size_t(2));
     QCOMPARE((*read)->gaps.size(), size_t(1));
     QCOMPARE((*read)->gaps.front().reason, GapReason::Storage);
+}
+
+void RecordingTest::aWriteWithoutALeaseIsNoRenewal()
+{
+    // Another field of the hash has been written. The string was renewed once, and has then lost its TTL.
+    LockRecord field = lock("huey.results.shop", "shop.lock.sync", 0);
+    field.family = FamilyRegistry::instance().byName("huey");
+    field.lease = 0ms;
+    field.ageDoubt = AgeDoubt::Rewritten;
+    LockRecord renewed = lock("lock:renewed", "a", 1);
+    renewed.renewals = 1;
+    for (LockRecord record : { field, renewed }) {
+        record.acquiredAt = unknownTime;
+        record.deadline = noDeadline;
+        record.state = LockState::NoTtl;
+        happens(LockEventKind::Found, record);
+    }
+    m_clock.advance(1s);
+    end();
+
+    const QString exported = m_folder->filePath(QStringLiteral("cut.lockrec"));
+    Result<Recording> source = Recording::open(path());
+    VERIFY_RESULT(source);
+    VERIFY_RESULT(cutRecording(*source, {}, exported));
+
+    for (const QString& file : { path(), exported }) {
+        Result<Recording> recording = Recording::open(file);
+        VERIFY_RESULT(recording);
+        const LockHistory all = historyOf(*recording, {});
+        QCOMPARE(all.intervals.size(), size_t(2));
+        for (const HeldInterval& held : all.intervals)
+            QCOMPARE(held.renewals, all.locks[held.lock].key == renewed.key ? 1U : 0U);
+
+        const PastLocks past = recording->at(wallMs() - 500, m_clock);
+        QCOMPARE(past.snapshot.locks.size(), size_t(2));
+        for (const LockRecord& record : past.snapshot.locks) {
+            QCOMPARE(quint32(record.renewals), record.key == renewed.key ? 1U : 0U);
+            QCOMPARE(record.isAgeProven(), record.key == renewed.key);
+        }
+    }
 }
 
 void RecordingTest::aPermitDoesNotInheritTheAgeOfItsKey()
