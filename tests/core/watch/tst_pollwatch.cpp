@@ -269,11 +269,12 @@ void PollWatchTest::manyLocksAreNotProbedOneByOne()
 {
     constexpr int locks = 5000;
     PolledServer server;
-    server.run({ "EVAL", "for i = 1, ARGV[1] do redis.call('SET', 'lock:' .. i, ARGV[2] .. i, 'EX', 600) end", "0",
+    // The locks have no TTL, because a deadline that was read during a delay is read again at an unpredictable time.
+    server.run({ "EVAL", "for i = 1, ARGV[1] do redis.call('SET', 'lock:' .. i, ARGV[2] .. i) end", "0",
         QByteArray::number(locks), heldToken });
     server.watch(listeningBy(ListenChoice::Tracking, false));
     QTRY_COMPARE_WITH_TIMEOUT(server.mirror().size(), locks, pollPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(server.scans() >= 3, pollPatienceMs); // imprecise deadlines have been read again
+    QTRY_VERIFY_WITH_TIMEOUT(server.scans() >= 3, pollPatienceMs);
     QElapsedTimer clock;
     clock.start();
     const qint64 before = server.callsOf("pttl");
