@@ -213,8 +213,12 @@ set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchl
     tst_clikube tst_sharing tst_clicoverage tst_clidiagnose tst_scenarios tst_pollwatch tst_sharedserver
     tst_announcements tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_strategychecks PROPERTIES COST 30)
 # These take over a minute, and much longer on a loaded machine.
-set_tests_properties(tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies
-    tst_problemalerts tst_soundlocks tst_verdictinvariants PROPERTIES TIMEOUT 900)
+# QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
+foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts
+    tst_soundlocks tst_verdictinvariants)
+    set_property(TEST ${name} PROPERTY TIMEOUT 900)
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
+endforeach()
 
 add_dependencies(tst_install manual)
 if(LOCKSCOPE_GUI)
