@@ -106,8 +106,9 @@ void LeavingTest::forceRelease(const QByteArray& key, bool isAnswered)
     m_window->registry().action(ActionId::ForceRelease)->trigger();
     ForceReleaseDialog* dialog = m_window->forceRelease()->dialog();
     QVERIFY(dialog);
-    QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), 10000);
     dialog->findChild<QLineEdit*>()->setText(QStringLiteral("its holder is dead"));
+    // After an older read, the dialog would read the lock again instead of sending the release.
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog->review().at(0).isStale(steadyNow() + 1s), 60000);
     if (!isAnswered)
         m_server->suspend();
     buttonIn(*dialog, QStringLiteral("Force-release"))->click();
