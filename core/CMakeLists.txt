@@ -17,7 +17,7 @@ set(fast
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|loops/retryloops|usage/keyusage|capturefilter)"
     "table/(brieflocks|lock[a-z]+)"
     "monitor/groupcensus"
-    "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
+    "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/lockjson"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
