@@ -60,7 +60,7 @@ void DiscoveryRoundTest::whoDoesNotAnswerEndsIt()
     TopologyMap map;
     map.masters += MasterNode { server.spec(), {} };
     WatchOptions options;
-    options.commandTimeout = Milliseconds(500);
+    options.commandTimeout = Milliseconds(4000); // also limits the handshake
     const Result<DiscoveryReport> report = lookAt(map, options);
     QVERIFY(!report);
     QCOMPARE(report.error().kind, ErrorKind::Timeout);
