@@ -2,7 +2,7 @@
 #include "table/locksearch.h"
 
 #include "assessment/search/storednames.h"
-#include "assessment/suspicions.h"
+#include "assessment/suspiciontext.h"
 #include "base/config/typedbytes.h"
 #include "table/filtersyntax.h"
 #include "table/lockfilter.h"
@@ -115,7 +115,7 @@ void countFigures(LockCensus& census)
             figures.isWaitingKnown = true;
             figures.waiting += quint64(lock->extras->waiters);
         }
-        const Milliseconds held = lock->heldFor(census.now);
+        const Milliseconds held = shownAgeOf(*lock, census.now);
         if (!figures.oldestLock || held > figures.oldest) {
             figures.oldest = held;
             figures.oldestLock = lock;

@@ -9,6 +9,7 @@
 #include "reports/lockjson.h"
 #include "support/assessedlocks.h"
 #include "table/lockcolumn.h"
+#include "table/lockfilter.h"
 
 #include <QTest>
 
@@ -315,6 +316,8 @@ void AssessmentTest::theEvidenceHasTheAgeOfTheVerdict()
     LockCellStyle style;
     style.duration = [](Milliseconds age) { return QString::number(age.count()); };
     QCOMPARE(lockCell(lock, LockColumn::Held, style, now, {}), u"50000");
+    QVERIFY(LockFilter::parse(QStringLiteral("held>49s")).accepts(lock, now));
+    QVERIFY(!LockFilter::parse(QStringLiteral("held<49s")).accepts(lock, now));
 
     // The age of an unconfirmed lock stands still, whatever its source.
     LockRecord unconfirmed = lock;
