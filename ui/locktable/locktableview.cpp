@@ -332,7 +332,7 @@ void LockTableView::Private::deselectAcquiredMatches()
         const LockRecord* lock
             = model->rows().extraAt(row)->kind == ExtraRow::Kind::Match ? model->recordAt(row) : nullptr;
         const QModelIndex index = model->index(row, 0);
-        if (!lock || !q->selectionModel()->selection().contains(index) || holds->lockRows().contains(lock->id))
+        if (!lock || holds->hasLockRow(lock->id) || !q->selectionModel()->selection().contains(index))
             continue;
         q->selectionModel()->select(index, QItemSelectionModel::Deselect | QItemSelectionModel::Rows);
         // Commits the change, which the next Shift+click would otherwise undo.

@@ -43,6 +43,7 @@ public:
     [[nodiscard]] QList<SharedLock> holds() const;
     [[nodiscard]] bool hasHeldLock() const; ///< whether holds() has any
     [[nodiscard]] QList<LockId> lockRows() const { return m_locks.keys(); } ///< without the locks of collapsed groups
+    [[nodiscard]] bool hasLockRow(LockId id) const { return m_locks.contains(id); }
     [[nodiscard]] QList<int> rows() const; ///< ascending; includes rows whose locks have ended
 
 private:
