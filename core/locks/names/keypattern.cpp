@@ -4,6 +4,8 @@
 #include "base/text/letters.h"
 #include "locks/names/namewords.h"
 
+#include <QStringBuilder>
+
 #include <algorithm>
 #include <utility>
 
