@@ -88,7 +88,10 @@ public:
     [[nodiscard]] bool record(const QString& options = {})
     {
         m_recorder = cli.start(QString(u"record" + options).split(u' '));
-        return QTest::qWaitFor([this] { return run(u"history"_s).out.contains("lock:"); }, 60'000);
+
+        // Earlier commands leave a history too, so only the periodic commands prove that this recorder is running.
+        const auto hasHold = [this] { return run(u"history --json"_s).out.contains(R"("ended":"still_held")"); };
+        return waitForRise("cmdstat_dbsize:calls=", 3) && QTest::qWaitFor(hasHold, 60'000);
     }
     void stopRecording()
     {
