@@ -104,7 +104,8 @@ void QuorumWatchTest::eventsAreThoseOfTheQuorum()
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(fixture.status().listening, ListenMode::Notifications, patience);
     take(fixture, { 0, 1, 2 }, "lock:a", "first");
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:a"), patience);
+    // A master that is first read after the renewal does not report it.
+    QTRY_COMPARE_WITH_TIMEOUT(votesFor(fixture.lock("lock:a")), 3, patience);
     for (int master = 0; master < 3; ++master)
         fixture.run(master, { "PEXPIRE", "lock:a", "90000" });
     QTRY_VERIFY_WITH_TIMEOUT(fixture.hasEvent("lock:a", Kind::Renewed), patience);

@@ -245,11 +245,10 @@ void TestWatchEngine::consentGivenBeforehand()
     options.enableNotifications = true;
     fixture.watch(options);
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
-    VERIFY_RESULT([&] {
-        fixture.server().kill();
-        return fixture.server().restart();
-    }());
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience); // no gap opens before the first scan has ended
+    fixture.server().kill();
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().gapOpen, true, patience);
+    VERIFY_RESULT(fixture.server().restart());
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
 }

@@ -287,6 +287,8 @@ void TestHearing::trackingUntilNotificationsProveThemselves()
     lookAtMode(fixture, ListenMode::Tracking);
     QCOMPARE(fixture.engine().status().notifications, NotificationSetting::Forbidden);
     QVERIFY(!fixture.engine().status().canAskForNotifications());
+    // The scan waits only for tracking, so the subscription to notifications can come later.
+    QTRY_VERIFY_WITH_TIMEOUT(subscriptions(fixture).count(" flags=") >= 2, patience);
     // Events of each class that locks need prove that they are on.
     fixture.run({ "SET", "k", "t", "PX", "100" });
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
