@@ -4,11 +4,13 @@
 #include "support/clifixture.h"
 #include "support/commandcalls.h"
 #include "support/messagetexts.h"
+#include "support/testfiles.h"
 #include "support/testsupport.h"
 
 #include <QDir>
 #include <QFile>
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -96,6 +98,14 @@ void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
         qPrintable(text(notice, "cause")));
     QTRY_COMPARE(text(alerts().value(0), "state"), QStringLiteral("firing"));
 
+    // Until the recorder has saved the hook's result, its successor would send the message again.
+    const auto isDeliverySaved = [this] {
+        const QDir folder(m_cli->path(QStringLiteral("data/lockscope/recordings")));
+        const QString name = folder.entryList({ QStringLiteral("*.alerts.json") }).value(0);
+        const QJsonObject state = QJsonDocument::fromJson(fileContents(folder.filePath(name))).object();
+        return !state.value(u"hook_runs").toArray().isEmpty();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isDeliverySaved(), 30000);
     recorder->kill();
     QCOMPARE(CliFixture::finish(*recorder).status, -1);
     const QList<QJsonObject> unknown = alerts();
