@@ -158,6 +158,11 @@ void CliCredentialsTest::sentinelsCanShareTheRotatingPassword()
     sentinels.ask(0, "ACL SETUSER default -sentinel");
     const auto watch = m_cli->start(login({ sentinels.spec() }, password) + words(QStringLiteral("watch --json")));
     QTRY_VERIFY_WITH_TIMEOUT(sentinels.ask(0, "CLIENT LIST").contains("user=app"), patience);
+
+    // A watch that is disconnected before it has reached the master exits instead of reconnecting.
+    sentinels.servers().runAll({ "SET", "lock:first", token, "EX", "600" });
+    QByteArray output;
+    QTRY_VERIFY_WITH_TIMEOUT((output += watch->readAllStandardOutput()).contains("lock:first"), patience);
     password.rotate();
     sentinels.ask(0, "ACL SETUSER app resetpass >" + password.token());
     sentinels.ask(0, "CLIENT KILL USER app");

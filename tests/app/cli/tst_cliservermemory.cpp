@@ -72,12 +72,13 @@ public:
     [[nodiscard]] bool diagnoseAnExpiry()
     {
         const auto diagnosis = cli.start(u"diagnose --no-trace --duration 120s"_s.split(u' '));
-        const bool isWatching = waitForRise("cmdstat_dbsize:calls=", 3);
+        const int watches = m_recorder ? 2 : 1; // a recorder sends the same periodic commands
+        const bool isWatching = waitForRise("cmdstat_dbsize:calls=", 3 * watches);
         ask({ "SET", "lock:invoice", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799", "NX", "PX", "3000" });
         const bool hasExpired = waitForRise("expired_keys:", 1);
 
         // The watch's next periodic commands follow the delivery of the expiry.
-        const bool isDelivered = waitForRise("cmdstat_dbsize:calls=", 2);
+        const bool isDelivered = waitForRise("cmdstat_dbsize:calls=", 2 * watches);
         diagnosis->terminate();
         const CliResult result = CliFixture::finish(*diagnosis);
         const bool isReported = isWatching && hasExpired && isDelivered && result.out.contains("lock:invoice");
@@ -99,6 +100,23 @@ public:
             recorder->terminate();
             std::ignore = CliFixture::finish(*recorder);
         }
+    }
+    /// Waits until a recorder has saved a hook run for an alert in this state. If the recorder stops before that, its
+    /// successor sends the message again.
+    [[nodiscard]] bool waitForSavedHookRun(const QString& state) const
+    {
+        const auto isSaved = [this, &state] {
+            const QDir folder(cli.path(u"data/lockscope/recordings"_s));
+            for (const QStringList names = folder.entryList({ u"*.alerts.json"_s }); const QString& name : names) {
+                const QJsonObject saved = QJsonDocument::fromJson(fileContents(folder.filePath(name))).object();
+                for (const QJsonArray runs = saved[u"hook_runs"].toArray(); const QJsonValue& hookRun : runs) {
+                    if (hookRun[u"state"].toString() == state)
+                        return true;
+                }
+            }
+            return false;
+        };
+        return QTest::qWaitFor(isSaved, 60'000);
     }
     /// The file of this account whose name has this ending; empty if there is none.
     [[nodiscard]] QString file(const QString& ending) const
@@ -232,6 +250,7 @@ void CliServerMemoryTest::alertsFollowTheServerToItsOtherAddress()
     one.ask({ "SET", oldKey, oldToken, "EX", "3600" });
     QVERIFY(one.record(options));
     QTRY_COMPARE_WITH_TIMEOUT(messages(), 1, 60'000);
+    QVERIFY(one.waitForSavedHookRun(u"firing"_s));
     QCOMPARE(one.run(u"alerts silence lost --for 1h --reason migration"_s).status, 0);
     one.stopRecording();
     const QJsonObject fired = QJsonDocument::fromJson(fileContents(told)).object();
@@ -246,6 +265,7 @@ void CliServerMemoryTest::alertsFollowTheServerToItsOtherAddress()
     QVERIFY(one.run(u"alerts"_s).err.contains("migration"));
     one.ask({ "DEL", oldKey });
     QTRY_VERIFY_WITH_TIMEOUT(fileContents(told).contains(R"("state":"resolved")"), 60'000);
+    QVERIFY(one.waitForSavedHookRun(u"resolved"_s));
     one.stopRecording();
     QCOMPARE(messages(), 2);
     const QJsonObject resolved = QJsonDocument::fromJson(fileContents(told).split('\n').at(1)).object();
@@ -267,6 +287,7 @@ void CliServerMemoryTest::twoRecordersOfOneServerPageOnce()
     one.ask({ "SET", oldKey, oldToken, "EX", "3600" });
     QVERIFY(one.record(options));
     QTRY_COMPARE_WITH_TIMEOUT(fileContents(told).count('\n'), 1, 60'000);
+    QVERIFY(one.waitForSavedHookRun(u"firing"_s));
 
     one.useSocket();
     const auto second = one.cli.start(QString(u"record" + options).split(u' '));
