@@ -54,7 +54,7 @@ endforeach()
 
 # CI runs these under ASan and UBSan too: parsers, recordings and operations.
 set(sanitized_tests
-    "/tests/(fuzz|core/(recording|operations|base|families|table))/"
+    "/tests/(fuzz|core/(recording|problems|operations|base|families|table))/"
     "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 

@@ -3,9 +3,9 @@
 
 #include "alerts/alertgrouper.h"
 #include "alerts/firingalerts.h"
-#include "alerts/problems/problemselection.h"
+#include "alerts/problemselection.h"
 #include "alerts/visibilityalerts.h"
-#include "recording/problems/serversuccession.h"
+#include "problems/serversuccession.h"
 
 #include <QJsonObject>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertrules.h"
 
-#include "alerts/problems/criticalproblems.h"
+#include "alerts/criticalproblems.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "alerts/alertsubject.h"
-#include "recording/problems/firingalert.h"
+#include "problems/firingalert.h"
 
 namespace lockscope {
 

@@ -6,9 +6,9 @@
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/platform/tuning.h"
-#include "deployment/markfile.h"
-#include "deployment/recordingplace.h"
 #include "locks/changes/deltaqueue.h"
+#include "memory/markfile.h"
+#include "memory/recordingplace.h"
 
 #include <QTemporaryDir>
 

@@ -3,7 +3,7 @@
 
 #include "alerts/alertkeeper.h"
 #include "alerts/recorderalerts.h"
-#include "recording/problems/firingalert.h"
+#include "problems/firingalert.h"
 #include "redis/connectionuri.h"
 
 #include <memory>

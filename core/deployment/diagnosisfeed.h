@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deployment/deployment.h"
-#include "monitor/observationperiod.h"
+#include "problems/observationperiod.h"
 #include "reports/diagnosis/observedstory.h"
 #include "reports/facts/keyjournal.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "deployment/auditbook.h"
 #include "locks/changes/lockdelta.h"
+#include "memory/auditbook.h"
 
 #include <QMultiHash>
 #include <QSet>

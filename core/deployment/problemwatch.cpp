@@ -6,7 +6,7 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "deployment/deployment.h"
-#include "deployment/problems/problemkeeper.h"
+#include "deployment/problemkeeper.h"
 
 namespace lockscope {
 

@@ -3,14 +3,14 @@
 
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "deployment/alerting/alertduty.h"
-#include "deployment/alerting/alerttracer.h"
+#include "deployment/alertduty.h"
+#include "deployment/alerttracer.h"
 #include "deployment/alertwatch.h"
-#include "deployment/markfile.h"
-#include "deployment/problems/problemkeeper.h"
-#include "deployment/recordingplace.h"
+#include "deployment/problemkeeper.h"
 #include "families/familyregistry.h"
 #include "locks/changes/lockprefetch.h"
+#include "memory/markfile.h"
+#include "memory/recordingplace.h"
 #include "watch/watchoptions.h"
 
 #include <QCryptographicHash>

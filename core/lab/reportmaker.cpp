@@ -4,9 +4,9 @@
 
 #include "base/files/savefile.h"
 #include "base/text/jsonwriter.h"
-#include "lab/check/ednhistory.h"
-#include "lab/check/linearizability.h"
 #include "lab/model/stresstext.h"
+#include "lab/referee/ednhistory.h"
+#include "lab/referee/linearizability.h"
 #include "lab/runrecording.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/check/referee.h"
 #include "lab/clients/workerthread.h"
+#include "lab/referee/referee.h"
 
 namespace lockscope {
 

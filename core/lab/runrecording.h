@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/check/referee.h"
+#include "lab/referee/referee.h"
 
 #include <QDateTime>
 

@@ -4,10 +4,10 @@
 
 #include "base/randomtoken.h"
 #include "lab/adapters/adapterhabits.h"
+#include "lab/checks/adapterverdict.h"
+#include "lab/checks/checkrunner.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
-#include "lab/properties/adapterverdict.h"
-#include "lab/properties/checkrunner.h"
 #include "lab/reportmaker.h"
 
 #include <QRandomGenerator>

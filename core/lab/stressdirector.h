@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/check/lanehistory.h"
 #include "lab/clients/workerthread.h"
 #include "lab/faulttimeline.h"
 #include "lab/model/runprogress.h"
+#include "lab/referee/lanehistory.h"
 #include "lab/servers/labservers.h"
 
 #include <deque>

@@ -4,7 +4,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "connections/suggestedcommand.h"
-#include "recording/recordedincident.h"
+#include "problems/recordedincident.h"
 #include "reports/facts/factsheet.h"
 #include "reports/incidentnote.h"
 

@@ -8,7 +8,7 @@
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
 #include "operations/release/acttext.h"
-#include "recording/announcements/announcedhistory.h"
+#include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/lockmeter.h"
 
-#include "alerts/problems/criticalproblems.h"
+#include "alerts/criticalproblems.h"
 #include "assessment/assessment.h"
 #include "assessment/rules/expiryevidence.h"
 #include "audit/auditplace.h"

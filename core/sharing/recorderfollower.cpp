@@ -3,7 +3,7 @@
 
 #include "base/errortext.h"
 #include "deployment/deployment.h"
-#include "deployment/memory/recall.h"
+#include "memory/recall.h"
 #include "sharing/recorderclient.h"
 #include "sharing/sharingtext.h"
 

@@ -2,8 +2,8 @@
 #include "sharing/sharedknowledge.h"
 
 #include "base/files/textfile.h"
+#include "problems/incidentfile.h"
 #include "recording/announcements/announcementfile.h"
-#include "recording/incidentfile.h"
 #include "recording/segmentfile.h"
 #include "sharing/sharingtext.h"
 #include "watch/holds/holdhistory.h"

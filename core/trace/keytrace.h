@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "trace/keyusage.h"
 #include "trace/keywaits.h"
-#include "trace/usage/keyusage.h"
 
 namespace lockscope {
 

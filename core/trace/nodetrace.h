@@ -2,7 +2,7 @@
 #pragma once
 
 #include "trace/effectreader.h"
-#include "trace/loops/retryloops.h"
+#include "trace/retryloops.h"
 #include "trace/tracedkeys.h"
 
 #include <deque>

@@ -3,8 +3,8 @@
 
 #include "families/model/releasescripts.h"
 #include "trace/commands/activitysnapshot.h"
-#include "trace/story/tracestories.h"
 #include "trace/tracefindings.h"
+#include "trace/tracestories.h"
 
 #include <QCoreApplication>
 #include <QSet>

@@ -3,11 +3,11 @@
 
 #include "families/familyregistry.h"
 #include "locks/evidence/tracerequest.h"
-#include "trace/story/keystory.h"
+#include "trace/datacollision.h"
+#include "trace/keystory.h"
 #include "trace/tracegroups.h"
 #include "trace/tracelimits.h"
-#include "trace/usage/unexplainedreads.h"
-#include "trace/values/datacollision.h"
+#include "trace/unexplainedreads.h"
 
 #include <bitset>
 

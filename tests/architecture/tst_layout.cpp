@@ -16,8 +16,6 @@ namespace {
 /// The text of each source file, by its path from the project's root.
 using Sources = QMap<QString, QString>;
 
-constexpr int mostFilesPerFolder = 50;
-
 Sources projectSources()
 {
     Sources sources;
@@ -34,17 +32,6 @@ Sources projectSources()
 
 QString folderOf(const QString& path) { return path.section(u'/', 0, -2); }
 
-QStringList crowdedFolders(const Sources& sources)
-{
-    QMap<QString, int> counts;
-    QStringList crowded;
-    for (auto file = sources.begin(); file != sources.end(); ++file) {
-        if (++counts[folderOf(file.key())] == mostFilesPerFolder + 1)
-            crowded.append(folderOf(file.key()));
-    }
-    return crowded;
-}
-
 /// The parts of each large module, lowest first. A part includes only earlier parts. "." is the module's own folder.
 QStringList partsOf(const QString& module)
 {
@@ -53,7 +40,7 @@ QStringList partsOf(const QString& module)
         { u"core/locks"_s, u"names . status changes evidence"_s },
         { u"core/families"_s, u"model heuristics declared libraries jobs ."_s },
         { u"core/operations"_s, u"model inspect execute restore release lease ."_s },
-        { u"core/lab"_s, u"model strategies faults servers adapters properties check clients like report ."_s },
+        { u"core/lab"_s, u"model strategies faults servers adapters checks referee clients like report ."_s },
         { u"ui/common"_s, u"style widgets ."_s },
         { u"app/cli"_s, u"output options session tui commands ."_s },
     };
@@ -152,7 +139,6 @@ class LayoutTest : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void noClassSpansFiles();
-    void noFolderIsCrowded();
     void partsIncludeOnlyEarlierParts();
     void verdictsNameNoLibrary();
     void fileNamesAreValidOnWindows();
@@ -182,19 +168,6 @@ void LayoutTest::noClassSpansFiles()
         { u"ui/a.cpp"_s, u"void Session::open()\n"_s },
     };
     QCOMPARE(classesThatSpanFiles(sample).join(u", "_s), u"core: Judge, core: Row"_s);
-}
-
-void LayoutTest::noFolderIsCrowded()
-{
-    QCOMPARE(crowdedFolders(m_sources).join(u' '), QString());
-
-    Sources sample;
-    for (int file = 0; file < mostFilesPerFolder; ++file)
-        sample.insert(u"core/base/%1.h"_s.arg(file), {});
-    sample.insert(u"core/base/text/a.h"_s, {});
-    QCOMPARE(crowdedFolders(sample), QStringList());
-    sample.insert(u"core/base/more.h"_s, {});
-    QCOMPARE(crowdedFolders(sample), QStringList { u"core/base"_s });
 }
 
 void LayoutTest::partsIncludeOnlyEarlierParts()

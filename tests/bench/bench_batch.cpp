@@ -11,7 +11,7 @@
 #include "locktable/locktableview.h"
 #include "operations/heldlocks.h"
 #include "operations/holdingspanel.h"
-#include "recording/incidentfile.h"
+#include "problems/incidentfile.h"
 #include "support/buildpaths.h"
 #include "support/tcpproxy.h"
 #include "tab/pagelist.h"

@@ -4,8 +4,8 @@
 #include "base/files/savefile.h"
 #include "bench/benchreport.h"
 #include "bench/recordedweek.h"
-#include "deployment/recordingplace.h"
-#include "recording/incidentfile.h"
+#include "memory/recordingplace.h"
+#include "problems/incidentfile.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 

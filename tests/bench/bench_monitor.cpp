@@ -4,7 +4,7 @@
 // as it does by default. LOCKSCOPE_BENCH_VIEW=groups measures the list grouped by lock group.
 #include "bench/benchreport.h"
 #include "bench/processcpu.h"
-#include "deployment/recordingplace.h"
+#include "memory/recordingplace.h"
 #include "recording/holdstatistics.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"

@@ -4,7 +4,7 @@
 #include "bench/benchreport.h"
 #include "bench/recordedweek.h"
 #include "deployment/livedeployment.h"
-#include "monitor/trendsampler.h"
+#include "locktable/trendsampler.h"
 #include "redis/sandboxserver.h"
 #include "sharing/shareserver.h"
 #include "ui/tabinshell.h"

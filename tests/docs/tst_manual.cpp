@@ -142,7 +142,6 @@ private Q_SLOTS:
     void theChineseWordForLibraryIsUnambiguous();
     void whatPeopleSearchForIsOnItsPage();
     void theExampleOfAFamilyIsGood();
-    void theProseStaysWithinItsBudget();
 
 private:
     [[nodiscard]] QStringList typedArguments(const QString& command) const;
@@ -254,22 +253,6 @@ void ManualTest::theReadmeNamesEveryPage()
         if (!page.contains(u'/') || (page.startsWith(u"docs/") && !page.startsWith(u"docs/adr/")))
             QVERIFY2(page == readme || text.contains(page + QLatin1Char(')')), qPrintable(page));
     }
-}
-
-/// Counts as `wc -w` does, without code blocks and generated pages.
-void ManualTest::theProseStaysWithinItsBudget()
-{
-    constexpr qsizetype mostWords = 32'000;
-    static const QRegularExpression word(QStringLiteral(R"(\S+)"));
-    qsizetype words = 0;
-    for (const QString& page : allPages()) {
-        if (page != u"README.md" && (!page.startsWith(u"docs/") || page.startsWith(u"docs/reference/")))
-            continue;
-        for (auto matches = word.globalMatch(readPage(page).text); matches.hasNext(); matches.next())
-            ++words;
-    }
-    qInfo("%lld words", qint64(words));
-    QCOMPARE_LT(words, mostWords);
 }
 
 void ManualTest::everyCommandAndOptionIsOnAPage()

@@ -2,8 +2,8 @@
 #include "fuzz/fuzztargets.h"
 
 #include "lab/adapters/adapterprotocol.h"
-#include "lab/properties/proxiedcommand.h"
-#include "lab/properties/respframe.h"
+#include "lab/checks/proxiedcommand.h"
+#include "lab/checks/respframe.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/properties/checkrunner.h"
+#include "lab/checks/checkrunner.h"
 #include "support/buildpaths.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"

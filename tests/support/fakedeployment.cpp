@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/fakedeployment.h"
 
-#include "deployment/problems/problemkeeper.h"
+#include "deployment/problemkeeper.h"
 
 #include <QPromise>
 

@@ -4,7 +4,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "problems/problemlist.h"
-#include "tab/rows/rowcontrol.h"
+#include "tab/rowcontrol.h"
 
 #include <QComboBox>
 #include <QMenu>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/actionregistry.h"
 #include "common/settings.h"
 #include "deployment/livedeployment.h"
 #include "support/clifixture.h"
-#include "tab/actionregistry.h"
 #include "ui/tabinshell.h"
 
 #include <QTest>

@@ -3,7 +3,7 @@
 
 #include "audit/auditlabels.h"
 #include "base/text/bytetext.h"
-#include "deployment/auditbook.h"
+#include "memory/auditbook.h"
 
 #include <QDateTime>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/selectedperiod.h"
-#include "deployment/auditbook.h"
+#include "memory/auditbook.h"
 #include "redis/connectionuri.h"
 
 #include <QPointer>

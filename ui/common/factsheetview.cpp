@@ -5,7 +5,7 @@
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/labels.h"
-#include "deployment/facts/factreader.h"
+#include "deployment/factreader.h"
 
 #include <QGridLayout>
 #include <QLabel>

@@ -10,7 +10,7 @@
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "locks/lockage.h"
-#include "monitor/problemtally.h"
+#include "problems/problemtally.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "deployment/traceflow.h"
-#include "monitor/decisionfacts.h"
+#include "problemlines/decisionfacts.h"
 
 namespace lockscope {
 

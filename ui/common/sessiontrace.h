@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deployment/problemwatch.h"
-#include "monitor/problemtally.h"
+#include "problems/problemtally.h"
 
 namespace lockscope {
 

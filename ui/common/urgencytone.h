@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/style/theme.h"
-#include "monitor/problemtally.h"
+#include "problems/problemtally.h"
 
 namespace lockscope {
 

@@ -12,7 +12,7 @@
 #include "connections/passwordwait.h"
 #include "connections/secretstore.h"
 #include "deployment/followedaddress.h"
-#include "deployment/markfile.h"
+#include "memory/markfile.h"
 #include "operations/heldlocksquestion.h"
 
 namespace lockscope {

@@ -11,8 +11,8 @@
 #include "deployment/problemwatch.h"
 #include "incidents/incidentspage.h"
 #include "incidents/incidentstory.h"
-#include "monitor/recordedtrends.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "trends/recordedtrends.h"
 
 namespace lockscope {
 

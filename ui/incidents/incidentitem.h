@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "monitor/problemtally.h"
+#include "problems/problemtally.h"
 #include "reports/diagnosis/problemlist.h"
 
 #include <QTreeWidgetItem>

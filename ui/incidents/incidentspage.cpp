@@ -17,13 +17,13 @@
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
-#include "deployment/incidenthistory.h"
-#include "deployment/memory/othernames.h"
 #include "families/separatelocks.h"
 #include "incidents/incidentitem.h"
 #include "incidents/incidentstory.h"
-#include "monitor/recordedtrends.h"
+#include "memory/incidenthistory.h"
+#include "memory/othernames.h"
 #include "problems/problemsubject.h"
+#include "trends/recordedtrends.h"
 
 #include <QHeaderView>
 #include <QLabel>

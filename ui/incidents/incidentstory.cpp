@@ -13,13 +13,13 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "families/model/ownerhints.h"
-#include "monitor/recordedtrends.h"
+#include "problems/incidentstate.h"
 #include "recording/historytext.h"
-#include "recording/problems/incidentstate.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
 #include "trace/deadlockgraph.h"
+#include "trends/recordedtrends.h"
 
 #include <QFormLayout>
 #include <QLabel>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "jump/jumpplace.h"
 
+#include "common/actionregistry.h"
 #include "common/style/icons.h"
 #include "connections/savedconnections.h"
-#include "tab/actionregistry.h"
 
 #include <QCoreApplication>
 #include <QMenu>

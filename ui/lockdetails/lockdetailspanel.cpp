@@ -23,7 +23,7 @@
 #include "lockdetails/rhythmstrip.h"
 #include "locks/status/listentext.h"
 #include "locks/verdict.h"
-#include "monitor/decisionfacts.h"
+#include "problemlines/decisionfacts.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QAction>

@@ -5,9 +5,9 @@
 #include "common/presentation.h"
 #include "common/widgets/plaintip.h"
 #include "families/model/ownerhints.h"
-#include "monitor/holdertrends.h"
-#include "monitor/outlinetext.h"
-#include "monitor/trendpaint.h"
+#include "problemlines/outlinetext.h"
+#include "trends/holdertrends.h"
+#include "trends/trendpaint.h"
 
 namespace lockscope {
 

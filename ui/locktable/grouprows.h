@@ -2,8 +2,8 @@
 #pragma once
 
 #include "common/selectedperiod.h"
-#include "monitor/locktrends.h"
 #include "table/listsections.h"
+#include "trends/locktrends.h"
 
 #include <QCoreApplication>
 #include <QVariant>

@@ -10,6 +10,7 @@
 #include "locktable/frameclock.h"
 #include "locktable/locktablelayout.h"
 #include "locktable/locktablemodel.h"
+#include "locktable/periodpicker.h"
 #include "locktable/pointerguard.h"
 #include "locktable/recentchangepaint.h"
 #include "locktable/scrollanchor.h"
@@ -18,7 +19,6 @@
 #include "locktable/tablefreeze.h"
 #include "locktable/tablescrollbar.h"
 #include "locktable/widerowpaint.h"
-#include "monitor/periodpicker.h"
 
 #include <QContextMenuEvent>
 #include <QHeaderView>

@@ -7,7 +7,7 @@
 #include "locktable/grouprows.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/locktablemodel.h"
-#include "monitor/trendpaint.h"
+#include "trends/trendpaint.h"
 
 #include <QPainter>
 

@@ -8,7 +8,7 @@
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
-#include "monitor/decisionfacts.h"
+#include "problemlines/decisionfacts.h"
 
 #include <QSet>
 #include <QTimer>

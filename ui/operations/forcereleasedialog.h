@@ -4,9 +4,9 @@
 #include "common/widgets/entersafedialog.h"
 #include "deployment/lockrelease.h"
 #include "locks/status/coverage.h"
-#include "monitor/releaseadvice.h"
 #include "operations/askstrip.h"
 #include "operations/release/releasechallenge.h"
+#include "problemlines/releaseadvice.h"
 #include "redis/environment.h"
 
 class QCheckBox;

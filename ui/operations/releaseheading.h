@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "monitor/releaseadvice.h"
 #include "operations/release/releasechallenge.h"
+#include "problemlines/releaseadvice.h"
 
 #include <QWidget>
 

@@ -2,8 +2,8 @@
 #include "past/historyreader.h"
 
 #include "audit/auditentry.h"
-#include "deployment/auditbook.h"
-#include "recording/announcements/announcedhistory.h"
+#include "memory/auditbook.h"
+#include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 
 #include <QElapsedTimer>

@@ -3,7 +3,7 @@
 
 #include "common/session.h"
 #include "common/settings.h"
-#include "deployment/recordingplace.h"
+#include "memory/recordingplace.h"
 
 #include <QFileInfo>
 

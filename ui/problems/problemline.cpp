@@ -8,7 +8,7 @@
 #include "common/urgencytone.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
-#include "monitor/rowfacts.h"
+#include "problemlines/rowfacts.h"
 #include "problems/problemsubject.h"
 
 #include <QPainter>

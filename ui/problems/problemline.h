@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/lockrequest.h"
-#include "monitor/outlinetext.h"
+#include "problemlines/outlinetext.h"
 
 #include <QListWidgetItem>
 

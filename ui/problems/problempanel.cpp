@@ -9,7 +9,7 @@
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/taborder.h"
-#include "monitor/outlinetext.h"
+#include "problemlines/outlinetext.h"
 #include "trace/traceconsent.h"
 
 #include <QBoxLayout>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common/lockrequest.h"
-#include "monitor/lockoutline.h"
+#include "problemlines/lockoutline.h"
 
 namespace lockscope {
 

@@ -2,11 +2,11 @@
 #include "shell/helpdialogs.h"
 
 #include "base/version.h"
+#include "common/actionregistry.h"
 #include "common/style/icons.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/viewsetup.h"
-#include "tab/actionregistry.h"
 
 #include <QCoreApplication>
 #include <QDialog>

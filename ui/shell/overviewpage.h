@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/actionregistry.h"
 #include "connections/savedconnections.h"
 #include "past/newestjob.h"
-#include "tab/actionregistry.h"
 #include "tab/tabsummary.h"
 
 #include <QWidget>

@@ -16,7 +16,7 @@
 #include "common/widgets/viewsetup.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
-#include "recording/incidentfile.h"
+#include "problems/incidentfile.h"
 #include "reports/diagnosis/storyreport.h"
 #include "story/currenthold.h"
 #include "story/storyview.h"

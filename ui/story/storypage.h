@@ -3,7 +3,7 @@
 
 #include "common/selectedperiod.h"
 #include "past/historyreader.h"
-#include "recording/recordedincident.h"
+#include "problems/recordedincident.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/actionregistry.h"
 #include "common/session.h"
 #include "connections/connectionchoice.h"
-#include "tab/actionregistry.h"
 #include "tab/tabsummary.h"
 
 #include <QPointer>

@@ -7,7 +7,7 @@
 #include "common/widgets/messagestrip.h"
 #include "connections/connector.h"
 #include "connections/locklink.h"
-#include "deployment/auditbook.h"
+#include "memory/auditbook.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "reports/incidentnote.h"
 

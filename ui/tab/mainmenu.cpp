@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/mainmenu.h"
 
-#include "tab/actionregistry.h"
+#include "common/actionregistry.h"
 #include "tab/deploymenttab.h"
 
 #include <QMenu>

@@ -7,12 +7,12 @@
 #include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "monitor/groupdeclarer.h"
-#include "monitor/periodpicker.h"
-#include "monitor/trendsampler.h"
-#include "monitor/trendstrip.h"
+#include "locktable/periodpicker.h"
+#include "locktable/trendsampler.h"
+#include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
 #include "tab/tablecontrol.h"
+#include "trends/trendstrip.h"
 
 #include <QPushButton>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/actionregistry.h"
 #include "common/style/theme.h"
-#include "tab/actionregistry.h"
 
 #include <QWidget>
 

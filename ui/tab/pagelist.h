@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "tab/actionregistry.h"
+#include "common/actionregistry.h"
 
 #include <QPointer>
 

@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "common/actionregistry.h"
 #include "common/locktext.h"
 #include "common/session.h"
 #include "common/widgets/messagestrip.h"
@@ -10,7 +11,6 @@
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
-#include "tab/actionregistry.h"
 
 #include <QPushButton>
 #include <QTimer>

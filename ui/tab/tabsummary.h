@@ -3,7 +3,7 @@
 
 #include "common/style/theme.h"
 #include "locks/status/health.h"
-#include "monitor/problemtally.h"
+#include "problems/problemtally.h"
 #include "redis/environment.h"
 
 #include <QString>

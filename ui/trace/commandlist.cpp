@@ -11,7 +11,7 @@
 #include "common/widgets/plaintip.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
-#include "reports/commands/activityreport.h"
+#include "reports/activityreport.h"
 #include "trace/traceconsent.h"
 
 #include <QEvent>

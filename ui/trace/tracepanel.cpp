@@ -15,7 +15,7 @@
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
-#include "monitor/overruledfinding.h"
+#include "problemlines/overruledfinding.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/hookcommand.h"
-#include "alerts/problems/rehearsedlog.h"
+#include "alerts/rehearsedlog.h"
 #include "base/durationtext.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/commands/commands.h"

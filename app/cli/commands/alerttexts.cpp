@@ -5,8 +5,8 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "cli/options/commandtarget.h"
-#include "deployment/markfile.h"
-#include "deployment/recordingplace.h"
+#include "memory/markfile.h"
+#include "memory/recordingplace.h"
 
 #include <QFileInfo>
 

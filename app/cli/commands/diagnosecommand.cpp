@@ -16,8 +16,8 @@
 #include "cli/session/terminalprompt.h"
 #include "cli/session/tracesteps.h"
 #include "deployment/diagnosisfeed.h"
-#include "deployment/facts/factreader.h"
-#include "deployment/incidenthistory.h"
+#include "deployment/factreader.h"
+#include "memory/incidenthistory.h"
 #include "operations/model/safetysettings.h"
 
 #include <unistd.h>

@@ -7,12 +7,12 @@
 #include "cli/output/locktext.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
-#include "deployment/markfile.h"
 #include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
 #include "families/familyfilewatcher.h"
 #include "families/lockrole.h"
 #include "families/suggestedgroup.h"
+#include "memory/markfile.h"
 #include "reports/familyjson.h"
 
 #include <QCoreApplication>

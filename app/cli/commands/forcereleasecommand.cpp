@@ -14,7 +14,7 @@
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
 #include "deployment/lockrelease.h"
-#include "deployment/markfile.h"
+#include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
 #include "reports/csvfield.h"

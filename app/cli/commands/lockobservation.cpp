@@ -5,9 +5,9 @@
 #include "cli/output/clitext.h"
 #include "cli/session/progress.h"
 #include "deployment/diagnosisfeed.h"
-#include "deployment/memory/recall.h"
 #include "lab/like/stresslike.h"
 #include "locks/changes/lockmirror.h"
+#include "memory/recall.h"
 
 #include <QTimer>
 

@@ -4,8 +4,8 @@
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
 #include "cli/session/session.h"
-#include "monitor/observationperiod.h"
-#include "recording/problems/incidentstate.h"
+#include "problems/incidentstate.h"
+#include "problems/observationperiod.h"
 #include "reports/diagnosis/pastincidents.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "deployment/memory/recall.h"
+#include "memory/recall.h"
 #include "reports/diagnosisreport.h"
 
 namespace lockscope {

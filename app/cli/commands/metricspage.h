@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cli/commands/recordjob.h"
-#include "deployment/auditbook.h"
 #include "deployment/pageserver.h"
+#include "memory/auditbook.h"
 
 #include <QSet>
 #include <QTimer>

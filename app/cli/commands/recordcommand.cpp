@@ -6,7 +6,7 @@
 #include "cli/commands/metricspage.h"
 #include "cli/commands/recordeddeployment.h"
 #include "cli/session/sharedoptions.h"
-#include "deployment/recordingplace.h"
+#include "memory/recordingplace.h"
 #include "sharing/shareserver.h"
 
 #include <QFileInfo>

@@ -7,7 +7,7 @@
 #include "connections/commandpasswordprovider.h"
 #include "connections/kubeaccess.h"
 #include "deployment/followedaddress.h"
-#include "deployment/recordingplace.h"
+#include "memory/recordingplace.h"
 
 #include <algorithm>
 

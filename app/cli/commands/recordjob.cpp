@@ -9,7 +9,7 @@
 #include "base/text/plural.h"
 #include "cli/commands/alerttexts.h"
 #include "cli/options/commandtarget.h"
-#include "deployment/problems/problemkeeper.h"
+#include "deployment/problemkeeper.h"
 #include "families/familyfilewatcher.h"
 
 namespace lockscope::cli {

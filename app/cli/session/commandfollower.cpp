@@ -4,7 +4,7 @@
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/session/session.h"
-#include "reports/commands/activityreport.h"
+#include "reports/activityreport.h"
 
 namespace lockscope::cli {
 

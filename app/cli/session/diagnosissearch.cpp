@@ -7,10 +7,10 @@
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/diagnosisfeed.h"
-#include "deployment/memory/earliersightings.h"
-#include "deployment/recordingplace.h"
 #include "families/heuristics/plainfamily.h"
-#include "recording/recordedincident.h"
+#include "memory/earliersightings.h"
+#include "memory/recordingplace.h"
+#include "problems/recordedincident.h"
 
 namespace lockscope::cli {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "deployment/facts/factreader.h"
+#include "deployment/factreader.h"
 
 #include <QSet>
 

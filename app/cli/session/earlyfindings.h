@@ -3,7 +3,7 @@
 
 #include "assessment/results/groupresults.h"
 #include "cli/session/earlyfacts.h"
-#include "monitor/observationperiod.h"
+#include "problems/observationperiod.h"
 
 #include <QSet>
 #include <QSocketNotifier>

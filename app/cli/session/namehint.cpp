@@ -4,8 +4,8 @@
 #include "assessment/search/querymatcher.h"
 #include "cli/options/commandtarget.h"
 #include "cli/output/clitext.h"
-#include "deployment/recordingplace.h"
 #include "deployment/search/namelookup.h"
+#include "memory/recordingplace.h"
 #include "reports/diagnosis/matchreport.h"
 
 #include <QEventLoop>

@@ -4,8 +4,8 @@
 #include "base/diagnosis.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/remoterecorder.h"
-#include "deployment/memory/othernames.h"
-#include "deployment/recordingplace.h"
+#include "memory/othernames.h"
+#include "memory/recordingplace.h"
 
 #include <QFileInfo>
 

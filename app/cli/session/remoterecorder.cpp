@@ -5,7 +5,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/clitext.h"
 #include "cli/session/progress.h"
-#include "deployment/memory/recall.h"
+#include "memory/recall.h"
 
 namespace lockscope::cli {
 

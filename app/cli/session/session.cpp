@@ -15,7 +15,7 @@
 #include "cli/session/progress.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/followedaddress.h"
-#include "deployment/memory/recall.h"
+#include "memory/recall.h"
 #include "reports/lockjson.h"
 
 #include <QFileDevice>

@@ -4,11 +4,11 @@
 #include "base/async/completion.h"
 #include "base/uniquefunction.h"
 #include "deployment/evidencekeeper.h"
-#include "deployment/memory/agewriter.h"
-#include "deployment/memory/holdtimes.h"
-#include "deployment/memory/inheritedholds.h"
-#include "deployment/memory/memoryfiles.h"
 #include "locks/status/databasechoice.h"
+#include "memory/agewriter.h"
+#include "memory/holdtimes.h"
+#include "memory/inheritedholds.h"
+#include "memory/memoryfiles.h"
 
 #include <deque>
 

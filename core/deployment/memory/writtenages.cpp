@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/writtenages.h"
 
-#include "deployment/memory/inheritedholds.h"
 #include "deployment/memory/lockmemory.h"
+#include "memory/inheritedholds.h"
 #include "watch/holds/earlierholds.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "assessment/lockaccount.h"
-#include "deployment/memory/agefile.h"
+#include "memory/agefile.h"
 
 namespace lockscope {
 

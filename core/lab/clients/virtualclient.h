@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/check/referee.h"
 #include "lab/clients/clientphases.h"
 #include "lab/clients/duetimers.h"
 #include "lab/clients/sectionmeter.h"
 #include "lab/model/operationlog.h"
 #include "lab/model/schedule.h"
+#include "lab/referee/referee.h"
 
 namespace lockscope {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "monitor/problemtally.h"
-#include "monitor/storylanes.h"
+#include "problems/problemtally.h"
+#include "problems/recordedincident.h"
 #include "recording/lockhistory.h"
-#include "recording/recordedincident.h"
+#include "trends/storylanes.h"
 
 // What happened to some locks, from all sources: the story, its lanes, one sentence and the fix. Times are ms of the
 // wall clock. Pure functions, for any thread.

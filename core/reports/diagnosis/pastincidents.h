@@ -3,7 +3,7 @@
 
 #include "assessment/nextsteps.h"
 #include "base/text/jsonwriter.h"
-#include "recording/recordedincident.h"
+#include "problems/recordedincident.h"
 
 // Output for recorded incidents. Texts are translated; any thread.
 

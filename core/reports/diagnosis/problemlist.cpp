@@ -2,8 +2,8 @@
 #include "reports/diagnosis/problemlist.h"
 
 #include "assessment/results/groupresults.h"
-#include "recording/entries/incidentvalues.h"
-#include "recording/problems/incidentstate.h"
+#include "problems/incidentstate.h"
+#include "problems/incidentvalues.h"
 
 #include <algorithm>
 #include <limits>

@@ -3,7 +3,7 @@
 
 #include "alerts/notice.h"
 #include "assessment/problemreport.h"
-#include "recording/recordedincident.h"
+#include "problems/recordedincident.h"
 
 // One list of everything that is or was wrong. Pure function, for any thread.
 namespace lockscope {

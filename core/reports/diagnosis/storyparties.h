@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "monitor/storylanes.h"
 #include "recording/lockhistory.h"
+#include "trends/storylanes.h"
 
 // Decides who the holders of a story are. Pure functions, for any thread.
 namespace lockscope {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/facts/factjson.h"
 
-#include "reports/commands/activityreport.h"
+#include "reports/activityreport.h"
 
 #include <array>
 

@@ -7,7 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "recording/historytext.h"
-#include "reports/commands/activityreport.h"
+#include "reports/activityreport.h"
 
 #include <QCoreApplication>
 

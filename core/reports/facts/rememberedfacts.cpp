@@ -4,9 +4,9 @@
 #include "assessment/assessmenttext.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
-#include "recording/announcements/announcedhistory.h"
+#include "problems/announcedhistory.h"
+#include "problems/recordedincident.h"
 #include "recording/announcements/announcementfile.h"
-#include "recording/recordedincident.h"
 
 #include <QCoreApplication>
 

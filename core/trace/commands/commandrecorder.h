@@ -3,7 +3,7 @@
 
 #include "trace/commands/activitysnapshot.h"
 #include "trace/commands/scriptlines.h"
-#include "trace/loops/retryloops.h"
+#include "trace/retryloops.h"
 
 #include <unordered_set>
 

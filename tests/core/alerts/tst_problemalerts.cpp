@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/problems/criticalproblems.h"
+#include "alerts/criticalproblems.h"
 #include "families/declared/familyfile.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertjudge.h"
-#include "recording/problems/problemlog.h"
+#include "problems/problemlog.h"
 #include "support/steppedclock.h"
 #include "watch/state/locktracker.h"
 

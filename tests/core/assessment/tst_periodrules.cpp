@@ -8,7 +8,7 @@
 #include "families/declared/familyfile.h"
 #include "families/lockrole.h"
 #include "families/suggestedgroup.h"
-#include "monitor/observationperiod.h"
+#include "problems/observationperiod.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/observedholds.h"
 #include "reports/diagnosisreport.h"

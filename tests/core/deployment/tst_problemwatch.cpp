@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertjudge.h"
-#include "deployment/problems/problemkeeper.h"
+#include "deployment/problemkeeper.h"
 #include "deployment/problemwatch.h"
 #include "deployment/watchsession.h"
-#include "recording/incidentfile.h"
+#include "problems/incidentfile.h"
 #include "support/fakedeployment.h"
 
 #include <QSignalSpy>

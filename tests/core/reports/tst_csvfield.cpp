@@ -3,7 +3,7 @@
 
 #include "audit/auditappender.h"
 #include "audit/auditlog.h"
-#include "deployment/auditbook.h"
+#include "memory/auditbook.h"
 #include "reports/audittext.h"
 #include "reports/releasereport.h"
 #include "support/auditsupport.h"

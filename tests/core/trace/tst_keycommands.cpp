@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "reports/commands/activityreport.h"
+#include "reports/activityreport.h"
 #include "support/awkwardbytes.h"
 #include "support/testseed.h"
 #include "support/tracedcapture.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "recording/incidentfile.h"
-#include "recording/incidenttracker.h"
+#include "problems/incidentfile.h"
+#include "problems/incidenttracker.h"
 #include "reports/diagnosis/storyreport.h"
 #include "support/assessedlocks.h"
 #include "support/tracedcapture.h"

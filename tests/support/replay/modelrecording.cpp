@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/replay/modelrecording.h"
 
-#include "deployment/incidenthistory.h"
-#include "deployment/memory/incidentproblems.h"
-#include "deployment/memory/inheritedholds.h"
-#include "deployment/memory/memoryfiles.h"
-#include "recording/incidentfile.h"
+#include "memory/incidenthistory.h"
+#include "memory/inheritedholds.h"
+#include "memory/memoryfiles.h"
+#include "problems/incidentfile.h"
+#include "problems/incidentproblems.h"
 #include "watch/holds/holdhistory.h"
 
 #include <QFileInfo>

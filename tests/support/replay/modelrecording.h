@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "deployment/memory/recall.h"
-#include "monitor/watchedproblems.h"
+#include "memory/recall.h"
+#include "problems/watchedproblems.h"
 #include "recording/deltawriter.h"
 #include "support/replay/modelwatch.h"
 

@@ -2,9 +2,9 @@
 #include "support/replay/replay.h"
 
 #include "assessment/evidencejson.h"
-#include "deployment/memory/incidentproblems.h"
-#include "deployment/memory/memoryfiles.h"
 #include "families/familyregistry.h"
+#include "memory/memoryfiles.h"
+#include "problems/incidentproblems.h"
 #include "reports/facts/reportfacts.h"
 #include "support/storedevidence.h"
 #include "trace/tracekeyreader.h"

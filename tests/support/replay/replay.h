@@ -3,8 +3,8 @@
 
 #include "alerts/alertjudge.h"
 #include "assessment/evidenceledger.h"
-#include "monitor/observationperiod.h"
-#include "monitor/watchedproblems.h"
+#include "problems/observationperiod.h"
+#include "problems/watchedproblems.h"
 #include "reports/diagnosis/observedstory.h"
 #include "reports/facts/keyjournal.h"
 #include "reports/lockmeter.h"

@@ -11,7 +11,7 @@
 #include "operations/acquiredialog.h"
 #include "operations/holderpicker.h"
 #include "operations/holdingspanel.h"
-#include "recording/incidentfile.h"
+#include "problems/incidentfile.h"
 #include "recording/recordedlock.h"
 #include "story/searchresults.h"
 #include "support/buildpaths.h"

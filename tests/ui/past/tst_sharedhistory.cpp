@@ -4,7 +4,7 @@
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
 #include "incidents/incidentstory.h"
-#include "monitor/trendsampler.h"
+#include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "story/storyview.h"

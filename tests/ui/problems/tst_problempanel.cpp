@@ -9,7 +9,7 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "locks/evidence/holdevidence.h"
 #include "locktable/filterbar.h"
-#include "monitor/trendsampler.h"
+#include "locktable/trendsampler.h"
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/release/acttext.h"

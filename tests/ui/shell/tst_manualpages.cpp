@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/actionregistry.h"
 #include "docs/generatedpage.h"
 #include "shell/helpdialogs.h"
 #include "shell/manualwindow.h"
 #include "support/buildpaths.h"
-#include "tab/actionregistry.h"
 
 #include <QListWidget>
 #include <QTextBrowser>

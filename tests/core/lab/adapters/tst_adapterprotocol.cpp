@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/adapters/adapterprotocol.h"
 #include "lab/adapters/adapterstrategy.h"
-#include "lab/check/ednhistory.h"
-#include "lab/check/referee.h"
 #include "lab/model/labtime.h"
+#include "lab/referee/ednhistory.h"
+#include "lab/referee/referee.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 

@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/checks/stepproxy.h"
+
+#include "lab/checks/respframe.h"
+#include "redis/command.h"
+
+#include <QCryptographicHash>
+#include <QNetworkProxy>
+#include <QTcpSocket>
+
+#include <algorithm>
+#include <deque>
+
+namespace lockscope {
+
+namespace {
+
+/// Clients neither retry nor reconnect after this error, so the lock's own code has to handle it.
+constexpr char fakedErrorReply[] = "-OOM command not allowed when used memory > 'maxmemory'.\r\n";
+
+} // namespace
+
+/// One connection of the client, and its other half to the server.
+class StepProxy::Pipe final : public QObject {
+public:
+    Pipe(StepProxy& proxy, QTcpSocket* client, int server);
+    void pump();
+    void end();
+    void resume();
+    [[nodiscard]] int server() const { return m_server; }
+    [[nodiscard]] bool isIdle() const { return m_awaited.empty(); }
+    [[nodiscard]] bool hasAllReplies() const;
+    [[nodiscard]] bool isStopped() const { return m_isStopped || m_proxy.m_isStopped; }
+
+private:
+    struct Awaited {
+        std::shared_ptr<ProxiedCommand> command; ///< null for housekeeping
+        std::optional<Failure> failure;
+        bool stops = false;
+        bool isOwn = false; ///< the proxy sent the command, so the client must not see the reply
+    };
+
+    /// Each returns whether it has passed on one frame.
+    bool passCommand();
+    bool passReply();
+    void forward(const QByteArray& frame, const QByteArrayList& words, std::optional<Failure> failure);
+    [[nodiscard]] QByteArray firstFrame(const QByteArray& bytes);
+    void stop();
+
+    StepProxy& m_proxy;
+    QTcpSocket* const m_client;
+    QTcpSocket m_upstream;
+    const int m_server;
+    QByteArray m_commands;
+    QByteArray m_replies;
+    std::deque<Awaited> m_awaited;
+    bool m_isStopped = false;
+    bool m_isWriteless = false;
+    bool m_isInTransaction = false;
+    bool m_isEnding = false;
+};
+
+StepProxy::Pipe::Pipe(StepProxy& proxy, QTcpSocket* client, int server)
+    : QObject(&proxy)
+    , m_proxy(proxy)
+    , m_client(client)
+    , m_server(server)
+{
+    m_client->setParent(this);
+    m_client->setSocketOption(QAbstractSocket::LowDelayOption, 1);
+    for (QTcpSocket* socket : { m_client, &m_upstream }) {
+        connect(socket, &QIODevice::readyRead, this, &Pipe::pump);
+        connect(socket, &QAbstractSocket::errorOccurred, this, &Pipe::end, Qt::QueuedConnection);
+    }
+    connect(&m_upstream, &QAbstractSocket::connected, this,
+        [this] { m_upstream.setSocketOption(QAbstractSocket::LowDelayOption, 1); });
+
+    const Endpoint address = proxy.m_servers[server].endpoint();
+    m_upstream.setProxy(QNetworkProxy::NoProxy);
+    m_upstream.connectToHost(address.host, address.port);
+}
+
+void StepProxy::Pipe::pump()
+{
+    if (m_isEnding)
+        return;
+    m_commands += m_client->readAll();
+    m_replies += m_upstream.readAll();
+
+    bool hasPassed = true;
+    while (hasPassed && !m_isEnding && !isStopped())
+        hasPassed = passCommand() || passReply();
+    m_proxy.m_onActivity();
+}
+
+bool StepProxy::Pipe::hasAllReplies() const
+{
+    QByteArrayView rest = m_replies;
+    for (size_t i = 0; i < m_awaited.size(); ++i) {
+        const qsizetype length = respFrameLength(rest);
+        if (length <= 0)
+            return false;
+        rest = rest.sliced(length);
+    }
+    return true;
+}
+
+QByteArray StepProxy::Pipe::firstFrame(const QByteArray& bytes)
+{
+    const qsizetype length = respFrameLength(bytes);
+    if (length < 0)
+        end();
+    return bytes.left(std::max<qsizetype>(length, 0));
+}
+
+bool StepProxy::Pipe::passCommand()
+{
+    const QByteArray frame = firstFrame(m_commands);
+    if (frame.isEmpty())
+        return false;
+    const QByteArrayList words = respCommandWords(frame);
+
+    Awaited awaited;
+    if (!isHousekeeping(words)) {
+        awaited.stops = m_proxy.m_stopPoint && m_proxy.m_stopPoint->command == m_proxy.m_counted;
+        if (awaited.stops && !m_proxy.m_stopPoint->isReply) {
+            stop();
+            return false;
+        }
+        if (m_proxy.m_counted++ >= m_proxy.m_firstFailing)
+            awaited.failure = m_proxy.m_failure;
+        awaited.command = std::make_shared<ProxiedCommand>(ProxiedCommand { words, steadyNow(), {} });
+        m_proxy.m_log.push_back(awaited.command);
+    }
+    m_commands.remove(0, frame.size());
+
+    if (awaited.failure == Failure::LostCommand) {
+        end();
+        return false;
+    }
+    forward(frame, words, awaited.failure);
+
+    const bool hasOneReply = !words.isEmpty() && !words.first().endsWith("SUBSCRIBE");
+    if (hasOneReply)
+        m_awaited.push_back(std::move(awaited));
+    return true;
+}
+
+void StepProxy::Pipe::forward(const QByteArray& frame, const QByteArrayList& words, std::optional<Failure> failure)
+{
+    const bool refusesWrites = failure == Failure::RefusedWrites;
+    if (refusesWrites != m_isWriteless && !m_isInTransaction) {
+        m_isWriteless = refusesWrites;
+        m_upstream.write(Command({ "AUTH", refusesWrites ? writelessUser : "default", "unused" }).wire());
+        m_awaited.push_back({ {}, {}, false, true });
+    }
+
+    const QByteArray name = words.value(0);
+    const bool endsTransaction = name == "EXEC" || name == "DISCARD";
+    m_isInTransaction = !endsTransaction && (m_isInTransaction || name == "MULTI");
+
+    // A harmless substitute keeps the replies in order, and ends a transaction that the client considers over.
+    if (failure == Failure::ErrorReply)
+        m_upstream.write(endsTransaction ? "DISCARD\r\n" : "PING\r\n");
+    else
+        m_upstream.write(m_proxy.withForgottenScripts(frame, words, m_server));
+}
+
+bool StepProxy::Pipe::passReply()
+{
+    const QByteArray frame = firstFrame(m_replies);
+    if (frame.isEmpty() || m_proxy.withholdsReplies())
+        return false;
+
+    const bool isMessage = m_awaited.empty() || frame.startsWith('>');
+    const Awaited awaited = isMessage ? Awaited() : m_awaited.front();
+    if (awaited.stops && m_proxy.m_stopPoint) {
+        stop();
+        return false;
+    }
+    if (awaited.failure == Failure::LostReply) {
+        end();
+        return false;
+    }
+
+    const QByteArray reply = awaited.failure == Failure::ErrorReply ? QByteArray(fakedErrorReply) : frame;
+    if (awaited.command)
+        awaited.command->reply = reply;
+    if (!isMessage)
+        m_awaited.pop_front();
+    m_replies.remove(0, frame.size());
+    if (!awaited.isOwn)
+        m_client->write(reply);
+    return true;
+}
+
+void StepProxy::Pipe::stop()
+{
+    m_proxy.m_stopPoint.reset();
+    (m_proxy.m_scope == Scope::Client ? m_proxy.m_isStopped : m_isStopped) = true;
+}
+
+void StepProxy::Pipe::resume()
+{
+    m_isStopped = false;
+    pump();
+}
+
+void StepProxy::Pipe::end()
+{
+    if (std::exchange(m_isEnding, true))
+        return;
+    for (QTcpSocket* socket : { m_client, &m_upstream }) {
+        socket->flush();
+        socket->abort();
+    }
+    std::erase(m_proxy.m_pipes, this);
+    deleteLater();
+}
+
+StepProxy::StepProxy(QList<ConnectionSpec> servers, std::function<void()> onActivity)
+    : m_servers(std::move(servers))
+    , m_onActivity(std::move(onActivity))
+{
+}
+
+StepProxy::~StepProxy() { closeConnections(); }
+
+Status StepProxy::listen()
+{
+    for (int server = 0; server < m_servers.size(); ++server) {
+        auto door = std::make_unique<QTcpServer>();
+        door->setProxy(QNetworkProxy::NoProxy);
+        if (!door->listen(QHostAddress::LocalHost))
+            return fail(ErrorKind::Connect, door->errorString());
+        connect(door.get(), &QTcpServer::newConnection, this, [this, server] { accept(server); });
+        m_doors.push_back(std::move(door));
+    }
+    return {};
+}
+
+QList<ConnectionSpec> StepProxy::doors() const
+{
+    QList<ConnectionSpec> specs = m_servers;
+    for (size_t i = 0; i < m_doors.size(); ++i)
+        specs[qsizetype(i)].endpoints = { Endpoint { QStringLiteral("127.0.0.1"), m_doors[i]->serverPort(), {} } };
+    return specs;
+}
+
+void StepProxy::accept(int server)
+{
+    while (QTcpSocket* const client = m_doors[size_t(server)]->nextPendingConnection()) {
+        if (m_down.contains(server)) {
+            client->abort();
+            client->deleteLater();
+        } else {
+            m_pipes.push_back(new Pipe(*this, client, server));
+        }
+    }
+}
+
+bool StepProxy::isIdle() const { return std::ranges::all_of(m_pipes, &Pipe::isIdle); }
+
+bool StepProxy::hasNothingInFlight() const { return std::ranges::all_of(m_pipes, &Pipe::hasAllReplies); }
+
+void StepProxy::stopAt(StopPoint point, Scope scope)
+{
+    m_counted = 0;
+    m_stopPoint = point;
+    m_scope = scope;
+}
+
+void StepProxy::withholdRepliesFrom(int command)
+{
+    m_counted = 0;
+    m_firstDelayed = command;
+}
+
+bool StepProxy::isWithholding() const
+{
+    return m_isStopped || withholdsReplies() || std::ranges::any_of(m_pipes, &Pipe::isStopped);
+}
+
+void StepProxy::failFrom(int command, Failure failure)
+{
+    m_counted = 0;
+    m_firstFailing = command;
+    m_failure = failure;
+}
+
+void StepProxy::takeDown(int server)
+{
+    m_down.insert(server);
+    for (Pipe* pipe : std::vector<Pipe*>(m_pipes)) {
+        if (pipe->server() == server)
+            pipe->end();
+    }
+}
+
+void StepProxy::closeConnections()
+{
+    for (Pipe* pipe : std::vector<Pipe*>(m_pipes))
+        pipe->end();
+}
+
+void StepProxy::forgetScripts() { m_loadedScripts.assign(size_t(m_servers.size()), {}); }
+
+QByteArray StepProxy::withForgottenScripts(const QByteArray& frame, QByteArrayList words, int server)
+{
+    if (m_loadedScripts.empty() || words.size() < 2)
+        return frame;
+    QSet<QByteArray>& loaded = m_loadedScripts[size_t(server)];
+    const QByteArray name = words[0] == "SCRIPT" ? words[1].toUpper() : words[0];
+
+    const bool isCall = name.startsWith("EVALSHA");
+    const bool isQuery = name == "EXISTS" && words[0] == "SCRIPT";
+    if (!isCall && !isQuery) {
+        const QByteArray source = words.value(name == "LOAD" ? 2 : 1);
+        if (name == "LOAD" || name.startsWith("EVAL"))
+            loaded.insert(QCryptographicHash::hash(source, QCryptographicHash::Sha1).toHex());
+        return frame;
+    }
+
+    // The server itself then replies as it would without the script, also inside a transaction.
+    for (qsizetype i = isCall ? 1 : 2; i < (isCall ? 2 : words.size()); ++i) {
+        if (!loaded.contains(words[i].toLower()))
+            words[i].fill('0');
+    }
+    return Command(words).wire();
+}
+
+void StepProxy::heal()
+{
+    m_stopPoint.reset();
+    m_isStopped = false;
+    m_firstDelayed.reset();
+    m_failure.reset();
+    m_loadedScripts.clear();
+    for (Pipe* pipe : std::vector<Pipe*>(m_pipes))
+        pipe->resume();
+}
+
+} // namespace lockscope

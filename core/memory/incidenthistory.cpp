@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "memory/incidenthistory.h"
+
+#include "assessment/thresholds.h"
+#include "audit/auditplace.h"
+#include "memory/auditbook.h"
+#include "memory/leadfile.h"
+#include "memory/othernames.h"
+#include "memory/recordingplace.h"
+#include "problems/announcedhistory.h"
+#include "problems/incidentfile.h"
+#include "problems/incidentstate.h"
+#include "recording/announcements/announcementfile.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qint64 exportedPeriodMs = 24LL * 3600 * 1000;
+constexpr qsizetype mostExportedIncidents = 20;
+
+/// Each key costs one read of the recording, so their number is limited.
+QList<std::pair<int, QByteArray>> timelineLocks(const Incident& incident)
+{
+    constexpr qsizetype mostProblemKeys = 5;
+    constexpr qsizetype mostTimelineKeys = 30;
+    QList<std::pair<int, QByteArray>> locks;
+    const auto add = [&locks](int database, const QByteArray& key, qsizetype most) {
+        if (!key.isEmpty() && locks.size() < most && !locks.contains(std::pair(database, key)))
+            locks.append({ database, key });
+    };
+    for (const Problem& problem : incident.diagnosis.problems) {
+        for (const QByteArray& key : problem.keys.mid(0, problem.kind == ProblemKind::Deadlock ? mostProblemKeys : 1))
+            add(problem.database, key, mostProblemKeys);
+    }
+    // A released lock is no longer a problem, but it is part of the incident.
+    std::for_each(incident.actions.crbegin(), incident.actions.crend(),
+        [&](const auto& entry) { add(entry.database, entry.key, mostTimelineKeys); });
+    return locks;
+}
+
+Status addIncidentActions(Incident& incident, const QString& auditFile)
+{
+    constexpr int mostActions = 100;
+    AuditQuery query;
+    query.sinceMs = incident.diagnosis.takenAtMs - exportedPeriodMs;
+    query.limit = mostActions;
+    query.nodes = incident.diagnosis.nodes;
+    // Without a node, the query would match the actions on every server.
+    if (query.nodes.isEmpty())
+        return {};
+    return AuditBook(auditFile).entriesNow(query).map([&incident](QList<AuditEntry> entries) {
+        const ProblemReport& report = incident.diagnosis;
+        entries.removeIf([&report](const AuditEntry& entry) {
+            return !wasSentTo(entry, report.servers)
+                || (!report.databases.isEmpty() && !report.databases.contains(entry.database));
+        });
+        std::ranges::sort(entries, {}, &AuditEntry::id);
+        // A recorder may already have supplied the actions of other operators.
+        incident.actions += entries;
+    });
+}
+
+bool isSelectedIncident(const RecordedIncident& incident, const HistoryQuery& query)
+{
+    if (incident.startedMs > query.untilMs || std::max(incident.endedMs, incident.lastSeenMs) < query.sinceMs)
+        return false;
+    const QByteArray family = incident.holds.value(0).family.toUtf8();
+    return (query.isEverything() && !query.filter) || std::ranges::any_of(incident.keys, [&](const QByteArray& key) {
+        return query.selects(key, incident.database, family);
+    });
+}
+
+bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& incident)
+{
+    const auto isOfHold = [&entry](const IncidentHold& hold) {
+        return hold.key == entry.key && (hold.endedMs == 0 || entry.atMs <= hold.endedMs)
+            && (entry.tokenFingerprint.isEmpty() || entry.tokenFingerprint == hold.fingerprint);
+    };
+    // An open incident is saved only every 30 s, and stays open for another 30 s after a release has broken a deadlock.
+    constexpr qint64 unsavedMs = 60'000;
+    // After a diagnosis, nothing watches the holds until the operator acts.
+    const qint64 unseenMs = incident.isFromDiagnosis ? qint64(threshold::mistakeLifetime.count()) : unsavedMs;
+    const qint64 endMs = incident.endedMs == 0 ? incident.lastSeenMs + unseenMs : incident.endedMs;
+    return entry.database == incident.database && entry.atMs >= incident.startedMs
+        && entry.atMs <= std::max(endMs, incident.lastSeenMs)
+        && (incident.holds.isEmpty() ? incident.keys.contains(entry.key)
+                                     : std::ranges::any_of(incident.holds, isOfHold))
+        && wasSentTo(entry, incident.servers);
+}
+
+void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entries)
+{
+    for (const AuditEntry& entry : entries) {
+        if (isActionOfIncident(entry, incident)) {
+            incident.actions.append(entry);
+        } else if (incident.clockSetByMs != 0) {
+            AuditEntry shifted = entry;
+            shifted.atMs += incident.clockSetByMs;
+            if (isActionOfIncident(shifted, incident))
+                incident.actions.append(shifted);
+        }
+    }
+}
+
+/// The audit log may be the only witness of the release that has solved a problem.
+void endByAuditedReleases(RecordedIncident& incident)
+{
+    if (incident.endedMs != 0)
+        return;
+
+    QHash<QByteArray, qint64> restoredBy; // the latest entry that has undone a release of the key
+    for (const AuditEntry& entry : std::as_const(incident.actions)) {
+        if (entry.outcome == u"restored")
+            restoredBy.insert(entry.key, std::max(restoredBy.value(entry.key), entry.id));
+    }
+
+    for (const AuditEntry& entry : std::as_const(incident.actions)) {
+        const auto hold = std::ranges::find(incident.holds, entry.key, &IncidentHold::key);
+        if (entry.outcome != u"released" || hold == incident.holds.end() || hold->ending != HoldEnd::StillHeld
+            || restoredBy.value(entry.key) > entry.id)
+            continue;
+        hold->ending = HoldEnd::Forced;
+        hold->endedMs = entry.atMs;
+        hold->forcedBy = entry.osUser + u'@' + entry.host;
+    }
+
+    const qsizetype forced = std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending);
+    if (forced > 0 && (incident.kind == ProblemKind::Deadlock || forced >= incident.keyCount))
+        endIncidentWithItsHolds(incident);
+}
+
+QList<AuditEntry> actionsDuring(const QList<RecordedIncident>& incidents, const QString& auditFile)
+{
+    if (incidents.isEmpty())
+        return {};
+    AuditQuery actions;
+    actions.sinceMs = incidents.constFirst().startedMs;
+    for (const RecordedIncident& incident : incidents)
+        actions.sinceMs = std::min(actions.sinceMs.value_or(0), incident.startedMs - incident.clockSetByMs);
+    return AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
+}
+
+Status addPastIncidents(
+    Incident& incident, const QString& recording, const QString& auditFile, const ServerLineage& lineage)
+{
+    HistoryQuery query;
+    query.sinceMs = incident.diagnosis.takenAtMs - exportedPeriodMs;
+    return recordedIncidents(recording, query, auditFile).map([&](QList<RecordedIncident> past) {
+        for (RecordedIncident& one : past)
+            one.origin = lineage.originOf(one.servers);
+        past.removeIf([](const RecordedIncident& one) { return one.origin == ServerOrigin::OtherServer; });
+        const QList<qint32>& databases = incident.diagnosis.databases;
+        past.removeIf(
+            [&](const RecordedIncident& one) { return !databases.isEmpty() && !databases.contains(one.database); });
+        // An incident that has just ended matters more than one that began later.
+        std::stable_sort(
+            past.begin(), past.end(), [](const auto& a, const auto& b) { return a.lastSeenMs < b.lastSeenMs; });
+        incident.past = past.last(std::min(past.size(), mostExportedIncidents));
+    });
+}
+
+/// Of the files of other addresses, only the entries about this deployment.
+QList<RecordedIncident> diagnosedUnderAllNames(const QList<ConnectionSpec>& specs, const QString& auditFile,
+    qint64 sinceMs, const ServerLineage& lineage, QList<Error>* unreadable)
+{
+    QList<RecordedIncident> all;
+    const QList<EvidenceFiles> names = filesOfAllNames(specs, lineage);
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const Result<QList<RecordedIncident>> stored = diagnosedIncidents(names[i].events, auditFile, sinceMs);
+        if (!stored && unreadable)
+            unreadable->append(stored.error());
+        QList<RecordedIncident> read = stored.value_or(QList<RecordedIncident>());
+        for (RecordedIncident& one : read) {
+            one.origin = lineage.originOf(one.servers);
+            if (i == 0 || isInherited(one.origin))
+                all += one;
+        }
+    }
+    return all;
+}
+
+/// A diagnosis can know more about a problem than a recorder without a trace.
+void addDiagnosedKnowledge(RecordedIncident& recorded, const RecordedIncident& diagnosed)
+{
+    recorded.keyCount = std::max(recorded.keyCount, diagnosed.keyCount);
+    if (diagnosed.story.value(0).isTraced && !recorded.story.value(0).isTraced)
+        recorded.story = diagnosed.story;
+}
+
+void addDiagnosedLeads(
+    QList<DiagnosedLead>& found, const QList<RememberedLead>& leads, ServerOrigin origin, const HistoryQuery& query)
+{
+    for (const RememberedLead& earlier : leads) {
+        const auto isSelected = [&](const QByteArray& key) { return query.selects(key, earlier.database, {}); };
+        if (earlier.lastMs() < query.sinceMs || earlier.lastMs() > query.untilMs
+            || std::ranges::none_of(earlier.keys, isSelected))
+            continue;
+        GroupSummary group;
+        group.database = earlier.database;
+        group.keys = earlier.keys;
+        group.pattern = groupPatternOf(group.keys.first());
+        group.result = GroupResult::Unverified;
+        group.lead = earlier.lead;
+        found.append({ group, origin });
+    }
+}
+
+} // namespace
+
+Result<QList<RecordedIncident>> diagnosedIncidents(const QString& file, const QString& auditFile, qint64 sinceMs)
+{
+    Result<QList<RecordedIncident>> incidents = readIncidents(file);
+    if (!incidents)
+        return incidents;
+    const qint64 releasedSinceMs = sinceMs - threshold::mistakeLifetime.count();
+    incidents->removeIf([releasedSinceMs](const RecordedIncident& one) {
+        return std::max(one.lastSeenMs, one.endedMs) < releasedSinceMs;
+    });
+
+    const QList<AuditEntry> entries = actionsDuring(*incidents, auditFile);
+    for (RecordedIncident& incident : *incidents) {
+        incident.isFromDiagnosis = true;
+        addAuditedActions(incident, entries);
+        endByAuditedReleases(incident);
+    }
+    incidents->removeIf(
+        [sinceMs](const RecordedIncident& one) { return std::max(one.lastSeenMs, one.endedMs) < sinceMs; });
+    return incidents;
+}
+
+QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded, const QList<ConnectionSpec>& specs,
+    const HistoryQuery& query, const QString& auditFile, const ServerLineage& lineage, QList<Error>* unreadable)
+{
+    for (RecordedIncident& one : recorded)
+        one.origin = lineage.originOf(one.servers);
+    const QList<RecordedIncident> diagnosed
+        = diagnosedUnderAllNames(specs, auditFile, std::max<qint64>(query.sinceMs, 0), lineage, unreadable);
+    QList<ProblemIdentity> identities;
+    for (qsizetype i = 0; !diagnosed.isEmpty() && i < recorded.size(); ++i)
+        identities.append(identityOfIncident(recorded.at(i)));
+
+    for (const RecordedIncident& one : diagnosed) {
+        const ProblemIdentity identity = identityOfIncident(one);
+        // Without a trace, a recorder sees the locks of a deadlock only as blocking.
+        const auto same = std::ranges::find_if(std::as_const(identities), [&](const ProblemIdentity& known) {
+            const RecordedIncident& other = recorded.at(&known - identities.constData());
+            return isSameProblem(known, identity) && (other.origin == one.origin || areOfOneServer(other, one, lineage))
+                && (known.kind == one.kind || one.kind != ProblemKind::Deadlock);
+        });
+        if (same == identities.cend() && isSelectedIncident(one, query)) {
+            recorded.append(one);
+            identities.append(identity); // the files of two names can have the same problem
+        } else if (same != identities.cend()) {
+            addDiagnosedKnowledge(recorded[same - identities.cbegin()], one);
+        }
+    }
+    std::stable_sort(
+        recorded.begin(), recorded.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
+    return recorded;
+}
+
+Result<QList<DiagnosedLead>> diagnosedLeads(
+    const QList<ConnectionSpec>& specs, const HistoryQuery& query, const ServerLineage& lineage)
+{
+    const qint64 nowMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    const QList<EvidenceFiles> names = filesOfAllNames(specs, lineage);
+    QList<DiagnosedLead> found;
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const Result<StoredLeads> stored = readLeads(names[i].leads, nowMs);
+        if (!stored)
+            return fail(stored.error());
+        for (const QList<ServerLeads> sections = stored->all(); const ServerLeads& section : sections) {
+            if (const ServerOrigin origin = lineage.originOf(section.servers); i == 0 || isInherited(origin))
+                addDiagnosedLeads(found, section.leads, origin, query);
+        }
+    }
+    return found;
+}
+
+Result<QList<RecordedIncident>> recordedIncidents(
+    const QString& recording, const HistoryQuery& query, const QString& auditFile)
+{
+    Result<QList<RecordedIncident>> incidents = readIncidents(incidentFileOf(recording));
+    if (incidents)
+        incidents->removeIf([&query](const RecordedIncident& one) { return !isSelectedIncident(one, query); });
+    if (!incidents || incidents->isEmpty())
+        return incidents;
+    const QList<AuditEntry> entries = actionsDuring(*incidents, auditFile);
+    const QList<Announcement> announcements = announcementsBeside(recording);
+    for (RecordedIncident& incident : *incidents) {
+        addAuditedActions(incident, entries);
+        noteAnnouncedActions(incident, announcements);
+    }
+    return incidents;
+}
+
+Status addIncidentHistory(
+    Incident& incident, const QList<ConnectionSpec>& specs, const QString& auditFile, const QString& file)
+{
+    const ServerLineage lineage = storedLineage(specs, identifiedServers(incident.diagnosis.servers));
+    const QString recording = file.isEmpty() ? existingRecording(specs, lineage) : file;
+    Status actionsRead = addIncidentActions(incident, auditFile);
+    const Status pastRead = addPastIncidents(incident, recording, auditFile, lineage);
+    for (const auto& [database, key] : timelineLocks(incident)) {
+        for (const NotedHold& hold :
+            recordedHolds(recording, key, database, incident.diagnosis.takenAtMs, incident.actions, lineage))
+            incident.timeline.append({ key, hold });
+    }
+    std::ranges::stable_sort(incident.timeline, {}, [](const auto& entry) { return entry.second.fromMs; });
+    return actionsRead ? pastRead : actionsRead;
+}
+
+} // namespace lockscope

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problemlines/decisionfacts.h"
+
+#include "assessment/assessmenttext.h"
+#include "base/durationtext.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+struct DecisionText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
+};
+
+QString usualLengthText(qint64 ms)
+{
+    return ms < 1000 ? DecisionText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
+}
+
+/// Why the lead about an open hold would remain after the declaration of `role`; empty if nothing says so.
+QString openHoldContradiction(const Lead& lead, LockRole role)
+{
+    if (role == LockRole::Leader) {
+        return DecisionText::tr(
+            "A leader renews its lock, but this lock is not being renewed. The group would remain unverified.");
+    }
+    if ((role == LockRole::Throttle || role == LockRole::Schedule) && lead.ttlMs < 0)
+        return DecisionText::tr("This role needs a TTL, but the key has none. The group would remain unverified.");
+    return {};
+}
+
+} // namespace
+
+QString usualHoldText(const LockRecord& lock, const ProblemReport& report)
+{
+    const QByteArray pattern = groupPatternOf(lock.key);
+    for (const GroupSummary& group : report.groups) {
+        if (group.database == lock.database && group.glob == pattern && group.holdP50Ms >= 0)
+            return usualLengthText(group.holdP50Ms);
+    }
+    // Earlier sessions have left only a percentile.
+    const LockDoubts* doubts = lock.extras->doubts.get();
+    if (doubts && doubts->holdLength() == HoldLength::LongerThanPeers)
+        return DecisionText::tr("at most %1").arg(usualLengthText(doubts->usualHoldMs));
+    return {};
+}
+
+QString usualHoldComparison(const LockRecord& lock, const ProblemReport& report)
+{
+    const QString usual = usualHoldText(lock, report);
+    return usual.isEmpty()
+        ? usual
+        : DecisionText::tr("held ≥ %1; usually %2").arg(evidenceAgeText(assess(lock, report.takenAt).heldFor), usual);
+}
+
+QString roleContradiction(const QByteArray& key, LockRole role, const ProblemReport& report)
+{
+    const QByteArray pattern = groupPatternOf(key);
+    for (const GroupSummary& group : report.groups) {
+        // The holds of a queued job end by release too. A leader releases its lock once, when it shuts down.
+        if (role == LockRole::QueuedJob || group.glob != pattern || group.holdP50Ms < 0
+            || group.releases <= std::max<qint64>(group.expiries, 1))
+            continue;
+        return DecisionText::tr("This group behaves like a mutex: clients have released its locks %L1 times, usually "
+                                "after %2. This role can hide a stuck lock.")
+            .arg(group.releases)
+            .arg(usualLengthText(group.holdP50Ms));
+    }
+    for (const GroupSummary& group : report.groups) {
+        if (group.glob == pattern && group.result == GroupResult::Unverified && isAboutOpenHolds(group.lead.cause))
+            return openHoldContradiction(group.lead, role);
+    }
+    return {};
+}
+
+QString tracedHolderName(const QByteArray& token, const std::optional<TraceReport>& trace)
+{
+    if (!trace)
+        return {};
+    const quint64 id = traceTokenId(token);
+    for (const TracedLock& lock : trace->locks) {
+        const auto holder = std::ranges::find(lock.holders, id, &TracedHolder::tokenId);
+        if (holder != lock.holders.end() && holder->certainty == TraceCertainty::Observed)
+            return shortClientName(holder->client);
+    }
+    // A short hold may have ended before the report was made.
+    const auto acquired = std::ranges::find(trace->story, id, &StoryEvent::tokenId);
+    return acquired == trace->story.end() ? QString() : acquired->client;
+}
+
+} // namespace lockscope

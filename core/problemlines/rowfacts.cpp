@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problemlines/rowfacts.h"
+
+#include "assessment/nextsteps.h"
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+
+#include <QCoreApplication>
+
+namespace lockscope {
+
+namespace {
+
+struct RowFactText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
+};
+
+} // namespace
+
+bool isReleaseMainAction(const Problem& problem)
+{
+    if (suggestedReleaseCount(problem) == 0)
+        return false;
+    if (problem.kind == ProblemKind::Deadlock || problem.locks.empty())
+        return problem.kind == ProblemKind::Deadlock;
+    // Each frame asks, and the locks of one problem have one cause, so the worst few stand for all.
+    constexpr size_t mostAdvisedLocks = 10;
+    Problem sample = problem;
+    sample.locks.resize(std::min(sample.locks.size(), mostAdvisedLocks));
+    sample.keys = problem.keys.mid(0, mostAdvisedLocks);
+    return std::ranges::any_of(nextSteps(sample, {}, mostAdvisedLocks),
+        [](const NextStep& step) { return step.command.section(u' ', 1, 1) == u"force-release"; });
+}
+
+QString quietSinceText(const GroupTrend& group)
+{
+    const qint64 since = group.activity.quietSinceMs();
+    return since == 0 ? QString() : RowFactText::tr("Quiet since %1").arg(wallTimeText(since).section(u'.', 0, -2));
+}
+
+QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTrend* group)
+{
+    // The hold of a group's only key explains the silence.
+    const bool isExplained = !group || (!group->hasOtherKeys && group->holds.held > 0)
+        || (row.lead && row.lead->lead.cause == LeadCause::Overdue);
+    const QString quiet = isExplained ? QString() : quietSinceText(*group);
+    QStringList parts = row.lead ? QStringList { quiet, text } : QStringList { text, quiet };
+    parts.removeAll(QString());
+    return parts.join(u" \u00b7 ");
+}
+
+QString quietGroupsText(const LockTrends& trends)
+{
+    constexpr int longestName = 28;
+    const qsizetype count = trends.quietGroupCount();
+    if (count == 0)
+        return {};
+    const GroupTrend& latest = *std::ranges::max_element(
+        trends.groups(), {}, [](const GroupTrend& group) { return group.activity.quietSinceMs(); });
+    const QString name
+        = latest.name().isEmpty() ? RowFactText::tr("(other groups)") : displayText(latest.name(), longestName);
+    return count == 1 ? RowFactText::tr("%1 is quiet").arg(name)
+                      : RowFactText::tr("%1 and %2 more are quiet").arg(name, QString::number(count - 1));
+}
+
+} // namespace lockscope

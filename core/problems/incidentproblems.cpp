@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/incidentproblems.h"
+
+#include "assessment/thresholds.h"
+#include "families/heuristics/plainfamily.h"
+#include "problems/incidenthold.h"
+#include "problems/incidentstate.h"
+#include "problems/incidenttracker.h"
+#include "problems/incidentvalues.h"
+
+#include <set>
+
+namespace lockscope {
+
+namespace {
+
+constexpr size_t mostRememberedProblems = 100;
+
+/// The holds of an incident that continue.
+struct ContinuingHolds {
+    std::vector<SharedLock> locks {};
+    bool isPresumed = false; ///< one of them may be a new hold with the same token
+};
+
+/// A diagnosis of one key also takes for a lock what other scans do not list.
+bool wouldBeListed(const RecordedIncident& incident, const IncidentHold& hold)
+{
+    return !incident.isFromDiagnosis || incident.holds.constFirst().family != u"plain" || hasLockLikeName(hold.key);
+}
+
+/// Ends the holds of the incident that the present lacks.
+ContinuingHolds continuingHoldsOf(RecordedIncident& incident, const PresentLocks& present)
+{
+    ContinuingHolds continuing;
+    for (IncidentHold& hold : incident.holds) {
+        if (hold.ending != HoldEnd::StillHeld)
+            continue;
+        const SharedLock lock = present.find({ incident.database, hold.key });
+        const Sameness sameness
+            = lock ? compareIncidentHold(incident, hold, *lock, present.now, present.servers) : Sameness::Different;
+        continuing.isPresumed = continuing.isPresumed || sameness == Sameness::CannotTell;
+        if (sameness != Sameness::Different)
+            continuing.locks.push_back(lock);
+        else if (lock || (present.isComplete && wouldBeListed(incident, hold)))
+            hold.ending = HoldEnd::Unknown;
+    }
+    return continuing;
+}
+
+/// Why an incident without a recorded end is over; empty if it is current.
+std::optional<Resolution> resolutionOfOpenIncident(
+    const RecordedIncident& incident, const ContinuingHolds& continuing, const PresentLocks& present)
+{
+    if (incident.rule == ruleName(Rule::LeaderExpired)) {
+        const auto isHeld = [&](const QByteArray& key) { return bool(present.find({ incident.database, key })); };
+        if (std::ranges::all_of(incident.keys, isHeld))
+            return Resolution::Succeeded;
+        const bool isOld = Milliseconds(present.now.wallMs - incident.startedMs) > threshold::mistakeLifetime;
+        return isOld ? std::optional(Resolution::NotSeen) : std::nullopt;
+    }
+
+    const qsizetype held = std::ranges::count(incident.holds, HoldEnd::StillHeld, &IncidentHold::ending);
+    const bool isCycleBroken = incident.kind == ProblemKind::Deadlock && held < incident.holds.size();
+    if (isCycleBroken || (held == 0 && !incident.holds.isEmpty() && incident.holds.size() >= incident.keyCount))
+        return Resolution::HoldEnded;
+
+    const bool isProven = !continuing.locks.empty() && !continuing.isPresumed;
+    const bool isCurrent
+        = isOpenIncidentCurrent(incident, present.now.wallMs, isProven ? HoldProof::Continues : HoldProof::Unproven);
+    return isCurrent ? std::nullopt : std::optional(Resolution::NotSeen);
+}
+
+void addContinuingHolds(Problem& problem, ContinuingHolds continuing, SteadyTime now)
+{
+    if (continuing.locks.empty())
+        return;
+    const Liveness recorded = problem.verdict.liveness;
+    problem.locks = std::move(continuing.locks);
+    problem.verdict = assess(*problem.locks.front(), now);
+    problem.verdict.isPresumed = problem.verdict.isPresumed || continuing.isPresumed;
+    problem.verdict.finding = nullptr;
+    if (problem.verdict.liveness != Liveness::Alive)
+        problem.verdict.liveness = recorded;
+
+    // An incident names fewer keys than it has holds.
+    if (std::ssize(problem.locks) <= problem.keys.size())
+        return;
+    problem.keys.clear();
+    for (const SharedLock& lock : problem.locks)
+        problem.keys.append(lock->key);
+    problem.keyCount = problem.remembered->keyCount > problem.remembered->holds.size() ? problem.keyCount : 0;
+}
+
+/// Keeps one problem of those that several sources have recorded. `problems` has the better accounts first.
+void dropRepeatedAccounts(std::vector<Problem>& problems)
+{
+    std::vector<ProblemIdentity> identities;
+    for (Problem& problem : std::exchange(problems, {})) {
+        if (problems.size() == mostRememberedProblems)
+            return;
+        ProblemIdentity identity = identityOfIncident(*problem.remembered);
+        size_t same = 0;
+        // The survivor of a deadlock can be a current problem of its own.
+        while (same < problems.size()
+            && (!isSameProblem(identities[same], identity)
+                || (problems[same].kind != problem.kind && problem.kind == ProblemKind::Deadlock)))
+            ++same;
+        if (same == problems.size()) {
+            identities.push_back(std::move(identity));
+            problems.push_back(std::move(problem));
+        } else if (problems[same].state() == ProblemState::NotSeenAgain && problem.state() == ProblemState::Ended) {
+            problems[same].resolve(problem.resolution, problem.endedAtMs);
+            problems[same].ending = problem.ending;
+        }
+    }
+}
+
+/// The entries that a log would have for the current warnings of the report.
+QList<RecordedIncident> openIncidentsOf(ProblemReport report)
+{
+    std::erase_if(
+        report.problems, [](const Problem& problem) { return problem.hasEnded() || problem.verdict.isPresumed; });
+    for (Problem& problem : report.problems) {
+        // The next diagnosis sees whether a successor has come.
+        if (problem.rule == Rule::LeaderExpired && problem.values.count == 0)
+            problem.severity = TraceSeverity::Warning;
+        if (std::ranges::any_of(problem.locks, [](const SharedLock& lock) { return !lock->id.isValid(); }))
+            problem.locks.clear();
+    }
+    IncidentTracker entries;
+    entries.update(report);
+    return entries.incidents();
+}
+
+} // namespace
+
+Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present)
+{
+    ContinuingHolds continuing;
+    if (incident.endedMs == 0) {
+        continuing = continuingHoldsOf(incident, present);
+        if (const std::optional<Resolution> how = resolutionOfOpenIncident(incident, continuing, present)) {
+            endIncidentWithItsHolds(incident);
+            incident.resolution = *how;
+            continuing = {};
+        }
+    }
+    if (incident.endedMs != 0 && isIncidentDeclared(incident))
+        incident.resolution = Resolution::Declared;
+    Problem problem = rememberedProblemOf(std::move(incident));
+    addContinuingHolds(problem, std::move(continuing), present.now.steady);
+    return problem;
+}
+
+bool isAboutUnlistedClaim(const Problem& remembered, const PresentLocks& present)
+{
+    const RecordedIncident& incident = *remembered.remembered;
+    const auto isUnlistedClaim = [&](const IncidentHold& hold) {
+        return hold.deadlineMs < 0 && !wouldBeListed(incident, hold) && !present.find({ incident.database, hold.key });
+    };
+    return remembered.state() == ProblemState::NotSeenAgain && incident.waiting <= 0 && !incident.holds.isEmpty()
+        && std::ranges::all_of(incident.holds, isUnlistedClaim);
+}
+
+void rankRememberedProblems(std::vector<Problem>& problems)
+{
+    std::erase_if(problems, [](const Problem& problem) { return problem.remembered->isAlertOnly; });
+    std::ranges::stable_sort(problems, std::greater(), [](const Problem& problem) {
+        return std::tuple(problem.isCurrent(), problem.kind == ProblemKind::Deadlock, problem.severity,
+            !problem.remembered->isFromDiagnosis, problem.values.lastSeenMs);
+    });
+    dropRepeatedAccounts(problems);
+
+    std::set<std::tuple<ProblemKind, qint32, QByteArray>> keys;
+    std::set<std::tuple<ProblemKind, qint32, QByteArray>> endedGroups;
+    std::erase_if(problems, [&](const Problem& problem) {
+        const QByteArray key = problem.keys.value(0);
+        return !keys.insert({ problem.kind, problem.database, key }).second
+            || (problem.hasEnded()
+                && !endedGroups.insert({ problem.kind, problem.database, groupPatternOf(key) }).second);
+    });
+}
+
+QList<RecordedIncident> memorableIncidents(const ProblemReport& report)
+{
+    QList<RecordedIncident> incidents;
+    for (const std::vector<Problem>* list : { &report.problems, &report.settled }) {
+        for (const Problem& problem : *list) {
+            if (problem.isCurrent() || problem.severity == TraceSeverity::Info)
+                continue;
+            if (!problem.remembered) {
+                incidents.append(endedIncidentOf(problem, report.servers));
+            } else if (problem.remembered->isFromDiagnosis && problem.state() == ProblemState::Ended) {
+                incidents.append(incidentOfRemembered(problem));
+            }
+        }
+    }
+    for (QList<RecordedIncident> open = openIncidentsOf(report); RecordedIncident & incident : open) {
+        // A lock that a trace saw being lost is an event.
+        if (incident.rule == ruleName(Rule::LostLock))
+            endIncidentWithItsHolds(incident);
+        incidents.append(std::move(incident));
+    }
+    return incidents;
+}
+
+} // namespace lockscope

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/incidentstate.h"
+
+#include "assessment/holdidentity.h"
+#include "assessment/results/rememberedproblems.h"
+#include "assessment/thresholds.h"
+#include "families/lockrole.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// A lasting incident is saved every 30 s, and stays open for 30 s after its problem was last seen.
+constexpr qint64 longestIncidentSilenceMs = 90'000;
+
+/// Only the next expiry confirms a short lease.
+qint64 confirmedUntilMs(const RecordedIncident& incident)
+{
+    const bool awaitsExpiry = incident.kind == ProblemKind::LeaseTooShort && incident.expiries.count > 0;
+    const qint64 nextExpiryMs
+        = incident.expiries.lastMs + expiryStreakWindow(Milliseconds(incident.expiries.leaseMs)).count();
+    return std::max(incident.lastSeenMs + longestIncidentSilenceMs, awaitsExpiry ? nextExpiryMs : 0);
+}
+
+/// A later version may have stored a rule that this one lacks.
+Rule ruleOfIncident(const RecordedIncident& incident)
+{
+    Rule ofKind = Rule::Misuse;
+    for (int i = int(Rule::LongWaits); i >= 0; --i) {
+        if (ruleName(Rule(i)) == incident.rule)
+            return Rule(i);
+        ofKind = problemKindOf(Rule(i)) == incident.kind ? Rule(i) : ofKind;
+    }
+    return ofKind;
+}
+
+/// A later observation may be limited to one key, or have no trace.
+void addEarlierKnowledge(RecordedIncident& later, const RecordedIncident& earlier)
+{
+    later.startedMs = std::min(later.startedMs, earlier.startedMs);
+    for (const QByteArray& key : earlier.keys) {
+        if (later.keys.size() < RecordedIncident::mostNamed && !later.keys.contains(key))
+            later.keys.append(key);
+    }
+    later.keyCount = std::max<qint64>({ later.keyCount, earlier.keyCount, later.keys.size() });
+    for (const IncidentHold& hold : earlier.holds) {
+        const auto same = std::ranges::find(later.holds, hold.key, &IncidentHold::key);
+        if (same == later.holds.end() && later.endedMs == 0
+            && later.holds.size() < RecordedIncident::mostAbandonedHolds)
+            later.holds.append(hold);
+        else if (same != later.holds.end() && !same->client && same->fingerprint == hold.fingerprint)
+            std::tie(same->client, same->clientCertainty) = std::tie(hold.client, hold.clientCertainty);
+    }
+
+    if (earlier.kind == later.kind && earlier.severity > later.severity) {
+        later.rule = earlier.rule;
+        later.severity = earlier.severity;
+        later.certainty = earlier.certainty;
+    }
+    if (earlier.waiters > later.waiters) {
+        later.waiters = earlier.waiters;
+        later.isWaiterCountExact = earlier.isWaiterCountExact;
+        later.waiterClients = earlier.waiterClients;
+    }
+    later.wasContended = later.wasContended || earlier.wasContended;
+    if (earlier.story.value(0).isTraced && !later.story.value(0).isTraced)
+        later.story = earlier.story;
+}
+
+} // namespace
+
+bool isIncidentStale(const RecordedIncident& incident, qint64 nowMs) { return nowMs > confirmedUntilMs(incident); }
+
+bool isOpenIncidentCurrent(const RecordedIncident& incident, qint64 nowMs, HoldProof holds)
+{
+    if (!incident.isFromDiagnosis)
+        return holds == HoldProof::Continues || !isIncidentStale(incident, nowMs);
+
+    // A diagnosis has stopped watching. Only a lock that was abandoned stays so for as long as its hold continues.
+    if (holds != HoldProof::NotRead)
+        return holds == HoldProof::Continues && incident.kind == ProblemKind::Abandoned;
+
+    // A stuck or vacant lock stays so until something happens, but any other problem needs new events.
+    const bool isStateOfLock = isKindOfStuckHolds(incident.kind) || incident.rule == ruleName(Rule::LeaderExpired);
+    return isStateOfLock && !isIncidentStale(incident, nowMs);
+}
+
+ProblemState stateOfIncident(const RecordedIncident& incident, qint64 nowMs)
+{
+    if (incident.endedMs == 0)
+        return isOpenIncidentCurrent(incident, nowMs, HoldProof::NotRead) ? ProblemState::Current
+                                                                          : ProblemState::NotSeenAgain;
+    return incident.resolution == Resolution::NotSeen ? ProblemState::NotSeenAgain : ProblemState::Ended;
+}
+
+ProblemIdentity identityOfIncident(const RecordedIncident& incident)
+{
+    ProblemIdentity identity { .kind = incident.kind,
+        .database = incident.database,
+        .keys = QSet<QByteArray>(incident.keys.begin(), incident.keys.end()),
+        .group = incident.keys.isEmpty() ? QByteArray() : groupPatternOf(incident.keys.constFirst()),
+        .startedMs = incident.startedMs };
+    for (const IncidentHold& hold : incident.holds) {
+        identity.keys.insert(hold.key);
+        identity.holds.insert(hold.fingerprint.toLatin1() + hold.key);
+    }
+    if (incident.endedMs != 0)
+        identity.untilMs = std::max(incident.endedMs, incident.lastSeenMs);
+    else if (incident.holds.isEmpty())
+        identity.untilMs = confirmedUntilMs(incident);
+    return identity;
+}
+
+Problem rememberedProblemOf(RecordedIncident incident)
+{
+    Problem problem = Problem::of(ruleOfIncident(incident), incident.severity, incident.certainty);
+    problem.database = incident.database;
+    problem.keys = incident.keys;
+    problem.keyCount = incident.keyCount > incident.keys.size() ? incident.keyCount : 0;
+    problem.verdict.liveness = incident.liveness;
+    problem.waiters = incident.waiters;
+    problem.waiting = incident.waiting;
+    problem.isWaiterCountExact = incident.isWaiterCountExact;
+    problem.isContended = incident.wasContended;
+    problem.values.loss = incident.loss;
+    problem.values.alerts = incident.alerts;
+    problem.values.expiries = incident.expiries;
+    problem.values.lastSeenMs = incident.lastSeenMs;
+    problem.startedAtMs = incident.startedMs;
+    problem.endedAtMs = incident.endedMs;
+    problem.ending = incident.ending;
+    problem.resolution = incident.resolution;
+    problem.remembered = std::make_shared<const RecordedIncident>(std::move(incident));
+    return problem;
+}
+
+RecordedIncident incidentOfRemembered(const Problem& problem)
+{
+    RecordedIncident incident = *problem.remembered;
+    incident.endedMs = problem.endedAtMs;
+    incident.ending = problem.ending;
+    incident.resolution = problem.resolution;
+    return incident;
+}
+
+bool isIncidentDeclared(const RecordedIncident& incident)
+{
+    return isExplainedByDeclaration(rememberedProblemOf(incident));
+}
+
+void endIncidentWithItsHolds(RecordedIncident& incident)
+{
+    incident.resolution = Resolution::HoldEnded;
+    incident.ending = HoldEnd::Unknown;
+    incident.endedMs = incident.lastSeenMs;
+    const auto last = std::ranges::max_element(std::as_const(incident.holds), {}, &IncidentHold::endedMs);
+    if (last != incident.holds.cend() && last->endedMs >= incident.lastSeenMs) {
+        incident.ending = last->ending == HoldEnd::HandedOver ? HoldEnd::Unknown : last->ending;
+        incident.endedMs = last->endedMs;
+    }
+    if (std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending) > 0)
+        incident.ending = HoldEnd::Forced;
+}
+
+bool areOfOneServer(const RecordedIncident& one, const RecordedIncident& other, const ServerLineage& lineage)
+{
+    const bool areInherited = !lineage.present.isEmpty() && isInherited(lineage.originOf(one.servers))
+        && isInherited(lineage.originOf(other.servers));
+    return areInherited || isSameDeployment(one.servers, other.servers);
+}
+
+void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later, const ServerLineage& lineage)
+{
+    const ProblemIdentity identity = identityOfIncident(later);
+    for (qsizetype i = known.size() - 1; i >= 0; --i) {
+        const RecordedIncident& earlier = known.at(i);
+        // What becomes of the holds of a deadlock must not replace their cause.
+        const bool isCompatible
+            = earlier.kind == later.kind || (earlier.kind != ProblemKind::Deadlock && isKindOfStuckHolds(earlier.kind));
+        if (isCompatible && areOfOneServer(earlier, later, lineage)
+            && isSameProblem(identityOfIncident(earlier), identity))
+            addEarlierKnowledge(later, known.takeAt(i));
+    }
+    known.append(std::move(later));
+}
+
+} // namespace lockscope

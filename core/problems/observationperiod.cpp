@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/observationperiod.h"
+
+#include "assessment/results/commonstop.h"
+#include "assessment/results/reportgroups.h"
+#include "assessment/rules/multilocks.h"
+#include "assessment/thresholds.h"
+
+#include <QCoreApplication>
+#include <QSet>
+
+namespace lockscope {
+
+ObservationPeriod::ObservationPeriod(Milliseconds limit, const Clock& clock)
+    : m_clock(clock)
+    , m_limit(limit)
+    , m_start(clock.now())
+    , m_log(clock)
+{
+}
+
+Milliseconds ObservationPeriod::elapsed() const
+{
+    return std::chrono::duration_cast<Milliseconds>(m_clock.now() - m_start);
+}
+
+Milliseconds ObservationPeriod::remaining() const { return std::max(m_limit - elapsed(), Milliseconds(0)); }
+
+void ObservationPeriod::take(const LockDelta& delta)
+{
+    m_locks.apply(delta);
+    m_log.take(delta);
+    if (m_matcher)
+        m_matcher->take(delta);
+}
+
+void ObservationPeriod::take(const TraceReport& report)
+{
+    m_trace = report;
+    if (m_matcher)
+        m_matcher->take(report);
+}
+
+void ObservationPeriod::take(const LockSnapshot& snapshot) { m_log.take(snapshot); }
+
+void ObservationPeriod::finish()
+{
+    m_limit = std::min(m_limit, elapsed());
+    m_isFinished = true;
+}
+
+bool ObservationPeriod::isSettled(bool isTraced) const
+{
+    if (m_isFinished)
+        return true;
+    // Each test is slow on some servers, so the one that failed last time comes first.
+    if (m_hadWarning && !areVerdictsStable(isTraced))
+        return false;
+    const bool wasStable = std::exchange(m_hadWarning, hasObservedWarning(problems(), elapsed()));
+    return m_hadWarning && (wasStable || areVerdictsStable(isTraced));
+}
+
+bool ObservationPeriod::areVerdictsStable(bool isTraced) const
+{
+    const ObservationTime time { elapsed(), m_limit };
+    if (!m_locks.status().completeness.complete || m_log.finder().isUndecided(isTraced))
+        return false;
+    if (m_log.finder().nestedHolds().isUndecided(m_clock.wallNow().toMSecsSinceEpoch()))
+        return false;
+    if (isTraced ? !m_trace || needsMoreObservation(*m_trace, Milliseconds(m_trace->durationMs) + remaining())
+                 : !time.isMinimumOver())
+        return false;
+    const SteadyTime now = m_clock.now();
+    QSet<LockPlace> traced;
+    for (const TracedLock& lock : isTraced ? m_trace->locks : QList<TracedLock>())
+        traced.insert({ lock.database, lock.key });
+    bool isOpen = false;
+    m_locks.each([&](const SharedLock& lock) {
+        // The trace decides about the locks that it knows, but it does not see a queue of waiters as a lock.
+        const bool isKnown = isTraced && (m_trace->omittedLocks > 0 || traced.contains({ lock->database, lock->key }));
+        const bool isLeftToTrace = isKnown && (lock->extras->waiters <= 0 || evidenceIn(*lock).isTraced());
+        isOpen = isOpen || (!isLeftToTrace && needsMoreObservation(*lock, now, time, isTraced));
+    });
+    return !isOpen;
+}
+
+/// A diagnosis that is shorter than a blocking hold cannot clear a hold that outlasted it.
+bool ObservationPeriod::hasUnjudgedWaiters() const
+{
+    const Milliseconds outlasting = m_limit * 3 / 4;
+    if (outlasting >= threshold::blockingHold)
+        return false;
+    const SteadyTime now = m_clock.now();
+    bool isOpen = false;
+    m_locks.each([&](const SharedLock& lock) {
+        const Assessment verdict = assess(*lock, now);
+        isOpen = isOpen
+            || (verdict.isContended && !verdict.problem && verdict.heldFor >= outlasting
+                && (!m_matcher || m_matcher->concerns(*lock)));
+    });
+    return isOpen;
+}
+
+ProblemReport ObservationPeriod::allProblems() const
+{
+    ProblemReport result = m_log.find(trace(), m_log.now());
+    result.duration = elapsed();
+    rules::addMultiLockParts(result.problems, m_locks, result.takenAt);
+
+    // A verdict that more observation has withdrawn was no problem, so only memory's settled problems remain.
+    std::vector<Problem> settled = std::exchange(result.settled, {});
+    m_log.enter(result);
+    if (const QueryMatcher* asked = matcher())
+        std::erase_if(settled, [asked](const Problem& problem) { return !isRelatedProblem(problem, *asked); });
+    result.settled = std::move(settled);
+    return result;
+}
+
+ProblemReport ObservationPeriod::problems() const
+{
+    ProblemReport result = allProblems();
+    if (const QueryMatcher* asked = matcher())
+        std::erase_if(result.problems, [asked](const Problem& problem) { return !isRelatedProblem(problem, *asked); });
+    return result;
+}
+
+ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) const
+{
+    ProblemReport result = allProblems();
+    std::vector<SharedLock> held;
+    m_locks.each([&held](const SharedLock& lock) {
+        if (!isPossible(*lock))
+            held.push_back(lock);
+    });
+    addGroupsToReport(result, m_log.finder(), held, trace());
+    if (m_matcher) {
+        QueryAnswer found
+            = answerQuery(result, *m_matcher, m_log.finder(), std::move(held), result.wasTraced ? trace() : nullptr);
+        if (answer)
+            *answer = std::move(found);
+    } else {
+        joinStoppedGroups(result, m_log.finder().account());
+    }
+    if (hasUnjudgedWaiters()) {
+        result.coverage.add({ BlindSpot::Kind::NotChecked,
+            QCoreApplication::translate("lockscope::Assessment",
+                "The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it "
+                "was not released") });
+    }
+    return result;
+}
+
+} // namespace lockscope

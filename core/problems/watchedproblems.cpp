@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/watchedproblems.h"
+
+#include "assessment/results/commonstop.h"
+#include "assessment/results/reportgroups.h"
+#include "problems/problemtally.h"
+
+namespace lockscope {
+
+namespace {
+
+/// As in the recording: beyond this, the wall clock was set.
+constexpr qint64 problemClockToleranceMs = 1500;
+
+/// An operator must still check whether work ran twice after a lock was lost or expired under its holder.
+bool isListedAfterItsEnd(const Problem& problem)
+{
+    if (problem.resolution != Resolution::HoldEnded && problem.resolution != Resolution::NotSeen)
+        return false;
+    const bool hasExpired = problem.ending == HoldEnd::Expired && problem.severity != TraceSeverity::Info;
+    return hasExpired || problem.kind == ProblemKind::Lost || problem.kind == ProblemKind::LeaseTooShort;
+}
+
+void addWatchedGroups(ProblemReport& report, const ProblemFinder& finder, const WatchMemory& memory,
+    const HeldGroups::Sample& held, const TraceReport* trace)
+{
+    // A remark that is not listed must not remain as a lead, whose text would be that remark.
+    std::erase_if(report.problems, [](const Problem& problem) {
+        return problem.severity == TraceSeverity::Info && problem.hasEnded() && !isListedAfterItsEnd(problem);
+    });
+    addGroupsToReport(report, finder, held.oldest, trace, held.counts);
+    memory.markStoppedGroups(report, finder.account());
+    joinStoppedGroups(report, finder.account());
+}
+
+} // namespace
+
+WatchedProblems::WatchedProblems(const Clock& clock)
+    : m_log(clock)
+    , m_startedMs(m_log.now().wallMs)
+{
+}
+
+void WatchedProblems::startStoring(std::unique_ptr<IncidentWriter> store)
+{
+    m_store = std::move(store);
+    m_hasStoredEntries = true;
+    m_log.setKeepsAllEntries(true);
+}
+
+void WatchedProblems::setOwnsRecording(bool owns)
+{
+    if (m_store)
+        m_store->setOwnsRecording(owns, m_log);
+}
+
+bool WatchedProblems::stopStoring()
+{
+    save(true);
+    const bool isSaved = !isStoreBehind();
+    m_store.reset();
+    m_log.setKeepsAllEntries(false);
+    return isSaved;
+}
+
+void WatchedProblems::followClock(const EvidenceMoment& now)
+{
+    // A delta that waited in the queue still has the time from before the change.
+    if (m_clockSeen.wallMs != 0 && now.steady < m_clockSeen.steady)
+        return;
+    const EvidenceMoment before = std::exchange(m_clockSeen, now);
+    if (before.wallMs == 0)
+        return;
+    const qint64 setByMs = now.wallMs - before.wallOf(now.steady);
+    if (std::abs(setByMs) < problemClockToleranceMs)
+        return;
+
+    m_log.entries().shiftOpenIncidents(setByMs);
+    m_startedMs += std::min<qint64>(setByMs, 0);
+    m_trace.reset(); // its times are those of the old clock
+}
+
+void WatchedProblems::take(const LockDelta& delta)
+{
+    if (m_store)
+        m_store->take(delta, m_log);
+    m_log.take(delta);
+    if (m_held)
+        m_held->take(delta);
+
+    if (delta.status.link != LinkState::Ready || delta.status.gapOpen || delta.eventsDropped > 0 || !m_wasScanned)
+        m_recalled.restartAt(m_log.now().wallMs);
+    m_wasScanned = m_wasScanned || delta.status.completeness.complete;
+}
+
+void WatchedProblems::take(QList<FiringAlert> alerts)
+{
+    if (m_store)
+        m_store->take(std::move(alerts));
+}
+
+void WatchedProblems::remember(const Recollection& memory, std::vector<Problem> problems)
+{
+    m_log.remember(m_recalled.take(memory, account(), m_log.now().wallMs), std::move(problems));
+}
+
+void WatchedProblems::update(const EvidenceMoment& now, bool withGroups)
+{
+    followClock(now);
+    m_report = m_log.find(trace(), now);
+    if (withGroups && m_held)
+        addWatchedGroups(m_report, m_log.finder(), m_recalled, m_held->sample(), trace());
+    m_isChanged = m_log.enter(m_report) || m_isChanged;
+
+    // An outdated trace only takes memory. One that was refused explains a blind spot.
+    if (!m_report.wasTraced && m_trace && m_trace->commands > 0)
+        m_trace.reset();
+}
+
+void WatchedProblems::save(bool isForced)
+{
+    const bool isChanged = std::exchange(m_isChanged, false);
+    if (m_store)
+        m_store->save(m_log, { m_report.takenAt, m_report.takenAtMs }, isChanged, isForced);
+}
+
+ProblemReport WatchedProblems::view() const
+{
+    ProblemReport result = m_report;
+    // Memory decides which of the problems before this watch concern it, such as only those of this server.
+    std::erase_if(result.settled, [this](const Problem& problem) {
+        const bool isEarlier = m_hasStoredEntries && problem.remembered && problem.endedAtMs < m_startedMs;
+        return isEarlier
+            && (problem.resolution != Resolution::Declared || problem.remembered->origin == ServerOrigin::OtherServer);
+    });
+
+    for (Problem& problem : std::exchange(result.problems, {})) {
+        // Nothing may offer to release a hold that has ended.
+        if (problem.hasEnded())
+            problem.locks.clear();
+        if (problem.isCurrent() || isListedAfterItsEnd(problem))
+            result.problems.push_back(std::move(problem));
+        else
+            result.settled.push_back(std::move(problem));
+    }
+    rankByEvidence(result.problems);
+    return result;
+}
+
+} // namespace lockscope

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/datacollision.h"
+
+#include "assessment/advice/applicationdata.h"
+#include "trace/tokenfacts.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+void DataCollision::noteOffer(const LockEffect& effect)
+{
+    // A script that only tested the key's existence does not reveal the type that it would write.
+    if (effect.kind == LockEffect::Kind::Attempt || effect.type != KeyType::String)
+        m_offeredType = effect.type;
+    // Once a client has offered data itself, no later offer matters. A busy key is sampled, to keep the trace cheap.
+    if (effect.hasNoToken || effect.token.empty() || m_hasOtherOffers || (m_hasTokenOffers && !m_isData))
+        return;
+    if (looksLikeLockToken(effect.token))
+        m_hasTokenOffers = true;
+    else if (effect.kind != LockEffect::Kind::Check)
+        m_hasOtherOffers = isCounterOrDocument(traceBytes(effect.token));
+}
+
+void DataCollision::noteString(std::string_view value)
+{
+    m_isData = isCounterOrDocument(traceBytes(value)) || (m_isIncremented && value == "1");
+    m_storedType = !m_isData && looksLikeLockToken(value) ? std::nullopt : std::optional(KeyType::String);
+}
+
+void DataCollision::noteEffect(const LockEffect& effect, bool hasAcquired)
+{
+    using enum LockEffect::Kind;
+    m_isIncremented = m_isIncremented || effect.verb == MonitorVerb::Increase;
+    m_isDecremented = m_isDecremented || effect.verb == MonitorVerb::Decrease;
+    const bool isOffer
+        = effect.kind == Attempt || effect.kind == Grant || (effect.kind == Check && effect.asksToAcquire);
+    if (isOffer)
+        noteOffer(effect);
+    if (effect.kind == Overwrite && effect.type == KeyType::String)
+        noteString(effect.token);
+    else if ((isOffer && hasAcquired) || effect.kind == Delete || effect.kind == Release)
+        noteReading(nullptr);
+}
+
+void DataCollision::noteReading(const KeySample* sample)
+{
+    m_isData = false;
+    m_storedType.reset();
+    if (!sample)
+        return;
+    if (sample->type == KeyType::String)
+        return noteString(traceView(sample->value));
+    // The lock of another library is no data.
+    const auto namesThread = [sample](const KeyElement& element) {
+        return TokenFacts::of(traceView(element.name), sample->type).owner != 0;
+    };
+    if (std::ranges::none_of(sample->elements, namesThread))
+        m_storedType = sample->type;
+}
+
+bool DataCollision::isEvident() const
+{
+    if (!m_storedType)
+        return false;
+    // Some commands, such as a count of members, fit every type except strings.
+    const bool hasOtherType = m_offeredType && m_offeredType != m_storedType
+        && (m_offeredType != KeyType::Other || m_storedType == KeyType::String);
+    // The readers of some read-write locks count themselves in the key to which a writer writes its token.
+    const bool countsReaders = m_storedType == KeyType::String && m_isIncremented && m_isDecremented;
+    return !countsReaders && (hasOtherType || (m_isData && m_hasTokenOffers && !m_hasOtherOffers));
+}
+
+} // namespace lockscope

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problemlines/decisionfacts.h"
+#include "problems/problemtally.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+class DecisionFactsTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aHoldIsComparedWithItsGroup();
+    void briefHoldsContradictALeader();
+    void aTracedNextHolderHasItsName();
+    void waitersOfAnOldTraceAreNotBlocked();
+
+private:
+    static ProblemReport reportOfClaims(qint64 releases)
+    {
+        ProblemReport report;
+        report.takenAt = steadyNow();
+        report.groups
+            = { { .pattern = {}, .glob = groupPatternOf("claim:lock:50033"), .releases = releases, .holdP50Ms = 304 } };
+        return report;
+    }
+};
+
+void DecisionFactsTest::aHoldIsComparedWithItsGroup()
+{
+    const ProblemReport report = reportOfClaims(900);
+    LockRecord lock;
+    lock.key = "claim:lock:64262";
+    lock.firstSeen = report.takenAt - 2min;
+    lock.verifiedAt = report.takenAt;
+    const QString text = usualHoldComparison(lock, report);
+    QVERIFY2(text.contains(u"2 m") && text.endsWith(u"usually 304 ms"), qPrintable(text));
+    lock.key = "lock:other";
+    QCOMPARE(usualHoldComparison(lock, report), QString());
+}
+
+void DecisionFactsTest::briefHoldsContradictALeader()
+{
+    for (const LockRole role : { LockRole::Leader, LockRole::Throttle, LockRole::Schedule, LockRole::None })
+        QVERIFY(roleContradiction("claim:lock:64262", role, reportOfClaims(900)).contains(u"304 ms"));
+    QCOMPARE(roleContradiction("claim:lock:64262", LockRole::QueuedJob, reportOfClaims(900)), QString());
+    QCOMPARE(roleContradiction("claim:lock:64262", LockRole::Leader, reportOfClaims(1)), QString());
+    QCOMPARE(roleContradiction("cron:leader", LockRole::Leader, reportOfClaims(900)), QString());
+}
+
+void DecisionFactsTest::aTracedNextHolderHasItsName()
+{
+    const QByteArray token = "7f9c2ba4:57";
+    TraceReport trace;
+    TracedHolder& holder = trace.locks.emplace_back().holders.emplace_back();
+    holder.client.name = "transfer-b";
+    QCOMPARE(tracedHolderName(token, trace), QString());
+    holder.tokenId = traceTokenId(token);
+    QVERIFY(tracedHolderName(token, trace).startsWith(u"transfer-b"));
+    trace.locks.clear(); // the hold has ended
+    trace.story
+        = { { .step = StoryStep::Acquired, .client = QStringLiteral("transfer-b"), .tokenId = traceTokenId(token) } };
+    QCOMPARE(tracedHolderName(token, trace), QStringLiteral("transfer-b"));
+}
+
+void DecisionFactsTest::waitersOfAnOldTraceAreNotBlocked()
+{
+    ProblemReport report;
+    Problem& problem = report.problems.emplace_back(
+        Problem::of(Rule::NoHandover, TraceSeverity::Critical, TraceCertainty::Observed));
+    problem.kind = ProblemKind::Deadlock;
+    problem.waiters = 6;
+    const auto blocked
+        = [&report] { return blockedCountText(ProblemCounter().count(report, Health::Live, false, {})); };
+    QCOMPARE(blocked(), u"6");
+    problem.verdict.evidenceAge = 10min;
+    QVERIFY2(!blocked().contains(u'6') && blocked() != u"0", qPrintable(blocked()));
+}
+
+QTEST_GUILESS_MAIN(DecisionFactsTest)
+#include "tst_decisionfacts.moc"

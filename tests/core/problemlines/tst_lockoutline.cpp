@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/problemtext.h"
+#include "problemlines/outlinetext.h"
+#include "support/steppedclock.h"
+#include "trends/laneruns.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+namespace {
+
+/// A watch on a virtual clock.
+struct OutlinedWatch {
+    SharedLock hold(const QByteArray& key)
+    {
+        LockRecord lock;
+        lock.id = { nextSlot++, 1 };
+        lock.key = key;
+        lock.token = "7f9c2ba4e88f827d616045507605853e";
+        lock.confidence = 1.0F;
+        lock.firstSeen = lock.verifiedAt = clock.now();
+        lock.deadline = clock.now() + 1h;
+        locks->store(lock);
+        return lock;
+    }
+    Problem& addProblem(const SharedLock& lock, TraceSeverity severity = TraceSeverity::Warning)
+    {
+        Problem problem = Problem::of(Rule::NoHandover, severity, TraceCertainty::Observed);
+        problem.keys = { lock->key };
+        problem.locks = { lock };
+        problem.waiters = 1;
+        problem.verdict.liveness = Liveness::Alive;
+        return report.problems.emplace_back(problem);
+    }
+    const QList<OutlineRow>& pass(std::chrono::seconds time = 1s)
+    {
+        clock.advance(time);
+        GroupCensus census { locks, clock.now() };
+        countGroupHolds(census);
+        trends.sample({ account, census.groups, report, {}, locks->count(), Health::Live, clock.now(),
+            clock.wallNow().toMSecsSinceEpoch() });
+        outline.update({ report, trends.groups(), *locks });
+        return outline.rows();
+    }
+
+    SteppedClock clock;
+    LockAccount account;
+    std::shared_ptr<LockRows> locks = std::make_shared<LockRows>();
+    quint32 nextSlot = 0;
+    ProblemReport report;
+    LockTrends trends;
+    LockOutline outline;
+};
+
+QByteArrayList outlinedKeys(const OutlineRow& row)
+{
+    QByteArrayList keys;
+    for (const SharedLock& lock : row.locks)
+        keys += lock->key;
+    return keys;
+}
+
+} // namespace
+
+class LockOutlineTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void problemsComeFirstAndAppearOnce();
+    void aLeaderIsAGroup();
+    void anIdFollowsTheLocksOfItsProblem();
+    void onlyAStuckLockSuggestsARelease();
+    void theAnswerDoesNotRepeatTheCount();
+    void aLaneKeepsAShortProblem();
+    void anOldCountIsMarkedAndTheRowsMatchTheTotal();
+    void theKeyComesBeforeAnAddress();
+};
+
+void LockOutlineTest::problemsComeFirstAndAppearOnce()
+{
+    OutlinedWatch watch;
+    watch.hold("lock:zebra");
+    watch.hold("lock:yak");
+    watch.pass();
+    watch.hold("lock:apple");
+    watch.hold("lock:order:2");
+    watch.addProblem(watch.hold("lock:remark"), TraceSeverity::Info);
+    watch.addProblem(watch.hold("lock:order:1"));
+    watch.addProblem(watch.hold("lock:billing"));
+    watch.report.groups
+        = { { .pattern = "lock:yak", .glob = groupPatternOf("lock:yak"), .result = GroupResult::Unverified } };
+    watch.report.groups.first().keys = { "lock:yak" };
+    const QList<OutlineRow> rows = watch.pass();
+    QCOMPARE(rows.size(), 4);
+    QCOMPARE(outlinedKeys(rows[0]), QByteArrayList { "lock:order:1" });
+    QCOMPARE(outlinedKeys(rows[1]), QByteArrayList { "lock:billing" });
+    QVERIFY(rows[1].isProblem() && !rows[2].isProblem() && rows[3].lead);
+    QCOMPARE(outlinedKeys(rows[3]), QByteArrayList { "lock:yak" });
+}
+
+void LockOutlineTest::aLeaderIsAGroup()
+{
+    OutlinedWatch watch;
+    watch.addProblem(watch.hold("cron:leader"), TraceSeverity::Info);
+    QVERIFY(watch.pass().isEmpty());
+    const GroupTrend& group = watch.trends.groups().front();
+    QVERIFY(groupRowStatus(group, watch.outline.standbys().value(group.place), {}, {}).startsWith(leaderText(1)));
+}
+
+void LockOutlineTest::anIdFollowsTheLocksOfItsProblem()
+{
+    OutlinedWatch watch;
+    watch.addProblem(watch.hold("lock:order:1"));
+    watch.addProblem(watch.hold("lock:order:2"));
+    const QList<OutlineRow> before = watch.pass();
+    watch.report.problems.erase(watch.report.problems.begin());
+    watch.addProblem(watch.hold("lock:order:3"));
+    const QList<OutlineRow> after = watch.pass();
+    QCOMPARE(after[0].id, before[1].id);
+    QVERIFY(after[1].id != before[0].id && after[1].id != before[1].id);
+}
+
+void LockOutlineTest::onlyAStuckLockSuggestsARelease()
+{
+    OutlinedWatch watch;
+    watch.addProblem(watch.hold("lock:billing")).verdict.liveness = Liveness::Silent;
+    watch.addProblem(watch.hold("lock:export")).kind = ProblemKind::LeaseTooShort;
+    watch.addProblem(watch.hold("lock:reindex"), TraceSeverity::Info);
+    // Both holders are alive, but those of a deadlock can never finish.
+    watch.addProblem(watch.hold("lock:hung"));
+    watch.addProblem(watch.hold("lock:cycle")).kind = ProblemKind::Deadlock;
+    QStringList actions;
+    for (const OutlineRow& row : watch.pass())
+        actions += findingRowText(row, watch.report, true).action;
+    QCOMPARE(actions, (QStringList { u"Release…"_s, u"History"_s, u"History"_s, u"Release…"_s, u"History"_s }));
+    const QString remark = findingRowExplanation(watch.outline.rows().at(4), watch.report, true);
+    QVERIFY2(remark.startsWith(u"Worth checking") && remark.contains(u"lock:reindex"), qPrintable(remark));
+}
+
+void LockOutlineTest::theAnswerDoesNotRepeatTheCount()
+{
+    ProblemTally tally { .state = ProblemTally::State::Complete, .groups = { .working = 1 } };
+    QCOMPARE(answerLine(tally, {}, { .isCountShown = true }), u"No problems found."_s);
+    tally.problems = 2;
+    QCOMPARE(answerLine(tally, {}, { .isCountShown = true }), QString());
+    QCOMPARE(answerLine(tally, {}, {}), u"2 problems found."_s);
+    QVERIFY(answerLine(tally, {}, { .isCountShown = true, .canTrace = true }).startsWith(u"Click Diagnose"));
+}
+
+void LockOutlineTest::aLaneKeepsAShortProblem()
+{
+    ActivityTrend trend;
+    for (int second = 0; second < 60; ++second)
+        trend.append({ 1, second == 30 ? Urgency::Blocking : Urgency::None, true, true, true }, second * 1000LL);
+    const QList<LaneRun> runs = laneRuns(trend, 60, 10, true);
+    QCOMPARE(runs.size(), 3);
+    QVERIFY(runs[1].mark == TrendMark::Blocking && runs[1].left == 5 && runs[1].width == 1);
+    const QList<LaneRun> calm = laneRuns(trend, 60, 10, false);
+    QVERIFY(calm.size() == 1 && calm[0].mark == TrendMark::Active && calm[0].width == 10);
+}
+
+void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()
+{
+    OutlinedWatch watch;
+    LockRecord polled = *watch.hold("lock:billing");
+    LockDoubts doubts;
+    doubts.polledSince = watch.clock.now();
+    polled.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    for (const SharedLock& lock : { SharedLock(polled), watch.hold("lock:export") }) {
+        Problem& problem = watch.addProblem(lock);
+        problem.isContended = true;
+        problem.waiters = 3;
+    }
+    const auto counts = [&watch] {
+        QStringList texts { blockedCountText(ProblemCounter().count(watch.report, Health::Live, false, {})) };
+        for (const Problem& problem : watch.report.problems)
+            texts += problemRowText(problem, watch.clock.now()).blocked;
+        return texts.join(u" | ");
+    };
+    QCOMPARE(counts(), u"6 | 3 blocked | 3 blocked"_s);
+
+    // Clients that gave up after one attempt are not blocked now.
+    watch.report.problems.back().waiting = 0;
+    QCOMPARE(counts(), u"≥ 3 | 3 blocked | 3 refused"_s);
+    watch.report.problems.back().waiting = -1;
+
+    for (Problem& problem : watch.report.problems)
+        problem.verdict.evidenceAge = 87s;
+    QCOMPARE(counts(), u"≥ 1 | ≥1 blocked now (1 m 27 s ago: 3) | 1 m 27 s ago: 3 blocked"_s);
+}
+
+void LockOutlineTest::theKeyComesBeforeAnAddress()
+{
+    OutlinedWatch watch;
+    LockRecord lock = *watch.hold("lock:billing");
+    HoldEvidence evidence;
+    evidence.holders.emplace_back().client.address = "10.0.0.7:53535";
+    lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    Problem& problem = watch.addProblem(lock);
+    const auto headline = [&] { return problemRowText(problem, watch.clock.now()).headline; };
+    QVERIFY2(headline().startsWith(u"lock:billing: 10.0.0.7:53535 is alive"), qPrintable(headline()));
+    problem.kind = ProblemKind::Deadlock;
+    problem.finding.emplace().clients = { evidence.holders.first().client, evidence.holders.first().client };
+    QVERIFY2(headline().startsWith(u"lock:billing: "), qPrintable(headline()));
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::LockOutlineTest)
+#include "tst_lockoutline.moc"

@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditmodel.h"
+#include "audit/auditwindow.h"
+#include "board/boardfigure.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/messagestrip.h"
+#include "families/familyfilewatcher.h"
+#include "incidents/incidentstory.h"
+#include "locktable/filterbar.h"
+#include "locktable/grouprows.h"
+#include "locktable/periodpicker.h"
+#include "locktable/trendsampler.h"
+#include "locktable/widerowpaint.h"
+#include "operations/forcereleasecontroller.h"
+#include "problems/groupdeclarer.h"
+#include "problems/normalgroupdialog.h"
+#include "problems/problempanel.h"
+#include "shell/deploymenttabbar.h"
+#include "support/buildpaths.h"
+#include "support/contendedlock.h"
+#include "ui/listrows.h"
+#include "ui/onscreen.h"
+#include "ui/shell/shellfixture.h"
+
+#include <QElapsedTimer>
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QLineEdit>
+#include <QToolButton>
+#include <QTreeWidget>
+#include <QUuid>
+
+using namespace Qt::StringLiterals;
+
+namespace lockscope {
+
+namespace {
+
+/// A holder that hangs while its watchdog renews the lock. The renewals are slow enough for a watch to notice a waiter
+/// between them.
+class HungHolder {
+public:
+    HungHolder(quint16 port, QByteArray key)
+        : m_key(std::move(key))
+        , m_holder(port)
+        , m_waiter(port)
+    {
+        m_holder.tryLock(m_key, m_token);
+        QObject::connect(&m_renewals, &QTimer::timeout, &m_renewals, [this] { m_holder.renew(m_key, m_token); });
+        QObject::connect(&m_attempts, &QTimer::timeout, &m_attempts,
+            [this] { m_waiter.tryLock(m_key, ContendedLock::waiterToken); });
+        m_renewals.start(std::chrono::seconds(8));
+    }
+    void startWaiter() { m_attempts.start(std::chrono::milliseconds(100)); }
+    void stopWaiter() { m_attempts.stop(); }
+    [[nodiscard]] const QByteArray& token() const { return m_token; }
+
+private:
+    const QByteArray m_key;
+    const QByteArray m_token = QUuid::createUuid().toByteArray(QUuid::Id128);
+    TracedApplication m_holder;
+    TracedApplication m_waiter;
+    QTimer m_renewals;
+    QTimer m_attempts;
+};
+
+} // namespace
+
+/// An operator watches one real server. The functions build on each other.
+class MonitorTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+    void groupsShowTheirActivity();
+    void aProblemWithoutALineIsNamed();
+    void aLeaderIsDeclaredAndTheDeclarationIsUndone();
+    void everyViewHasTheSameCount();
+    void stoppedWorkersAreObvious();
+    void anIncidentTellsWhoReleasedItAndWhy();
+    void draggingSelectsAPeriod();
+
+private:
+    static constexpr int patience = 60'000;
+
+    [[nodiscard]] QString status(const QString& group) const
+    {
+        return m_tab->model()->index(listRowOf(*m_tab->model(), group), int(LockColumn::State)).data().toString();
+    }
+    [[nodiscard]] QString figure(const char* name) const { return m_fixture->visible(name)->accessibleName(); }
+    [[nodiscard]] ProblemLine* rowOf(const QByteArray& key) const { return problemRowOf(*m_tab, key); }
+
+    std::unique_ptr<TraceFixture> m_server;
+    std::unique_ptr<HungHolder> m_poller;
+    std::unique_ptr<HungHolder> m_importer;
+    std::unique_ptr<ShellFixture> m_fixture;
+    std::unique_ptr<FamilyFileWatcher> m_families;
+    DeploymentTab* m_tab = nullptr;
+    QElapsedTimer m_sinceOpened;
+    QTimer m_orders;
+    int m_order = 0;
+};
+
+void MonitorTest::initTestCase()
+{
+    applyTheme(ThemeMode::Light);
+    m_server = std::make_unique<TraceFixture>(cliPath());
+    m_poller = std::make_unique<HungHolder>(m_server->server->port(), "lock:poller");
+    m_importer = std::make_unique<HungHolder>(m_server->server->port(), "lock:import");
+    connect(&m_orders, &QTimer::timeout, this, [this] {
+        m_server->client.run({ "DEL", "lock:order:" + QByteArray::number(m_order) });
+        m_server->client.run({ "SET", "lock:order:" + QByteArray::number(++m_order),
+            QUuid::createUuid().toByteArray(QUuid::Id128), "NX", "PX", "600000" });
+    });
+    m_orders.start(300);
+    m_fixture = std::make_unique<ShellFixture>();
+    m_families = std::make_unique<FamilyFileWatcher>(m_fixture->folder.filePath(u"families.conf"_s));
+    m_fixture->shell->setFamilyFile(*m_families);
+    m_sinceOpened.start();
+    m_tab = m_fixture->shell->openSaved(m_fixture->save(u"orders"_s, m_server->server->tcpSpec()));
+}
+
+void MonitorTest::cleanupTestCase()
+{
+    m_orders.stop();
+    m_fixture.reset();
+    m_families.reset();
+    m_poller.reset();
+    m_importer.reset();
+    m_server.reset();
+}
+
+void MonitorTest::groupsShowTheirActivity()
+{
+    groupList(*m_tab, ListGrouping::LockGroup);
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:order:*"_s).contains(u"/s \u00b7 usually "), patience);
+    const QString problems = figure("trendProblems");
+    const bool mayBeChecked = Milliseconds(m_sinceOpened.elapsed()) >= ProblemCounter::firstCheckTime;
+    QVERIFY2(problems == u"Problems: Checking…" || mayBeChecked, qPrintable(problems));
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).contains(u"1 held"), patience);
+}
+
+void MonitorTest::aProblemWithoutALineIsNamed()
+{
+    pointAt(*m_tab->view(), cellCenter(*m_tab->view(), 0));
+    m_poller->startWaiter();
+    m_importer->startWaiter();
+    const auto* banner = m_tab->findChild<QAbstractButton*>(u"withheldProblems"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(banner->isVisible() && banner->text().contains(u"lock:"), patience);
+    pointAway(*m_tab->view());
+    QTRY_VERIFY_WITH_TIMEOUT(banner->isHidden(), patience);
+}
+
+void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
+    clickLine(rowOf("lock:poller"));
+    QVERIFY(m_fixture->click("normalButton"));
+    auto* dialog = m_tab->findChild<NormalGroupDialog*>();
+    QVERIFY(dialog && visibleText(*dialog).contains(u"[group lock-poller]\nkey = lock:poller\nrole = leader"));
+    QVERIFY(!QFile::exists(m_families->path()));
+    keepPicture(*dialog, u"monitor-normal"_s);
+    buttonIn(*dialog, u"Declare"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(!rowOf("lock:poller"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).startsWith(u"leader, "), patience);
+    groupList(*m_tab, ListGrouping::None);
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->model()->recordAt(0)->key, "lock:import", patience);
+    keepPicture(*m_fixture->shell, u"monitor-declared"_s);
+    QVERIFY(m_fixture->click("undoDeclaration"));
+    QTRY_VERIFY_WITH_TIMEOUT(rowOf("lock:poller"), patience);
+    QCOMPARE(QFileInfo(m_families->path()).size(), 0);
+
+    // The orders are released all the time, which no leader does.
+    m_tab->findChild<GroupDeclarer*>()->ask("lock:order:1", LockRole::Leader);
+    dialog = m_tab->findChildren<NormalGroupDialog*>().constLast();
+    QVERIFY2(visibleText(*dialog).contains(u"behaves like a mutex"), qPrintable(visibleText(*dialog)));
+    QVERIFY(!buttonIn(*dialog, u"Declare"_s)->isEnabled());
+    keepPicture(*dialog, u"monitor-not-normal"_s);
+    dialog->reject();
+    m_orders.stop();
+}
+
+void MonitorTest::everyViewHasTheSameCount()
+{
+    QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().tally.problems, 2, patience);
+    m_fixture->action(ActionId::WallBoard)->trigger();
+    auto* board = m_tab->findChild<QWidget*>(u"wallBoard"_s);
+    QCOMPARE(board->findChild<BoardFigure*>(u"boardProblems"_s)->value(), u"2"_s);
+    QVERIFY(board->findChild<BoardFigure*>(u"boardProblems"_s)->accessibleName().contains(u"Possibly blocking: lock:"));
+    // Without a trace, the waiters could be readers.
+    QCOMPARE(m_tab->summary().tally.worst, Urgency::Warning);
+    QCOMPARE(m_tab->model()->index(0, int(LockColumn::State)).data().toString(), u"possibly blocking"_s);
+    QCOMPARE(m_fixture->visible<Badge>("tabAlerts")->text(), u"2"_s);
+    QVERIFY(figure("trendProblems").endsWith(u": 2"));
+    QVERIFY(rowOf("lock:poller") && rowOf("lock:import"));
+    keepPicture(*board, u"monitor-board"_s);
+    board->close();
+    m_fixture->shell->setCurrentTab(nullptr);
+    QCOMPARE(m_fixture->visible<QTreeWidget>("openDeployments")->topLevelItem(0)->text(4), u"2 so far"_s);
+    keepPicture(*m_fixture->shell, u"monitor-overview"_s);
+    m_fixture->shell->setCurrentTab(m_tab);
+}
+
+void MonitorTest::stoppedWorkersAreObvious()
+{
+    // The last lock of the stopped workers may have turned the group's row into a lead or a problem.
+    const auto isQuiet = [](const GroupTrend& group) {
+        return group.name() == "lock:order:*" && groupRowStatus(group, {}, {}, {}).startsWith(u"Quiet since ");
+    };
+    const LockTrends& trends = m_tab->findChild<TrendSampler*>()->trends();
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(trends.groups(), isQuiet), patience);
+    QVERIFY2(figure("trendRate").contains(u"none since "), qPrintable(figure("trendRate")));
+    QVERIFY(allText(*m_tab->findChild<ProblemPanel*>()).contains(u"No lock has been acquired since "));
+    ProblemTally calm = m_tab->summary().tally;
+    calm.problems = 0;
+    QVERIFY(!tallySentence(calm).contains(u"No problems"));
+    keepPicture(*m_fixture->shell, u"monitor-quiet"_s);
+
+    m_fixture->action(ActionId::WallBoard)->trigger();
+    auto* board = m_tab->findChildren<QWidget*>(u"wallBoard"_s).constLast();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        board->findChild<BoardFigure*>(u"boardHeld"_s)->accessibleName().contains(u"quiet since "), patience);
+    board->close();
+    TabSummary summary;
+    summary.tally = calm;
+    DeploymentTabBar bar;
+    bar.setSummary(bar.addDeployment(), summary);
+    QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"Quiet"_s);
+    summary.tally.problems = 2;
+    bar.setSummary(1, summary);
+    QCOMPARE(bar.findChild<Badge*>(u"tabAlerts"_s)->text(), u"2"_s);
+}
+
+void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
+{
+    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Release…"_s));
+    ForceReleaseDialog* dialog = m_tab->forceRelease()->dialog();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
+    m_poller->stopWaiter();
+    dialog->findChild<QLineEdit*>()->setText(u"<b>poller</b> hung"_s);
+    buttonIn(*dialog, u"Force-release"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->review().finished(), patience);
+    dialog->reject();
+
+    QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
+    QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("incidents"), patience);
+    auto* list = m_fixture->visible<QTreeWidget>("incidents");
+    // The watch reports the end of the incident before the page has read the action from the audit log.
+    const auto released = [list] { return list->findItems(u"force"_s, Qt::MatchContains, 3).value(0); };
+    QTRY_VERIFY_WITH_TIMEOUT(released() && released()->text(5) == u"1", patience);
+    QCOMPARE(list->topLevelItem(0)->text(3), u"ongoing"_s);
+    // The last lock of the stopped workers may be a current problem too.
+    const QTreeWidgetItem* current = list->findItems(u"Possibly blocking: lock:import"_s, Qt::MatchExactly, 1).value(0);
+    QVERIFY(current && current->text(3) == u"ongoing");
+    list->setCurrentItem(released());
+    QCoreApplication::processEvents(); // shows the new lines
+    const QString story = allText(*m_tab->findChild<IncidentStory*>());
+    QVERIFY2(story.contains(u"lock:poller") && story.contains(u"Reason: <b>poller</b> hung"), qPrintable(story));
+    keepPicture(*m_fixture->shell, u"incidents"_s);
+
+    QFile file(m_fixture->folder.filePath(u"incident.json"_s));
+    QVERIFY(m_fixture->click("exportRecordedIncident"));
+    auto* chooser = m_fixture->shell->findChildren<QFileDialog*>().constLast();
+    Q_EMIT chooser->fileSelected(file.fileName());
+    chooser->close();
+    QTRY_VERIFY_WITH_TIMEOUT(file.exists(), patience);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray text = file.readAll();
+    QVERIFY2(
+        text.contains("lock:poller") && text.contains(" hung") && !text.contains(m_poller->token()), text.constData());
+}
+
+void MonitorTest::draggingSelectsAPeriod()
+{
+    const auto* list = m_tab->findChild<QTreeWidget*>(u"incidents"_s);
+    const int all = list->topLevelItemCount();
+    QVERIFY(m_fixture->clickView(ActionId::FocusTable));
+    groupList(*m_tab, ListGrouping::LockGroup);
+    QCoreApplication::processEvents(); // lays the page out
+    QWidget* rows = m_tab->view()->viewport();
+    const QRect timeline = groupLaneRect({ 0, 0, rows->width(), m_tab->view()->rowHeight(0) });
+    QTest::mousePress(rows, Qt::LeftButton, {}, timeline.center());
+    QTest::mouseRelease(rows, Qt::LeftButton, {}, timeline.topRight());
+    const SelectedPeriod period = m_tab->model()->groupRows().period();
+    QVERIFY(period.untilMs - period.fromMs >= 25'000);
+    QVERIFY(visibleText(*m_tab).contains(period.text()));
+    keepPicture(*m_fixture->shell, u"monitor-period"_s);
+
+    const qint64 longAgoMs = period.fromMs - 24 * 3'600'000LL;
+    Q_EMIT m_tab->findChild<PeriodPicker*>()->periodSelected({ longAgoMs, longAgoMs + 1000 });
+    QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
+    QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 0, patience);
+    QVERIFY(m_fixture->clickView(ActionId::ShowAudit));
+    const AuditModel* audit = m_tab->findChild<AuditWindow*>()->model();
+    QTRY_VERIFY_WITH_TIMEOUT(!audit->isLoading(), patience);
+    QCOMPARE(audit->rowCount(), 0);
+    QVERIFY(m_fixture->click("clearPeriod"));
+    QTRY_COMPARE_WITH_TIMEOUT(audit->rowCount(), 1, patience);
+    QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
+    // The last lock of the stopped workers may have become an incident meanwhile.
+    QTRY_VERIFY_WITH_TIMEOUT(list->topLevelItemCount() >= all, patience);
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::MonitorTest)
+#include "shell/deploymenttabbar.h"
+#include "tst_monitor.moc"

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "past/newestjob.h"
+#include "trends/holdertrends.h"
+#include "trends/locktrends.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace lockscope {
+
+class LockTableModel;
+class Session;
+
+/// Feeds a tab's LockTrends once a second. It counts the holds in a worker, less often if there are many. GUI thread.
+class TrendSampler final : public QObject {
+    Q_OBJECT
+public:
+    /// `session` and `table` outlive it.
+    TrendSampler(const Session& session, const LockTableModel& table, QObject* parent);
+
+    [[nodiscard]] const LockTrends& trends() const { return m_trends; }
+    /// Empty unless the list is grouped by holder.
+    [[nodiscard]] const HolderTrends& holders() const { return m_holders; }
+    void takeEvents(const std::shared_ptr<const std::vector<LockEvent>>& events);
+    /// Updates the holds of the groups at once, if there are few locks.
+    void recount();
+    /// The watch has dropped events, so the current rate is a lower bound.
+    void noteDroppedEvents() { m_droppedAt = steadyNow(); }
+    [[nodiscard]] bool isRateExact() const;
+    /// Extends the groups with the last hours of this recording, which a worker reads now and every few minutes.
+    void readRecording(const QString& file);
+
+Q_SIGNALS:
+    void sampled();
+
+private:
+    struct RecordingRead {
+        QString file;
+        std::optional<RecordedTrends> trends {};
+    };
+    static void summarize(RecordingRead& job);
+    void restart();
+    void tick();
+    void countHolds();
+    void sample();
+    void sampleHolders();
+    [[nodiscard]] bool followsHolders() const;
+
+    const Session& m_session;
+    const LockTableModel& m_table;
+    LockTrends m_trends;
+    QHash<LockPlace, GroupHolds> m_holds;
+    HolderTrends m_holders;
+    HolderCensus m_uncounted;
+    NewestJob<HolderCensus> m_holderCount;
+    QTimer m_timer;
+    QString m_recording;
+    NewestJob<RecordingRead> m_reading;
+    QTimer m_reread;
+    SteadyTime m_nextCensus {};
+    std::optional<SteadyTime> m_droppedAt;
+    quint64 m_generation = 0; // counts deployments, so that a late census is dropped
+    bool m_isCounting = false;
+};
+
+} // namespace lockscope

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trends/trendpaint.h"
+
+#include "common/figure.h"
+#include "trends/laneruns.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QPainter>
+
+namespace lockscope {
+
+namespace {
+
+struct TrendText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
+};
+
+constexpr qsizetype sparklineBars = 15; // divides every span
+
+void paintTrendMark(QPainter& painter, const QRect& cell, TrendMark mark)
+{
+    const ThemeColors& colors = currentColors();
+    const auto bar = [&](int height, const QBrush& brush) {
+        painter.fillRect(cell.x(), cell.y() + (cell.height() - height) / 2, cell.width(), height, brush);
+    };
+    switch (mark) {
+    case TrendMark::Before:
+        return;
+    case TrendMark::Idle:
+        return bar(1, colors.border);
+    case TrendMark::Active:
+        return bar(cell.height() * 2 / 5, laneColor(Tone::Info));
+    case TrendMark::Unobserved:
+        return bar(cell.height(), QBrush(colors.muted, Qt::BDiagPattern));
+    case TrendMark::WorthChecking:
+        return bar(cell.height() * 3 / 5, laneColor(Tone::Neutral));
+    case TrendMark::Warning:
+        return bar(cell.height() * 4 / 5, laneColor(Tone::Warning));
+    case TrendMark::Blocking:
+        return bar(cell.height(), laneColor(Tone::Danger));
+    }
+}
+
+} // namespace
+
+QColor laneColor(Tone tone)
+{
+    // The light theme's warning color is made for text, and looks brown as an area.
+    QColor color = tone == Tone::Warning ? themeColors(true).warning : currentColors().tone(tone);
+    color.setAlphaF(tone == Tone::Warning || tone == Tone::Danger ? 0.6F : 0.45F);
+    return color;
+}
+
+void paintSparkline(QPainter& painter, const QRect& area, qsizetype span,
+    const std::function<std::pair<float, Tone>(qsizetype)>& secondAgo)
+{
+    const qsizetype perBar = std::max<qsizetype>(span / sparklineBars, 1);
+    std::array<float, sparklineBars> bars {};
+    std::array<Tone, sparklineBars> tones {};
+    for (qsizetype bar = 0; bar < sparklineBars; ++bar) {
+        float sum = 0;
+        int known = 0;
+        for (qsizetype ago = bar * perBar; ago < (bar + 1) * perBar; ++ago) {
+            const auto [value, tone] = secondAgo(ago);
+            tones[size_t(bar)] = std::max(tones[size_t(bar)], tone);
+            sum += std::max(value, 0.0F);
+            known += value >= 0 ? 1 : 0;
+        }
+        bars[size_t(bar)] = known > 0 ? sum / float(known) : -1;
+    }
+    const float highest = std::ranges::max(bars);
+    const int step = std::max(area.width() / int(sparklineBars), 1);
+    for (int bar = 0; bar < sparklineBars; ++bar) {
+        const float value = bars[size_t(bar)];
+        const int height = value > 0 ? std::max(qRound(value / highest * float(area.height())), 2) : 1;
+        if (value >= 0) {
+            painter.fillRect(area.right() + 1 - (bar + 1) * step, area.bottom() + 1 - height,
+                step > 2 ? step - 1 : step, height, laneColor(tones[size_t(bar)]));
+        }
+    }
+}
+
+void paintVerdictTimeline(
+    QPainter& painter, const QRect& area, qsizetype span, const ActivityTrend& trend, bool showsVerdicts)
+{
+    for (const QList<LaneRun> runs = laneRuns(trend, span, area.width(), showsVerdicts); const LaneRun& run : runs)
+        paintTrendMark(painter, { area.x() + run.left, area.y(), run.width, area.height() }, run.mark);
+}
+
+QString acquisitionRateText(std::optional<double> perSecond)
+{
+    if (!perSecond)
+        return unknownFigure();
+    const auto number = [](double rate) { return QLocale().toString(rate, 'f', rate > 0 && rate < 10 ? 1 : 0); };
+    return *perSecond > 0 && *perSecond < 0.1 ? TrendText::tr("%1/min").arg(number(*perSecond * 60))
+                                              : TrendText::tr("%1/s").arg(number(*perSecond));
+}
+
+} // namespace lockscope

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "trends/locktrends.h"
+
+#include <QWidget>
+
+namespace lockscope {
+
+class TrendFigure;
+
+/// The problems, the blocked clients and the acquisition rate, each with its trend. GUI thread.
+class TrendStrip final : public QWidget {
+    Q_OBJECT
+public:
+    /// `trends` outlives it.
+    TrendStrip(const LockTrends& trends, QWidget* parent);
+
+    /// `isRateExact`: no acquisition can have been missed.
+    void refresh(const ProblemTally& tally, bool isRateExact);
+
+private:
+    void showRate(bool isExact);
+
+    const LockTrends& m_trends;
+    TrendFigure* m_problems;
+    TrendFigure* m_blocked;
+    TrendFigure* m_rate;
+};
+
+} // namespace lockscope
