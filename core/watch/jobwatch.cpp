@@ -61,7 +61,7 @@ void JobWatch::collectLocks()
     const SteadyTime now = m_clock.now();
     for (quint32 index = 0; index < store.slotCount(); ++index) {
         store.prefetch(index + LockStore::prefetchDistance);
-        const LockStore::Slot& slot = store.slot(index);
+        const LockStore::Slot& slot = std::as_const(store).slot(index);
         const std::optional<QByteArray> prefix = m_tracker.owns(slot) ? jobStorePrefixOf(slot.record()) : std::nullopt;
         if (!prefix || slot.record().heldFor(now) < threshold::oldWithoutTtl)
             continue;

@@ -187,11 +187,8 @@ void PassRunner::start(Pace pace, bool thorough, bool deep)
     m_thorough = thorough;
     // After a failover the tracker outlives its runner, and numbering restarts. A lock that the previous runner saw in
     // a scan of the same number would pass for seen on the new server.
-    LockStore& store = m_tracker.store();
-    for (quint32 index = 0; m_pass == 0 && index < store.slotCount(); ++index) {
-        if (LockStore::Slot& slot = store.slot(index); m_tracker.owns(slot))
-            slot.pass = 0;
-    }
+    if (m_pass == 0)
+        m_tracker.forgetPasses();
     ++m_pass;
     m_tracker.beginPass(m_pass);
     m_startedAt = m_clock.now();

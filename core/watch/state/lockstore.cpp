@@ -144,6 +144,49 @@ void LockStore::touch(Slot& slot)
     m_changed.push_back(slot.record().id.slot);
 }
 
+void LockStore::markStale(const WatchedPlace& place)
+{
+    for (quint32 index = 0; index < m_slotCount; ++index) {
+        prefetch(index + prefetchDistance);
+        Slot& candidate = storedSlot(index);
+        if (candidate.m_awaitsStaleMark || !place.owns(candidate) || candidate.record().state == LockState::Stale)
+            continue;
+
+        candidate.m_awaitsStaleMark = true;
+        ++m_awaitedStaleMarks;
+    }
+
+    m_nextStaleMark = 0;
+    applyStaleMarks(qEnvironmentVariableIsSet("TMP_EAGER") ? m_size : mostStaleMarks);
+}
+
+void LockStore::applyStaleMarks(size_t most)
+{
+    const size_t left = m_awaitedStaleMarks - std::min(m_awaitedStaleMarks, most);
+    for (; m_awaitedStaleMarks > left; ++m_nextStaleMark) {
+        prefetch(m_nextStaleMark + prefetchDistance);
+        if (Slot& candidate = storedSlot(m_nextStaleMark); candidate.m_awaitsStaleMark)
+            applyStaleMark(candidate);
+    }
+}
+
+void LockStore::applyStaleMark(Slot& slot)
+{
+    slot.m_awaitsStaleMark = false;
+    --m_awaitedStaleMarks;
+    if (slot.alive)
+        setState(slot, LockState::Stale);
+}
+
+void LockStore::forgetPasses(const WatchedPlace& place)
+{
+    for (quint32 index = 0; index < m_slotCount; ++index) {
+        prefetch(index + prefetchDistance);
+        if (Slot& candidate = storedSlot(index); place.owns(candidate))
+            candidate.pass = 0;
+    }
+}
+
 void LockStore::remove(Slot& slot)
 {
     Q_ASSERT(slot.alive);
@@ -172,6 +215,8 @@ void LockStore::clear()
 
 void LockStore::takeChanges(LockDelta& delta)
 {
+    applyStaleMarks(mostStaleMarks);
+
     delta.reset = std::exchange(m_reset, false);
     delta.removed = std::exchange(m_removed, {});
     delta.changed.reserve(m_changed.size());
@@ -208,7 +253,7 @@ void LockStore::growIndex()
     for (const quint32 cell : old) {
         if (cell == emptyCell)
             continue;
-        size_t position = slot(slotIn(cell)).hash & mask;
+        size_t position = storedSlot(slotIn(cell)).hash & mask;
         while (m_index[position] != emptyCell)
             position = (position + 1) & mask;
         m_index[position] = cell;
@@ -224,7 +269,7 @@ void LockStore::eraseCell(size_t position)
         next = (next + 1) & mask;
         if (m_index[next] == emptyCell)
             break;
-        const size_t home = slot(slotIn(m_index[next])).hash & mask;
+        const size_t home = storedSlot(slotIn(m_index[next])).hash & mask;
         if (((next - home) & mask) < ((next - position) & mask))
             continue;
         m_index[position] = m_index[next];

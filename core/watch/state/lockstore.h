@@ -18,6 +18,8 @@ namespace lockscope {
 /// How many slots rest before one is used again, so that consumers can show for a while what was in it.
 inline constexpr size_t restingSlots = 1024;
 
+struct WatchedPlace;
+
 /// Every live lock by slot and by (database, key), with the changes since a consumer last looked. Cost of a change and
 /// of taking the changes does not depend on how many locks there are.
 class LockStore {
@@ -40,6 +42,7 @@ public:
         QExplicitlySharedDataPointer<SharedLock::Node> m_node;
         quint32 m_generation = 0; ///< survives the tenants
         bool m_isShared : 1 = false; ///< a consumer has the node: the next change makes another
+        bool m_awaitsStaleMark : 1 = false; ///< see markStale()
 
     public:
         bool alive : 1 = false;
@@ -58,7 +61,14 @@ public:
     /// One past the highest slot ever used, for walking.
     [[nodiscard]] quint32 slotCount() const { return m_slotCount; }
     /// Any slot below slotCount(), alive or not.
-    [[nodiscard]] Slot& slot(quint32 index) { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
+    [[nodiscard]] Slot& slot(quint32 index)
+    {
+        Slot& found = storedSlot(index);
+        if (found.m_awaitsStaleMark) [[unlikely]]
+            applyStaleMark(found);
+        return found;
+    }
+    /// The same, but the record's state can lag behind markStale().
     [[nodiscard]] const Slot& slot(quint32 index) const { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
 
     /// For a walk over all records that will be there soon: each lies somewhere else in memory.
@@ -94,11 +104,23 @@ public:
         edit(slot).state = state;
         touch(slot);
     }
+    /// Marks all locks of `place` as unconfirmed. Each mark copies a record, which for a large table would block the
+    /// thread for seconds. Locks beyond `mostStaleMarks` therefore get their marks when they are next accessed, or
+    /// from later calls of takeChanges().
+    void markStale(const WatchedPlace& place);
+    static constexpr size_t mostStaleMarks = 10'000; ///< for each call
+    /// Applies up to `most` of the marks that markStale() has postponed.
+    void applyStaleMarks(size_t most);
+    /// Resets Slot::pass for all locks of `place`.
+    void forgetPasses(const WatchedPlace& place);
     void remove(Slot& slot);
     /// Forgets all; the next delta is a reset.
     void clear();
 
-    [[nodiscard]] bool hasChanges() const { return m_reset || !m_changed.empty() || !m_removed.empty(); }
+    [[nodiscard]] bool hasChanges() const
+    {
+        return m_reset || !m_changed.empty() || !m_removed.empty() || m_awaitedStaleMarks > 0;
+    }
     /// Fills reset, removed and changed.
     void takeChanges(LockDelta& delta);
     /// Those that live now.
@@ -117,6 +139,8 @@ private:
     [[nodiscard]] size_t findCell(quint32 hash, qint32 database, QByteArrayView key) const;
     [[nodiscard]] size_t cellOf(const Slot& slot) const;
     [[nodiscard]] quint32 takeFreeSlot();
+    [[nodiscard]] Slot& storedSlot(quint32 index) { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
+    void applyStaleMark(Slot& slot);
     void growIndex();
     void eraseCell(size_t position);
 
@@ -127,6 +151,8 @@ private:
     quint32 m_slotCount = 0;
     std::vector<quint32> m_changed;
     std::vector<LockId> m_removed;
+    size_t m_awaitedStaleMarks = 0;
+    quint32 m_nextStaleMark = 0; // no earlier slot awaits a mark
     bool m_reset = false;
 };
 

@@ -647,11 +647,7 @@ void LockTracker::postpone(QByteArrayView key, SteadyTime when)
 void LockTracker::markAllStale()
 {
     m_endings.announced().clear();
-    for (quint32 index = 0; index < m_store.slotCount(); ++index) {
-        LockStore::Slot& slot = m_store.slot(index);
-        if (owns(slot))
-            m_store.setState(slot, LockState::Stale);
-    }
+    m_store.markStale(m_place);
 }
 
 void LockTracker::markStale(QByteArrayView key)

@@ -136,6 +136,8 @@ public:
     void confirmUnchanged(LockStore::Slot& slot, SteadyTime until) { m_deadlines.confirmUnchanged(slot, until); }
     /// The connection is gone: what we know is as old as that.
     void markAllStale();
+    /// Treats every lock as not seen by any scan.
+    void forgetPasses() { m_store.forgetPasses(m_place); }
     void addGapEvent(qint64 sinceMs) { m_events.addGap(m_place, sinceMs); }
 
     /// When the next lock's deadline asks for a question to the server (2 ms after it).

@@ -19,6 +19,7 @@ private Q_SLOTS:
     void clearIsAReset();
     void agreesWithANaiveModel();
     void prefetchAcceptsAnyKeys();
+    void aLargeTableBecomesStaleInSteps();
 };
 
 namespace {
@@ -70,6 +71,36 @@ void TestLockStore::slotIsUsedAgainWithANewGeneration()
     store.takeChanges(delta);
     QCOMPARE(delta.changed.size(), size_t(1));
     QVERIFY(delta.changed.front()->id == second);
+}
+
+void TestLockStore::aLargeTableBecomesStaleInSteps()
+{
+    constexpr size_t locks = 5 * LockStore::mostStaleMarks;
+    LockStore store;
+    for (size_t i = 0; i < locks; ++i)
+        store.insert(record(QByteArray::number(qint64(i))));
+    store.insert(record("confirmed"));
+    store.insert(record("released"));
+    store.insert(record("elsewhere", "t", 1));
+    LockDelta first;
+    store.takeChanges(first);
+
+    store.markStale({});
+    QCOMPARE(store.find(0, "confirmed")->record().state, LockState::Stale);
+    store.setState(*store.find(0, "confirmed"), LockState::Held);
+    store.remove(*store.find(0, "released"));
+
+    size_t stale = 0;
+    while (store.hasChanges()) {
+        LockDelta delta;
+        store.takeChanges(delta);
+        QVERIFY(delta.changed.size() < 3 * LockStore::mostStaleMarks);
+        for (const SharedLock& lock : delta.changed)
+            stale += lock->state == LockState::Stale ? 1 : 0;
+    }
+    QCOMPARE(stale, locks);
+    QCOMPARE(store.find(0, "confirmed")->record().state, LockState::Held);
+    QCOMPARE(store.find(1, "elsewhere")->record().state, LockState::Held);
 }
 
 void TestLockStore::clearIsAReset()
