@@ -9,6 +9,7 @@
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
 #include "redis/topology/neighbourcheck.h"
+#include "redis/topology/ownslots.h"
 #include "trace/guards/evictablememory.h"
 #include "trace/tracekeyreader.h"
 #include "trace/tracesafety.h"
@@ -466,21 +467,15 @@ void NodeTracer::checkRole()
     }
 }
 
-// ID ADDRESS myself,master MASTER PING PONG EPOCH LINK 0-5460 5462 [5461->-ID]
 void NodeTracer::compareSlots(QByteArrayView clusterNodes)
 {
-    const QByteArrayView own = clusterNodes.sliced(std::max<qsizetype>(clusterNodes.indexOf(" myself,"), 0));
-    const qsizetype end = own.indexOf('\n');
-    const QList<QByteArray> ranges = (end < 0 ? own : own.first(end)).trimmed().toByteArray().split(' ').mid(6);
-    std::bitset<clusterSlotCount> served;
-    for (const QByteArray& range : ranges) {
-        m_haveSlotsMoved = m_haveSlotsMoved || range.startsWith('[');
-        const QList<QByteArray> bounds = range.split('-');
-        const uint last = std::min(bounds.last().toUInt(), uint(clusterSlotCount - 1));
-        for (uint slot = bounds.first().toUInt(); slot <= last && !range.startsWith('['); ++slot)
-            served.set(slot);
-    }
-    const std::bitset<clusterSlotCount> moved = served ^ m_slots.value_or(served);
+    const std::optional<OwnSlots> own = ownSlotsOf(clusterNodes);
+    if (!own)
+        return;
+
+    m_haveSlotsMoved = m_haveSlotsMoved || own->migrating.any() || own->importing.any();
+    const SlotSet& served = own->served;
+    const SlotSet moved = served ^ m_slots.value_or(served);
     m_slots = served;
     if (moved.none())
         return;

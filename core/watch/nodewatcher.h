@@ -29,7 +29,7 @@ public:
     void stop();
     /// `deep`: the pass reads every candidate key instead of sampling large groups.
     void refresh(bool deep = false);
-    /// The families have changed: the table is whole again after a pass that begins now.
+    /// The families or the slots have changed: the table is whole again after a pass that begins now.
     void examineAnew();
     /// Deployment::lookFor()
     void lookFor(const QByteArray& glob);
@@ -40,6 +40,8 @@ public:
     /// Call before the locks become unconfirmed. While the server announces changes, unchanged locks are rarely read,
     /// so their last confirmation is the last sign of life on the subscription, but no later than `latestMs`.
     void confirmUnchangedLocks(qint64 latestMs);
+    /// The connection of the scans and reads.
+    [[nodiscard]] Connection& connection() { return m_connection; }
     [[nodiscard]] LockVerifier& verifier() { return m_verifier; }
     void answerNotificationQuestion(bool enable) { m_feed.answerNotificationQuestion(enable); }
     void setLimits(const LoadBudget::Limits& limits);

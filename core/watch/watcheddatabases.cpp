@@ -342,6 +342,8 @@ void WatchedDatabases::startWatcher(WatchedDatabase& place, qint64 gapSinceMs)
         place.failure = error;
         Q_EMIT placeFailed();
     });
+    if (m_connectionListener)
+        connect(&watcher->connection(), &Connection::ready, this, [this, &place] { m_connectionListener(place); });
     if (gapSinceMs > 0)
         watcher->assumeGap(gapSinceMs);
     watcher->lookFor(m_sought);

@@ -15,6 +15,11 @@ public:
         ServerTopology& topology, std::shared_ptr<const CommandGate> gate, WatchOptions options, const Clock& clock);
     ~WatchedDatabases() override;
 
+    /// Set before start(). `listener` is called whenever a place has connected, before its scan starts.
+    void setConnectionListener(std::function<void(const WatchedDatabase&)> listener)
+    {
+        m_connectionListener = std::move(listener);
+    }
     void start();
     void stop();
     [[nodiscard]] const std::vector<std::unique_ptr<WatchNode>>& nodes() const { return m_nodes; }
@@ -82,6 +87,7 @@ private:
     TopologyMap m_map; ///< as applied
     std::vector<int> m_nodeOf; ///< by index of master
     std::vector<std::unique_ptr<WatchNode>> m_nodes; ///< never reordered: locks name them by index
+    std::function<void(const WatchedDatabase&)> m_connectionListener;
     QByteArray m_sought; ///< lookFor()
     bool m_hasOrphans = false; ///< locks whose node has left while nobody else served their slots
     bool m_running = false;

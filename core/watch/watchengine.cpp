@@ -3,6 +3,7 @@
 
 #include "watch/load/ratemeter.h"
 #include "watch/quorumtable.h"
+#include "watch/slotcheck.h"
 #include "watch/watcheddatabases.h"
 
 // The flow of an event:
@@ -82,6 +83,7 @@ public:
     ServerTopology& topology;
     WatchedDatabases places;
     std::unique_ptr<QuorumTable> quorum; ///< of independent masters
+    std::unique_ptr<SlotCheck> slotCheck; ///< of a single listing
     WatchStatus status;
     QTimer statusTimer;
     QTimer announceTimer; ///< signals leave at the end of the turn, never from within the work
@@ -116,6 +118,11 @@ void WatchEngine::Private::connectParts()
     QObject::connect(&statusTimer, &QTimer::timeout, q, [this] { tick(); });
     QObject::connect(&announceTimer, &QTimer::timeout, q, [this] { announce(); });
     QObject::connect(&settleTimer, &QTimer::timeout, q, [this] { announce(); });
+
+    if (!options.follow) {
+        slotCheck = std::make_unique<SlotCheck>(topology, places);
+        QObject::connect(slotCheck.get(), &SlotCheck::progressed, q, [this] { noteChange(); });
+    }
 }
 
 void WatchEngine::Private::joinGroup(int node)
@@ -174,6 +181,10 @@ void WatchEngine::Private::announce()
 void WatchEngine::Private::refreshStatus()
 {
     places.fillStatus(status);
+    if (slotCheck && slotCheck->hasMissedSlots()) {
+        status.completeness.complete = false;
+        status.completeness.haveSlotsMoved = true;
+    }
     if (!places.nodes().empty()) {
         const ConnectionSpec& first = places.nodes().front()->master.spec;
         status.database = first.database;
@@ -256,7 +267,7 @@ void WatchEngine::Private::handleFailure()
 /// A single listing is done when every node has been read or cannot be.
 void WatchEngine::Private::concludeListing()
 {
-    if (isConcluded || !places.isSettled() || !isIdle() || lookAtMinorities())
+    if (isConcluded || !places.isSettled() || !isIdle() || lookAtMinorities() || !slotCheck->conclude())
         return;
     isConcluded = true;
     Q_EMIT q->passCompleted();

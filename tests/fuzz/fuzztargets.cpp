@@ -13,6 +13,7 @@
 #include "redis/link/sshtunnel.h"
 #include "redis/serverfacts.h"
 #include "redis/topology/clustertopology.h"
+#include "redis/topology/ownslots.h"
 #include "redis/topology/replicationfacts.h"
 #include "redis/topology/topologymap.h"
 #include "watch/listening/keyevent.h"
@@ -221,6 +222,7 @@ void fuzz::serverwords(QByteArrayView bytes)
 {
     readInfo(bytes);
     readNodes(bytes);
+    require(ownSlotsOf(QByteArray(" myself,").append(bytes)).has_value(), "any line of the node itself is read");
     const std::vector<ServerClient> clients = parseClientList(bytes);
     const ClientIndex index(clients);
     (void)index.find(bytes.first(std::min<qsizetype>(bytes.size(), 1024)).toByteArray());

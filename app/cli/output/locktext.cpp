@@ -67,7 +67,7 @@ QString completenessText(const WatchStatus& status, qsizetype locks)
             .arg(count)
             .arg(whole.keysScanned)
             .arg(durationText(whole.passTime));
-    if (!whole.complete && !coverageOf(status).has(BlindSpot::Kind::UnreachableNode)) {
+    if (!whole.complete && !whole.haveSlotsMoved && !coverageOf(status).has(BlindSpot::Kind::UnreachableNode)) {
         return Cli::tr("PARTIAL: %1 so far, %2 of about %3 keys scanned", nullptr, pluralCount(whole.keysExpected))
             .arg(count)
             .arg(whole.keysScanned)

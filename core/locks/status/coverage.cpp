@@ -58,6 +58,10 @@ BlindSpot unfinishedScanSpot(const WatchStatus& status)
 {
     if (status.error && status.error->command == "SCAN" && isRefusal(*status.error))
         return { BlindSpot::Kind::ScanUnfinished, errorMessage(*status.error) };
+    if (status.completeness.haveSlotsMoved)
+        return { BlindSpot::Kind::SlotMove,
+            QCoreApplication::translate(
+                "lockscope::Coverage", "cluster slots moved during the scan, so locks in those slots may be missing") };
     if (status.gapOpen)
         return { BlindSpot::Kind::Gap,
             QCoreApplication::translate(

@@ -55,6 +55,7 @@ struct Completeness {
     quint64 keysExpected = 0; ///< DBSIZE at its start
     std::optional<SteadyTime> completedAt; ///< when the last complete pass ended
     Milliseconds passTime { 0 }; ///< how long it took
+    bool haveSlotsMoved = false; ///< a single listing is incomplete, because some cluster slots were never at rest
 };
 
 /// Where the passes over a server's key space run.
