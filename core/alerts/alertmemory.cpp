@@ -4,7 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/noticejson.h"
 #include "base/config/typedbytes.h"
-#include "memory/storedservers.h"
+#include "problems/storedservers.h"
 #include "recording/recordedlock.h"
 
 #include <QJsonArray>

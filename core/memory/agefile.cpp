@@ -9,7 +9,7 @@
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
-#include "memory/storedservers.h"
+#include "problems/storedservers.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/holds/presumedgap.h"
 

@@ -8,7 +8,7 @@
 #include "base/logging.h"
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
-#include "memory/storedservers.h"
+#include "problems/storedservers.h"
 #include "watch/holds/holdhistory.h"
 
 #include <QDir>

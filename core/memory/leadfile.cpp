@@ -6,7 +6,7 @@
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "locks/status/serverlineage.h"
-#include "memory/storedservers.h"
+#include "problems/storedservers.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

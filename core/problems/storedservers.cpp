@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "memory/storedservers.h"
+#include "problems/storedservers.h"
 
 #include <QJsonObject>
 
