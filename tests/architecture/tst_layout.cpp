@@ -82,6 +82,44 @@ QStringList includesAgainstTheOrder(const Sources& sources)
     return faults;
 }
 
+/// For each folder of `ui`, the other folders whose headers it includes. A subfolder counts as its parent.
+QMap<QString, QSet<QString>> includesOfUiFolders(const Sources& sources)
+{
+    static const QRegularExpression include(u"#include \"([^\"]+\\.h)\""_s);
+    QMap<QString, QSet<QString>> includes;
+    for (auto file = sources.begin(); file != sources.end(); ++file) {
+        if (!file.key().startsWith(u"ui/"))
+            continue;
+
+        const QString folder = file.key().section(u'/', 1, 1);
+        for (auto matches = include.globalMatch(file.value()); matches.hasNext();) {
+            // Some folders of core have the same names, so the header itself must be in ui.
+            const QString header = u"ui/"_s + matches.next().captured(1);
+            const QString other = header.section(u'/', 1, 1);
+            if (other != folder && sources.contains(header))
+                includes[folder].insert(other);
+        }
+    }
+    return includes;
+}
+
+/// The folders of `ui` that include themselves through other folders.
+QStringList uiFoldersInCycles(const Sources& sources)
+{
+    QMap<QString, QSet<QString>> reachable = includesOfUiFolders(sources);
+    const QStringList folders = reachable.keys();
+    for (const QString& via : folders) {
+        for (const QString& folder : folders) {
+            if (reachable.value(folder).contains(via))
+                reachable[folder].unite(reachable.value(via));
+        }
+    }
+
+    QStringList cyclic = folders;
+    cyclic.removeIf([&reachable](const QString& folder) { return !reachable.value(folder).contains(folder); });
+    return cyclic;
+}
+
 /// Classes of different libraries may have the same name.
 QString libraryOf(const QString& path)
 {
@@ -140,6 +178,7 @@ private Q_SLOTS:
     void initTestCase();
     void noClassSpansFiles();
     void partsIncludeOnlyEarlierParts();
+    void uiFoldersHaveNoIncludeCycle();
     void verdictsNameNoLibrary();
     void fileNamesAreValidOnWindows();
 
@@ -180,6 +219,22 @@ void LayoutTest::partsIncludeOnlyEarlierParts()
     const QStringList expected { u"app/cli/misc/c.cpp is in an unknown part"_s,
         u"app/cli/output/b.h includes app/cli/run.h"_s };
     QCOMPARE(includesAgainstTheOrder(sample), expected);
+}
+
+void LayoutTest::uiFoldersHaveNoIncludeCycle()
+{
+    QVERIFY(includesOfUiFolders(m_sources).value(u"shell"_s).contains(u"tab"_s));
+    QCOMPARE(uiFoldersInCycles(m_sources).join(u", "_s), QString());
+
+    const Sources sample {
+        { u"core/d/value.h"_s, {} },
+        { u"ui/a/a.h"_s, u"#include \"b/b.h\"\n#include \"d/value.h\""_s },
+        { u"ui/b/b.h"_s, u"#include \"c/part/c.h\""_s },
+        { u"ui/c/part/c.h"_s, u"#include \"a/a.h\""_s },
+        { u"ui/d/d.cpp"_s, u"#include \"d/d.h\""_s },
+        { u"ui/d/d.h"_s, u"#include \"a/a.h\""_s },
+    };
+    QCOMPARE(uiFoldersInCycles(sample).join(u", "_s), u"a, b, c"_s);
 }
 
 void LayoutTest::verdictsNameNoLibrary()
