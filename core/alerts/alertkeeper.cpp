@@ -7,6 +7,7 @@
 #include "alerts/recorderalerts.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "base/progresslog.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -552,6 +553,8 @@ void AlertKeeper::save()
     const Status saved = saveAlertState(m_options.files, state, keepsMemory ? m_judge->memory(now) : QByteArray("{}"));
     if (!saved)
         markAlertStateOutdated(m_options.files);
+    else if (!m_runs.isEmpty())
+        logProgress(steadyNow(), QStringLiteral("saved hook run %1").arg(noticeStateName(m_runs.constLast().state)));
     const auto took = std::chrono::ceil<Milliseconds>(m_clock.now() - now.now);
     m_saveDelay = std::clamp<Milliseconds>(restOfSaves * took, saveDelay, longestHeartbeat);
     m_save.start(m_heartbeat);

@@ -322,6 +322,8 @@ void EngineWorker::keepAgesOfWrittenLocks()
 
 bool EngineWorker::hasDelta() const
 {
+    if (m_deltasPut < m_awaitedDelta)
+        return true;
     if (!m_backlog.isEmpty() || (m_announcements && m_announcements->inbox().hasNews()))
         return true;
     return m_watch && (m_watch->hasDelta() || (m_memory && m_memory->evidence().hasNews()));
@@ -347,6 +349,7 @@ void EngineWorker::scheduleDelta()
 
 void EngineWorker::onDeltaTaken()
 {
+    finishCatchUps();
     if (hasDelta())
         scheduleDelta();
 }
@@ -400,6 +403,9 @@ void EngineWorker::publishTaken()
         ? watchedDeltaInterval(delta.status, delta.changed.size())
         : shortestDeltaInterval;
     m_mailbox.put(std::move(delta));
+    ++m_deltasPut;
+    if (m_deltasPut == m_awaitedDelta && !m_backlog.isEmpty())
+        ++m_awaitedDelta;
     Q_EMIT deltaPut();
     // Whatever happens meanwhile is merged and comes with the next frame.
     m_deltaPace.start(interval);
@@ -500,6 +506,31 @@ void EngineWorker::settleSnapshots()
         for (Completion<LockSnapshot>& completion : std::exchange(m_snapshots, {}))
             completion.finish(m_memory->snapshot());
     });
+}
+
+void EngineWorker::catchUp(Completion<WatchStatus> completion)
+{
+    if (const auto obstacle = snapshotObstacle())
+        return completion.finish(fail(*obstacle));
+
+    m_watch->catchUp([this, completion = std::move(completion)]() mutable {
+        m_catchUps.emplace_back(
+            [status = m_watch->status(), waiting = std::move(completion)]() mutable { waiting.finish(status); });
+
+        // A delta that waits for the audit log lacks the latest changes.
+        m_awaitedDelta = m_deltasPut + (m_taken ? 2 : 1);
+        scheduleDelta();
+    });
+}
+
+void EngineWorker::finishCatchUps()
+{
+    const quint64 deltasTaken = m_deltasPut - (m_mailbox.isEmpty() ? 0 : 1);
+    if (deltasTaken < m_awaitedDelta)
+        return;
+
+    for (UniqueFunction<void()>& finish : std::exchange(m_catchUps, {}))
+        m_memory->whenLoaded(std::move(finish));
 }
 
 void EngineWorker::failSnapshots(const Error& error)

@@ -60,6 +60,7 @@ public:
     [[nodiscard]] WatchEngine* watch() const { return m_watch.get(); } ///< null where nothing is watched
     [[nodiscard]] LockMemory* memory() const { return m_memory.get(); } ///< null if the start failed
     void completeSnapshot(Completion<LockSnapshot> completion);
+    void catchUp(Completion<WatchStatus> completion); ///< LiveDeployment::catchUp()
     void discover(const DiscoveryOptions& options, Completion<DiscoveryReport> completion);
     void cancelDiscovery();
     void findKeys(const LockQuery& query, Milliseconds limit, Completion<FoundKeys> completion);
@@ -96,6 +97,7 @@ private:
     [[nodiscard]] LockDelta wholeDelta() const;
     void onWatchStatus();
     void settleSnapshots();
+    void finishCatchUps();
     /// Why no complete pass can be waited for, if that is so.
     [[nodiscard]] std::optional<Error> snapshotObstacle() const;
     void failSnapshots(const Error& error);
@@ -128,6 +130,9 @@ private:
         UniqueFunction<void()> search;
     } m_untilKnown;
     std::vector<Completion<LockSnapshot>> m_snapshots; // asked for; no complete pass yet
+    std::vector<UniqueFunction<void()>> m_catchUps; // run once the consumer has taken m_awaitedDelta
+    quint64 m_awaitedDelta = 0; // a value of m_deltasPut; that delta is published even if it is empty
+    quint64 m_deltasPut = 0;
     QTimer m_deltaPace;
     QTimer m_linkPatience;
     QTimer m_drainLimit;

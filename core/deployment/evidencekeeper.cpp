@@ -19,9 +19,11 @@ constexpr qint64 shortestDiscoveredHoldMs = 3000;
 
 } // namespace
 
-EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file)
+EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file, const Clock& clock)
     : m_watch(watch)
-    , m_file(file.isEmpty() ? nullptr : std::make_shared<EvidenceFile>(file))
+    , m_clock(clock)
+    , m_file(file.isEmpty() ? nullptr : std::make_shared<EvidenceFile>(file, clock))
+    , m_ledger(clock)
 {
     m_review.setInterval(1s);
     m_save.setSingleShot(true);
@@ -56,7 +58,7 @@ EvidenceLedger::Finder EvidenceKeeper::finder() const
 
 void EvidenceKeeper::load()
 {
-    const SteadyTime now = steadyNow();
+    const SteadyTime now = m_clock.now();
     if (!m_file || now < m_nextLoad)
         return;
     m_nextLoad = now + evidenceLoadInterval;
@@ -70,7 +72,7 @@ void EvidenceKeeper::readAlso(const QStringList& files)
     for (const QString& file : files) {
         if (m_otherFiles.contains(file))
             continue;
-        m_otherFiles.insert(file, std::make_shared<EvidenceFile>(file));
+        m_otherFiles.insert(file, std::make_shared<EvidenceFile>(file, m_clock));
         m_nextLoad = {};
     }
 }

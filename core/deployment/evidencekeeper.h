@@ -17,8 +17,8 @@ class WatchEngine;
 class EvidenceKeeper final : public QObject {
     Q_OBJECT
 public:
-    /// `watch` may be null, and outlives this object. With an empty `file`, nothing is read or saved.
-    EvidenceKeeper(WatchEngine* watch, const QString& file);
+    /// `watch` may be null, and outlives this object, as does `clock`. With an empty `file`, nothing is read or saved.
+    EvidenceKeeper(WatchEngine* watch, const QString& file, const Clock& clock);
     ~EvidenceKeeper() override; ///< saves what has changed
 
     /// The file contains key names, so it is written only if the operator allows recordings. Initially false.
@@ -54,6 +54,7 @@ private:
     void onChanged();
 
     WatchEngine* const m_watch;
+    const Clock& m_clock;
     const std::shared_ptr<EvidenceFile> m_file; // shared with a running save; null if evidence is not stored
     QMap<QString, std::shared_ptr<EvidenceFile>> m_otherFiles; // by path
     EvidenceLedger m_ledger;

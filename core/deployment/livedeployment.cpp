@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "base/files/filefollower.h"
 #include "base/logging.h"
+#include "base/progresslog.h"
 #include "connections/kubeaccess.h"
 #include "connections/podnames.h"
 #include "deployment/enginethread.h"
@@ -43,6 +44,17 @@ Status checkOptions(const DeploymentOptions& options)
     if (!topology)
         return fail(topology.error());
     return {};
+}
+
+void keepLoggingProgress(LiveDeployment* deployment)
+{
+    static constexpr Milliseconds pause { 250 };
+    const SteadyTime askedAt = steadyNow();
+    onFinished(deployment->catchUp(), deployment, [deployment, askedAt](const Result<WatchStatus>& status) {
+        if (status)
+            logProgress(askedAt, QStringLiteral("watching unread_job_queues=%1").arg(status->unreadQueues.count));
+        QTimer::singleShot(pause, deployment, [deployment] { keepLoggingProgress(deployment); });
+    });
 }
 
 } // namespace
@@ -161,6 +173,8 @@ void LiveDeployment::start()
     d->thread.start();
     if (!d->thread.isRunning() && !d->thread.isFinished())
         d->answers->push([this] { Q_EMIT failed(threadStartError()); });
+    if (progressLog().isInfoEnabled() && d->options.watchLocks && d->options.watch.follow)
+        keepLoggingProgress(this);
 }
 
 QString LiveDeployment::title() const
@@ -211,6 +225,15 @@ QFuture<Result<LockSnapshot>> LiveDeployment::completeSnapshot()
     QFuture<Result<LockSnapshot>> future = completion.future();
     d->thread.post([completion = std::move(completion)](
                        EngineWorker& worker) mutable { worker.completeSnapshot(std::move(completion)); });
+    return future;
+}
+
+QFuture<Result<WatchStatus>> LiveDeployment::catchUp()
+{
+    Completion<WatchStatus> completion(d->answers);
+    QFuture<Result<WatchStatus>> future = completion.future();
+    d->thread.post(
+        [completion = std::move(completion)](EngineWorker& worker) mutable { worker.catchUp(std::move(completion)); });
     return future;
 }
 

@@ -43,6 +43,9 @@ public:
     [[nodiscard]] std::optional<LockDelta> takeDelta() override;
     void tellAll() override;
     [[nodiscard]] QFuture<Result<LockSnapshot>> completeSnapshot() override;
+    /// As WatchEngine::catchUp(), but finishes only after takeDelta() has returned those changes. The recorder and the
+    /// problem log have then received them. Errors: why the watch could not start before this call, and Cancelled.
+    [[nodiscard]] QFuture<Result<WatchStatus>> catchUp();
     void setVisibleLocks(const std::vector<LockId>& ids) override;
     void lookFor(const QByteArray& glob) override;
     void answerNotificationQuestion(bool enable) override;

@@ -29,6 +29,8 @@ class ProblemKeeper::Worker {
 public:
     explicit Worker(ProblemKeeper& keeper)
         : m_keeper(keeper)
+        , m_clock(keeper.m_clock)
+        , m_problems(m_clock)
     {
     }
 
@@ -46,6 +48,7 @@ private:
     [[nodiscard]] Milliseconds viewInterval();
 
     ProblemKeeper& m_keeper;
+    const Clock& m_clock;
     WatchedProblems m_problems;
     std::shared_ptr<LockRecorder> m_recorder; // while the entries are stored
     HostNames m_names; // for the latest trace
@@ -69,7 +72,7 @@ void ProblemKeeper::Worker::process(Inbox inbox, const EvidenceMoment& now)
     if (m_isViewed && inbox.events > 0)
         m_keeper.publish({}, { .account = m_problems.account() });
     if (!inbox.deltas.empty())
-        m_restsUntil = steadyNow() + restAfter(steadyNow() - now.steady);
+        m_restsUntil = m_clock.now() + restAfter(m_clock.now() - now.steady);
 
     if (inbox.request == 0 && now.steady < m_nextUpdate)
         return;
@@ -160,14 +163,15 @@ void ProblemKeeper::Worker::update(const EvidenceMoment& now, bool isRequested)
         m_recorder->setIncidentsBehind(m_problems.isStoreBehind());
 }
 
-ProblemKeeper::ProblemKeeper(std::function<void()> published)
+ProblemKeeper::ProblemKeeper(std::function<void()> published, const Clock& clock)
     : m_published(std::move(published))
+    , m_clock(clock)
 {
 }
 
-Result<std::unique_ptr<ProblemKeeper>> ProblemKeeper::start(std::function<void()> published)
+Result<std::unique_ptr<ProblemKeeper>> ProblemKeeper::start(std::function<void()> published, const Clock& clock)
 {
-    std::unique_ptr<ProblemKeeper> keeper(new ProblemKeeper(std::move(published)));
+    std::unique_ptr<ProblemKeeper> keeper(new ProblemKeeper(std::move(published), clock));
     if (const Status started = keeper->m_thread.start([keeper = keeper.get()] { keeper->run(); }); !started)
         return fail(started.error());
     return keeper;
@@ -181,13 +185,13 @@ void ProblemKeeper::run()
     for (bool isLast = false; !isLast;) {
         std::unique_lock guard(m_mutex);
         m_isResting = true;
-        m_wake.wait_for(guard, worker.restsUntil() - steadyNow(), [this] { return m_inbox.request != 0; });
+        m_wake.wait_for(guard, worker.restsUntil() - m_clock.now(), [this] { return m_inbox.request != 0; });
         m_isResting = false;
-        m_wake.wait_for(guard, worker.nextUpdate() - steadyNow(),
+        m_wake.wait_for(guard, worker.nextUpdate() - m_clock.now(),
             [this] { return m_inbox.request != 0 || !m_inbox.deltas.empty(); });
 
         // A report must not claim a time whose deltas it lacks.
-        const EvidenceMoment now = EvidenceMoment::of(SystemClock::instance());
+        const EvidenceMoment now = EvidenceMoment::of(m_clock);
         Inbox inbox = std::exchange(m_inbox, {});
         guard.unlock();
 
@@ -230,7 +234,7 @@ void ProblemKeeper::publish(std::shared_ptr<const ProblemReport> report, View vi
 
 void ProblemKeeper::take(const LockDelta& delta)
 {
-    Taken taken { delta, EvidenceMoment::of(SystemClock::instance()) };
+    Taken taken { delta, EvidenceMoment::of(m_clock) };
     const std::lock_guard guard(m_mutex);
     if (m_isFinished)
         return;

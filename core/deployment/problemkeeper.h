@@ -27,8 +27,9 @@ public:
     };
 
     /// `published` is called in the keeper's thread when takeView() has something, and again only after that was
-    /// called. Errors: as PlainThread::start().
-    [[nodiscard]] static Result<std::unique_ptr<ProblemKeeper>> start(std::function<void()> published);
+    /// called. That thread reads `clock`, which outlives the keeper. Errors: as PlainThread::start().
+    [[nodiscard]] static Result<std::unique_ptr<ProblemKeeper>> start(
+        std::function<void()> published, const Clock& clock = SystemClock::instance());
     ~ProblemKeeper(); ///< calls finish()
     Q_DISABLE_COPY_MOVE(ProblemKeeper)
 
@@ -81,12 +82,13 @@ private:
         quint64 request = 0; ///< not 0: an update is wanted at once
     };
 
-    explicit ProblemKeeper(std::function<void()> published);
+    ProblemKeeper(std::function<void()> published, const Clock& clock);
     void run();
     quint64 requestUpdate(); // under m_mutex
     void publish(std::shared_ptr<const ProblemReport> report, View view);
 
     const std::function<void()> m_published;
+    const Clock& m_clock;
 
     mutable std::mutex m_mutex; // for all that follows, except the thread
     std::condition_variable m_wake;

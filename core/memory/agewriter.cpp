@@ -4,6 +4,7 @@
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/logging.h"
+#include "base/progresslog.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -31,6 +32,7 @@ void removeUnfinishedSaves(const QString& folder)
 
 struct AgeWriter::Shared {
     QString file;
+    const Clock* clock = nullptr; // used only for a waiting update, which the destructor saves
     std::mutex writing;
     bool hasWarned = false; // under `writing`
     std::mutex mutex; // for the following members; never held during I/O
@@ -46,7 +48,9 @@ struct AgeWriter::Shared {
         if (!update)
             return;
 
-        const Status saved = saveAges(file, *update, EvidenceMoment::of(SystemClock::instance()));
+        const Status saved = saveAges(file, *update, EvidenceMoment::of(*clock));
+        if (saved)
+            logProgress(steadyNow(), QStringLiteral("saved ages"));
         removeUnfinishedSaves(QFileInfo(file).path());
         const QString text = saved
             ? QString()
@@ -62,10 +66,11 @@ struct AgeWriter::Shared {
     }
 };
 
-AgeWriter::AgeWriter(const QString& file)
+AgeWriter::AgeWriter(const QString& file, const Clock& clock)
     : m_shared(std::make_shared<Shared>())
 {
     m_shared->file = file;
+    m_shared->clock = &clock;
 }
 
 AgeWriter::~AgeWriter() { m_shared->saveWaiting(); }

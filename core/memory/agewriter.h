@@ -11,7 +11,8 @@ namespace lockscope {
 /// One thread.
 class AgeWriter {
 public:
-    explicit AgeWriter(const QString& file);
+    /// `clock` outlives this object.
+    explicit AgeWriter(const QString& file, const Clock& clock = SystemClock::instance());
     ~AgeWriter(); ///< blocks until the latest update is saved
     Q_DISABLE_COPY_MOVE(AgeWriter)
 

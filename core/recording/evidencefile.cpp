@@ -11,8 +11,9 @@
 
 namespace lockscope {
 
-EvidenceFile::EvidenceFile(QString path)
+EvidenceFile::EvidenceFile(QString path, const Clock& clock)
     : m_path(std::move(path))
+    , m_clock(clock)
 {
 }
 
@@ -25,8 +26,8 @@ EvidenceFile::Version EvidenceFile::currentVersion() const
 Result<LedgerEntries> EvidenceFile::read() const
 {
     constexpr qint64 mostBytes = 32LL * 1024 * 1024;
-    return readText(m_path, mostBytes).and_then([](const QByteArray& text) {
-        return evidenceFromJson(text, EvidenceMoment::of(SystemClock::instance()));
+    return readText(m_path, mostBytes).and_then([this](const QByteArray& text) {
+        return evidenceFromJson(text, EvidenceMoment::of(m_clock));
     });
 }
 
@@ -67,8 +68,7 @@ Status EvidenceFile::merge(LedgerEntries entries)
     }
 
     SaveFile file(m_path);
-    writeEvidenceJson(
-        entries, EvidenceMoment::of(SystemClock::instance()), [&file](const QByteArray& piece) { file.write(piece); });
+    writeEvidenceJson(entries, EvidenceMoment::of(m_clock), [&file](const QByteArray& piece) { file.write(piece); });
     const Status saved = file.commit();
     if (saved && isKnown)
         m_known = currentVersion();

@@ -12,7 +12,8 @@ namespace lockscope {
 /// it, because parsing a full file takes more memory than the ledger does. Thread-safe; every call blocks on I/O.
 class EvidenceFile {
 public:
-    explicit EvidenceFile(QString path);
+    /// `clock` outlives this object.
+    explicit EvidenceFile(QString path, const Clock& clock = SystemClock::instance());
 
     /// The stored entries, unless this object has already returned or written them, or is writing now. Empty on errors.
     [[nodiscard]] LedgerEntries takeChanges();
@@ -29,6 +30,7 @@ private:
     [[nodiscard]] Status merge(LedgerEntries entries);
 
     const QString m_path;
+    const Clock& m_clock;
     std::optional<Error> m_readError;
     std::mutex m_mutex;
     Version m_known {}; // a version that contains nothing new for the caller

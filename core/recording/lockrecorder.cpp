@@ -2,6 +2,7 @@
 #include "recording/lockrecorder.h"
 
 #include "base/files/savefile.h"
+#include "base/progresslog.h"
 #include "recording/announcements/announcementwriter.h"
 #include "recording/recordertroubles.h"
 
@@ -133,11 +134,13 @@ void LockRecorder::run()
     };
     while (true) {
         std::vector<Taken> queue;
+        SteadyTime queuedUntil;
         bool isEnding = false;
         {
             std::unique_lock guard(m_mutex);
             m_wake.wait_for(guard, tickInterval, [this] { return m_isEnding || !m_queue.empty(); });
             queue = std::exchange(m_queue, {});
+            queuedUntil = steadyNow();
             m_queuedEvents = 0;
             isEnding = m_isEnding;
             areIncidentsBehind = m_areIncidentsBehind;
@@ -166,6 +169,8 @@ void LockRecorder::run()
             tell(opened ? std::nullopt : std::optional(opened.error()));
             nextTry = now + reopenInterval;
         }
+        if (m_writer.isWriting())
+            logProgress(queuedUntil, QStringLiteral("saved recording"));
         // Together they pack better, and the disk is left alone in between.
         std::unique_lock guard(m_mutex);
         m_wake.wait_for(guard, writeInterval, [this] { return m_isEnding; });

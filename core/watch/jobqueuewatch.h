@@ -35,6 +35,8 @@ public:
     void noteKey(QByteArrayView key);
     /// Call it after each complete scan. The watch then runs until the connection is lost.
     void start();
+    /// Whether a round is running or due. False during the pause between two rounds.
+    [[nodiscard]] bool isReading() const { return m_awaited > 0 || m_timer.remainingTime() == 0; }
 
     [[nodiscard]] const QList<StalledJob>& stalledJobs() const { return m_stalled; }
     /// See WatchStatus::unreadQueues.

@@ -26,6 +26,7 @@ public:
 
     /// Call it after each complete scan. The watch then runs until the connection is lost.
     void start();
+    [[nodiscard]] bool isReading() const { return m_isReading; }
     /// Jobs that hold their locks, but that no worker runs.
     [[nodiscard]] QList<StalledJob> stalledJobs() const;
 

@@ -421,6 +421,34 @@ void NodeWatcher::refresh(bool deep)
         startPass(true);
 }
 
+bool NodeWatcher::isIdle()
+{
+    const bool isComplete = m_probed && m_gap.isWhole() && !stalledSinceMs();
+    const bool isScanning = m_passes.isRunning() || m_flushTimer.isActive();
+    const bool isReadingLocks
+        = m_verifier.queue().backlog() > 0 || m_verifier.lossCheck().isDeferring() || m_isClockAsked;
+    const bool isReadingJobs = m_jobRecords.isReading() || m_jobQueues.isReading();
+    return isComplete && !m_feed.isSubscribing() && !isScanning && !isReadingLocks && !isReadingJobs;
+}
+
+void NodeWatcher::markChanges(UniqueFunction<void(Status)> handler)
+{
+    if (m_feed.mode() == ListenMode::Notifications)
+        return m_feed.markNotifications(std::move(handler));
+    if (m_feed.mode() == ListenMode::Tracking)
+        return m_feed.markTracking(std::move(handler));
+
+    refresh();
+    handler(Status());
+}
+
+void NodeWatcher::markReplies(UniqueFunction<void(Status)> handler)
+{
+    m_connection.send({ "PING" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
+        handler(reply ? Status() : fail(reply.error()));
+    });
+}
+
 void NodeWatcher::examineAnew()
 {
     m_gap.doubt();

@@ -44,6 +44,13 @@ public:
     void answerNotificationQuestion(bool enable) { m_feed.answerNotificationQuestion(enable); }
     void setLimits(const LoadBudget::Limits& limits);
 
+    /// Whether the table is complete, and no subscription, scan or read is pending.
+    [[nodiscard]] bool isIdle();
+    /// Calls `handler` once the reads or the scan for all changes so far are pending, or with an error.
+    void markChanges(UniqueFunction<void(Status)> handler);
+    /// Calls `handler` once all commands so far have their replies, or with an error.
+    void markReplies(UniqueFunction<void(Status)> handler);
+
     /// Everything of the status but rates and number of locks.
     void fillStatus(WatchStatus& status) const;
     [[nodiscard]] TrafficCounters traffic() const;

@@ -4,6 +4,7 @@
 #include "watch/load/ratemeter.h"
 #include "watch/quorumtable.h"
 #include "watch/watcheddatabases.h"
+#include "watch/watchsync.h"
 
 // The flow of an event:
 // - `del`, `expired` and `evicted` events are applied directly; any other event triggers a read.
@@ -385,6 +386,15 @@ bool WatchEngine::isSettled() const
 {
     // After the last scan, a single listing may still follow a key to another node.
     return d->places.isSettled() && (d->options.follow || d->isConcluded);
+}
+
+void WatchEngine::catchUp(UniqueFunction<void()> handler)
+{
+    const auto isMerged = [this] {
+        d->updateGroups();
+        return !d->quorum || !d->quorum->nextSettling();
+    };
+    new WatchSync(d->places, isMerged, std::move(handler), this);
 }
 
 const WatchStatus& WatchEngine::status()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/uniquefunction.h"
 #include "locks/changes/lockdelta.h"
 #include "redis/topology/servertopology.h"
 #include "watch/watchoptions.h"
@@ -41,6 +42,10 @@ public:
     /// Whether a snapshot is as whole as it can be: every node that can be reached is complete. Which are missing, the
     /// status tells.
     [[nodiscard]] bool isSettled() const;
+    /// Calls `handler` once takeDelta() has every change that the reachable servers announced before this call, and
+    /// isSettled(). A watch that polls scans instead. This needs a moment without pending reads, and has no time limit;
+    /// an engine that is destroyed first drops the handler. Requires WatchOptions::follow.
+    void catchUp(UniqueFunction<void()> handler);
     [[nodiscard]] const WatchStatus& status();
     /// How many commands the watch has sent to this master. The count restarts if the master is replaced.
     [[nodiscard]] quint64 commandsSentTo(const Endpoint& master) const;

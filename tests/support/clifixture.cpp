@@ -1,15 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/clifixture.h"
 
+#include "base/clock.h"
 #include "support/testsupport.h"
 
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace lockscope {
 
 namespace {
 
 constexpr int longestRun = 90000;
+
+QByteArray peekStandardError(QProcess& process)
+{
+    const QProcess::ProcessChannel previous = process.readChannel();
+    process.setReadChannel(QProcess::StandardError);
+    QByteArray text = process.peek(process.bytesAvailable());
+    process.setReadChannel(previous);
+    return text;
+}
+
+bool hasProgressLine(const QByteArray& log, const QByteArray& step, SteadyTime since)
+{
+    static const QRegularExpression line(QStringLiteral(R"(lockscope-progress: (\d+) (.*))"));
+    for (auto matches = line.globalMatch(QString::fromUtf8(log)); matches.hasNext();) {
+        const QRegularExpressionMatch match = matches.next();
+        const SteadyTime asOf(Milliseconds(match.captured(1).toLongLong()));
+        if (asOf >= since && match.captured(2).startsWith(QLatin1StringView(step)))
+            return true;
+    }
+    return false;
+}
+
+bool waitForProgressLine(QProcess& process, const QByteArray& step, SteadyTime since)
+{
+    const auto isLogged = [&] { return hasProgressLine(peekStandardError(process), step, since); };
+    if (QTest::qWaitFor([&] { return isLogged() || process.state() == QProcess::NotRunning; }, 60'000) && isLogged())
+        return true;
+
+    qWarning().noquote() << "the process did not log" << step << peekStandardError(process).right(1000);
+    return false;
+}
 
 } // namespace
 
@@ -70,6 +103,35 @@ std::unique_ptr<QProcess> CliFixture::start(const QStringList& arguments)
     process->setProcessEnvironment(m_environment);
     process->start(m_program, arguments);
     return process;
+}
+
+QProcessEnvironment CliFixture::progressEnvironment() const
+{
+    QProcessEnvironment logging = m_environment;
+    logging.insert(QStringLiteral("QT_LOGGING_RULES"), QStringLiteral("lockscope-progress=true"));
+    logging.insert(QStringLiteral("QT_FORCE_STDERR_LOGGING"), QStringLiteral("1"));
+    logging.remove(QStringLiteral("QT_MESSAGE_PATTERN"));
+    return logging;
+}
+
+std::unique_ptr<QProcess> CliFixture::startWithProgress(const QStringList& arguments)
+{
+    auto process = std::make_unique<QProcess>();
+    process->setProcessEnvironment(progressEnvironment());
+    process->start(m_program, arguments);
+    return process;
+}
+
+bool CliFixture::waitUntilWatching(QProcess& process) { return waitForProgressLine(process, "watching", steadyNow()); }
+
+bool CliFixture::waitUntilRecorded(QProcess& process)
+{
+    return waitUntilWatching(process) && waitForProgressLine(process, "saved recording", steadyNow());
+}
+
+bool CliFixture::waitUntilSaved(QProcess& process, const QByteArray& what)
+{
+    return waitForProgressLine(process, "saved " + what, SteadyTime());
 }
 
 CliResult CliFixture::finish(QProcess& process)

@@ -43,6 +43,19 @@ public:
     [[nodiscard]] static CliResult finish(QProcess& process);
     [[nodiscard]] const QProcessEnvironment& environment() const { return m_environment; }
 
+    // For `record`, `watch` and `diagnose` of one deployment; see docs/testing.md. Each wait leaves the output unread,
+    // and returns false after a minute or if the process ends.
+
+    /// environment(), with the progress log enabled.
+    [[nodiscard]] QProcessEnvironment progressEnvironment() const;
+    [[nodiscard]] std::unique_ptr<QProcess> startWithProgress(const QStringList& arguments);
+    /// Waits until the process has scanned the server, and has received every change before this call.
+    [[nodiscard]] static bool waitUntilWatching(QProcess& process);
+    /// The same, and until those changes are in the recording.
+    [[nodiscard]] static bool waitUntilRecorded(QProcess& process);
+    /// Waits until the process has saved `what` at least once: `ages`, or `hook run STATE`.
+    [[nodiscard]] static bool waitUntilSaved(QProcess& process, const QByteArray& what);
+
 private:
     const QString m_program;
     std::unique_ptr<SandboxServer> m_server;

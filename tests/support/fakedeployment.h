@@ -34,6 +34,7 @@ public:
     [[nodiscard]] bool isSandbox() const override { return m_options.sandbox; }
     [[nodiscard]] int quorumMasters() const override { return m_options.masters; }
     [[nodiscard]] std::optional<LockDelta> takeDelta() override;
+    [[nodiscard]] bool hasDelta() const { return m_dirty; }
     void tellAll() override;
     [[nodiscard]] QFuture<Result<LockSnapshot>> completeSnapshot() override;
     void setVisibleLocks(const std::vector<LockId>& ids) override { m_visible = ids; }

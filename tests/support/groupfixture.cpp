@@ -104,6 +104,13 @@ bool GroupFixture::hasEvent(const QByteArray& key, LockEventKind kind)
     return m_mirror.kindsOf(key).contains(kind);
 }
 
+bool GroupFixture::settle()
+{
+    const bool hasCaughtUp = waitUntilCaughtUp(*m_engine);
+    pull();
+    return hasCaughtUp;
+}
+
 bool GroupFixture::isWhole()
 {
     pull();

@@ -32,6 +32,8 @@ public:
     [[nodiscard]] const LockRecord* lock(const QByteArray& key, qint32 database);
     [[nodiscard]] qsizetype rowCount();
     [[nodiscard]] bool hasEvent(const QByteArray& key, LockEventKind kind);
+    /// Waits until the mirror has every change so far; see docs/testing.md. False after a minute.
+    [[nodiscard]] bool settle();
     [[nodiscard]] bool isWhole();
     [[nodiscard]] bool isConsistent() const { return m_consistent; }
     [[nodiscard]] const WatchStatus& status() const { return m_engine->status(); }

@@ -3,7 +3,7 @@
 
 #include "base/errortext.h"
 
-#include <QtGlobal>
+#include <QTest>
 
 namespace lockscope {
 
@@ -57,6 +57,13 @@ QList<LockEventKind> DeltaMirror::kindsOf(const QByteArray& key) const
     return kinds;
 }
 
+bool waitUntilCaughtUp(WatchEngine& engine)
+{
+    const auto hasCaughtUp = std::make_shared<bool>(false);
+    engine.catchUp([hasCaughtUp] { *hasCaughtUp = true; });
+    return QTest::qWaitFor([&hasCaughtUp] { return *hasCaughtUp; }, 60'000);
+}
+
 WatchFixture::WatchFixture(const SandboxServer::Options& options)
 {
     auto server = SandboxServer::start(options);
@@ -87,6 +94,13 @@ const LockRecord* WatchFixture::lock(const QByteArray& key)
 {
     m_consistent = m_mirror.pull(*m_engine) && m_consistent;
     return m_mirror.find(key);
+}
+
+bool WatchFixture::settle()
+{
+    const bool hasCaughtUp = waitUntilCaughtUp(*m_engine);
+    m_consistent = m_mirror.pull(*m_engine) && m_consistent;
+    return hasCaughtUp;
 }
 
 bool WatchFixture::isWhole()

@@ -30,6 +30,9 @@ private:
     std::vector<LockEvent> m_events;
 };
 
+/// Runs the event loop until WatchEngine::catchUp() has finished. False after a minute.
+[[nodiscard]] bool waitUntilCaughtUp(WatchEngine& engine);
+
 /// A sandbox server, an engine that watches it, a mirror of the engine's deltas, and a plain client that makes the
 /// traffic.
 class WatchFixture {
@@ -47,6 +50,8 @@ public:
     void stopWatching() { m_engine.reset(); }
     /// The lock of a key as the deltas tell it by now, or nullptr.
     [[nodiscard]] const LockRecord* lock(const QByteArray& key);
+    /// Waits until the mirror has every change so far; see docs/testing.md. False after a minute.
+    [[nodiscard]] bool settle();
     [[nodiscard]] bool isWhole();
     [[nodiscard]] bool isConsistent() const { return m_consistent; }
     BlockingClient::Answer run(const QList<QByteArray>& arguments) { return m_client->run(arguments); }

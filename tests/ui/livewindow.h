@@ -5,6 +5,7 @@
 #include "common/settings.h"
 #include "deployment/livedeployment.h"
 #include "support/clifixture.h"
+#include "ui/settletab.h"
 #include "ui/tabinshell.h"
 
 #include <QTest>
@@ -51,6 +52,7 @@ struct LiveWindow {
     {
         return QTest::qWaitFor([this] { return window->status().completeness.complete; }, patienceMs);
     }
+    [[nodiscard]] bool settle() const { return settleTab(*window); }
     void hold(const QByteArray& key, const QByteArray& token) { cli.ask({ "SET", key, token, "PX", "600000" }); }
 
     CliFixture cli;

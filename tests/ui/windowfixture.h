@@ -6,6 +6,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "support/fakedeployment.h"
+#include "ui/settletab.h"
 #include "ui/tabinshell.h"
 
 #include <QTest>
@@ -43,6 +44,8 @@ struct WindowFixture {
             return made;
         };
     }
+
+    [[nodiscard]] bool settle() const { return settleTab(window); }
 
     /// Selects the row of this key and answers whether there is one.
     bool select(const QByteArray& key)

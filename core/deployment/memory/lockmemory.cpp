@@ -58,8 +58,9 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
 
 } // namespace
 
-LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
+LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options, const Clock& clock)
     : m_watch(watch)
+    , m_clock(clock)
     , m_holds(options.watch.holds ? options.watch.holds : std::make_shared<HoldHistory>())
     , m_files(EvidenceFiles::of(options.specs))
     , m_databases(options.watch.databases)
@@ -69,10 +70,10 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options)
     , m_follows(options.watch.follow)
     , m_presumesAges(options.presumesAges)
     , m_needsProvenAges(options.needsProvenAges)
-    , m_evidence(watch, m_files.evidence)
+    , m_evidence(watch, m_files.evidence, clock)
     , m_places { .specs = options.specs, .auditFile = options.auditFile, .startedMs = options.createdMs }
     , m_holdTimes(options.specs, m_holds)
-    , m_ages(m_files.ages)
+    , m_ages(m_files.ages, clock)
     , m_identityLimit(options.timeout)
 {
     m_places.selection.matches = options.watch.matches;
@@ -161,7 +162,7 @@ void LockMemory::onPassCompleted()
         if (std::ranges::any_of(m_watch->snapshot().locks, hasSurvived))
             m_places.lineage.predecessors = unitedServers(m_places.lineage.predecessors, replaced);
     }
-    m_holdsNeededUntil = std::min(m_holdsNeededUntil, steadyNow() + holdsRereadTime);
+    m_holdsNeededUntil = std::min(m_holdsNeededUntil, m_clock.now() + holdsRereadTime);
     m_wasScanned = true;
     useEarlierHolds();
     followHoldTimes();
@@ -176,7 +177,7 @@ SteadyTime LockMemory::serverStart() const
     for (const NodeStatus& node : m_watch->status().nodes) {
         if (node.errors.uptimeSeconds >= 0)
             start = std::max(
-                start, steadyNow() - std::chrono::seconds(std::min(node.errors.uptimeSeconds, maximumTtlMs / 1000)));
+                start, m_clock.now() - std::chrono::seconds(std::min(node.errors.uptimeSeconds, maximumTtlMs / 1000)));
     }
     return start;
 }
@@ -226,7 +227,7 @@ void LockMemory::whenLoadedFor(const QByteArray& key, UniqueFunction<void()> tas
             QTimer::singleShot(
                 0, this, [this, loadedAt, next = std::make_shared<UniqueFunction<void()>>(std::move(task))] {
                     const bool isRecent
-                        = loadedAt != unknownTime && steadyNow() - loadedAt <= threshold::longestPresumption;
+                        = loadedAt != unknownTime && m_clock.now() - loadedAt <= threshold::longestPresumption;
                     m_loadedAt = isRecent ? loadedAt : unknownTime;
                     (*next)();
                 });
@@ -237,7 +238,7 @@ void LockMemory::whenLoadedFor(const QByteArray& key, UniqueFunction<void()> tas
 void LockMemory::read(const RecallQuery& query, UniqueFunction<void()> done)
 {
     if (std::exchange(m_isStale, false) && m_holdsNeededUntil != SteadyTime::max())
-        m_holdsNeededUntil = steadyNow() + holdsRereadTime;
+        m_holdsNeededUntil = m_clock.now() + holdsRereadTime;
     if (m_files.evidence.isEmpty())
         return done();
     m_requests.push_back({ query, std::move(done) });
@@ -251,9 +252,10 @@ void LockMemory::readNext()
     // A window's recorder waits while another process writes the recording.
     const RecorderStatus own = m_recorder ? m_recorder->status() : RecorderStatus();
     m_places.ownRecording = own.isWriting ? own.file : QString();
-    m_places.needsHolds = m_isShort || steadyNow() < m_holdsNeededUntil;
-    const auto work = [](Reading& reading) { reading.contents = readMemory(reading.places, reading.query); };
-    runInPool<Reading>(this, { m_places, m_requests.front().query }, work,
+    m_places.needsHolds = m_isShort || m_clock.now() < m_holdsNeededUntil;
+    const auto work
+        = [](Reading& reading) { reading.contents = readMemory(reading.places, reading.query, *reading.clock); };
+    runInPool<Reading>(this, { .places = m_places, .query = m_requests.front().query, .clock = &m_clock }, work,
         [this](Reading reading) { checkLoadedData(std::make_shared<Reading>(std::move(reading))); });
 }
 
@@ -261,7 +263,7 @@ void LockMemory::readNext()
 void LockMemory::checkLoadedData(const std::shared_ptr<Reading>& reading)
 {
     const SteadyTime start = m_watch && m_loadCheck ? serverStart() : unknownTime;
-    const bool isJustStarted = start != unknownTime && steadyNow() - start <= threshold::longestPresumption;
+    const bool isJustStarted = start != unknownTime && m_clock.now() - start <= threshold::longestPresumption;
     const auto none = [](const LockPlace&) { return SharedLock(); };
     const std::vector<LockRecord> holds = isJustStarted
         ? possiblyLoadedHolds(reading->contents.holds, { none, start }, reading->contents.lineage)
@@ -319,7 +321,7 @@ void LockMemory::readOtherNamesNow()
         || (filesOfOtherNames(m_places.specs, lineage).isEmpty()
             && existingRecording(m_places.specs, lineage) == existingRecording(m_places.specs)))
         return;
-    takeContents({ m_places, {}, readMemory(m_places, {}) });
+    takeContents({ m_places, {}, readMemory(m_places, {}, m_clock) });
 }
 
 QList<ServerIdentity> LockMemory::watchedServers() const
@@ -374,7 +376,7 @@ LockSnapshot LockMemory::snapshot()
         if (m_presumesAges || (hasSeparateLocks(aged) && all.locks[i]->ageDoubt == AgeDoubt::Rewritten))
             all.locks[i] = std::move(aged);
         else if (!m_needsProvenAges)
-            all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince(), steadyNow());
+            all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince(), m_clock.now());
     }
     return all;
 }
@@ -418,7 +420,7 @@ AgeUpdate LockMemory::watchedAges()
 void LockMemory::saveAges()
 {
     m_ageSave.stop();
-    const SteadyTime start = steadyNow();
+    const SteadyTime start = m_clock.now();
     if (!m_files.ages.isEmpty()) {
         followServers();
         AgeUpdate update = m_watch ? watchedAges() : AgeUpdate { m_places.lineage };
@@ -442,7 +444,8 @@ void LockMemory::saveAges()
     const Milliseconds usual = !m_wasScanned ? firstAgeSaveInterval
         : m_isShort                          ? shortAgeSaveInterval
                                              : longAgeSaveInterval;
-    m_ageSave.start(std::max(usual, std::chrono::duration_cast<Milliseconds>(steadyNow() - start) * restAfterAgeSave));
+    m_ageSave.start(
+        std::max(usual, std::chrono::duration_cast<Milliseconds>(m_clock.now() - start) * restAfterAgeSave));
 }
 
 bool LockMemory::noteRead(LockRecord lock)
@@ -552,7 +555,7 @@ void LockMemory::addProblems(Recall& recall, const RecallQuery& query)
         RecordedIncident incident = one.incident;
         const ServerOrigin origin = m_places.lineage.originOf(incident.servers);
         incident.origin = origin == ServerOrigin::OtherServer ? ServerOrigin::Predecessor : origin;
-        present.now = EvidenceMoment::of(SystemClock::instance());
+        present.now = EvidenceMoment::of(m_clock);
         present.now.wallMs += one.clockOffset.count();
         Problem problem = problemOfIncident(std::move(incident), present);
         const bool isAsked = !m_places.selection.matches.isEmpty() || problem.keys.contains(m_namedKey);

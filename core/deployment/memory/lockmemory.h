@@ -26,8 +26,9 @@ struct ReleaseImpact;
 /// the servers have identified themselves. Engine thread.
 class LockMemory final : public QObject {
 public:
-    /// `watch` may be null, and outlives this object.
-    LockMemory(WatchEngine* watch, const DeploymentOptions& options);
+    /// `watch` may be null, and outlives this object. `clock` dates what is stored and recalled, while the timers that
+    /// start a save run in real time. Pool threads read `clock`, so it must also outlive a pending read or save.
+    LockMemory(WatchEngine* watch, const DeploymentOptions& options, const Clock& clock = SystemClock::instance());
     ~LockMemory() override; ///< blocks until the ages are saved
     Q_DISABLE_COPY_MOVE(LockMemory)
 
@@ -68,6 +69,7 @@ private:
         MemoryPlaces places;
         RecallQuery query;
         MemoryContents contents {};
+        const Clock* clock = nullptr; ///< for a read in the pool
     };
     struct Request {
         RecallQuery query;
@@ -95,6 +97,7 @@ private:
     void addProblems(Recall& recall, const RecallQuery& query);
 
     WatchEngine* const m_watch;
+    const Clock& m_clock;
     const std::shared_ptr<HoldHistory> m_holds; // shared with the watch
     const EvidenceFiles m_files;
     const DatabaseChoice m_databases;

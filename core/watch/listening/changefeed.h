@@ -49,6 +49,13 @@ public:
     }
     /// Calls `handler` once every notification that the server has sent so far has arrived, or with an error.
     void markNotifications(UniqueFunction<void(Status)> handler) { m_keyspaceListener.mark(std::move(handler)); }
+    /// The same for the messages of client tracking.
+    void markTracking(UniqueFunction<void(Status)> handler) { m_trackingListener.mark(std::move(handler)); }
+    /// Whether any subscription is being set up, even if another one already works.
+    [[nodiscard]] bool isSubscribing() const
+    {
+        return m_setup.isEnabling() || isPending(m_notifications) || isPending(m_tracking);
+    }
     /// How changes are heard, and why; `error` only where there is none yet.
     void fillStatus(WatchStatus& status) const;
     [[nodiscard]] TrafficCounters traffic() const;

@@ -14,6 +14,7 @@
 #include "tab/pagebar.h"
 #include "tab/pagelist.h"
 #include "ui/memorysecretstore.h"
+#include "ui/settletab.h"
 
 #include <QAbstractButton>
 #include <QTemporaryDir>
@@ -103,6 +104,8 @@ struct ShellFixture {
         };
         return clickNamed(pageOfView(view), "Button") && (pageOfView(view) == view || clickNamed(view, "View"));
     }
+
+    [[nodiscard]] static bool settle(const DeploymentTab* tab) { return settleTab(*tab); }
 
     /// False: the tab has no row for this key yet.
     static bool select(const DeploymentTab* tab, const QByteArray& key)
