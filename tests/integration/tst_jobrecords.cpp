@@ -6,6 +6,8 @@
 #include "support/clifixture.h"
 #include "support/clusterfixture.h"
 #include "support/commandcalls.h"
+#include "support/pseudoterminal.h"
+#include "support/testfiles.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -96,13 +98,15 @@ private Q_SLOTS:
     void anArqJobIsComparedOnlyWithItsKind();
 
 private:
+    enum class Until : quint8 { AllQueuesRead, FirstRoundRead };
+
     void leave(const JobCommands& commands)
     {
         for (const QByteArrayList& command : commands)
             m_cli->ask(command);
     }
     CliResult run(const QByteArray& line) { return m_cli->run(QString::fromUtf8(line).split(u' ')); }
-    CliResult diagnose(const QByteArray& more) { return run("diagnose --no-trace --duration 2s " + more); }
+    CliResult diagnose(const QByteArray& more, Until until = Until::AllQueuesRead);
     int calls(const QByteArray& command) { return commandCallsIn(m_cli->ask({ "INFO", "commandstats" }), command); }
     void leaveStalledJobs();
     void leaveBusyBullQueue(const QByteArray& queue, int jobs, bool hasEvents, bool keepsJobs, bool hasStall);
@@ -111,6 +115,28 @@ private:
 
     std::unique_ptr<CliFixture> m_cli;
 };
+
+/// Presses Enter once the records are read. Unlike a signal, Enter lets the diagnosis read its facts and exit normally.
+CliResult JobRecordsTest::diagnose(const QByteArray& more, Until until)
+{
+    const QString report = m_cli->path(QStringLiteral("report"));
+    const QStringList redirected { QStringLiteral("-c"), QStringLiteral(R"(exec "$@" > "$0")"), report, cliPath() };
+    const QStringList arguments
+        = QString::fromUtf8(QByteArray("diagnose --no-trace --duration 2m " + more)).split(u' ');
+    PseudoTerminal terminal(120, 40);
+    const auto process
+        = terminal.start(QStringLiteral("/bin/sh"), redirected + arguments, m_cli->progressEnvironment());
+
+    const bool isRead = terminal.waitFor(
+        until == Until::AllQueuesRead ? "watching unread_job_queues=0" : "watching unread_job_queues=");
+    if (!isRead)
+        QTest::qFail(terminal.output().right(500).constData(), __FILE__, __LINE__);
+
+    terminal.type("\n");
+    CliResult result = CliFixture::finish(*process);
+    result.out = fileContents(report);
+    return result;
+}
 
 void JobRecordsTest::leaveStalledJobs()
 {
@@ -217,7 +243,7 @@ void JobRecordsTest::leaveLongQueues(int count)
 void JobRecordsTest::theReadsAreCapped()
 {
     leaveLongQueues(100);
-    const CliResult diagnosis = diagnose("--json");
+    const CliResult diagnosis = diagnose("--json", Until::FirstRoundRead);
     QCOMPARE(diagnosis.status, 0);
     // Without the jobs' hashes, only the reader of the queues sends this command.
     QVERIFY(calls("hscan") > 0);
@@ -326,7 +352,7 @@ void JobRecordsTest::aJobWithManyFieldsIsRead()
     QCOMPARE(leadWords(diagnose("--json")), QStringList { QStringLiteral("job_record bull:audit:1:lock") });
 
     m_cli->ask({ "ACL", "SETUSER", "default", "-hmget" });
-    QVERIFY(queueSpot(diagnose("--json"), true).contains(u"bull:audit"));
+    QVERIFY(queueSpot(diagnose("--json", Until::FirstRoundRead), true).contains(u"bull:audit"));
 }
 
 void JobRecordsTest::everyQueueIsRead()
@@ -334,7 +360,7 @@ void JobRecordsTest::everyQueueIsRead()
     for (int i = 0; i < 59; ++i)
         leave({ { "SET", "bull:tenant" + QByteArray::number(i) + ":id", "1" } });
     leaveBusyBullQueue("bull:webhooks:", 1, false, true, true);
-    const CliResult diagnosis = run("diagnose --no-trace --duration 6s --json");
+    const CliResult diagnosis = diagnose("--json");
     QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:webhooks:1:lock") });
     QCOMPARE(queueSpot(diagnosis, true), QString());
 }
@@ -343,7 +369,7 @@ void JobRecordsTest::aNamedQueueIsReadFirst()
 {
     leaveLongQueues(100);
     leaveBusyBullQueue("bull:webhooks:", 1, false, true, true);
-    const CliResult diagnosis = diagnose("--json --name webhooks");
+    const CliResult diagnosis = diagnose("--json --name webhooks", Until::FirstRoundRead);
     QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:webhooks:1:lock") });
     QVERIFY(!queueSpot(diagnosis, true).isEmpty());
 }
@@ -353,7 +379,7 @@ void JobRecordsTest::anUnreadableQueueIsABlindSpot()
     leaveBusyBullQueue("bull:audit:", 1, false, true, false);
     leaveBusyBullQueue("bull:mail:", 1, false, true, true);
     m_cli->ask({ "ACL", "SETUSER", "default", "resetkeys", "~bull:mail:*", "~bull:audit:id" });
-    const CliResult diagnosis = diagnose("--json");
+    const CliResult diagnosis = diagnose("--json", Until::FirstRoundRead);
     QCOMPARE(leadWords(diagnosis), QStringList { QStringLiteral("job_record bull:mail:1:lock") });
     QVERIFY2(queueSpot(diagnosis, true).endsWith(u"bull:audit"), diagnosis.out.constData());
 }

@@ -156,13 +156,14 @@ void CliCredentialsTest::sentinelsCanShareTheRotatingPassword()
     QTRY_VERIFY_WITH_TIMEOUT(sentinels.ask(0, "PING").startsWith("+PONG"), patience);
     QVERIFY(sentinels.ask(0, "ACL SETUSER app on >" + password.token() + " &* +@all").startsWith("+OK"));
     sentinels.ask(0, "ACL SETUSER default -sentinel");
-    const auto watch = m_cli->start(login({ sentinels.spec() }, password) + words(QStringLiteral("watch --json")));
+    const auto watch
+        = m_cli->startWithProgress(login({ sentinels.spec() }, password) + words(QStringLiteral("watch --json")));
     QTRY_VERIFY_WITH_TIMEOUT(sentinels.ask(0, "CLIENT LIST").contains("user=app"), patience);
 
     // A watch that is disconnected before it has reached the master exits instead of reconnecting.
     sentinels.servers().runAll({ "SET", "lock:first", token, "EX", "600" });
-    QByteArray output;
-    QTRY_VERIFY_WITH_TIMEOUT((output += watch->readAllStandardOutput()).contains("lock:first"), patience);
+    QVERIFY(CliFixture::waitUntilWatching(*watch));
+    QVERIFY(watch->readAllStandardOutput().contains("lock:first"));
     password.rotate();
     sentinels.ask(0, "ACL SETUSER app resetpass >" + password.token());
     sentinels.ask(0, "CLIENT KILL USER app");

@@ -11,8 +11,6 @@
 #include <QJsonDocument>
 #include <QTest>
 
-#include <cstdlib>
-
 using namespace lockscope;
 using namespace Qt::StringLiterals;
 
@@ -71,14 +69,13 @@ public:
     /// Lets a lock expire during a diagnosis, which stores a lead about it.
     [[nodiscard]] bool diagnoseAnExpiry()
     {
-        const auto diagnosis = cli.start(u"diagnose --no-trace --duration 120s"_s.split(u' '));
-        const int watches = m_recorder ? 2 : 1; // a recorder sends the same periodic commands
-        const bool isWatching = waitForRise("cmdstat_dbsize:calls=", 3 * watches);
+        const auto diagnosis = cli.startWithProgress(u"diagnose --no-trace --duration 120s"_s.split(u' '));
+        const bool isWatching = CliFixture::waitUntilWatching(*diagnosis);
         ask({ "SET", "lock:invoice", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799", "NX", "PX", "3000" });
-        const bool hasExpired = waitForRise("expired_keys:", 1);
+        const auto isGone = [this] { return ask({ "TYPE", "lock:invoice" }) == "none"; };
+        const bool hasExpired = QTest::qWaitFor(isGone, 60'000);
+        const bool isDelivered = CliFixture::waitUntilWatching(*diagnosis);
 
-        // The watch's next periodic commands follow the delivery of the expiry.
-        const bool isDelivered = waitForRise("cmdstat_dbsize:calls=", 2 * watches);
         diagnosis->terminate();
         const CliResult result = CliFixture::finish(*diagnosis);
         const bool isReported = isWatching && hasExpired && isDelivered && result.out.contains("lock:invoice");
@@ -88,11 +85,9 @@ public:
     }
     [[nodiscard]] bool record(const QString& options = {})
     {
-        m_recorder = cli.start(QString(u"record" + options).split(u' '));
-
-        // Earlier commands leave a history too, so only the periodic commands prove that this recorder is running.
-        const auto hasHold = [this] { return run(u"history --json"_s).out.contains(R"("ended":"still_held")"); };
-        return waitForRise("cmdstat_dbsize:calls=", 3) && QTest::qWaitFor(hasHold, 60'000);
+        m_recorder = cli.startWithProgress(QString(u"record" + options).split(u' '));
+        return CliFixture::waitUntilRecorded(*m_recorder)
+            && run(u"history --json"_s).out.contains(R"("ended":"still_held")");
     }
     void stopRecording()
     {
@@ -101,22 +96,11 @@ public:
             std::ignore = CliFixture::finish(*recorder);
         }
     }
-    /// Waits until a recorder has saved a hook run for an alert in this state. If the recorder stops before that, its
+    /// Waits until the recorder has saved a hook run for an alert in this state. If the recorder stops before that, its
     /// successor sends the message again.
     [[nodiscard]] bool waitForSavedHookRun(const QString& state) const
     {
-        const auto isSaved = [this, &state] {
-            const QDir folder(cli.path(u"data/lockscope/recordings"_s));
-            for (const QStringList names = folder.entryList({ u"*.alerts.json"_s }); const QString& name : names) {
-                const QJsonObject saved = QJsonDocument::fromJson(fileContents(folder.filePath(name))).object();
-                for (const QJsonArray runs = saved[u"hook_runs"].toArray(); const QJsonValue& hookRun : runs) {
-                    if (hookRun[u"state"].toString() == state)
-                        return true;
-                }
-            }
-            return false;
-        };
-        return QTest::qWaitFor(isSaved, 60'000);
+        return CliFixture::waitUntilSaved(*m_recorder, "hook run " + state.toLatin1());
     }
     /// The file of this account whose name has this ending; empty if there is none.
     [[nodiscard]] QString file(const QString& ending) const
@@ -129,18 +113,6 @@ public:
     GroupFixture servers { 2, { .tcp = true, .arguments = {} } };
 
 private:
-    /// Waits until the counter of INFO that follows `label` has grown by `rise`.
-    [[nodiscard]] bool waitForRise(const QByteArray& label, int rise)
-    {
-        const auto counter = [this, &label] {
-            const QByteArray info = ask({ "INFO", "all" });
-            const qsizetype at = info.indexOf(label);
-            return at < 0 ? 0 : std::strtoll(info.constData() + at + label.size(), nullptr, 10);
-        };
-        const qint64 wanted = counter() + rise;
-        return QTest::qWaitFor([&] { return counter() >= wanted; }, 60'000);
-    }
-
     TcpProxy m_port { servers.server(0).socketPath() };
     int m_target = 0;
     std::unique_ptr<QProcess> m_recorder;

@@ -32,7 +32,8 @@ void TestHolders::aHolderThatStopsRenewing()
     WatchFixture fixture;
     fixture.run({ "SET", "lock:job", "token", "PX", "60000" });
     fixture.watch();
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:job"), patienceMs);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("lock:job"));
     QElapsedTimer running;
     running.start();
     constexpr int period = 400;
@@ -41,7 +42,8 @@ void TestHolders::aHolderThatStopsRenewing()
         fixture.run({ "PEXPIRE", "lock:job", "60000" });
         running.start(); // a late renewal must not shorten the next interval
         // The server merges what comes faster than it is read: each is waited for.
-        QTRY_COMPARE_WITH_TIMEOUT(int(fixture.lock("lock:job")->renewals), i, patienceMs);
+        QVERIFY(fixture.settle());
+        QCOMPARE(int(fixture.lock("lock:job")->renewals), i);
     }
     const LockRecord* lock = fixture.lock("lock:job");
     QVERIFY(lock->extras->rhythm && lock->extras->rhythm->periodMs > 0);
@@ -57,7 +59,8 @@ void TestHolders::aHolderThatStopsRenewing()
     QTRY_COMPARE_WITH_TIMEOUT(int(fixture.lock("lock:job")->extras->rhythm->overdue), 0, patienceMs);
     // Another holder begins anew.
     fixture.run({ "SET", "lock:job", "other", "PX", "60000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("lock:job")->token, QByteArray("other"), patienceMs);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("lock:job")->token, QByteArray("other"));
     QVERIFY(!fixture.lock("lock:job")->extras->rhythm);
 }
 

@@ -132,7 +132,8 @@ void TestOutages::serverAsleep()
     WatchFixture fixture;
     fixture.run({ "SET", "long", "t", "PX", "60000" });
     fixture.watch();
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("long"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole() && fixture.lock("long"));
     // The server reads its clock at some time between the request and the reply.
     const auto hasTrueDeadline = [&fixture] {
         const SteadyTime askedAt = steadyNow();
@@ -143,7 +144,8 @@ void TestOutages::serverAsleep()
     QTRY_VERIFY_WITH_TIMEOUT(hasTrueDeadline(), patience);
 
     fixture.run({ "SET", "short", "t", "PX", "2000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("short"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("short"));
     fixture.server().suspend();
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("short") && fixture.lock("short")->state == LockState::Due, patience);
     fixture.server().resume();

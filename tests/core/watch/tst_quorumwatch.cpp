@@ -101,21 +101,25 @@ void QuorumWatchTest::eventsAreThoseOfTheQuorum()
     GroupFixture fixture(3);
     take(fixture, { 0, 1, 2 }, "lock:before", "old");
     fixture.watch(fixture.specs());
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.status().listening, ListenMode::Notifications, patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole());
+    QCOMPARE(fixture.status().listening, ListenMode::Notifications);
     take(fixture, { 0, 1, 2 }, "lock:a", "first");
     // A master that is first read after the renewal does not report it.
-    QTRY_COMPARE_WITH_TIMEOUT(votesFor(fixture.lock("lock:a")), 3, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(votesFor(fixture.lock("lock:a")), 3);
     for (int master = 0; master < 3; ++master)
         fixture.run(master, { "PEXPIRE", "lock:a", "90000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.hasEvent("lock:a", Kind::Renewed), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.hasEvent("lock:a", Kind::Renewed));
     for (int master = 0; master < 3; ++master)
         fixture.run(master, { "SET", "lock:a", "second", "PX", "60000" });
-    QTRY_COMPARE_WITH_TIMEOUT(
-        fixture.lock("lock:a") ? fixture.lock("lock:a")->token : QByteArray(), QByteArray("second"), patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("lock:a") ? fixture.lock("lock:a")->token : QByteArray(), QByteArray("second"));
     for (int master = 0; master < 3; ++master)
         fixture.run(master, { "DEL", "lock:a" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("lock:a"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(!fixture.lock("lock:a"));
     QCOMPARE(fixture.mirror().kindsOf("lock:a"),
         (QList<Kind> { Kind::Acquired, Kind::Renewed, Kind::HolderChanged, Kind::Released }));
     QCOMPARE(fixture.mirror().kindsOf("lock:before"), QList<Kind> { Kind::Found });
@@ -140,28 +144,33 @@ void QuorumWatchTest::oneMasterGoesAndComesBack()
     take(fixture, { 0, 2 }, "lock:needs-2", "t");
     WatchOptions options = WatchFixture::allKeys();
     fixture.watch(fixture.specs(), options);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole());
     fixture.server(2).kill();
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.status().membersUp(), 2, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.status().membersUp(), 2);
     QCOMPARE(fixture.status().link, LinkState::Ready);
     QVERIFY(!fixture.isWhole());
     // Still a quorum without it; what needed its vote is not known any more; nothing was told to have ended.
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:a")->extras->votes->byNode[2].isStale, patience);
+    QVERIFY(fixture.lock("lock:a")->extras->votes->byNode[2].isStale);
     QCOMPARE(fixture.lock("lock:a")->state, LockState::Quorum);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("lock:needs-2")->state, LockState::Stale, patience);
+    QCOMPARE(fixture.lock("lock:needs-2")->state, LockState::Stale);
     QCOMPARE(fixture.mirror().kindsOf("lock:needs-2"), QList<Kind> { Kind::Found });
     // Life goes on with the others.
     take(fixture, { 0, 1 }, "lock:new", "n");
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:new"), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("lock:new")->state, LockState::Quorum, patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("lock:new"));
+    QCOMPARE(fixture.lock("lock:new")->state, LockState::Quorum);
     fixture.run(0, { "DEL", "lock:a" });
     fixture.run(1, { "DEL", "lock:a" });
     // What only the dead one remembers is no lock.
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("lock:a"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(!fixture.lock("lock:a"));
     // It comes back empty.
     VERIFY_RESULT(fixture.server(2).restart());
     QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("lock:needs-2")->state, LockState::Minority, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("lock:needs-2")->state, LockState::Minority);
     QVERIFY(fixture.mirror().kindsOf("lock:needs-2").size() >= 2);
     QCOMPARE(fixture.status().membersUp(), 3);
     QVERIFY(!fixture.lock("lock:a"));
@@ -231,14 +240,15 @@ void QuorumWatchTest::everyMasterHasItsOwnPassword()
         specs.last().password = Secret(password);
     }
     fixture.watch(specs);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("lock:a"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole() && fixture.lock("lock:a"));
     QCOMPARE(votesFor(fixture.lock("lock:a")), 3);
     // One that refuses us is one master less, not the end.
     specs[1].password = Secret("wrong");
     fixture.watch(specs);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("lock:a") && votesFor(fixture.lock("lock:a")) == 2, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        fixture.status().nodes[1].error.value_or(Error()).kind, ErrorKind::Authentication, patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("lock:a") && votesFor(fixture.lock("lock:a")) == 2);
+    QCOMPARE(fixture.status().nodes[1].error.value_or(Error()).kind, ErrorKind::Authentication);
     QCOMPARE(fixture.lock("lock:a")->state, LockState::Quorum);
 }
 

@@ -135,7 +135,8 @@ void TestStructureLocks::permitsEndByTheServersClock()
     const qint64 now = serverMs(fixture);
     fixture.run({ "ZADD", "k", QByteArray::number(now + 2500), "short", QByteArray::number(now + 4500), "long" });
     fixture.watch(structures());
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole() && fixture.lock("k") && fixture.lock("k")->extras->holders, 2400);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole() && fixture.lock("k") && fixture.lock("k")->extras->holders);
     // Nothing is written any more, so nothing is announced: each permit ends at its own time.
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k")->token == "long", patience);
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);

@@ -114,25 +114,33 @@ void TestWatchEngine::tellsTransitionsApart()
 {
     WatchFixture fixture;
     fixture.watch();
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole());
     fixture.run({ "SET", "k", "one", "NX", "PX", "60000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("k"));
     QVERIFY(fixture.lock("k")->acquiredAt != unknownTime);
     const LockId first = fixture.lock("k")->id;
     fixture.run({ "SET", "k", "one", "XX", "PX", "90000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->renewals, 1U, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->renewals, 1U);
     fixture.run({ "PEXPIRE", "k", "120000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->renewals, 2U, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->renewals, 2U);
     fixture.run({ "SET", "k", "two", "PX", "60000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->token, QByteArray("two"), patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->token, QByteArray("two"));
     QCOMPARE(fixture.lock("k")->renewals, 0U);
     QCOMPARE(fixture.lock("k")->id, first);
     fixture.run({ "SET", "k", "two" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->state, LockState::NoTtl, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->state, LockState::NoTtl);
     fixture.run({ "DEL", "k" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(!fixture.lock("k"));
     fixture.run({ "SET", "k", "three", "PX", "2000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("k"));
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     const QList expected { LockEventKind::Acquired, LockEventKind::Renewed, LockEventKind::Renewed,
         LockEventKind::HolderChanged, LockEventKind::LostTtl, LockEventKind::Released, LockEventKind::Acquired,
@@ -244,13 +252,15 @@ void TestWatchEngine::consentGivenBeforehand()
     WatchOptions options = WatchFixture::allKeys();
     options.enableNotifications = true;
     fixture.watch(options);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience); // no gap opens before the first scan has ended
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.engine().status().listening, ListenMode::Notifications);
+    QVERIFY(fixture.isWhole()); // no gap opens before the first scan has ended
     fixture.server().kill();
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().gapOpen, true, patience);
     VERIFY_RESULT(fixture.server().restart());
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.isWhole());
+    QCOMPARE(fixture.engine().status().listening, ListenMode::Notifications);
 }
 
 void TestWatchEngine::configForbidden()

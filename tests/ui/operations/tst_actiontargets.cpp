@@ -78,16 +78,17 @@ void ActionTargetsTest::init()
 
 SharedLock ActionTargetsTest::listed(const QByteArray& key, const QByteArray& token) const
 {
-    SharedLock found;
-    const auto isListed = [&] {
-        const LockCensus all = m_live->window->model()->census();
-        for (quint32 slot = 0; slot < all.rows->slotEnd(); ++slot) {
-            if (const LockRecord* lock = all.rows->at(slot); lock && lock->key == key && lock->token == token)
-                found = all.rows->shared(slot);
-        }
-        return found && m_live->window->model()->rowOf(found->id) >= 0; // a record gets its row a little later
-    };
-    return QTest::qWaitFor(isListed, releasePatience) ? found : SharedLock();
+    if (!m_live->settle())
+        return {};
+
+    const LockTableModel* model = m_live->window->model();
+    const LockCensus all = model->census();
+    for (quint32 slot = 0; slot < all.rows->slotEnd(); ++slot) {
+        const LockRecord* lock = all.rows->at(slot);
+        if (lock && lock->key == key && lock->token == token && model->rowOf(lock->id) >= 0)
+            return all.rows->shared(slot);
+    }
+    return {};
 }
 
 SharedLock ActionTargetsTest::hold(const QByteArray& key, const QByteArray& token)

@@ -20,17 +20,20 @@ private Q_SLOTS:
 void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
 {
     LiveWindow live(cliPath());
-    QVERIFY(live.waitForScan());
+    QVERIFY(live.settle());
     const auto linesText = [&live] { return spokenProblems(*live.window); };
     const QString lead = u"Unverified\nlock:export\n1 of 1 hold"_s;
     live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "2000" });
-    QTRY_VERIFY2_WITH_TIMEOUT(linesText().contains(lead), qPrintable(linesText()), LiveWindow::patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(live.cli.ask({ "TYPE", "lock:export" }), QByteArray("none"), LiveWindow::patienceMs);
+    QVERIFY(live.settle());
+    QVERIFY2(linesText().contains(lead), qPrintable(linesText()));
 
     ConnectionChoice choice;
     choice.spec = live.cli.server().spec();
     live.window->connectTo(choice);
     QTRY_VERIFY(!linesText().contains(lead));
-    QTRY_VERIFY2_WITH_TIMEOUT(linesText().contains(lead), qPrintable(linesText()), LiveWindow::patienceMs);
+    QVERIFY(live.settle());
+    QVERIFY2(linesText().contains(lead), qPrintable(linesText()));
     live.action(ActionId::ShowIncidents)->trigger();
     QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(3), u"unverified"_s);
 }

@@ -4,13 +4,11 @@
 #include "support/clifixture.h"
 #include "support/commandcalls.h"
 #include "support/messagetexts.h"
-#include "support/testfiles.h"
 #include "support/testsupport.h"
 
 #include <QDir>
 #include <QFile>
 #include <QJsonArray>
-#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -34,7 +32,8 @@ private Q_SLOTS:
 
 private:
     void makeTrouble(const QByteArray& rule);
-    [[nodiscard]] std::unique_ptr<QProcess> record();
+    [[nodiscard]] static QStringList recordArguments();
+    [[nodiscard]] std::unique_ptr<QProcess> record() { return m_cli->start(recordArguments()); }
     void writeRules(const QByteArray& text);
     /// What the hook was told so far.
     [[nodiscard]] QList<QJsonObject> told();
@@ -71,10 +70,10 @@ QList<QJsonObject> CliAlertsTest::told()
     return file.open(QIODevice::ReadOnly) ? CliResult { 0, file.readAll(), {} }.lines() : QList<QJsonObject>();
 }
 
-std::unique_ptr<QProcess> CliAlertsTest::record()
+QStringList CliAlertsTest::recordArguments()
 {
-    return m_cli->start({ QStringLiteral("record"), QStringLiteral("--alerts"), QStringLiteral("--json"),
-        QStringLiteral("--read-only") });
+    return { QStringLiteral("record"), QStringLiteral("--alerts"), QStringLiteral("--json"),
+        QStringLiteral("--read-only") };
 }
 
 void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
@@ -83,7 +82,7 @@ void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
     worker->run({ "CLIENT", "SETNAME", "worker-7" });
     for (int i = 0; i < 300; ++i)
         worker->run({ "SET", "lock:orders:" + QByteArray::number(i), "worker-7:4711:" + QByteArray::number(i) });
-    auto recorder = record();
+    auto recorder = m_cli->startWithProgress(recordArguments());
     // It has to be seen with its connection before its absence tells anything.
     QTRY_VERIFY_WITH_TIMEOUT(commandCallsIn(m_cli->ask({ "INFO", "commandstats" }), "client|list") >= 2, 30000);
     worker.reset();
@@ -99,13 +98,7 @@ void CliAlertsTest::killedWorkerIsOneNoticeThatOutlivesARestart()
     QTRY_COMPARE(text(alerts().value(0), "state"), QStringLiteral("firing"));
 
     // Until the recorder has saved the hook's result, its successor would send the message again.
-    const auto isDeliverySaved = [this] {
-        const QDir folder(m_cli->path(QStringLiteral("data/lockscope/recordings")));
-        const QString name = folder.entryList({ QStringLiteral("*.alerts.json") }).value(0);
-        const QJsonObject state = QJsonDocument::fromJson(fileContents(folder.filePath(name))).object();
-        return !state.value(u"hook_runs").toArray().isEmpty();
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(isDeliverySaved(), 30000);
+    QVERIFY(CliFixture::waitUntilSaved(*recorder, "hook run firing"));
     recorder->kill();
     QCOMPARE(CliFixture::finish(*recorder).status, -1);
     const QList<QJsonObject> unknown = alerts();

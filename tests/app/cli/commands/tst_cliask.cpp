@@ -104,9 +104,10 @@ void CliAskTest::theNoteTellsWhatWasDone()
         held.out.startsWith("## Lock `lock:a`\n") && held.out.contains("lockscope://open?uri="), held.out.constData());
     // Who had it before and after is told where somebody has recorded it.
     QVERIFY(!held.out.contains("### Who had it"));
-    const auto recorder = m_cli->start({ QStringLiteral("record") });
+    const auto recorder = m_cli->startWithProgress({ QStringLiteral("record") });
     const QStringList history { QStringLiteral("history"), QStringLiteral("lock:a"), QStringLiteral("--json") };
-    QTRY_VERIFY_WITH_TIMEOUT(m_cli->run(history).out.contains("still_held"), 30'000);
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    QVERIFY(m_cli->run(history).out.contains("still_held"));
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
     const CliResult recorded = m_cli->run(note);

@@ -43,8 +43,9 @@ void CliOutputGuardTest::initTestCase()
     QVERIFY(QFile::link(QStringLiteral("lockscope/marks.json"), m_cli.path(QStringLiteral("dangling.json"))));
     QVERIFY(QFile::link(QStringLiteral("audit.sqlite"), m_cli.path(QStringLiteral("link.json"))));
     m_cli.ask({ "SET", "lock:old", "worker-1", "PX", "600000" });
-    const auto recorder = m_cli.start({ QStringLiteral("record") });
-    QTRY_VERIFY_WITH_TIMEOUT(run("history lock:old --json").out.contains("still_held"), 30'000);
+    const auto recorder = m_cli.startWithProgress({ QStringLiteral("record") });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    QVERIFY(run("history lock:old --json").out.contains("still_held"));
     recorder->terminate();
     QCOMPARE(CliFixture::finish(*recorder).status, 130);
     QCOMPARE(run("force-release lock:old --any-token --reason test --yes").status, 0);

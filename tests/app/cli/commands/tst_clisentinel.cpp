@@ -173,7 +173,10 @@ void CliSentinelTest::scansOnTheReplica()
     const QByteArray onReplica = "replica " + replica.toLatin1();
     const CliResult shown = run(QStringLiteral("list"));
     QVERIFY2(shown.err.contains(onReplica), shown.err.constData());
-    const CliResult watched = run(QStringLiteral("watch --duration 4"));
+    const auto watch = m_cli->startWithProgress({ QStringLiteral("watch") });
+    QVERIFY(CliFixture::waitUntilWatching(*watch));
+    watch->terminate();
+    const CliResult watched = CliFixture::finish(*watch);
     QVERIFY2(watched.err.contains(onReplica), watched.err.constData());
     QVERIFY(!ask(0, { "INFO", "commandstats" }).contains("cmdstat_scan"));
     // Without it the master bears the list, and says why.

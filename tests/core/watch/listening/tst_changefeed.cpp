@@ -108,19 +108,26 @@ void TestHearing::everyTransition()
     fixture.watch(listeningBy(listen));
     lookAtMode(fixture, mode);
     fixture.run({ "SET", "k", "one", "NX", "PX", "60000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("k"));
     fixture.run({ "SET", "k", "one", "XX", "PX", "90000" }); // an extension, by its value
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->renewals, 1U, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->renewals, 1U);
     fixture.run({ "PEXPIRE", "k", "120000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->renewals, 2U, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->renewals, 2U);
     fixture.run({ "SET", "k", "two", "PX", "60000" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->token, QByteArray("two"), patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->token, QByteArray("two"));
     fixture.run({ "PERSIST", "k" });
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("k")->state, LockState::NoTtl, patience);
+    QVERIFY(fixture.settle());
+    QCOMPARE(fixture.lock("k")->state, LockState::NoTtl);
     fixture.run({ "DEL", "k" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(!fixture.lock("k"));
     fixture.run({ "SET", "k", "three", "PX", "2500" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 2400);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("k"));
     QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     const QList expected { LockEventKind::Acquired, LockEventKind::Renewed, LockEventKind::Renewed,
         LockEventKind::HolderChanged, LockEventKind::LostTtl, LockEventKind::Released, LockEventKind::Acquired,
@@ -224,7 +231,8 @@ void TestHearing::lateExpiryStaysDue()
     fixture.watch(listeningBy(ListenChoice::Tracking));
     lookAtMode(fixture, ListenMode::Tracking);
     fixture.run({ "SET", "k", "t", "PX", "2000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(fixture.lock("k"));
     fixture.server().suspend();
     QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k") && fixture.lock("k")->state == LockState::Due, patience);
     fixture.server().resume();
@@ -254,10 +262,11 @@ void TestHearing::consentTakesOverWithoutAGap()
         QVERIFY(clock.elapsed() < patience);
     }
     QTRY_VERIFY_WITH_TIMEOUT(!hasTrackingClient(fixture), patience);
+    QVERIFY(fixture.settle());
     for (int i = 0; i < std::min(written, 50); ++i) {
         const QByteArray key = "k" + QByteArray::number(i);
         const QByteArray token = fixture.run({ "GET", key }).text;
-        QTRY_VERIFY2_WITH_TIMEOUT(fixture.lock(key) && fixture.lock(key)->token == token, key.constData(), patience);
+        QVERIFY2(fixture.lock(key) && fixture.lock(key)->token == token, key.constData());
     }
     QVERIFY(!hasGap(fixture));
 }
@@ -288,7 +297,8 @@ void TestHearing::trackingUntilNotificationsProveThemselves()
     QCOMPARE(fixture.engine().status().notifications, NotificationSetting::Forbidden);
     QVERIFY(!fixture.engine().status().canAskForNotifications());
     // The scan waits only for tracking, so the subscription to notifications can come later.
-    QTRY_VERIFY_WITH_TIMEOUT(subscriptions(fixture).count(" flags=") >= 2, patience);
+    QVERIFY(fixture.settle());
+    QVERIFY(subscriptions(fixture).count(" flags=") >= 2);
     // Events of each class that locks need prove that they are on.
     fixture.run({ "SET", "k", "t", "PX", "100" });
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
