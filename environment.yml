@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The environment that run.sh and test.sh create in build/conda-env where Debian's packages cannot be used (docs/installing.md).
+# The environment that run.sh and test.sh create in build/conda-env where Debian's packages cannot be used (docs/reference/installation.md).
 name: lockscope
 channels:
   - conda-forge

@@ -50,7 +50,7 @@ qt_add_resources(lockscope_core families PREFIX "/families" BASE families OPTION
     FILES families/shipped.conf families/words.conf)
 qt_add_resources(lockscope_core vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
-# For those who watch with Prometheus, and for systemd: docs/monitoring.md.
+# For those who watch with Prometheus, and for systemd: docs/reference/monitoring.md.
 install(FILES monitoring/prometheus-rules.yml monitoring/grafana-dashboard.json kubernetes/lockscope-recorder.yaml
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope")
 install(FILES "systemd/lockscope-record@.service" DESTINATION lib/systemd/system)
@@ -99,7 +99,7 @@ install(FILES "${manual}/lockscope-cli.bash" DESTINATION "${CMAKE_INSTALL_DATADI
 install(FILES "${manual}/lockscope-cli.zsh" DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/site-functions" RENAME _lockscope-cli)
 install(FILES "${manual}/lockscope-cli.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d")
 
-# Adapters for the stress lab: docs/test-your-own-lock.md.
+# Adapters for the stress lab: docs/reference/adapters.md.
 install(FILES adapters/broken.py adapters/laravel.php adapters/node_redlock.js adapters/redis_py.py
     adapters/redis_semaphore.js adapters/RedissonAdapter.java adapters/redsync.go adapters/symfony_lock.php
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/adapters")

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # try-servers.sh [--fetch] [--tests REGEX] [SERVER…] [-- options of ctest] : runs the tests that talk to a server against each of the servers that Debian has, from the build
-# in build/release, and prints a table for docs/servers.md. SERVER is SUITE/PACKAGE; without any: all four below. Newer and older ones come from conda-forge, by micromamba:
+# in build/release, and prints a table for docs/reference/servers.md. SERVER is SUITE/PACKAGE; without any: all four below. Newer and older ones come from conda-forge, by micromamba:
 # conda-forge/redis-server, conda-forge/valkey-server, conda-forge/redis-server=7.4. --fetch only gets them; --tests takes others than all. Nothing is installed: packages and the libraries that they need are unpacked in $LOCKSCOPE_SERVERS (/var/tmp/lockscope-servers), from the mirror of this
 # machine's own apt, and started with their own libraries. The tests find the server by PATH.
 set -euo pipefail

@@ -414,7 +414,7 @@ QByteArray alertFileTemplate()
     const QString folder = bundledHookFolder();
     const QByteArray mail = (folder.isEmpty() ? QByteArray("PREFIX/share/lockscope/hooks") : folder.toUtf8()) + "/mail";
     QByteArray text = R"(# Custom alert rules for Lockscope. Lines that begin with # are comments.
-# Lockscope reloads this file whenever it changes. For all keys, see docs/alerts.md.
+# Lockscope reloads this file whenever it changes. For all keys, see docs/reference/alerts.md.
 
 # A lock that is held for too long. The filter has the same syntax as in the window.
 

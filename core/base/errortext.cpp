@@ -175,8 +175,8 @@ QString hintOfKind(ErrorKind kind)
             "known_hosts)"));
     case ErrorKind::Kube:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
-            "check your kubectl login and the names of the target and the Secret; docs/kubernetes.md lists the "
-            "required permissions"));
+            "check your kubectl login and the names of the target and the Secret; docs/reference/kubernetes.md lists "
+            "the required permissions"));
     case ErrorKind::Authentication:
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "provide the username and password in the URI, in $REDISCLI_AUTH or with --password-file"));
@@ -242,7 +242,7 @@ QString hintOfKind(ErrorKind kind)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "check the file's name, permissions and contents"));
     case ErrorKind::Adapter:
         return translated(
-            QT_TRANSLATE_NOOP("lockscope::ErrorText", "see docs/test-your-own-lock.md for the adapter protocol"));
+            QT_TRANSLATE_NOOP("lockscope::ErrorText", "see docs/reference/adapters.md for the adapter protocol"));
     case ErrorKind::Internal:
         break;
     }

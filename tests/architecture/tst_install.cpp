@@ -275,7 +275,7 @@ void InstallTest::theProgramRuns()
 /// By its name, and by how it begins.
 void InstallTest::theManualsOptionsOmitDependencies()
 {
-    const QByteArray manual = lockscope::fileContents(lockscope::sourceDir("/docs/installing.md"));
+    const QByteArray manual = lockscope::fileContents(lockscope::sourceDir("/docs/reference/installation.md"));
     const QByteArray cache = lockscope::fileContents(lockscope::buildDir("/CMakeCache.txt"));
     const QTemporaryDir build;
     QStringList arguments { QStringLiteral("-S") + lockscope::sourceDir(), QStringLiteral("-B") + build.path(),

@@ -131,7 +131,7 @@ QString exampleMetrics()
 
 } // namespace
 
-/// docs/reference and the output in the manual's examples are what the code produces today.
+/// The generated pages of docs/reference and the output in the manual's examples are what the code produces today.
 class GeneratedPagesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -199,7 +199,7 @@ void GeneratedPagesTest::problems()
     QMap<QString, QString> descriptions = readRuleDescriptions(thresholds);
     QString page = generatedPageHead(
         "Problems and thresholds", "`core/assessment/rules/descriptions.txt` and `core/assessment/thresholds.h`");
-    page += u"\nA [diagnosis](../diagnosis.md) gives each problem a kind, and names the rule that found it.\n"_s;
+    page += u"\nA [diagnosis](diagnosis.md) gives each problem a kind, and names the rule that found it.\n"_s;
     for (int kind = 0; kind < problemKindCount; ++kind) {
         page += u"\n## `%1`\n"_s.arg(problemKindName(ProblemKind(kind)));
         for (int rule = 0; rule <= int(Rule::LongWaits); ++rule) {
@@ -227,7 +227,7 @@ void GeneratedPagesTest::metrics()
     if (text.startsWith(u"# TYPE"))
         text.replace(reversed, uR"(\2\1)"_s);
     QString page = generatedPageHead("Metrics", "the recorder's `/metrics` page")
-        + u"\nSee [Prometheus and systemd](../monitoring.md) for the setup and the optional labels.\n\n"
+        + u"\nSee [Prometheus and systemd](monitoring.md) for the setup and the optional labels.\n\n"
           "| Metric | Type | Labels | Meaning |\n| --- | --- | --- | --- |\n"_s;
     qsizetype count = 0;
     for (auto matches = metric.globalMatch(text); matches.hasNext(); ++count) {

@@ -40,10 +40,10 @@ QStringList wordsInCode(const QString& text)
     return words;
 }
 
-/// The tables of fields of docs/json.md, by the heading above each.
+/// The tables of fields of docs/reference/json.md, by the heading above each.
 QMap<QString, JsonTable> readTables()
 {
-    QFile page(sourceDir("/docs/json.md"));
+    QFile page(sourceDir("/docs/reference/json.md"));
     QMap<QString, JsonTable> tables;
     if (!page.open(QIODevice::ReadOnly))
         return tables;
@@ -109,7 +109,8 @@ QJsonObject without(QJsonObject object, const QStringList& fields)
 
 } // namespace
 
-/// The tables of docs/json.md and what the program prints: no field without its row, and no row without its field.
+/// The tables of docs/reference/json.md and what the program prints: no field without its row, and no row without its
+/// field.
 class JsonFieldsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:

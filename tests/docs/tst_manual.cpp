@@ -80,6 +80,16 @@ QStringList anchorsOf(const QString& path)
     return anchors;
 }
 
+/// The files that a page links to, relative to the root of the project.
+QStringList filesLinkedFrom(const QString& page)
+{
+    static const QRegularExpression link(QStringLiteral(R"(\]\(([^)#\s]+))"));
+    QStringList files;
+    for (auto matches = link.globalMatch(readPage(page).text); matches.hasNext();)
+        files += QDir::cleanPath(QFileInfo(page).path() + QLatin1Char('/') + matches.next().captured(1));
+    return files;
+}
+
 /// Why a link leads nowhere; empty where it leads somewhere, or out of the project.
 QString faultOf(const QString& page, const QString& target)
 {
@@ -134,8 +144,8 @@ private Q_SLOTS:
     void linksLeadSomewhere();
     void commandsAreUnderstood_data();
     void commandsAreUnderstood();
-    void theReadmeNamesEveryPage_data();
-    void theReadmeNamesEveryPage();
+    void theReadmeLeadsToEveryPage_data();
+    void theReadmeLeadsToEveryPage();
     void theReadmeBeginsWithCommandsOfTheCheckout();
     void everyCommandAndOptionIsOnAPage();
     void everyErrorStandsBesideItsStatus();
@@ -162,9 +172,10 @@ void ManualTest::write(const QString& name, const QByteArray& bytes) const
 void ManualTest::initTestCase()
 {
     write(QStringLiteral("password.txt"), "secret\n");
-    write(QStringLiteral("families.conf"), blockWith(QStringLiteral("docs/families-file.md"), "[family billing]"));
+    write(QStringLiteral("families.conf"),
+        blockWith(QStringLiteral("docs/reference/families-file.md"), "[family billing]"));
     write(QStringLiteral("config/lockscope/connections.json"),
-        blockWith(QStringLiteral("docs/files.md"), "\"version\": 1,"));
+        blockWith(QStringLiteral("docs/reference/files.md"), "\"version\": 1,"));
     write(QStringLiteral("bin/lockscope-cli"), "#!/bin/sh\nprintf '%s\\0' \"$@\" >\"$TYPED\"\n");
     QVERIFY(QFile::setPermissions(m_folder.filePath(QStringLiteral("bin/lockscope-cli")),
         QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
@@ -238,20 +249,25 @@ void ManualTest::commandsAreUnderstood()
     VERIFY_RESULT(parsed);
 }
 
-void ManualTest::theReadmeNamesEveryPage_data()
+void ManualTest::theReadmeLeadsToEveryPage_data()
 {
     QTest::addColumn<QString>("readme");
     QTest::newRow("English") << QStringLiteral("README.md");
     QTest::newRow("Chinese") << QStringLiteral("README.zh-CN.md");
 }
 
-void ManualTest::theReadmeNamesEveryPage()
+void ManualTest::theReadmeLeadsToEveryPage()
 {
     QFETCH(const QString, readme);
-    const QString text = readPage(readme).text;
+    QStringList reached = filesLinkedFrom(readme);
+    for (const QString& index : { QStringLiteral("docs/README.md"), QStringLiteral("docs/reference/README.md") }) {
+        QVERIFY2(filesLinkedFrom(readme).contains(index), qPrintable(index));
+        reached += filesLinkedFrom(index);
+    }
+
     for (const QString& page : allPages()) {
         if (!page.contains(u'/') || (page.startsWith(u"docs/") && !page.startsWith(u"docs/adr/")))
-            QVERIFY2(page == readme || text.contains(page + QLatin1Char(')')), qPrintable(page));
+            QVERIFY2(page == readme || reached.contains(page), qPrintable(page));
     }
 }
 
@@ -280,7 +296,7 @@ void ManualTest::everyCommandAndOptionIsOnAPage()
 
 void ManualTest::everyErrorStandsBesideItsStatus()
 {
-    const QStringList lines = readPage(QStringLiteral("docs/json.md")).text.split(u'\n');
+    const QStringList lines = readPage(QStringLiteral("docs/reference/json.md")).text.split(u'\n');
     for (int kind = 0; kind < errorKindCount; ++kind) {
         const QString row = QStringLiteral("| %1 | ").arg(exitStatus(ErrorKind(kind)));
         const QString name = u'`' + QString(errorName(ErrorKind(kind))) + u'`';
@@ -315,11 +331,12 @@ void ManualTest::theReadmeBeginsWithCommandsOfTheCheckout()
 
 void ManualTest::whatPeopleSearchForIsOnItsPage()
 {
-    const std::pair<const char*, const char*> facts[] = { { "docs/recordings.md", "default retention" },
-        { "docs/alerts.md", "silence the [system service]" }, { "docs/runbook.md", "\"read_only\": false" },
-        { "docs/installing.md", "apt install ./lockscope-cli_" }, { "docs/monitoring.md", "rule_files" },
-        { "docs/command-line.md", "default TTL" }, { "docs/command-line.md", "--token-file -" },
-        { "docs/managed-redis.md", "MemoryDB" }, { "docs/managed-redis.md", "Upstash" } };
+    const std::pair<const char*, const char*> facts[] = { { "docs/reference/recordings.md", "default retention" },
+        { "docs/reference/alerts.md", "silence the [system service]" }, { "docs/runbook.md", "\"read_only\": false" },
+        { "docs/reference/installation.md", "apt install ./lockscope-cli_" },
+        { "docs/reference/monitoring.md", "rule_files" }, { "docs/reference/command-line.md", "default TTL" },
+        { "docs/reference/command-line.md", "--token-file -" }, { "docs/reference/managed-redis.md", "MemoryDB" },
+        { "docs/reference/managed-redis.md", "Upstash" } };
     for (const auto& [page, fact] : facts)
         QVERIFY2(readPage(QString::fromLatin1(page)).text.contains(QLatin1StringView(fact)), fact);
 }

@@ -25,7 +25,7 @@ QByteArray cell(QByteArray text) { return ' ' + text.replace('|', "\\|") + " |";
 constexpr const char* libraryHead = R"(
 ## Library knowledge
 
-[Diagnoses](../docs/diagnosis.md#library-knowledge) also use the `[library]` sections of
+[Diagnoses](../docs/reference/groups.md#library-knowledge) also use the `[library]` sections of
 [`shipped.conf`](families/shipped.conf).
 
 | Section | Source code that was read | Job records | Setting for the TTL |

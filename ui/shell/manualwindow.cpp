@@ -12,6 +12,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextBrowser>
@@ -34,6 +35,27 @@ QString manualPageText(const QString& page)
     return page.endsWith(u".md") && file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
+/// The path within the manual of a link or an image on `page`.
+QString manualPathFrom(const QString& page, const QString& target)
+{
+    return QDir::cleanPath(page + QStringLiteral("/../") + target);
+}
+
+/// The guide and then the reference, each in the order of its index page.
+QStringList manualPagesInOrder()
+{
+    static const QRegularExpression entry(
+        QStringLiteral(R"(^[|-] \[[^\]]+\]\(([^)]+\.md)\))"), QRegularExpression::MultilineOption);
+
+    QStringList pages;
+    for (const QString& index : { QStringLiteral("README.md"), QStringLiteral("reference/README.md") }) {
+        pages += index;
+        for (auto matches = entry.globalMatch(manualPageText(index)); matches.hasNext();)
+            pages += manualPathFrom(index, matches.next().captured(1));
+    }
+    return pages;
+}
+
 /// The anchor that GitHub gives a heading, which the pages use in their links.
 QString manualAnchorOf(const QString& heading)
 {
@@ -47,7 +69,7 @@ QString manualAnchorOf(const QString& heading)
     return anchor;
 }
 
-void styleManualBlock(const QTextBlock& block, int imageWidth)
+void styleManualBlock(const QTextBlock& block, const QString& page, int imageWidth)
 {
     QTextCursor cursor(block);
     QTextBlockFormat format = block.blockFormat();
@@ -65,7 +87,7 @@ void styleManualBlock(const QTextBlock& block, int imageWidth)
             images.append({ part.fragment().position(), part.fragment().charFormat().toImageFormat() });
     }
     for (auto& [position, image] : images) {
-        image.setName(manualFolder() + image.name());
+        image.setName(manualFolder() + manualPathFrom(page, image.name()));
         image.setWidth(imageWidth);
         cursor.setPosition(position);
         cursor.setPosition(position + 1, QTextCursor::KeepAnchor);
@@ -94,12 +116,12 @@ void styleManualTable(QTextTable& table)
     }
 }
 
-void styleManualPage(QTextDocument& document, int imageWidth)
+void styleManualPage(QTextDocument& document, const QString& page, int imageWidth)
 {
     QTextCursor edit(&document);
     edit.beginEditBlock();
     for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
-        styleManualBlock(block, imageWidth);
+        styleManualBlock(block, page, imageWidth);
     const QList<QTextFrame*> frames = document.rootFrame()->childFrames();
     for (QTextFrame* frame : frames) {
         if (auto* table = qobject_cast<QTextTable*>(frame))
@@ -145,20 +167,11 @@ ManualWindow::ManualWindow(QWidget* parent)
 
 void ManualWindow::listPages()
 {
-    QStringList pages = QDir(manualFolder()).entryList({ QStringLiteral("*.md") });
-    for (const QString& folder : { QStringLiteral("incidents/"), QStringLiteral("reference/") }) {
-        const QStringList names = QDir(manualFolder() + folder).entryList({ QStringLiteral("*.md") });
-        for (const QString& name : names)
-            pages += folder + name;
-    }
-    for (const QString& page : std::as_const(pages)) {
-        if (page == u"architecture.md" || page == u"testing.md")
-            continue; // pages for developers open only through links
+    for (const QStringList pages = manualPagesInOrder(); const QString& page : pages) {
         const QString heading = manualPageText(page).section(u'\n', 0, 0);
         auto* item = new QListWidgetItem(heading.startsWith(u"# ") ? heading.sliced(2) : page, m_pages);
         item->setData(Qt::UserRole, page);
     }
-    m_pages->sortItems();
 }
 
 bool ManualWindow::showTopic(const QString& topic)
@@ -170,7 +183,7 @@ bool ManualWindow::showTopic(const QString& topic)
         return false;
     m_page = page;
     m_text->setMarkdown(markdown);
-    styleManualPage(*m_text->document(), m_text->viewport()->width() - 3 * manualMargin);
+    styleManualPage(*m_text->document(), page, m_text->viewport()->width() - 3 * manualMargin);
     for (int row = 0; row < m_pages->count(); ++row) {
         if (m_pages->item(row)->data(Qt::UserRole).toString() == page)
             m_pages->setCurrentRow(row);
@@ -198,7 +211,7 @@ void ManualWindow::followLink(const QUrl& link)
     else if (link.path().isEmpty())
         showTopic(m_page + u'#' + link.fragment());
     else
-        showTopic(QDir::cleanPath(m_page + QStringLiteral("/../") + link.path()) + u'#' + link.fragment());
+        showTopic(manualPathFrom(m_page, link.path()) + u'#' + link.fragment());
 }
 
 void ManualWindow::search()

@@ -30,15 +30,15 @@ struct PageBarEntry {
 
 constexpr std::array pageBarEntries {
     PageBarEntry { ActionId::FocusTable, ActionId::FocusTable, QT_TRANSLATE_NOOP("lockscope::PageBar", "Locks"), "lock",
-        "window.md#locks" },
+        "reference/window.md#locks" },
     PageBarEntry { ActionId::ShowIncidents, ActionId::ShowIncidents,
-        QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "history", "window.md#incidents" },
+        QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "history", "reference/window.md#incidents" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",
-        "force-release.md#audit-log" },
+        "reference/audit-log.md#audit-log" },
     PageBarEntry { ActionId::ShowServer, ActionId::ShowServer, QT_TRANSLATE_NOOP("lockscope::PageBar", "Server"),
-        "server", "window.md#server-page" },
+        "server", "reference/window.md#server-page" },
     PageBarEntry { ActionId::ShowStressLab, ActionId::ShowStressLab, QT_TRANSLATE_NOOP("lockscope::PageBar", "Stress"),
-        "lab", "stress-lab.md" },
+        "lab", "reference/stress-lab.md" },
 };
 
 /// The history of a lock has no entry, and belongs to the Locks page.
@@ -197,7 +197,8 @@ ActionId pageOfView(ActionId view) { return pageBarEntryOf(view).page; }
 
 QString manualTopicOf(ActionId page)
 {
-    return QString::fromLatin1(page == ActionId::ShowHistory ? "window.md#history" : pageBarEntryOf(page).topic);
+    return QString::fromLatin1(
+        page == ActionId::ShowHistory ? "reference/window.md#history" : pageBarEntryOf(page).topic);
 }
 
 } // namespace lockscope

@@ -7,7 +7,7 @@ namespace lockscope {
 QByteArray familyFileTemplate()
 {
     return R"(# Custom lock families for Lockscope. Lines that begin with # are comments.
-# Lockscope reloads this file whenever it changes. For all keys, see docs/families-file.md.
+# Lockscope reloads this file whenever it changes. For all keys, see docs/reference/families-file.md.
 
 # A string lock whose value is the token. <order> matches that part of the key name.
 

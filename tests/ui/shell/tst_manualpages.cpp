@@ -5,6 +5,7 @@
 #include "shell/manualwindow.h"
 #include "support/buildpaths.h"
 
+#include <QDirIterator>
 #include <QListWidget>
 #include <QTextBrowser>
 #include <QTreeWidget>
@@ -17,6 +18,8 @@ class ManualPagesTest : public QObject {
 private Q_SLOTS:
     void theShortcutPageIsCurrent();
     void pagesInSubfoldersAreListedAndLinked();
+    void theContentsBeginWithTheGuideAndOmitNoPage();
+    void imagesAreRelativeToTheirPage();
 };
 
 void ManualPagesTest::theShortcutPageIsCurrent()
@@ -53,8 +56,37 @@ void ManualPagesTest::pagesInSubfoldersAreListedAndLinked()
     Q_EMIT text->anchorClicked(QUrl(u"incidents/deadlock.md"_s));
     QCOMPARE(pages->currentItem()->text(), u"Incident: deadlock"_s);
     QVERIFY(text->toPlainText().contains(u"wait for each other"));
-    Q_EMIT text->anchorClicked(QUrl(u"../force-release.md#undo"_s));
-    QCOMPARE(manual.topic(), u"force-release.md#undo"_s);
+    Q_EMIT text->anchorClicked(QUrl(u"../reference/audit-log.md#undo"_s));
+    QCOMPARE(manual.topic(), u"reference/audit-log.md#undo"_s);
+}
+
+void ManualPagesTest::theContentsBeginWithTheGuideAndOmitNoPage()
+{
+    const ManualWindow manual;
+    const auto* pages = manual.findChild<QListWidget*>();
+    QStringList listed;
+    for (int row = 0; row < pages->count(); ++row)
+        listed += pages->item(row)->data(Qt::UserRole).toString();
+    QCOMPARE(listed.mid(0, 3).join(u' '), u"README.md installing.md tutorial.md"_s);
+
+    const QDir docs(sourceDir("/docs"));
+    QStringList expected;
+    for (QDirIterator files(docs.path(), { u"*.md"_s }, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+        const QString page = docs.relativeFilePath(files.next());
+        const bool isForDevelopers = page == u"architecture.md" || page == u"testing.md" || page.startsWith(u"adr/");
+        if (!isForDevelopers)
+            expected += page;
+    }
+    listed.sort();
+    expected.sort();
+    QCOMPARE(listed, expected);
+}
+
+void ManualPagesTest::imagesAreRelativeToTheirPage()
+{
+    ManualWindow manual;
+    QVERIFY(manual.showTopic(u"reference/window.md"_s));
+    QVERIFY(manual.findChild<QTextBrowser*>()->toHtml().contains(u":/manual/images/overview.png"));
 }
 
 QTEST_MAIN(ManualPagesTest)

@@ -359,7 +359,7 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
     fixture.action(ActionId::Manual)->trigger();
     const auto* manual = fixture.visible<ManualWindow>("manualWindow");
     QVERIFY(manual);
-    QCOMPARE(manual->topic(), QStringLiteral("window.md#overview"));
+    QCOMPARE(manual->topic(), QStringLiteral("reference/window.md#overview"));
     DeploymentTab* tab = fixture.openFake(QStringLiteral("orders"));
     auto* text = manual->findChild<QTextBrowser*>();
     QCOMPARE(fixture.action(ActionId::Manual)->shortcut(), QKeySequence(Qt::Key_F1));
@@ -370,8 +370,8 @@ void ShellWindowTest::theManualOpensAtTheCurrentPage()
         QVERIFY(text->viewport()->rect().contains(text->cursorRect().center()));
     }
     keepPicture(*text->window(), QStringLiteral("shell-manual"));
-    Q_EMIT text->anchorClicked(QUrl(QStringLiteral("force-release.md#audit-log")));
-    QCOMPARE(manual->topic(), QStringLiteral("force-release.md#audit-log"));
+    Q_EMIT text->anchorClicked(QUrl(QStringLiteral("audit-log.md#audit-log")));
+    QCOMPARE(manual->topic(), QStringLiteral("reference/audit-log.md#audit-log"));
     QVERIFY(text->verticalScrollBar()->value() > 0);
 }
 
