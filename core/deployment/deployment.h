@@ -147,6 +147,15 @@ public:
     /// and then nothing was sent.
     [[nodiscard]] virtual QFuture<Result<QList<ForceReleaseResult>>> forceRelease(const ForceReleaseRequest& request)
         = 0;
+    /// Searches the key names for the counters of these locks, for at most a second, and reads them. Errors: why no
+    /// server could be reached. By default nothing is found.
+    [[nodiscard]] virtual QFuture<Result<ResourceCounters>> findCounters(const QList<PreviewedLock>& /*locks*/)
+    {
+        return readyFuture(Result<ResourceCounters>());
+    }
+    /// Lets follow() notice brief holds. It takes a few round trips, for which no release waits, so call it early. It
+    /// can be repeated with the same ticket. By default nothing happens.
+    virtual void prepareFollow(const FollowPreparation& /*preparation*/) { }
     /// Watches released locks for their next holder and adds what it saw to the audit log; one answer a lock, in their
     /// order.
     [[nodiscard]] virtual QFuture<Result<QList<NextHolder>>> follow(const FollowRequest& request) = 0;

@@ -451,6 +451,19 @@ QFuture<Result<ReleaseImpact>> LiveDeployment::assess(const InspectRequest& requ
     return future;
 }
 
+QFuture<Result<ResourceCounters>> LiveDeployment::findCounters(const QList<PreviewedLock>& locks)
+{
+    return d->ask<ResourceCounters>(&OperationService::findCounters, locks);
+}
+
+void LiveDeployment::prepareFollow(const FollowPreparation& preparation)
+{
+    d->thread.post([preparation](EngineWorker& worker) {
+        if (const Result<OperationService*> operations = worker.operations())
+            (*operations)->prepareFollow(preparation);
+    });
+}
+
 QFuture<Result<QList<NextHolder>>> LiveDeployment::follow(const FollowRequest& request)
 {
     return d->ask<QList<NextHolder>>(&OperationService::follow, request);

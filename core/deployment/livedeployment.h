@@ -73,6 +73,8 @@ public:
     [[nodiscard]] QFuture<Result<AcquireGrant>> extend(const ExtendRequest& request) override;
     [[nodiscard]] QFuture<Result<void>> release(const ReleaseRequest& request) override;
     [[nodiscard]] QFuture<Result<QList<ForceReleaseResult>>> forceRelease(const ForceReleaseRequest& request) override;
+    [[nodiscard]] QFuture<Result<ResourceCounters>> findCounters(const QList<PreviewedLock>& locks) override;
+    void prepareFollow(const FollowPreparation& preparation) override;
     [[nodiscard]] QFuture<Result<QList<NextHolder>>> follow(const FollowRequest& request) override;
     [[nodiscard]] QFuture<Result<RestoreResult>> restore(const RestoreRequest& request) override;
     [[nodiscard]] QFuture<Result<AskReport>> askHolder(const AskRequest& request) override;

@@ -19,7 +19,7 @@ constexpr qsizetype looksATurn = 10;
 constexpr qsizetype mostLooksInFlight = 256;
 constexpr qsizetype mostLooksAtOnce = 32;
 constexpr qsizetype largestBulkPart = 100;
-constexpr qsizetype mostFollowedLocks = 100; // each one is polled
+constexpr qsizetype mostFollowedLocks = 256; // each one is polled
 constexpr auto shortestProgressPause = 100ms;
 constexpr int restAfterProgress = 10; // times as long as the listeners of changed() took
 
@@ -46,6 +46,15 @@ bool hasUnknownEnd(const ReleaseCandidate& candidate)
 bool isCheckingConnection(const LockRelease& release)
 {
     return release.step() == LockRelease::Step::Checking && release.review().act().act == LockAct::KillConnection;
+}
+
+QList<PreviewedLock> previewedLocksOf(const ReleaseReview& review)
+{
+    QList<PreviewedLock> locks;
+    locks.reserve(review.count());
+    for (qsizetype i = 0; i < review.count(); ++i)
+        locks.append({ review.at(i).seen.key, review.at(i).seen.database });
+    return locks;
 }
 
 } // namespace
@@ -78,6 +87,26 @@ QList<QByteArray> LockRelease::keysUnderWay() const
             keys += target.key;
     }
     return keys;
+}
+
+void LockRelease::searchCounters()
+{
+    if (!m_deployment || m_review.count() == 0 || std::exchange(m_areCountersAsked, true))
+        return;
+    onFinished(
+        m_deployment->findCounters(previewedLocksOf(m_review)), this, [this](const Result<ResourceCounters>& found) {
+            m_review.setCounters(found.value_or(ResourceCounters { .isComplete = false }));
+            reportProgress();
+        });
+}
+
+void LockRelease::prepareFollow()
+{
+    if (!m_deployment || m_options.followWindow.count() == 0 || m_review.act().act != LockAct::Release)
+        return;
+    if (!m_followTicket)
+        m_followTicket = std::make_shared<const char>();
+    m_deployment->prepareFollow({ previewedLocksOf(m_review).mid(0, mostFollowedLocks), m_followTicket });
 }
 
 void LockRelease::lookAtAll()
@@ -243,6 +272,7 @@ void LockRelease::tryAgain()
     m_differs = false;
     m_step = Step::Deciding;
     m_review.beginAnew();
+    prepareFollow();
     Q_EMIT changed();
     lookAtAll();
 }
@@ -267,6 +297,7 @@ void LockRelease::confirm(const Order& order)
 {
     if (m_step != Step::Deciding || !m_deployment || !m_review.isReady(order.reason))
         return;
+    prepareFollow();
     m_order = order;
     m_differs = false;
     m_confirmed = m_review.targets();
@@ -372,6 +403,9 @@ void LockRelease::follow()
             if (!released.isEmpty() && !released.contains(holder.token))
                 lock.others.append(holder.token);
         }
+        // A leftover on a minority of the masters was released, and the quorum's holder stays.
+        if (!candidate.found.nodes.isEmpty() && !released.isEmpty() && !released.contains(candidate.found.token))
+            lock.others.append(candidate.found.token);
         request.locks.append(lock);
     }
     if (request.locks.isEmpty() || !m_deployment || m_options.followWindow.count() == 0)
@@ -380,6 +414,7 @@ void LockRelease::follow()
     m_followedUntil = request.since + request.window;
     onFinished(m_deployment->follow(request), this, [this](const Result<QList<NextHolder>>& next) {
         m_isFollowing = false;
+        m_followTicket.reset();
         m_review.setNext(next ? *next : QList<NextHolder>());
         Q_EMIT changed();
         endIfLeft();

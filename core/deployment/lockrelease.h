@@ -68,6 +68,12 @@ public:
     /// Why all of it failed before anything was done.
     [[nodiscard]] const std::optional<Error>& failure() const { return m_failure; }
 
+    /// Starts the one search for ReleaseReview::counters(); later calls do nothing. confirm() does not wait for it.
+    void searchCounters();
+    [[nodiscard]] bool isSearchingCounters() const { return m_areCountersAsked && !m_review.counters(); }
+    /// Call this as soon as a release is likely, so that even a brief next holder is noticed.
+    void prepareFollow();
+
     void lookAtAll();
     /// At one of them now; after an outcome that stayed unknown: what became of the lock.
     void lookAt(qsizetype index);
@@ -114,6 +120,8 @@ private:
     QSet<qsizetype> m_samples; // of a large batch: the locks that are read in full
     qsizetype m_next = 0; // whose turn it is to be looked at again
     QList<ForceReleaseTarget> m_confirmed; // what was meant when it was confirmed
+    WatchTicket m_followTicket; // from prepareFollow() until the next holders are known
+    bool m_areCountersAsked = false;
     bool m_differs = false;
     bool m_isFollowing = false;
     bool m_isHandingBack = false;

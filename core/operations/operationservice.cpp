@@ -6,6 +6,8 @@
 #include "base/text/bytetext.h"
 #include "families/model/lockscripts.h"
 #include "operations/execute/askflow.h"
+#include "operations/inspect/countersearch.h"
+#include "operations/inspect/releaseobserver.h"
 #include "operations/inspect/valuereader.h"
 #include "operations/model/operationtext.h"
 #include "operations/model/serveridentity.h"
@@ -221,6 +223,36 @@ void OperationService::assess(const InspectRequest& request, Completion<ReleaseI
     });
 }
 
+void OperationService::findCounters(const QList<PreviewedLock>& locks, Completion<ResourceCounters> completion)
+{
+    const Act<void> arrive = [](LockTarget& /*target*/, Handler<void> answered) { answered({}); };
+    auto search = [this, locks, completion = std::move(completion)](const Status& reached) mutable {
+        if (!reached)
+            return completion.finish(fail(reached.error()));
+        (new CounterSearch(locks, finishing(std::move(completion)), this))->start(m_router.map(), m_gate);
+    };
+    const PreviewedLock first = locks.value(0);
+    m_router.perform<void>(m_router.routeTo(first.key, { first.database, {} }), arrive, std::move(search));
+}
+
+void OperationService::prepareFollow(const FollowPreparation& preparation)
+{
+    for (const PreviewedLock& lock : preparation.locks) {
+        const Act<void> prepare
+            = [this, key = lock.key, ticket = preparation.ticket](LockTarget& target, Handler<void> answered) {
+                  for (Connection* master : target.masters()) {
+                      ReleaseObserver* observer = ReleaseObserver::of(*master);
+                      if (!observer)
+                          observer = new ReleaseObserver(*master, m_gate, m_timeout);
+                      observer->prepare(key, ticket);
+                  }
+                  answered({});
+              };
+        m_router.perform<void>(
+            m_router.routeTo(lock.key, { lock.database, {} }), prepare, [](const Status& /*reached*/) {});
+    }
+}
+
 void OperationService::follow(const FollowRequest& request, Completion<QList<NextHolder>> completion)
 {
     struct Follows {
@@ -234,14 +266,15 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
         return follows->completion.finish(QList<NextHolder>());
     for (qsizetype i = 0; i < request.locks.size(); ++i) {
         const FollowRequest::Lock lock = request.locks.at(i);
-        const Act<QList<NextHolder>> watch
-            = [one = FollowRequest { { lock }, request.window, request.since }](
-                  LockTarget& target, Handler<QList<NextHolder>> answered) { target.follow(one, std::move(answered)); };
-        auto seen = [this, follows, i, lock](Result<QList<NextHolder>> next) {
-            if (next && !next->isEmpty())
-                follows->next[i] = next->first();
+        const Act<NextHolder> watch
+            = [lock, since = request.since, window = request.window](LockTarget& target, Handler<NextHolder> answered) {
+                  target.follow(lock, since, window, std::move(answered));
+              };
+        auto seen = [this, follows, i, lock](const Result<NextHolder>& next) {
+            if (next)
+                follows->next[i] = *next;
             else
-                follows->next[i].error = next ? std::nullopt : std::optional(next.error());
+                follows->next[i].error = next.error();
             follows->next[i].key = lock.key;
             checkForUndo(lock, follows->next.at(i), [follows, i](NextHolder checked) {
                 follows->next[i] = std::move(checked);
@@ -249,7 +282,7 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
                     follows->completion.finish(std::move(follows->next));
             });
         };
-        m_router.perform<QList<NextHolder>>(m_router.routeTo(lock.key, lock.place), watch, std::move(seen));
+        m_router.perform<NextHolder>(m_router.routeTo(lock.key, lock.place), watch, std::move(seen));
     }
 }
 
@@ -257,7 +290,8 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
 void OperationService::checkForUndo(
     const FollowRequest::Lock& lock, NextHolder next, UniqueFunction<void(NextHolder)> handler)
 {
-    if (lock.auditId == 0 || next.token.isEmpty() || next.token != lock.released) {
+    const bool mayBeUndo = next.isAcquired() && (next.token.isEmpty() || next.token == lock.released);
+    if (lock.auditId == 0 || !mayBeUndo) {
         recordNext(lock, next);
         handler(std::move(next));
         return;

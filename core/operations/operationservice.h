@@ -29,6 +29,8 @@ public:
     void inspectServer(Completion<ServerFacts> completion);
     void inspect(const InspectRequest& request, Completion<LockInspection> completion);
     void assess(const InspectRequest& request, Completion<ReleaseImpact> completion);
+    void findCounters(const QList<PreviewedLock>& locks, Completion<ResourceCounters> completion);
+    void prepareFollow(const FollowPreparation& preparation);
     /// What it saw goes into the audit log, too.
     void follow(const FollowRequest& request, Completion<QList<NextHolder>> completion);
 

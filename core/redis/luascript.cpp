@@ -88,18 +88,22 @@ LuaScript::LuaScript(QByteArray source)
 }
 
 void runScript(Connection& connection, const LuaScript& script, const QList<QByteArray>& keys,
-    const QList<QByteArray>& arguments, ReplyHandler handler, Milliseconds timeout, std::function<bool()> isWanted)
+    const QList<QByteArray>& arguments, ReplyHandler handler, Milliseconds timeout, std::function<bool()> isWanted,
+    const std::function<void()>& onSent)
 {
     const auto wasCut = std::make_shared<bool>(false);
     auto withFallback = [&connection, wasCut, source = script.source(), keys, arguments, handler = std::move(handler),
-                            timeout, isWanted = std::move(isWanted)](Result<ReplyView> reply) mutable {
+                            timeout, onSent, isWanted = std::move(isWanted)](Result<ReplyView> reply) mutable {
         if (reply || !mayRunByText(reply.error()) || *wasCut || (isWanted && !isWanted()))
-            handler(std::move(reply));
-        else
-            sendScript(connection, scriptCommand("EVAL", source, keys, arguments), wasCut, std::move(handler), timeout);
+            return handler(std::move(reply));
+        sendScript(connection, scriptCommand("EVAL", source, keys, arguments), wasCut, std::move(handler), timeout);
+        if (onSent)
+            onSent();
     };
     sendScript(
         connection, scriptCommand("EVALSHA", script.sha1(), keys, arguments), wasCut, std::move(withFallback), timeout);
+    if (onSent)
+        onSent();
 }
 
 } // namespace lockscope

@@ -21,9 +21,10 @@ private:
 
 /// EVALSHA; where that proves that nothing ran (NOSCRIPT, there is no right to EVALSHA, or it is known to be closed
 /// here), once EVAL, unless `isWanted` says that nobody waits for it any more. What was awaited when a link ended may
-/// have run, and is not sent again. `handler` is called exactly once.
+/// have run, and is not sent again. `handler` is called exactly once. `onSent` is called right after each EVALSHA or
+/// EVAL is queued, so that the caller can pipeline commands behind it.
 void runScript(Connection& connection, const LuaScript& script, const QList<QByteArray>& keys,
     const QList<QByteArray>& arguments, ReplyHandler handler, Milliseconds timeout = Milliseconds(0),
-    std::function<bool()> isWanted = {});
+    std::function<bool()> isWanted = {}, const std::function<void()>& onSent = {});
 
 } // namespace lockscope

@@ -126,8 +126,11 @@ QString holdLine(const NotedHold& hold)
 
 QString nextLine(const AuditAftermath& next)
 {
+    if (next.afterMs < 0)
+        return NoteText::tr("Next holder: none seen within %1.").arg(durationText(Milliseconds(next.watchedMs)));
     if (next.nextFingerprint.isEmpty())
-        return NoteText::tr("No client acquired the lock within %1.").arg(durationText(Milliseconds(next.watchedMs)));
+        return NoteText::tr("An unidentified client acquired the lock %1 later.")
+            .arg(durationText(Milliseconds(next.afterMs)));
     return NoteText::tr("Another holder (token %2) acquired the lock %1 later.")
         .arg(durationText(Milliseconds(next.afterMs)), fingerprintText(next.nextFingerprint));
 }

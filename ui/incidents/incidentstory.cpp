@@ -57,8 +57,9 @@ QString incidentHolderName(const IncidentHold& hold)
 QString nextHolderOfIncident(const RecordedIncident& incident, const QString& fingerprint, const NextHolders& names)
 {
     const auto known = std::ranges::find(incident.holds, fingerprint, &IncidentHold::fingerprint);
-    const IncidentHold hold
-        = known == incident.holds.end() ? IncidentHold { .key = {}, .fingerprint = fingerprint } : *known;
+    const IncidentHold hold = fingerprint.isEmpty() || known == incident.holds.end()
+        ? IncidentHold { .key = {}, .fingerprint = fingerprint }
+        : *known;
     const QString name = hold.client ? shortClientName(*hold.client) : names.nameOf(fingerprint);
     return name.isEmpty() ? incidentHolderName(hold) : name;
 }
@@ -121,7 +122,7 @@ StoryEvents storyEventsOf(const RecordedIncident& incident, const QList<Notice>&
             IncidentStory::tr("%1 of %2 by %3@%4 (%5). Reason: %6")
                 .arg(auditActionTitle(entry.action), displayText(entry.key, longestStoryKey), entry.osUser, entry.host,
                     incidentOutcomeText(entry), displayText(entry.reason.toUtf8())) });
-        if (const AuditAftermath next = entry.aftermath.value_or(AuditAftermath()); !next.nextFingerprint.isEmpty()) {
+        if (const AuditAftermath next = entry.aftermath.value_or(AuditAftermath()); next.afterMs >= 0) {
             events.append({ std::max(entry.atMs, entry.outcomeAtMs) + next.afterMs,
                 IncidentStory::tr("%1 acquired %2.")
                     .arg(nextHolderOfIncident(incident, next.nextFingerprint, names),

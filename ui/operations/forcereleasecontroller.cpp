@@ -178,6 +178,8 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     connect(m_dialog, &ForceReleaseDialog::otherLockChosen, this, &ForceReleaseController::switchTo);
     m_dialog->show();
     release->lookAtAll();
+    release->prepareFollow();
+    release->searchCounters();
 }
 
 // The other lock gets a review of its own, so that no read and no confirmation carries over to it.
@@ -215,7 +217,7 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
             if (!result || !result->next)
                 continue;
             m_session.trace().nextHolders().note(*result);
-            if (!result->next->token.isEmpty() && !result->target.isOneOfSeveral)
+            if (result->next->isAcquired() && !result->target.isOneOfSeveral)
                 Q_EMIT m_session.sentActs().acquiredAgain(result->auditId);
         }
     });

@@ -25,6 +25,7 @@
 #include "operations/reportbuttons.h"
 #include "operations/targetcard.h"
 #include "operations/typedconfirmation.h"
+#include "reports/countertext.h"
 #include "trace/releasetrace.h"
 
 #include <QCheckBox>
@@ -84,6 +85,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
           { options.server, options.isProduction(), options.usualHold, options.deadlockExits }, release.review(), this))
     , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
+    , m_counters(new MessageStrip(this))
     , m_area(new FormArea(this))
     , m_trace(options.trace)
     , m_card(new TargetCard(release.review().at(0), this))
@@ -144,7 +146,8 @@ void ForceReleaseDialog::build(const Options& options)
     // Never out of sight.
     for (CautionBox* box : std::as_const(m_cautions))
         layout->addWidget(box);
-    addParts(layout, { m_anyWarning, m_form, m_progress, buildButtons() });
+    m_counters->setObjectName(QStringLiteral("counters"));
+    addParts(layout, { m_counters, m_anyWarning, m_form, m_progress, buildButtons() });
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
@@ -375,6 +378,7 @@ void ForceReleaseDialog::refresh()
         box->show(review());
     m_heading->refresh(review(), m_tally);
     refreshWarning();
+    refreshCounters();
     m_form->follow(review(), m_tally);
     refreshOptions();
     refreshButtons();
@@ -425,6 +429,17 @@ void ForceReleaseDialog::refreshWarning()
         m_anyWarning->showMessage(Tone::Warning, warnings.join(QLatin1Char('\n')));
     else
         m_anyWarning->clear();
+}
+
+/// The note outlasts the release, because the counters still need attention then.
+void ForceReleaseDialog::refreshCounters()
+{
+    constexpr qsizetype mostShownCounters = 3;
+    const CounterNote note = counterNote(review(), mostShownCounters);
+    if (note.text.isEmpty())
+        m_counters->clear();
+    else if (note.text != m_counters->text())
+        m_counters->showMessage(note.isWarning ? Tone::Warning : Tone::Neutral, note.text);
 }
 
 void ForceReleaseDialog::refreshCard()

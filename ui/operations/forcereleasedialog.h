@@ -91,6 +91,7 @@ private:
     void showMore(bool isShown);
     void makeRoom();
     void refreshWarning();
+    void refreshCounters();
     void refreshButtons();
     void refreshProgress();
     void showOutcome();
@@ -111,6 +112,7 @@ private:
     MessageStrip* m_limit; ///< says how much of the selection is left
     QPushButton* m_nextBatch = nullptr;
     MessageStrip* m_anyWarning;
+    MessageStrip* m_counters;
     ReleaseList* m_list = nullptr; // of several locks
     FormArea* m_area; ///< the lock and what is to be done with it
     SessionTrace* m_trace; // may be null

@@ -82,7 +82,7 @@ QString listedAftermathText(const ForceReleaseResult& result)
                     : isSame  ? ReleaseListModel::tr("still held")
                               : ReleaseListModel::tr("has a new holder"));
     }
-    if (result.next && result.next->kind == NextHolder::Kind::Other)
+    if (result.next && result.next->isAcquired() && result.next->kind != NextHolder::Kind::Restored)
         text += ReleaseListModel::tr(", reacquired %1 later").arg(durationText(Milliseconds(result.next->afterMs)));
     return text;
 }

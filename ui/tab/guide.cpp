@@ -10,6 +10,7 @@
 #include "connections/kubeaccess.h"
 #include "connections/savedconnections.h"
 #include "deployment/search/filtersearch.h"
+#include "deployment/search/similarnames.h"
 #include "jump/jumpdialog.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
@@ -242,12 +243,26 @@ void Guide::look(const QByteArrayList& readings)
             endSearch();
             if (seen && seen->exists)
                 return showUnlisted(*seen);
-            const QString key = displayText(readings.first(), longestGuideText);
             if (!seen)
                 m_notice.showError(seen.error());
             else if (!m_mayBeName)
-                m_notice.showMessage(
-                    Tone::Neutral, tr("%1 is not held.").arg(key), tr("The key does not exist on the server."));
+                showMissing(readings.first(), seen->database);
+        });
+}
+
+void Guide::showMissing(const QByteArray& key, qint32 database)
+{
+    const QString text = tr("%1 is not held.").arg(displayText(key, longestGuideText));
+    m_notice.showMessage(Tone::Neutral, text, tr("The key does not exist on the server."));
+    if (!m_session.deployment())
+        return;
+
+    findSimilarNames(
+        *m_session.deployment(), { key, database }, this, [this, text, visit = m_visit](const QStringList& lines) {
+            const bool isStillShown = visit == m_visit && !m_notice.isHidden() && m_notice.text() == text;
+            if (isStillShown && !lines.isEmpty())
+                m_notice.showMessage(Tone::Info, text,
+                    tr("The key does not exist, but these keys have a similar name: %1").arg(lines.join(u"; ")));
         });
 }
 

@@ -49,6 +49,7 @@ private:
     void endSearch();
     void findRow(const QByteArrayList& readings, std::function<void(LockId)> found);
     void look(const QByteArrayList& readings);
+    void showMissing(const QByteArray& key, qint32 database);
     void showUnlisted(const LockInspection& seen);
     void refreshUnlisted();
     void selectWanted();

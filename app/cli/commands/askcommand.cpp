@@ -3,6 +3,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
+#include "cli/session/namehint.h"
 #include "cli/session/progress.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
@@ -110,8 +111,10 @@ Result<int> AskCommand::run(Session& session)
     if (!before)
         return fail(before.error());
     noteIfReplica(session);
-    if (!before->exists)
+    if (!before->exists) {
+        noteIfKeyIsMissing(session);
         return fail(ErrorKind::NoSuchKey, displayText(before->key));
+    }
     const Result<AskReport> asked
         = session.awaitWrite(session.deployment().askHolder({ invocation().key(), invocation().reason }));
     if (!asked)

@@ -46,11 +46,15 @@ QString remarks(const AuditEntry& entry)
         parts += Cli::tr("(for entry %1)").arg(entry.relatedId);
     if (entry.restoredBy > 0)
         parts += Cli::tr("(restored by entry %1)").arg(entry.restoredBy);
-    if (entry.aftermath && entry.aftermath->afterMs >= 0)
+    const bool isAcquired = entry.aftermath && entry.aftermath->afterMs >= 0;
+    if (isAcquired && entry.aftermath->nextFingerprint.isEmpty())
+        parts += Cli::tr("(acquired by an unidentified client after %1)")
+                     .arg(durationText(Milliseconds(entry.aftermath->afterMs)));
+    else if (isAcquired)
         parts += Cli::tr("(acquired by %1 after %2)")
                      .arg(entry.aftermath->nextFingerprint, durationText(Milliseconds(entry.aftermath->afterMs)));
     else if (entry.aftermath)
-        parts += Cli::tr("(no client acquired the lock within %1)")
+        parts += Cli::tr("(next holder: none seen within %1)")
                      .arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
     for (const AuditNodeResult& node : entry.nodes)
         parts += QStringLiteral("%1: %2").arg(shown(node.node), QString::fromUtf8(node.outcome));

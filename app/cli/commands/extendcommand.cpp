@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/commands.h"
 #include "cli/output/granttext.h"
+#include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
@@ -53,6 +54,8 @@ Result<int> ExtendCommand::run(Session& session)
     findTypedToken(session, *m_token);
     const ExtendRequest request { invocation().key(), *m_token, *m_ttl, {}, auditReason(invocation()) };
     const Result<AcquireGrant> grant = session.awaitWrite(session.deployment().extend(request));
+    if (!grant && (grant.error().kind == ErrorKind::NotHeld || grant.error().kind == ErrorKind::Expired))
+        noteIfKeyIsMissing(session);
     if (!grant)
         return failWithReplicaNote(session, grant.error());
     session.write(grantText(*grant, invocation().json));

@@ -8,6 +8,7 @@
 #include "cli/options/rawargument.h"
 #include "cli/options/tablechoice.h"
 #include "cli/output/releaseplan.h"
+#include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
@@ -17,6 +18,7 @@
 #include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
+#include "reports/countertext.h"
 #include "reports/csvfield.h"
 #include "reports/releasereport.h"
 #include "table/filterremarks.h"
@@ -59,6 +61,33 @@ Status lookAtLocks(Session& session, LockRelease& release)
     if (!awaitRelease(session, release, [&] { return release.review().allLooked(); }))
         return fail(ErrorKind::Cancelled);
     return {};
+}
+
+/// Waits for the search, if one was started.
+CounterNote awaitCounters(Session& session, LockRelease& release)
+{
+    constexpr qsizetype mostPrintedCounters = 20;
+    awaitRelease(session, release, [&release] { return !release.isSearchingCounters(); });
+    return counterNote(release.review(), mostPrintedCounters);
+}
+
+void noteCounters(Session& session, LockRelease& release)
+{
+    if (const CounterNote note = awaitCounters(session, release); !note.text.isEmpty())
+        session.complain(note.text);
+}
+
+void noteMissingKeys(Session& session, const ReleaseReview& review)
+{
+    constexpr int mostSearches = 3; // each can take a second
+    int searches = 0;
+    for (qsizetype i = 0; i < review.count() && searches < mostSearches; ++i) {
+        const ReleaseCandidate& lock = review.at(i);
+        if (lock.isNamed && lock.look == ReleaseCandidate::Look::Gone) {
+            noteNameMatches(session, lock.seen.key);
+            ++searches;
+        }
+    }
 }
 
 /// Closing a connection needs evidence whose it is.
@@ -380,8 +409,15 @@ void ForceReleaseCommand::aim(ReleaseReview& review) const
 
 std::unique_ptr<LockRelease> ForceReleaseCommand::releaseOf(Session& session, ReleaseReview review) const
 {
-    return std::make_unique<LockRelease>(
+    auto release = std::make_unique<LockRelease>(
         session.deployment(), std::move(review), LockRelease::Options { false, m_watchAfter });
+    const Invocation& typed = invocation();
+    if (!typed.dryRun)
+        release->prepareFollow();
+    // A script that prints no preview must not cause a scan.
+    if (typed.dryRun || asks() || (!typed.json && !typed.quiet))
+        release->searchCounters();
+    return release;
 }
 
 Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
@@ -449,9 +485,9 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
         return fail(*hiding);
     ReleaseReview review = many.holds.all();
     aim(review);
-    if (review.count() > LockRelease::mostWeighed)
-        useListedLocks(session, review, *snapshot);
     many.release = releaseOf(session, std::move(review));
+    if (many.release->review().count() > LockRelease::mostWeighed)
+        many.release->decide([&](ReleaseReview& listed) { useListedLocks(session, listed, *snapshot); });
     if (const Status looked = lookAtLocks(session, *many.release); !looked)
         return fail(looked.error());
     return many;
@@ -502,6 +538,10 @@ int ForceReleaseCommand::conclude(Session& session, const Selection& selection) 
     session.writeReport(
         invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
     writeReport(session, results);
+    // With --yes, the release has not waited for the search.
+    if (!asks() && selection.release->review().finished())
+        noteCounters(session, *selection.release);
+    noteMissingKeys(session, selection.release->review());
     return session.exitStatus(statusOf(results, selection.holds));
 }
 
@@ -528,13 +568,17 @@ Status ForceReleaseCommand::checkBefore() const
 Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& selection) const
 {
     const ReleaseReview& review = selection.release->review();
+    const CounterNote counters = awaitCounters(session, *selection.release);
     if (invocation().json) {
         session.write(planJson(review, selection.holds));
     } else {
         session.writeReport(planText(review, invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole));
         for (const QString& line : cautionLines(review) + warningLines(review, PlanDetail::Whole))
             session.writeLine(line);
+        if (!counters.text.isEmpty())
+            session.writeLine(counters.text);
     }
+    noteMissingKeys(session, review);
     // A dry run is allowed where writes are not, so it has to mention this refusal itself.
     if (const Status writable = checkWritable(); !writable)
         session.note(Cli::tr("without --dry-run, this command would be refused: %1").arg(errorNote(writable.error())));
@@ -574,6 +618,8 @@ Result<int> ForceReleaseCommand::run(Session& session)
         return conclude(session, *selection);
     for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))
         session.complain(line);
+    if (isAsked)
+        noteCounters(session, release);
     if (isAsked && !isConfirmed(session, release)) {
         session.note(Cli::tr("nothing was done, because your input did not match the confirmation text"));
         return session.exitStatus(1);

@@ -2,6 +2,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandhints.h"
+#include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
@@ -44,6 +45,8 @@ Result<int> ReleaseCommand::run(Session& session)
     ReleaseRequest request { invocation().key(), *m_token, {}, auditReason(invocation()) };
     request.asItsLibrary = true;
     const Status released = session.awaitWrite(session.deployment().release(request));
+    if (!released && (released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired))
+        noteIfKeyIsMissing(session);
     if (!released)
         return failWithReplicaNote(session, released.error());
     if (!invocation().json) {

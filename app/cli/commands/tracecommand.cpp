@@ -6,6 +6,7 @@
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/commandfollower.h"
+#include "cli/session/namehint.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
@@ -238,6 +239,8 @@ Result<int> TraceCommand::traceServer(Session& session)
     });
     if (!report && isUnsafeTrace(report.error()))
         return refuseTrace(session, report.error().detail);
+    if (report && m_request.scope.key && std::ranges::none_of(report->locks, &TracedLock::hasActivity))
+        noteIfKeyIsMissing(session);
     return report ? present(session, *report) : fail(report.error());
 }
 

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
+#include "cli/session/namehint.h"
 #include "cli/session/progress.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
@@ -131,6 +132,8 @@ Result<int> WaitCommand::run(Session& session)
         return fail(opened.error());
     if (const Status found = findTypedKey(session); !found)
         return fail(found.error());
+    // Before the first read, so that the search cannot outdate the answer.
+    noteIfKeyIsMissing(session);
     const Progress progress(
         session, Cli::tr("Waiting for %1").arg(displayText(invocation().key(), 40)), m_longest.value_or(0ms));
     bool wasSeen = false;

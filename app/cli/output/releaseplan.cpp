@@ -146,6 +146,21 @@ QString afterwardsText(const LockInspection& seen)
     return Cli::tr("the lock is now held with token %1").arg(displayText(seen.token));
 }
 
+void writeCounters(JsonWriter& json, const ReleaseReview& review, qsizetype index)
+{
+    const ResourceCounters found = review.counters().value_or(ResourceCounters { .isComplete = false });
+    const ResourceCounters::Values counters = found.byLock.value(index);
+    json.beginArray("counters");
+    for (auto counter = counters.cbegin(); counter != counters.cend(); ++counter) {
+        json.beginObject();
+        json.bytes("key", counter.key());
+        json.field("value", counter.value());
+        json.endObject();
+    }
+    json.endArray();
+    json.field("counters_complete", found.isComplete);
+}
+
 void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index, const ForceReleaseResult& expected)
 {
     const ForceReleaseTarget& target = expected.target;
@@ -165,6 +180,7 @@ void writeTarget(JsonWriter& json, const ReleaseReview& review, qsizetype index,
     for (const QString& warning : review.warningsAt(index))
         json.string(warning);
     json.endArray();
+    writeCounters(json, review, index);
     writeForecasts(json, found, target);
     if (found.exists && review.at(index).impact)
         writeImpactJson(json, *review.at(index).impact, target);

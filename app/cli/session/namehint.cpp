@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/namehint.h"
 
-#include "assessment/search/querymatcher.h"
-#include "cli/options/commandtarget.h"
 #include "cli/output/clitext.h"
-#include "deployment/search/namelookup.h"
+#include "deployment/search/similarnames.h"
 #include "memory/recordingplace.h"
-#include "reports/diagnosis/matchreport.h"
 
 #include <QEventLoop>
 
@@ -14,39 +11,36 @@ namespace lockscope::cli {
 
 namespace {
 
-constexpr Milliseconds nameHintPatience { 1000 };
-constexpr qsizetype mostHintedMatches = 5;
+bool wantsNameHints(const Session& session)
+{
+    return !session.invocation().json && !session.invocation().quiet && !session.interrupted();
+}
 
 } // namespace
 
 void noteNameMatches(Session& session, const QByteArray& typed)
 {
-    const Invocation& given = session.invocation();
-    const LockQuery query(typed, LockQuery::Kind::Name);
-    if (given.json || given.quiet || query.name().isEmpty())
+    if (!wantsNameHints(session) || NameQuery(typed).isEmpty())
         return;
-    const NameLookup lookup(session.deployment(), query, existingRecording(given.deployment.specs), nameHintPatience);
-    const SteadyTime end = steadyNow() + nameHintPatience;
+
+    const QList<ConnectionSpec>& specs = session.invocation().deployment.specs;
+    const MissingKey missing { typed, specs.first().database, existingRecording(specs) };
     QEventLoop loop;
-    QTimer check;
-    QObject::connect(&check, &QTimer::timeout, &loop, [&] {
-        if (!lookup.isSearchingServers() && (!lookup.isSearchingRecording() || steadyNow() >= end))
-            loop.quit();
+    findSimilarNames(session.deployment(), missing, &loop, [&session, &loop](const QStringList& lines) {
+        if (!lines.isEmpty())
+            session.note((QStringList { Cli::tr("keys with a similar name:") } + lines).join(u"\n   "));
+        loop.quit();
     });
-    check.start(10);
     session.run(loop);
-    QueryMatcher matcher(query);
-    for (const QList<LockMatch> found = lookup.keys().matches + lookup.recorded().matches;
-         const LockMatch& match : found)
-        matcher.add(match);
-    const QList<LockMatch> matches = matcher.matches();
-    if (matches.isEmpty())
+}
+
+void noteIfKeyIsMissing(Session& session)
+{
+    if (!wantsNameHints(session) || session.invocation().isKeyExact)
         return;
-    QString text = Cli::tr("keys with a similar name:");
-    for (const QStringList lines = matchLines(matches, { given.deployment.specs.first().database }, mostHintedMatches);
-         const QString& line : lines)
-        text += u"\n   " + line;
-    session.note(text);
+    const Result<LockInspection> seen = session.await(session.deployment().inspect({ session.invocation().key() }));
+    if (seen && !seen->exists)
+        noteNameMatches(session, seen->key);
 }
 
 } // namespace lockscope::cli

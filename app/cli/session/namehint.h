@@ -9,5 +9,7 @@ namespace lockscope::cli {
 /// Does nothing with `--json` or `--quiet`, because scripts ask for free keys and must not cause scans. The session is
 /// open.
 void noteNameMatches(Session& session, const QByteArray& typed);
+/// The same for the command's KEY, unless a read finds that key or it was given as exact bytes.
+void noteIfKeyIsMissing(Session& session);
 
 } // namespace lockscope::cli

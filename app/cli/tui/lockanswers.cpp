@@ -33,7 +33,7 @@ QList<LockAnswer> whoHolds(const LockRecord* watched, const ReleaseImpact* impac
 {
     const QString question = Cli::tr("Holder");
     if (impact && !impact->seen.exists)
-        return { { question, Cli::tr("the lock is no longer held"), TextStyle::Good } };
+        return { { question, Cli::tr("the lock is not held"), TextStyle::Good } };
     if (!impact)
         return { { question, boardCell(*watched, LockColumn::Owner, {}, {}), TextStyle::Strong } };
     const LockInspection& seen = impact->seen;

@@ -8,9 +8,11 @@
 #include "cli/output/locktext.h"
 #include "cli/output/releaseplan.h"
 #include "cli/tui/boardcolumns.h"
+#include "deployment/search/similarnames.h"
 #include "families/familyregistry.h"
 #include "operations/release/acttext.h"
 #include "reports/cautiontext.h"
+#include "reports/countertext.h"
 
 using namespace std::chrono_literals;
 
@@ -21,6 +23,15 @@ namespace {
 constexpr Milliseconds armedFor { 60'000 };
 constexpr int questionCells = 12;
 constexpr double batchLocksPerSecond = 10; // as in the window
+
+QList<LockAnswer> counterAnswers(const ReleaseReview& review)
+{
+    constexpr qsizetype mostShownCounters = 5;
+    const CounterNote note = counterNote(review, mostShownCounters);
+    if (note.text.isEmpty())
+        return {};
+    return { { Cli::tr("Counters"), note.text, note.isWarning ? TextStyle::Warning : TextStyle::Plain } };
+}
 
 } // namespace
 
@@ -43,6 +54,7 @@ LockPage::LockPage(
 LockPage::LockPage(Deployment& deployment, const QByteArray& key)
     : m_deployment(&deployment)
     , m_key(key)
+    , m_isKeyUnread(true)
 {
     startRelease(ReleaseSelection::ofKeys({ { key } }).nextBatch());
 }
@@ -96,8 +108,22 @@ QByteArray LockPage::results() const
     return text + m_restores.text();
 }
 
+void LockPage::findSimilarIfMissing()
+{
+    const ReleaseCandidate& lock = m_release->review().at(0);
+    const bool isFirstRead = lock.look != ReleaseCandidate::Look::Pending && std::exchange(m_isKeyUnread, false);
+    if (!isFirstRead || lock.look != ReleaseCandidate::Look::Gone)
+        return;
+
+    findSimilarNames(*m_deployment, { m_key, lock.found.database }, this, [this](const QStringList& lines) {
+        m_similarKeys = lines;
+        Q_EMIT changed();
+    });
+}
+
 void LockPage::onChanged()
 {
+    findSimilarIfMissing();
     const ReleaseCandidate& candidate = m_release->review().at(0);
     const bool isDeciding = m_release->step() == LockRelease::Step::Deciding;
     // Another holder is another case: everything is read anew, and wants its own reason.
@@ -167,6 +193,8 @@ void LockPage::begin()
     if (m_message.isEmpty()) {
         m_question = Question::Reason;
         m_line = LineEditor(m_lastReason);
+        m_release->searchCounters();
+        m_release->prepareFollow();
     }
 }
 
@@ -226,6 +254,9 @@ void LockPage::ask()
         m_question = Question::Arm;
     else
         m_question = Question::Confirm;
+
+    // Writes may have been enabled only now.
+    m_release->prepareFollow();
 }
 
 QString LockPage::questionText() const
@@ -368,7 +399,8 @@ bool LockPage::scroll(TerminalInput::Kind kind)
 QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
 {
     if (m_batches)
-        return m_batches->answers(m_release->review(), isDone(), m_restores.text());
+        return counterAnswers(m_release->review())
+            + m_batches->answers(m_release->review(), isDone(), m_restores.text());
     if (!m_release) {
         QList<LockAnswer> answers = lockAnswers(&*m_lock, nullptr, now, nowMs);
         if (m_isGone)
@@ -384,7 +416,10 @@ QList<LockAnswer> LockPage::answers(SteadyTime now, qint64 nowMs) const
     if (impact)
         impact->seen = candidate.found;
     const LockRecord* const watched = m_lock && (isSame || !impact) ? &*m_lock : nullptr;
-    QList<LockAnswer> answers = lockAnswers(watched, impact ? &*impact : nullptr, now, nowMs);
+    QList<LockAnswer> answers
+        = counterAnswers(m_release->review()) + lockAnswers(watched, impact ? &*impact : nullptr, now, nowMs);
+    for (qsizetype i = 0; i < m_similarKeys.size() && !candidate.found.exists; ++i)
+        answers += { i == 0 ? Cli::tr("Similar keys") : QString(), m_similarKeys.at(i) };
     if (!impact)
         answers += { {}, Cli::tr("reading\u2026"), TextStyle::Faint };
     return offersHolderChoice(candidate) ? m_holders.lines(m_release->review()) + answers : answers;

@@ -57,6 +57,7 @@ private:
     [[nodiscard]] bool selectHolders(const TerminalInput& input);
     void stopAsking(const QString& why);
     void onChanged();
+    void findSimilarIfMissing();
     [[nodiscard]] QString whyNot() const;
     [[nodiscard]] std::optional<ReleaseCaution> nextCaution() const;
     [[nodiscard]] QString questionText() const;
@@ -73,6 +74,8 @@ private:
     Question m_question = Question::None;
     LineEditor m_line;
     HolderList m_holders;
+    QStringList m_similarKeys; ///< if the key that was typed does not exist
+    bool m_isKeyUnread = false; ///< it was given by its name alone, and the first reply is awaited
     QString m_reason;
     QString m_message;
     QString m_lastReason; ///< of the last release that was sent

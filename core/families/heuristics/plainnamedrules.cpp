@@ -4,6 +4,7 @@
 #include "families/model/bytetests.h"
 #include "families/model/tokenshape.h"
 #include "locks/names/namevocabulary.h"
+#include "locks/names/resourcename.h"
 
 // Strings whose name contains a word for a lock. They are locks unless the name or the value suggests otherwise.
 
@@ -83,6 +84,15 @@ bool isLockNumber(const StringEvidence& seen, const NameSense& name)
     return (isProcessId || number.size() >= 12) && !name.ofData && !name.hasMeasureWord;
 }
 
+/// `1` is the usual flag, but a counter passes through that value too. A TTL speaks for the flag.
+bool isNamedCounter(const StringEvidence& seen)
+{
+    if (seen.sample.value != "1" && seen.value.kind != ValueKind::Number)
+        return false;
+    const CounterName name = counterNameOf(seen.sample.key);
+    return name == CounterName::HolderCounter || (name == CounterName::Counter && !seen.hasTtl);
+}
+
 /// Only a part of a word says lock: `orderlock`.
 bool isPartEnough(const StringEvidence& seen, const NameSense& name)
 {
@@ -133,6 +143,8 @@ Recognition weighNamed(const StringEvidence& seen, LockWord word)
         return doubted(0.2F, rule, saysNobody);
     if (seen.value.kind == ValueKind::Number
         && (word == LockWord::Semaphore || (!seen.hasTtl && !isLockNumber(seen, name))))
+        return doubted(0.3F, rule, valueIsNumber);
+    if (isNamedCounter(seen))
         return doubted(0.3F, rule, valueIsNumber);
     if (word == LockWord::Part && !isPartEnough(seen, name))
         return doubted(0.3F, rule, onlyOneWord);

@@ -4,6 +4,7 @@
 #include "operations/execute/transactionrelease.h"
 #include "operations/inspect/lockinspector.h"
 #include "operations/inspect/outcomelink.h"
+#include "operations/inspect/releaseobserver.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/operationtext.h"
 #include "redis/luascript.h"
@@ -75,11 +76,27 @@ void ActFlow::send(bool otherSlots)
     if (Connection* watcher = std::exchange(m_continuity.watcher, nullptr); watcher && watcher->isReady()
         && watcher->traffic().reconnects == 0 && watcher->spec().endpoint() == m_connection.spec().endpoint())
         return sendWatched(*watcher, call);
-    runScript(m_connection, scriptOf(call.source), call.keys, call.arguments,
+
+    const auto observe = [self = QPointer(this)] {
+        // A refusal can arrive at once, and start a transaction instead.
+        if (self && !self->m_result.target.withoutScript)
+            self->observeRelease(self->m_connection);
+    };
+    runScript(
+        m_connection, scriptOf(call.source), call.keys, call.arguments,
         [self = QPointer(this)](const Result<ReplyView>& reply) {
             if (self)
                 self->onScriptAnswer(reply);
-        });
+        },
+        Milliseconds(0), {}, observe);
+}
+
+void ActFlow::observeRelease(Connection& link)
+{
+    const ForceReleaseTarget& target = m_result.target;
+    ReleaseObserver* observer = ReleaseObserver::of(m_connection);
+    if (observer && target.act == LockAct::Release)
+        observer->observe(link, { m_family.nextHolderKey(target.key), target.isOneOfSeveral });
 }
 
 void ActFlow::sendWatched(Connection& watcher, const ActCall& call)
@@ -101,6 +118,7 @@ void ActFlow::sendWatched(Connection& watcher, const ActCall& call)
             if (self)
                 self->onExecuted(reply, *queueError);
         });
+        self->observeRelease(watcher);
     });
 }
 

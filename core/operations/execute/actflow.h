@@ -29,6 +29,7 @@ public:
 private:
     void send(bool otherSlots);
     void sendWatched(Connection& watcher, const ActCall& call);
+    void observeRelease(Connection& link);
     void onExecuted(const Result<ReplyView>& reply, const std::optional<Error>& queueError);
     void sendTransaction(bool otherSlots);
     void onScriptAnswer(const Result<ReplyView>& reply);

@@ -236,11 +236,12 @@ void LockTarget::readOldValue(const ForceReleaseTarget& target, Handler<OldValue
         });
 }
 
-void LockTarget::follow(const FollowRequest& request, UniqueFunction<void(QList<NextHolder>)> handler)
+void LockTarget::follow(
+    const FollowRequest::Lock& lock, SteadyTime since, Milliseconds window, UniqueFunction<void(NextHolder)> handler)
 {
-    auto* watch = new NextHolderWatch(anyMaster(), m_clock, *m_registry, request, std::move(handler), this);
+    auto* watch = new NextHolderWatch(m_masters, m_clock, *m_registry, lock, std::move(handler), this);
     connect(watch, &NextHolderWatch::finished, watch, &QObject::deleteLater);
-    watch->start();
+    watch->start(since, window);
 }
 
 void LockTarget::acquire(const AcquireRequest& request, Handler<AcquireGrant> handler)

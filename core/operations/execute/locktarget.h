@@ -40,8 +40,9 @@ public:
     void assess(const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys = true);
     /// What `restore` would need, from a master that has what an act on the target would end.
     void readOldValue(const ForceReleaseTarget& target, Handler<OldValue> handler);
-    /// Watches for the next holders; ends at the latest with this object.
-    void follow(const FollowRequest& request, UniqueFunction<void(QList<NextHolder>)> handler);
+    /// Watches for the next holder until `window` after `since`; ends at the latest with this object.
+    void follow(const FollowRequest::Lock& lock, SteadyTime since, Milliseconds window,
+        UniqueFunction<void(NextHolder)> handler);
 
     /// Errors: Taken (after `wait`), OutcomeUnknown, ReadOnly, Permission…; of a quorum NoQuorum (masters failed that
     /// could have decided) and Expired (it came too late). Where an answer was lost, a token of our own making is

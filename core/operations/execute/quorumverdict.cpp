@@ -151,7 +151,7 @@ Error notHeld(NodeVote vote)
 {
     return makeError(ErrorKind::NotHeld,
         vote == NodeVote::Taken ? OperationText::tr("the lock is held with a different token")
-                                : OperationText::tr("the key no longer exists"));
+                                : OperationText::tr("the key does not exist"));
 }
 
 Error leaseOver(qsizetype masters)

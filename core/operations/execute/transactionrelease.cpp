@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "families/model/countednumber.h"
 #include "families/model/releasescripts.h"
+#include "operations/inspect/releaseobserver.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/operationtext.h"
 #include "redis/link/linkwaiter.h"
@@ -64,6 +65,8 @@ private:
     void compare();
     [[nodiscard]] Command deletion() const;
     void commit();
+    void observeRelease();
+    void retireLink();
     void wake();
     void reportReleased() { finish(ReleaseOutcome::Released); }
     void send(const Command& command, const Reader& reader = {}, Errors errors = Errors::Keep);
@@ -79,6 +82,8 @@ private:
     WatchedLock m_lock;
     Step m_next = nullptr;
     int m_awaited = 0;
+    bool m_isLinkObserved = false; ///< it must stay open to notice next holders
+    bool m_isLinkSpent = false; ///< its WATCH may serve a ReleasedKey
 };
 
 void TransactionQueue::add(TransactionJob job)
@@ -190,6 +195,7 @@ void TransactionQueue::compare()
         // No token is compared, so DEL needs no transaction.
         send(deletion(), [](WatchedLock& lock, ReplyView /*reply*/) { lock.isDeleted = true; });
         send({ "UNWATCH" }, {}, Errors::Ignore);
+        observeRelease();
         then(&TransactionQueue::wake);
     } else {
         // Not pipelined with DEL: if MULTI were rejected, DEL would run without the protection of WATCH.
@@ -212,7 +218,28 @@ void TransactionQueue::commit()
     }
     send(deletion());
     send({ "EXEC" }, [](WatchedLock& lock, ReplyView reply) { lock.isDeleted = reply.isArray(); });
+    observeRelease();
     then(&TransactionQueue::wake);
+}
+
+void TransactionQueue::observeRelease()
+{
+    const bool isLast = m_jobs.size() == 1;
+    ReleaseObserver* observer = ReleaseObserver::of(m_parent);
+    if (!observer || !observer->observe(*m_link, { .key = m_jobs.front().target.key, .allowsWatch = isLast }))
+        return;
+    m_isLinkObserved = true;
+    m_isLinkSpent = m_isLinkSpent || isLast;
+}
+
+void TransactionQueue::retireLink()
+{
+    Connection* link = std::exchange(m_link, nullptr);
+    if (m_isLinkObserved && link->isReady())
+        ReleaseObserver::of(m_parent)->adopt(link);
+    else
+        link->deleteLater();
+    m_isLinkObserved = m_isLinkSpent = false;
 }
 
 void TransactionQueue::wake()
@@ -266,8 +293,8 @@ void TransactionQueue::finish(ReleaseOutcome outcome, std::optional<Error> error
     if (outcome == ReleaseOutcome::Released || outcome == ReleaseOutcome::HolderChanged)
         result.token = m_lock.sample.value;
     // Only EXEC is known to have cleared the connection's WATCH and MULTI state.
-    if (outcome != ReleaseOutcome::Released || !m_link->isReady())
-        std::exchange(m_link, nullptr)->deleteLater();
+    if (outcome != ReleaseOutcome::Released || !m_link->isReady() || m_isLinkSpent || m_jobs.empty())
+        retireLink();
     if (m_jobs.empty()) {
         setObjectName(QString());
         deleteLater();

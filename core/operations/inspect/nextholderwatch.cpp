@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/nextholderwatch.h"
 
+#include "families/model/lockholders.h"
+#include "operations/inspect/holderselection.h"
 #include "operations/inspect/lockinspector.h"
+#include "operations/inspect/releaseobserver.h"
 #include "operations/model/actanswer.h"
+#include "operations/model/quorumround.h"
 
 #include <QPointer>
 
@@ -14,25 +18,27 @@ namespace lockscope {
 
 namespace {
 
+/// A tracked key is still read now and then, because a reconnection or a slot move ends the tracking silently.
+constexpr auto trackedKeyPause = 250ms;
+
 /// A waiter that was woken comes within milliseconds; one that asks again and again within a second.
 Milliseconds pauseAfter(qint64 elapsedMs) { return elapsedMs < 250 ? 10ms : elapsedMs < 1000 ? 25ms : 100ms; }
 
 } // namespace
 
-NextHolderWatch::NextHolderWatch(Connection& connection, const Clock& clock, const FamilyRegistry& registry,
-    FollowRequest request, Handler handler, QObject* parent)
+NextHolderWatch::NextHolderWatch(const QList<Connection*>& masters, const Clock& clock, const FamilyRegistry& registry,
+    FollowRequest::Lock lock, Handler handler, QObject* parent)
     : QObject(parent)
-    , m_connection(connection)
     , m_clock(clock)
     , m_registry(registry)
-    , m_request(std::move(request))
+    , m_lock(std::move(lock))
+    , m_key(actingFamily(registry, m_lock.family).nextHolderKey(m_lock.key))
+    , m_quorum(quorumOf(masters.size()))
     , m_handler(std::move(handler))
 {
-    for (const FollowRequest::Lock& lock : std::as_const(m_request.locks)) {
-        NextHolder next;
-        next.kind = NextHolder::Kind::Nobody;
-        next.key = lock.key;
-        m_next.append(next);
+    for (Connection* link : masters) {
+        ReleaseObserver* observer = ReleaseObserver::of(*link);
+        m_masters.push_back({ link, observer ? observer->take(m_key) : nullptr });
     }
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
@@ -41,102 +47,177 @@ NextHolderWatch::NextHolderWatch(Connection& connection, const Clock& clock, con
 
 NextHolderWatch::~NextHolderWatch()
 {
-    if (!m_done)
-        finish();
+    if (m_handler)
+        finish(noHolder(false));
 }
 
-void NextHolderWatch::start()
+void NextHolderWatch::start(SteadyTime since, Milliseconds window)
 {
-    if (m_request.since == SteadyTime())
-        m_request.since = m_clock.now();
+    m_since = since == SteadyTime() ? m_clock.now() : since;
+    m_window = window;
     look();
 }
 
 qint64 NextHolderWatch::elapsedMs() const
 {
-    return std::chrono::duration_cast<Milliseconds>(m_clock.now() - m_request.since).count();
-}
-
-QByteArray NextHolderWatch::watchedKey(qsizetype index) const
-{
-    const FollowRequest::Lock& lock = m_request.locks.at(index);
-    return actingFamily(m_registry, lock.family).nextHolderKey(lock.key);
+    return std::chrono::duration_cast<Milliseconds>(m_clock.now() - m_since).count();
 }
 
 void NextHolderWatch::look()
 {
+    const bool isLast = elapsedMs() >= m_window.count();
     m_awaited = 1; // until all is asked
-    for (qsizetype i = 0; i < m_next.size(); ++i) {
-        if (m_next.at(i).kind != NextHolder::Kind::Nobody)
-            continue;
-        ++m_awaited;
-        m_connection.send({ "EXISTS", watchedKey(i) }, [self = QPointer(this), i](const Result<ReplyView>& reply) {
-            if (!self)
-                return;
-            self->m_next[i].error = reply ? std::nullopt : std::optional(reply.error());
-            self->onExists(i, reply && reply->toInteger() == 1);
-        });
-    }
-    answered();
-}
-
-void NextHolderWatch::onExists(qsizetype index, bool exists)
-{
-    if (!exists)
-        return answered();
-    inspectLock(
-        m_connection, m_clock, watchedKey(index),
-        [self = QPointer(this), index](const Result<LockInspection>& seen) {
-            if (self)
-                self->onSeen(index, seen);
-        },
-        m_registry);
-}
-
-void NextHolderWatch::onSeen(qsizetype index, const Result<LockInspection>& seen)
-{
-    const FollowRequest::Lock& lock = m_request.locks.at(index);
-    NextHolder& next = m_next[index];
-    if (seen && seen->hasToken) {
-        std::vector<LockHolder> holders = seen->holders;
-        if (holders.empty())
-            holders.push_back({ seen->token });
-        const auto fresh = std::find_if(holders.begin(), holders.end(),
-            [&](const LockHolder& holder) { return !lock.others.contains(holder.token); });
-        if (fresh != holders.end()) {
-            next.kind = fresh->token == lock.released ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
-            if (actingFamily(m_registry, seen->family).isSharedToken(fresh->token))
-                next.kind = NextHolder::Kind::Unidentified;
-            next.token = fresh->token;
-            next.afterMs = elapsedMs();
-            if (seen->family != FamilyId::None)
-                next.owner = m_registry.family(seen->family).ownerHints(fresh->token);
+    for (size_t i = 0; i < m_masters.size(); ++i) {
+        Master& master = m_masters[i];
+        if (master.released) {
+            if (!isLast && master.released->awaitsReport() && m_clock.now() - master.readAt < trackedKeyPause)
+                continue;
+            master.createdAfter = master.released->createdAfter();
+            ++m_awaited;
+            master.released->check([self = QPointer(this)] {
+                if (self)
+                    self->answered();
+            });
         }
+        read(i);
     }
     answered();
+}
+
+void NextHolderWatch::read(size_t index)
+{
+    const auto take = [self = QPointer(this), index](const Result<LockInspection>& seen) {
+        if (!self)
+            return;
+        self->takeInspection(self->m_masters[index], seen);
+        self->answered();
+    };
+
+    ++m_awaited;
+    m_masters[index].readAt = m_clock.now();
+    Connection* link = m_masters[index].link;
+    link->send({ "EXISTS", m_key }, [self = QPointer(this), link, take](const Result<ReplyView>& reply) {
+        if (!reply)
+            take(fail(reply.error()));
+        else if (reply->toInteger() == 0)
+            take(LockInspection());
+        else if (self)
+            inspectLock(*link, self->m_clock, self->m_key, take, self->m_registry);
+    });
+}
+
+void NextHolderWatch::takeInspection(Master& master, const Result<LockInspection>& seen) const
+{
+    master.error = seen ? std::nullopt : std::optional(seen.error());
+    master.newHolders.clear();
+    // For a lock that has ended meanwhile, an inspection describes the queue of its waiters.
+    if (!seen || !seen->exists || seen->key != m_key)
+        return;
+
+    // An inspection is not atomic, and reads an empty value between two brief holds.
+    if (seen->valueBytes > 0 && seen->token.isEmpty())
+        return;
+
+    if (seen->held && seen->hasToken)
+        master.newHolders = seen->holders.empty() ? QByteArrayList { seen->token } : holderTokens(seen->holders);
+    master.newHolders.removeIf([this](const QByteArray& token) { return m_lock.others.contains(token); });
+    master.family = seen->family;
+    master.hasOtherWriter = master.hasOtherWriter || master.newHolders.isEmpty();
 }
 
 void NextHolderWatch::answered()
 {
-    if (--m_awaited > 0 || m_done)
+    if (--m_awaited > 0 || !m_handler)
         return;
-    const bool all = std::none_of(
-        m_next.begin(), m_next.end(), [](const NextHolder& next) { return next.kind == NextHolder::Kind::Nobody; });
-    const Milliseconds left = m_request.window - Milliseconds(elapsedMs());
-    if (all || left <= 0ms)
-        return finish();
-    m_timer.start(std::min(left, pauseAfter(elapsedMs())));
+    if (std::optional<NextHolder> next = identifiedHolder())
+        return finish(std::move(*next));
+    if (std::optional<NextHolder> next = briefHolder())
+        return finish(std::move(*next));
+
+    // Only a read that follows a write can tell whether the writer is still there.
+    const bool hasUnreadWrite = std::ranges::any_of(m_masters, [](const Master& master) {
+        return master.released && master.released->createdAfter() && !master.createdAfter;
+    });
+    const Milliseconds left = m_window - Milliseconds(elapsedMs());
+    if (hasUnreadWrite)
+        m_timer.start(0ms);
+    else if (left > 0ms)
+        m_timer.start(std::min(left, pauseAfter(elapsedMs())));
+    else
+        finish(noHolder(true));
 }
 
-void NextHolderWatch::finish()
+std::optional<NextHolder> NextHolderWatch::identifiedHolder() const
 {
-    m_done = true;
-    for (NextHolder& next : m_next) {
-        next.watchedMs = elapsedMs();
-        if (next.kind == NextHolder::Kind::Nobody && next.error)
-            next.kind = NextHolder::Kind::Unknown;
+    const auto hasQuorum = [this](const QByteArray& token) {
+        const auto hasToken = [&token](const Master& master) { return master.newHolders.contains(token); };
+        return std::ranges::count_if(m_masters, hasToken) >= m_quorum;
+    };
+
+    for (const Master& master : m_masters) {
+        const auto token = std::ranges::find_if(master.newHolders, hasQuorum);
+        if (token == master.newHolders.end())
+            continue;
+
+        NextHolder next;
+        next.kind = *token == m_lock.released ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
+        if (actingFamily(m_registry, master.family).isSharedToken(*token))
+            next.kind = NextHolder::Kind::Unidentified;
+        next.token = *token;
+        next.afterMs = elapsedMs();
+        if (master.family != FamilyId::None)
+            next.owner = m_registry.family(master.family).ownerHints(*token);
+        return next;
     }
-    m_handler(std::move(m_next));
+    return {};
+}
+
+std::optional<NextHolder> NextHolderWatch::briefHolder() const
+{
+    // Application data, or a writer that waits for readers, creates such a key too.
+    const LockFamily& family = actingFamily(m_registry, m_lock.family);
+    if (family.storesOtherData() || !family.excludingKey(m_key).isEmpty())
+        return {};
+
+    std::vector<Milliseconds> delays;
+    for (const Master& master : m_masters) {
+        if (master.createdAfter && !master.hasOtherWriter && master.newHolders.isEmpty())
+            delays.push_back(*master.createdAfter);
+    }
+    if (std::ssize(delays) < m_quorum)
+        return {};
+
+    NextHolder next;
+    next.kind = NextHolder::Kind::Unidentified;
+    next.afterMs = std::ranges::max(delays).count();
+    return next;
+}
+
+NextHolder NextHolderWatch::noHolder(bool isWindowOver) const
+{
+    NextHolder next;
+    qsizetype unread = 0;
+    qsizetype uncertain = 0;
+    for (const Master& master : m_masters) {
+        if (master.error && ++unread >= m_quorum)
+            next.error = master.error;
+        if (master.error || !master.released || !master.released->hasStayedFree())
+            ++uncertain;
+    }
+
+    // The readers and the writer of some locks have separate keys.
+    const bool hasOneKey = actingFamily(m_registry, m_lock.family).excludingKey(m_key).isEmpty();
+    next.kind = next.error ? NextHolder::Kind::Unknown : NextHolder::Kind::Nobody;
+    next.isProven = isWindowOver && hasOneKey && uncertain < m_quorum;
+    return next;
+}
+
+void NextHolderWatch::finish(NextHolder next)
+{
+    next.key = m_lock.key;
+    next.watchedMs = elapsedMs();
+    Handler handler = std::move(m_handler);
+    handler(std::move(next));
     Q_EMIT finished();
 }
 

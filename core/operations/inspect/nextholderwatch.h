@@ -3,48 +3,64 @@
 
 #include "base/uniquefunction.h"
 #include "families/familyregistry.h"
+#include "operations/inspect/releasedkey.h"
 #include "operations/model/lockoperation.h"
-#include "redis/link/connection.h"
 
 #include <QTimer>
 
 namespace lockscope {
 
-/// Watches released locks for their next holder, by looking again and again: every 10 ms at first, later more rarely.
-/// A holder who comes and goes between two looks is not seen. Ends when every lock has one, or with the window; the
-/// handler is called exactly once, at the latest by the destructor.
+/// Watches one released lock for its next holder. Reads identify the holder: every 10 ms at first, and later more
+/// rarely. A ReleasedKey, if the release has one, reveals a hold between two reads. Of several masters, a quorum must
+/// agree. The handler is called exactly once, at the latest by the destructor. Engine thread.
 class NextHolderWatch final : public QObject {
     Q_OBJECT
 public:
-    using Handler = UniqueFunction<void(QList<NextHolder>)>;
+    using Handler = UniqueFunction<void(NextHolder)>;
 
-    /// `connection`, `clock` and `registry` outlive it.
-    NextHolderWatch(Connection& connection, const Clock& clock, const FamilyRegistry& registry, FollowRequest request,
-        Handler handler, QObject* parent);
+    /// `masters`, `clock` and `registry` outlive it.
+    NextHolderWatch(const QList<Connection*>& masters, const Clock& clock, const FamilyRegistry& registry,
+        FollowRequest::Lock lock, Handler handler, QObject* parent);
     ~NextHolderWatch() override;
-    void start();
+    /// Watches until `window` after `since`, which is now if it is zero.
+    void start(SteadyTime since, Milliseconds window);
 
 Q_SIGNALS:
     void finished(); ///< the handler was called
 
 private:
-    void look();
-    void onExists(qsizetype index, bool exists);
-    void onSeen(qsizetype index, const Result<LockInspection>& seen);
-    void answered();
-    void finish();
-    [[nodiscard]] qint64 elapsedMs() const;
-    [[nodiscard]] QByteArray watchedKey(qsizetype index) const;
+    struct Master {
+        Connection* link = nullptr;
+        std::shared_ptr<ReleasedKey> released {}; ///< may be null
+        SteadyTime readAt {};
+        std::optional<Milliseconds> createdAfter {}; ///< as known before the last read
+        std::optional<Error> error {}; ///< of the last read
+        QByteArrayList newHolders {}; ///< found by the last read
+        FamilyId family = FamilyId::None;
+        bool hasOtherWriter = false; ///< the key has existed without a new holder
+    };
 
-    Connection& m_connection;
+    void look();
+    void read(size_t index);
+    void takeInspection(Master& master, const Result<LockInspection>& seen) const;
+    void answered();
+    [[nodiscard]] std::optional<NextHolder> identifiedHolder() const;
+    [[nodiscard]] std::optional<NextHolder> briefHolder() const;
+    [[nodiscard]] NextHolder noHolder(bool isWindowOver) const;
+    void finish(NextHolder next);
+    [[nodiscard]] qint64 elapsedMs() const;
+
     const Clock& m_clock;
     const FamilyRegistry& m_registry;
-    FollowRequest m_request;
+    const FollowRequest::Lock m_lock;
+    const QByteArray m_key; // in which the next holder appears
+    const qsizetype m_quorum;
     Handler m_handler;
-    QList<NextHolder> m_next; // in the order of the locks
+    std::vector<Master> m_masters;
+    SteadyTime m_since {};
+    Milliseconds m_window { 0 };
     QTimer m_timer;
     int m_awaited = 0;
-    bool m_done = false;
 };
 
 } // namespace lockscope

@@ -9,6 +9,7 @@
 
 #include <QHash>
 #include <QList>
+#include <QMap>
 #include <QStringList>
 
 #include <memory>
@@ -247,20 +248,23 @@ struct NodeRelease {
 /// Who came after a lock was released.
 struct NextHolder {
     enum class Kind : quint8 {
-        Nobody, ///< nobody within watchedMs
+        Nobody, ///< none was seen within watchedMs; see `isProven`
         Other, ///< another token holds it
         SameAgain, ///< the token that was released holds it again: the old holder came back
         Unknown, ///< it could not be watched: `error`
-        Unidentified, ///< a client acquired the lock, but every holder writes the same token
+        Unidentified, ///< a client acquired the lock, but its token is shared or was gone before it could be read
         Restored, ///< the release was undone
     };
     Kind kind = Kind::Unknown;
     QByteArray key;
-    QByteArray token; ///< empty for Nobody and Unknown
+    QByteArray token; ///< empty if none was read
     QList<OwnerHint> owner {};
     qint64 afterMs = -1; ///< from the answer of the release to the look that found it
     qint64 watchedMs = 0;
     std::optional<Error> error {};
+    bool isProven = false; ///< Nobody: even the briefest hold would have been noticed
+
+    [[nodiscard]] bool isAcquired() const { return kind != Kind::Nobody && kind != Kind::Unknown; }
 };
 struct ForceReleaseResult {
     ForceReleaseTarget target;
@@ -295,6 +299,26 @@ struct FollowRequest {
     QList<Lock> locks;
     Milliseconds window { 1000 }; ///< how long at most
     SteadyTime since {}; ///< when the release was answered
+};
+
+/// A lock in the preview of a release.
+struct PreviewedLock {
+    QByteArray key;
+    int database = -1; ///< -1: that of the URI
+};
+
+/// Announces releases that will be followed. What the engine sets up for them lasts as long as a copy of `ticket`.
+struct FollowPreparation {
+    QList<PreviewedLock> locks;
+    WatchTicket ticket;
+};
+
+/// The counters that are named after the same resources as some locks, such as a count of readers.
+struct ResourceCounters {
+    using Values = QMap<QByteArray, qint64>; ///< by the counter's key
+
+    QMap<qsizetype, Values> byLock {}; ///< by the lock's index in the request; only locks that have counters
+    bool isComplete = true; ///< false: the time limit or an error cut the search short
 };
 
 /// A connection that may be the holder's.

@@ -102,7 +102,8 @@ ImpactLine waitersLine(const LockInspection& seen)
     if (seen.waiters < 0 && seen.waitersReason.isEmpty())
         return { subject,
             ImpactText::tr("Unknown: the lock library was not recognized, so waiters cannot be detected.") };
-    if (seen.waiters < 0)
+    // A lock can have a queue and a channel, of which only one may be readable.
+    if (seen.waiters <= 0 && !seen.waitersReason.isEmpty())
         return { subject, ImpactText::tr("Unknown: %1").arg(seen.waitersReason) };
     if (seen.waiters == 0)
         return { subject, ImpactText::tr("No waiters detected.") };
@@ -381,11 +382,16 @@ QString nextHolderText(const NextHolder& next)
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
     case NextHolder::Kind::Unidentified:
+        if (next.token.isEmpty())
+            return ImpactText::tr("A client acquired the lock within %1, but its token could not be read in time.")
+                .arg(after);
         return ImpactText::tr("A client acquired the lock after %1. The token does not identify the client.")
             .arg(after);
     case NextHolder::Kind::Restored:
         return ImpactText::tr("The release was undone after %1.").arg(after);
     case NextHolder::Kind::Nobody:
+        if (!next.isProven)
+            return ImpactText::tr("Next holder: none seen within %1. A brief hold may have been missed.").arg(watched);
         return ImpactText::tr("No client acquired the lock within %1.").arg(watched);
     case NextHolder::Kind::Unknown:
         break;

@@ -66,6 +66,9 @@ public:
     }
     /// Uses the impact of one lock to predict the server's refusals for other locks of the family.
     void setServerFacts(FamilyId family, ReleaseImpact impact) { m_planner.setServerFacts(family, std::move(impact)); }
+    /// The indexes in `counters` are those of this review.
+    void setCounters(ResourceCounters counters) { m_counters = std::move(counters); }
+    [[nodiscard]] const std::optional<ResourceCounters>& counters() const { return m_counters; } ///< once searched
     void setExcluded(qsizetype index, bool excluded);
     /// What somebody has said of this key counts more than what it looks like.
     void setMark(qsizetype index, KeyMark mark) { m_candidates[index].mark = mark; }
@@ -149,6 +152,7 @@ private:
     QList<ReleaseCandidate> m_candidates;
     ReleasePlanner m_planner;
     BatchHolders m_holders;
+    std::optional<ResourceCounters> m_counters;
     std::array<bool, releaseCautions.size()> m_accepted {};
 };
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/randomtoken.h"
 #include "common/widgets/messagestrip.h"
+#include "connections/locklink.h"
 #include "deployment/livedeployment.h"
 #include "locktable/filterbar.h"
 #include "operations/cautionbox.h"
 #include "operations/forcereleasecontroller.h"
+#include "support/briefholder.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/pseudoterminal.h"
@@ -33,6 +35,9 @@ private Q_SLOTS:
     void windowKeepsANewHoldWithTheSameToken();
     void windowReleasesAMultiKeyLockOnlyWithoutAFilter();
     void restoreOfferEndsWithTheNextHolder();
+    void windowNamesCountersAndBriefHolders_data();
+    void windowNamesCountersAndBriefHolders();
+    void windowPointsToSimilarKeys();
 
 private:
     using Holds = std::set<QByteArray>; ///< `KEY TOKEN`
@@ -365,6 +370,54 @@ void FrontEndsTest::restoreOfferEndsWithTheNextHolder()
     QTRY_VERIFY(offer->isVisible());
     cli.ask({ "SET", "lock:a", "web-2:815" });
     QTRY_VERIFY_WITH_TIMEOUT(!offer->isVisible(), patienceMs);
+}
+
+void FrontEndsTest::windowNamesCountersAndBriefHolders_data()
+{
+    QTest::addColumn<int>("count");
+    QTest::newRow("one") << 1;
+    QTest::newRow("batch") << 200;
+}
+
+void FrontEndsTest::windowNamesCountersAndBriefHolders()
+{
+    QFETCH(int, count);
+    CliFixture cli(cliPath());
+    QByteArrayList keys;
+    for (int i = 0; i < count; ++i) {
+        keys += "lock:shelf:" + QByteArray::number(i);
+        cli.ask({ "MSET", keys.constLast(), "web-1:4711", QByteArray("readers:shelf:" + QByteArray::number(i)), "2" });
+    }
+    LiveWindow window(cli);
+    ForceReleaseDialog* dialog = window.open({});
+    QVERIFY(dialog);
+
+    const auto* counters = dialog->findChild<MessageStrip*>(QStringLiteral("counters"));
+    QTRY_VERIFY_WITH_TIMEOUT(counters->isVisible(), patienceMs);
+    QVERIFY2(counters->text().contains(u"readers:shelf:") && counters->tone() == Tone::Warning,
+        qPrintable(counters->text()));
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        QTest::qWait(0);
+        keepPicture(*dialog, QStringLiteral("release-counters-%1-%2").arg(count).arg(themeModeName(mode)));
+    }
+
+    const BriefHolder waiter(cli.server().socketPath(), keys);
+    QVERIFY(LiveWindow::confirm(*dialog));
+    const auto isAcquired = [](const ForceReleaseResult& result) { return result.next && result.next->isAcquired(); };
+    QTRY_COMPARE_WITH_TIMEOUT(int(std::ranges::count_if(dialog->review().results(), isAcquired)), count, patienceMs);
+    QVERIFY(counters->isVisible());
+    keepPicture(*dialog, QStringLiteral("release-brief-holder-%1").arg(count));
+}
+
+void FrontEndsTest::windowPointsToSimilarKeys()
+{
+    CliFixture cli(cliPath());
+    create(cli, { { "shop:lock:payout", "web-1:4711" } });
+    LiveWindow window(cli);
+    window.tab.openLink(lockLink({ cli.server().spec() }, 0, "lock:payout"));
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(window.tab).contains(u"similar name: shop:lock:payout"), patienceMs);
+    keepPicture(window.tab, QStringLiteral("similar-keys"));
 }
 
 } // namespace lockscope

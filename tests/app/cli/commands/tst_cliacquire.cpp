@@ -178,7 +178,7 @@ void CliAcquireTest::anAbsentKeyIsSaidToBeAbsent()
     for (const char* command : { "extend lock:nowhere --token t --ttl 5000", "release lock:nowhere --token t" }) {
         const CliResult result = run(QLatin1StringView(command));
         QCOMPARE(result.status, 1);
-        QVERIFY2(result.err.contains("the key no longer exists"), result.err.constData());
+        QVERIFY2(result.err.contains("the key does not exist"), result.err.constData());
     }
 }
 

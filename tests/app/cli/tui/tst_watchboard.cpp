@@ -245,7 +245,7 @@ void WatchBoardTest::oneLockAnswersTheFourQuestions()
              "Expires      never: the lock has no TTL", "Afterwards" })
         QVERIFY2(board->terminal.waitForScreen(QLatin1StringView(answer)), answer);
     m_cli->ask({ "DEL", "lock:forever" });
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("the lock is no longer held")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("the lock is not held")));
     leave(*board);
 }
 

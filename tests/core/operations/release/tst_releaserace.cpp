@@ -101,7 +101,8 @@ ForceReleaseResult ReleaseRaceTest::act(const ForceReleaseTarget& target)
 QList<NextHolder> ReleaseRaceTest::follow(const FollowRequest& request)
 {
     const auto answer = std::make_shared<std::optional<QList<NextHolder>>>();
-    m_operations->follow(request, [answer](QList<NextHolder> next) { *answer = std::move(next); });
+    m_operations->follow(request.locks.constFirst(), request.since, request.window,
+        [answer](const NextHolder& next) { *answer = QList { next }; });
     if (!QTest::qWaitFor([&] { return answer->has_value(); }, patienceMs))
         return {};
     return **answer;
@@ -250,7 +251,8 @@ void ReleaseRaceTest::followUpSeesTheOldHolderComeBack()
     request.locks = { { "lock:a", "theirs", {}, 0 } };
     request.window = 20s;
     const auto answer = std::make_shared<std::optional<QList<NextHolder>>>();
-    m_operations->follow(request, [answer](QList<NextHolder> next) { *answer = std::move(next); });
+    m_operations->follow(request.locks.constFirst(), request.since, request.window,
+        [answer](const NextHolder& next) { *answer = QList { next }; });
     m_client->run({ "SET", "lock:a", "theirs", "PX", "60000" }); // as RedLock.net does at half of the lease
     QTRY_VERIFY_WITH_TIMEOUT(answer->has_value(), patienceMs);
     QCOMPARE((*answer)->first().kind, NextHolder::Kind::SameAgain);
@@ -264,6 +266,7 @@ void ReleaseRaceTest::nobodyComes()
     const QList<NextHolder> next = follow(request);
     QCOMPARE(next.first().kind, NextHolder::Kind::Nobody);
     QVERIFY(next.first().watchedMs >= 50);
+    QVERIFY(!next.first().isProven);
 }
 
 void ReleaseRaceTest::everyActEndsWithItsOwnOutcome()
