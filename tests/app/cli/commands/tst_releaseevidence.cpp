@@ -8,7 +8,9 @@
 #include "support/commandproxy.h"
 #include "support/pseudoterminal.h"
 #include "support/tcpproxy.h"
+#include "support/testfiles.h"
 
+#include <QDir>
 #include <QJsonArray>
 #include <QTest>
 
@@ -18,7 +20,7 @@ namespace lockscope {
 class ReleaseEvidenceTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void init() { m_cli = std::make_unique<CliFixture>(cliPath()); }
+    void init();
     void briefHolderIsNoticed_data();
     void briefHolderIsNoticed();
     void batchTellsItsLocksApart_data();
@@ -51,6 +53,15 @@ private:
     static constexpr const char* noneSeen = "none seen";
     std::unique_ptr<CliFixture> m_cli;
 };
+
+void ReleaseEvidenceTest::init()
+{
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    const QString config = m_cli->path(QStringLiteral("config"));
+    m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), config);
+    QVERIFY(QDir().mkpath(config + u"/lockscope"));
+    QVERIFY(writeFile(config + u"/lockscope/lockscope.ini", "[safety]\nmaximum-locks-per-act=200\n"));
+}
 
 void ReleaseEvidenceTest::briefHolderIsNoticed_data()
 {
