@@ -6,6 +6,7 @@
 #include "locktable/filterbar.h"
 #include "operations/cautionbox.h"
 #include "operations/forcereleasecontroller.h"
+#include "operations/typedconfirmation.h"
 #include "support/briefholder.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
@@ -403,6 +404,7 @@ void FrontEndsTest::windowNamesCountersAndBriefHolders()
     }
 
     const BriefHolder waiter(cli.server().socketPath(), keys);
+    dialog->findChild<TypedConfirmation*>()->setText(QString::number(count));
     QVERIFY(LiveWindow::confirm(*dialog));
     const auto isAcquired = [](const ForceReleaseResult& result) { return result.next && result.next->isAcquired(); };
     QTRY_COMPARE_WITH_TIMEOUT(int(std::ranges::count_if(dialog->review().results(), isAcquired)), count, patienceMs);
