@@ -3,7 +3,6 @@
 
 #include "assessment/commoncause.h"
 #include "assessment/holdidentity.h"
-#include "assessment/results/sameproblem.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "families/libraryhabits.h"
@@ -61,7 +60,7 @@ void EndedProblems::take(const LockDelta& delta)
         if (const std::optional<HoldEnd> ending = holdEndOf(event))
             noteEnding(event, *ending);
     }
-    // A flush can drop more locks than one delta has room for.
+    // More holds can end than one delta has room for.
     if (delta.eventsDropped > 0 && !delta.events.empty()) {
         const qint64 firstMs = delta.events.front().atMs;
         for (Ended& ended : m_ended)
@@ -82,15 +81,8 @@ void EndedProblems::take(const LockDelta& delta)
 void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
 {
     const Suspect suspect = m_suspects.isEmpty() ? Suspect() : m_suspects.take({ event.database, event.key });
-    if (isLoss(event)) {
-        Problem problem = Problem::of(Rule::DroppedByServer, TraceSeverity::Critical, TraceCertainty::Observed);
-        problem.values.loss = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
-        problem.startedAtMs = event.atMs;
-        problem.ending = ending;
-        if (const LockRole role = knownRoleOf(event.key, event.family).role; role != LockRole::Throttle)
-            add(problem, QByteArray::number(int(problem.values.loss)), event);
+    if (isLoss(event))
         return;
-    }
     if (ending == HoldEnd::Expired && event.hasToken && m_expiredParts.size() < mostHolds
         && habitsOf(event.family).formsMultiLocks)
         m_expiredParts.insert({ event.database, event.token }, { event.key, event.atMs });
@@ -134,19 +126,11 @@ void EndedProblems::noteEnding(const LockEvent& event, HoldEnd ending)
 
 void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEvent& event)
 {
-    // Losses have few causes, and each new one must be reported.
-    const bool isFull = m_holds >= mostHolds;
-    m_isCapped = m_isCapped || isFull;
-    if (isFull && problem.rule != Rule::DroppedByServer)
+    if (m_holds >= mostHolds) {
+        m_isCapped = true;
         return;
-    Ended& ended = m_ended[{ event.database, cause }];
-
-    // Each flush, restart or failover is a problem of its own, as it is an incident. Evictions go on.
-    const bool isServerEvent = problem.rule == Rule::DroppedByServer && problem.values.loss != LossCause::Eviction;
-    if (isServerEvent && !ended.keys.isEmpty() && event.atMs - ended.problem.endedAtMs >= problemGraceMs) {
-        const LockPlace earlier(event.database, cause + '@' + QByteArray::number(ended.firstMs));
-        m_ended.insert(earlier, std::exchange(ended, {}));
     }
+    Ended& ended = m_ended[{ event.database, cause }];
 
     // A cause that keeps recurring must not collect the keys of days.
     if (!ended.keys.isEmpty() && Milliseconds(event.atMs - ended.firstMs) > threshold::mistakeLifetime)
@@ -157,8 +141,6 @@ void EndedProblems::add(Problem problem, const QByteArray& cause, const LockEven
         ended.problem.database = event.database;
     }
     ended.problem.endedAtMs = event.atMs;
-    if (isFull && !ended.keys.isEmpty())
-        return;
     for (const QByteArray& key : ended.problem.finding ? ended.problem.finding->keys : QList { event.key }) {
         m_holds += ended.keys.contains(key) ? 0 : 1;
         ended.keys.insert(key);

@@ -8,8 +8,8 @@
 
 namespace lockscope {
 
-/// Keeps the holds that had a problem when they ended, and those that the server dropped, so that a report covers
-/// a whole period. No I/O and no clock; one thread.
+/// Keeps the holds that had a problem when they ended, so that a report covers a whole period. The entries of the
+/// problem log keep the locks that the server dropped. No I/O and no clock; one thread.
 class EndedProblems {
 public:
     static constexpr qsizetype mostHolds = 10'000;

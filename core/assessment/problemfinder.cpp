@@ -693,7 +693,8 @@ void ProblemFinder::addOwnLimits(Coverage& coverage) const
         coverage.add(gap);
 }
 
-ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMoment& now) const
+ProblemReport ProblemFinder::diagnose(
+    const TraceReport* trace, const EvidenceMoment& now, std::vector<Problem> ended) const
 {
     const qint64 traceEndMs = trace ? trace->startedMs + trace->durationMs : 0;
     const Milliseconds traceAge(now.wallMs - traceEndMs);
@@ -716,8 +717,9 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     addUnexplained(diagnosis.problems, rules::failingCommands(m_status, m_errors));
     if (trace)
         addTracedProblems(diagnosis.problems, *trace, traceAge);
-    addPeriodProblems(diagnosis.problems, traceAge <= currentReportAge ? trace : nullptr,
-        m_ended ? m_ended->problems(m_account) : std::vector<Problem>());
+    if (m_ended)
+        std::ranges::move(m_ended->problems(m_account), std::back_inserter(ended));
+    addPeriodProblems(diagnosis.problems, traceAge <= currentReportAge ? trace : nullptr, std::move(ended));
     addUnexplained(diagnosis.problems, rules::leaderExpired(m_account, now.wallMs));
     m_leases.judge(diagnosis.problems, m_account, now.wallMs);
     std::vector<Problem> remembered = m_remembered.problems(m_errors);

@@ -27,8 +27,10 @@ public:
     /// Every delta of one watch, in order.
     void take(const LockDelta& delta);
     /// `trace` is the running or latest trace, or null. It adds findings about locks that are free now, and locks that
-    /// the watch does not list. `ProblemReport::duration` is that of the trace.
-    [[nodiscard]] ProblemReport diagnose(const TraceReport* trace, const EvidenceMoment& now) const;
+    /// the watch does not list. `ProblemReport::duration` is that of the trace. `ended` has the problems that the
+    /// caller has ended.
+    [[nodiscard]] ProblemReport diagnose(
+        const TraceReport* trace, const EvidenceMoment& now, std::vector<Problem> ended = {}) const;
     /// The time that diagnose() takes is proportional to this number. If it is 0, diagnose() cannot find a problem in
     /// the watch's locks until the next delta.
     [[nodiscard]] qsizetype candidateCount() const { return m_candidates.size(); }

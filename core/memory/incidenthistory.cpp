@@ -9,6 +9,7 @@
 #include "memory/recordingplace.h"
 #include "problems/announcedhistory.h"
 #include "problems/incidentfile.h"
+#include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "recording/announcements/announcementfile.h"
 
@@ -182,14 +183,6 @@ QList<RecordedIncident> diagnosedUnderAllNames(const QList<ConnectionSpec>& spec
     return all;
 }
 
-/// A diagnosis can know more about a problem than a recorder without a trace.
-void addDiagnosedKnowledge(RecordedIncident& recorded, const RecordedIncident& diagnosed)
-{
-    recorded.keyCount = std::max(recorded.keyCount, diagnosed.keyCount);
-    if (diagnosed.story.value(0).isTraced && !recorded.story.value(0).isTraced)
-        recorded.story = diagnosed.story;
-}
-
 void addDiagnosedLeads(
     QList<DiagnosedLead>& found, const QList<RememberedLead>& leads, ServerOrigin origin, const HistoryQuery& query)
 {
@@ -238,28 +231,14 @@ QList<RecordedIncident> withDiagnosedIncidents(QList<RecordedIncident> recorded,
         one.origin = lineage.originOf(one.servers);
     const QList<RecordedIncident> diagnosed
         = diagnosedUnderAllNames(specs, auditFile, std::max<qint64>(query.sinceMs, 0), lineage, unreadable);
-    QList<ProblemIdentity> identities;
-    for (qsizetype i = 0; !diagnosed.isEmpty() && i < recorded.size(); ++i)
-        identities.append(identityOfIncident(recorded.at(i)));
 
+    IncidentSet all(merging::diagnosed, std::move(recorded), lineage);
     for (const RecordedIncident& one : diagnosed) {
-        const ProblemIdentity identity = identityOfIncident(one);
-        // Without a trace, a recorder sees the locks of a deadlock only as blocking.
-        const auto same = std::ranges::find_if(std::as_const(identities), [&](const ProblemIdentity& known) {
-            const RecordedIncident& other = recorded.at(&known - identities.constData());
-            return isSameProblem(known, identity) && (other.origin == one.origin || areOfOneServer(other, one, lineage))
-                && (known.kind == one.kind || one.kind != ProblemKind::Deadlock);
-        });
-        if (same == identities.cend() && isSelectedIncident(one, query)) {
-            recorded.append(one);
-            identities.append(identity); // the files of two names can have the same problem
-        } else if (same != identities.cend()) {
-            addDiagnosedKnowledge(recorded[same - identities.cbegin()], one);
-        }
+        // An incident outside the query can still add details to a selected one.
+        if (all.merge(one).outcome == IncidentSet::Outcome::Appended && !isSelectedIncident(one, query))
+            all.removeLast();
     }
-    std::stable_sort(
-        recorded.begin(), recorded.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
-    return recorded;
+    return all.sortedByStart();
 }
 
 Result<QList<DiagnosedLead>> diagnosedLeads(

@@ -15,6 +15,7 @@
 #include "memory/recordingplace.h"
 #include "problems/announcedhistory.h"
 #include "problems/incidentfile.h"
+#include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "recording/announcements/announcementfile.h"
 #include "watch/holds/stoppedholders.h"
@@ -424,9 +425,11 @@ Status saveEvents(
         return fail(stored.error());
     QList<RecordedIncident> all = stored.value_or(QList<RecordedIncident>());
     all.removeIf([nowMs](const RecordedIncident& one) { return one.lastSeenMs < nowMs - storedEventLifetimeMs; });
+
+    IncidentSet merged(merging::continued, std::move(all), lineage);
     for (qsizetype i = 0; i < std::min(incidents.size(), mostEventsOfDiagnosis); ++i)
-        mergeIncident(all, incidents.at(i), lineage);
-    return saveIncidents(file, all, largestEventFile);
+        merged.merge(incidents.at(i));
+    return saveIncidents(file, merged.incidents(), largestEventFile);
 }
 
 BlindSpot unreadableMemorySpot(const Error& error)

@@ -31,19 +31,16 @@ void EndedIncidents::add(const RecordedIncident& incident)
 /// The locks that one server event drops are one incident, which ends as it begins.
 bool EndedIncidents::addLoss(const LockEvent& event, const WatchStatus& status)
 {
-    const LossCause cause = event.kind == LockEventKind::Evicted ? LossCause::Eviction : event.loss;
+    m_losses.add(event);
+
+    const LossCause cause = causeOfLoss(event);
     auto incident = std::find_if(m_ended.rbegin(), m_ended.rend(), [&](const RecordedIncident& known) {
         return known.rule == ruleName(Rule::DroppedByServer) && known.loss == cause && known.database == event.database
             && event.atMs - known.endedMs < problemGraceMs;
     });
     const bool isFirst = incident == m_ended.rend();
     if (isFirst) {
-        Problem problem = Problem::of(Rule::DroppedByServer, TraceSeverity::Critical, TraceCertainty::Observed);
-        problem.database = event.database;
-        problem.values.loss = cause;
-        problem.startedAtMs = problem.endedAtMs = event.atMs;
-        problem.ending = holdEndOf(event).value_or(HoldEnd::Lost);
-        m_ended.append(endedIncidentOf(problem, addressedServers(status)));
+        m_ended.append(endedIncidentOf(problemOfLoss(event), addressedServers(status)));
         incident = m_ended.rbegin();
     }
     incident->lastSeenMs = incident->endedMs = std::max(incident->endedMs, event.atMs);
@@ -75,6 +72,10 @@ bool EndedIncidents::takeLosses(const LockDelta& delta)
         if (isLoss(event) && knownRoleOf(event.key, event.family).role != LockRole::Throttle)
             hasNews = addLoss(event, delta.status) || hasNews;
     }
+
+    // A flush can drop more locks than one delta has room for.
+    if (delta.eventsDropped > 0 && !delta.events.empty())
+        m_losses.markIncompleteSince(delta.events.front().atMs);
     return hasNews;
 }
 
@@ -92,18 +93,6 @@ bool EndedIncidents::prune(qint64 ms, qsizetype most)
     m_ended.removeIf([ms](const RecordedIncident& incident) { return incident.endedMs < ms; });
     m_ended.remove(0, std::max<qsizetype>(m_ended.size() - most, 0));
     return m_ended.size() != before;
-}
-
-qint64 EndedIncidents::lostLockCount(const Problem& loss) const
-{
-    qint64 count = 0;
-    for (const RecordedIncident& incident : m_ended) {
-        if (incident.rule == ruleName(Rule::DroppedByServer) && incident.loss == loss.values.loss
-            && incident.database == loss.database && incident.endedMs >= loss.startedAtMs
-            && incident.startedMs <= loss.endedAtMs)
-            count += incident.keyCount;
-    }
-    return count;
 }
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "assessment/problemreport.h"
 #include "locks/changes/lockdelta.h"
+#include "problems/lostlocks.h"
 #include "problems/recordedincident.h"
 
 #include <functional>
@@ -25,17 +26,20 @@ public:
         const std::function<bool(const RecordedIncident&)>& matches);
     /// Forgets the incidents that ended before `ms`, and the oldest ones beyond `most`. Returns whether it did.
     bool prune(qint64 ms, qsizetype most);
+    /// As LostLocks::forgetBefore(). The incidents remain.
+    void forgetLossesBefore(qint64 ms) { m_losses.forgetBefore(ms); }
 
     [[nodiscard]] const QList<RecordedIncident>& all() const { return m_ended; }
     /// Grows with each lost lock.
     [[nodiscard]] quint64 lossesTaken() const { return m_lossesTaken; }
-    /// The number of locks in the incidents of a problem of Rule::DroppedByServer.
-    [[nodiscard]] qint64 lostLockCount(const Problem& loss) const;
+    /// What takeLosses() has added, without stored incidents.
+    [[nodiscard]] const LostLocks& losses() const { return m_losses; }
 
 private:
     [[nodiscard]] bool addLoss(const LockEvent& event, const WatchStatus& status);
 
     QList<RecordedIncident> m_ended;
+    LostLocks m_losses;
     quint64 m_lossesTaken = 0;
 };
 

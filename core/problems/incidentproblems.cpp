@@ -4,6 +4,7 @@
 #include "assessment/thresholds.h"
 #include "families/heuristics/plainfamily.h"
 #include "problems/incidenthold.h"
+#include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "problems/incidenttracker.h"
 #include "problems/incidentvalues.h"
@@ -94,23 +95,18 @@ void addContinuingHolds(Problem& problem, ContinuingHolds continuing, SteadyTime
 /// Keeps one problem of those that several sources have recorded. `problems` has the better accounts first.
 void dropRepeatedAccounts(std::vector<Problem>& problems)
 {
-    std::vector<ProblemIdentity> identities;
+    IncidentSet kept(merging::remembered);
     for (Problem& problem : std::exchange(problems, {})) {
         if (problems.size() == mostRememberedProblems)
             return;
-        ProblemIdentity identity = identityOfIncident(*problem.remembered);
-        size_t same = 0;
-        // The survivor of a deadlock can be a current problem of its own.
-        while (same < problems.size()
-            && (!isSameProblem(identities[same], identity)
-                || (problems[same].kind != problem.kind && problem.kind == ProblemKind::Deadlock)))
-            ++same;
-        if (same == problems.size()) {
-            identities.push_back(std::move(identity));
+
+        const IncidentSet::Merged merged = kept.merge(incidentOfRemembered(problem));
+        if (merged.outcome == IncidentSet::Outcome::Appended) {
             problems.push_back(std::move(problem));
-        } else if (problems[same].state() == ProblemState::NotSeenAgain && problem.state() == ProblemState::Ended) {
-            problems[same].resolve(problem.resolution, problem.endedAtMs);
-            problems[same].ending = problem.ending;
+        } else if (merged.outcome == IncidentSet::Outcome::Ended) {
+            Problem& ended = problems[size_t(merged.index)];
+            ended.resolve(problem.resolution, problem.endedAtMs);
+            ended.ending = problem.ending;
         }
     }
 }

@@ -23,7 +23,7 @@ struct PresentLocks {
 /// Orders the problems, the current and worst first, and keeps only the latest of those that recur in one group.
 void rankRememberedProblems(std::vector<Problem>& problems);
 /// What a diagnosis stores: its warnings, its vacant leaders, and the ends that it has found for the problems of
-/// earlier diagnoses. mergeIncident() adds them to the stored ones.
+/// earlier diagnoses. IncidentSet adds them to the stored ones.
 [[nodiscard]] QList<RecordedIncident> memorableIncidents(const ProblemReport& report);
 /// Whether a diagnosis has found this remembered problem only because it was asked about a key that may be a permanent
 /// claim, such as a unique name. Other commands do not take that key for a lock, so they cannot see the problem again.

@@ -36,39 +36,6 @@ Rule ruleOfIncident(const RecordedIncident& incident)
     return ofKind;
 }
 
-/// A later observation may be limited to one key, or have no trace.
-void addEarlierKnowledge(RecordedIncident& later, const RecordedIncident& earlier)
-{
-    later.startedMs = std::min(later.startedMs, earlier.startedMs);
-    for (const QByteArray& key : earlier.keys) {
-        if (later.keys.size() < RecordedIncident::mostNamed && !later.keys.contains(key))
-            later.keys.append(key);
-    }
-    later.keyCount = std::max<qint64>({ later.keyCount, earlier.keyCount, later.keys.size() });
-    for (const IncidentHold& hold : earlier.holds) {
-        const auto same = std::ranges::find(later.holds, hold.key, &IncidentHold::key);
-        if (same == later.holds.end() && later.endedMs == 0
-            && later.holds.size() < RecordedIncident::mostAbandonedHolds)
-            later.holds.append(hold);
-        else if (same != later.holds.end() && !same->client && same->fingerprint == hold.fingerprint)
-            std::tie(same->client, same->clientCertainty) = std::tie(hold.client, hold.clientCertainty);
-    }
-
-    if (earlier.kind == later.kind && earlier.severity > later.severity) {
-        later.rule = earlier.rule;
-        later.severity = earlier.severity;
-        later.certainty = earlier.certainty;
-    }
-    if (earlier.waiters > later.waiters) {
-        later.waiters = earlier.waiters;
-        later.isWaiterCountExact = earlier.isWaiterCountExact;
-        later.waiterClients = earlier.waiterClients;
-    }
-    later.wasContended = later.wasContended || earlier.wasContended;
-    if (earlier.story.value(0).isTraced && !later.story.value(0).isTraced)
-        later.story = earlier.story;
-}
-
 } // namespace
 
 bool isIncidentStale(const RecordedIncident& incident, qint64 nowMs) { return nowMs > confirmedUntilMs(incident); }
@@ -168,22 +135,7 @@ bool areOfOneServer(const RecordedIncident& one, const RecordedIncident& other, 
 {
     const bool areInherited = !lineage.present.isEmpty() && isInherited(lineage.originOf(one.servers))
         && isInherited(lineage.originOf(other.servers));
-    return areInherited || isSameDeployment(one.servers, other.servers);
-}
-
-void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later, const ServerLineage& lineage)
-{
-    const ProblemIdentity identity = identityOfIncident(later);
-    for (qsizetype i = known.size() - 1; i >= 0; --i) {
-        const RecordedIncident& earlier = known.at(i);
-        // What becomes of the holds of a deadlock must not replace their cause.
-        const bool isCompatible
-            = earlier.kind == later.kind || (earlier.kind != ProblemKind::Deadlock && isKindOfStuckHolds(earlier.kind));
-        if (isCompatible && areOfOneServer(earlier, later, lineage)
-            && isSameProblem(identityOfIncident(earlier), identity))
-            addEarlierKnowledge(later, known.takeAt(i));
-    }
-    known.append(std::move(later));
+    return areInherited || isSameDeployment(one.servers, other.servers) || isSameDeployment(other.servers, one.servers);
 }
 
 } // namespace lockscope

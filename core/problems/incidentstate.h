@@ -30,8 +30,6 @@ enum class HoldProof : quint8 {
 /// Ends the incident with its holds: the last one decides how, unless an operator ended one of them.
 void endIncidentWithItsHolds(RecordedIncident& incident);
 
-/// Adds a later observation to `known`. It continues the incident of the same problem, if there is one.
-void mergeIncident(QList<RecordedIncident>& known, RecordedIncident later, const ServerLineage& lineage = {});
 /// Whether both incidents were seen on one server, or on the servers of `lineage` before and after a restart.
 [[nodiscard]] bool areOfOneServer(
     const RecordedIncident& one, const RecordedIncident& other, const ServerLineage& lineage);

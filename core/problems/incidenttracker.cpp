@@ -4,6 +4,7 @@
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "families/separatelocks.h"
+#include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "problems/incidentvalues.h"
 
@@ -105,13 +106,12 @@ bool IncidentTracker::continueInReported(const RecordedIncident& stored)
     for (OpenIncident& open : m_open) {
         if (open.number == 0 || open.incident.database != stored.database)
             continue;
-        QList<RecordedIncident> merged { stored };
-        mergeIncident(merged, open.incident);
-        if (merged.size() > 1)
+        IncidentSet merged(merging::continued, { stored });
+        if (merged.merge(open.incident).outcome == IncidentSet::Outcome::Appended)
             continue;
 
         const qsizetype ownHolds = open.incident.holds.size();
-        open.incident = merged.takeFirst();
+        open.incident = merged.incidents().first();
         open.incident.aliveMs = std::max(open.incident.aliveMs, stored.aliveMs);
         open.incident.alerts += stored.alerts;
         open.incident.alerts.removeDuplicates();

@@ -37,6 +37,8 @@ public:
     void shiftOpenIncidents(qint64 byMs);
     /// Forgets the incidents that ended before `ms`, and the oldest ended ones beyond `most`. Returns whether it did.
     bool prune(qint64 ms, qsizetype most) { return m_ended.prune(ms, most); }
+    /// As LostLocks::forgetBefore(). The incidents remain.
+    void forgetLossesBefore(qint64 ms) { m_ended.forgetLossesBefore(ms); }
 
     [[nodiscard]] bool hasOpenIncidents() const { return !m_open.empty(); }
     /// Grows with each lost lock, also if update() does not ask for a save.
@@ -46,8 +48,8 @@ public:
     [[nodiscard]] QList<RecordedIncident> incidents() const;
     /// The same without the entries that resume() keeps.
     [[nodiscard]] QList<RecordedIncident> replaceableIncidents() const;
-    /// The number of locks in the entries of a problem of Rule::DroppedByServer.
-    [[nodiscard]] qint64 lostLockCount(const Problem& loss) const { return m_ended.lostLockCount(loss); }
+    /// The locks that the server has dropped during this watch.
+    [[nodiscard]] const LostLocks& losses() const { return m_ended.losses(); }
     /// The latest `most` incidents that were over no earlier than `ms`. An open one whose problem is absent counts as
     /// over.
     [[nodiscard]] QList<RecordedIncident> overSince(qint64 ms, qsizetype most) const;

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/incidentwriter.h"
 
-#include "assessment/holdidentity.h"
-#include "assessment/thresholds.h"
 #include "audit/auditplace.h"
 #include "base/errortext.h"
 #include "base/logging.h"
-#include "families/lockrole.h"
 #include "problems/incidentfile.h"
-#include "problems/incidentstate.h"
+#include "problems/incidentset.h"
 
 #include <algorithm>
 
@@ -22,70 +19,15 @@ constexpr qint64 incidentRefreshMs = 30'000;
 /// The file may take one part in so many of the recording's size limit.
 constexpr qint64 incidentShare = 16;
 
-/// Each log names the first keys that it saw, so two entries for one large event may have no key in common.
-bool areEntriesOfOneEvent(const RecordedIncident& one, const RecordedIncident& other)
-{
-    if (one.rule != other.rule || one.database != other.database)
-        return false;
-    if (one.rule == ruleName(Rule::DroppedByServer))
-        return one.loss == other.loss
-            && std::max(one.startedMs - other.endedMs, other.startedMs - one.endedMs) < problemGraceMs;
-
-    const bool omitKeys = one.keyCount > one.keys.size() && other.keyCount > other.keys.size();
-    return omitKeys && one.kind == ProblemKind::Abandoned
-        && groupPatternOf(one.keys.value(0)) == groupPatternOf(other.keys.value(0))
-        && Milliseconds(std::abs(one.startedMs - other.startedMs)) <= threshold::commonStop;
-}
-
-/// Whether the log of `known` followed the problem to its end, so that `other` is only a second view of it.
-bool isFinalEntry(const RecordedIncident& known, const RecordedIncident& other)
-{
-    const bool haveEnded = known.endedMs != 0 && known.resolution != Resolution::NotSeen && other.endedMs != 0;
-    const bool lacksEnding = known.ending == HoldEnd::Unknown && other.ending != HoldEnd::Unknown;
-    return haveEnded && !lacksEnding && other.endedMs - known.endedMs < problemGraceMs
-        && other.keyCount <= known.keyCount;
-}
-
-/// Adds the entries of another log. Of two entries for one problem, a final one remains, and otherwise the more recent
-/// one. Returns whether `known` has changed.
+/// Returns whether `known` has changed.
 bool addIncidentsOfOtherLog(QList<RecordedIncident>& known, const QList<RecordedIncident>& others)
 {
-    QList<ProblemIdentity> identities;
-    for (const RecordedIncident& incident : std::as_const(known))
-        identities.append(identityOfIncident(incident));
-    const auto recencyOf = [](const RecordedIncident& one) { return std::pair(one.lastSeenMs, one.endedMs); };
-
+    IncidentSet all(merging::otherLog, known);
     bool hasChanged = false;
-    for (const RecordedIncident& other : others) {
-        const ProblemIdentity identity = identityOfIncident(other);
-        const auto isSameAt = [&](qsizetype index) {
-            const RecordedIncident& one = known.at(index);
-            // Only one of the logs may have had the trace that showed a deadlock.
-            const bool isComparable = one.kind == other.kind ? one.loss == other.loss : isFinalEntry(one, other);
-            return isComparable && (isSameProblem(identities.at(index), identity) || areEntriesOfOneEvent(one, other))
-                && isSameDeployment(one.servers, other.servers);
-        };
-        qsizetype same = known.size() - 1;
-        while (same >= 0 && !isSameAt(same))
-            --same;
+    for (const RecordedIncident& other : others)
+        hasChanged = all.merge(other).outcome != IncidentSet::Outcome::Absorbed || hasChanged;
 
-        if (same < 0) {
-            known.append(other);
-            identities.append(identity);
-            hasChanged = true;
-        } else if (!isFinalEntry(known.at(same), other) && recencyOf(other) > recencyOf(known.at(same))) {
-            const qint64 startedMs = std::min(known.at(same).startedMs, other.startedMs);
-            QStringList alerts = known.at(same).alerts + other.alerts;
-            alerts.removeDuplicates();
-            known[same] = other;
-            known[same].alerts = alerts;
-            known[same].startedMs = startedMs;
-            identities[same] = identityOfIncident(known.at(same));
-            hasChanged = true;
-        }
-    }
-    std::stable_sort(
-        known.begin(), known.end(), [](const auto& a, const auto& b) { return a.startedMs < b.startedMs; });
+    known = all.sortedByStart();
     return hasChanged;
 }
 

@@ -2,6 +2,7 @@
 #include "problems/problemlog.h"
 
 #include "assessment/thresholds.h"
+#include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "problems/incidentvalues.h"
 
@@ -59,18 +60,7 @@ ProblemReport ProblemLog::update(const TraceReport* trace, const EvidenceMoment&
 
 ProblemReport ProblemLog::find(const TraceReport* trace, const EvidenceMoment& moment) const
 {
-    return m_finder.diagnose(trace, moment);
-}
-
-/// The finder names a limited number of keys, but the entries count all of them.
-void ProblemLog::countLostLocks(ProblemReport& report) const
-{
-    for (Problem& problem : report.problems) {
-        if (problem.rule != Rule::DroppedByServer || problem.remembered || problem.isKeyCountExact)
-            continue;
-        if (const qint64 count = m_entries.lostLockCount(problem); count > problem.keys.size())
-            problem.keyCount = count;
-    }
+    return m_finder.diagnose(trace, moment, m_entries.losses().problems());
 }
 
 bool ProblemLog::enter(ProblemReport& report)
@@ -84,7 +74,6 @@ bool ProblemLog::enter(ProblemReport& report)
             problem.resolve(Resolution::NotSeen, lastEvidenceMs(problem, report.takenAtMs));
     }
     const bool isChanged = m_entries.update(report);
-    countLostLocks(report);
 
     std::ranges::copy_if(report.problems, std::back_inserter(report.settled), isReplaced);
     std::erase_if(report.problems, isReplaced);
@@ -92,6 +81,7 @@ bool ProblemLog::enter(ProblemReport& report)
 
     const qint64 oldestMs = report.takenAtMs - threshold::mistakeLifetime.count();
     m_finder.forgetEndedBefore(oldestMs);
+    m_entries.forgetLossesBefore(oldestMs);
     if (!m_keepsAll)
         m_entries.prune(oldestMs, mostSettledEntries);
     return isChanged;
@@ -104,24 +94,25 @@ void ProblemLog::addSettled(ProblemReport& report) const
     if (entries.isEmpty())
         return;
 
-    std::vector<std::pair<ProblemIdentity, Problem*>> reported;
+    IncidentSet known(merging::reported);
+    QList<Problem*> reported;
     for (std::vector<Problem>* list : { &report.problems, &report.settled }) {
         for (Problem& problem : *list) {
-            if (problem.severity != TraceSeverity::Info)
-                reported.emplace_back(identityOfProblem(problem), &problem);
+            if (problem.severity == TraceSeverity::Info)
+                continue;
+            known.addReported(problem);
+            reported.append(&problem);
         }
     }
+
     std::vector<Problem> settled;
     for (RecordedIncident& entry : entries) {
         entry.origin = m_succession.lineage().originOf(entry.servers);
-        const ProblemIdentity identity = identityOfIncident(entry);
-        const auto same = std::ranges::find_if(
-            reported, [&identity](const auto& one) { return isSameProblem(one.first, identity); });
-        if (same == reported.end())
+        const IncidentSet::Merged merged = known.merge(entry);
+        if (merged.outcome == IncidentSet::Outcome::Appended)
             settled.push_back(rememberedProblemOf(entry));
-        // Memory may not have learned of the end yet.
-        else if (same->second->remembered && same->second->state() == ProblemState::NotSeenAgain)
-            *same->second = rememberedProblemOf(entry);
+        else if (merged.outcome == IncidentSet::Outcome::Ended) // memory has not learned of the end yet
+            *reported.at(merged.index) = rememberedProblemOf(entry);
     }
     std::ranges::move(settled, std::back_inserter(report.settled));
 }

@@ -41,7 +41,6 @@ public:
 
 private:
     [[nodiscard]] bool isOfReplacedServer(const Problem& problem, const EvidenceMoment& now) const;
-    void countLostLocks(ProblemReport& report) const;
     void addSettled(ProblemReport& report) const;
 
     const Clock* m_clock;

@@ -2,6 +2,7 @@
 #include "reports/diagnosis/problemlist.h"
 
 #include "assessment/results/groupresults.h"
+#include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "problems/incidentvalues.h"
 
@@ -24,25 +25,10 @@ bool mayBeIncidentOf(const RecordedIncident& incident, const Problem& problem)
 /// The log of the watch also knows the incidents that no recording has.
 QList<RecordedIncident> withSettledIncidents(QList<RecordedIncident> incidents, const ProblemReport& report)
 {
-    QList<ProblemIdentity> identities;
-    for (qsizetype i = 0; !report.settled.empty() && i < incidents.size(); ++i)
-        identities.append(identityOfIncident(incidents.at(i)));
-    for (const Problem& problem : report.settled) {
-        RecordedIncident settled = problem.remembered ? *problem.remembered : endedIncidentOf(problem, report.servers);
-        const ProblemIdentity identity = identityOfIncident(settled);
-        const auto same = std::ranges::find_if(std::as_const(identities),
-            [&identity](const ProblemIdentity& known) { return isSameProblem(known, identity); });
-        RecordedIncident& incident = same == identities.cend() ? incidents.emplace_back(std::move(settled))
-                                                               : incidents[same - identities.cbegin()];
-        // A file learns of an end later than the watch, or never.
-        if (incident.endedMs == 0
-            || (incident.resolution == Resolution::NotSeen && problem.state() == ProblemState::Ended)) {
-            incident.endedMs = problem.endedAtMs;
-            incident.ending = problem.ending;
-            incident.resolution = problem.resolution;
-        }
-    }
-    return incidents;
+    IncidentSet all(merging::listed, std::move(incidents));
+    for (const Problem& problem : report.settled)
+        all.merge(problem.remembered ? incidentOfRemembered(problem) : endedIncidentOf(problem, report.servers));
+    return all.incidents();
 }
 
 bool isLockOfEntry(const NoticedLock& lock, const ProblemListEntry& entry)

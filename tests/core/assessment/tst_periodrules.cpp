@@ -82,7 +82,6 @@ private Q_SLOTS:
     void aDeadlineInTheValueIsATtl();
     void applicationDataIsNotReleased();
     void anEndedProblemIsReported();
-    void aFlushIsOneLoss();
     void eachShortLeaseIsReported();
     void aThrottleIsQuiet();
     void refusalsNeedASecondAttempt();
@@ -291,18 +290,6 @@ void PeriodRulesTest::anEndedProblemIsReported()
         const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, true);
         QVERIFY2(text.contains(u"; ended when") && !text.contains(u"force-release"), qPrintable(text));
     }
-}
-
-void PeriodRulesTest::aFlushIsOneLoss()
-{
-    AssessedLocks locks;
-    locks.finder.keepEndedProblems();
-    for (int i = 0; i < 3; ++i)
-        locks.put("lock:" + QByteArray::number(i), periodToken(i), 30'000);
-    locks.publish();
-    for (int i = 0; i < 3; ++i)
-        locks.end("lock:" + QByteArray::number(i), LockEventKind::Forgotten, LossCause::Flush);
-    QCOMPARE(periodProblems(locks), u"critical dropped_by_server 3 locks like lock:* ended");
 }
 
 void PeriodRulesTest::eachShortLeaseIsReported()

@@ -568,7 +568,7 @@ void ScenariosTest::onlyEvidenceEndsAProblem()
         // However many processes have seen a problem, each file has one open entry for it.
         for (const QString& file : { files->events, incidentFileOf(files->recording) }) {
             QList<RecordedIncident> stored = readIncidents(file).value_or(QList<RecordedIncident>());
-            // A diagnosis without a trace stores the locks of a deadlock beside it; see mergeIncident().
+            // A diagnosis without a trace stores the locks of a deadlock beside it; see MergeOptions.
             stored.removeIf([&](const RecordedIncident& one) {
                 return file == files->events && one.kind == ProblemKind::Deadlock;
             });

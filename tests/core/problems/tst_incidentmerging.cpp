@@ -69,7 +69,7 @@ constexpr const char* mergeTable[] {
     "Be Do ab       1Be+2Do    1Be+2Do    1Be+2Do    2Do         -        -",
     "Be De ab       1Be+2De    1Be+2De    1Be+2De    2De         1Be      1Be",
     "Be Be bb       1Be        2Be        1Be        2Be         1Be      1Be",
-    "Be Be bc       1Be+2Be    1Be+2Be    1Be        2Be         1Be      1Be",
+    "Be Be bc       1Be+2Be    1Be+2Be    1Be+2Be    2Be         1Be      1Be",
 };
 
 RecordedIncident incidentOfCode(const QString& code, QChar server, int number)

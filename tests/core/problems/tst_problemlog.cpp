@@ -123,6 +123,7 @@ private Q_SLOTS:
     void aDeclarationEndsTheWarning();
     void aServerThatAcceptsWritesHasRecovered();
     void aLossStaysInTheWindowWithoutARecording();
+    void aFlushIsOneLoss();
     void aLossIsReportedAfterManyOthers();
     void aLossCountsTheLocksThatItDoesNotName();
     void aViewOmitsTheStoredLossOfAnEarlierProcess();
@@ -487,17 +488,32 @@ void ProblemLogTest::aLossStaysInTheWindowWithoutARecording()
     QCOMPARE(watch.view().counts(), ProblemCounts());
 }
 
+void ProblemLogTest::aFlushIsOneLoss()
+{
+    SteppedClock clock;
+    ProblemLog log(clock);
+    log.take(flushOf(3, log.now().wallMs));
+
+    const ProblemReport report = log.update(nullptr);
+    QCOMPARE(report.counts(), oneEnded);
+    const Problem& loss = report.problems.at(0);
+    QCOMPARE(loss.rule, Rule::DroppedByServer);
+    QCOMPARE(loss.severity, TraceSeverity::Critical);
+    QCOMPARE(loss.keys.size(), 3);
+    QCOMPARE(log.entries().incidents().constFirst().keyCount, 3);
+}
+
 void ProblemLogTest::aLossIsReportedAfterManyOthers()
 {
     SteppedClock clock;
     ProblemLog log(clock);
-    log.take(flushOf(int(EndedProblems::mostHolds) + 1, log.now().wallMs));
+    log.take(flushOf(int(LostLocks::mostNamed) + 1, log.now().wallMs));
     clock.advance(1min);
     log.take(flushOf(1, log.now().wallMs));
 
     const ProblemReport report = log.update(nullptr);
     QCOMPARE(report.problems.size(), size_t(2));
-    QCOMPARE(report.problems.at(0).keyCount, EndedProblems::mostHolds + 1);
+    QCOMPARE(report.problems.at(0).keyCount, LostLocks::mostNamed + 1);
     QCOMPARE(report.problems.at(1).endedAtMs, log.now().wallMs);
 }
 
@@ -505,8 +521,8 @@ void ProblemLogTest::aLossCountsTheLocksThatItDoesNotName()
 {
     SteppedClock clock;
     ProblemLog log(clock);
-    log.take(flushOf(int(EndedProblems::mostHolds) + 7, log.now().wallMs));
-    QCOMPARE(log.update(nullptr).problems.at(0).keyCount, EndedProblems::mostHolds + 7);
+    log.take(flushOf(int(LostLocks::mostNamed) + 7, log.now().wallMs));
+    QCOMPARE(log.update(nullptr).problems.at(0).keyCount, LostLocks::mostNamed + 7);
 }
 
 void ProblemLogTest::aViewOmitsTheStoredLossOfAnEarlierProcess()
