@@ -93,6 +93,10 @@ template <typename Archive> void storedFields(Archive& field, ServerIdentity& se
 {
     field("run_id", server.runId);
     field("replication_id", server.replicationId);
+
+    QByteArray state = replicationStateText(server.replication);
+    field("replication", state);
+    server.replication = parseReplicationState(state);
 }
 
 using PlacedEntry = std::pair<LockPlace, LedgerEntry>;

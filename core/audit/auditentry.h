@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "locks/oldvalue.h"
+#include "locks/status/serveridentity.h"
 #include "redis/environment.h"
 
 #include <QByteArray>
@@ -35,14 +36,8 @@ inline constexpr const char* all[] { forceRelease, shorten, addTtl, takeOver, ha
     release, restore, writeArmed, ask, trace };
 } // namespace auditaction
 
-/// What tells a server from another that answers at its address later; empty where it did not say.
-struct AuditServer {
-    QString node; ///< `host:port` or socket path
-    QByteArray runId; ///< INFO's run_id
-    QByteArray replicationId; ///< INFO's master_replid
-
-    friend bool operator==(const AuditServer&, const AuditServer&) = default;
-};
+/// A server just before an action. Its former replication ID is not stored.
+using AuditServer = ServerIdentity;
 
 /// What an operator is about to do to one lock.
 struct AuditIntent {

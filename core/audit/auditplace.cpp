@@ -12,7 +12,7 @@ bool wasSentTo(const AuditEntry& entry, const QList<ServerIdentity>& servers)
         const AuditServer then = known == entry.servers.end() ? AuditServer() : *known;
         return std::ranges::any_of(servers, [&](const ServerIdentity& now) {
             if (!then.runId.isEmpty() && !now.runId.isEmpty())
-                return isSameServer({ address, then.runId, then.replicationId }, now);
+                return isSameServer(then, now);
             return address.isEmpty() || now.node.isEmpty() || now.node.split(u',').contains(address);
         });
     };

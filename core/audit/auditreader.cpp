@@ -255,7 +255,8 @@ QString serversToText(const QList<AuditServer>& servers)
     for (const AuditServer& server : servers)
         array.append(QJsonObject { { QStringLiteral("node"), server.node },
             { QStringLiteral("run_id"), QString::fromLatin1(server.runId) },
-            { QStringLiteral("replication_id"), QString::fromLatin1(server.replicationId) } });
+            { QStringLiteral("replication_id"), QString::fromLatin1(server.replicationId) },
+            { QStringLiteral("replication"), QString::fromLatin1(replicationStateText(server.replication)) } });
     return array.isEmpty() ? QString() : QString::fromUtf8(QJsonDocument(array).toJson(QJsonDocument::Compact));
 }
 
@@ -268,7 +269,8 @@ QList<AuditServer> serversFromText(const QString& text)
     for (const QJsonValue& value : array)
         servers.append(
             { value[QLatin1StringView("node")].toString(), value[QLatin1StringView("run_id")].toString().toLatin1(),
-                value[QLatin1StringView("replication_id")].toString().toLatin1() });
+                value[QLatin1StringView("replication_id")].toString().toLatin1(), {},
+                parseReplicationState(value[QLatin1StringView("replication")].toString().toLatin1()) });
     return servers;
 }
 

@@ -34,9 +34,10 @@ bool isActiveAlertState(const AlertState& state, const QString& scope)
     return state.isWatched && state.scope == scope && !state.memory.isEmpty();
 }
 
-bool isAlertStateOf(const AlertState& state, const ServerLineage& lineage)
+/// A recorder that still watches a predecessor cannot see the locks of these servers.
+bool isAlertStateOf(const AlertState& state, const QList<ServerIdentity>& servers)
 {
-    return isInherited(lineage.originOf(serversOfAlertMemory(state.memory)));
+    return ServerLineage { servers }.originOf(serversOfAlertMemory(state.memory)) == ServerOrigin::ThisServer;
 }
 
 } // namespace
@@ -80,7 +81,7 @@ void AlertDuty::elect(const QList<ServerIdentity>& servers)
 
     for (const AlertFiles& other : std::as_const(others)) {
         const Result<AlertState> state = readAlertState(other);
-        if (state && isActiveAlertState(*state, m_scope) && isAlertStateOf(*state, lineage)) {
+        if (state && isActiveAlertState(*state, m_scope) && isAlertStateOf(*state, servers)) {
             m_active = other;
             m_failingSince.reset();
             return m_keeper.standBy(state->server);
@@ -104,7 +105,7 @@ bool AlertDuty::follow(const AlertState& active, const QList<ServerIdentity>& se
 
     // An outage of the server needs no second alert, and after a restart, either recorder may reconnect first.
     const bool seesLocks = active.isCurrent(nowMs) && !active.blindness;
-    if (seesLocks && isAlertStateOf(active, ServerLineage { servers })) {
+    if (seesLocks && isAlertStateOf(active, servers)) {
         m_failingSince.reset();
         m_keeper.standBy(active.server);
         return true;

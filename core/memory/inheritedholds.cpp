@@ -79,7 +79,9 @@ std::vector<LockRecord> inheritedHolds(
     for (const ServerHolds& one : stored) {
         const auto isRestored = [&present, seenAt = lastSeenInAnySource(one.servers, stored)](
                                     const LockRecord& hold) { return isRestoredHold(hold, seenAt, present); };
-        if (lineage.originOf(one.servers) == ServerOrigin::OtherServer && std::ranges::any_of(one.holds, isRestored))
+        const bool mayBeRestart
+            = lineage.originOf(one.servers) == ServerOrigin::OtherServer && !lineage.isBackupOf(one.servers);
+        if (mayBeRestart && std::ranges::any_of(one.holds, isRestored))
             lineage.predecessors = unitedServers(lineage.predecessors, one.servers);
         lineage.inherit(one.servers, one.predecessors);
     }

@@ -127,7 +127,7 @@ private:
     }
     void noteOrigin(ServerOrigin origin);
     void readAllNames();
-    void readAgeFile(const QString& file);
+    void readAgeFile(const EvidenceFiles& files, bool isOfAddress);
     void readEvidence(const EvidenceFiles& files);
     void readEarlierLeads(const QString& file);
     void readRecorder(const RecorderCopy& copy);
@@ -147,6 +147,7 @@ private:
     const qint64 m_untilMs;
     const qint64 m_sinceMs;
     MemoryContents m_contents;
+    QStringList m_evidenceOfOriginals; // the files of servers from which the present ones were copied
     bool m_hasGroups = false;
     bool m_hasPredecessor = false;
 };
@@ -163,17 +164,17 @@ void MemoryReader::readAllNames()
     const QList<EvidenceFiles> names = filesOfAllNames(m_places.specs, m_contents.lineage);
     // The ages name the predecessors, which decide what applies of the other files.
     for (qsizetype i = 0; m_places.needsHolds && i < names.size(); ++i)
-        readAgeFile(names[i].ages);
+        readAgeFile(names[i], i == 0);
     for (qsizetype i = 0; i < names.size(); ++i) {
         readEvidence(names[i]);
-        if (i > 0)
+        if (i > 0 && !m_evidenceOfOriginals.contains(names[i].evidence))
             m_contents.otherEvidence += names[i].evidence;
     }
 }
 
-void MemoryReader::readAgeFile(const QString& file)
+void MemoryReader::readAgeFile(const EvidenceFiles& files, bool isOfAddress)
 {
-    Result<StoredAges> ages = readAges(file, m_now);
+    Result<StoredAges> ages = readAges(files.ages, m_now);
     if (!ages)
         return m_contents.memory.gaps.append(unreadableMemorySpot(ages.error()));
 
@@ -181,6 +182,15 @@ void MemoryReader::readAgeFile(const QString& file)
     sections.insert(sections.begin(), std::move(static_cast<ServerHolds&>(*ages)));
     for (ServerHolds& section : sections) {
         m_contents.lineage.inherit(section.servers, section.predecessors);
+
+        // A copy has the holds of its original, so a surviving hold proves a restart only at the same address.
+        const bool isOriginal = !isOfAddress && m_contents.lineage.hasDataOf(section.servers)
+            && m_contents.lineage.originOf(section.servers) == ServerOrigin::OtherServer;
+        if (isOriginal) {
+            section.runningAt = section.lastSeenRunning();
+            section.holds.clear();
+            m_evidenceOfOriginals += files.evidence;
+        }
         m_contents.holds.push_back(std::move(section));
     }
 }

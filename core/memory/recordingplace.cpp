@@ -58,11 +58,15 @@ RecordingCandidate examinedRecording(
             candidate.origin = lineage.originOf(servers);
         candidate.hasDatabase
             = status.databases.isEmpty() ? status.database == database : status.databases.contains(database);
-        const bool isOriginKnown = !servers.isEmpty() || status.completeness.complete;
+        // Only the last status shows whether the server kept running after the present one had left it.
+        const bool needsLastStatus = candidate.origin != ServerOrigin::ThisServer && lineage.hasDataOf(servers);
+        const bool isOriginKnown = !needsLastStatus && (!servers.isEmpty() || status.completeness.complete);
         return !isOriginKnown || (!candidate.hasDatabase && (isOfAddress || isInherited(candidate.origin)));
     });
 
     const RecordedSpan span = recording->span();
+    if (span.isLive && recording->wasEnded() && candidate.origin == ServerOrigin::Predecessor)
+        candidate.origin = ServerOrigin::OtherServer;
     candidate.lastMs = span.isLive ? std::numeric_limits<qint64>::max() : span.lastMs;
     // Whatever it began with, a running recorder watches the server that has this address now.
     if (span.isLive && isOfAddress)

@@ -204,6 +204,7 @@ bool AlertIncidents::update(const QList<FiringAlert>& alerts, const EvidenceMome
             incident.alerts.append(alert.rule);
             isChanged = true;
         }
+        refreshServers(incident.servers, m_servers);
         incident.severity = std::max(incident.severity, alert.severity);
         incident.lastSeenMs = std::max(incident.lastSeenMs, lasts ? now.wallMs : alert.sinceMs);
         if (incident.endedMs != 0)

@@ -40,6 +40,10 @@ template <typename Field> void eachIncidentField(ServerIdentity& server, Field& 
     field("run_id", server.runId);
     field("replication_id", server.replicationId);
     field("former_replication_id", server.formerReplicationId);
+
+    QByteArray state = replicationStateText(server.replication);
+    field("replication", state);
+    server.replication = parseReplicationState(state);
 }
 
 /// An enumerator is stored by its name, because its number may change.

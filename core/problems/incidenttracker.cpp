@@ -426,6 +426,7 @@ bool IncidentTracker::update(ProblemReport& report)
         const auto before = essentialsOfIncident(open.incident);
         add(open, problem, m_now.wallMs);
         m_hasNews = m_hasNews || essentialsOfIncident(open.incident) != before;
+        refreshServers(open.incident.servers, report.servers);
         // Until a new server has been scanned, the report still has the locks of the previous one.
         if (m_seesLocks && addSuccessorServers(open.incident, report.servers))
             m_hasNews = true;

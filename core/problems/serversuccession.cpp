@@ -32,7 +32,8 @@ bool ServerSuccession::take(const LockDelta& delta, SteadyTime now)
     if (next.originOf(m_lineage.present) == ServerOrigin::OtherServer) {
         m_undecidedSince = m_undecidedSince.value_or(now);
         const bool isScanned = status.link == LinkState::Ready && !status.gapOpen && status.completeness.complete;
-        if (std::ranges::any_of(delta.changed, [this](const SharedLock& lock) { return hasSurvived(*lock); }))
+        const auto isSurvivor = [this](const SharedLock& lock) { return hasSurvived(*lock); };
+        if (!next.isBackupOf(m_lineage.present) && std::ranges::any_of(delta.changed, isSurvivor))
             next.predecessors = m_lineage.present;
         else if (isScanned)
             isReplaced = true;

@@ -121,7 +121,9 @@ QCborMap mapOf(const NodeStatus& node)
         { QStringLiteral("flavour"), node.flavour }, { QStringLiteral("version"), node.version },
         { QStringLiteral("role"), node.role }, { QStringLiteral("listening"), int(node.listening) } };
     if (const ServerIdentity& server = node.identity; server != ServerIdentity())
-        map.insert(QStringLiteral("id"), QCborArray { server.runId, server.replicationId, server.formerReplicationId });
+        map.insert(QStringLiteral("id"),
+            QCborArray { server.runId, server.replicationId, server.formerReplicationId,
+                replicationStateText(server.replication) });
     return map;
 }
 
@@ -174,7 +176,8 @@ NodeStatus nodeFrom(const QCborMap& map)
     node.role = map.value(QStringLiteral("role")).toByteArray();
     node.listening = enumOf(map.value(QStringLiteral("listening")), ListenMode::Polling);
     const QCborArray id = map.value(QStringLiteral("id")).toArray();
-    node.identity = { {}, id.at(0).toByteArray(), id.at(1).toByteArray(), id.at(2).toByteArray() };
+    node.identity = { {}, id.at(0).toByteArray(), id.at(1).toByteArray(), id.at(2).toByteArray(),
+        parseReplicationState(id.at(3).toByteArray()) };
     return node;
 }
 
@@ -255,6 +258,7 @@ void EntryWriter::restart(qint64 nowMs)
     m_told.clear();
     m_tracedClients.clear();
     m_status.clear();
+    m_replication = {};
     m_nowMs = 0;
     setTime(nowMs);
 }
@@ -268,8 +272,9 @@ void EntryWriter::setTime(qint64 nowMs)
     m_nowMs = nowMs;
 }
 
-void EntryWriter::status(const WatchStatus& status)
+void EntryWriter::status(const WatchStatus& current)
 {
+    const WatchStatus status = m_replication.recordable(current);
     QByteArray bytes = QCborValue(mapOf(status)).toCbor();
     if (bytes.size() > mostStatusBytes) { // a large cluster is recognized by its first masters
         WatchStatus brief = status;

@@ -5,6 +5,7 @@
 #include "locks/status/watchstatus.h"
 #include "recording/packedbytes.h"
 #include "recording/recordedlock.h"
+#include "recording/recordedreplication.h"
 #include "recording/recordedscope.h"
 
 #include <QHash>
@@ -91,6 +92,7 @@ private:
     QSet<TokenPrint> m_told; // holders
     QHash<TokenPrint, QString> m_tracedClients;
     QByteArray m_status;
+    RecordedReplication m_replication;
 };
 
 class EntryReader;

@@ -79,6 +79,7 @@ struct ConnectionSpec {
     /// `NAME[:KEY]` of the Kubernetes Secret with the password. No URI, link or import can set it, because whoever
     /// chooses both the Secret and the address could have the Secret sent anywhere.
     QString kubeSecret {};
+    QByteArray supervisor {}; ///< of a single server: a digest of its Sentinel service or cluster (memberSpec())
 
     [[nodiscard]] Endpoint endpoint() const { return endpoints.isEmpty() ? Endpoint {} : endpoints.first(); }
     /// The URI with the password as `***`; fit for titles, logs and settings. Read again it is the same without the

@@ -61,6 +61,24 @@ qint64 lastForkIn(QByteArrayView info)
                                                                             : -1;
 }
 
+/// INFO numbers the bytes of the replication stream from 1, so each first byte is one more than an offset.
+void readReplicationOffsets(ServerFacts& facts, QByteArrayView info)
+{
+    facts.replicationOffset = infoNumber(info, "master_repl_offset");
+    const qint64 firstOwnByte = infoNumber(info, "second_repl_offset");
+    const qint64 firstBacklogByte = infoNumber(info, "repl_backlog_first_byte_offset");
+
+    // Since Redis 7.0, a master that loads an RDB file reports a former master, although it never had one.
+    const bool hasOnlyLoaded = infoNumber(info, "total_net_repl_input_bytes") == 0 && firstBacklogByte >= firstOwnByte;
+    if (firstOwnByte <= 0 || hasOnlyLoaded)
+        return;
+
+    facts.receivedUntil = firstOwnByte - 1;
+    const bool isBacklogWhole = infoNumber(info, "repl_backlog_histlen") < infoNumber(info, "repl_backlog_size");
+    if (isBacklogWhole && firstBacklogByte > 0)
+        facts.receivedFrom = firstBacklogByte - 1;
+}
+
 } // namespace
 
 QByteArray infoField(QByteArrayView info, QByteArrayView name)
@@ -98,6 +116,8 @@ ServerFacts factsIn(QByteArrayView info)
     facts.runId = infoField(info, "run_id");
     facts.replicationId = infoField(info, "master_replid");
     facts.formerReplicationId = infoField(info, "master_replid2");
+    readReplicationOffsets(facts, info);
+    facts.readAtMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
     facts.uptimeSeconds = infoNumber(info, "uptime_in_seconds");
     facts.memoryPolicy = infoField(info, "maxmemory_policy");
     facts.memoryLimitBytes = infoNumber(info, "maxmemory");

@@ -22,6 +22,10 @@ struct ServerFacts {
     QByteArray runId;
     QByteArray replicationId; ///< master_replid
     QByteArray formerReplicationId; ///< master_replid2
+    qint64 replicationOffset = -1; ///< master_repl_offset
+    qint64 receivedFrom = -1; ///< the offset at which a promoted replica began to follow its former master
+    qint64 receivedUntil = -1; ///< the offset at which it left that master
+    qint64 readAtMs = 0; ///< wall clock; when factsIn() read the reply
     qint64 uptimeSeconds = -1;
     QByteArray memoryPolicy; ///< maxmemory-policy
     qint64 memoryLimitBytes = -1; ///< maxmemory; 0: none
@@ -42,6 +46,7 @@ struct ServerFacts {
 
     // What probeServer() asks besides.
     std::optional<Error> infoRefusal; ///< why nothing of the above is known
+    QByteArray supervisor; ///< ConnectionSpec::supervisor
     bool configReadable = false; ///< CONFIG GET answered
     QByteArray notifyFlags; ///< value of notify-keyspace-events, where readable
     qint64 keysInDatabase = -1; ///< DBSIZE

@@ -71,6 +71,7 @@ void Probe::readInfo(const Result<ReplyView>& reply)
         return note(reply.error());
     }
     const ServerFacts byPing = std::exchange(m_facts, factsIn(reply->bytes()));
+    m_facts.supervisor = m_connection.spec().supervisor;
     m_facts.roundTrip = byPing.roundTrip;
     m_facts.troubles = byPing.troubles;
     addTroubles(serverTroubles(reply->bytes(), m_connection.spec()));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "sharing/recorderclient.h"
 
-#include "assessment/holdidentity.h"
 #include "base/files/savefile.h"
 #include "connections/kubeaccess.h"
+#include "locks/status/serverlineage.h"
 #include "memory/markfile.h"
 #include "problems/incidentfile.h"
 #include "recording/announcements/announcementfile.h"
@@ -103,7 +103,7 @@ Result<bool> RecorderClient::choose(
             && std::ranges::none_of(recorded.servers, &QByteArray::isEmpty, &ServerIdentity::runId);
         if (!recordsAnyDatabase(recorded, wanted))
             continue;
-        if (isComparable && (isSameDeployment(own, recorded.servers) || isSameDeployment(recorded.servers, own))) {
+        if (isComparable && ServerLineage { own }.originOf(recorded.servers) == ServerOrigin::ThisServer) {
             m_chosen = i;
             return true;
         }

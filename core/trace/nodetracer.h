@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "connections/observedserver.h"
 #include "redis/link/monitorstream.h"
 #include "redis/serverfacts.h"
 #include "redis/topology/topologymap.h"
@@ -41,10 +42,7 @@ public:
     /// What the server's role hides from the trace.
     [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] const TraceNodeLoad& load() const { return m_load; }
-    [[nodiscard]] ServerIdentity identity() const
-    {
-        return { {}, m_facts.runId, m_facts.replicationId, m_facts.formerReplicationId };
-    }
+    [[nodiscard]] ServerIdentity identity() const { return observedServer(m_facts); }
     [[nodiscard]] bool isConnected() const { return m_control.isReady(); }
 
     /// Starts MONITOR. `trace` outlives this object. `seeds` is called at most once, when MONITOR is already running.

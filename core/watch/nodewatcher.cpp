@@ -2,6 +2,7 @@
 #include "watch/nodewatcher.h"
 
 #include "base/diagnosis.h"
+#include "connections/observedserver.h"
 #include "redis/link/linkkeepalive.h"
 #include "redis/link/linkoptions.h"
 #include "redis/serverprobe.h"
@@ -577,7 +578,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.serverFlavour = facts.flavour;
     status.serverVersion = facts.version;
     status.serverRole = facts.role;
-    status.identity = { {}, facts.runId, facts.replicationId, facts.formerReplicationId };
+    status.identity = observedServer(facts);
     status.errors
         = { facts.uptimeSeconds, facts.errorReplies, facts.scripts + facts.evictedScripts, facts.evictedKeys };
     status.clockOffset = m_verifier.queue().serverClock().offset();

@@ -4,6 +4,7 @@
 #include "base/diagnosis.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/remoterecorder.h"
+#include "connections/observedserver.h"
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
 
@@ -58,8 +59,7 @@ ServerLineage presentLineage(Session& session)
     const Result<ServerFacts> facts = session.await((*deployment)->inspectServer(), options.timeout);
     if (!facts || facts->mode == "sentinel")
         return {};
-    return storedLineage(
-        options.specs, identifiedServers({ { {}, facts->runId, facts->replicationId, facts->formerReplicationId } }));
+    return storedLineage(options.specs, identifiedServers({ observedServer(*facts) }));
 }
 
 Option recordingOption(QString& file)

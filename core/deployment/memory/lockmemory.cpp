@@ -135,7 +135,7 @@ void LockMemory::followServers()
     ServerLineage next { servers };
     next.inherit(lineage.present, lineage.predecessors);
     const ServerOrigin origin = next.originOf(lineage.present);
-    if (origin == ServerOrigin::OtherServer)
+    if (origin == ServerOrigin::OtherServer && !next.isBackupOf(lineage.present))
         m_replacedServers = unitedServers(lineage.present, lineage.predecessors);
     // The requests that wait for the first identity have not been read yet.
     const bool isAboutToRead = lineage.present.isEmpty() && !m_requests.empty() && !m_hasRead;

@@ -11,17 +11,9 @@ namespace {
 
 constexpr qsizetype mostUnitedServers = 128;
 
-bool isOneId(const QByteArray& one, const QByteArray& other) { return !one.isEmpty() && one == other; }
-
-/// A master and its replicas have one replication ID, and the same data.
-bool isOneServer(const ServerIdentity& one, const ServerIdentity& other)
+bool haveEqualIds(const ServerIdentity& one, const ServerIdentity& other)
 {
-    return isOneId(one.runId, other.runId) || isOneId(one.replicationId, other.replicationId);
-}
-
-bool wasReplacedBy(const ServerIdentity& earlier, const ServerIdentity& later)
-{
-    return isOneId(earlier.replicationId, later.formerReplicationId);
+    return one.runId == other.runId && one.replicationId == other.replicationId;
 }
 
 bool hasRelatedPair(const QList<ServerIdentity>& earlier, const QList<ServerIdentity>& later,
@@ -33,6 +25,19 @@ bool hasRelatedPair(const QList<ServerIdentity>& earlier, const QList<ServerIden
 }
 
 bool hasIdentity(const ServerIdentity& server) { return !server.runId.isEmpty() || !server.replicationId.isEmpty(); }
+
+/// A server that was taken for a predecessor may have kept running. What it did afterwards is not inherited.
+bool wasSeenAsPredecessor(const ServerIdentity& stored, const ServerLineage& lineage)
+{
+    const auto ranBeside = [&stored](const ServerIdentity& server) { return wasSeenBeside(stored, server); };
+    return std::ranges::any_of(lineage.predecessors, [&](const ServerIdentity& predecessor) {
+        if (!isOneServer(stored, predecessor))
+            return isFailover(stored, predecessor);
+
+        const bool isCovered = stored.replication.seenMs <= predecessor.replication.seenMs;
+        return isCovered || !std::ranges::all_of(lineage.present, ranBeside);
+    });
+}
 
 } // namespace
 
@@ -62,26 +67,49 @@ QList<ServerIdentity> unitedServers(const QList<ServerIdentity>& first, const QL
 {
     QList<ServerIdentity> united;
     for (const QList<ServerIdentity> all = first + more; const ServerIdentity& server : all) {
-        const auto isListed = [&server](const ServerIdentity& known) {
-            return known.runId == server.runId && known.replicationId == server.replicationId;
-        };
+        const auto isListed = [&server](const ServerIdentity& known) { return haveEqualIds(known, server); };
         if (hasIdentity(server) && united.size() < mostUnitedServers && std::ranges::none_of(united, isListed))
             united.append(server);
     }
+    refreshServers(united, more);
     return united;
+}
+
+void refreshServers(QList<ServerIdentity>& stored, const QList<ServerIdentity>& seen)
+{
+    for (qsizetype i = 0; i < stored.size(); ++i) {
+        for (const ServerIdentity& server : seen) {
+            if (server.replication.seenMs > stored.at(i).replication.seenMs && haveEqualIds(stored.at(i), server))
+                stored[i].replication = server.replication;
+        }
+    }
 }
 
 ServerOrigin ServerLineage::originOf(const QList<ServerIdentity>& stored) const
 {
     if (present.isEmpty() || hasRelatedPair(stored, present, isOneServer))
         return ServerOrigin::ThisServer;
-    if (hasRelatedPair(stored, present, wasReplacedBy) || hasRelatedPair(stored, predecessors, isOneServer))
+
+    const auto isPredecessor = [this](const ServerIdentity& server) { return wasSeenAsPredecessor(server, *this); };
+    if (hasRelatedPair(stored, present, isFailover) || std::ranges::any_of(stored, isPredecessor))
         return ServerOrigin::Predecessor;
 
     const bool isStoredIdentified = std::ranges::any_of(stored, hasIdentity);
     if (isStoredIdentified != std::ranges::any_of(present, hasIdentity))
         return ServerOrigin::Unidentified;
     return isStoredIdentified ? ServerOrigin::OtherServer : ServerOrigin::ThisServer;
+}
+
+bool ServerLineage::hasDataOf(const QList<ServerIdentity>& stored) const
+{
+    return hasRelatedPair(present, stored, descendsFrom);
+}
+
+bool ServerLineage::isBackupOf(const QList<ServerIdentity>& stored) const
+{
+    return hasRelatedPair(stored, present, [](const ServerIdentity& then, const ServerIdentity& now) {
+        return descendsFrom(now, then) && now.replication.receivedUntil < 0 && wasSeenBeside(then, now);
+    });
 }
 
 void ServerLineage::inherit(const QList<ServerIdentity>& stored, const QList<ServerIdentity>& itsPredecessors)

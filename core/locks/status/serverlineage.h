@@ -13,7 +13,7 @@ enum class ServerOrigin : quint8 {
     ThisServer, ///< also if no side reports an identity, because the address is then all there is to compare
     Predecessor, ///< from before a failover, or before a restart that kept the data
     Unidentified, ///< only one side has an identity, as with a file of an older version
-    OtherServer, ///< or from before an empty restart, which looks the same
+    OtherServer, ///< also the original of a copy, and the server before an empty restart
 };
 
 /// Whether observations of this origin may affect a current result.
@@ -28,9 +28,13 @@ enum class ServerOrigin : quint8 {
 
 /// Those of the servers that report a run ID or a replication ID.
 [[nodiscard]] QList<ServerIdentity> identifiedServers(QList<ServerIdentity> servers);
-/// The identified servers of both lists, each one once and those of `first` first. The length is limited.
+/// The identified servers of both lists, each one once with its latest state, and those of `first` first. The length is
+/// limited.
 [[nodiscard]] QList<ServerIdentity> unitedServers(
     const QList<ServerIdentity>& first, const QList<ServerIdentity>& more);
+
+/// Gives each server of `stored` the state that it has in `seen`, if that is later.
+void refreshServers(QList<ServerIdentity>& stored, const QList<ServerIdentity>& seen);
 
 /// The masters of a deployment, and the earlier servers whose data they are known to have.
 struct ServerLineage {
@@ -40,6 +44,10 @@ struct ServerLineage {
     /// The one test of a stored identity. One common master suffices, because the others of a cluster or a quorum are
     /// replaced one at a time.
     [[nodiscard]] ServerOrigin originOf(const QList<ServerIdentity>& stored) const;
+    /// Whether the data of a present server came from `stored`, which is also true of a copy.
+    [[nodiscard]] bool hasDataOf(const QList<ServerIdentity>& stored) const;
+    /// Whether a present server has loaded a backup of `stored`, which kept running.
+    [[nodiscard]] bool isBackupOf(const QList<ServerIdentity>& stored) const;
     /// If `stored` is inherited, so is everything that it had inherited.
     void inherit(const QList<ServerIdentity>& stored, const QList<ServerIdentity>& itsPredecessors);
 };

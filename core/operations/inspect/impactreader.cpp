@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/impactreader.h"
 
+#include "connections/observedserver.h"
 #include "families/libraryhabits.h"
 #include "operations/inspect/holderevidence.h"
 #include "operations/inspect/holdersnapshot.h"
@@ -133,23 +134,18 @@ void ImpactReader::takeOtherKeys(QByteArrayList keys)
 void ImpactReader::askServer()
 {
     const auto self = shared_from_this();
-    m_awaited += 3;
-    m_connection.send({ "INFO", "server" }, [self](const Result<ReplyView>& reply) {
-        self->m_impact.isCluster = reply && factsIn(reply->bytes()).mode == "cluster";
-        if (reply)
-            self->m_impact.server.runId = infoField(reply->bytes(), "run_id");
-        self->answered();
-    });
-    m_connection.send({ "INFO", "replication" }, [self](const Result<ReplyView>& reply) {
+    m_awaited += 2;
+    m_connection.send({ "INFO" }, [self](const Result<ReplyView>& reply) {
+        ServerFacts facts = reply ? factsIn(reply->bytes()) : ServerFacts();
+        facts.supervisor = self->m_connection.spec().supervisor;
+        self->m_impact.isCluster = facts.mode == "cluster";
+        self->m_impact.server = observedServer(facts);
+
         // Behind Sentinel and in a cluster, a write is routed to the master.
         self->m_impact.isReadOnlyReplica = reply && self->m_connection.spec().memberOf == Topology::Standalone
             && reply->bytes().contains("slave_read_only:1");
         if (const std::optional<Endpoint> master = reply ? masterOf(reply->bytes()) : std::nullopt)
             self->m_impact.masterOfReplica = master->text();
-        if (reply) {
-            self->m_impact.server.replicationId = infoField(reply->bytes(), "master_replid");
-            self->m_impact.server.formerReplicationId = infoField(reply->bytes(), "master_replid2");
-        }
         self->answered();
     });
     m_connection.send({ "COMMAND", "INFO", "eval", "watch", "multi", "exec" }, [self](const Result<ReplyView>& reply) {

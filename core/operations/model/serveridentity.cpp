@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/model/serveridentity.h"
 
+#include "connections/observedserver.h"
 #include "redis/serverfacts.h"
 
 namespace lockscope {
@@ -18,11 +19,14 @@ void readIdentities(const QList<Connection*>& servers, UniqueFunction<void(Resul
     round->identities.resize(servers.size());
     for (qsizetype i = 0; i < servers.size(); ++i) {
         round->identities[i].node = servers.at(i)->spec().endpoint().text();
-        servers.at(i)->send({ "INFO" }, [round, i](const Result<ReplyView>& reply) {
+        const QByteArray supervisor = servers.at(i)->spec().supervisor;
+        servers.at(i)->send({ "INFO" }, [round, i, supervisor](const Result<ReplyView>& reply) {
             if (reply) {
-                round->identities[i].runId = infoField(reply->bytes(), "run_id");
-                round->identities[i].replicationId = infoField(reply->bytes(), "master_replid");
-                round->identities[i].formerReplicationId = infoField(reply->bytes(), "master_replid2");
+                ServerFacts facts = factsIn(reply->bytes());
+                facts.supervisor = supervisor;
+                ServerIdentity server = observedServer(facts);
+                server.node = round->identities.at(i).node;
+                round->identities[i] = std::move(server);
             }
             if (--round->awaited == 0)
                 round->handler(std::move(round->identities));

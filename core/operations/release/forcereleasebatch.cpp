@@ -141,12 +141,9 @@ void ForceReleaseBatch::refuse(const Error& error)
 
 void ForceReleaseBatch::setPlace(const ActContext& place, Environment environment, const QList<ServerIdentity>& servers)
 {
-    QList<AuditServer> known;
-    for (const ServerIdentity& server : servers)
-        known.append({ server.node, server.runId, server.replicationId });
     for (const ForceReleaseTarget& target : std::as_const(m_request.targets)) {
         m_intents.append(intentFor(target, m_request, place, environment));
-        m_intents.last().servers = known;
+        m_intents.last().servers = servers;
         // `place` names the master of the first key only.
         const TopologyMap& map = m_router.map();
         if (const int master = map.masterOf(target.key);

@@ -58,6 +58,14 @@ QByteArray replicaNames(const ReplyView& replicas, const QString& via)
     return names.join('\n');
 }
 
+/// The stored offset is from before the action. A replica that left at this very offset has not received the action.
+bool hasReceivedAction(AuditServer then, const ServerIdentity& now)
+{
+    if (then.replication.offset >= 0)
+        ++then.replication.offset;
+    return isSameServer(then, now);
+}
+
 /// Whether most of the servers that an act went to are not those that answer in their places now.
 bool haveBeenReplaced(const QList<AuditServer>& then, const QList<ServerIdentity>& now)
 {
@@ -65,8 +73,7 @@ bool haveBeenReplaced(const QList<AuditServer>& then, const QList<ServerIdentity
     for (const ServerIdentity& server : now) {
         const auto former = std::find_if(
             then.begin(), then.end(), [&server](const AuditServer& one) { return one.node == server.node; });
-        others += former != then.end()
-            && !isSameServer({ former->node, former->runId, former->replicationId, {} }, server);
+        others += former != then.end() && !hasReceivedAction(*former, server);
     }
     return others > 0 && others >= quorumOf(then.size());
 }
@@ -80,8 +87,7 @@ void compareWithinKubeTarget(const AuditEntry& entry, Connection& server, Unique
         || !then.node.endsWith(QStringLiteral(" via ") + endpoint.via))
         return handler(false);
     readIdentities({ &server }, [then, handler = std::move(handler)](const Result<QList<ServerIdentity>>& now) mutable {
-        handler(!now->first().runId.isEmpty()
-            && isSameServer({ then.node, then.runId, then.replicationId, {} }, now->first()));
+        handler(!now->first().runId.isEmpty() && hasReceivedAction(then, now->first()));
     });
 }
 

@@ -5,7 +5,28 @@
 #include "redis/topology/clustertopology.h"
 #include "redis/topology/sentineltopology.h"
 
+#include <QCryptographicHash>
+
 namespace lockscope {
+
+namespace {
+
+/// Empty unless the deployment performs failovers. The order of its addresses does not matter.
+QByteArray supervisorDigestOf(const ConnectionSpec& deployment)
+{
+    if (deployment.topology != Topology::Sentinel && deployment.topology != Topology::Cluster)
+        return {};
+
+    QStringList names { deployment.sentinelMaster };
+    for (const Endpoint& endpoint : deployment.endpoints)
+        names += endpoint.text();
+    names.sort();
+
+    constexpr qsizetype digestBytes = 6;
+    return QCryptographicHash::hash(names.join(u',').toUtf8(), QCryptographicHash::Sha256).first(digestBytes).toHex();
+}
+
+} // namespace
 
 namespace {
 
@@ -78,6 +99,7 @@ ConnectionSpec memberSpec(const ConnectionSpec& from, const Endpoint& endpoint)
     ConnectionSpec spec = from;
     if (from.topology != Topology::Standalone) {
         spec.memberOf = from.topology;
+        spec.supervisor = supervisorDigestOf(from);
         spec.toldBy = from.endpoints.contains(endpoint) ? QString() : from.endpoint().text();
     }
     spec.topology = Topology::Standalone;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/discovery/discoveredages.h"
 
+#include "connections/observedserver.h"
 #include "families/model/ownerhints.h"
 #include "watch/state/lockdeadlines.h"
 
@@ -16,7 +17,7 @@ DiscoveredAges::DiscoveredAges(const WatchOptions& watch, const FamilyRegistry& 
 bool DiscoveredAges::begin(const ServerFacts& facts)
 {
     const ServerTraits traits = facts.traits();
-    m_server = { {}, facts.runId, facts.replicationId, facts.formerReplicationId };
+    m_server = observedServer(facts);
     m_facts = { traits.isRedisOrValkey(), traits.version < QVersionNumber(7, 2), facts.scripts != 0,
         facts.lastForkSeconds, facts.uptimeSeconds };
     return bool(m_receiver);
