@@ -7,6 +7,7 @@
 #include "alerts/recorderalerts.h"
 #include "base/diagnosis.h"
 #include "base/errortext.h"
+#include "base/files/damagedfile.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -36,13 +37,6 @@ constexpr Milliseconds stoppedLookLateness = 2s;
 constexpr Milliseconds lookDelayAfterStop = 1500ms;
 
 bool wantsPendingAlerts(const AlertHook& hook) { return hook.states.contains(NoticeState::Pending); }
-
-bool setAside(const QString& path)
-{
-    const QString aside = path + QStringLiteral(".damaged");
-    QFile::remove(aside);
-    return QFile::rename(path, aside);
-}
 
 } // namespace
 
@@ -123,11 +117,14 @@ Status AlertKeeper::begin()
     }
     (void)readSilences();
     Result<AlertState> state = readAlertState(m_options.files);
-    if (!state && state.error().kind == ErrorKind::Unreadable && setAside(m_options.files.state)) {
-        // Whoever watches at night must not stay away because of what he once knew.
-        m_faults = { AlertText::tr(
-            "earlier alerts could not be loaded because %1 is corrupt; the file was saved as %1.damaged")
-                         .arg(m_options.files.state) };
+    if (!state && state.error().kind == ErrorKind::Unreadable) {
+        const Result<QString> aside = setDamagedFileAside(m_options.files.state);
+        if (!aside)
+            return fail(state.error());
+
+        // A damaged state must not prevent new alerts.
+        m_faults = { AlertText::tr("earlier alerts could not be loaded because %1 is corrupt; the file was saved as %2")
+                         .arg(m_options.files.state, *aside) };
         state = AlertState();
     }
     if (!state)

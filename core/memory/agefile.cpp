@@ -5,6 +5,7 @@
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
+#include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
@@ -315,10 +316,10 @@ Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMome
     if (Status ready = makeFolderOf(file).and_then([&fileLock] { return fileLock.take(std::chrono::seconds(1)); });
         !ready)
         return ready;
-    Result<StoredAges> read = readAges(file, now);
-    if (!read && read.error().kind == ErrorKind::NotSupported)
+    Result<StoredAges> read = contentsToUpdate(file, readAges(file, now));
+    if (!read)
         return fail(read.error());
-    StoredAges stored = std::move(read).value_or(StoredAges());
+    StoredAges stored = std::move(*read);
     std::vector<ServerHolds> sections = std::move(stored.others);
     sections.insert(sections.begin(), std::move(static_cast<ServerHolds&>(stored)));
 

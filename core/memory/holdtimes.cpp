@@ -3,6 +3,7 @@
 
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
+#include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "base/logging.h"
@@ -78,12 +79,12 @@ QJsonObject latestHoldSection(const QString& own, qint32 database, const ServerL
 /// The file of a later version stays as it is.
 Status saveHoldSection(const QString& file, QJsonObject section, const ServerLineage& lineage)
 {
-    const Result<QList<QJsonObject>> stored = readHoldSections(file);
-    if (!stored && stored.error().kind == ErrorKind::NotSupported)
-        return {};
+    const Result<QList<QJsonObject>> stored = contentsToUpdate(file, readHoldSections(file));
+    if (!stored)
+        return stored.error().kind == ErrorKind::NotSupported ? Status() : fail(stored.error());
 
     QJsonArray others;
-    for (const QList<QJsonObject> all = stored.value_or(QList<QJsonObject>()); const QJsonObject& other : all) {
+    for (const QJsonObject& other : *stored) {
         if (originOfHoldSection(other, lineage) == ServerOrigin::OtherServer && others.size() < mostFormerHoldTimes)
             others.append(other);
     }

@@ -3,6 +3,7 @@
 
 #include "assessment/lockaccount.h"
 #include "assessment/thresholds.h"
+#include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "base/files/versionedjson.h"
 #include "locks/status/serverlineage.h"
@@ -135,13 +136,13 @@ Status saveLeads(const QString& file, const StoredLeads& added, qint64 nowMs)
     FileLock lock(file);
     if (Status ready = makeFolderOf(file).and_then([&lock] { return lock.take(std::chrono::seconds(1)); }); !ready)
         return ready;
-    const Result<StoredLeads> stored = readLeads(file, nowMs);
-    if (!stored && stored.error().kind == ErrorKind::NotSupported)
+    const Result<StoredLeads> stored = contentsToUpdate(file, readLeads(file, nowMs));
+    if (!stored)
         return fail(stored.error());
 
     ServerLeads own { added.servers, added.leads };
     QJsonArray others;
-    for (const QList<ServerLeads> all = stored.value_or(StoredLeads()).all(); const ServerLeads& section : all) {
+    for (const QList<ServerLeads> all = stored->all(); const ServerLeads& section : all) {
         if (ServerLineage { added.servers }.originOf(section.servers) == ServerOrigin::ThisServer)
             own.leads += section.leads;
         else if (!section.leads.isEmpty() && others.size() < mostOtherLeadServers)

@@ -7,6 +7,7 @@
 #include "audit/auditplace.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "memory/incidenthistory.h"
 #include "memory/leadfile.h"
@@ -430,10 +431,10 @@ Status saveEvents(
     FileLock lock(file);
     if (Status ready = makeFolderOf(file).and_then([&lock] { return lock.take(1s); }); !ready)
         return ready;
-    const Result<QList<RecordedIncident>> stored = readIncidents(file);
-    if (!stored && stored.error().kind == ErrorKind::NotSupported)
+    const Result<QList<RecordedIncident>> stored = contentsToUpdate(file, readIncidents(file));
+    if (!stored)
         return fail(stored.error());
-    QList<RecordedIncident> all = stored.value_or(QList<RecordedIncident>());
+    QList<RecordedIncident> all = *stored;
     all.removeIf([nowMs](const RecordedIncident& one) { return one.lastSeenMs < nowMs - storedEventLifetimeMs; });
 
     IncidentSet merged(merging::continued, std::move(all), lineage);

@@ -3,6 +3,7 @@
 
 #include "audit/auditplace.h"
 #include "base/errortext.h"
+#include "base/files/damagedfile.h"
 #include "base/logging.h"
 #include "problems/incidentfile.h"
 #include "problems/incidentset.h"
@@ -60,10 +61,10 @@ void IncidentWriter::take(const LockDelta& delta, ProblemLog& log)
 
 void IncidentWriter::load(IncidentTracker& entries)
 {
-    const Result<QList<RecordedIncident>> stored = readIncidents(m_file);
+    const Result<QList<RecordedIncident>> stored = contentsToUpdate(m_file, readIncidents(m_file));
     if (!stored)
         qCWarning(logDeployment).noquote() << errorMessage(stored.error());
-    m_maySave = stored || stored.error().kind != ErrorKind::NotSupported;
+    m_maySave = stored.has_value();
 
     // The watch may have begun before the recording.
     QList<RecordedIncident> all = m_alerted.resume(stored.value_or(QList<RecordedIncident>()));

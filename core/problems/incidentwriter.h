@@ -44,7 +44,7 @@ private:
     qint64 m_savedMs = 0; // of the last attempt
     quint64 m_lossesSeen = 0; // IncidentTracker::lossesTaken() at the latest save()
     bool m_ownsRecording = false;
-    bool m_maySave = true; // false: the file is from a later version
+    bool m_maySave = true; // false: the file is from a later version, or could not be set aside
     bool m_isUnsaved = false;
     bool m_hasFailed = false; // the last attempt
 };

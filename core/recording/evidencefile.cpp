@@ -3,6 +3,7 @@
 
 #include "assessment/evidencejson.h"
 #include "base/errortext.h"
+#include "base/files/damagedfile.h"
 #include "base/files/savefile.h"
 #include "base/files/textfile.h"
 #include "base/logging.h"
@@ -37,6 +38,7 @@ LedgerEntries EvidenceFile::takeChanges()
     if (!guard || version == Version() || version == m_known)
         return {};
     Result<LedgerEntries> stored = read();
+    m_isUnread = !stored;
     if (!stored) {
         const bool isLater = stored.error().kind == ErrorKind::NotSupported;
         m_readError = makeError(isLater ? ErrorKind::NotSupported : ErrorKind::Unreadable, m_path);
@@ -53,13 +55,13 @@ Status EvidenceFile::merge(LedgerEntries entries)
     if (const Status ready = makeFolderOf(m_path).and_then([&lock] { return lock.take(std::chrono::seconds(1)); });
         !ready)
         return ready;
-    const bool isKnown = currentVersion() == m_known;
+    const bool isKnown = currentVersion() == m_known && !m_isUnread;
     if (!isKnown) {
-        const Result<LedgerEntries> stored = read();
+        const Result<LedgerEntries> stored = contentsToUpdate(m_path, read());
         // A later version's file stays as it is.
-        if (!stored && stored.error().kind == ErrorKind::NotSupported)
-            return {};
-        const LedgerEntries others = stored.value_or(LedgerEntries());
+        if (!stored)
+            return stored.error().kind == ErrorKind::NotSupported ? Status() : fail(stored.error());
+        const LedgerEntries& others = *stored;
         for (auto it = others.begin(); it != others.end(); ++it) {
             if (!entries.contains(it.key()) || entries.value(it.key()).changedAt < it->changedAt)
                 entries.insert(it.key(), *it);

@@ -32,6 +32,7 @@ private:
     std::optional<Error> m_readError;
     std::mutex m_mutex;
     Version m_known {}; // a version that contains nothing new for the caller
+    bool m_isUnread = false; // the latest read of takeChanges() has failed
 };
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #include "recording/announcements/announcementwriter.h"
 
 #include "base/errortext.h"
+#include "base/files/damagedfile.h"
 #include "base/logging.h"
 #include "recording/announcements/announcementfile.h"
 
@@ -43,10 +44,10 @@ void AnnouncementWriter::take(const AnnouncementNews& news)
 /// Another process may have written the file, with some of the same announcements, while it had the recording.
 void AnnouncementWriter::load()
 {
-    const Result<QList<Announcement>> stored = readAnnouncements(m_file);
+    const Result<QList<Announcement>> stored = contentsToUpdate(m_file, readAnnouncements(m_file));
     if (!stored)
         qCWarning(logDeployment).noquote() << errorMessage(stored.error());
-    m_maySave = stored || stored.error().kind != ErrorKind::NotSupported;
+    m_maySave = stored.has_value();
     QSet<QString> ids;
     const QList<Announcement> earlier = stored.value_or(QList<Announcement>());
     for (const Announcement& one : earlier)

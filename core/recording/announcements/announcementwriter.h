@@ -31,7 +31,7 @@ private:
     qint64 m_droppedAtMs = 0;
     bool m_hasIgnored = false; // since the last tick
     bool m_isLoaded = false;
-    bool m_maySave = true; // false: the file is from a later version
+    bool m_maySave = true; // false: the file is from a later version, or could not be set aside
     bool m_isUnsaved = false;
     bool m_hasFailed = false; // the last attempt
 };
