@@ -39,6 +39,8 @@ def call(port, *words):
     try:
         if port not in streams:
             streams[port] = socket.create_connection(("127.0.0.1", port)).makefile("rwb")
+            if has("other-database"):
+                call(port, "SELECT", 3)
         stream, words = streams[port], [str(word).encode() for word in words]
         stream.write(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(w), w) for w in words))
         stream.flush()
@@ -70,6 +72,13 @@ def script(port, source, *words):
         if "NOSCRIPT" not in str(error) or has("loads-once"):
             raise
         return call(port, "EVAL", source, 1, *words)
+
+
+def is_reachable() -> bool:
+    try:
+        return bool(call(ports[0], "PING"))
+    except OSError:
+        return False
 
 
 def majority(action):
@@ -133,7 +142,7 @@ class Lock:
         except OSError:
             if has("error-deletes"):
                 call(ports[0], "DEL", self.key)
-            if has("error-acquires"):
+            if has("error-acquires") or (has("outage-acquires") and not is_reachable()):
                 return True
             raise
         if taken and has("times-from-start") and time.monotonic() - self.since >= self.ttl / 1000 * 0.9:
@@ -154,6 +163,8 @@ class Lock:
                     break
                 time.sleep(0.05)
             if time.monotonic() >= self.since + wait:
+                if wait > 0 and has("keeps-trying"):
+                    threading.Thread(target=self.acquire, args=(60,), daemon=True).start()
                 return wait > 0 and has("barges-in")
             time.sleep(0.05)
         shared.token = self.token
@@ -211,6 +222,8 @@ class Lock:
 
 
 def perform(request):
+    if has("typo-in-" + request["op"]):
+        raise OSError("name 'lokc' is not defined")
     owner = shared if has("shared-object") else local
     if request["op"] != "acquire":
         return getattr(owner.lock, request["op"])()

@@ -83,6 +83,9 @@ QString loadLabelLine(const StressReport& report)
 /// What the label of the load leaves unsaid.
 QString loadExplanationLines(const StressReport& report)
 {
+    if (const QString unprovoked = unprovokedMistakeSentence(report); !unprovoked.isEmpty())
+        return QStringLiteral("  ") + unprovoked + u'\n';
+
     const bool hasCutHolds = report.verdict() == StressVerdict::NotTested && report.counters.cutHolds > 0;
     if (report.verdict() != StressVerdict::Violated && !hasCutHolds)
         return {};
@@ -136,16 +139,38 @@ QString loadMetricLines(const StressReport& report)
     return text;
 }
 
+/// Merges the checks that have nothing of their own to say. Their names become the title.
+QList<LockCheck> foldedChecks(const QList<LockCheck>& checks)
+{
+    QList<LockCheck> folded;
+    for (LockCheck check : checks) {
+        const bool isFinding = check.result == CheckResult::Failed || check.result == CheckResult::Remark;
+        if (!isFinding)
+            check.title = QString::fromLatin1(check.name);
+
+        const auto alike = std::ranges::find_if(folded, [&check](const LockCheck& other) {
+            return other.result == check.result && other.key == check.key && other.cause == check.cause;
+        });
+        if (isFinding || alike == folded.end())
+            folded.append(check);
+        else
+            alike->title += QStringLiteral(", ") + check.title;
+    }
+    return folded;
+}
+
 } // namespace
 
-QString lockChecksText(const QList<LockCheck>& checks)
+QString lockChecksText(const QList<LockCheck>& checks, bool isVerbose)
 {
     constexpr int resultWidth = 12;
     const QString indent(resultWidth + 4, u' ');
+    const QList<LockCheck> shown = worstChecksFirst(isVerbose ? checks : foldedChecks(checks));
 
     QString text;
-    for (const LockCheck& check : checks) {
-        text += QStringLiteral("  ") + checkResultText(check.result).leftJustified(resultWidth) + check.title + u'\n';
+    for (const LockCheck& check : shown) {
+        text += QStringLiteral("  ") + checkResultText(check.result).leftJustified(resultWidth) + checkTitleText(check)
+            + u'\n';
         const QStringList details = checkDetailLines(check);
         for (const QString& line : details)
             text += indent + line + u'\n';
@@ -153,7 +178,7 @@ QString lockChecksText(const QList<LockCheck>& checks)
     return text;
 }
 
-QString stressReportText(const StressReport& report)
+QString stressReportText(const StressReport& report, const StressExpectation& expectation, bool isVerbose)
 {
     const QString like = report.like ? QString(likeResultLines(report).join(u'\n') + u'\n') : QString();
     if (report.like && !report.like->plan.isRunnable)
@@ -166,7 +191,10 @@ QString stressReportText(const StressReport& report)
         return loadLabelLine(report) + load;
 
     const QString checks = u'\n' + Cli::tr("Checks: %1").arg(checkCountsText(report.checks)) + u'\n'
-        + lockChecksText(report.checks) + leaseLimitsText() + QStringLiteral("\n\n") + Cli::tr("Load:") + u'\n';
+        + lockChecksText(report.checks, isVerbose) + leaseLimitsText() + QStringLiteral("\n\n") + Cli::tr("Load:")
+        + u'\n';
+    if (report.missingCheck() && !expectation.isOwnExperiment)
+        return Cli::tr("NOT TESTED: %1").arg(stressHeadline(report)) + u'\n' + checks + loadLabelLine(report) + load;
     if (countChecks(report.checks, CheckResult::Failed) == 0)
         return loadLabelLine(report) + checks + load;
     return Cli::tr("FAILED: %1").arg(stressHeadline(report)) + u'\n' + checks + loadLabelLine(report) + load;

@@ -71,6 +71,10 @@ void AdapterStepWriter::addKeys()
             StressText::tr("Network and server faults may not affect the adapter's lock. The adapter wrote no keys to "
                            "the server and database specified in the init request. Connect to the address in "
                            "\"servers\", and select the database given in that entry's \"db\" field."));
+    if (m_profile.usesOtherDatabase)
+        add(Kind::Server, Outcome::Warning,
+            StressText::tr("The adapter ignores the \"db\" field of the init request, so the lab cannot remove its "
+                           "keys after the load."));
     if (m_profile.serversUsed < m_config.masterCount())
         add(Kind::Server, Outcome::Warning,
             StressText::tr("The adapter uses only %1 of the %2 servers.")
@@ -128,7 +132,7 @@ void AdapterStepWriter::addEnding()
     else if (outcome.kind == TrialOutcome::Kind::Wrong)
         add(kind, Outcome::Failed, explainMistake(outcome.mistake, outcome.text).cause);
     else
-        add(kind, Outcome::Warning, outcome.text);
+        add(kind, m_profile.hasAdapterError ? Outcome::Failed : Outcome::Warning, outcome.text);
 }
 
 void AdapterStepWriter::addPrefix()

@@ -83,7 +83,7 @@ void CheckPlanner::check(const char* name, const QString& title, const QByteArra
 
     skipUnless(m_profile.stage == Stage::Done, m_survey.text);
     skipUnless(m_profile.serversUsed > 0 && m_profile.acquireCommands > 0,
-        StressText::tr("The adapter does not keep its lock on the server and database given in the init request."));
+        StressText::tr("The adapter does not keep its lock on the server given in the init request."));
     skipUnless(m_profile.keepsKeysApart, StressText::tr(R"(The adapter does not use the "key" of each request.)"));
 }
 
@@ -194,7 +194,7 @@ void CheckPlanner::addInterruptions()
 void CheckPlanner::addErrors()
 {
     check("acquire_error", StressText::tr("An error or a lost reply is not taken for an acquisition"), {});
-    for (const Failure failure : { Failure::ErrorReply, Failure::LostCommand, Failure::LostReply })
+    for (const Failure failure : { Failure::ErrorReply, Failure::LostCommand, Failure::LostReply, Failure::Outage })
         trial(m_long, schedules::failedAcquisition, failure, 0, true);
     for (int command = 0; command < m_profile.acquireCommands; ++command)
         trial(m_long, schedules::failedAcquisition, Failure::ErrorReply, command, false);
@@ -258,6 +258,7 @@ void CheckPlanner::addFeatures()
     trial(m_short, schedules::waiterAfterRelease, false);
     trial(m_short, schedules::waiterAfterRelease, true);
     trial(m_short, schedules::waiterAfterExpiry);
+    trial(m_long, schedules::waiterGivesUp);
 
     check("long_wait", StressText::tr("A waiter gets the lock after waiting for several TTLs"), { "ttl", "waiter" });
     skipUnless(m_profile.features.canWait, lacksFeature.arg(u"wait"));

@@ -10,13 +10,10 @@ namespace {
 
 constexpr Milliseconds checkServerTimeout { 60'000 };
 
-// ARGV: the tag, whether to shorten TTLs, and the fallback keys. Returns name, type, TTL, expiry time and parts by key.
-// A hash's value may be the token. Numbers are left out, because they count reentries or waiters.
-constexpr char readLockKeysScript[] = R"(local names = redis.call('KEYS', '*' .. ARGV[1] .. '*')
-if #names == 0 then names = { unpack(ARGV, 3) } end
-table.sort(names)
-local keys = {}
-for _, name in ipairs(names) do
+// Adds the name, type, TTL, expiry time, parts, database and dump of a key to `keys`. A hash's value may be the token.
+// Numbers are left out, because they count reentries or waiters.
+constexpr char describeKeyScript[] = R"(local keys = {}
+local function describe(db, name, shortens, dump)
     local kind, parts = redis.call('TYPE', name).ok, {}
     if kind == 'string' then parts = { redis.call('GET', name) }
     elseif kind == 'hash' then
@@ -28,7 +25,7 @@ for _, name in ipairs(names) do
         for i = 1, #flat, 2 do parts[#parts + 1] = flat[i] .. ' ' .. flat[i + 1] end
     end
     local ttl = redis.call('PTTL', name)
-    if ARGV[2] == '1' and ttl >= 100 then
+    if shortens and ttl >= 100 then
         ttl = ttl - math.floor(ttl / 10)
         redis.call('PEXPIRE', name, ttl)
     end
@@ -37,14 +34,36 @@ for _, name in ipairs(names) do
         local time = redis.call('TIME')
         expiry = ttl < 0 and -1 or time[1] * 1000 + math.floor(time[2] / 1000) + ttl
     end
-    if kind ~= 'none' and ttl ~= -2 then keys[#keys + 1] = { name, kind, ttl, expiry, parts } end
+    if kind ~= 'none' and ttl ~= -2 then keys[#keys + 1] = { name, kind, ttl, expiry, parts, db, dump } end
+end
+)";
+
+// ARGV: the tag, whether to shorten TTLs, and the fallback keys. An adapter may select any database.
+constexpr char readLockKeysScript[] = R"(for _, isFallback in ipairs({ false, true }) do
+    for db = 0, 15 do
+        redis.call('SELECT', db)
+        local names = isFallback and { unpack(ARGV, 3) } or redis.call('KEYS', '*' .. ARGV[1] .. '*')
+        table.sort(names)
+        for _, name in ipairs(names) do describe(db, name, ARGV[2] == '1', '') end
+    end
+    if #keys > 0 then break end
+end
+return keys)";
+
+// ARGV: the database and the keys. A large key is no lock, so its size stands for its content.
+constexpr char readNamedKeysScript[] = R"(local db = tonumber(ARGV[1])
+redis.call('SELECT', db)
+for i = 2, #ARGV do
+    local size = redis.call('MEMORY', 'USAGE', ARGV[i])
+    if size and size > 16384 then keys[#keys + 1] = { ARGV[i], 'large', -1, -1, { tostring(size) }, db, '' }
+    elseif size then describe(db, ARGV[i], false, redis.call('DUMP', ARGV[i]) or '') end
 end
 return keys)";
 
 SnapshotKey snapshotKeyFrom(ReplyView reply, int server)
 {
     SnapshotKey key { server, reply.at(0).toByteArray(), reply.at(1).toByteArray(), reply.at(2).toInteger(),
-        reply.at(3).toInteger(), {} };
+        reply.at(3).toInteger(), {}, int(reply.at(5).toInteger()), reply.at(6).toByteArray() };
     for (const ReplyView part : reply.at(4))
         key.parts.append(part.toByteArray());
     return key;
@@ -129,18 +148,28 @@ QList<ConnectionSpec> CheckServers::specs() const
 
 QByteArray CheckServers::newTag() { return "lock:{" + QByteArray::number(m_tags++) + '}'; }
 
-void CheckServers::readKeys(const Selection& selection, std::function<void(const Result<KeySnapshot>&)> handler)
+void CheckServers::readKeys(const Selection& selection, SnapshotHandler handler)
+{
+    const QByteArrayList options { selection.tag, selection.shortensTtls ? "1" : "0" };
+    takeSnapshot(readLockKeysScript, options + selection.fallback, std::move(handler));
+}
+
+void CheckServers::readNamedKeys(int database, const QByteArrayList& names, SnapshotHandler handler)
+{
+    takeSnapshot(readNamedKeysScript, QByteArrayList { QByteArray::number(database) } + names, std::move(handler));
+}
+
+void CheckServers::takeSnapshot(const char* script, const QByteArrayList& arguments, SnapshotHandler handler)
 {
     struct Reading {
         Result<KeySnapshot> snapshot;
         size_t missing = 0;
-        std::function<void(const Result<KeySnapshot>&)> handler;
+        SnapshotHandler handler;
     };
     const auto reading = std::make_shared<Reading>(
         Reading { KeySnapshot { {}, steadyNow(), {} }, m_servers.size(), std::move(handler) });
-    const Command command(
-        QByteArrayList { "EVAL", readLockKeysScript, "0", selection.tag, selection.shortensTtls ? "1" : "0" }
-        + selection.fallback);
+    const QByteArray source = QByteArray(describeKeyScript) + script;
+    const Command command(QByteArrayList { "EVAL", source, "0" } + arguments);
 
     for (size_t server = 0; server < m_servers.size(); ++server) {
         m_servers[server]->control().send(command, [this, reading, server](const Result<ReplyView>& reply) {

@@ -23,6 +23,8 @@ public:
         std::optional<QByteArray> strayKey; ///< the first key without the prefix
     };
 
+    using SnapshotHandler = std::function<void(const Result<KeySnapshot>&)>;
+
     CheckServers();
     ~CheckServers() override { m_isClosing = true; } // closing a connection calls its handlers
     Q_DISABLE_COPY_MOVE(CheckServers)
@@ -34,10 +36,16 @@ public:
     /// A tag that no other lock has. The lock's key is the prefix followed by the tag.
     [[nodiscard]] QByteArray newTag();
 
-    void readKeys(const Selection& selection, std::function<void(const Result<KeySnapshot>&)> handler);
+    /// Searches all databases.
+    void readKeys(const Selection& selection, SnapshotHandler handler);
+    /// A key of more than 16 KiB gets the type `large`, and no dump.
+    void readNamedKeys(int database, const QByteArrayList& names, SnapshotHandler handler);
+    /// The lab's own connection to the first server. Its handlers are also called during destruction.
+    [[nodiscard]] Connection& control() const { return m_servers.front()->control(); }
     void collectWrites(std::function<void(const Result<Writes>&)> handler);
 
 private:
+    void takeSnapshot(const char* script, const QByteArrayList& arguments, SnapshotHandler handler);
     void prepare(LabServer& server);
     void watchWrites(LabServer& server);
     void finishOpening(const Status& status);

@@ -18,6 +18,8 @@ constexpr LockPhase phasesOfRound[] { Acquire, Renew, Release };
 
 QString commandFailureText(Failure failure)
 {
+    if (failure == Failure::Outage)
+        return StressText::tr("The server becomes unreachable for %1, so PING fails too.");
     if (failure == Failure::RefusedWrites)
         return StressText::tr("The server starts refusing %1's writes, also inside scripts.");
     return failure == Failure::ErrorReply ? StressText::tr("The server starts replying to %1 with errors.")

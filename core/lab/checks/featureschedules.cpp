@@ -88,6 +88,34 @@ Task<> waiterTimesOut(Trial& trial)
     co_await trial.convict(Mistake::WaiterBargesIn);
 }
 
+Task<> waiterGivesUp(Trial& trial)
+{
+    StepProxy& proxy = trial.proxy(B);
+    co_await acquireFree(trial, A);
+    proxy.withholdRepliesFrom(0);
+    const LockCallPtr waiter = co_await beginWaiting(trial, shortWait);
+    const auto hasReplied = [&waiter] { return waiter->reply.has_value(); };
+    co_await trial.waitFor(hasReplied, 3 * shortWait);
+    trial.noteFault(B, StressText::tr("The reply to %1 is delayed until the wait has timed out."));
+
+    proxy.heal();
+    const bool isOver = co_await trial.waitFor(hasReplied, 10 * shortWait);
+    if (!isOver || waiter->isYes()) // waiterTimesOut() judges these
+        co_return;
+    co_await trial.finish(waiter);
+
+    const size_t commandsBefore = proxy.log().size();
+    co_await trial.perform(A, Release);
+    co_await trial.sleep(3 * shortWait);
+    if (proxy.log().size() == commandsBefore)
+        co_return;
+
+    trial.noteFault(B, StressText::tr("%1 sends further commands."));
+    const LockCallPtr successor = co_await acquireSoon(trial, A);
+    if (!successor->isYes() && !successor->isError())
+        co_await trial.convict(Mistake::WaiterKeepsTrying);
+}
+
 Task<> waiterAfterRelease(Trial& trial, bool isInterrupted)
 {
     const Milliseconds wait = ttlsAllowedForWaking * trial.ttl(B);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/checks/keysnapshot.h"
 
+#include "lab/model/stresstext.h"
+
 #include <QSet>
 
 #include <algorithm>
@@ -48,6 +50,13 @@ LockHarm harmToKey(const SnapshotKey& held, const SnapshotKey* later)
 }
 
 } // namespace
+
+QString harmText(LockHarm harm)
+{
+    return harm == LockHarm::Deleted    ? StressText::tr("%1's lock is gone, although %1 still holds it.")
+        : harm == LockHarm::Overwritten ? StressText::tr("%1's lock now has another token.")
+                                        : StressText::tr("%1's lock now expires at another time.");
+}
 
 int KeySnapshot::serverCount() const
 {
@@ -135,8 +144,9 @@ bool KeySnapshot::isExtendedSince(const KeySnapshot& earlier, Milliseconds margi
 
 const SnapshotKey* KeySnapshot::find(const SnapshotKey& key) const
 {
-    const auto found = std::ranges::find_if(
-        keys, [&key](const SnapshotKey& other) { return other.server == key.server && other.name == key.name; });
+    const auto found = std::ranges::find_if(keys, [&key](const SnapshotKey& other) {
+        return other.server == key.server && other.database == key.database && other.name == key.name;
+    });
     return found == keys.end() ? nullptr : &*found;
 }
 

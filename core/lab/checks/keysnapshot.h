@@ -4,6 +4,7 @@
 #include "base/clock.h"
 
 #include <QByteArrayList>
+#include <QString>
 
 #include <optional>
 
@@ -17,9 +18,13 @@ struct SnapshotKey {
     qint64 ttlMs = -1; ///< -1: none
     qint64 expiresAtMs = -1; ///< by the server's clock; -1: never
     QByteArrayList parts; ///< a string's value, a hash's fields with any text values, or members with any scores
+    int database = 0;
+    QByteArray dump {}; ///< for RESTORE; only from CheckServers::readNamedKeys()
+
     friend bool operator==(const SnapshotKey& a, const SnapshotKey& b)
     {
-        return a.server == b.server && a.name == b.name && a.expiresAtMs == b.expiresAtMs && a.parts == b.parts;
+        return a.server == b.server && a.database == b.database && a.name == b.name && a.expiresAtMs == b.expiresAtMs
+            && a.parts == b.parts;
     }
 };
 
@@ -31,6 +36,9 @@ enum class LockHarm : quint8 {
     TtlChanged,
     Unknown, ///< the lock may have expired in the meantime
 };
+
+/// A translated sentence in which `%1` stands for the holder. `harm` is neither None nor Unknown.
+[[nodiscard]] QString harmText(LockHarm harm);
 
 /// The keys of one lock on all servers. A value.
 struct KeySnapshot {

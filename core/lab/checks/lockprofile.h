@@ -27,6 +27,8 @@ struct LockProfile {
     QString name; ///< the library, fit for display; may be empty
     AdapterFeatures features;
     int serversUsed = 0;
+    bool usesOtherDatabase = false; ///< not the one in the init request
+    bool hasAdapterError = false; ///< the survey ended with an error that did not come from the server
     std::optional<Milliseconds> measuredTtl; ///< the longest one after a request for longCheckTtl; empty: none
     bool hasRequestedTtl = false;
     std::optional<Milliseconds> fixedTtl; ///< the lock ignores the request, but has the TTL of the run

@@ -108,6 +108,11 @@ constexpr MistakeEntry mistakeEntries[] {
         QT_TRANSLATE_NOOP("lockscope::Stress", "A refused attempt changes the lock of the client that holds it."),
         QT_TRANSLATE_NOOP("lockscope::Stress",
             "Set the token and the TTL only if the key is absent, and clean up only your own token.") },
+    { Mistake::ReleasesAfterRefusal,
+        QT_TRANSLATE_NOOP(
+            "lockscope::Stress", "A client that was refused releases the lock of the client that holds it."),
+        QT_TRANSLATE_NOOP("lockscope::Stress",
+            "Release the lock only after acquiring it, and compare a random token when releasing.") },
     { Mistake::SharedToken,
         QT_TRANSLATE_NOOP("lockscope::Stress",
             "Every holder writes the same token, so a client cannot tell another client's lock from its own."),
@@ -240,6 +245,11 @@ constexpr MistakeEntry mistakeEntries[] {
         QT_TRANSLATE_NOOP(
             "lockscope::Stress", "The waiter reports success, but its lock has already expired or was never written."),
         perAttemptTimeFix },
+    { Mistake::WaiterKeepsTrying,
+        QT_TRANSLATE_NOOP("lockscope::Stress",
+            "A waiter that has given up keeps trying, so it acquires a lock that nobody releases."),
+        QT_TRANSLATE_NOOP(
+            "lockscope::Stress", "Stop retrying at the deadline, and release a lock that is granted after it.") },
     { Mistake::ThreadsShareLock,
         QT_TRANSLATE_NOOP("lockscope::Stress",
             "A second thread acquires a held lock, because the lock identifies its holder by process."),
@@ -283,7 +293,8 @@ MistakeText explainMistake(Mistake mistake, const QString& detail)
 bool onlyDelays(Mistake mistake)
 {
     return mistake == Mistake::ReleaseMisreports || mistake == Mistake::ReleaseHidesError
-        || mistake == Mistake::ReleaseNotRepeatable || mistake == Mistake::CrashBlocksLonger;
+        || mistake == Mistake::ReleaseNotRepeatable || mistake == Mistake::CrashBlocksLonger
+        || mistake == Mistake::WaiterKeepsTrying;
 }
 
 bool overlapsWithoutFault(Mistake mistake)

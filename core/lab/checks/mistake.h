@@ -30,6 +30,7 @@ enum class Mistake : quint8 {
     RenewalNeverExpires,
 
     AttemptHarmsHolder,
+    ReleasesAfterRefusal,
     SharedToken,
     UncheckedRelease,
     UncheckedRenewal,
@@ -62,6 +63,7 @@ enum class Mistake : quint8 {
     WaiterMissesExpiry,
     WaiterFailsAfterLongWait,
     WaiterGetsExpiredLock,
+    WaiterKeepsTrying,
     ThreadsShareLock,
     ThreadsShareToken,
     AttemptErasesToken,

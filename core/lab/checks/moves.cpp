@@ -15,13 +15,6 @@ constexpr Milliseconds distinctMoment { 25 };
 
 QString noFreeLockText() { return StressText::tr("A client could not acquire a free lock to begin this check."); }
 
-QString harmText(LockHarm harm)
-{
-    return harm == LockHarm::Deleted    ? StressText::tr("%1's lock is gone, although %1 still holds it.")
-        : harm == LockHarm::Overwritten ? StressText::tr("%1's lock now has another token.")
-                                        : StressText::tr("%1's lock now expires at another time.");
-}
-
 } // namespace
 
 Task<> warmUp(Trial& trial)

@@ -46,6 +46,8 @@ Task<> slowQuorum(Trial& trial);
 // featureschedules.cpp
 
 Task<> waiterTimesOut(Trial& trial);
+/// B's wait ends while its attempt is under way, and then A releases the lock.
+Task<> waiterGivesUp(Trial& trial);
 /// If `isInterrupted`, the release happens before B has learned of its first refusal.
 Task<> waiterAfterRelease(Trial& trial, bool isInterrupted);
 Task<> waiterAfterExpiry(Trial& trial);

@@ -132,6 +132,8 @@ bool StepProxy::Pipe::passCommand()
         awaited.command = std::make_shared<ProxiedCommand>(ProxiedCommand { words, steadyNow(), {} });
         m_proxy.m_log.push_back(awaited.command);
     }
+    if (m_proxy.m_failure == Failure::Outage && m_proxy.m_counted > m_proxy.m_firstFailing)
+        awaited.failure = Failure::LostCommand;
     m_commands.remove(0, frame.size());
 
     if (awaited.failure == Failure::LostCommand) {

@@ -3,6 +3,9 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "lab/model/stresstext.h"
+
+#include <algorithm>
 
 namespace lockscope::schedules {
 
@@ -12,13 +15,29 @@ constexpr int surveyAttempts = 3;
 
 QString replyErrorText(const LockCall& call) { return displayText(call.reply->error, 200); }
 
-Task<LockCallPtr> surveyAcquisition(Trial& trial)
+bool isRejectedByServer(const Trial& trial, const LockCall& call)
+{
+    const auto isRejected
+        = [](const auto& command) { return command->reply.startsWith('-') && !command->reply.startsWith("-NOSCRIPT"); };
+    return std::ranges::any_of(trial.proxy(call.actor).log().subspan(call.firstCommand), isRejected);
+}
+
+Trial::End blameAdapter(Trial& trial, LockProfile& profile, const LockCall& call)
+{
+    profile.hasAdapterError = true;
+    return trial.notTested(StressText::tr("The adapter replies to '%1' with an error that does not come from Redis: %2")
+                               .arg(adapterOperationName(call.phase), replyErrorText(call)));
+}
+
+Task<LockCallPtr> surveyAcquisition(Trial& trial, LockProfile& profile)
 {
     for (int attempt = 1;; ++attempt) {
         const LockCallPtr call = co_await trial.perform(A, Acquire);
         if (call->isYes())
             co_return call;
 
+        if (attempt == surveyAttempts && call->isError() && !isRejectedByServer(trial, *call))
+            co_await blameAdapter(trial, profile, *call);
         const Mistake mistake = call->isError() ? Mistake::FailsOnFreeLock : Mistake::RefusesFreeLock;
         if (attempt == surveyAttempts)
             co_await trial.convict(mistake, replyErrorText(*call));
@@ -30,6 +49,8 @@ Task<LockCallPtr> surveyAcquisition(Trial& trial)
 void noteKeysInProfile(LockProfile& profile, const KeySnapshot& keys, const LockCall& grant, Milliseconds runTtl)
 {
     profile.serversUsed = keys.serverCount();
+    profile.usesOtherDatabase
+        = std::ranges::any_of(keys.keys, [](const SnapshotKey& key) { return key.database != 0; });
     profile.hasRequestedTtl = keys.hasTtl(longCheckTtl, grant.sentAt);
     if (!profile.hasRequestedTtl && keys.hasTtl(runTtl, grant.sentAt))
         profile.fixedTtl = runTtl;
@@ -71,7 +92,9 @@ Task<> surveyExclusion(Trial& trial, LockProfile& profile, LockCallPtr grant, Ke
 // The second round also counts the commands, which no longer include the loading of scripts.
 Task<> surveyRelease(Trial& trial, LockProfile& profile)
 {
-    co_await trial.perform(A, Release);
+    const LockCallPtr first = co_await trial.perform(A, Release);
+    if (first->isError() && first->commands == 0)
+        co_await blameAdapter(trial, profile, *first);
     const LockCallPtr successor = co_await acquireSoon(trial, B);
     if (!successor->isYes())
         co_await trial.convict(Mistake::ReleaseKeepsLock);
@@ -103,7 +126,7 @@ Task<> survey(Trial& trial, LockProfile& profile, Milliseconds runTtl)
     profile.features = trial.client(A).greeting()->features;
 
     profile.stage = LockProfile::Stage::Acquire;
-    const LockCallPtr grant = co_await surveyAcquisition(trial);
+    const LockCallPtr grant = co_await surveyAcquisition(trial, profile);
     const KeySnapshot held = co_await trial.readKeys();
     noteKeysInProfile(profile, held, *grant, runTtl);
 

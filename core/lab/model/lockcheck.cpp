@@ -28,6 +28,13 @@ int countChecks(const QList<LockCheck>& checks, CheckResult result)
         checks.begin(), checks.end(), [result](const LockCheck& check) { return check.result == result; }));
 }
 
+QList<LockCheck> worstChecksFirst(QList<LockCheck> checks)
+{
+    std::ranges::stable_sort(checks, {},
+        [](const LockCheck& check) { return std::pair(check.result == CheckResult::Passed, check.result); });
+    return checks;
+}
+
 QString leaseLimitsText()
 {
     return StressText::tr("No lock with a TTL survives a pause or a late reply that outlasts the TTL, or a server that "

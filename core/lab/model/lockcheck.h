@@ -50,9 +50,12 @@ struct LockCheck {
     QList<CheckStep> steps; ///< the counterexample, in order; empty unless the result is Failed or Remark
     bool overlapsWithoutFault = false; ///< Failed: too many clients held the lock at once, without any fault
     qint64 elapsedMs = 0;
+    QByteArray key {}; ///< the lock, if a program was tested
 };
 
 [[nodiscard]] int countChecks(const QList<LockCheck>& checks, CheckResult result);
+/// Failures, remarks, untested checks and passes, each in their original order.
+[[nodiscard]] QList<LockCheck> worstChecksFirst(QList<LockCheck> checks);
 /// What no lease survives, and what the checks therefore do not count as a mistake.
 [[nodiscard]] QString leaseLimitsText();
 

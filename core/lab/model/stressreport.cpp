@@ -106,6 +106,18 @@ StressVerdict StressReport::verdict() const
     return stalledKeys > 0 ? StressVerdict::Stalled : StressVerdict::Held;
 }
 
+const LockCheck* StressReport::missingCheck() const
+{
+    if (!config.usesAdapter() || violationCount() > 0 || countChecks(checks, CheckResult::Failed) > 0)
+        return nullptr;
+
+    const auto missing = std::ranges::find_if(checks, [](const LockCheck& check) {
+        const bool isEssential = check.name == "exclusion" || check.name == "ttl" || check.name == "late_release";
+        return isEssential && check.result == CheckResult::NotTested;
+    });
+    return missing == checks.end() ? nullptr : &*missing;
+}
+
 QString StressReport::stallText() const
 {
     return StressText::tr("The run stalled: %n locks were never acquired again, and clients waited up to %1 for them.",

@@ -58,7 +58,7 @@ QString htmlParagraph(const QString& text) { return QStringLiteral("<p>%1</p>\n"
 QString verdict(const StressReport& report)
 {
     const bool isPass = report.verdict() == StressVerdict::Held && report.faultsNotInjected.isEmpty()
-        && countChecks(report.checks, CheckResult::Failed) == 0;
+        && countChecks(report.checks, CheckResult::Failed) == 0 && !report.missingCheck();
     QString html = htmlVerdictBox(stressHeadline(report), isPass);
 
     const QStringList like = likeResultLines(report);
@@ -81,8 +81,18 @@ QString htmlCheckRow(const LockCheck& check)
     for (const QString& line : explanation)
         details += htmlParagraph(line);
     return QStringLiteral("<tr><th class=\"%1\">%2</th><td>%3%4</td></tr>\n")
-        .arg(checkResultName(check.result), checkResultText(check.result).toHtmlEscaped(), check.title.toHtmlEscaped(),
-            details);
+        .arg(checkResultName(check.result), checkResultText(check.result).toHtmlEscaped(),
+            checkTitleText(check).toHtmlEscaped(), details);
+}
+
+QString htmlCheckTable(const QList<LockCheck>& checks)
+{
+    QString html = heading(StressText::tr("Checks: %1").arg(checkCountsText(checks)));
+    html += QStringLiteral("<table class=\"checks\">\n");
+    const QList<LockCheck> sorted = worstChecksFirst(checks);
+    for (const LockCheck& check : sorted)
+        html += htmlCheckRow(check);
+    return html + QStringLiteral("</table>\n") + htmlParagraph(leaseLimitsText());
 }
 
 /// The checks, and the heading that sets the load apart from them.
@@ -91,14 +101,10 @@ QString htmlChecks(const StressReport& report)
     if (report.checks.isEmpty())
         return {};
 
-    QString html = heading(StressText::tr("Checks: %1").arg(checkCountsText(report.checks)));
-    html += QStringLiteral("<table class=\"checks\">\n");
-    for (const LockCheck& check : report.checks)
-        html += htmlCheckRow(check);
-    html += QStringLiteral("</table>\n") + htmlParagraph(leaseLimitsText()) + heading(StressText::tr("Load"));
-
-    const bool isInHeadline = countChecks(report.checks, CheckResult::Failed) == 0;
-    return isInHeadline ? html : QString(html + htmlParagraph(loadSentence(report)));
+    QString html = htmlCheckTable(report.checks) + heading(StressText::tr("Load"));
+    if (loadSentence(report) != stressHeadline(report))
+        html += htmlParagraph(loadSentence(report) + u' ' + unprovokedMistakeSentence(report));
+    return html;
 }
 
 QString figures(const StressReport& report)

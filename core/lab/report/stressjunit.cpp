@@ -131,7 +131,8 @@ QByteArray junitDocument(const QList<JUnitSuite>& suites)
 
 QByteArray stressReportToJUnit(const StressReport& report, const StressExpectation& expectation)
 {
-    JUnitCase load = junitLoadCase(StressOutcome::of(report), expectation, loadSentence(report));
+    const QString sentence = report.missingCheck() ? stressHeadline(report) : loadSentence(report);
+    JUnitCase load = junitLoadCase(StressOutcome::of(report), expectation, sentence);
     load.elapsedMs = report.elapsed / 1'000'000;
     load.lines += likeResultLines(report) + report.notes;
 

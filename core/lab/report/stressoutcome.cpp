@@ -21,7 +21,8 @@ bool countsAsViolation(const LockCheck& check, const StressExpectation& expectat
 
 StressOutcome StressOutcome::of(const StressReport& report)
 {
-    return { report.verdict(), report.checks, !report.faultsNotInjected.isEmpty(), !report.habits.isEmpty() };
+    return { report.verdict(), report.checks, !report.faultsNotInjected.isEmpty(), !report.habits.isEmpty(),
+        report.missingCheck() != nullptr };
 }
 
 StressOutcome StressOutcome::of(const ComparedStrategy& strategy)
@@ -44,7 +45,8 @@ StressOutcome StressOutcome::of(const ComparisonReport& report)
 
 bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation)
 {
-    const bool isUnearned = expectation.verdict == StressVerdict::Held && outcome.missedFaults;
+    const bool isUnearned = (expectation.verdict == StressVerdict::Held && outcome.missedFaults)
+        || (outcome.missedCheck && !expectation.isOwnExperiment);
     return outcome.load == expectation.verdict.value_or(StressVerdict::Held) && !isUnearned;
 }
 

@@ -20,13 +20,15 @@ struct StressOutcome {
     QList<LockCheck> checks {};
     bool missedFaults = false; ///< a requested fault was not injected
     bool hasHabits = false;
+    bool missedCheck = false; ///< see StressReport::missingCheck()
 
     [[nodiscard]] static StressOutcome of(const StressReport& report);
     [[nodiscard]] static StressOutcome of(const ComparedStrategy& strategy);
     [[nodiscard]] static StressOutcome of(const ComparisonReport& report);
 };
 
-/// Whether the load had the expected verdict. An explicit `held` also requires that every fault was injected.
+/// Whether the load had the expected verdict. An explicit `held` also requires that every fault was injected, and a
+/// default run that no essential check is missing.
 [[nodiscard]] bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation);
 
 /// The exit code of `stress`: 0 as expected, 4 for a violation or a failed check that counts, 1 for any other

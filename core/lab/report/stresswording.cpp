@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/stresswording.h"
 
+#include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "lab/model/stresstext.h"
 
@@ -105,7 +106,7 @@ QString heldLoadSentence(const StressReport& report)
         return StressText::tr("No violations occurred, but some of the requested faults were not injected.");
 
     const quint64 checked = report.counters.sections - report.oracle.lateGrants;
-    if (report.like || countChecks(report.checks, CheckResult::Failed) > 0)
+    if (report.like || report.missingCheck() || countChecks(report.checks, CheckResult::Failed) > 0)
         return StressText::tr("No violations in %1 critical sections.", nullptr, pluralCount(checked))
             .arg(QLocale().toString(checked));
     return StressText::tr("%1 passed: no violations in %2 critical sections.", nullptr, pluralCount(checked))
@@ -117,6 +118,10 @@ QString heldLoadSentence(const StressReport& report)
 
 QString stressHeadline(const StressReport& report)
 {
+    if (const LockCheck* const missing = report.missingCheck())
+        return StressText::tr("The lock has not passed, because the check '%1' could not run. %2")
+            .arg(QLatin1StringView(missing->name), missing->cause);
+
     const auto failed = std::ranges::find(report.checks, CheckResult::Failed, &LockCheck::result);
     if (failed == report.checks.end())
         return loadSentence(report);
@@ -143,6 +148,13 @@ QString loadSentence(const StressReport& report)
     return violationCauseAndFix(report, known == report.violations.end() ? report.violations.front() : *known);
 }
 
+QString unprovokedMistakeSentence(const StressReport& report)
+{
+    if (report.verdict() != StressVerdict::Held || countChecks(report.checks, CheckResult::Failed) == 0)
+        return {};
+    return StressText::tr("The load did not provoke the mistake that the checks found. The lock is still unsafe.");
+}
+
 QString violationSentence(ViolationKind kind) { return StressText::tr(violationSentences.at(size_t(kind))); }
 
 QString failedChecksSentence(const QList<LockCheck>& checks)
@@ -164,6 +176,13 @@ QString checkCountsText(const QList<LockCheck>& checks)
     add(CheckResult::Remark, StressText::tr("%1 with a remark"));
     add(CheckResult::NotTested, StressText::tr("%1 not tested"));
     return parts.join(QStringLiteral(", "));
+}
+
+QString checkTitleText(const LockCheck& check)
+{
+    constexpr int longestKey = 80;
+    return check.key.isEmpty() ? check.title
+                               : QStringLiteral("%1: %2").arg(displayText(check.key, longestKey), check.title);
 }
 
 QString checkResultText(CheckResult result)

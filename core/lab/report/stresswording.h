@@ -7,10 +7,12 @@
 
 namespace lockscope {
 
-/// The result of the whole run: the first failed check if there is one, and otherwise loadSentence().
+/// The result of the whole run: the first failed or missing check if there is one, and otherwise loadSentence().
 [[nodiscard]] QString stressHeadline(const StressReport& report);
 /// The result of the load. After a violation, it gives the cause with the run's own values, and then the fix.
 [[nodiscard]] QString loadSentence(const StressReport& report);
+/// Explains a load without violations after a failed check; otherwise empty.
+[[nodiscard]] QString unprovokedMistakeSentence(const StressReport& report);
 /// What happened, in one sentence.
 [[nodiscard]] QString violationSentence(ViolationKind kind);
 
@@ -18,6 +20,8 @@ namespace lockscope {
 [[nodiscard]] QString failedChecksSentence(const QList<LockCheck>& checks);
 /// The number of checks with each result, such as `1 failed, 12 passed`.
 [[nodiscard]] QString checkCountsText(const QList<LockCheck>& checks);
+/// The title, after the lock's key if the check has one.
+[[nodiscard]] QString checkTitleText(const LockCheck& check);
 /// `passed`, `FAILED`, `remark` or `not tested`.
 [[nodiscard]] QString checkResultText(CheckResult result);
 /// The numbered steps, the cause and the fix, one for each line; empty for a check that passed.

@@ -121,12 +121,13 @@ void CliAdapterErrorsTest::theCheckJudgesEachStep_data()
     row("symfony_lock.php", 0, "");
     row("fake-extend", 2, "extend failed");
     row("shrinking-extend", 2, "extend failed");
-    row("wrong-db", 0, "server warning,extend warning");
+    row("wrong-db", 0, "server warning");
     row("laravel.php", 2, "extend failed");
     row("broken.py", 4, "exclusion failed");
     row("no-ttl", 0, "ttl warning");
     row("stray", 2, "prefix failed");
     row("refuse", 2, "acquire failed");
+    row("fail", 2, "acquire failed");
 }
 
 void CliAdapterErrorsTest::theCheckJudgesEachStep()

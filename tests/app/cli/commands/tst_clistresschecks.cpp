@@ -39,6 +39,10 @@ void CliStressChecksTest::aDefaultRunFailsABrokenLock()
     QVERIFY2(result.out.startsWith("FAILED: "), result.out.constData());
     QVERIFY(result.out.indexOf("\nChecks: ") < result.out.indexOf("\nno violation\n"));
 
+    QVERIFY(result.out.contains("\nno violation\n  The load did not provoke"));
+    QCOMPARE(result.out.count("\n  passed "), 1);
+    QVERIFY(result.out.lastIndexOf("\n  FAILED ") < result.out.indexOf("\n  passed "));
+
     const QJsonDocument report = QJsonDocument::fromJson(fileContents(json));
     QCOMPARE(report[u"verdict"].toString(), u"held");
     const QJsonArray checks = report[u"checks"].toArray();

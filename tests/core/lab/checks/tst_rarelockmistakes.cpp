@@ -59,6 +59,8 @@ void RareLockMistakesTest::mistakesAreNamed_data()
         { { "late_renewal", RenewsLostLock }, { "long_wait", WaiterGetsExpiredLock } });
     addLock("revives wait signal-key awaits-signal",
         { { "lost_lock", RenewalRevivesLock }, { "waiter", WaiterMissesExpiry } });
+    addLock("other-database outage-acquires wait keeps-trying",
+        { { "acquire_error", ErrorTakenForLock }, { "waiter", WaiterKeepsTrying } });
     addLock("expires-twice", { { "interrupted_acquire", ResumedAcquisitionHarms } });
     addLock("hash threads process-token", { { "threads", ThreadsShareLock } });
     addLock("watchdog blind-renewal silent-extend",

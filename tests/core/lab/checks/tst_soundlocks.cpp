@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/report/stressoutcome.h"
+#include "lab/report/stresswording.h"
 #include "support/checkedlocks.h"
 
 #include <QTemporaryFile>
@@ -15,6 +17,7 @@ private Q_SLOTS:
     void aKeyMayOutliveItsLease();
     void sideKeysAreNotTheLock();
     void anAdapterThatExitsIsRestarted();
+    void anAdaptersOwnErrorIsNeitherAFailureNorAPass();
     void theTimeoutsOfAHangingAdapterOverlap();
 };
 
@@ -48,6 +51,21 @@ void SoundLocksTest::anAdapterThatExitsIsRestarted()
     QCOMPARE(untestedNames(checks),
         "renewal late_renewal interrupted_renewal renewal_error minority_down majority slow_quorum waiter long_wait "
         "threads");
+}
+
+void SoundLocksTest::anAdaptersOwnErrorIsNeitherAFailureNorAPass()
+{
+    for (const char* quirk : { "typo-in-acquire", "typo-in-release" }) {
+        StressReport report;
+        report.config = quirkyConfig(QString::fromLatin1(quirk), 1);
+        report.counters.sections = 10;
+        report.checks = runChecks(report.config);
+
+        compareFindings(report.checks, {});
+        QVERIFY2(stressHeadline(report).contains(u"lokc"), qPrintable(stressHeadline(report)));
+        QCOMPARE(stressExitCode(StressOutcome::of(report), {}), 1);
+        QCOMPARE(stressExitCode(StressOutcome::of(report), { .isOwnExperiment = true }), 0);
+    }
 }
 
 void SoundLocksTest::theTimeoutsOfAHangingAdapterOverlap()
