@@ -35,10 +35,12 @@ private:
     void pull();
 
     LiveDeployment& m_deployment;
+    const SteadyTime m_startedAt = steadyNow();
     LockAccount m_account;
     LockMirror m_locks;
     QHash<QByteArray, SharedLock> m_busiest; // by group: the hold with the most waiters
     QHash<QByteArray, SharedLock> m_longestLease; // by group: the hold whose TTL was read soonest
+    QHash<QByteArray, SharedLock> m_mostRenewed; // by group
     std::optional<Error> m_failure;
     bool m_wasConnected = false;
 };
@@ -50,8 +52,12 @@ void TimingWatch::pull()
         return;
 
     m_locks.apply(*delta);
-    for (const LockEvent& event : delta->events)
+    const auto watched = std::chrono::ceil<Milliseconds>(steadyNow() - m_startedAt);
+    for (LockEvent event : delta->events) {
+        if (event.kind == LockEventKind::Released)
+            event.hold.heldMs = heldWithoutWait(Milliseconds(event.hold.heldMs), watched).count();
         m_account.take(event);
+    }
     for (const SharedLock& lock : delta->changed) {
         const QByteArray group = groupPatternOf(lock->key);
         SharedLock& longest = m_longestLease[group];
@@ -60,6 +66,9 @@ void TimingWatch::pull()
         SharedLock& busiest = m_busiest[group];
         if (!busiest || lock->extras->waiters >= busiest->extras->waiters)
             busiest = lock;
+        SharedLock& renewed = m_mostRenewed[group];
+        if (!renewed || lock->renewals >= renewed->renewals)
+            renewed = lock;
     }
 
     m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;
@@ -73,6 +82,7 @@ LockTimings TimingWatch::timingsOf(const QByteArray& name, const Recollection* m
         steadyNow() };
     sources.isPolling = m_locks.status().listening == ListenMode::Polling;
     sources.earlier.insert(sources.earlier.end(), m_longestLease.begin(), m_longestLease.end());
+    sources.earlier.insert(sources.earlier.end(), m_mostRenewed.begin(), m_mostRenewed.end());
     m_locks.each([&sources](const SharedLock& lock) { sources.current.push_back(lock); });
     return lockTimingsOf(name, std::nullopt, sources);
 }

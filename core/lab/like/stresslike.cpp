@@ -40,7 +40,12 @@ void adviseTtl(LikePlan& plan)
         plan.advice = timings.isLeftToExpire ? TtlAdvice::LeftToExpire : TtlAdvice::Renewed;
         return;
     }
-    if (timings.endedHolds() < fewestHoldsForTtl || hasUnmeasuredExpiries)
+    if (timings.hasUnexplainedHolds) {
+        plan.advice = TtlAdvice::Unexplained;
+        return;
+    }
+    const bool hasMixedEndings = timings.expiredHolds > 0 && timings.releasedHolds > 0;
+    if ((timings.endedHolds() < fewestHoldsForTtl && !hasMixedEndings) || hasUnmeasuredExpiries)
         return;
 
     const Milliseconds work = longestKnownWork(timings);
@@ -142,7 +147,8 @@ LikePlan planLike(const LockTimings& timings)
     chooseLikeClients(plan);
 
     const Milliseconds ttl = timings.ttl.count() > 0 ? timings.ttl : plan.proposedTtl.value_or(Milliseconds(0));
-    plan.isRunnable = ttl.count() > 0 && timings.endedHolds() > 0 && !timings.isLeftToExpire;
+    plan.isRunnable
+        = ttl.count() > 0 && timings.endedHolds() > 0 && !timings.isLeftToExpire && !timings.hasUnexplainedHolds;
     if (plan.isRunnable)
         scaleLikeTimes(plan, ttl);
     else if (ttl.count() > 0)

@@ -8,7 +8,7 @@
 
 namespace lockscope {
 
-/// With fewer ended holds, no TTL is proposed.
+/// With fewer ended holds, no TTL is proposed, unless some expired and others were released.
 inline constexpr qint64 fewestHoldsForTtl = 5;
 /// A TTL exists for the rare slow hold, so a shorter one needs more evidence than a longer one.
 inline constexpr qint64 fewestHoldsForShorterTtl = 30;
@@ -17,6 +17,7 @@ enum class TtlAdvice : quint8 {
     TooFewHolds,
     LeftToExpire,
     Renewed, ///< the hold times do not determine the TTL
+    Unexplained, ///< see LockTimings::hasUnexplainedHolds
     Keep,
     Raise, ///< also if the lock has no TTL, or an unknown one
     Shorten,

@@ -5,9 +5,13 @@
 #include "base/text/bytetext.h"
 #include "lab/model/stresstext.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
+
+constexpr int longestLikeName = 80;
 
 QString likeTimeText(Milliseconds time)
 {
@@ -18,10 +22,10 @@ QString likeTimeText(Milliseconds time)
 
 QString observedTimingsText(const LikePlan& plan)
 {
-    constexpr int longestName = 80;
+
     const LockTimings& timings = plan.timings;
     QStringList sentences { StressText::tr("Observed holds of %1: %2 released, %3 expired.")
-                                .arg(displayText(timings.name, longestName), QString::number(timings.releasedHolds),
+                                .arg(displayText(timings.name, longestLikeName), QString::number(timings.releasedHolds),
                                     QString::number(timings.expiredHolds)) };
 
     if (timings.hasNoTtl)
@@ -36,7 +40,7 @@ QString observedTimingsText(const LikePlan& plan)
     if (timings.currentHold > timings.longestHold && !plan.isLowerBound())
         sentences += StressText::tr("A current hold has lasted %1.").arg(likeTimeText(timings.currentHold));
     if (plan.isLowerBound())
-        sentences += StressText::tr("An expired hold is only a lower bound: its work may have taken much longer.");
+        sentences += StressText::tr("An expired hold is only a lower bound: the length of its work is unknown.");
     if (timings.wasPolled)
         sentences += StressText::tr("The server could only be polled, so the hold times are imprecise.");
     return sentences.join(u' ');
@@ -56,6 +60,9 @@ QString ttlAdviceText(const LikePlan& plan)
     case TtlAdvice::Renewed:
         return StressText::tr("No TTL is proposed, because the holders renew the lock. Its TTL must outlast a pause "
                               "of the holder, and not the work.");
+    case TtlAdvice::Unexplained:
+        return StressText::tr("No TTL is proposed, because some holds seemed to outlast the TTL although no renewal "
+                              "was seen. Observe the lock for longer.");
     case TtlAdvice::Keep:
         return StressText::tr("Keep the TTL of %1. It is at least three times as long as any observed hold.")
             .arg(proposed);
@@ -93,6 +100,49 @@ QString ttlPriceText(const LikePlan& plan)
         .arg(likeTimeText(chosen), likeTimeText(present));
 }
 
+QString likeVerdictText(const StressReport& report)
+{
+    if (report.verdict() == StressVerdict::Held)
+        return StressText::tr("no violation");
+    if (report.verdict() == StressVerdict::Violated)
+        return StressText::tr("violated");
+    return StressText::tr("not tested");
+}
+
+} // namespace
+
+QString likeHeadline(const StressReport& report)
+{
+    const LockTimings& timings = report.like->plan.timings;
+    const QString name = displayText(timings.name, longestLikeName);
+    const bool isTooShort = std::ranges::count(report.violations, ViolationCause::LeaseTooShort, &Violation::cause) > 0;
+    if (timings.ttl.count() == 0 || !report.faults.empty())
+        return {};
+    if (isTooShort)
+        return StressText::tr("The TTL of %1 is too short.").arg(name);
+
+    const bool isEnough = report.verdict() == StressVerdict::Held && !report.like->plan.isLowerBound();
+    return isEnough ? StressText::tr("The TTL of %1 was long enough for the observed holds.").arg(name) : QString();
+}
+
+QList<TestedTtl> testedTtls(const StressReport& report)
+{
+    const LikePlan& plan = report.like->plan;
+    const bool hasPresentTtl = plan.timings.ttl.count() > 0;
+    const StressReport* const proposed = hasPresentTtl ? report.like->compared.get() : &report;
+
+    QList<TestedTtl> tested;
+    const auto add = [&tested](const QString& sentence, Milliseconds ttl, const StressReport& run) {
+        tested.append({ run.verdict(), sentence.arg(likeTimeText(ttl), likeVerdictText(run)),
+            StressText::tr("A crash blocks other clients for up to %1.").arg(likeTimeText(ttl)) });
+    };
+    if (plan.isRunnable && hasPresentTtl)
+        add(StressText::tr("With the present TTL of %1: %2."), plan.timings.ttl, report);
+    if (plan.proposedTtl && proposed)
+        add(StressText::tr("With the proposed TTL of %1: %2."), *plan.proposedTtl, *proposed);
+    return tested;
+}
+
 QString likeMethodText(const LikePlan& plan)
 {
     if (!plan.isRunnable)
@@ -113,16 +163,7 @@ QString likeMethodText(const LikePlan& plan)
     return sentences.join(u' ');
 }
 
-QString likeVerdictText(const StressReport& report)
-{
-    if (report.verdict() == StressVerdict::Held)
-        return StressText::tr("no violation");
-    if (report.verdict() == StressVerdict::Violated)
-        return StressText::tr("violated");
-    return StressText::tr("not tested");
-}
-
-} // namespace
+QString likeSummary(const LikePlan& plan) { return observedTimingsText(plan) + u'\n' + ttlAdviceText(plan); }
 
 QStringList likePlanLines(const LikePlan& plan)
 {
@@ -136,18 +177,11 @@ QStringList likeResultLines(const StressReport& report)
     if (!report.like)
         return {};
 
-    const LikePlan& plan = report.like->plan;
-    const bool hasPresentTtl = plan.timings.ttl.count() > 0;
-    const StressReport* const proposed = hasPresentTtl ? report.like->compared.get() : &report;
-
     QStringList lines;
-    if (plan.isRunnable && hasPresentTtl)
-        lines += StressText::tr("With the present TTL of %1: %2.")
-                     .arg(likeTimeText(plan.timings.ttl), likeVerdictText(report));
-    if (plan.proposedTtl && proposed)
-        lines += StressText::tr("With the proposed TTL of %1: %2.")
-                     .arg(likeTimeText(*plan.proposedTtl), likeVerdictText(*proposed));
-    return lines + likePlanLines(plan);
+    const QList<TestedTtl> tested = testedTtls(report);
+    for (const TestedTtl& ttl : tested)
+        lines += ttl.result;
+    return lines + likePlanLines(report.like->plan);
 }
 
 } // namespace lockscope

@@ -109,16 +109,28 @@ void addHoldTimings(LockTimings& timings, const LockRecord& hold, Milliseconds a
 /// Some libraries set the TTL twice while they acquire, so a renewal counts only if it has kept holds alive.
 bool isRenewedGroup(const LockTimings& timings, const std::vector<SharedLock>& holds, SteadyTime now)
 {
-    const bool hasFullTtl = timings.expiredHolds > 0 || std::ranges::any_of(holds, [](const SharedLock& hold) {
-        return hold->acquiredAt != unknownTime || hold->renewals > 0;
+    const Milliseconds proof = timings.expiredHolds == 0 ? timings.ttl / 4 : timings.ttl * 5 / 4;
+    return std::ranges::any_of(holds, [&](const SharedLock& hold) {
+        return hold->renewals > 0 && hold->surelyHeldFor(std::min(now, hold->verifiedAt)) > proof;
     });
-    const Milliseconds longest = std::max(timings.longestHold, timings.currentHold);
-    if (hasFullTtl && timings.ttl.count() > 0 && longest > timings.ttl * 5 / 4)
-        return true;
+}
 
-    return timings.expiredHolds == 0 && std::ranges::any_of(holds, [&](const SharedLock& hold) {
-        return hold->renewals > 0 && hold->surelyHeldFor(std::min(now, hold->verifiedAt)) > timings.ttl / 4;
-    });
+/// Without a renewal, no hold outlasts its TTL. A longer time includes a wait, several holds, or an unseen renewal.
+void discardImpossibleHolds(LockTimings& timings, const std::vector<SharedLock>& holds)
+{
+    const bool hasFullTtl = timings.expiredHolds > 0
+        || std::ranges::any_of(holds, [](const SharedLock& hold) { return hold->acquiredAt != unknownTime; });
+    if (timings.isRenewed || !hasFullTtl || timings.ttl.count() == 0)
+        return;
+
+    if (timings.expiredHolds == 0) {
+        timings.hasUnexplainedHolds = std::max(timings.longestHold, timings.currentHold) > timings.ttl * 5 / 4;
+        return;
+    }
+    for (Milliseconds* time : { &timings.usualHold, &timings.longestHold, &timings.currentHold }) {
+        if (*time > timings.ttl)
+            *time = Milliseconds(0);
+    }
 }
 
 /// A watch reads a TTL shortly after it was set, so 30 s appears as 29,990 ms.
@@ -132,6 +144,13 @@ Milliseconds requestedTtlOf(Milliseconds observed)
 }
 
 } // namespace
+
+Milliseconds heldWithoutWait(Milliseconds age, Milliseconds watched)
+{
+    // A token's time counts as exact within two seconds of the key's idle time, whose own resolution is one second.
+    constexpr Milliseconds longestHiddenWait { 3000 };
+    return std::min(age, std::max(watched, age - longestHiddenWait));
+}
 
 LockTimings lockTimingsOf(const QByteArray& name, std::optional<qint32> database, const TimingSources& sources)
 {
@@ -157,7 +176,9 @@ LockTimings lockTimingsOf(const QByteArray& name, std::optional<qint32> database
                 continue;
 
             // A watch learns of an expiry late, and the hold did not last until then.
-            const Milliseconds age = hold->surelyHeldFor(std::min(sources.now, hold->deadline));
+            const SteadyTime end = std::min(sources.now, hold->deadline);
+            const Milliseconds age
+                = heldWithoutWait(hold->surelyHeldFor(end), std::chrono::floor<Milliseconds>(end - hold->firstSeen));
             addHoldTimings(timings, hold, some == &sources.current ? age : Milliseconds(0));
             holds.push_back(hold);
         }
@@ -167,6 +188,7 @@ LockTimings lockTimingsOf(const QByteArray& name, std::optional<qint32> database
     const KnownRole known = knownRoleOf(group->key, timings.family);
     timings.isLeftToExpire = known.isLeftToExpire || known.role == LockRole::Throttle;
     timings.ttl = requestedTtlOf(timings.ttl);
+    discardImpossibleHolds(timings, holds);
     timings.hasNoTtl = timings.hasNoTtl && timings.ttl.count() == 0;
     return timings;
 }

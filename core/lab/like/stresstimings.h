@@ -17,7 +17,7 @@ struct LockTimings {
     int masters = 1; ///< of a quorum
     Milliseconds ttl { 0 };
     bool hasNoTtl = false;
-    bool isRenewed = false;
+    bool isRenewed = false; ///< a renewal was seen to keep a hold alive
     bool isLeftToExpire = false; ///< by its library or a declaration, so an expiry says nothing about the work
     bool wasPolled = false; ///< the server announced no changes, so holds may have been missed or merged
     qint64 releasedHolds = 0;
@@ -27,6 +27,7 @@ struct LockTimings {
     Milliseconds currentHold { 0 }; ///< the age of the oldest hold that has not ended
     int holders = 1; ///< the most at one time
     std::optional<int> waiters {}; ///< the most for one lock
+    bool hasUnexplainedHolds = false; ///< holds seemed to outlast the TTL, although no renewal or expiry was seen
 
     [[nodiscard]] qint64 endedHolds() const { return releasedHolds + expiredHolds; }
 };
@@ -41,6 +42,10 @@ struct TimingSources {
     SteadyTime now {};
     bool isPolling = false; ///< the watch is in ListenMode::Polling
 };
+
+/// The part of `age` for which a lock was certainly held, if the last `watched` of it was observed. The rest may come
+/// from a token that was made before a wait.
+[[nodiscard]] Milliseconds heldWithoutWait(Milliseconds age, Milliseconds watched);
 
 /// The timings of the group that `name` stands for: the group of that key, or else the group with the most ended holds
 /// among those that the glob matches. Without `database`, all databases count. No I/O; any thread.

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
 
 #include <QLocale>
@@ -118,6 +119,8 @@ QString heldLoadSentence(const StressReport& report)
 
 QString stressHeadline(const StressReport& report)
 {
+    if (QString answer = report.like ? likeHeadline(report) : QString(); !answer.isEmpty() && report.checks.isEmpty())
+        return answer;
     if (const LockCheck* const missing = report.missingCheck())
         return StressText::tr("The lock has not passed, because the check '%1' could not run. %2")
             .arg(QLatin1StringView(missing->name), missing->cause);

@@ -27,6 +27,7 @@ private Q_SLOTS:
     void aCurrentHoldCounts();
     void aHoldCountsOnlyUntilItsDeadline();
     void aRenewedLockGetsNoProposal();
+    void onlyASeenRenewalCounts();
     void aLockWithoutATtlIsTestedWithTheProposal();
     void theClosestStrategyIsChosen();
     void everyPlanIsSafeAndRunnable();
@@ -180,6 +181,22 @@ void StressLikeTest::aRenewedLockGetsNoProposal()
     init();
     endHolds(10, LockEventKind::Expired, 30s, 30s, true);
     QCOMPARE(plan().advice, TtlAdvice::Raise);
+}
+
+void StressLikeTest::onlyASeenRenewalCounts()
+{
+    // The token was made before a wait, so the hold seems to be older than it is.
+    endHolds(1, LockEventKind::Released, 2500ms, 1s);
+    QCOMPARE(plan().advice, TtlAdvice::Unexplained);
+    QVERIFY(!plan().timings.isRenewed && !plan().isRunnable);
+
+    endHolds(1, LockEventKind::Expired, 1s, 1s);
+    QCOMPARE(plan().proposedTtl.value_or(0ms).count(), 3000);
+    QVERIFY(!plan().load.renew && words(plan()).contains(u"the length of its work is unknown"));
+
+    LockRecord waited = heldFor(100ms, 1s);
+    waited.acquiredAt -= 700ms;
+    QCOMPARE(plan("lock:job:7", { waited }).timings.currentHold.count(), 100);
 }
 
 void StressLikeTest::aLockWithoutATtlIsTestedWithTheProposal()
