@@ -260,6 +260,8 @@ QString errorHint(const Error& error)
                               "override that setting. To allow writes, turn off Read-only in the connection dialog, or "
                               "set \"read_only\": false in %2"))
             .arg(error.elsewhere, configFolder() + QStringLiteral("/connections.json"));
+    if (error.kind == ErrorKind::Permission && error.elsewhere == u"production") // no ACL is involved
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use a development or staging environment"));
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",

@@ -40,7 +40,7 @@ QStringList partsOf(const QString& module)
         { u"core/locks"_s, u"names . status changes evidence"_s },
         { u"core/families"_s, u"model heuristics declared libraries jobs ."_s },
         { u"core/operations"_s, u"model inspect execute restore release lease ."_s },
-        { u"core/lab"_s, u"model strategies faults servers adapters checks referee clients like report ."_s },
+        { u"core/lab"_s, u"model strategies faults servers adapters checks programs referee clients like report ."_s },
         { u"ui/common"_s, u"style widgets ."_s },
         { u"app/cli"_s, u"output options session tui commands ."_s },
     };

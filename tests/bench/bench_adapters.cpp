@@ -4,6 +4,7 @@
 // is this program: a SET NX PX lock on a blocking connection, so that the figure shows the harness, not a runtime.
 #include "bench/benchreport.h"
 #include "families/model/lockscripts.h"
+#include "lab/stressprogramtest.h"
 #include "lab/stressrun.h"
 #include "support/buildpaths.h"
 
@@ -90,6 +91,21 @@ double pythonCheckSeconds(StressConfig config)
     return double(report->checksElapsedMs) / 1000;
 }
 
+/// How long the test of a Python job takes, which waits for a lock with a TTL of an hour; NaN unless the job passes.
+double pythonProgramSeconds()
+{
+    const Result<std::unique_ptr<ProgramTest>> test = ProgramTest::start({ .command
+        = { QStringLiteral("python3"), sourceDir("/tests/support/quirkyjob.py"), QStringLiteral("waits") } });
+    if (!test)
+        return bench::notMeasured;
+
+    QEventLoop loop;
+    QObject::connect(test->get(), &ProgramTest::finished, &loop, &QEventLoop::quit);
+    loop.exec();
+    const ProgramReport& report = (*test)->report();
+    return report.result() == CheckResult::Passed ? double(report.elapsedMs) / 1000 : bench::notMeasured;
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -121,6 +137,7 @@ int main(int argc, char** argv)
             { QStringLiteral("built_in_operations_per_s"), bench::median(builtInRates) },
             { QStringLiteral("share_of_built_in"), rate / bench::median(builtInRates) } },
         { { "operations/s through adapters", rate, 10'000, bench::Goal::Kind::AtLeast },
+            { "seconds for the test of a Python job", pythonProgramSeconds(), 20, bench::Goal::Kind::AtMost },
             { "seconds for the checks of a Python lock", pythonCheckSeconds(adapter), 20,
                 bench::Goal::Kind::AtMost } });
     return isMet ? 0 : 1;

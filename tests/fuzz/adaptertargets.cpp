@@ -4,6 +4,7 @@
 #include "lab/adapters/adapterprotocol.h"
 #include "lab/checks/proxiedcommand.h"
 #include "lab/checks/respframe.h"
+#include "lab/programs/programevidence.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -31,11 +32,29 @@ void readAsProxiedTraffic(QByteArrayView bytes)
     fuzz::require(possibleKeys(words).size() < words.size(), "only arguments are keys");
 }
 
+/// The commands of a program become steps, and their arguments become keys and tokens.
+void readAsProgramTraffic(QByteArrayView bytes)
+{
+    ProgramStepReader reader({ "SET", "DEL" });
+    for (qsizetype length = respFrameLength(bytes); length > 0; length = respFrameLength(bytes)) {
+        const QByteArrayList words = respCommandWords(bytes.first(length));
+        bytes = bytes.sliced(length);
+
+        const ProgramStep step = reader.read(1, words);
+        fuzz::require(!step.commands.empty() && !step.shape.isEmpty(), "every frame is a step");
+        fuzz::require(step.database >= 0 && step.database < 16, "the sandbox has the step's database");
+        fuzz::require(!step.hasWritten(), "a step without a reply has written nothing");
+        fuzz::require(!isNamedAfterPeriod(words.value(1), Milliseconds(0), QDateTime::currentDateTimeUtc()),
+            "no period fits into no time");
+    }
+}
+
 } // namespace
 
 void fuzz::adapter(QByteArrayView bytes)
 {
     readAsProxiedTraffic(bytes);
+    readAsProgramTraffic(bytes);
 
     const QByteArray line = bytes.toByteArray();
     const Result<AdapterReply> reply = parseAdapterReply(line);

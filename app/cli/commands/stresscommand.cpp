@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/config/typedbytes.h"
 #include "base/durationtext.h"
 #include "base/files/savefile.h"
 #include "cli/commands/adaptercheck.h"
@@ -6,6 +7,7 @@
 #include "cli/commands/comparison.h"
 #include "cli/commands/lockobservation.h"
 #include "cli/commands/stressjob.h"
+#include "cli/commands/stressprogramjob.h"
 #include "cli/session/session.h"
 #include "lab/like/stresslike.h"
 #include "lab/report/stressjunit.h"
@@ -50,8 +52,11 @@ private:
     void addLoad();
     void addLocks();
     void addReports();
+    void addProgram();
     void addAdapter();
     void addLike();
+    [[nodiscard]] Status selectProgramSandbox();
+    [[nodiscard]] Status settleProgram();
     [[nodiscard]] Status settleAdapter();
     [[nodiscard]] Status checkComparison() const;
     [[nodiscard]] Status checkLike() const;
@@ -59,6 +64,7 @@ private:
     [[nodiscard]] Result<int> runLike(Session& session);
 
     StressConfig m_config; ///< without the servers until check()
+    ProgramConfig m_program;
     QString m_strategy;
     QList<QByteArray> m_compared; ///< strategies; none: one run
     std::optional<int> m_repeats;
@@ -74,13 +80,14 @@ private:
 };
 
 StressCommand::StressCommand()
-    : Command({ "stress", CommandGroup::Deployment, Argument::None, "[--adapter -- COMMAND...]",
+    : Command({ "stress", CommandGroup::Deployment, Argument::None, "[--program|--adapter -- COMMAND...]",
         Cli::tr("check a lock for mistakes, and test it under load"),
         { { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
               Cli::tr("run the test on a temporary, isolated server") },
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
                 Cli::tr("compare two strategies under the same load") } } })
 {
+    addProgram();
     addLoad();
     addLocks();
     addReports();
@@ -101,6 +108,55 @@ QString StressCommand::firstGiven(std::initializer_list<const char*> names) cons
 {
     const auto* const given = std::ranges::find_if(names, [this](const char* name) { return m_given.contains(name); });
     return given == names.end() ? QString() : QString::fromLatin1(*given);
+}
+
+void StressCommand::addProgram()
+{
+    add({ "program", "",
+        Cli::tr("run the unmodified COMMAND given after -- many times on a private server, and test its locks; the "
+                "address is in $REDIS_URL and replaces {url}"),
+        [this](const QString&) { return selectProgramSandbox(); } });
+    add({ "ignore", "GLOB",
+        Cli::tr("with --program, never test keys that match this pattern; can be specified more than once"),
+        [this](const QString& glob) -> Status {
+            m_program.ignores.append(patternOfTyped(argumentBytes(glob)));
+            return {};
+        },
+        true });
+    add({ "yes", "", Cli::tr("do not ask for confirmation"), flag(invocation().yes) });
+}
+
+/// Precedes the lookup of servers, which would read $LOCKSCOPE_URI, or run kubectl or a password command.
+Status StressCommand::selectProgramSandbox()
+{
+    TypedTargets& typed = invocation().typed;
+    const QStringList sandbox { QStringLiteral("sandbox:") };
+    if (typed.connection || typed.kube || typed.kubeSecret || (!typed.uris.isEmpty() && typed.uris != sandbox))
+        return usage(
+            Cli::tr("a program is always tested on one private server; remove --uri, --connection and --kube"));
+    typed.uris = sandbox;
+    return {};
+}
+
+Status StressCommand::settleProgram()
+{
+    const QByteArrayList allowed { "program", "ignore", "yes", "duration", "out", "junit", "fail-on-findings" };
+    for (const Option& option : options()) {
+        if (m_given.contains(option.name) && !allowed.contains(option.name))
+            return usage(Cli::tr("--program and --%1 cannot be used together").arg(QLatin1StringView(option.name)));
+    }
+    if (m_config.adapter.isEmpty())
+        return usage(
+            Cli::tr("put -- before the program's command: lockscope-cli stress --program -- COMMAND [ARGUMENT...]"));
+
+    const DeploymentOptions& deployment = invocation().deployment;
+    if (deployment.readOnly)
+        return fail(ErrorKind::ReadOnly, name());
+    m_program.command = m_config.adapter;
+    m_program.duration = m_duration;
+    m_program.matches = deployment.watch.matches;
+    m_program.production = deployment.environment == Environment::Production;
+    return checkProgramConfig(m_program);
 }
 
 void StressCommand::addAdapter()
@@ -132,8 +188,9 @@ Status StressCommand::takeRest(const QStringList& rest)
 Status StressCommand::settleAdapter()
 {
     if (!m_usesAdapter && !m_checksAdapter)
-        return m_config.adapter.isEmpty() ? Status()
-                                          : usage(Cli::tr("--adapter is required when a command is given after --"));
+        return m_config.adapter.isEmpty()
+            ? Status()
+            : usage(Cli::tr("--program or --adapter is required when a command is given after --"));
     if (m_config.adapter.isEmpty())
         return usage(Cli::tr("put -- before the adapter's command: lockscope-cli stress %1 -- %2")
                          .arg(m_checksAdapter ? QStringLiteral("--check-adapter") : QStringLiteral("--adapter"),
@@ -155,7 +212,9 @@ void StressCommand::addLoad()
     add({ "keys", "N", Cli::tr("number of shared locks (default: 4)"), number(m_config.keys) });
     add({ "hold", "TIME[..TIME]", Cli::tr("how long each client holds a lock (default: 1ms..5ms)"),
         durationRange(m_config.hold, { Milliseconds(1), Milliseconds(0), Milliseconds(86'400'000) }) });
-    add({ "duration", "TIME", Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s)"),
+    add({ "duration", "TIME",
+        Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run "
+                "this long after its first Redis command"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
     add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
@@ -283,6 +342,10 @@ Status StressCommand::checkLike() const
 
 Status StressCommand::check()
 {
+    if (m_given.contains("program"))
+        return settleProgram();
+    if (m_given.contains("ignore"))
+        return usage(Cli::tr("--ignore requires --program"));
     if (const Status like = checkLike(); !like)
         return like;
     if (const Status adapter = settleAdapter(); !adapter)
@@ -313,6 +376,8 @@ Status StressCommand::check()
 
 Result<int> StressCommand::run(Session& session)
 {
+    if (m_given.contains("program"))
+        return runProgramJob(session, m_program, m_outputs);
     if (m_checksAdapter)
         return runAdapterCheck(session, m_config);
     if (m_outputs.junitFile.isEmpty())

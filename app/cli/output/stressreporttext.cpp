@@ -5,6 +5,7 @@
 #include "base/text/plural.h"
 #include "cli/output/clitext.h"
 #include "lab/like/stressliketext.h"
+#include "lab/report/stressprogramtext.h"
 #include "lab/report/stresstoken.h"
 #include "lab/report/stresswording.h"
 
@@ -198,6 +199,18 @@ QString stressReportText(const StressReport& report, const StressExpectation& ex
     if (countChecks(report.checks, CheckResult::Failed) == 0)
         return loadLabelLine(report) + checks + load;
     return Cli::tr("FAILED: %1").arg(stressHeadline(report)) + u'\n' + checks + loadLabelLine(report) + load;
+}
+
+QString programReportText(const ProgramReport& report, bool isVerbose)
+{
+    const QString label = report.result() == CheckResult::Failed ? Cli::tr("FAILED: %1")
+        : report.result() == CheckResult::Passed                 ? Cli::tr("passed: %1")
+                                                                 : Cli::tr("NOT TESTED: %1");
+    QString text = label.arg(programHeadline(report)) + u'\n' + programDetailLines(report).join(u'\n') + u'\n';
+    if (!report.checks.isEmpty())
+        text += u'\n' + Cli::tr("Checks: %1").arg(checkCountsText(report.checks)) + u'\n'
+            + lockChecksText(report.checks, isVerbose);
+    return text;
 }
 
 QString stressProgressText(const StressProgress& progress)

@@ -10,15 +10,16 @@ namespace {
 
 constexpr Milliseconds checkServerTimeout { 60'000 };
 
-// Adds the name, type, TTL, expiry time, parts, database and dump of a key to `keys`. A hash's value may be the token.
-// Numbers are left out, because they count reentries or waiters.
+// Adds the fields of a SnapshotKey to `keys`. A hash's value may be the token.
+// Numbers are kept apart, because they count reentries or waiters.
 constexpr char describeKeyScript[] = R"(local keys = {}
 local function describe(db, name, shortens, dump)
-    local kind, parts = redis.call('TYPE', name).ok, {}
+    local kind, parts, numbers = redis.call('TYPE', name).ok, {}, ''
     if kind == 'string' then parts = { redis.call('GET', name) }
     elseif kind == 'hash' then
         local flat = redis.call('HGETALL', name)
         for i = 1, #flat, 2 do parts[#parts + 1] = flat[i] .. ' ' .. (tonumber(flat[i + 1]) and '' or flat[i + 1]) end
+        for i = 2, #flat, 2 do numbers = numbers .. ' ' .. (tonumber(flat[i]) and flat[i] or '') end
     elseif kind == 'set' then parts = redis.call('SMEMBERS', name)
     elseif kind == 'zset' then
         local flat = redis.call('ZRANGE', name, 0, -1, 'WITHSCORES')
@@ -34,7 +35,7 @@ local function describe(db, name, shortens, dump)
         local time = redis.call('TIME')
         expiry = ttl < 0 and -1 or time[1] * 1000 + math.floor(time[2] / 1000) + ttl
     end
-    if kind ~= 'none' and ttl ~= -2 then keys[#keys + 1] = { name, kind, ttl, expiry, parts, db, dump } end
+    if kind ~= 'none' and ttl ~= -2 then keys[#keys + 1] = { name, kind, ttl, expiry, parts, db, dump, numbers } end
 end
 )";
 
@@ -55,7 +56,7 @@ constexpr char readNamedKeysScript[] = R"(local db = tonumber(ARGV[1])
 redis.call('SELECT', db)
 for i = 2, #ARGV do
     local size = redis.call('MEMORY', 'USAGE', ARGV[i])
-    if size and size > 16384 then keys[#keys + 1] = { ARGV[i], 'large', -1, -1, { tostring(size) }, db, '' }
+    if size and size > 16384 then keys[#keys + 1] = { ARGV[i], 'large', -1, -1, { tostring(size) }, db, '', '' }
     elseif size then describe(db, ARGV[i], false, redis.call('DUMP', ARGV[i]) or '') end
 end
 return keys)";
@@ -63,7 +64,8 @@ return keys)";
 SnapshotKey snapshotKeyFrom(ReplyView reply, int server)
 {
     SnapshotKey key { server, reply.at(0).toByteArray(), reply.at(1).toByteArray(), reply.at(2).toInteger(),
-        reply.at(3).toInteger(), {}, int(reply.at(5).toInteger()), reply.at(6).toByteArray() };
+        reply.at(3).toInteger(), {}, int(reply.at(5).toInteger()), reply.at(6).toByteArray(),
+        reply.at(7).toByteArray() };
     for (const ReplyView part : reply.at(4))
         key.parts.append(part.toByteArray());
     return key;

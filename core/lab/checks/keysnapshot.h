@@ -20,6 +20,7 @@ struct SnapshotKey {
     QByteArrayList parts; ///< a string's value, a hash's fields with any text values, or members with any scores
     int database = 0;
     QByteArray dump {}; ///< for RESTORE; only from CheckServers::readNamedKeys()
+    QByteArray numbers {}; ///< the values of a hash that `parts` leaves out, separated by spaces
 
     friend bool operator==(const SnapshotKey& a, const SnapshotKey& b)
     {

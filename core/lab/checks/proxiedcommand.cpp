@@ -13,8 +13,6 @@ namespace {
 constexpr qsizetype proxiedWordsShown = 9;
 constexpr qsizetype proxiedCommandsShown = 8;
 
-bool isScriptCall(const QByteArray& name) { return name.startsWith("EVAL") || name.startsWith("FCALL"); }
-
 bool isPlainWord(const QByteArray& word, qsizetype longest)
 {
     const auto isLetter = [](char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '_'; };
@@ -75,6 +73,8 @@ QString proxiedCommandText(const ProxiedCommand& command, const QByteArray& keyT
 }
 
 } // namespace
+
+bool isScriptCall(const QByteArray& name) { return name.startsWith("EVAL") || name.startsWith("FCALL"); }
 
 bool isHousekeeping(const QByteArrayList& words)
 {

@@ -19,6 +19,7 @@ struct ProxiedCommand {
 };
 using ProxiedCommands = std::span<const std::shared_ptr<ProxiedCommand>>;
 
+[[nodiscard]] bool isScriptCall(const QByteArray& name);
 /// Whether the command only sets up a connection or loads a script. Such commands are neither counted nor failed.
 [[nodiscard]] bool isHousekeeping(const QByteArrayList& words);
 /// The arguments that may name keys.

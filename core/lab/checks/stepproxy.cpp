@@ -17,6 +17,9 @@ namespace {
 
 /// Clients neither retry nor reconnect after this error, so the lock's own code has to handle it.
 constexpr char fakedErrorReply[] = "-OOM command not allowed when used memory > 'maxmemory'.\r\n";
+/// A connection is closed if its unforwarded commands exceed this.
+constexpr qsizetype mostProxiedBytes = qsizetype(64) * 1024 * 1024;
+constexpr qsizetype recordedReplyBytes = 256;
 
 } // namespace
 
@@ -27,6 +30,9 @@ public:
     void pump();
     void end();
     void resume();
+    void passWaiting(std::shared_ptr<ProxiedCommand> record, std::optional<Failure> failure);
+    [[nodiscard]] std::optional<Waiting> waiting() const;
+    [[nodiscard]] int number() const { return m_number; }
     [[nodiscard]] int server() const { return m_server; }
     [[nodiscard]] bool isIdle() const { return m_awaited.empty(); }
     [[nodiscard]] bool hasAllReplies() const;
@@ -43,6 +49,8 @@ private:
     /// Each returns whether it has passed on one frame.
     bool passCommand();
     bool passReply();
+    bool dispatch(const QByteArray& frame, const QByteArrayList& words, Awaited awaited);
+    void noteClientGone();
     void forward(const QByteArray& frame, const QByteArrayList& words, std::optional<Failure> failure);
     [[nodiscard]] QByteArray firstFrame(const QByteArray& bytes);
     void stop();
@@ -51,12 +59,14 @@ private:
     QTcpSocket* const m_client;
     QTcpSocket m_upstream;
     const int m_server;
+    const int m_number;
     QByteArray m_commands;
     QByteArray m_replies;
     std::deque<Awaited> m_awaited;
     bool m_isStopped = false;
     bool m_isWriteless = false;
     bool m_isInTransaction = false;
+    bool m_isClientGone = false;
     bool m_isEnding = false;
 };
 
@@ -65,13 +75,14 @@ StepProxy::Pipe::Pipe(StepProxy& proxy, QTcpSocket* client, int server)
     , m_proxy(proxy)
     , m_client(client)
     , m_server(server)
+    , m_number(++proxy.m_accepted)
 {
     m_client->setParent(this);
     m_client->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-    for (QTcpSocket* socket : { m_client, &m_upstream }) {
+    for (QTcpSocket* socket : { m_client, &m_upstream })
         connect(socket, &QIODevice::readyRead, this, &Pipe::pump);
-        connect(socket, &QAbstractSocket::errorOccurred, this, &Pipe::end, Qt::QueuedConnection);
-    }
+    connect(m_client, &QAbstractSocket::errorOccurred, this, &Pipe::noteClientGone, Qt::QueuedConnection);
+    connect(&m_upstream, &QAbstractSocket::errorOccurred, this, &Pipe::end, Qt::QueuedConnection);
     connect(&m_upstream, &QAbstractSocket::connected, this,
         [this] { m_upstream.setSocketOption(QAbstractSocket::LowDelayOption, 1); });
 
@@ -84,13 +95,41 @@ void StepProxy::Pipe::pump()
 {
     if (m_isEnding)
         return;
-    m_commands += m_client->readAll();
+    if (m_client->isOpen())
+        m_commands += m_client->readAll();
     m_replies += m_upstream.readAll();
 
     bool hasPassed = true;
     while (hasPassed && !m_isEnding && !isStopped())
-        hasPassed = passCommand() || passReply();
+        hasPassed = (!m_proxy.m_passesOnRequest && passCommand()) || passReply();
+
+    const bool isDrained = m_isClientGone && isIdle() && !waiting();
+    if (isDrained || m_commands.size() > mostProxiedBytes)
+        end();
     m_proxy.m_onActivity();
+}
+
+void StepProxy::Pipe::noteClientGone()
+{
+    if (!m_proxy.m_passesOnRequest)
+        return end();
+    m_isClientGone = true;
+    pump();
+}
+
+std::optional<StepProxy::Waiting> StepProxy::Pipe::waiting() const
+{
+    const qsizetype length = isIdle() ? respFrameLength(m_commands) : 0;
+    if (length == 0)
+        return std::nullopt;
+    return Waiting { m_number, respCommandWords(QByteArrayView(m_commands).first(std::max<qsizetype>(length, 0))) };
+}
+
+void StepProxy::Pipe::passWaiting(std::shared_ptr<ProxiedCommand> record, std::optional<Failure> failure)
+{
+    const QByteArray frame = firstFrame(m_commands);
+    if (!frame.isEmpty())
+        dispatch(frame, respCommandWords(frame), { std::move(record), failure, false, false });
 }
 
 bool StepProxy::Pipe::hasAllReplies() const
@@ -134,6 +173,11 @@ bool StepProxy::Pipe::passCommand()
     }
     if (m_proxy.m_failure == Failure::Outage && m_proxy.m_counted > m_proxy.m_firstFailing)
         awaited.failure = Failure::LostCommand;
+    return dispatch(frame, words, std::move(awaited));
+}
+
+bool StepProxy::Pipe::dispatch(const QByteArray& frame, const QByteArrayList& words, Awaited awaited)
+{
     m_commands.remove(0, frame.size());
 
     if (awaited.failure == Failure::LostCommand) {
@@ -187,11 +231,11 @@ bool StepProxy::Pipe::passReply()
 
     const QByteArray reply = awaited.failure == Failure::ErrorReply ? QByteArray(fakedErrorReply) : frame;
     if (awaited.command)
-        awaited.command->reply = reply;
+        awaited.command->reply = m_proxy.m_passesOnRequest ? reply.left(recordedReplyBytes) : reply;
     if (!isMessage)
         m_awaited.pop_front();
     m_replies.remove(0, frame.size());
-    if (!awaited.isOwn)
+    if (!awaited.isOwn && m_client->state() == QAbstractSocket::ConnectedState)
         m_client->write(reply);
     return true;
 }
@@ -340,6 +384,30 @@ void StepProxy::heal()
     m_loadedScripts.clear();
     for (Pipe* pipe : std::vector<Pipe*>(m_pipes))
         pipe->resume();
+}
+
+std::optional<StepProxy::Waiting> StepProxy::waiting() const
+{
+    for (const Pipe* pipe : m_pipes) {
+        if (std::optional<Waiting> command = pipe->waiting())
+            return command;
+    }
+    return std::nullopt;
+}
+
+void StepProxy::pass(int connection, std::shared_ptr<ProxiedCommand> record, std::optional<Failure> failure)
+{
+    const auto pipe = std::ranges::find(m_pipes, connection, &Pipe::number);
+    if (pipe == m_pipes.end())
+        return;
+    std::rotate(pipe, pipe + 1, m_pipes.end());
+    m_pipes.back()->passWaiting(std::move(record), failure);
+}
+
+bool StepProxy::isAnswered(int connection) const
+{
+    const auto pipe = std::ranges::find(m_pipes, connection, &Pipe::number);
+    return pipe == m_pipes.end() || (*pipe)->isIdle();
 }
 
 } // namespace lockscope

@@ -72,6 +72,20 @@ public:
     /// Ends every fault except takeDown(), and delivers what was withheld.
     void heal();
 
+    /// A command that waits for pass().
+    struct Waiting {
+        int connection = 0;
+        QByteArrayList words; ///< empty if the frame is not a command
+    };
+    /// From now on, each command waits for pass(), even after its client has gone, and log() stays empty.
+    void passOnlyOnRequest() { m_passesOnRequest = true; }
+    /// The next command of a connection whose earlier commands have been answered. The connections take turns.
+    [[nodiscard]] std::optional<Waiting> waiting() const;
+    /// Forwards or fails the waiting command of that connection. `record` gets the beginning of the reply.
+    void pass(int connection, std::shared_ptr<ProxiedCommand> record, std::optional<Failure> failure);
+    /// Whether the connection awaits no reply, or is closed.
+    [[nodiscard]] bool isAnswered(int connection) const;
+
 private:
     class Pipe;
     void accept(int server);
@@ -85,6 +99,8 @@ private:
     std::vector<Pipe*> m_pipes; // children
     std::vector<std::shared_ptr<ProxiedCommand>> m_log;
 
+    bool m_passesOnRequest = false;
+    int m_accepted = 0;
     int m_counted = 0;
     std::optional<StopPoint> m_stopPoint;
     Scope m_scope = Scope::Client;

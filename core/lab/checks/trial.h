@@ -94,6 +94,8 @@ public:
     void thaw(Actor actor);
     /// Returns whether `condition` became true in time. It is evaluated after each reply and any traffic.
     Task<bool> waitUntil(std::function<bool()> condition, SteadyTime deadline);
+    /// Makes waitUntil() evaluate its condition again soon.
+    void wake() { m_wakeUp.start(0); }
     /// Like waitUntil(), but `limit` is running time. Use this if a timeout is evidence of what a client does not do.
     Task<bool> waitFor(std::function<bool()> condition, Milliseconds limit);
     /// The trial's age without the stalls of its event loop, during which the proxies pass no traffic.
@@ -135,7 +137,7 @@ private:
     Task<> run();
     Task<> releaseAll();
     [[nodiscard]] QString takeCommandsText(Actor actor);
-    void wake() { m_wakeUp.start(0); }
+
     void resume();
     End end(TrialOutcome outcome);
 

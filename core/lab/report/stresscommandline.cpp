@@ -3,6 +3,7 @@
 
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
+#include "lab/model/stressprogram.h"
 
 #include <QLocale>
 
@@ -93,6 +94,22 @@ QString stressCommandLine(const StressConfig& config, CommandTarget target)
             line += u' ' + shellWord(withMaskedUrls(word.toUtf8()));
     }
     return line;
+}
+
+QString programCommandLine(const ProgramConfig& config)
+{
+    SuggestedCommand command("stress");
+    if (config.duration)
+        command.option("duration", stressOptionValue(*config.duration));
+    for (const QByteArray& pattern : config.matches)
+        command.option("match", pattern);
+    for (const QByteArray& pattern : config.ignores)
+        command.option("ignore", pattern);
+
+    QString line = command.text({}) + QStringLiteral(" --program --");
+    for (const QString& word : config.command)
+        line += u' ' + shellWord(withMaskedUrls(word.toUtf8()));
+    return config.folder.isEmpty() ? line : QStringLiteral("cd %1 && %2").arg(shellWord(config.folder.toUtf8()), line);
 }
 
 } // namespace lockscope

@@ -6,9 +6,14 @@
 
 namespace lockscope {
 
+struct ProgramConfig;
+
 /// The `lockscope-cli stress` command that runs `config`, for a shell. It has only the options that differ from the
 /// defaults, and no passwords. If these options would keep a failed check from changing the exit code, it adds
 /// `--fail-on-findings`. `target` names the servers, unless they are a sandbox.
 [[nodiscard]] QString stressCommandLine(const StressConfig& config, CommandTarget target);
+
+/// The same for the test of a program.
+[[nodiscard]] QString programCommandLine(const ProgramConfig& config);
 
 } // namespace lockscope

@@ -7,6 +7,7 @@
 #include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stressplots.h"
+#include "lab/report/stressprogramtext.h"
 #include "lab/report/stresstoken.h"
 #include "lab/report/stresswording.h"
 
@@ -265,15 +266,20 @@ QString scenario(const StressReport& report)
     return html + QStringLiteral("</table>\n");
 }
 
+QString htmlReportHead(const QString& title)
+{
+    return QStringLiteral(
+        "<!doctype html>\n<html><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
+        "content=\"width=device-width\"><title>%1</title><style>%2</style></head><body>\n<h1>%1</h1>\n")
+        .arg(title.toHtmlEscaped(), QString::fromLatin1(style));
+}
+
 } // namespace
 
 QByteArray stressReportToHtml(const StressReport& report)
 {
     const QString title = StressText::tr("Lock stress report: %1").arg(QString::fromUtf8(report.config.strategy));
-    QString html = QStringLiteral(
-        "<!doctype html>\n<html><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
-        "content=\"width=device-width\"><title>%1</title><style>%2</style></head><body>\n<h1>%1</h1>\n")
-                       .arg(title.toHtmlEscaped(), QString::fromLatin1(style));
+    QString html = htmlReportHead(title);
     html
         += QStringLiteral("<p>%1 · %2 s · lockscope %3</p>\n")
                .arg(rfc3339(report.startedAt), QString::number(double(report.elapsed) / 1e9, 'f', 1), productVersion());
@@ -283,6 +289,19 @@ QByteArray stressReportToHtml(const StressReport& report)
     html += heading(StressText::tr("Clients")) + plots::lanes(report);
     html += violationTable(report) + orderText(report) + scenario(report) + QStringLiteral("</body></html>\n");
     return html.toUtf8();
+}
+
+QByteArray programReportToHtml(const ProgramReport& report)
+{
+    QString html = htmlReportHead(StressText::tr("Lock test of a program"));
+    html += htmlVerdictBox(programHeadline(report), report.result() == CheckResult::Passed);
+
+    const QStringList lines = programDetailLines(report);
+    for (const QString& line : lines)
+        html += htmlParagraph(line);
+    if (!report.checks.isEmpty())
+        html += htmlCheckTable(report.checks);
+    return html.toUtf8() + "</body></html>\n";
 }
 
 } // namespace lockscope

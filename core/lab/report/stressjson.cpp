@@ -5,6 +5,7 @@
 #include "base/text/jsonwriter.h"
 #include "base/version.h"
 #include "lab/like/stressliketext.h"
+#include "lab/report/stressprogramtext.h"
 
 #include <QSysInfo>
 #include <QThread>
@@ -360,6 +361,8 @@ void writeLockChecks(JsonWriter& writer, const QList<LockCheck>& checks)
     for (const LockCheck& check : checks) {
         writer.beginObject();
         writer.field("name", QByteArrayView(check.name));
+        if (!check.key.isEmpty())
+            writer.bytes("key", check.key);
         writer.field("title", check.title);
         writer.field("result", checkResultName(check.result));
         writer.fieldOrNull("cause", check.cause);
@@ -422,6 +425,36 @@ void writeStressConfig(JsonWriter& writer, const StressConfig& config)
 QByteArray stressReportToJson(const StressReport& report, bool withHistory)
 {
     return ReportWriter(report).write(withHistory);
+}
+
+QByteArray programReportToJson(const ProgramReport& report)
+{
+    const auto count
+        = [](std::optional<Milliseconds> time) { return time ? std::optional<qint64>(time->count()) : std::nullopt; };
+    JsonWriter writer;
+    writer.beginObject();
+    writer.field("result", checkResultName(report.result()));
+    writer.field("summary", programHeadline(report));
+    writer.field("runs", report.runs);
+    writer.field("elapsed_ms", report.elapsedMs);
+    writer.field("program_exit_code", report.exitCode);
+    writer.fieldOrNull("program_output", report.output.join(u'\n'));
+
+    writer.beginArray("locks");
+    for (const ProgramLock& lock : report.locks) {
+        writer.beginObject();
+        writer.bytes("key", lock.key);
+        writer.field("db", lock.database);
+        writer.field("reason", lock.reason);
+        writer.field("ttl_ms", count(lock.ttl));
+        writer.field("held_ms", count(lock.held));
+        writer.endObject();
+    }
+    writer.endArray();
+
+    writeLockChecks(writer, report.checks);
+    writer.endObject();
+    return writer.take();
 }
 
 } // namespace lockscope

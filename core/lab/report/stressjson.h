@@ -5,6 +5,8 @@
 
 namespace lockscope {
 
+struct ProgramReport;
+
 class JsonWriter;
 
 /// The report as the contract's section 4 has it, with more beside: latencies in ms, times in ms since the start of the
@@ -14,5 +16,7 @@ class JsonWriter;
 void writeLockChecks(JsonWriter& writer, const QList<LockCheck>& checks);
 /// `config` and `seed`, as members of the object that is open.
 void writeStressConfig(JsonWriter& writer, const StressConfig& config);
+
+[[nodiscard]] QByteArray programReportToJson(const ProgramReport& report);
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
+#include "lab/report/stressprogramtext.h"
 #include "lab/report/stresswording.h"
 
 #include <QXmlStreamWriter>
@@ -54,6 +55,8 @@ QList<JUnitCase> junitCasesOf(const QList<LockCheck>& checks, const StressExpect
     for (const LockCheck& check : checks) {
         JUnitCase one { QString::fromLatin1(check.name), JUnitCase::Result::Passed, check.cause,
             QStringList(check.title) + checkDetailLines(check), check.elapsedMs };
+        if (!check.key.isEmpty())
+            one.name += QStringLiteral("[%1]").arg(displayText(check.key));
         if (check.result == CheckResult::Failed)
             one.result = JUnitCase::Result::Failure;
         else if (check.result == CheckResult::Remark)
@@ -170,6 +173,14 @@ QByteArray stressErrorToJUnit(const StressConfig& config, const Error& error)
     const JUnitCase load { QStringLiteral("load"), JUnitCase::Result::Error, message.section(u'\n', 0, 0),
         { message } };
     return junitDocument({ { config.strategy, { load } } });
+}
+
+QByteArray programReportToJUnit(const ProgramReport& report, const StressExpectation& expectation)
+{
+    const bool isJudged = report.result() != CheckResult::NotTested;
+    const JUnitCase whole { QStringLiteral("program"), isJudged ? JUnitCase::Result::Passed : JUnitCase::Result::Error,
+        programHeadline(report), programDetailLines(report), report.elapsedMs };
+    return junitDocument({ { "program", junitCasesOf(report.checks, expectation) << whole, report.elapsedMs } });
 }
 
 } // namespace lockscope

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/stressoutcome.h"
 
+#include "lab/model/stressprogram.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -64,6 +66,13 @@ int stressExitCode(const StressOutcome& outcome, const StressExpectation& expect
 
     const bool hasRemarks = outcome.hasHabits || countChecks(outcome.checks, CheckResult::Remark) > 0;
     return expectation.failsOnFindings && hasRemarks ? remarkedRunCode : 0;
+}
+
+int programExitCode(const ProgramReport& report, const StressExpectation& expectation)
+{
+    if (report.result() != CheckResult::Passed)
+        return report.result() == CheckResult::Failed ? violatedRunCode : inconclusiveRunCode;
+    return expectation.failsOnFindings && countChecks(report.checks, CheckResult::Remark) > 0 ? remarkedRunCode : 0;
 }
 
 } // namespace lockscope

@@ -7,6 +7,8 @@
 
 namespace lockscope {
 
+struct ProgramReport;
+
 /// What the caller of a run has asked for. A value.
 struct StressExpectation {
     std::optional<StressVerdict> verdict {}; ///< `--expect`
@@ -34,5 +36,8 @@ struct StressOutcome {
 /// The exit code of `stress`: 0 as expected, 4 for a violation or a failed check that counts, 1 for any other
 /// unexpected result, and 5 if there are only remarks or habits and the caller fails on findings.
 [[nodiscard]] int stressExitCode(const StressOutcome& outcome, const StressExpectation& expectation);
+
+/// The same for `stress --program`; 1 means that nothing could be judged.
+[[nodiscard]] int programExitCode(const ProgramReport& report, const StressExpectation& expectation);
 
 } // namespace lockscope

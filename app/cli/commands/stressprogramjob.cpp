@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/stressprogramjob.h"
+
+#include "base/files/savefile.h"
+#include "cli/output/clitext.h"
+#include "cli/output/stressreporttext.h"
+#include "cli/session/terminalprompt.h"
+#include "lab/report/stresshtml.h"
+#include "lab/report/stressjson.h"
+#include "lab/report/stressjunit.h"
+#include "lab/report/stressprogramtext.h"
+#include "lab/stressprogramtest.h"
+
+namespace lockscope::cli {
+
+namespace {
+
+bool confirmProgramRuns(Session& session)
+{
+    session.complain(programWarningText());
+    if (session.invocation().yes || !TerminalPrompt::isPossible())
+        return true;
+
+    const std::optional<QByteArray> typed
+        = TerminalPrompt().ask(session, Cli::tr("Run the program? [y/N] "), TerminalPrompt::Echo::On);
+    const QByteArray answer = typed.value_or(QByteArray()).trimmed().toLower();
+    return answer == "y" || answer == "yes";
+}
+
+/// A signal stops the test, and its report still comes.
+Result<ProgramReport> awaitProgramTest(Session& session, const ProgramConfig& config)
+{
+    if (!confirmProgramRuns(session))
+        return ProgramReport { .obstacle = Cli::tr("The program was not run.") };
+    const Result<std::unique_ptr<ProgramTest>> started = ProgramTest::start(config);
+    if (!started)
+        return fail(started.error());
+    ProgramTest& test = **started;
+
+    QEventLoop loop;
+    QObject::connect(&test, &ProgramTest::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&test, &ProgramTest::progressed, &loop,
+        [&session, &test] { session.showStatus(programProgressText(test.report())); });
+    QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &test, &ProgramTest::stop);
+    loop.exec();
+    session.showStatus({});
+    return test.report();
+}
+
+Status saveProgramFiles(const ProgramReport& report, const StressOutputs& outputs)
+{
+    if (!outputs.junitFile.isEmpty()) {
+        if (const Status saved = saveFile(outputs.junitFile, programReportToJUnit(report, outputs.expectation)); !saved)
+            return saved;
+    }
+    if (outputs.reportFile.isEmpty())
+        return {};
+
+    const bool isHtml = outputs.reportFile.endsWith(QLatin1StringView(".html"));
+    return saveFile(outputs.reportFile, isHtml ? programReportToHtml(report) : programReportToJson(report) + '\n');
+}
+
+} // namespace
+
+Result<int> runProgramJob(Session& session, const ProgramConfig& config, const StressOutputs& outputs)
+{
+    // The runs have real side effects, so they must not be wasted on a report that cannot be saved.
+    for (const QString& file : { outputs.junitFile, outputs.reportFile }) {
+        if (const Status possible = file.isEmpty() ? Status() : canSaveFile(file); !possible)
+            return fail(possible.error());
+    }
+    const Result<ProgramReport> report = awaitProgramTest(session, config);
+    if (!report)
+        return fail(report.error());
+
+    const Invocation& given = session.invocation();
+    session.write(
+        given.json ? programReportToJson(*report) + '\n' : programReportText(*report, given.verbose).toUtf8());
+    if (const Status saved = saveProgramFiles(*report, outputs); !saved)
+        return fail(saved.error());
+    return session.exitStatus(programExitCode(*report, outputs.expectation));
+}
+
+} // namespace lockscope::cli

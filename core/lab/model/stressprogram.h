@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "base/clock.h"
+#include "base/result.h"
+#include "lab/model/lockcheck.h"
+
+#include <QStringList>
+
+#include <optional>
+
+namespace lockscope {
+
+/// What one test of a program may use.
+namespace programlimits {
+inline constexpr int runs = 150;
+inline constexpr int keys = 12;
+inline constexpr int serverMiB = 256;
+inline constexpr int recordedMiB = 64; ///< for each run, which is ended when its recorded commands exceed this
+inline constexpr std::chrono::seconds connection { 60 }; ///< until a run's first command
+inline constexpr std::chrono::minutes firstRun { 10 }; ///< without ProgramConfig::duration
+inline constexpr std::chrono::minutes test { 120 };
+} // namespace programlimits
+
+/// The test of an unmodified program, which always uses a sandbox. A value.
+struct ProgramConfig {
+    QStringList command {}; ///< `{url}`, `{host}` and `{port}` are replaced
+    QString folder {}; ///< the working directory; empty: that of Lockscope
+    std::optional<Milliseconds> duration {}; ///< ends a run, counted from its first Redis command
+    QByteArrayList matches {}; ///< globs; none: every key
+    QByteArrayList ignores {}; ///< globs
+    bool production = false; ///< nothing is started
+};
+/// Errors: Usage, and Permission in production.
+[[nodiscard]] Status checkProgramConfig(const ProgramConfig& config);
+
+/// A key that has proved to be a lock. A value.
+struct ProgramLock {
+    QByteArray key {};
+    int database = 0;
+    QString reason {}; ///< why it counts as a lock; a translated sentence
+    std::optional<Milliseconds> ttl {}; ///< empty: none
+    std::optional<Milliseconds> held {}; ///< empty if no release was seen
+    bool isReleaseUnseen = false; ///< the program had to be ended while it held the lock
+};
+
+/// The result of testing a program, or the results so far. A value; texts are translated plain text.
+struct ProgramReport {
+    QList<ProgramLock> locks {};
+    QList<LockCheck> checks {};
+    int runs = 0;
+    qint64 elapsedMs = 0;
+    QString obstacle {}; ///< why the test ended early; empty if it did not
+    std::optional<int> exitCode {}; ///< of the first run, as a shell gives it; empty if the run had to be ended
+    QStringList output {}; ///< the last lines of a first run that could not be judged, without passwords
+
+    /// Failed, Passed or NotTested.
+    [[nodiscard]] CheckResult result() const;
+};
+
+} // namespace lockscope

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programchecks.h"
+
+#include "base/text/shellword.h"
+#include "base/text/urlpasswords.h"
+#include "lab/model/stresstext.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+struct ProgramCheckName {
+    const char* name;
+    const char* title;
+};
+
+constexpr std::array<ProgramCheckName, 7> programCheckNames { {
+    { "exclusion", QT_TRANSLATE_NOOP("lockscope::Stress", "A held lock cannot be acquired") },
+    { "refused_attempt", QT_TRANSLATE_NOOP("lockscope::Stress", "A refused attempt changes nothing") },
+    { "ttl", QT_TRANSLATE_NOOP("lockscope::Stress", "The lock has a TTL that outlasts the work") },
+    { "interrupted_acquire", QT_TRANSLATE_NOOP("lockscope::Stress", "An acquisition can be interrupted at any point") },
+    { "late_renewal", QT_TRANSLATE_NOOP("lockscope::Stress", "A former holder cannot renew the lock") },
+    { "late_release", QT_TRANSLATE_NOOP("lockscope::Stress", "A former holder cannot release the lock") },
+    { "acquire_error",
+        QT_TRANSLATE_NOOP("lockscope::Stress", "An error or a lost reply is not taken for an acquisition") },
+} };
+
+QString ignorePatternOf(const QByteArray& key)
+{
+    QByteArray pattern;
+    for (const char c : key) {
+        if (QByteArrayView("*?[\\").contains(c))
+            pattern += '\\';
+        pattern += c;
+    }
+    return shellWord(withMaskedUrls(pattern));
+}
+
+} // namespace
+
+void ProgramChecks::convict(ProgramCheck check, Mistake mistake)
+{
+    const QString exception = mistake == Mistake::ErrorTakenForLock
+        ? StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1.")
+        : mistake == Mistake::SharedToken
+        ? StressText::tr(
+            "If each real instance has its own token, such as its host name, exclude the key with --ignore %1.")
+        : StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1.");
+
+    MistakeText text = explainMistake(mistake, {});
+    text.fix += u' ' + exception.arg(ignorePatternOf(m_key));
+    m_steps.last().isWrong = true;
+    add(check, CheckResult::Failed, text);
+}
+
+void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeText& text)
+{
+    const ProgramCheckName& known = programCheckNames.at(size_t(check));
+    LockCheck added { known.name, StressText::tr(known.title), result, text.cause, text.fix,
+        std::exchange(m_steps, {}) };
+    added.key = m_key;
+
+    const auto earlier = std::ranges::find(m_results, added.name, &LockCheck::name);
+    if (earlier == m_results.end())
+        m_results.append(added);
+    else
+        *earlier = worstChecksFirst({ *earlier, added }).constFirst();
+}
+
+void ProgramChecks::noteCommands(int client, const QString& text, const ProgramSteps& steps, CheckStep::Hold hold)
+{
+    std::vector<std::shared_ptr<ProxiedCommand>> commands;
+    for (const ProgramStep& step : steps)
+        commands.insert(commands.end(), step.commands.begin(), step.commands.end());
+    m_steps.append({ CheckStep::Kind::Operation, client, text.arg(checkClientName(client)),
+        proxiedCommandsText(commands, m_key, m_ttl.value_or(Milliseconds::max())), hold });
+}
+
+void ProgramChecks::noteAcquisition(int client, const ProgramStep& step)
+{
+    noteCommands(client, StressText::tr("%1 acquires the lock."), { step }, CheckStep::Hold::Begins);
+}
+
+void ProgramChecks::noteRefusal(int client, const ProgramStep& step)
+{
+    noteCommands(client, StressText::tr("%1 tries to acquire the lock, and is refused."), { step });
+}
+
+void ProgramChecks::noteFault(int client, const QString& text)
+{
+    m_steps.append({ CheckStep::Kind::Fault, client, text.arg(checkClientName(client)), {} });
+}
+
+} // namespace lockscope

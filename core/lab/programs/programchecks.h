@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/checks/mistake.h"
+#include "lab/model/lockcheck.h"
+#include "lab/programs/programevidence.h"
+
+namespace lockscope {
+
+/// The checks of a program. They have the names of the corresponding checks of an adapter.
+enum class ProgramCheck : quint8 {
+    Exclusion,
+    RefusedAttempt,
+    Ttl,
+    InterruptedAcquire,
+    LateRenewal,
+    LateRelease,
+    AcquireError
+};
+
+/// Collects the results for one key of a program, and the steps of its next counterexample. Texts are translated.
+class ProgramChecks {
+public:
+    /// `ttl` is shown as a placeholder in commands.
+    ProgramChecks(QByteArray key, std::optional<Milliseconds> ttl)
+        : m_key(std::move(key))
+        , m_ttl(ttl)
+    {
+    }
+
+    // A check that gets several results keeps the worst one.
+    void pass(ProgramCheck check) { add(check, CheckResult::Passed, {}); }
+    void skip(ProgramCheck check, const QString& reason) { add(check, CheckResult::NotTested, { reason, {} }); }
+    void remark(ProgramCheck check, const QString& cause, const QString& fix)
+    {
+        add(check, CheckResult::Remark, { cause, fix });
+    }
+    /// The last step shows the mistake.
+    void convict(ProgramCheck check, Mistake mistake);
+
+    /// `client` is 0 for A. `%1` in `text` becomes its name.
+    void noteCommands(
+        int client, const QString& text, const ProgramSteps& steps, CheckStep::Hold hold = CheckStep::Hold::Unchanged);
+    void noteAcquisition(int client, const ProgramStep& step);
+    void noteRefusal(int client, const ProgramStep& step);
+    void noteFault(int client, const QString& text);
+    void noteWait(const QString& text) { m_steps.append({ CheckStep::Kind::Wait, -1, text, {} }); }
+
+    [[nodiscard]] const QList<LockCheck>& results() const { return m_results; }
+
+private:
+    void add(ProgramCheck check, CheckResult result, const MistakeText& text);
+
+    const QByteArray m_key;
+    const std::optional<Milliseconds> m_ttl;
+    QList<CheckStep> m_steps;
+    QList<LockCheck> m_results;
+};
+
+} // namespace lockscope

@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programevidence.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A killed run has skipped a write only if it had this much more than twice the time that the holder needed.
+constexpr Milliseconds skippedWriteMargin { 500 };
+
+using StepsByShape = QHash<QByteArray, const ProgramStep*>;
+
+/// The first step of each shape.
+StepsByShape stepsByShape(const ProgramSteps& steps)
+{
+    StepsByShape found;
+    for (auto step = steps.crbegin(); step != steps.crend(); ++step)
+        found.insert(step->shape, &*step);
+    return found;
+}
+
+QString lockValueText(const SnapshotKey& key) { return QString::fromLatin1(key.parts.join(' ').append(key.numbers)); }
+
+QStringList digitRunsIn(const QString& text)
+{
+    static const QRegularExpression separator(QStringLiteral("\\D+"));
+    return text.split(separator, Qt::SkipEmptyParts);
+}
+
+/// What remains of an argument without the characters of timestamps and hexadecimal IDs.
+QByteArray argumentSkeleton(QByteArray word)
+{
+    word.removeIf([](char c) { return QByteArrayView("0123456789abcdef.-").contains(c); });
+    return word;
+}
+
+bool hasSameArguments(const QByteArrayList& words, const QByteArrayList& first, const QByteArrayList& second)
+{
+    if (words.size() != first.size())
+        return false;
+    for (qsizetype i = 0; i < words.size(); ++i) {
+        const QByteArray skeleton = argumentSkeleton(first[i]);
+        if (first[i] == second.value(i) && words[i] != first[i])
+            return false;
+        if (skeleton == argumentSkeleton(second.value(i)) && skeleton != argumentSkeleton(words[i]))
+            return false;
+    }
+    return true;
+}
+
+/// A cache also sets its TTL, or replaces a placeholder, only after it has created its key.
+bool isWriteOfLockHolder(const ProgramStep& step, const ProgramKey& key)
+{
+    return step.releases(key) || (step.changes(key) && step.mayCompare && step.stateBefore(key)->ttlMs >= 0);
+}
+
+// A retry or a blocking command is a sign of waiting only if the holder does not send it too.
+void findRefusalWait(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
+{
+    const bool holderRepeats = stepsByShape(hold.steps).contains(refusal.attempt.shape);
+    bool hasWritten = false;
+    for (const ProgramStep& step : steps) {
+        const bool blocks = step.isBlocking() && !hold.shapesOfRun.contains(step.shape);
+        refusal.hasRetried = refusal.hasRetried || (step.shape == refusal.attempt.shape && !holderRepeats);
+        refusal.hasWaited = refusal.hasWaited || (!hasWritten && (blocks || refusal.hasRetried));
+        hasWritten = hasWritten || step.hasWritten();
+    }
+}
+
+void findSkippedWrites(
+    ProgramRefusal& refusal, const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin)
+{
+    // Threads may send a write before the attempt in one run, and after it in the next.
+    const StepsByShape usualBeginning = stepsByShape(hold.earlier);
+    QSet<QByteArray> sent;
+    for (const ProgramStep& step : trace.steps) {
+        if (step.sentAt() >= refusal.attempt.sentAt() || !usualBeginning.contains(step.shape))
+            sent.insert(step.shape);
+    }
+
+    StepsByShape unseen = stepsByShape(twin.steps);
+    for (const ProgramStep& step : hold.steps) {
+        const bool isOwn = step.names(hold.key);
+        const bool counts = isOwn ? isWriteOfLockHolder(step, hold.key) : step.hasWritten();
+        if (!counts || !unseen.remove(step.shape))
+            continue;
+
+        const auto needed = 2 * (step.sentAt() - hold.acquisition.sentAt()) + skippedWriteMargin;
+        const bool hadTime = trace.exitCode || refusal.hasWaited || refusal.hasRetried
+            || trace.endedAt - refusal.attempt.sentAt() > needed;
+        if (sent.contains(step.shape))
+            refusal.repeatsWrites = refusal.repeatsWrites || !isOwn;
+        else if (hadTime && isOwn)
+            refusal.hasSkippedOwnWrite = true;
+        else if (hadTime)
+            refusal.work.append(step);
+    }
+}
+
+// The holder was killed, so a run that examines the lock may rightly find it stale.
+void findRefusalHarm(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
+{
+    const ProgramKey& key = hold.key;
+    bool hasRead = false;
+    for (const ProgramStep& step : steps) {
+        const LockHarm harm = step.harmTo(key);
+        if (harm != LockHarm::None && harm != LockHarm::Unknown) {
+            refusal.harm = step;
+            break;
+        }
+        const bool returnsValue = step.reply().startsWith('$') && !step.reply().startsWith("$-1");
+        hasRead = hasRead || returnsValue || (!step.keys.isEmpty() && !step.hasWriteCommand);
+    }
+    if (!refusal.harm)
+        return;
+
+    const ProgramStep& harm = *refusal.harm;
+    const bool isUnconditional = harm.blindlyWritten.contains(key.name) && !hasRead;
+    const bool isHoldersCode = harm.shape == hold.acquisition.shape || stepsByShape(hold.steps).contains(harm.shape);
+    const bool takesOver = std::ranges::any_of(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+    const bool mayBeDebounce = harm.stateAfter(key) && hold.ownWrites().isEmpty() && !hold.isReleased();
+    const bool mayBeRepair = harm.stateBefore(key)->ttlMs < 0 && (harm.stateAfter(key) || hasRead || takesOver);
+    const bool mayBeNoteToHolder = harm.harmTo(key) == LockHarm::Overwritten && !isHoldersCode;
+    refusal.isHarmProven = !mayBeRepair && !mayBeNoteToHolder && !mayBeDebounce
+        && (isUnconditional || (isHoldersCode && !takesOver && !hold.hasDerivedToken()));
+}
+
+} // namespace
+
+QList<ProgramKey> ProgramTrace::createdKeys() const
+{
+    QList<ProgramKey> created;
+    QSet<ProgramKey> known;
+    for (const ProgramStep& step : steps) {
+        for (const QByteArray& name : step.keys) {
+            const ProgramKey key { step.database, name };
+            if (step.acquires(key) && !known.contains(key)) {
+                known.insert(key);
+                created.append(key);
+            }
+        }
+    }
+    return created;
+}
+
+ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
+{
+    const auto first
+        = std::ranges::find_if(trace.steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+    ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
+    for (const ProgramStep& step : trace.steps)
+        hold.shapesOfRun.insert(step.shape);
+
+    for (auto step = first + 1; step != trace.steps.end() && !hold.isReleased(); ++step) {
+        const bool hasExpired = step->names(key) && !step->isBlocking() && !step->stateBefore(key);
+        if (hasExpired) {
+            hold.hasOutlivedTtl = step->shape != first->shape && (step->hasWriteCommand || step->mayCompare);
+            break;
+        }
+        hold.steps.append(*step);
+    }
+    return hold;
+}
+
+QByteArray ProgramHold::attemptShape() const
+{
+    const auto watch = std::ranges::find_if(
+        earlier, [this](const ProgramStep& step) { return step.name() == "WATCH" && step.names(key); });
+    return acquisition.name() == "EXEC" && watch != earlier.end() ? watch->shape : acquisition.shape;
+}
+
+std::optional<Milliseconds> ProgramHold::ttl() const
+{
+    const ProgramStep* setter = &acquisition;
+    for (const ProgramStep& step : steps) {
+        if (step.changes(key) && step.stateAfter(key))
+            setter = &step;
+    }
+    const Milliseconds left(setter->stateAfter(key)->ttlMs);
+    if (left < 0ms)
+        return std::nullopt;
+
+    // The key was read a moment after it was written.
+    const auto delay = setter->after.receivedAt - setter->before.receivedAt + 1ms;
+    for (const Milliseconds unit : { 1000ms, 100ms, 10ms }) {
+        if (const Milliseconds round = (left + unit - 1ms) / unit * unit; round - left <= delay)
+            return round;
+    }
+    return left;
+}
+
+QList<qsizetype> ProgramHold::ownWrites() const
+{
+    QList<qsizetype> found;
+    QSet<QByteArray> shapes;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        const ProgramStep& step = steps[i];
+        const bool isNew = step.releases(key) || !shapes.contains(step.shape);
+        if (isNew && step.changes(key) && step.stateBefore(key)->ttlMs >= 0) {
+            shapes.insert(step.shape);
+            found.append(i);
+        }
+    }
+    return found;
+}
+
+bool ProgramHold::hasDerivedToken() const
+{
+    QSet<qint64> counts;
+    for (const ProgramStep& step : earlier) {
+        if (!step.shape.contains("INCR") && !isScriptCall(step.name()))
+            continue;
+        const QStringList numbers = digitRunsIn(QString::fromLatin1(step.reply()));
+        for (const QString& number : numbers)
+            counts.insert(number.toLongLong());
+    }
+
+    // A script may count in a second key, and write the count as the token.
+    const bool mayCountInScript
+        = acquisition.mayCompare && acquisition.keys.size() > 1 && !acquisition.words().contains(token().parts.first());
+    const QStringList numbers = digitRunsIn(lockValueText(token()));
+    const auto isCount
+        = [&](const QString& number) { return mayCountInScript || counts.contains(number.toLongLong()); };
+    return mayHoldTime(token()) || std::ranges::any_of(numbers, isCount);
+}
+
+bool mayHoldTime(const SnapshotKey& key)
+{
+    constexpr qsizetype unixTimeDigits = 10;
+    constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
+    static const QRegularExpression calendar(
+        QStringLiteral(R"((?<!\d)(\d\d:\d\d(?!\d)|20\d\d[-/]?[01]\d[-/]?[0-3]\d))"));
+
+    const QString text = lockValueText(key);
+    const QStringList numbers = digitRunsIn(text);
+    return text.contains(calendar) || std::ranges::any_of(numbers, [](const QString& number) {
+        return qAbs(QStringView(number).left(unixTimeDigits).toLongLong() - QDateTime::currentSecsSinceEpoch())
+            < yearSeconds;
+    });
+}
+
+bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now)
+{
+    const QStringList numbers = digitRunsIn(QString::fromLatin1(name));
+    const QString digits = numbers.join(QString());
+    const auto hasPeriod = [&](std::chrono::seconds period, QStringView format) {
+        if (period <= 0s || ttl < period)
+            return false;
+        const qint64 index = now.toSecsSinceEpoch() / period.count();
+        const bool hasDate = !format.isEmpty()
+            && (digits.contains(now.toString(format)) || digits.contains(now.toUTC().toString(format)));
+        return hasDate || numbers.contains(QString::number(index))
+            || numbers.contains(QString::number(index * period.count()));
+    };
+    return hasPeriod(1min, u"yyyyMMddHHmm") || hasPeriod(1h, u"yyyyMMddHH") || hasPeriod(24h, u"yyyyMMdd")
+        || hasPeriod(std::chrono::floor<std::chrono::seconds>(ttl), {});
+}
+
+bool hasOwner(const ProgramHold& hold, const ProgramHold& twin)
+{
+    if (hold.isReleased())
+        return true;
+
+    int renewals = 0;
+    for (const ProgramStep& step : hold.steps) {
+        if (step.changes(hold.key) && step.stateAfter(hold.key)->parts != hold.token().parts)
+            return false;
+        renewals += step.changes(hold.key) ? 1 : 0;
+    }
+
+    // A timestamp differs between runs too, but it may only say when a cooldown began.
+    return hold.token().dump != twin.token().dump && (renewals > 1 || !mayHoldTime(hold.token()));
+}
+
+std::optional<ProgramRefusal> ProgramRefusal::of(
+    const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin)
+{
+    const auto attempt = std::ranges::find(trace.steps, hold.attemptShape(), &ProgramStep::shape);
+    if (attempt == trace.steps.end())
+        return std::nullopt;
+    const SnapshotKey* const before = attempt->stateBefore(hold.key);
+    const SnapshotKey* const after = attempt->stateAfter(hold.key);
+    if (!before || !after || before->dump != after->dump)
+        return std::nullopt;
+
+    const ProgramSteps steps(attempt, trace.steps.end());
+    const auto write = std::ranges::find(steps, hold.acquisition.shape, &ProgramStep::shape);
+    const bool isOptimisticUpdate = write != steps.begin() && write != steps.end() && write->changes(hold.key);
+    if (isOptimisticUpdate)
+        return std::nullopt;
+
+    ProgramRefusal refusal { *attempt };
+    findRefusalWait(refusal, steps.mid(1), hold);
+    findSkippedWrites(refusal, trace, hold, twin);
+    findRefusalHarm(refusal, steps, hold);
+    return refusal;
+}
+
+bool isRecognizableWork(const ProgramSteps& work, const ProgramHold& hold, const ProgramHold& twin)
+{
+    const StepsByShape withoutLock = stepsByShape(hold.earlier);
+    const StepsByShape twins = stepsByShape(twin.steps);
+    return std::ranges::any_of(work, [&](const ProgramStep& step) {
+        const bool isCleanup = step.after.keys.size() < step.before.keys.size();
+        const bool isRegular
+            = std::ranges::equal(step.words(), twins[step.shape]->words(), {}, argumentSkeleton, argumentSkeleton);
+        return isRegular && !isCleanup && !withoutLock.contains(step.shape);
+    });
+}
+
+ProgramSteps repetitionOf(const ProgramSteps& work, const ProgramHold& twin, const ProgramSteps& steps)
+{
+    const StepsByShape twins = stepsByShape(twin.steps);
+    const StepsByShape sent = stepsByShape(steps);
+
+    ProgramSteps repeated;
+    for (const ProgramStep& write : work) {
+        const ProgramStep* const step = sent.value(write.shape);
+        if (!step || !step->hasWritten()
+            || !hasSameArguments(step->words(), write.words(), twins[write.shape]->words()))
+            return {};
+        repeated.append(*step);
+    }
+    return repeated;
+}
+
+} // namespace lockscope

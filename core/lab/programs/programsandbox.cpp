@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programsandbox.h"
+
+#include "lab/model/stressprogram.h"
+#include "lab/model/stresstext.h"
+
+#include <QPointer>
+
+namespace lockscope {
+
+namespace {
+
+constexpr char skipTimeScript[] = R"(for db = 0, 15 do
+    redis.call('SELECT', db)
+    for _, name in ipairs(redis.call('KEYS', '*')) do
+        if redis.call('PTTL', name) >= 0 then redis.call('DEL', name) end
+    end
+end)";
+constexpr char inDatabaseScript[] = "redis.call('SELECT', ARGV[1]) return redis.call(unpack(ARGV, 2))";
+
+/// GCC 12 cannot compile some initializer lists inside a coroutine.
+template <typename... Words> QByteArrayList sandboxWords(const Words&... words) { return { QByteArray(words)... }; }
+
+Result<QByteArrayList> sandboxReplyTexts(const Result<ReplyView>& reply)
+{
+    if (!reply)
+        return fail(reply.error());
+
+    QByteArrayList texts;
+    if (reply->kind() == ReplyKind::Bulk) {
+        texts.append(reply->toByteArray());
+    } else if (reply->kind() == ReplyKind::Array) {
+        for (const ReplyView element : *reply)
+            texts.append(element.toByteArray());
+    }
+    return texts;
+}
+
+} // namespace
+
+Trial::End ProgramSandbox::abandon(const Error& error)
+{
+    return m_trial.notTested(StressText::tr("The sandbox failed: %1").arg(error.detail));
+}
+
+Task<QByteArrayList> ProgramSandbox::ask(QByteArrayList words)
+{
+    const auto texts = std::make_shared<std::optional<Result<QByteArrayList>>>();
+    m_servers.control().send(Command(words), [trial = QPointer(&m_trial), texts](const Result<ReplyView>& reply) {
+        *texts = sandboxReplyTexts(reply);
+        if (trial)
+            trial->wake();
+    });
+    const auto hasArrived = [&texts] { return texts->has_value(); };
+    co_await m_trial.waitUntil(hasArrived, SteadyTime::max());
+
+    const Result<QByteArrayList>& result = **texts;
+    if (!result)
+        co_await abandon(result.error());
+    co_return *result;
+}
+
+Task<> ProgramSandbox::askIn(int database, QByteArrayList words)
+{
+    const QByteArrayList call = sandboxWords("EVAL", inDatabaseScript, "0", QByteArray::number(database)) + words;
+    co_await ask(call);
+}
+
+Task<> ProgramSandbox::prepare()
+{
+    const QByteArrayList limit
+        = sandboxWords("CONFIG", "SET", "maxmemory", QByteArray::number(programlimits::serverMiB * 1024 * 1024));
+    co_await ask(limit);
+
+    const QByteArrayList listing = sandboxWords("ACL", "CAT", "write");
+    const QByteArrayList names = co_await ask(listing);
+    for (const QByteArray& name : names)
+        m_writeCommands.insert(name.toUpper());
+    m_writeCommands.insert("PUBLISH");
+}
+
+Task<KeySnapshot> ProgramSandbox::read(int database, QByteArrayList names)
+{
+    const auto keys = std::make_shared<std::optional<Result<KeySnapshot>>>();
+    m_servers.readNamedKeys(database, names, [trial = QPointer(&m_trial), keys](const Result<KeySnapshot>& snapshot) {
+        *keys = snapshot;
+        if (trial)
+            trial->wake();
+    });
+    const auto hasArrived = [&keys] { return keys->has_value(); };
+    co_await m_trial.waitUntil(hasArrived, SteadyTime::max());
+
+    const Result<KeySnapshot>& result = **keys;
+    if (!result)
+        co_await abandon(result.error());
+    co_return *result;
+}
+
+Task<> ProgramSandbox::restore(SnapshotKey key)
+{
+    const qint64 ttlMs = key.ttlMs + 1; // RESTORE takes 0 for no TTL
+    const QByteArrayList words = sandboxWords("RESTORE", key.name, QByteArray::number(ttlMs), key.dump, "REPLACE");
+    co_await askIn(key.database, words);
+}
+
+Task<> ProgramSandbox::remove(QList<ProgramKey> keys)
+{
+    for (const ProgramKey& key : std::as_const(keys)) {
+        const QByteArrayList words = sandboxWords("DEL", key.name);
+        co_await askIn(key.database, words);
+    }
+}
+
+Task<> ProgramSandbox::removeAll() { return askIn(0, { "FLUSHALL" }); }
+
+Task<> ProgramSandbox::skipTime()
+{
+    const QByteArrayList words = sandboxWords("EVAL", skipTimeScript, "0");
+    co_await ask(words);
+}
+
+Task<QByteArray> ProgramSandbox::clockReadings()
+{
+    const QByteArrayList words = sandboxWords("INFO", "commandstats");
+    const QByteArrayList reply = co_await ask(words);
+
+    const QByteArrayList lines = reply.value(0).split('\n');
+    for (const QByteArray& line : lines) {
+        if (line.startsWith("cmdstat_time:"))
+            co_return line;
+    }
+    co_return QByteArray();
+}
+
+} // namespace lockscope

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/checks/trial.h"
+#include "lab/programs/programstep.h"
+
+namespace lockscope {
+
+/// The private server of a program's test, as a schedule uses it. Any failure of the server ends the trial. One thread.
+class ProgramSandbox {
+public:
+    /// Both outlive this object, and `servers` has one server.
+    ProgramSandbox(Trial& trial, CheckServers& servers)
+        : m_trial(trial)
+        , m_servers(servers)
+    {
+    }
+
+    /// Limits the server's memory, and learns its commands. Call it first.
+    Task<> prepare();
+    [[nodiscard]] QList<ConnectionSpec> specs() const { return m_servers.specs(); }
+    [[nodiscard]] const QSet<QByteArray>& writeCommands() const { return m_writeCommands; }
+
+    Task<KeySnapshot> read(int database, QByteArrayList names);
+    /// Writes a key as it was read, with the TTL that it had left then.
+    Task<> restore(SnapshotKey key);
+    Task<> remove(QList<ProgramKey> keys);
+    Task<> removeAll();
+    /// Removes every key that has a TTL, as if all TTLs had elapsed.
+    Task<> skipTime();
+    /// A value that changes whenever a client or a script calls TIME.
+    Task<QByteArray> clockReadings();
+
+private:
+    /// The text of the reply, or of its elements.
+    Task<QByteArrayList> ask(QByteArrayList words);
+    Task<> askIn(int database, QByteArrayList words);
+    Trial::End abandon(const Error& error);
+
+    Trial& m_trial;
+    CheckServers& m_servers;
+    QSet<QByteArray> m_writeCommands;
+};
+
+} // namespace lockscope

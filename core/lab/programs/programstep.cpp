@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programstep.h"
+
+#include <QCryptographicHash>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype longestStepWord = 1024;
+constexpr int sandboxDatabases = 16;
+
+QByteArray stepWordDigest(const QByteArray& word)
+{
+    return QCryptographicHash::hash(word, QCryptographicHash::Sha1).toHex();
+}
+
+bool hasSetOption(const QByteArrayList& words, const char* option)
+{
+    const QByteArrayList options = words.first() == "SET" ? words.mid(3) : QByteArrayList();
+    return std::ranges::any_of(options, [option](const QByteArray& word) { return word.toUpper() == option; });
+}
+
+QByteArrayList keysOfStep(const QByteArrayList& words)
+{
+    if (isHousekeeping(words))
+        return {};
+    const bool namesOnlyKeys
+        = words.first() == "DEL" || words.first() == "UNLINK" || words.first() == "MGET" || words.first() == "WATCH";
+    return namesOnlyKeys ? words.mid(1) : possibleKeys(words);
+}
+
+const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey& key)
+{
+    const auto found = std::ranges::find(snapshot.keys, key.name, &SnapshotKey::name);
+    return found != snapshot.keys.end() && found->database == key.database ? &*found : nullptr;
+}
+
+void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
+{
+    transaction.commands.push_back(part.commands.back());
+    transaction.shape += part.shape;
+    transaction.keys += part.keys;
+    transaction.isConditional = transaction.isConditional || part.isConditional;
+    transaction.mayCompare = transaction.mayCompare || part.mayCompare;
+    transaction.hasWriteCommand = transaction.hasWriteCommand || part.hasWriteCommand;
+}
+
+} // namespace
+
+QByteArrayList ProgramStep::words() const
+{
+    QByteArrayList all;
+    for (const auto& command : commands)
+        all += isScriptCall(command->words.constFirst()) ? command->words.mid(2) : command->words;
+    return all;
+}
+
+bool ProgramStep::isBlocking() const
+{
+    return name().startsWith("BL") || name().startsWith("BR") || name().startsWith("BZ") || name().startsWith("XREAD")
+        || name().endsWith("SUBSCRIBE");
+}
+
+bool ProgramStep::hasWritten() const
+{
+    const auto isSame = [](const SnapshotKey& a, const SnapshotKey& b) { return a == b && a.dump == b.dump; };
+    if (!std::ranges::equal(before.keys, after.keys, isSame))
+        return true;
+
+    const bool isNil = reply().startsWith('_') || reply().startsWith("$-1") || reply().startsWith("*-1");
+    const bool countsChanges = name().contains("DEL") || name().contains("REM") || name().contains("EXPIRE")
+        || name().endsWith("NX") || name() == "UNLINK";
+    return hasWriteCommand && hasSucceeded() && !isNil && !(countsChanges && reply().startsWith(":0"));
+}
+
+const SnapshotKey* ProgramStep::stateBefore(const ProgramKey& key) const { return stateInSnapshot(before, key); }
+
+const SnapshotKey* ProgramStep::stateAfter(const ProgramKey& key) const { return stateInSnapshot(after, key); }
+
+bool ProgramStep::acquires(const ProgramKey& key) const
+{
+    // Lists and streams have no parts, and large keys have no dump.
+    const SnapshotKey* const state = stateAfter(key);
+    return isConditional && !stateBefore(key) && state && !state->parts.isEmpty() && !state->dump.isEmpty();
+}
+
+bool ProgramStep::releases(const ProgramKey& key) const { return !stateAfter(key) && changes(key); }
+
+bool ProgramStep::changes(const ProgramKey& key) const
+{
+    if (harmTo(key) == LockHarm::Unknown)
+        return false;
+    const SnapshotKey* const earlier = stateBefore(key);
+    const SnapshotKey* const later = stateAfter(key);
+    return !later || earlier->dump != later->dump || earlier->expiresAtMs != later->expiresAtMs;
+}
+
+LockHarm ProgramStep::harmTo(const ProgramKey& key) const
+{
+    const SnapshotKey* const held = stateBefore(key);
+    return held ? KeySnapshot { { *held }, before.requestedAt, before.receivedAt }.harmIn(after) : LockHarm::Unknown;
+}
+
+ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& words) const
+{
+    static const QSet<QByteArray> ignoreValue { "DEL", "EXPIRE", "EXPIREAT", "GETDEL", "GETEX", "GETSET", "PERSIST",
+        "PEXPIRE", "PEXPIREAT", "PSETEX", "SET", "SETEX", "SETNX", "UNLINK" };
+    const QByteArray& name = words.first();
+    const bool isScript = isScriptCall(name);
+
+    ProgramStep step;
+    step.database = database;
+    step.keys = keysOfStep(words);
+    step.hasWriteCommand = m_writeCommands.contains(name);
+    step.isConditional = isScript || name.endsWith("SETNX") || hasSetOption(words, "NX");
+    step.mayCompare = isScript || hasSetOption(words, "IFEQ") || hasSetOption(words, "IFDEQ")
+        || (step.hasWriteCommand && !ignoreValue.contains(name));
+
+    if (step.hasWriteCommand && !step.mayCompare)
+        step.blindlyWritten = step.keys;
+
+    // A client may send the same script with EVAL in one run, and with EVALSHA in the next.
+    const QByteArray action = name == "EVAL" ? stepWordDigest(words.value(1))
+        : isScript                           ? words.value(1).toLower()
+                                             : name;
+    step.shape
+        = QByteArray::number(database) + ' ' + action + (step.isConditional ? '?' : ' ') + step.keys.value(0) + '\n';
+
+    QByteArrayList kept;
+    for (const QByteArray& word : words)
+        kept.append(word.size() > longestStepWord ? stepWordDigest(word) : word);
+    step.commands.push_back(std::make_shared<ProxiedCommand>(ProxiedCommand { kept, steadyNow(), {} }));
+    return step;
+}
+
+ProgramStep ProgramStepReader::read(int connection, const QByteArrayList& words)
+{
+    ConnectionState& state = m_connections[connection];
+    const QByteArray name = words.value(0);
+    if (const int selected = words.value(1).toInt(); name == "SELECT" && selected >= 0 && selected < sandboxDatabases)
+        state.database = selected;
+    ProgramStep step = describe(state.database, words.isEmpty() ? QByteArrayList { name } : words);
+
+    if (name == "MULTI" && !state.transaction) {
+        state.transaction.emplace();
+        state.transaction->isConditional = state.isWatching;
+        state.transaction->mayCompare = state.isWatching;
+    }
+    if (state.transaction) {
+        state.transaction->database = state.database;
+        addToTransaction(*state.transaction, step);
+        if (!state.isWatching)
+            state.transaction->blindlyWritten += step.blindlyWritten;
+        step.isQueued = true;
+        if (name == "EXEC")
+            step = *state.transaction;
+    }
+
+    if (name == "WATCH" || name == "UNWATCH")
+        state.isWatching = name == "WATCH";
+    else if (name == "EXEC" || name == "DISCARD" || name == "RESET")
+        state = { name == "RESET" ? 0 : state.database, false, std::nullopt };
+    return step;
+}
+
+} // namespace lockscope

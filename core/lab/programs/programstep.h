@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/checks/keysnapshot.h"
+#include "lab/checks/proxiedcommand.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <vector>
+
+namespace lockscope {
+
+struct ProgramKey {
+    int database = 0;
+    QByteArray name {};
+    friend bool operator==(const ProgramKey&, const ProgramKey&) = default;
+    friend size_t qHash(const ProgramKey& key, size_t seed = 0) { return qHashMulti(seed, key.database, key.name); }
+};
+
+/// One command or one whole transaction of a program, and what it did.
+struct ProgramStep {
+    /// Never empty; the last one has the step's reply. Long arguments are replaced by their digests.
+    std::vector<std::shared_ptr<ProxiedCommand>> commands {};
+    QByteArray shape {}; ///< identifies the step in other runs: its database, commands, scripts and first keys
+    int database = 0;
+    QByteArrayList keys {};
+    QByteArrayList blindlyWritten {}; ///< those of `keys` that the step writes whatever their values are
+    bool isQueued = false; ///< part of a transaction, which becomes one step at its EXEC
+    bool isConditional = false; ///< it can create a key only if that is absent
+    bool mayCompare = false; ///< its effect can depend on a key's value
+    bool hasWriteCommand = false; ///< a script does not count
+    /// Of `keys`. Empty unless the step is conditional, or names a key that may be a lock.
+    KeySnapshot before {};
+    KeySnapshot after {};
+
+    [[nodiscard]] const QByteArray& name() const { return commands.back()->words.constFirst(); }
+    [[nodiscard]] const QByteArray& reply() const { return commands.back()->reply; }
+    [[nodiscard]] SteadyTime sentAt() const { return commands.back()->sentAt; }
+    [[nodiscard]] QByteArrayList words() const; ///< of all commands
+    [[nodiscard]] bool isBlocking() const;
+    [[nodiscard]] bool hasSucceeded() const { return !reply().isEmpty() && !reply().startsWith('-'); }
+    [[nodiscard]] bool hasWritten() const;
+
+    [[nodiscard]] bool names(const ProgramKey& key) const
+    {
+        return database == key.database && keys.contains(key.name);
+    }
+    /// Null if the key was absent, or was not read.
+    [[nodiscard]] const SnapshotKey* stateBefore(const ProgramKey& key) const;
+    [[nodiscard]] const SnapshotKey* stateAfter(const ProgramKey& key) const;
+    [[nodiscard]] bool acquires(const ProgramKey& key) const;
+    [[nodiscard]] bool releases(const ProgramKey& key) const;
+    /// Whether the step changed the value or the TTL of the existing key, or deleted it. An expiry does not count.
+    [[nodiscard]] bool changes(const ProgramKey& key) const;
+    /// Unknown if the key was absent, or may have expired.
+    [[nodiscard]] LockHarm harmTo(const ProgramKey& key) const;
+};
+
+/// Turns commands into steps, and follows the database and the transaction of each connection.
+class ProgramStepReader {
+public:
+    /// `writeCommands`: their names in upper case.
+    explicit ProgramStepReader(QSet<QByteArray> writeCommands)
+        : m_writeCommands(std::move(writeCommands))
+    {
+    }
+
+    /// `words` are those of respCommandWords(), and may be empty.
+    [[nodiscard]] ProgramStep read(int connection, const QByteArrayList& words);
+
+private:
+    struct ConnectionState {
+        int database = 0;
+        bool isWatching = false;
+        std::optional<ProgramStep> transaction;
+    };
+
+    [[nodiscard]] ProgramStep describe(int database, const QByteArrayList& words) const;
+
+    const QSet<QByteArray> m_writeCommands;
+    QHash<int, ConnectionState> m_connections;
+};
+
+} // namespace lockscope

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A job with a sound lock, which knows nothing of Lockscope. Each argument switches on one mistake or peculiarity.
+
+The file $JOURNAL, if set, gets the ID of each process.
+"""
+import os
+import socket
+import sys
+import time
+
+has = set(sys.argv[1:]).__contains__
+KEY = "job:lock"
+IF_MINE = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end "
+
+
+class Redis:
+    def __init__(self) -> None:
+        host, port = os.environ["REDIS_URL"].removeprefix("redis://").split(":")
+        self.stream = socket.create_connection((host, int(port))).makefile("rwb")
+        self("SELECT", 3)
+
+    def __call__(self, *words: object) -> str:
+        parts = [str(word).encode() for word in words]
+        self.stream.write(b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(p), p) for p in parts))
+        self.stream.flush()
+        return self.read()
+
+    def read(self) -> str:
+        line = self.stream.readline().decode().strip()
+        if line[:1] in ("", "-"):
+            raise OSError(line)
+        if line[0] == "*":
+            return " ".join(self.read() for _ in range(int(line[1:])))
+        if line[0] == "$":
+            return "" if line == "$-1" else self.stream.readline().decode().strip()
+        return line[1:]
+
+
+def note_process(process: int) -> None:
+    with open(os.environ.get("JOURNAL", os.devnull), "a") as journal:
+        print(process, file=journal)
+
+
+def detach_child() -> None:
+    """Starts a process with another session, parent and environment."""
+    if os.fork() == 0:
+        os.setsid()
+        note_process(os.posix_spawnp("sleep", ["sleep", "300"], {}))
+        os._exit(0)
+    os.wait()
+
+
+def make_token(redis: Redis) -> str:
+    if has("counted-token"):
+        count = redis("INCR", "job:tickets")
+        redis("EXPIRE", "job:tickets", 86400)
+        return count
+    if has("timed-token"):
+        return str(int(time.time()) // 600 * 600)
+    return "taken" if has("one-token") else os.urandom(8).hex()
+
+
+def acquire(redis: Redis, token: str) -> bool:
+    if has("repairs-ttl") and redis("TTL", KEY) == "-1":
+        redis("EXPIRE", KEY, 3600)
+    if has("ttl-later"):
+        return redis("SETNX", KEY, token) == "1" and redis("EXPIRE", KEY, 3600) == "1"
+    if has("heartbeat"):
+        redis("SETEX", "alive:" + token, 60, 1)
+
+    while not redis("SET", KEY, token, "NX", "EX", 1 if has("outlives-ttl") else 3600):
+        if has("heartbeat") and redis("EXISTS", "alive:" + (holder := redis("GET", KEY))) == "0":
+            release(redis, holder)
+        elif has("waits"):
+            time.sleep(0.2)
+        else:
+            return has("ignores-refusal")
+    return True
+
+
+def release(redis: Redis, token: str) -> None:
+    if has("watch"):
+        redis("WATCH", KEY)
+        if redis("GET", KEY) == token:
+            redis("MULTI")
+            redis("DEL", KEY)
+            redis("EXEC")
+    elif has("plain-del") or has("get-then-del"):
+        if has("plain-del") or redis("GET", KEY) == token:
+            redis("DEL", KEY)
+    else:
+        redis("EVAL", IF_MINE + "return redis.call('DEL', KEYS[1])", 1, KEY, token)
+
+
+def use_markers(redis: Redis) -> None:
+    if not redis("GET", "cache"):
+        redis("INCR", "cache:misses")
+        redis("SET", "cache", os.urandom(4).hex(), "NX", "EX", 60)
+    redis("DEL", "cache")
+
+    redis("WATCH", "cart")
+    redis("MULTI")
+    redis("SETEX", "cart", 60, os.urandom(4).hex())
+    if redis("EXEC"):
+        redis("DEL", "cart")
+
+    if redis("SET", "cooldown", time.time(), "NX", "EX", 60):
+        redis("RPUSH", "mail", "hello")
+    else:
+        redis("EXPIRE", "cooldown", 60)
+
+
+def work(redis: Redis) -> None:
+    redis("RPUSH", "job:log", f"exported at {time.time()}")
+    if has("blind-renewal"):
+        time.sleep(0.02)
+        redis("EXPIRE", KEY, 3600)
+    if has("outlives-ttl"):
+        time.sleep(1.1)
+    if has("holds-forever"):
+        time.sleep(300)
+
+
+def main() -> None:
+    note_process(os.getpid())
+    if has("detaches"):
+        detach_child()
+    redis = Redis()
+    if has("markers"):
+        use_markers(redis)
+    if has("runs-once") and redis("GET", "job:done"):
+        return
+
+    token = make_token(redis)
+    try:
+        is_held = acquire(redis, token)
+    except OSError:
+        redis, is_held = Redis(), has("opens")
+        if not is_held:
+            redis("RPUSH", "job:log", f"postponed at {time.time()}")
+
+    if is_held:
+        work(redis)
+    if is_held or has("finally"):
+        release(redis, token)
+    redis("SET", "job:done", 1)
+
+
+main()
