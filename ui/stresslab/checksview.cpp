@@ -15,8 +15,6 @@
 #include <QLabel>
 #include <QTreeWidget>
 
-#include <algorithm>
-
 namespace lockscope {
 
 namespace {
@@ -38,8 +36,7 @@ Tone toneOfCheck(const LockCheck& check)
     return Tone::Info;
 }
 
-/// A check that was not tested needs more attention than one that passed.
-int checkRank(const LockCheck& check) { return check.result == CheckResult::Passed ? 0 : int(toneOfCheck(check)); }
+QByteArray checkIdentity(const LockCheck& check) { return check.name + ' ' + check.key; }
 
 } // namespace
 
@@ -55,7 +52,7 @@ ChecksView::ChecksView(QWidget* parent)
     m_list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_list->setMinimumHeight(fewestCheckRows * (fontMetrics().height() + 4));
     connect(m_list, &QTreeWidget::currentItemChanged, this, [this] {
-        m_chosen = m_checks.value(m_list->currentIndex().row()).name;
+        m_chosen = checkIdentity(m_checks.value(m_list->currentIndex().row()));
         explainCurrent();
     });
 
@@ -72,16 +69,15 @@ void ChecksView::setChecks(const QList<LockCheck>& checks)
     if (checks.isEmpty())
         m_chosen.clear();
 
-    m_checks = checks;
-    std::ranges::stable_sort(m_checks, std::greater(), checkRank);
+    m_checks = worstChecksFirst(checks);
     m_heading->setText(tr("Checks: %1").arg(checkCountsText(m_checks)));
 
     const QSignalBlocker quiet(m_list);
     m_list->clear();
     for (const LockCheck& check : std::as_const(m_checks)) {
-        auto* item = new QTreeWidgetItem(m_list, { checkResultText(check.result), check.title });
-        item->setToolTip(1, plainTip(check.title));
-        if (check.name == m_chosen || m_list->topLevelItemCount() == 1)
+        auto* item = new QTreeWidgetItem(m_list, { checkResultText(check.result), checkTitleText(check) });
+        item->setToolTip(1, plainTip(checkTitleText(check)));
+        if (checkIdentity(check) == m_chosen || m_list->topLevelItemCount() == 1)
             m_list->setCurrentItem(item);
     }
     tintIcons();
@@ -115,7 +111,7 @@ void ChecksView::explainCurrent()
     m_explanation->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* layout = flushLayout<QVBoxLayout>(m_explanation, 4);
 
-    QLabel* title = textLabel(check.title);
+    QLabel* title = textLabel(checkTitleText(check));
     makeBold(title);
     layout->addWidget(title);
     if (!check.steps.isEmpty())

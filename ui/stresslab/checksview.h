@@ -34,7 +34,7 @@ private:
     QTreeWidget* m_list;
     QBoxLayout* m_columns;
     QWidget* m_explanation = nullptr;
-    QByteArray m_chosen; // the name of the check that the user selected
+    QByteArray m_chosen; // the name and key of the check that the user selected
 };
 
 } // namespace lockscope

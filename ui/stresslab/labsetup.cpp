@@ -9,6 +9,8 @@
 #include "lab/report/stresscommandline.h"
 #include "stresslab/faulteditor.h"
 #include "stresslab/labsetupparts.h"
+#include "stresslab/labtext.h"
+#include "stresslab/programform.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -59,7 +61,10 @@ ConnectionSpec sandboxSpec(int masters)
 
 LabSetup::LabSetup(QWidget* parent)
     : QWidget(parent)
-    , m_strategies(stressStrategies() << stressAdapterChoice())
+    , m_strategies(stressStrategies())
+    , m_question(new LabQuestion(this))
+    , m_program(new ProgramForm(this))
+    , m_liveLock(labparts::line(tr("Key or pattern"), QStringLiteral("lock:orders:*")))
     , m_strategy(new QComboBox(this))
     , m_adapter(new QLineEdit(this))
     , m_badge(new Badge(this))
@@ -93,15 +98,20 @@ LabSetup::LabSetup(QWidget* parent)
 {
     keepFromWheel(m_strategy);
     keepFromWheel(m_server);
-    auto* essentials = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(essentials, 14), { buildStrategy(), buildLoad(), boxStretch() });
-    m_columns = addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 10, 0 }), { essentials, buildRest() });
+    m_sections = { { LabSubject::Program, m_program }, { LabSubject::Adapter, buildAdapter() },
+        { LabSubject::LiveLock, buildLiveLock() }, { LabSubject::Strategy, buildStrategy() } };
+    auto* layout = addParts(flushLayout<QVBoxLayout>(this, 14), { m_question });
+    for (QWidget* section : std::as_const(m_sections))
+        layout->addWidget(section);
+    layout->addWidget(buildRest());
+
     setTwoColumns(false);
     buildServer();
     wire();
     showStrategy();
     setConnection({});
     setConfig({});
+    showSubject();
 }
 
 QWidget* LabSetup::buildStrategy()
@@ -109,6 +119,19 @@ QWidget* LabSetup::buildStrategy()
     m_strategy->setAccessibleName(tr("Strategy"));
     for (const StressChoice& choice : m_strategies)
         m_strategy->addItem(QString::fromLatin1(choice.name), QString::fromLatin1(choice.name));
+
+    m_demonstration->setAutoDefault(false);
+    m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
+
+    QFormLayout* form = labparts::form();
+    addParts(labparts::addRow(form, tr("Strategy:"), { m_strategy }), { m_badge, m_demonstration });
+    auto* section = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(section, 6), { form, m_summary, m_promises, m_doesNot });
+    return section;
+}
+
+QWidget* LabSetup::buildAdapter()
+{
     m_adapter->setObjectName(QStringLiteral("adapterCommand"));
     m_adapter->setAccessibleName(tr("Adapter command"));
     m_adapter->setPlaceholderText(QStringLiteral("python3 /path/to/adapter.py"));
@@ -117,16 +140,25 @@ QWidget* LabSetup::buildStrategy()
         tr("The command that starts your adapter. The command is not run through a shell. Use double quotes around "
            "arguments that contain spaces. For examples, see %1.")
             .arg(examples.isEmpty() ? QStringLiteral("PREFIX/share/lockscope/adapters") : examples));
-    m_demonstration->setAutoDefault(false);
-    m_demonstration->setToolTip(tr("Load an example scenario that demonstrates this strategy"));
-    auto* row = addParts(new QHBoxLayout, { m_badge, boxStretch(), m_demonstration });
+
+    QFormLayout* form = labparts::form();
+    labparts::addRow(form, tr("Command:"), { m_adapter })->addWidget(labparts::shippedAdapters(m_adapter));
     auto* section = new QWidget;
-    auto* layout = labparts::section(section, tr("Strategy"));
-    layout->addWidget(m_strategy);
-    layout->addWidget(m_adapter);
-    layout->addLayout(row);
-    for (QLabel* label : { m_summary, m_promises, m_doesNot })
-        layout->addWidget(label);
+    section->setLayout(form);
+    return section;
+}
+
+QWidget* LabSetup::buildLiveLock()
+{
+    m_liveLock->setObjectName(QStringLiteral("liveLock"));
+    QFormLayout* form = labparts::form();
+    labparts::addRow(form, tr("Lock:"), { m_liveLock });
+    QLabel* note = labparts::note();
+    note->setText(
+        tr("Enter a key or a pattern, or select Test this lock in the list of locks. The test runs on a sandbox."));
+
+    auto* section = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(section, 10), { form, note });
     return section;
 }
 
@@ -143,24 +175,13 @@ void LabSetup::buildServer()
                              "Faults that disrupt the server require a sandbox."));
 }
 
-QFormLayout* LabSetup::makeForm()
-{
-    auto* form = new QFormLayout;
-    form->setContentsMargins(0, 0, 0, 0);
-    form->setVerticalSpacing(6);
-    form->setHorizontalSpacing(12);
-    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    return form;
-}
-
-/// What a first run needs: all else has a value that fits.
 QWidget* LabSetup::buildLoad()
 {
     m_ending->setAccessibleName(tr("Run length unit (seconds or sections)"));
     m_ending->addItem(tr("seconds"), int(Ending::Time));
     m_ending->addItem(tr("sections"), int(Ending::Sections));
     auto* section = new QWidget;
-    QFormLayout* form = makeForm();
+    QFormLayout* form = labparts::form();
     labparts::addRow(form, tr("TTL:"), { m_ttl });
     labparts::addRow(form, tr("Hold:"), { m_holdLeast, m_holdMost });
     labparts::addRow(form, tr("Clients:"), { m_clients });
@@ -173,30 +194,26 @@ QWidget* LabSetup::buildLoad()
 QWidget* LabSetup::buildRest()
 {
     auto* rest = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(rest, 14), { buildDetails(), buildFaults() });
+    auto* left = addParts(new QVBoxLayout, { buildLoad(), buildFaults(), boxStretch() });
+    auto* right = addParts(new QVBoxLayout, { buildDetails(), boxStretch() });
+    m_columns = addParts(flushLayout<QVBoxLayout>(rest, 20), { left, right });
+
     m_more = new QToolButton;
     m_more->setObjectName(QStringLiteral("moreSettings"));
-    setUpFold(m_more, tr("Retries, rate and faults"), rest);
+    setUpFold(m_more, tr("Load and faults"), rest);
     auto* box = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(box), { { m_more, 0, Qt::AlignLeading }, rest, boxStretch() });
+    addParts(flushLayout<QVBoxLayout>(box), { { m_more, 0, Qt::AlignLeading }, rest });
     return box;
 }
 
 void LabSetup::setTwoColumns(bool hasTwo)
 {
-    constexpr int widestColumn = 480;
-    constexpr int columnGap = 28;
-
     m_columns->setDirection(hasTwo ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_columns->setSpacing(hasTwo ? columnGap : columnGap / 2);
-    m_columns->setStretch(0, hasTwo ? 1 : 0);
-    m_columns->setStretch(1, 1);
-    setMaximumWidth(hasTwo ? 2 * widestColumn + columnGap : widestColumn);
-
-    m_more->setHidden(hasTwo);
-    if (hasTwo)
-        m_more->setChecked(true);
+    for (const int column : { 0, 1 })
+        m_columns->setStretch(column, hasTwo ? 1 : 0);
 }
+
+void LabSetup::setOptionsShown(bool isShown) { m_more->setChecked(isShown); }
 
 QWidget* LabSetup::buildDetails()
 {
@@ -219,7 +236,7 @@ QWidget* LabSetup::buildDetails()
            "run. In a sandbox, this option also adds a replica. Enabling this option slows the run."));
     auto* section = new QWidget;
     auto* layout = labparts::section(section, tr("Retries and rate"));
-    QFormLayout* form = makeForm();
+    QFormLayout* form = labparts::form();
     fillDetails(form);
     layout->addLayout(form);
     for (QCheckBox* box : { m_stopAtViolation, m_proxied })
@@ -251,6 +268,9 @@ void LabSetup::wire()
     for (const auto& [name, field] : fields())
         connect(field, field->metaObject()->userProperty().notifySignal(), this,
             QMetaMethod::fromSignal(&LabSetup::changed));
+    connect(m_question, &LabQuestion::subjectChanged, this, &LabSetup::showSubject);
+    connect(m_program, &ProgramForm::changed, this, &LabSetup::changed);
+    connect(m_liveLock, &QLineEdit::textChanged, this, &LabSetup::changed);
     connect(m_faults, &FaultEditor::changed, this, &LabSetup::changed);
     connect(m_strategy, &QComboBox::currentIndexChanged, this, &LabSetup::showStrategy);
     connect(m_server, &QComboBox::currentIndexChanged, this, &LabSetup::showServer);
@@ -276,8 +296,37 @@ const StressChoice& LabSetup::strategy() const { return m_strategies.at(std::max
 
 void LabSetup::setStrategy(const QByteArray& name)
 {
+    setSubject(name == adapterStrategyName ? LabSubject::Adapter : LabSubject::Strategy);
     m_strategy->setCurrentIndex(std::max(0, m_strategy->findText(QString::fromLatin1(name))));
 }
+
+void LabSetup::showSubject()
+{
+    for (auto section = m_sections.cbegin(); section != m_sections.cend(); ++section)
+        section.value()->setVisible(section.key() == subject());
+    m_more->parentWidget()->setVisible(subject() != LabSubject::Program);
+    m_connections->setEnabled(subject() != LabSubject::Adapter);
+    showServer();
+    Q_EMIT changed();
+}
+
+bool LabSetup::isBlank() const
+{
+    return (subject() == LabSubject::Program && program().command.isEmpty() && !m_connection.production)
+        || (subject() == LabSubject::Adapter && m_adapter->text().isEmpty())
+        || (subject() == LabSubject::LiveLock && liveLock().isEmpty());
+}
+
+ProgramConfig LabSetup::program() const
+{
+    ProgramConfig config = m_program->config();
+    config.production = m_connection.production;
+    return config;
+}
+
+QString LabSetup::liveLock() const { return m_liveLock->text(); }
+
+void LabSetup::setLiveLock(const QString& name) { m_liveLock->setText(name); }
 
 void LabSetup::showStrategy()
 {
@@ -289,10 +338,7 @@ void LabSetup::showStrategy()
     m_promises->setText(tr("Guarantees: %1.").arg(choice.promises));
     m_doesNot->setText(tr("Does not: %1.").arg(choice.doesNot));
     m_demonstration->setEnabled(!choice.demonstration.isEmpty());
-    const bool isAdapter = choice.name == adapterStrategyName;
-    m_adapter->setVisible(isAdapter);
-    m_promises->setVisible(!isAdapter);
-    m_connections->setEnabled(!isAdapter);
+
     m_readers->setEnabled(choice.name == "read-write");
     m_permits->setEnabled(choice.name == "semaphore");
 }
@@ -311,7 +357,7 @@ void LabSetup::setConnection(const LabConnection& connection)
 void LabSetup::showServer()
 {
     const bool isSandbox = m_server->currentData().toInt() != currentConnection;
-    m_serverNote->setHidden(isSandbox);
+    m_serverNote->setHidden(isSandbox || !usesServerChoice());
     m_faults->setSandbox(isSandbox);
 }
 
@@ -330,7 +376,7 @@ StressConfig LabSetup::config() const
     config.servers = servers();
     config.production = isCurrent && m_connection.production;
     config.readOnly = isCurrent && m_connection.readOnly;
-    config.strategy = m_strategy->currentText().toLatin1();
+    config.strategy = subject() == LabSubject::Adapter ? QByteArray(adapterStrategyName) : strategy().name;
     config.adapter = QProcess::splitCommand(m_adapter->text());
     config.clients = m_clients->value();
     config.keys = m_keys->value();
@@ -359,7 +405,7 @@ void LabSetup::setConfig(const StressConfig& config)
 {
     const auto setTime = [](QSpinBox* field, Milliseconds time) { field->setValue(int(time.count())); };
 
-    setStrategy(config.strategy);
+    m_strategy->setCurrentText(QString::fromLatin1(config.strategy));
     m_server->setCurrentIndex(std::max(0, m_server->findData(std::max(config.masterCount(), 1))));
     m_clients->setValue(config.clients);
     m_keys->setValue(config.keys);
@@ -388,10 +434,17 @@ void LabSetup::setConfig(const StressConfig& config)
 
 void LabSetup::setRunsChecks(bool runs) { m_checks->setChecked(runs); }
 
-QString LabSetup::commandLine() const { return stressCommandLine(config(), m_connection.target); }
+QString LabSetup::commandLine() const
+{
+    return subject() == LabSubject::Program ? programCommandLine(program())
+                                            : stressCommandLine(config(), m_connection.target);
+}
 
 Status LabSetup::check() const
 {
+    if (subject() == LabSubject::Program)
+        return checkProgramConfig(program());
+
     bool isNumber = true;
     const QString seed = m_seed->text().trimmed();
     if (!seed.isEmpty() && (seed.toULongLong(&isNumber) == 0 || !isNumber))
@@ -421,8 +474,8 @@ Status LabSetup::check() const
 void LabSetup::useDemonstration()
 {
     m_more->setChecked(true); // what it fills in is to be seen
-    if (strategy().name != adapterStrategyName) // only the user knows how many masters an adapter needs
-        m_server->setCurrentIndex(m_server->findData(strategy().usesQuorum ? 3 : 1));
+
+    m_server->setCurrentIndex(m_server->findData(strategy().usesQuorum ? 3 : 1));
 
     const QStringList words = QString::fromLatin1(strategy().demonstration).split(QLatin1Char(' '), Qt::SkipEmptyParts);
     QList<FaultSpec> faults;
@@ -470,6 +523,8 @@ QByteArray LabSetup::saved() const
         object.insert(name, valueOf(field));
     object.insert(QStringLiteral("adapter"), QString::fromUtf8(withMaskedUrls(m_adapter->text().toUtf8())));
     object.remove(QLatin1StringView("checks"));
+    object.insert(QStringLiteral("strategy"), QString::fromLatin1(config().strategy));
+    object.insert(QStringLiteral("program"), subject() == LabSubject::Program);
     QJsonArray faults;
     for (const FaultSpec& fault : m_faults->faults())
         faults.append(QString::fromUtf8(fault.text()));
@@ -490,6 +545,10 @@ void LabSetup::restore(const QByteArray& saved)
             faults.append(*fault);
     }
     m_faults->setFaults(faults);
+
+    if (object.contains(u"strategy") && !object.value(u"program").toBool())
+        setStrategy(object.value(u"strategy").toString().toLatin1());
+    setOptionsShown(hasChosenLoad(config()));
 }
 
 } // namespace lockscope

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "connections/suggestedcommand.h"
+#include "lab/model/stressprogram.h"
 #include "lab/stressrun.h"
+#include "stresslab/labquestion.h"
 
 #include <QWidget>
 
@@ -21,6 +23,7 @@ namespace lockscope {
 
 class Badge;
 class FaultEditor;
+class ProgramForm;
 
 /// The connection of the main window, as the lab may use it. A value.
 struct LabConnection {
@@ -31,17 +34,29 @@ struct LabConnection {
     CommandTarget target {}; ///< how the CLI reaches `servers`
 };
 
-/// Everything that a run is told: strategy, server, load, faults. Says what is wrong with it as it is changed.
+/// Everything that a run is told: its subject, strategy, server, load, faults. Says what is wrong with it as it is
+/// changed.
 class LabSetup final : public QWidget {
     Q_OBJECT
 public:
     explicit LabSetup(QWidget* parent = nullptr);
 
+    [[nodiscard]] LabSubject subject() const { return m_question->subject(); }
+    void setSubject(LabSubject subject) { m_question->setSubject(subject); }
+    /// Whether the subject's command or key has not been entered yet.
+    [[nodiscard]] bool isBlank() const;
+    [[nodiscard]] ProgramConfig program() const;
+    /// The key or pattern for LabSubject::LiveLock, as it is shown.
+    [[nodiscard]] QString liveLock() const;
+    void setLiveLock(const QString& name);
+    void setOptionsShown(bool isShown);
+
+    /// For every subject except a program.
     [[nodiscard]] StressConfig config() const;
     /// Fills in the form. `config` runs on a sandbox, or has no servers.
     void setConfig(const StressConfig& config);
     void setRunsChecks(bool runs);
-    /// The CLI command for config().
+    /// The CLI command for config() or program().
     [[nodiscard]] QString commandLine() const;
     /// Usable, or the core's own reason why not.
     [[nodiscard]] Status check() const;
@@ -52,13 +67,17 @@ public:
     [[nodiscard]] QByteArray saved() const;
     void restore(const QByteArray& saved);
     void setStrategy(const QByteArray& name);
-    /// Shows the settings that are otherwise folded away in a second column.
+    /// Arranges the folded options in two columns.
     void setTwoColumns(bool hasTwo);
 
     /// The choice of the target server, and a note on what a run does to it. The window places them beside Start, and
     /// must keep them for as long as this object is used.
     [[nodiscard]] QComboBox* serverChoice() const { return m_server; }
     [[nodiscard]] QLabel* serverNote() const { return m_serverNote; }
+    [[nodiscard]] bool usesServerChoice() const
+    {
+        return subject() == LabSubject::Adapter || subject() == LabSubject::Strategy;
+    }
 
 Q_SIGNALS:
     void changed();
@@ -71,9 +90,11 @@ private:
     [[nodiscard]] QWidget* buildRest();
     [[nodiscard]] QWidget* buildDetails();
     [[nodiscard]] QWidget* buildFaults();
-    [[nodiscard]] static QFormLayout* makeForm();
+    [[nodiscard]] QWidget* buildAdapter();
+    [[nodiscard]] QWidget* buildLiveLock();
     void fillDetails(QFormLayout* form);
     void wire();
+    void showSubject();
     void showStrategy();
     void showServer();
     void applyOption(const QString& option, const QString& value, QList<FaultSpec>& faults);
@@ -83,6 +104,9 @@ private:
 
     const QList<StressChoice> m_strategies;
     LabConnection m_connection;
+    LabQuestion* m_question;
+    ProgramForm* m_program;
+    QLineEdit* m_liveLock;
     QComboBox* m_strategy;
     QLineEdit* m_adapter;
     Badge* m_badge;
@@ -113,6 +137,7 @@ private:
     QCheckBox* m_stopAtViolation;
     QCheckBox* m_proxied;
     FaultEditor* m_faults;
+    QMap<LabSubject, QWidget*> m_sections;
     QToolButton* m_more = nullptr;
     QBoxLayout* m_columns = nullptr;
 };

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labsetupparts.h"
 
+#include "base/files/sharedfolder.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
 #include <QSpinBox>
 
 namespace lockscope::labparts {
@@ -51,7 +56,46 @@ QSpinBox* milliseconds(const QString& name, int least)
     return box;
 }
 
-void addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidget*> fields)
+QLineEdit* line(const QString& name, const QString& placeholder)
+{
+    auto* field = new QLineEdit;
+    field->setAccessibleName(name);
+    field->setPlaceholderText(placeholder);
+    return field;
+}
+
+QFormLayout* form()
+{
+    auto* form = new QFormLayout;
+    form->setContentsMargins(0, 0, 0, 0);
+    form->setVerticalSpacing(6);
+    form->setHorizontalSpacing(12);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    return form;
+}
+
+QPushButton* shippedAdapters(QLineEdit* command)
+{
+    const QMap<QString, QString> runtimes { { QStringLiteral("js"), QStringLiteral("node") },
+        { QStringLiteral("php"), QStringLiteral("php") }, { QStringLiteral("py"), QStringLiteral("python3") } };
+    auto* button = new QPushButton(QCoreApplication::translate("lockscope::LabSetup", "Shipped adapters"));
+    auto* menu = new QMenu(button);
+
+    const QString folder = sharedFolder(u"adapters");
+    const QFileInfoList files = folder.isEmpty() ? QFileInfoList() : QDir(folder).entryInfoList(QDir::Files);
+    for (const QFileInfo& file : files) {
+        if (!runtimes.contains(file.suffix()))
+            continue;
+        const QString text = QStringLiteral("%1 \"%2\"").arg(runtimes[file.suffix()], file.filePath());
+        menu->addAction(file.fileName(), command, [command, text] { command->setText(text); });
+    }
+
+    button->setMenu(menu);
+    button->setEnabled(!menu->isEmpty());
+    return button;
+}
+
+QHBoxLayout* addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidget*> fields)
 {
     auto* label = new QLabel(title);
     label->setMinimumWidth(titleWidth);
@@ -69,6 +113,7 @@ void addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidg
         row->addWidget(field, 1);
     }
     form->addRow(label, row);
+    return row;
 }
 
 } // namespace lockscope::labparts

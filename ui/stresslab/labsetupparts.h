@@ -8,6 +8,8 @@
 #include <initializer_list>
 
 class QLabel;
+class QLineEdit;
+class QPushButton;
 class QSpinBox;
 
 /// What the forms of the lab are made of.
@@ -19,7 +21,11 @@ namespace lockscope::labparts {
 [[nodiscard]] QLabel* note();
 [[nodiscard]] QSpinBox* number(const QString& name, int least, int most);
 [[nodiscard]] QSpinBox* milliseconds(const QString& name, int least);
+[[nodiscard]] QLineEdit* line(const QString& name, const QString& placeholder);
+[[nodiscard]] QFormLayout* form();
+/// A menu of the shipped adapters that need no compiler. Choosing one fills in `command`.
+[[nodiscard]] QPushButton* shippedAdapters(QLineEdit* command);
 /// One or two fields beside their name; between two stands "to", where both are numbers.
-void addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidget*> fields);
+QHBoxLayout* addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidget*> fields);
 
 } // namespace lockscope::labparts

@@ -59,6 +59,16 @@ static_assert(causeSentences.size() == causeTitles.size());
 
 } // namespace
 
+bool hasChosenLoad(const StressConfig& config)
+{
+    const auto loadOf = [](const StressConfig& of) {
+        return std::tie(of.clients, of.keys, of.ttl, of.hold, of.duration, of.sections, of.rate, of.wait, of.retry,
+            of.renew, of.faults, of.proxied, of.runsChecks);
+    };
+    const StressConfig usual;
+    return loadOf(config) != loadOf(usual);
+}
+
 QString violationTitle(ViolationKind kind) { return LabText::tr(violationTitles[size_t(kind)]); }
 
 QString causeTitle(ViolationCause cause) { return LabText::tr(causeTitles[size_t(cause)]); }

@@ -9,6 +9,8 @@ namespace lockscope {
 
 // How the lab's window says what a run has found.
 
+/// Whether the load differs from the default one, so that its settings and metrics are of interest.
+[[nodiscard]] bool hasChosenLoad(const StressConfig& config);
 /// `Overlap`, `Lost update`…
 [[nodiscard]] QString violationTitle(ViolationKind kind);
 /// `Client paused`, `Refusal ignored`…

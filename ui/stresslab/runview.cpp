@@ -10,6 +10,7 @@
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
 #include "lab/like/stressliketext.h"
+#include "lab/report/stressprogramtext.h"
 #include "lab/report/stresswording.h"
 #include "lab/stressrun.h"
 #include "stresslab/checksview.h"
@@ -27,7 +28,6 @@
 #include <QPushButton>
 #include <QShortcut>
 #include <QSplitter>
-#include <QStackedWidget>
 #include <QTableView>
 #include <QToolButton>
 
@@ -63,6 +63,7 @@ QString millisecondsPair(qint64 first, qint64 second)
 RunView::RunView(QWidget* parent)
     : QWidget(parent)
     , m_verdict(new MessageStrip(this))
+    , m_ttls(new QWidget(this))
     , m_checks(new ChecksView(this))
     , m_figures(new LabFigures(this))
     , m_buttons(new FaultButtons(this))
@@ -83,7 +84,9 @@ RunView::RunView(QWidget* parent)
     , m_zoomOut(makeButton(QStringLiteral("−"), tr("Zoom out (−)")))
     , m_previous(makeButton(QStringLiteral("◂"), tr("Previous violation (P)")))
     , m_next(makeButton(QStringLiteral("▸"), tr("Next violation (N)")))
-    , m_pages(new QStackedWidget(this))
+    , m_load(new QWidget(this))
+    , m_clientsFold(new QToolButton)
+    , m_metricsFold(new QToolButton)
 {
     auto* below = new QSplitter(Qt::Vertical, this);
     below->setChildrenCollapsible(false);
@@ -91,22 +94,18 @@ RunView::RunView(QWidget* parent)
     below->addWidget(buildViolations());
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
-    auto* body = new QWidget(this);
-    m_body = new QVBoxLayout(body);
-    m_body->setContentsMargins(0, 0, 0, 0);
-    m_body->setSpacing(10);
-    m_body->addWidget(m_figures);
-    m_body->addWidget(m_buttons);
-    m_body->addWidget(buildPlots());
-    m_body->addWidget(below, 1);
-    auto* empty = new QLabel(tr(
-        "Select a strategy and a load, then click Start.\n\nThe lab first checks the lock for common mistakes. Then it "
-        "runs "
-        "virtual clients that compete for the lock, injects the selected faults, and checks every critical section."));
-    makePlaceholder(empty);
-    m_pages->addWidget(empty);
-    m_pages->addWidget(body);
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8), { m_verdict, m_checks, { m_pages, 1 } });
+
+    auto* metrics = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(metrics, 10), { m_figures, buildPlots() });
+    setUpFold(m_clientsFold, tr("Clients and violations"), below);
+    setUpFold(m_metricsFold, tr("Throughput and latency"), metrics);
+
+    flushLayout<QVBoxLayout>(m_ttls, 6);
+    addParts(flushLayout<QVBoxLayout>(m_load, 6),
+        { m_buttons, { m_clientsFold, 0, Qt::AlignLeading }, { below, 1 }, { m_metricsFold, 0, Qt::AlignLeading },
+            metrics, boxStretch() });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8),
+        { m_verdict, m_ttls, m_checks, { m_load, 1 }, boxStretch() });
     wire();
 }
 
@@ -123,7 +122,7 @@ QWidget* RunView::buildPlots()
     return box;
 }
 
-// Without room for their legends, the plots are stacked, and go last so that they do not push the violations away.
+// Without room for their legends, the plots are stacked.
 void RunView::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
@@ -131,8 +130,6 @@ void RunView::resizeEvent(QResizeEvent* event)
     if (isNarrow == (m_plots->direction() == QBoxLayout::TopToBottom))
         return;
     m_plots->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_body->removeWidget(m_plots->parentWidget());
-    m_body->insertWidget(m_body->count() - (isNarrow ? 0 : 1), m_plots->parentWidget());
 }
 
 QWidget* RunView::buildLanes()
@@ -207,16 +204,20 @@ void RunView::wire()
     connect(m_next, &QToolButton::clicked, this, [this] { stepViolation(1); });
 }
 
-void RunView::begin(const StressConfig& config)
+void RunView::begin(const StressConfig& config, bool isLike)
 {
     m_isOver = false;
-    m_pages->setCurrentIndex(1);
+    m_ttls->hide();
+    m_load->show();
+    for (QToolButton* fold : { m_clientsFold, m_metricsFold })
+        fold->setChecked(hasChosenLoad(config) && !isLike);
+
     m_checks->setChecks({});
     m_figures->clear();
     m_lanes->clear();
     setViolations({}, {});
     m_buttons->setRun(config, true);
-    m_buttons->show();
+    m_buttons->setVisible(!isLike);
     for (LabPlot* plot : { m_throughput, m_latency, m_contention })
         plot->clear();
     m_verdict->setToolTip({});
@@ -260,6 +261,8 @@ void RunView::drawPlots(const std::vector<StressSample>& samples, const std::vec
 
 void RunView::setViolations(const std::vector<Violation>& violations, const std::vector<LaneScene>& scenes)
 {
+    if (m_model->rowCount() == 0 && !violations.empty())
+        m_clientsFold->setChecked(true);
     m_model->setViolations(violations, scenes);
     const bool isEmpty = violations.empty();
     m_noViolations->setVisible(isEmpty);
@@ -288,7 +291,7 @@ void RunView::show(const StressProgress& progress)
 void RunView::show(const StressReport& report)
 {
     m_isOver = true;
-    m_pages->setCurrentIndex(1);
+    showTestedTtls(report);
     m_checks->setChecks(report.checks);
     m_figures->show(report);
     drawPlots(report.samples, report.faults, report.elapsed);
@@ -296,6 +299,49 @@ void RunView::show(const StressReport& report)
     m_buttons->setRun(report.config, false);
     m_buttons->hide();
     showVerdict(report);
+    if (report.like && !report.violations.empty())
+        m_table->selectRow(0);
+}
+
+void RunView::show(const ProgramReport& report, bool isFinal)
+{
+    m_ttls->hide();
+    m_load->hide();
+    m_checks->setChecks(report.checks);
+    m_verdict->setToolTip({});
+    if (!isFinal)
+        return m_verdict->showMessage(Tone::Info, programProgressText(report));
+
+    const Tone tone = report.result() == CheckResult::Failed ? Tone::Danger
+        : report.result() == CheckResult::Passed             ? Tone::Positive
+                                                             : Tone::Warning;
+    m_verdict->showMessage(tone, programHeadline(report), programDetailLines(report).join(u'\n'));
+}
+
+void RunView::showTestedTtls(const StressReport& report)
+{
+    delete m_ttls->findChild<QWidget*>(QString(), Qt::FindDirectChildrenOnly);
+    m_ttls->setVisible(report.like != nullptr);
+    if (!report.like)
+        return;
+
+    auto* content = new QWidget(m_ttls);
+    auto* cards = new QHBoxLayout;
+    const QList<TestedTtl> tested = testedTtls(report);
+    for (const TestedTtl& ttl : tested) {
+        const Tone tone = ttl.verdict == StressVerdict::Violated ? Tone::Danger
+            : ttl.verdict == StressVerdict::Held                 ? Tone::Positive
+                                                                 : Tone::Warning;
+        auto* card = new MessageStrip(content);
+        card->showMessage(tone, ttl.result, ttl.price);
+        cards->addWidget(card, 1);
+    }
+
+    QLabel* method = textLabel(likeMethodText(report.like->plan));
+    auto* fold = new QToolButton;
+    setUpFold(fold, tr("Method: the timings were tested, not your code"), method);
+    addParts(flushLayout<QVBoxLayout>(content, 8), { cards, { fold, 0, Qt::AlignLeading }, method });
+    m_ttls->layout()->addWidget(content);
 }
 
 void RunView::showError(const Error& error)
@@ -356,7 +402,7 @@ void RunView::showVerdict(const StressReport& report)
     const StressVerdict verdict = report.verdict();
     const bool hasFailedCheck = countChecks(report.checks, CheckResult::Failed) > 0;
     if (hasFailedCheck)
-        details.prepend(tr("Load: %1").arg(loadSentence(report)));
+        details.prepend(tr("Load: %1").arg(loadSentence(report)) + u' ' + unprovokedMistakeSentence(report));
     else if (verdict == StressVerdict::Held)
         details.prepend(
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
@@ -371,10 +417,12 @@ void RunView::showVerdict(const StressReport& report)
     Tone tone = Tone::Warning;
     if (hasFailedCheck || verdict == StressVerdict::Violated)
         tone = Tone::Danger;
-    else if (verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() && !isUnprovoked)
+    else if (verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() && !isUnprovoked
+        && !report.missingCheck())
         tone = Tone::Positive;
-    const QStringList paragraphs = likeResultLines(report) << details.join(u' ');
-    m_verdict->showMessage(tone, stressHeadline(report), paragraphs.join(u'\n'));
+    if (report.like && !report.interrupted)
+        details = QStringList(likeSummary(report.like->plan)) + report.notes;
+    m_verdict->showMessage(tone, stressHeadline(report), details.join(u' '));
 
     QStringList tip { tr("Seed %1.").arg(report.config.seed) };
     // The operations have long tokens, which would bury the verdict.

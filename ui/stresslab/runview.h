@@ -8,12 +8,13 @@
 
 class QBoxLayout;
 class QLabel;
-class QStackedWidget;
+
 class QTableView;
 class QToolButton;
 
 namespace lockscope {
 
+struct ProgramReport;
 class ChecksView;
 class FaultButtons;
 class LabFigures;
@@ -29,8 +30,10 @@ class RunView final : public QWidget {
 public:
     explicit RunView(QWidget* parent = nullptr);
 
-    /// Empties everything for a run that begins.
-    void begin(const StressConfig& config);
+    /// Empties everything for a run that begins. The metrics are folded unless the user has chosen the load.
+    void begin(const StressConfig& config, bool isLike = false);
+    /// An empty report begins the test of a program.
+    void show(const ProgramReport& report, bool isFinal);
     void show(const StressProgress& progress);
     void show(const StressReport& report);
     void showError(const Error& error);
@@ -58,10 +61,12 @@ private:
     void setViolations(const std::vector<Violation>& violations, const std::vector<LaneScene>& scenes);
     void showVerdict(const StressProgress& progress);
     void showVerdict(const StressReport& report);
+    void showTestedTtls(const StressReport& report);
     void showCurrent(int row);
     void stepViolation(int by);
 
     MessageStrip* m_verdict;
+    QWidget* m_ttls; // the present and the proposed TTL of a live lock
     ChecksView* m_checks;
     LabFigures* m_figures;
     FaultButtons* m_buttons;
@@ -78,8 +83,9 @@ private:
     QToolButton* m_zoomOut;
     QToolButton* m_previous;
     QToolButton* m_next;
-    QStackedWidget* m_pages;
-    QBoxLayout* m_body = nullptr;
+    QWidget* m_load; // everything that a program's test does not have
+    QToolButton* m_clientsFold;
+    QToolButton* m_metricsFold;
     QBoxLayout* m_plots = nullptr;
     bool m_isOver = false;
 };

@@ -3,21 +3,26 @@
 
 #include "base/errortext.h"
 #include "base/files/savefile.h"
+#include "base/text/bytetext.h"
 #include "common/clipboard.h"
 #include "common/presentation.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/plaindialog.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/viewsetup.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
 #include "lab/report/stressjunit.h"
+#include "lab/report/stressprogramtext.h"
+#include "lab/stressprogramtest.h"
 #include "lab/stresstrial.h"
 #include "stresslab/comparepage.h"
 #include "stresslab/faultbuttons.h"
+#include "stresslab/labsetupparts.h"
 #include "stresslab/runview.h"
 
 #include <QComboBox>
@@ -25,10 +30,11 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
+#include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QTabWidget>
+#include <QStackedWidget>
 
 #include <algorithm>
 
@@ -36,10 +42,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr int sideWidth = 380;
-constexpr int narrowestTwoColumnSetup = 900; // in a tab of its own
-constexpr int narrowestLabWithSide = 1260;
-constexpr int widestServerChoice = 420;
+constexpr int narrowestTwoColumnSetup = 900;
+constexpr int widestLabQuestion = 1080;
 constexpr int progressSteps = 1000;
 
 /// `hold: …` as a sentence.
@@ -69,26 +73,25 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_setup(new LabSetup)
     , m_view(new RunView)
     , m_compare(new ComparePage([this] { return m_setup->config(); }))
-    , m_tabs(new QTabWidget(this))
+    , m_pages(new QStackedWidget(this))
     , m_message(new MessageStrip(this))
     , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Start"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
     , m_copy(new QPushButton(tr("Cop&y as command"), this))
     , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export"), this))
+    , m_back(new QPushButton(tr("New test"), this))
+    , m_again(new QPushButton(tr("Run again"), this))
+    , m_showResult(new QPushButton(tr("Last result"), this))
+    , m_showComparison(new QPushButton(tr("Co&mpare"), this))
     , m_timeline(m_view->verdict()->addButton(tr("&Open the history")))
     , m_progress(new QProgressBar(this))
 {
     setObjectName(QStringLiteral("stressLab"));
     setWindowTitle(tr("Stress lab"));
-    m_tabs->setDocumentMode(true);
-    m_tabs->addTab(makeScrollable(m_view), tr("&Run"));
-    m_tabs->addTab(makeScrollable(m_compare), tr("Co&mpare"));
-    m_side = buildSide();
-    m_body = new QHBoxLayout;
-    m_body->setSpacing(18);
-    m_body->addWidget(m_side, 1);
-    m_body->addWidget(m_tabs, 1);
-    addParts(paddedLayout<QVBoxLayout>(this, { 12, 10, 12, 10 }, 4), { buildControls(), m_message, { m_body, 1 } });
+    m_pages->addWidget(buildQuestion());
+    m_pages->addWidget(makeScrollable(m_view));
+    m_pages->addWidget(makeScrollable(m_compare));
+    addParts(paddedLayout<QVBoxLayout>(this, { 12, 10, 12, 10 }, 4), { buildControls(), m_message, { m_pages, 1 } });
     wire();
     m_setup->restore(m_settings.bytes(Setting::StressLab));
     updateState();
@@ -97,37 +100,44 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
 StressLabWindow::~StressLabWindow()
 {
     m_run.reset();
+    m_programTest.reset();
+    if (m_like) // its scaled timings are not the user's settings
+        m_setup->setSubject(LabSubject::Program);
     m_settings.setValue(Setting::StressLab, m_setup->saved());
 }
 
-QWidget* StressLabWindow::buildSide()
+QWidget* StressLabWindow::buildQuestion()
 {
-    auto* area = new QScrollArea(this);
+    QFormLayout* server = labparts::form();
+    labparts::addRow(server, tr("Server:"), { m_setup->serverChoice() });
+    m_serverRow = new QWidget;
+    m_serverRow->setLayout(server);
+    m_start->setDefault(true);
+    auto* buttons = addParts(new QHBoxLayout, { m_start, m_copy, boxStretch(), m_showResult, m_showComparison });
+
+    auto* column = new QWidget;
+    column->setMaximumWidth(widestLabQuestion);
+    addParts(
+        flushLayout<QVBoxLayout>(column, 12), { m_setup, m_serverRow, m_setup->serverNote(), buttons, boxStretch(1) });
+    auto* page = new QWidget;
+    addParts(paddedLayout<QHBoxLayout>(page, { 0, 8, 8, 0 }, 0), { boxStretch(), { column, 1 }, boxStretch() });
+
+    auto* area = new QScrollArea;
     setUpScrolling(area, tr("Run settings"));
-    area->setWidget(m_setup);
-    area->setMaximumWidth(sideWidth);
+    area->setWidget(page);
     return area;
 }
 
 void StressLabWindow::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    const bool isNarrow = width() < narrowestLabWithSide;
-    m_setup->setTwoColumns(isNarrow && width() >= narrowestTwoColumnSetup);
-    if (isNarrow == (m_tabs->indexOf(m_side) >= 0))
-        return;
-    if (isNarrow) {
-        m_body->removeWidget(m_side);
-        m_side->setMaximumWidth(QWIDGETSIZE_MAX);
-        m_tabs->insertTab(0, m_side, tr("Settings"));
-        if (m_runs == 0 && !m_compare->isRunning())
-            m_tabs->setCurrentIndex(0);
-    } else {
-        m_tabs->removeTab(0);
-        m_side->setMaximumWidth(sideWidth);
-        m_body->insertWidget(0, m_side, 1);
-        m_side->show();
-    }
+    m_setup->setTwoColumns(width() >= narrowestTwoColumnSetup);
+}
+
+void StressLabWindow::showPage(Page page)
+{
+    m_pages->setCurrentIndex(int(page));
+    updateState();
 }
 
 QWidget* StressLabWindow::buildControls()
@@ -148,20 +158,9 @@ QWidget* StressLabWindow::buildControls()
     menu->addAction(tr("Test results (J&Unit XML)…"), this, [this] { chooseExport(QStringLiteral("xml")); });
     m_copy->setToolTip(tr("Copy the lockscope-cli command that runs these settings"));
     m_export->setMenu(menu);
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    auto* label = new QLabel(tr("Server:"));
-    label->setBuddy(m_setup->serverChoice());
-    m_setup->serverChoice()->setMaximumWidth(widestServerChoice);
-    addParts(buttons, { label, { m_setup->serverChoice(), 1 } });
-    for (QPushButton* button : { m_start, m_stop, m_copy, m_export }) {
-        button->setAutoDefault(false);
-        buttons->addWidget(button);
-    }
-    buttons->insertStretch(buttons->indexOf(m_copy));
-    auto* layout = addParts(flushLayout<QVBoxLayout>(box, 4), { buttons, m_setup->serverNote() });
-    m_setup->serverNote()->hide(); // the first choice is a sandbox
-    layout->addWidget(m_progress);
+
+    auto* buttons = addParts(new QHBoxLayout, { m_back, boxStretch(), m_stop, m_again, m_export });
+    addParts(flushLayout<QVBoxLayout>(box, 4), { buttons, m_progress });
     return box;
 }
 
@@ -171,6 +170,10 @@ void StressLabWindow::wire()
     connect(m_copy, &QPushButton::clicked, this, &StressLabWindow::copyCommand);
     connect(m_compare, &ComparePage::runningChanged, this, &StressLabWindow::updateState);
     connect(m_start, &QPushButton::clicked, this, &StressLabWindow::start);
+    connect(m_again, &QPushButton::clicked, this, &StressLabWindow::start);
+    connect(m_back, &QPushButton::clicked, this, [this] { showPage(Page::Question); });
+    connect(m_showResult, &QPushButton::clicked, this, [this] { showPage(Page::Result); });
+    connect(m_showComparison, &QPushButton::clicked, this, [this] { showPage(Page::Comparison); });
     connect(m_stop, &QPushButton::clicked, this, &StressLabWindow::stop);
     connect(m_timeline, &QPushButton::clicked, this, [this] { Q_EMIT recordingWanted(m_recording); });
     connect(m_view->faultButtons(), &FaultButtons::fireRequested, this, &StressLabWindow::fire);
@@ -184,7 +187,7 @@ void StressLabWindow::setConnection(const LabConnection& connection) { m_setup->
 
 void StressLabWindow::setLike(const LikePlan& plan)
 {
-    if (m_run || m_compare->isRunning())
+    if (isRunning() || m_compare->isRunning())
         return m_message->showMessage(Tone::Warning, tr("Stop the current run before you test another lock."));
 
     StressConfig config = plan.load;
@@ -192,16 +195,18 @@ void StressLabWindow::setLike(const LikePlan& plan)
     config.runsChecks = !plan.isRunnable;
     m_like.reset();
     m_setup->setConfig(config);
+    m_setup->setSubject(LabSubject::LiveLock);
+    m_setup->setLiveLock(displayText(plan.timings.name));
+    m_setup->setOptionsShown(!plan.isRunnable);
 
     m_like = std::make_unique<const LikePlan>(plan);
-    m_tabs->setCurrentIndex(0);
-    updateState();
+    showPage(Page::Question);
     showLikePlan();
 }
 
 void StressLabWindow::showLikePlan()
 {
-    const QString lines = likePlanLines(*m_like).join(u'\n');
+    const QString lines = likeSummary(*m_like);
     if (m_like->isRunnable)
         m_message->showMessage(Tone::Info, tr("The form has the lock's timings. Click Start to test them."), lines);
     else
@@ -210,9 +215,17 @@ void StressLabWindow::showLikePlan()
 
 void StressLabWindow::followSetup()
 {
-    if (m_like && !m_like->describes(m_setup->config())) {
+    const bool isAboutOtherLock = m_like
+        && (m_setup->subject() != LabSubject::LiveLock || m_setup->liveLock() != displayText(m_like->timings.name));
+    if (isAboutOtherLock) { // the plan's scaled timings must not stay hidden in the form
+        m_like.reset();
+        StressConfig usual;
+        usual.timeout = m_setup->config().timeout;
+        m_setup->setConfig(usual);
+    } else if (m_like && !m_like->describes(m_setup->config())) {
         m_like.reset();
         m_setup->setRunsChecks(true); // only the plan had turned them off
+        m_setup->setSubject(LabSubject::Strategy);
     }
     updateState();
 }
@@ -227,29 +240,101 @@ void StressLabWindow::copyCommand()
 void StressLabWindow::updateState()
 {
     const Status usable = m_setup->check();
-    if (usable)
+    if (usable || m_setup->isBlank())
         m_message->clear();
     else if (usable.error().kind == ErrorKind::Usage)
         m_message->showMessage(Tone::Warning, sentence(usable.error().detail));
     else
         m_message->showMessage(
             Tone::Warning, sentence(errorMessage(usable.error())), sentence(errorHint(usable.error())));
-    const bool isComparing = m_compare->isRunning();
-    m_compare->setBusy(m_run != nullptr || !usable);
-    m_start->setEnabled(!m_run && !isComparing && usable);
-    m_copy->setEnabled(usable.has_value());
-    m_stop->setEnabled(m_run != nullptr);
-    m_progress->setVisible(m_run != nullptr);
-    m_export->setEnabled(!m_run && m_report);
+
+    const bool isBusy = isRunning() || m_compare->isRunning();
+    const bool isReady = usable && !m_setup->isBlank();
+    m_compare->setBusy(isRunning() || !usable);
+    m_start->setEnabled(!isBusy && isReady);
+    m_again->setEnabled(!isBusy && isReady);
+    m_copy->setEnabled(isReady && (m_like || m_setup->subject() != LabSubject::LiveLock));
+    m_stop->setEnabled(isRunning());
+    m_export->setEnabled(m_report || m_programReport);
+    m_back->setEnabled(!isBusy);
+    m_setup->setEnabled(!isBusy);
+    m_serverRow->setEnabled(!isBusy);
+
+    const auto page = Page(m_pages->currentIndex());
+    m_back->parentWidget()->setVisible(page != Page::Question);
+    m_stop->setVisible(isRunning());
+    m_progress->setVisible(isRunning());
+    m_again->setVisible(page == Page::Result && !isRunning());
+    m_export->setVisible(page == Page::Result);
     m_timeline->setVisible(!m_recording.isEmpty());
-    m_setup->setEnabled(!m_run && !isComparing);
-    m_setup->serverChoice()->setEnabled(!m_run && !isComparing);
+    m_showResult->setVisible(m_report || m_programReport);
+    m_showComparison->setVisible(m_setup->usesServerChoice());
+    m_serverRow->setVisible(m_setup->usesServerChoice());
 }
 
 void StressLabWindow::start()
 {
-    if (m_run || m_compare->isRunning())
+    if (!m_start->isEnabled())
         return;
+    if (m_setup->subject() == LabSubject::Program)
+        return confirmProgram();
+
+    const auto lacksPlan
+        = [this] { return m_setup->subject() == LabSubject::LiveLock && !(m_like && m_like->isRunnable); };
+    if (lacksPlan())
+        Q_EMIT likeWanted(m_like ? m_like->timings.name : m_setup->liveLock().toUtf8());
+    if (!lacksPlan())
+        startLoad();
+}
+
+void StressLabWindow::confirmProgram()
+{
+    const ProgramConfig config = m_setup->program();
+    if (config.command == m_confirmedProgram.command && config.folder == m_confirmedProgram.folder)
+        return startProgram(config);
+
+    auto* box = deletedOnClose(
+        new QMessageBox(QMessageBox::Warning, tr("Test a program"), programWarningText(), QMessageBox::Cancel, this));
+    const QPushButton* const run = box->addButton(tr("Run the program"), QMessageBox::AcceptRole);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(run, &QPushButton::clicked, this, [this, config] { startProgram(config); });
+    box->open();
+}
+
+void StressLabWindow::startProgram(const ProgramConfig& config)
+{
+    Result<std::unique_ptr<ProgramTest>> test = ProgramTest::start(config);
+    if (!test)
+        return m_message->showError(test.error());
+    m_confirmedProgram = config;
+    m_programTest = std::move(*test);
+
+    connect(
+        m_programTest.get(), &ProgramTest::progressed, this, [this] { m_view->show(m_programTest->report(), false); });
+    connect(m_programTest.get(), &ProgramTest::finished, this, [this] {
+        m_programReport = m_programTest->report();
+        m_programTest->setParent(this);
+        m_programTest.release()->deleteLater(); // this is its own signal
+        m_view->show(*m_programReport, true);
+        updateState();
+        Q_EMIT runEnded();
+    });
+    m_view->show(ProgramReport(), false);
+    beginRun();
+}
+
+void StressLabWindow::beginRun()
+{
+    m_report.reset();
+    m_programReport.reset();
+    m_recording.clear();
+    m_progress->setRange(0, 0);
+    showPage(Page::Result);
+    m_stop->setFocus();
+}
+
+void StressLabWindow::startLoad()
+{
     m_config = m_setup->config();
     m_config.recordingFile = nextRecording();
     const LikePlan* const like = m_like && m_like->describes(m_config) ? m_like.get() : nullptr;
@@ -257,15 +342,11 @@ void StressLabWindow::start()
     if (!m_setup->check() || !run)
         return updateState();
     m_settings.setValue(Setting::StressLab, m_setup->saved());
-    m_report.reset();
-    m_recording.clear();
     m_run = std::move(*run);
     connect(&m_run->mainRun(), &StressRun::progressed, this, &StressLabWindow::pull);
     connect(m_run.get(), &StressTrial::finished, this, &StressLabWindow::onFinished);
-    m_tabs->setCurrentIndex(m_tabs->count() - 2); // Run
-    m_view->begin(m_config);
-    m_progress->setRange(0, 0);
-    updateState();
+    m_view->begin(m_config, like != nullptr);
+    beginRun();
     m_run->start();
 }
 
@@ -282,6 +363,8 @@ void StressLabWindow::stop()
 {
     if (m_run)
         m_run->stop();
+    if (m_programTest)
+        m_programTest->stop();
 }
 
 void StressLabWindow::pull()
@@ -342,14 +425,20 @@ void StressLabWindow::chooseExport(const QString& suffix)
         [this](const QString& file) { exportTo(file); });
 }
 
+QByteArray StressLabWindow::exported(const QString& file) const
+{
+    if (file.endsWith(u".html"))
+        return m_report ? stressReportToHtml(*m_report) : programReportToHtml(*m_programReport);
+    if (file.endsWith(u".xml"))
+        return m_report ? stressReportToJUnit(*m_report, {}) : programReportToJUnit(*m_programReport, {});
+    return (m_report ? stressReportToJson(*m_report, true) : programReportToJson(*m_programReport)) + '\n';
+}
+
 void StressLabWindow::exportTo(const QString& file)
 {
-    if (!m_report)
+    if (!m_report && !m_programReport)
         return;
-    const QByteArray bytes = file.endsWith(u".html") ? stressReportToHtml(*m_report)
-        : file.endsWith(u".xml")                     ? stressReportToJUnit(*m_report, {})
-                                                     : QByteArray(stressReportToJson(*m_report, true) + '\n');
-    if (const Status saved = saveFile(file, bytes); saved)
+    if (const Status saved = saveFile(file, exported(file)); saved)
         m_message->showMessage(Tone::Positive, tr("The report was exported."), file);
     else
         m_message->showError(saved.error());
@@ -373,7 +462,7 @@ void StressLabWindow::keyPressEvent(QKeyEvent* event)
     } else if (isControl && event->key() == Qt::Key_Period) {
         stop();
         m_compare->stop();
-    } else if (event->key() == Qt::Key_Escape && !m_run && !m_compare->isRunning()) {
+    } else if (event->key() == Qt::Key_Escape && !isRunning() && !m_compare->isRunning()) {
         close();
     } else {
         QWidget::keyPressEvent(event);

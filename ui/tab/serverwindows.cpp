@@ -10,6 +10,7 @@
 #include "discovery/findlocksdialog.h"
 #include "doctor/doctorpage.h"
 #include "lab/like/stresslike.h"
+#include "locktable/locktablemodel.h"
 #include "server/serverpage.h"
 #include "stresslab/stresslabwindow.h"
 #include "tab/pagelist.h"
@@ -53,6 +54,13 @@ void ServerWindows::testLock(const LockSubject& subject)
             sources.current.emplace_back(*current);
         else if (lock.hold)
             sources.earlier.push_back(lock.hold);
+    }
+
+    // A name alone comes without holds, but only a hold shows the TTL of a lock that never expires.
+    const auto* const list = subject.locks.isEmpty() ? m_context.window->findChild<LockTableModel*>() : nullptr;
+    for (int row = 0; list && !m_context.session.past() && row < list->rowCount(); ++row) {
+        if (const LockRecord* const hold = list->recordAt(row))
+            (list->isGhost(row) ? sources.earlier : sources.current).emplace_back(*hold);
     }
 
     const std::optional<qint32> database = subject.locks.isEmpty() ? std::nullopt : std::optional(first.database);
@@ -102,6 +110,8 @@ QWidget* ServerWindows::makeStressLab()
         lab->setConnection(connection);
     };
     connect(&m_context.session, &Session::deploymentChanged, lab, tell);
+    connect(lab, &StressLabWindow::likeWanted, this,
+        [this](const QByteArray& name) { testLock({ .locks = {}, .pattern = name }); });
     connect(lab, &StressLabWindow::recordingWanted, this, &ServerWindows::recordingRequested);
     tell();
     return lab;

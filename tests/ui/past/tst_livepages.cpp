@@ -309,7 +309,7 @@ void LivePagesTest::pagesFitASmallWindow()
     lab.stop();
     QTRY_VERIFY_WITH_TIMEOUT(!lab.isRunning(), patienceMs);
     checkFit(lab, u"lab-run"_s);
-    lab.tabs()->setCurrentIndex(lab.tabs()->count() - 1);
+    lab.showPage(StressLabWindow::Page::Comparison);
     checkFit(lab, u"lab-compare"_s);
     lab.hide();
 

@@ -7,16 +7,21 @@
 #include "lab/report/stresswording.h"
 #include "stresslab/checklanes.h"
 #include "stresslab/checksview.h"
+#include "stresslab/labfigures.h"
+#include "stresslab/lanesview.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
 #include "support/buildpaths.h"
 #include "support/testfiles.h"
+#include "support/testprograms.h"
 #include "tab/serverwindows.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QLineEdit>
+#include <QMessageBox>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTreeWidget>
@@ -35,6 +40,7 @@ private Q_SLOTS:
     void theDefaultsAreThoseOfTheCli();
     void defaultSettingsExposeAnUnsafeStrategy();
     void aLiveLockIsTested();
+    void aProgramRunsAfterOneConfirmation();
 
 private:
     [[nodiscard]] static QSpinBox* field(const QWidget& window, const QString& name)
@@ -111,6 +117,11 @@ void LabChecksTest::theDefaultsAreThoseOfTheCli()
     shell.resize(1280, 720);
     live.action(ActionId::ShowStressLab)->trigger();
     auto* lab = live.part<StressLabWindow>();
+    QVERIFY(!showsTimes(*lab) && !lab->startButton()->isEnabled() && lab->message()->text().isEmpty());
+    keepPictures(shell, u"lab-question"_s);
+    lab->setup()->setStrategy("set-nx");
+    QVERIFY(!showsTimes(*lab));
+    lab->setup()->setOptionsShown(true);
     QTRY_VERIFY(showsTimes(*lab));
     QVERIFY(field(*lab, u"Timeout"_s)->isVisible()); // in the second column
     keepPictures(shell, u"lab-form"_s);
@@ -168,15 +179,20 @@ void LabChecksTest::aLiveLockIsTested()
     const StressConfig config = lab->setup()->config();
     QVERIFY(config.isSandbox() && config.hold.most > config.ttl && !config.runsChecks);
     QVERIFY2(lab->message()->detail().contains(u"Proposed TTL: at least"), qPrintable(lab->message()->detail()));
-    QTRY_VERIFY(showsTimes(*lab));
     keepPictures(shell, u"lab-like"_s);
+
+    // A typed key gives the same test.
+    lab->findChild<QLineEdit*>(u"liveLock"_s)->setText(u"lock:job:1"_s);
+    QVERIFY(lab->setup()->config().runsChecks);
 
     QSignalSpy ended(lab, &StressLabWindow::runEnded);
     lab->start();
     QVERIFY(ended.wait(90'000) && lab->report());
     QVERIFY(lab->report()->like && lab->report()->like->compared);
     QCOMPARE(lab->report()->verdict(), StressVerdict::Violated);
-    QVERIFY(lab->view()->verdict()->detail().contains(likeResultLines(*lab->report()).join(u'\n')));
+    QCOMPARE(lab->view()->verdict()->text(), u"The TTL of lock:job:* is too short.");
+    QTRY_VERIFY(visibleText(*lab).contains(testedTtls(*lab->report()).constLast().result));
+    QVERIFY(lab->view()->lanes()->isVisible() && !lab->view()->figures()->isVisible());
     keepPictures(shell, u"lab-like-result"_s);
     lab->exportTo(live.cli.path(u"report.xml"_s));
     QVERIFY(fileContents(live.cli.path(u"report.xml"_s)).contains(R"(failures="1")"));
@@ -184,6 +200,40 @@ void LabChecksTest::aLiveLockIsTested()
     // With other timings, the run is no longer about that lock.
     field(*lab, u"TTL"_s)->setValue(77'000);
     QVERIFY(lab->setup()->config().runsChecks);
+}
+
+void LabChecksTest::aProgramRunsAfterOneConfirmation()
+{
+    SKIP_WITHOUT(testPython());
+    Settings settings = Settings::inMemory();
+    StressLabWindow lab(settings);
+    lab.show();
+    lab.findChild<QLineEdit*>(u"programCommand"_s)
+        ->setText(u"%1 -S \"%2\" plain-del"_s.arg(testPython(), sourceDir("/tests/support/quirkyjob.py")));
+    QVERIFY(lab.setup()->commandLine().startsWith(u"lockscope-cli stress --program -- "));
+
+    QSignalSpy ended(&lab, &StressLabWindow::runEnded);
+    lab.startButton()->click();
+    auto* question = lab.findChild<QMessageBox*>();
+    QVERIFY(question && question->text().contains(u"stay real") && !lab.isRunning());
+    buttonIn(*question, u"Run the program"_s)->click();
+    QVERIFY(ended.wait(120'000));
+    QCOMPARE(lab.view()->verdict()->tone(), Tone::Danger);
+    QTRY_VERIFY(visibleText(lab).contains(u"DEL key") && lab.findChild<CheckLanes*>()->isVisible());
+    keepPictures(lab, u"lab-program"_s);
+
+    const QTemporaryDir folder;
+    lab.exportTo(folder.filePath(u"report.xml"_s));
+    QVERIFY(fileContents(folder.filePath(u"report.xml"_s)).contains(R"(failures="1")"));
+
+    buttonIn(lab, u"Run again"_s)->click();
+    QVERIFY(lab.isRunning());
+    lab.stopButton()->click();
+    QVERIFY(ended.wait(60'000));
+    QCOMPARE(lab.view()->verdict()->tone(), Tone::Warning);
+
+    lab.setConnection({ {}, {}, true });
+    QVERIFY(!lab.startButton()->isEnabled() && lab.message()->text().contains(u"production"));
 }
 
 QTEST_MAIN(LabChecksTest)

@@ -27,6 +27,7 @@ void LabConnectionTest::aClusterIsLoaded()
     Settings settings = Settings::inMemory();
     StressLabWindow window(settings);
     window.show();
+    window.setup()->setStrategy("set-nx");
     window.setup()->setRunsChecks(false);
     LabConnection connection;
     connection.servers = { cluster.spec() };

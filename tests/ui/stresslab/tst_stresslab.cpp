@@ -35,7 +35,6 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
-#include <QTabWidget>
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QToolButton>
@@ -81,6 +80,7 @@ struct Lab {
     {
         window.resize(1360, 900);
         window.show();
+        strategy("set-nx");
         window.setup()->setRunsChecks(false); // tst_labchecks covers them
         set("Clients", 8);
         set("Keys", 2);
@@ -140,6 +140,8 @@ void StressLabTest::opensFromTheMainWindow()
     fixture.action(ActionId::ShowStressLab)->trigger();
     StressLabWindow* lab = fixture.window.findChild<StressLabWindow*>();
     QVERIFY(lab && lab->isVisible());
+    QCOMPARE(lab->setup()->subject(), LabSubject::Program);
+    lab->setup()->setStrategy("set-nx");
     QVERIFY(lab->startButton()->isEnabled());
     QVERIFY(!lab->stopButton()->isEnabled());
     // The connection is offered, without its password.
@@ -265,7 +267,7 @@ void StressLabTest::theVerdictGivesCauseAndFix()
     QVERIFY(lab.begin());
     QVERIFY(violationsListed(lab));
     QVERIFY(lab.end());
-    QVERIFY(!lab.window.setup()->findChild<Badge*>()->isVisible()); // it would be a second verdict
+    QVERIFY(!lab.window.setup()->findChild<Badge*>()->isVisibleTo(lab.window.setup())); // it would be a second verdict
     StressReport report = *lab.window.report();
     QCOMPARE(lab.window.view()->verdict()->text(), stressHeadline(report));
     // On a loaded machine, a client may outlive its lease before the first pause.
@@ -291,10 +293,9 @@ void StressLabTest::theServerIsBesideStart()
     Lab lab;
     for (const QSize size : { QSize(600, 520), QSize(1360, 900) }) {
         lab.window.resize(size);
-        QTRY_COMPARE_WITH_TIMEOUT(lab.window.tabs()->count(), size.width() < 1000 ? 3 : 2, patience);
         const auto* server = lab.named<QComboBox>("Server");
         QVERIFY(server->isVisible() && lab.window.setup()->isVisible());
-        QCOMPARE(server->parentWidget(), lab.window.startButton()->parentWidget());
+        QCOMPARE(server->parentWidget()->parentWidget(), lab.window.startButton()->parentWidget());
     }
 }
 
@@ -432,7 +433,7 @@ void StressLabTest::settingsAreRemembered()
     // Rubbish in the settings is no obstacle.
     settings.setValue(Setting::StressLab, QByteArray("{\"clients\":\"x\",\"strategy\":7,\"faults\":[\"nonsense\"]"));
     StressLabWindow third(settings);
-    QVERIFY(third.setup()->check());
+    QVERIFY(checkConfig(third.setup()->config()));
 }
 
 void StressLabTest::theDemonstrationIsFilledIn()
@@ -572,7 +573,7 @@ void StressLabTest::strategiesAreCompared()
     page->choose({ "set-nx" }, 2);
     QVERIFY(!page->startButton()->isEnabled());
     page->choose({ "set-nx", "unsafe-ignore-reply" }, 2);
-    lab.window.tabs()->setCurrentWidget(page);
+    lab.window.showPage(StressLabWindow::Page::Comparison);
     QSignalSpy changed(page, &ComparePage::runningChanged);
     QTest::mouseClick(page->startButton(), Qt::LeftButton);
     QVERIFY(page->isRunning());
@@ -653,7 +654,7 @@ void StressLabTest::screens()
     lab.window.findChild<FaultEditor*>()->setFaults({});
     ComparePage* page = lab.window.comparison();
     page->choose({ "set-nx", "redisson", "fair", "unsafe-ignore-reply" }, 3);
-    lab.window.tabs()->setCurrentWidget(page);
+    lab.window.showPage(StressLabWindow::Page::Comparison);
     page->start();
     QTRY_VERIFY_WITH_TIMEOUT(!page->isRunning(), patience);
     save("compared");
@@ -662,10 +663,9 @@ void StressLabTest::screens()
 void StressLabTest::theFormAndTheVerdictStayCompact()
 {
     Lab lab;
-    lab.window.resize(1200, 700); // the settings get a tab of their own
-    QTRY_VERIFY(lab.window.tabs()->count() == 3 && lab.window.tabs()->widget(0)->width() > 1000);
-    QCoreApplication::processEvents();
-    QCOMPARE_LT(lab.named<QSpinBox>("Clients")->width(), 400);
+    lab.window.resize(1200, 700);
+    lab.window.setup()->setOptionsShown(true);
+    QTRY_VERIFY(lab.named<QSpinBox>("Clients")->width() < lab.window.setup()->width() / 2);
     QVERIFY(!lab.named<QLineEdit>("Adapter command")->toolTip().contains(u"/usr/share")); // not installed
     StressReport report;
     report.linearizability.kind = LinearizabilityVerdict::Kind::Violated;
