@@ -103,7 +103,7 @@ LabSetup::LabSetup(QWidget* parent)
     auto* layout = addParts(flushLayout<QVBoxLayout>(this, 14), { m_question });
     for (QWidget* section : std::as_const(m_sections))
         layout->addWidget(section);
-    layout->addWidget(buildRest());
+    buildRest()->setParent(this);
 
     setTwoColumns(false);
     buildServer();
@@ -213,6 +213,8 @@ void LabSetup::setTwoColumns(bool hasTwo)
         m_columns->setStretch(column, hasTwo ? 1 : 0);
 }
 
+QWidget* LabSetup::options() const { return m_more->parentWidget(); }
+
 void LabSetup::setOptionsShown(bool isShown) { m_more->setChecked(isShown); }
 
 QWidget* LabSetup::buildDetails()
@@ -304,7 +306,7 @@ void LabSetup::showSubject()
 {
     for (auto section = m_sections.cbegin(); section != m_sections.cend(); ++section)
         section.value()->setVisible(section.key() == subject());
-    m_more->parentWidget()->setVisible(subject() != LabSubject::Program);
+    options()->setVisible(subject() != LabSubject::Program);
     m_connections->setEnabled(subject() != LabSubject::Adapter);
     showServer();
     Q_EMIT changed();

@@ -79,6 +79,9 @@ public:
         return subject() == LabSubject::Adapter || subject() == LabSubject::Strategy;
     }
 
+    /// The folded load and faults. The window places them below Start, which they would otherwise push out of view.
+    [[nodiscard]] QWidget* options() const;
+
 Q_SIGNALS:
     void changed();
 

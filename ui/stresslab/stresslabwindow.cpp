@@ -117,8 +117,8 @@ QWidget* StressLabWindow::buildQuestion()
 
     auto* column = new QWidget;
     column->setMaximumWidth(widestLabQuestion);
-    addParts(
-        flushLayout<QVBoxLayout>(column, 12), { m_setup, m_serverRow, m_setup->serverNote(), buttons, boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(column, 12),
+        { m_setup, m_serverRow, m_setup->serverNote(), buttons, m_setup->options(), boxStretch(1) });
     auto* page = new QWidget;
     addParts(paddedLayout<QHBoxLayout>(page, { 0, 8, 8, 0 }, 0), { boxStretch(), { column, 1 }, boxStretch() });
 

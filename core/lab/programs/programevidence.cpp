@@ -20,8 +20,10 @@ using StepsByShape = QHash<QByteArray, const ProgramStep*>;
 StepsByShape stepsByShape(const ProgramSteps& steps)
 {
     StepsByShape found;
-    for (auto step = steps.crbegin(); step != steps.crend(); ++step)
-        found.insert(step->shape, &*step);
+    for (const ProgramStep& step : steps) {
+        if (!found.contains(step.shape))
+            found.insert(step.shape, &step);
+    }
     return found;
 }
 

@@ -124,6 +124,7 @@ void LabChecksTest::theDefaultsAreThoseOfTheCli()
     lab->setup()->setOptionsShown(true);
     QTRY_VERIFY(showsTimes(*lab));
     QVERIFY(field(*lab, u"Timeout"_s)->isVisible()); // in the second column
+    QTRY_VERIFY(!lab->startButton()->visibleRegion().isEmpty());
     keepPictures(shell, u"lab-form"_s);
 
     buttonIn(*lab, u"Copy as command"_s)->click();
