@@ -45,7 +45,7 @@ def detach_child() -> None:
     """Starts a process with another session, parent and environment."""
     if os.fork() == 0:
         os.setsid()
-        note_process(os.posix_spawnp("sleep", ["sleep", "300"], {}))
+        note_process(os.posix_spawnp("sleep", ["sleep", "300"], {"LANG": "C"}))
         os._exit(0)
     os.wait()
 
