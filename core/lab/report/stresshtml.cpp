@@ -7,6 +7,7 @@
 #include "lab/like/stressliketext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stressplots.h"
+#include "lab/report/stressprogramtext.h"
 #include "lab/report/stresstoken.h"
 #include "lab/report/stresswording.h"
 
@@ -58,7 +59,7 @@ QString htmlParagraph(const QString& text) { return QStringLiteral("<p>%1</p>\n"
 QString verdict(const StressReport& report)
 {
     const bool isPass = report.verdict() == StressVerdict::Held && report.faultsNotInjected.isEmpty()
-        && countChecks(report.checks, CheckResult::Failed) == 0;
+        && countChecks(report.checks, CheckResult::Failed) == 0 && !report.missingCheck();
     QString html = htmlVerdictBox(stressHeadline(report), isPass);
 
     const QStringList like = likeResultLines(report);
@@ -81,8 +82,18 @@ QString htmlCheckRow(const LockCheck& check)
     for (const QString& line : explanation)
         details += htmlParagraph(line);
     return QStringLiteral("<tr><th class=\"%1\">%2</th><td>%3%4</td></tr>\n")
-        .arg(checkResultName(check.result), checkResultText(check.result).toHtmlEscaped(), check.title.toHtmlEscaped(),
-            details);
+        .arg(checkResultName(check.result), checkResultText(check.result).toHtmlEscaped(),
+            checkTitleText(check).toHtmlEscaped(), details);
+}
+
+QString htmlCheckTable(const QList<LockCheck>& checks)
+{
+    QString html = heading(StressText::tr("Checks: %1").arg(checkCountsText(checks)));
+    html += QStringLiteral("<table class=\"checks\">\n");
+    const QList<LockCheck> sorted = worstChecksFirst(checks);
+    for (const LockCheck& check : sorted)
+        html += htmlCheckRow(check);
+    return html + QStringLiteral("</table>\n") + htmlParagraph(leaseLimitsText());
 }
 
 /// The checks, and the heading that sets the load apart from them.
@@ -91,14 +102,10 @@ QString htmlChecks(const StressReport& report)
     if (report.checks.isEmpty())
         return {};
 
-    QString html = heading(StressText::tr("Checks: %1").arg(checkCountsText(report.checks)));
-    html += QStringLiteral("<table class=\"checks\">\n");
-    for (const LockCheck& check : report.checks)
-        html += htmlCheckRow(check);
-    html += QStringLiteral("</table>\n") + htmlParagraph(leaseLimitsText()) + heading(StressText::tr("Load"));
-
-    const bool isInHeadline = countChecks(report.checks, CheckResult::Failed) == 0;
-    return isInHeadline ? html : QString(html + htmlParagraph(loadSentence(report)));
+    QString html = htmlCheckTable(report.checks) + heading(StressText::tr("Load"));
+    if (loadSentence(report) != stressHeadline(report))
+        html += htmlParagraph(loadSentence(report) + u' ' + unprovokedMistakeSentence(report));
+    return html;
 }
 
 QString figures(const StressReport& report)
@@ -259,15 +266,20 @@ QString scenario(const StressReport& report)
     return html + QStringLiteral("</table>\n");
 }
 
+QString htmlReportHead(const QString& title)
+{
+    return QStringLiteral(
+        "<!doctype html>\n<html><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
+        "content=\"width=device-width\"><title>%1</title><style>%2</style></head><body>\n<h1>%1</h1>\n")
+        .arg(title.toHtmlEscaped(), QString::fromLatin1(style));
+}
+
 } // namespace
 
 QByteArray stressReportToHtml(const StressReport& report)
 {
     const QString title = StressText::tr("Lock stress report: %1").arg(QString::fromUtf8(report.config.strategy));
-    QString html = QStringLiteral(
-        "<!doctype html>\n<html><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
-        "content=\"width=device-width\"><title>%1</title><style>%2</style></head><body>\n<h1>%1</h1>\n")
-                       .arg(title.toHtmlEscaped(), QString::fromLatin1(style));
+    QString html = htmlReportHead(title);
     html
         += QStringLiteral("<p>%1 · %2 s · lockscope %3</p>\n")
                .arg(rfc3339(report.startedAt), QString::number(double(report.elapsed) / 1e9, 'f', 1), productVersion());
@@ -277,6 +289,19 @@ QByteArray stressReportToHtml(const StressReport& report)
     html += heading(StressText::tr("Clients")) + plots::lanes(report);
     html += violationTable(report) + orderText(report) + scenario(report) + QStringLiteral("</body></html>\n");
     return html.toUtf8();
+}
+
+QByteArray programReportToHtml(const ProgramReport& report)
+{
+    QString html = htmlReportHead(StressText::tr("Lock test of a program"));
+    html += htmlVerdictBox(programHeadline(report), report.result() == CheckResult::Passed);
+
+    const QStringList lines = programDetailLines(report);
+    for (const QString& line : lines)
+        html += htmlParagraph(line);
+    if (!report.checks.isEmpty())
+        html += htmlCheckTable(report.checks);
+    return html.toUtf8() + "</body></html>\n";
 }
 
 } // namespace lockscope

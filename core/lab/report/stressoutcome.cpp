@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/stressoutcome.h"
 
+#include "lab/model/stressprogram.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -21,7 +23,8 @@ bool countsAsViolation(const LockCheck& check, const StressExpectation& expectat
 
 StressOutcome StressOutcome::of(const StressReport& report)
 {
-    return { report.verdict(), report.checks, !report.faultsNotInjected.isEmpty(), !report.habits.isEmpty() };
+    return { report.verdict(), report.checks, !report.faultsNotInjected.isEmpty(), !report.habits.isEmpty(),
+        report.missingCheck() != nullptr };
 }
 
 StressOutcome StressOutcome::of(const ComparedStrategy& strategy)
@@ -44,7 +47,8 @@ StressOutcome StressOutcome::of(const ComparisonReport& report)
 
 bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation)
 {
-    const bool isUnearned = expectation.verdict == StressVerdict::Held && outcome.missedFaults;
+    const bool isUnearned = (expectation.verdict == StressVerdict::Held && outcome.missedFaults)
+        || (outcome.missedCheck && !expectation.isOwnExperiment);
     return outcome.load == expectation.verdict.value_or(StressVerdict::Held) && !isUnearned;
 }
 
@@ -62,6 +66,13 @@ int stressExitCode(const StressOutcome& outcome, const StressExpectation& expect
 
     const bool hasRemarks = outcome.hasHabits || countChecks(outcome.checks, CheckResult::Remark) > 0;
     return expectation.failsOnFindings && hasRemarks ? remarkedRunCode : 0;
+}
+
+int programExitCode(const ProgramReport& report, const StressExpectation& expectation)
+{
+    if (report.result() != CheckResult::Passed)
+        return report.result() == CheckResult::Failed ? violatedRunCode : inconclusiveRunCode;
+    return expectation.failsOnFindings && countChecks(report.checks, CheckResult::Remark) > 0 ? remarkedRunCode : 0;
 }
 
 } // namespace lockscope
