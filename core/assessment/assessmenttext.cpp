@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 
+#include "assessment/advice/blockedholder.h"
 #include "assessment/rules/rules.h"
 #include "assessment/suspiciontext.h"
 #include "assessment/thresholds.h"
@@ -133,7 +134,7 @@ QString rulePhrase(const Assessment& verdict)
     case Rule::RepeatedRun:
         return AssessmentText::tr("the scheduled job may have run more than once");
     case Rule::NeverReleased:
-        return AssessmentText::tr("clients wait, and every hold ends by expiry");
+        return AssessmentText::tr("holds keep expiring, and no release was seen");
     case Rule::WaitersOnFreeLock:
         return AssessmentText::tr("clients wait although the lock is free");
     case Rule::NoFreePermit:
@@ -292,7 +293,7 @@ QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyT
     const HoldEvidence* evidence = record.extras->evidence.get();
     const QString count = waiterCountNumber(verdict.waiters, verdict.isWaiterCountExact);
     if (verdict.isOnlyRefused() && (!evidence || evidence->waiters.isEmpty()))
-        return AssessmentText::tr("No client is waiting now. Refused attempts: at least %1.").arg(verdict.refusals);
+        return AssessmentText::tr("No client was seen waiting. Refused attempts: at least %1.").arg(verdict.refusals);
     if (!evidence || evidence->waiters.isEmpty())
         return AssessmentText::tr("%1 waiting").arg(count);
     QStringList names;
@@ -411,6 +412,8 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     const HoldEvidence* evidence = record.extras->evidence.get();
     for (const TraceFinding& finding : evidence ? evidence->findings : QList<TraceFinding>())
         texts += findingText(finding, now);
+    if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty() && verdict.problem)
+        texts += blocked;
     if (!verdict.isAgeProven && verdict.problem)
         texts += AssessmentText::tr("The age is unproven: %1.").arg(ageDoubtText(record.ageDoubt));
     if (rules::isTakenOver(record))

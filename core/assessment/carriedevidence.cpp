@@ -29,6 +29,7 @@ HoldEvidence holderEvidenceOf(const HoldEvidence& hold, SteadyTime heldSince)
 {
     HoldEvidence holder;
     holder.holders = hold.holders;
+    holder.blockedClients = hold.blockedClients;
     holder.holdsData = hold.holdsData;
     holder.lease = hold.lease;
     holder.isLeaseFromHolder = hold.isLeaseFromHolder;

@@ -86,6 +86,7 @@ template <typename Archive> void storedFields(Archive& field, TraceFinding& find
     field("seen_at", finding.seenAt);
     field("cycle", finding.cycle);
     field("data_collision", finding.isDataCollision);
+    field("release_unseen", finding.isReleaseUnseen);
     field("story", finding.story);
 }
 
@@ -111,6 +112,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("mistakes", entry.mistakes);
     field("mistakes_seen_at", entry.mistakesSeenAt);
     field("holders", hold.holders);
+    field("blocked_clients", hold.blockedClients);
     field("holder_gone", hold.isHolderGone);
     field("holds_data", hold.holdsData);
     field("waiters", hold.waiters);

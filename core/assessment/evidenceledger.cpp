@@ -321,7 +321,7 @@ LedgerEntries EvidenceLedger::entries() const
         const HoldEvidence& hold = it->hold;
         const bool isWorthStoring = hold.holdsData || !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
             || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
-            || hold.ownerSeenAt != unknownTime || it->mistakesSeenAt != unknownTime
+            || !hold.blockedClients.isEmpty() || hold.ownerSeenAt != unknownTime || it->mistakesSeenAt != unknownTime
             || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));

@@ -64,6 +64,8 @@ std::optional<Rule> ruleOf(const TraceFinding& finding)
         return Rule::WorkOutlastsTtl;
     case Kind::LostLock:
         return Rule::LostLock;
+    case Kind::FailedRelease:
+        return finding.isReleaseUnseen ? Rule::NeverReleased : Rule::Misuse;
     default:
         return Rule::Misuse;
     }

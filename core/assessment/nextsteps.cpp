@@ -2,6 +2,7 @@
 #include "assessment/nextsteps.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "assessment/advice/blockedholder.h"
 #include "assessment/advice/fittingrole.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/holdidentity.h"
@@ -19,6 +20,7 @@
 #include "families/model/valuekind.h"
 #include "families/separatelocks.h"
 #include "families/suggestedgroup.h"
+#include "locks/evidence/unseenrelease.h"
 #include "locks/jobstate.h"
 #include "locks/names/keypattern.h"
 #include "locks/names/namewords.h"
@@ -329,17 +331,18 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
         return { StepText::tr("Check whether the work ran twice, and why the server dropped the keys."),
             SuggestedCommand("doctor").text(target) };
     case Rule::RepeatedExpiry:
-        return { traceKindFix(TraceFinding::Kind::WorkOutlastsTtl) + u' '
-                + StepText::tr("This is normal if the key is a rate limiter."),
-            {} };
+        return {
+            StepText::tr(
+                "Check that holders release the lock. If their work outlasts the TTL, raise the TTL or renew the lock.")
+                + u' ' + StepText::tr("This is normal if the key is a rate limiter."),
+            {}
+        };
     case Rule::RepeatedRun:
         return { StepText::tr("If the job must run only once, keep its lock for a minimum time."), {} };
     case Rule::LeaderExpired:
         return { StepText::tr("Check why the leader stopped, and that it or a standby is running."), {} };
     case Rule::NeverReleased:
-        return { StepText::tr("Check that holders release the lock, and that it is not given to clients that have "
-                              "stopped waiting. Raise the TTL only if holders are still working when it expires."),
-            {} };
+        return { unseenReleaseFix(), {} };
     case Rule::WaitersOnFreeLock:
         if (problem.values.longestHoldMs > 0)
             return { StepText::tr("Check that notifications reach the waiters, especially through a proxy. If they "
@@ -480,6 +483,15 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
         }
         holds.append(hold);
     }
+
+    const auto mayHaveBlockedHolder = [now](const SharedLock& lock) {
+        const Assessment verdict = assess(*lock, now);
+        return isReleasable(lock) && verdict.problem != ProblemKind::Deadlock
+            && !blockedHolderEvidence(*lock, verdict).isEmpty();
+    };
+    if (std::ranges::any_of(locks, mayHaveBlockedHolder))
+        release.warning = QString(blockedHolderWarning() + u' ' + release.warning).trimmed();
+
     if (!holds.isEmpty()) {
         release.command = SuggestedCommand("force-release")
                               .holds(holds)
@@ -499,8 +511,9 @@ QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict
     if (verdict.mayStillRenew())
         return traceKindFix(TraceFinding::Kind::Blocking);
     if (isInSlowStep(lock, verdict)) {
-        return StepText::tr("Leave the lock: its holder is connected, and nobody waits. If one step of the work can "
-                            "outlast the TTL, raise the TTL or renew the lock from a separate thread.");
+        return StepText::tr(
+            "Leave the lock: its holder is connected, and no waiter was seen. If one step of the work can "
+            "outlast the TTL, raise the TTL or renew the lock from a separate thread.");
     }
     if (!expiresWithoutWatchdog(lock, verdict))
         return {};

@@ -42,6 +42,10 @@ bool isLossExplained(const TraceReport& report, const TracedLock& lock)
 {
     return std::ranges::any_of(report.findings, [&lock](const TraceFinding& finding) {
         using enum TraceFinding::Kind;
+        // A holder may still return, and show that its work is too long.
+        if (finding.isReleaseUnseen)
+            return false;
+
         // A hold that outlives a failed release may yet become blocking.
         const bool isOver = lock.state != TracedLock::State::Held || lock.expiries > 0;
         if (finding.kind != WorkOutlastsTtl && finding.kind != LostLock

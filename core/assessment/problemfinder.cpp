@@ -369,8 +369,8 @@ void addUnexplained(std::vector<Problem>& problems, std::vector<Problem> more)
 {
     const auto isSameCause = [](const Problem& known, const Problem& problem) {
         const auto isShared = [&](const QByteArray& key) {
-            return problem.rule == Rule::RepeatedExpiry ? groupPatternOf(key) == groupPatternOf(problem.keys.first())
-                                                        : problem.keys.contains(key);
+            const bool isOfGroup = problem.rule == Rule::RepeatedExpiry || problem.rule == Rule::NeverReleased;
+            return isOfGroup ? groupPatternOf(key) == groupPatternOf(problem.keys.first()) : problem.keys.contains(key);
         };
         const bool isUnreleased = problem.rule == Rule::NeverReleased || problem.ending == HoldEnd::Expired;
         const bool hasExpired = problem.rule == Rule::RepeatedExpiry || isUnreleased;

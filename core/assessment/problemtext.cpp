@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemtext.h"
 
+#include "assessment/advice/blockedholder.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/results/blockedclients.h"
 #include "assessment/results/rememberedproblems.h"
@@ -60,7 +61,7 @@ QString phraseOfProblem(const Problem& problem)
     if (problem.values.errorCode == "WRONGTYPE")
         return ProblemText::tr("lock scripts keep failing, because the key holds another type of value");
     if (problem.rule == Rule::CommandErrors && !problem.keys.isEmpty()) {
-        return ProblemText::tr("these locks are never released, and commands keep failing with %1")
+        return ProblemText::tr("no release of these locks was seen, and commands keep failing with %1")
             .arg(QString::fromLatin1(problem.values.errorCode));
     }
     if (problem.rule == Rule::CommandErrors) {
@@ -155,9 +156,13 @@ QString periodEvidence(const Problem& problem)
             .arg(durationText(Milliseconds(values.burstMs)), QString::number(values.count));
     case Rule::LeaderExpired:
         return (values.count > 0 ? ProblemText::tr("The lock was acquired again after %1.")
-                                 : ProblemText::tr("No client has acquired the lock for %1."))
+                                 : ProblemText::tr("No client was seen to acquire the lock for %1."))
             .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
     case Rule::NeverReleased:
+        if (problem.finding)
+            return {};
+        if (values.longestWaitMs == 0)
+            return ProblemText::tr("During the trace, %1 holds expired and none was released.").arg(values.count);
         return ProblemText::tr("During the trace, %1 holds expired and none was released. Longest wait: at least %2.")
             .arg(QString::number(values.count), evidenceAgeText(Milliseconds(values.longestWaitMs)));
     case Rule::WaitersOnFreeLock:
@@ -350,7 +355,9 @@ bool needsEvidence(const Problem& problem)
 {
     const bool isJobMissing = !problem.locks.empty() && jobStateOf(*problem.locks.front()) == JobState::Missing;
     const bool isExtended = !problem.locks.empty() && evidenceIn(*problem.locks.front()).isExtendedByOthers;
-    return problem.finding || isJobMissing || isExtended || !periodEvidence(problem).isEmpty();
+    const bool mayBeBlocked = problem.isAboutCurrentHolds() && !problem.locks.empty()
+        && !blockedHolderEvidence(*problem.locks.front(), problem.verdict).isEmpty();
+    return problem.finding || isJobMissing || mayBeBlocked || isExtended || !periodEvidence(problem).isEmpty();
 }
 
 } // namespace lockscope

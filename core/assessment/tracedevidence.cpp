@@ -95,6 +95,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
 {
     HoldEvidence evidence;
     evidence.holders = lock.holders.mid(0, HoldEvidence::mostNamedClients);
+    evidence.blockedClients = lock.blockedClients;
     evidence.observedUntil = evidence.reviewedAt = end.steady;
     evidence.heldSince = end.steady - Milliseconds(std::max(lock.heldMs.value_or(0), lock.observedMs));
     evidence.isStartKnown = lock.heldMs && lock.isHeldExact;
@@ -127,6 +128,9 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
 HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
 {
     keepEarlierHolders(later, earlier);
+    if (!later.isTraced() && later.blockedClients.isEmpty())
+        later.blockedClients = earlier.blockedClients;
+
     const Milliseconds observed
         = later.isTraced() ? std::chrono::duration_cast<Milliseconds>(later.tracedUntil - later.quietSince) : 0ms;
     const bool isConclusive = observed >= (earlier.doWaitersPoll ? traceThatSeesPolling : traceThatSeesSlowWaiters);

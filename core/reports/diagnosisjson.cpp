@@ -52,9 +52,10 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
     const bool isTraced = evidence && !evidence->holders.isEmpty();
     const LockDoubts* doubts = lock->extras->doubts.get();
     const bool isLinked = doubts && doubts->link != HolderLink::Unknown;
-    if (!isTraced && !isLinked && hints.isEmpty())
-        return json.null();
     const qint64 ownerSeenMs = now.wallOf(evidenceIn(*lock).ownerSeenAt);
+    if (!isTraced && !isLinked && hints.isEmpty() && ownerSeenMs == 0)
+        return json.null();
+
     json.beginObject();
     if (isTraced) {
         TracedHolder holder = evidence->holders.first();

@@ -225,6 +225,11 @@ void KeyMistakes::noteAcquisition(const PeerRef& peer, const TokenFacts& token)
 
 void KeyMistakes::noteRead(const PeerRef& peer, qint64 timeUs)
 {
+    const auto isOwnExpiredHold = [&](const LostHold& lost) {
+        return !lost.hasPeerMovedOn && lost.hold.peers.contains(peer) && timeUs > lost.hold.expiresUs;
+    };
+    m_lateReads += std::ranges::any_of(m_lostHolds, isOwnExpiredHold) ? 1 : 0;
+
     std::erase_if(m_reads, [&](const auto& read) { return read.peer == peer; });
     if (m_reads.size() == mostKeyReads) {
         m_reads.erase(m_reads.begin());

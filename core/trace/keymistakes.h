@@ -166,6 +166,7 @@ public:
     /// Whether the peer's host has lost a hold with this token, and has not used the token since.
     [[nodiscard]] bool hasLostHold(quint64 tokenId, const PeerRef& peer) const;
     [[nodiscard]] qint64 refusedRenewals() const { return m_refusedRenewals; }
+    [[nodiscard]] qint64 lateReads() const { return m_lateReads; } ///< see TracedLock
     /// False if evidence or culprits were dropped, so that there may be more mistakes.
     [[nodiscard]] bool isComplete() const { return m_isComplete; }
     [[nodiscard]] bool isEmpty() const { return m_incidents.empty() && !overruns(); }
@@ -214,6 +215,7 @@ private:
     std::vector<Renewer> m_renewers;
     std::array<quint64, 4> m_endedTokens {}; // the latest first
     qint64 m_refusedRenewals = 0;
+    qint64 m_lateReads = 0;
     bool m_isComplete = true;
     TracedOverruns m_overruns;
     TracedBurst m_burst; // the current one

@@ -454,6 +454,7 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.rejectedAttempts = key.trace.usage().misses().rejectedAttempts;
     lock.wrongTypeCalls = key.trace.usage().misses().wrongTypeCalls;
     lock.checkedExpiries = counts.checkedExpiries;
+    lock.lateReads = key.trace.mistakes().lateReads();
     lock.contendedExpiries = counts.contendedExpiries;
     lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
     lock.failedAttempts = key.trace.waits().failedAttempts();

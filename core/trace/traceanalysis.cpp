@@ -2,6 +2,7 @@
 #include "trace/traceanalysis.h"
 
 #include "families/model/releasescripts.h"
+#include "trace/blockedholders.h"
 #include "trace/commands/activitysnapshot.h"
 #include "trace/tracefindings.h"
 #include "trace/tracestories.h"
@@ -301,6 +302,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     if (m_nodes.size() > 1)
         locks = mergeTracedNodes(std::move(locks), m_quorum);
     report.groups = groups.list();
+    addBlockedHolders(locks, m_nodes, m_scope.names);
     WaitGraph graph = findWaitEdges(locks);
     selectTracedLocks(locks, graph.edges, m_scope);
     // A short trace can still show a deadlock that lasts for most of it.

@@ -22,6 +22,7 @@ struct LockMistake {
     const TracedLockSummary* summary = nullptr;
     TracedIncident incident {};
     const TracedOverruns* overruns = nullptr; ///< no holder was seen to use this lock late
+    bool isReleaseUnseen = false; ///< see TraceFinding
 };
 
 QString lossEvidence(const TracedIncident& incident, const QString& client, const QString& key)
@@ -60,8 +61,14 @@ bool areReleasesOmitted(const TracedLock& lock, const TracedOverruns& overruns)
         && threshold::unusualHoldFactor * lock.longestReleasedHoldMs * traceMillisecond < overruns.leaseUs;
 }
 
-QString overrunEvidence(const TracedLock& lock, const TracedOverruns& overruns)
+QString overrunEvidence(const TracedLock& lock, const TracedOverruns& overruns, bool isReleaseUnseen)
 {
+    if (isReleaseUnseen) {
+        return TraceFindingText::tr("%1 repeatedly expired (TTL: %2) while other clients were waiting. The trace saw "
+                                    "no release, and no holder that used the lock after its expiry.")
+            .arg(tracedKeyText(lock), tracedSpanText(overruns.leaseUs));
+    }
+
     const qint64 longestUs = lock.longestReleasedHoldMs * traceMillisecond;
     if (areReleasesOmitted(lock, overruns)) {
         return TraceFindingText::tr(
@@ -125,7 +132,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
     const QString victim = first.incident.victims.latest() ? tracedClientText(finding.victims.first()) : QString();
     const QString takeover = successorEvidence(client, victim, first.incident.victims.latest());
     if (first.overruns)
-        return overrunEvidence(first.summary->lock, *first.overruns);
+        return overrunEvidence(first.summary->lock, *first.overruns, first.isReleaseUnseen);
     switch (finding.kind) {
     case FindingKind::ForeignRelease:
         if (finding.severity == TraceSeverity::Info) {
@@ -196,6 +203,29 @@ bool isInnocent(const TracedIncident& incident, const TracedLockSummary& summary
     return role != LockRole::Mutex && role != LockRole::Leader;
 }
 
+/// Expiries alone do not show that the work is too long. That takes a holder of the group that has come back, in time
+/// or late.
+void blameUnseenReleases(std::vector<LockMistake>& mistakes, const std::vector<TracedLockSummary>& locks)
+{
+    if (std::ranges::none_of(mistakes, [](const LockMistake& mistake) { return mistake.overruns != nullptr; }))
+        return;
+
+    const auto groupOf = [](const TracedLock& lock) { return std::pair(lock.database, groupPatternOf(lock.key)); };
+    std::set<std::pair<qint32, QByteArray>> withReturningHolders;
+    for (const TracedLockSummary& summary : locks) {
+        const TracedLock& lock = summary.lock;
+        if (lock.releases + lock.lateReads + lock.refusedRenewals > 0
+            || summary.key->trace.mistakes().has(FindingKind::WorkOutlastsTtl))
+            withReturningHolders.insert(groupOf(lock));
+    }
+
+    for (LockMistake& mistake : mistakes) {
+        mistake.isReleaseUnseen = mistake.overruns && !withReturningHolders.contains(groupOf(mistake.summary->lock));
+        if (mistake.isReleaseUnseen)
+            mistake.incident.kind = FindingKind::FailedRelease;
+    }
+}
+
 /// The most severe and best proven come first.
 std::vector<LockMistake> lockMistakesOf(const std::vector<TracedLockSummary>& locks)
 {
@@ -223,6 +253,8 @@ std::vector<LockMistake> lockMistakesOf(const std::vector<TracedLockSummary>& lo
                 overruns });
         }
     }
+
+    blameUnseenReleases(all, locks);
     std::ranges::stable_sort(all, {}, [](const LockMistake& mistake) {
         return std::tuple(-int(mistake.incident.severity), mistake.overruns != nullptr, mistake.incident.certainty);
     });
@@ -298,6 +330,7 @@ void addMistakeFindings(
             finding.certainty = mistake.incident.certainty;
             finding.database = mistake.summary->lock.database;
             finding.count = 0;
+            finding.isReleaseUnseen = mistake.isReleaseUnseen;
             finding.isDataCollision
                 = finding.kind == FindingKind::LostLock && mistake.incident.loss == LockLoss::Overwrite;
         }

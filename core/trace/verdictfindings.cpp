@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/verdictfindings.h"
 
+#include "assessment/advice/blockedholder.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/rules/tracedhold.h"
 #include "assessment/tracedevidence.h"
@@ -138,10 +139,16 @@ std::optional<TraceFinding> findingOfHold(
         return contentionFinding(summary.lock);
     const JudgedTraceLock judged = judgeTraceLock(summary);
     const std::optional<TraceFinding::Kind> kind = rules::tracedKindOf(summary.lock, judged.record, judged.verdict);
-    if (kind != TraceFinding::Kind::SilentHolder || summary.lock.holdsData)
-        return kind ? problemFinding(*kind, summary.lock, judged) : contentionFinding(summary.lock);
-    TraceFinding finding = silentHolderFinding(summary, judged);
-    addDeadlockHint(finding, summary, silent);
+    if (!kind)
+        return contentionFinding(summary.lock);
+
+    const bool isSilent = kind == TraceFinding::Kind::SilentHolder && !summary.lock.holdsData;
+    TraceFinding finding
+        = isSilent ? silentHolderFinding(summary, judged) : problemFinding(*kind, summary.lock, judged);
+    if (isSilent)
+        addDeadlockHint(finding, summary, silent);
+    if (const QString blocked = blockedHolderEvidence(judged.record, judged.verdict); !blocked.isEmpty())
+        finding.evidence += u' ' + blocked;
     return finding;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/groupdoubts.h"
 
+#include "assessment/ledger/watchedevidence.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
@@ -449,6 +450,73 @@ MaybeDoubt renewedHoldDoubt(const GroupCase& group, const ProblemReport& report)
     return doubt;
 }
 
+/// A hold that has only just begun is ordinary turnover. One that fills most of the observation was not seen to work.
+bool fillsObservation(Milliseconds held, const ProblemReport& report)
+{
+    return report.duration > 0ms && held >= std::max(report.duration / 2, threshold::longWait);
+}
+
+std::optional<Lead> leadOfRefusingHold(const GroupCase& group, const LockRecord& lock, const ProblemReport& report)
+{
+    const SteadyTime now = report.takenAt;
+    const HoldFacts facts = holdFactsOf(lock, now);
+    const rules::Hold hold { lock, facts, roleOf(lock), now };
+    if (!hold.keepsClientsOut() || !fillsObservation(facts.heldFor, report))
+        return {};
+
+    const Milliseconds usual = usualHoldOfCase(group, lock);
+    const bool isUsual
+        = hold.length() == HoldLength::LikePeers || facts.heldFor <= threshold::unusualHoldFactor * usual;
+    const bool isRenewed = facts.wasRenewed && facts.mayStillRenew();
+    const bool fitsRole
+        = rules::isLongHoldNormal(hold) || (group.summary.role == LockRole::Throttle && lock.hasDeadline());
+    if (isUsual || isRenewed || fitsRole)
+        return {};
+
+    return Lead { .cause = LeadCause::RefusingHold,
+        .count = 1,
+        .total = facts.refusals,
+        .durationMs = facts.heldFor.count(),
+        .usualMs = usual.count(),
+        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1,
+        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job };
+}
+
+/// The rules need a long hold. If the observation ends before that, a key that keeps its clients out is still not known
+/// to work.
+MaybeDoubt refusalDoubt(const GroupCase& group, const ProblemReport& report)
+{
+    MaybeDoubt doubt;
+    const auto add = [&doubt](const Lead& lead, const QByteArray& key) {
+        if (!doubt)
+            doubt = GroupDoubt { lead };
+        if (doubt->keys.size() < mostResultKeys && !doubt->keys.contains(key))
+            doubt->keys += key;
+    };
+
+    for (const LockRecord* lock : group.holds) {
+        const bool isHeld = lock->state != LockState::Stale && lock->state != LockState::Minority;
+        const bool mayRefuse = isHeld && (lock->extras->evidence || isWaitedFor(*lock));
+        if (const std::optional<Lead> lead = mayRefuse ? leadOfRefusingHold(group, *lock, report) : std::nullopt)
+            add(*lead, lock->key);
+    }
+
+    for (const TracedLock* key : group.stalledKeys) {
+        const Milliseconds stalled(key->observedMs);
+        const bool isUsual = stalled <= threshold::unusualHoldFactor * knownRoleOf(key->key, FamilyId::None).usualHold;
+        if (isUsual || !fillsObservation(stalled, report))
+            continue;
+
+        add({ .cause = key->isExhaustedCounter ? LeadCause::RefusingHold : LeadCause::PossibleLock,
+                .count = 1,
+                .total = key->refusalsOnHold,
+                .durationMs = key->observedMs,
+                .ttlMs = key->ttlMs.value_or(-1) },
+            key->key);
+    }
+    return doubt;
+}
+
 /// The operator may have answered the lead by declaring the group's role.
 MaybeDoubt earlierDoubt(const GroupCase& group)
 {
@@ -496,6 +564,8 @@ std::optional<GroupDoubt> doubtAbout(
     }
     if (strongest)
         addErrorReplies(strongest->lead, group, report, errors);
+    else
+        strongest = refusalDoubt(group, report);
     return strongest ? strongest : earlierDoubt(group);
 }
 

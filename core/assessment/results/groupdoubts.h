@@ -18,6 +18,7 @@ struct GroupCase {
     const RememberedGroup* remembered = nullptr;
     std::vector<const LockRecord*> holds {};
     std::vector<const TracedLock*> tracedLocks {};
+    std::vector<const TracedLock*> stalledKeys {}; ///< see TraceReport
     std::vector<const PossibleLock*> possible {};
     const RememberedLead* earlierLead = nullptr;
     const UnmatchedDeletes* deletes = nullptr;

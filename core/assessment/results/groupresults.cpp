@@ -111,6 +111,11 @@ std::deque<SharedLock> addTraceToCases(
         if (isCurrent && lock.state == TracedLock::State::Held && lock.hasActivity())
             unlisted.insert({ lock.database, lock.key }, { &group, &lock });
     }
+    for (const TracedLock& key : trace.stalledKeys) {
+        if (isCurrent)
+            cases.ofKey(key.database, key.key).stalledKeys.push_back(&key);
+    }
+
     // Where the fields of one hash are separate locks, the watch's record may not be about the hold that was traced.
     for (size_t i = 0; !unlisted.isEmpty() && i < held.size(); ++i) {
         const auto found = unlisted.constFind({ held[i]->database, held[i]->key });

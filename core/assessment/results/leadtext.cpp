@@ -4,6 +4,7 @@
 #include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -92,7 +93,7 @@ LeadText unservedLeadText(const Lead& lead)
             LeadWords::tr("Check whether the lock's queue begins with a client that no longer runs.") };
     }
     return { {},
-        LeadWords::tr("%n clients tried repeatedly, and then left without the lock.", nullptr, pluralCount(lead.count))
+        LeadWords::tr("%n waits ended without the lock after repeated attempts.", nullptr, pluralCount(lead.count))
             + u' ' + LeadWords::tr("Longest wait: at least %1.").arg(leadWait(lead.durationMs)),
         LeadWords::tr("The application may be designed to skip its work after a timeout."),
         LeadWords::tr("Check what the application does when it cannot acquire the lock, and compare its wait limit "
@@ -203,6 +204,9 @@ LeadText openHoldLeadText(const Lead& lead, const QByteArray& key, bool statesTt
         text.decision = LeadWords::tr("Check whether the application uses this key as a lock.");
     } else if (lead.cause == LeadCause::RenewalOverdue) {
         text.innocent = LeadWords::tr("The holder may be paused, or may use a shorter TTL than its library's default.");
+    } else if (lead.cause == LeadCause::RefusingHold && Milliseconds(lead.durationMs) < threshold::blockingHold) {
+        text.decision = LeadWords::tr("Clients are kept out. Observe for longer to see whether the lock changes hands, "
+                                      "or check whether its holder is running.");
     } else if (lead.cause == LeadCause::JobMissing) {
         text.innocent = LeadWords::tr("The job may be stored where Lockscope does not look.");
     } else if (lead.cause == LeadCause::ManySilentHolds) {
@@ -336,7 +340,7 @@ QString resultCountsText(const ResultCounts& counts)
     if (counts.working > 0)
         parts += LeadWords::tr("%1 seen working", "lock groups").arg(counts.working);
     if (counts.expected > 0)
-        parts += LeadWords::tr("%1 with young or expected holds", "lock groups").arg(counts.expected);
+        parts += LeadWords::tr("%1 with no unusual hold seen", "lock groups").arg(counts.expected);
     if (counts.unverified > 0)
         parts += LeadWords::tr("%1 not verified", "lock groups").arg(counts.unverified);
     return parts.isEmpty() ? QString() : LeadWords::tr("Lock groups: %1.").arg(parts.join(QStringLiteral(", ")));

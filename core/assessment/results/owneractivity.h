@@ -20,7 +20,17 @@ public:
     [[nodiscard]] SteadyTime seenAt(const LockRecord& lock) const;
 
 private:
-    QHash<size_t, SteadyTime> m_acquiredAt; // by the hash of the owner's ID
+    struct Acquisition {
+        SteadyTime at = unknownTime;
+        size_t key = 0; ///< a hash
+        quint64 number = 0; ///< counts all acquisitions
+        bool isOwnerReused = false;
+    };
+
+    void makeRoom();
+
+    QHash<size_t, Acquisition> m_latest; // by the hash of the owner's ID
+    quint64 m_count = 0;
 };
 
 } // namespace lockscope

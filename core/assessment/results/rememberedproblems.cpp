@@ -44,6 +44,11 @@ bool removeObservedPart(Problem& remembered, const std::vector<ObservedProblem>&
     const ProblemIdentity identity = identityOfProblem(remembered);
     const bool hasParts = remembered.kind == ProblemKind::Abandoned && remembered.locks.size() > 1;
     for (const ObservedProblem& own : observed) {
+        // A recorder has no trace, so it cannot tell why holds expire.
+        if (remembered.rule == Rule::RepeatedExpiry && own.problem->rule == Rule::NeverReleased
+            && own.identity.database == identity.database && own.identity.group == identity.group)
+            return true;
+
         const ProblemMatch match = compareProblems(own.identity, identity);
         if (!coversRemembered(*own.problem, remembered, match))
             continue;

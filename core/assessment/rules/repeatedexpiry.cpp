@@ -55,6 +55,49 @@ Problem problemOfStreak(const LockPlace& group, const LockAccount::Totals& total
     return problem;
 }
 
+/// The group's totals if the trace saw its holds expire repeatedly, and saw no holder come back. Otherwise null.
+const TracedGroup* groupWithoutReturningHolders(const TraceReport& trace, const LockPlace& place)
+{
+    const auto group = std::ranges::find(
+        trace.groups, place, [](const TracedGroup& one) { return LockPlace(one.database, one.pattern); });
+    if (group == trace.groups.end() || group->releases > 0 || group->expiries <= 1)
+        return nullptr;
+
+    const auto isOfGroup = [&place](qint32 database, const QByteArray& key) {
+        return LockPlace(database, groupPatternOf(key)) == place;
+    };
+    const auto wasUsedLate = [&](const TracedLock& lock) {
+        return lock.lateReads + lock.refusedRenewals > 0 && isOfGroup(lock.database, lock.key);
+    };
+    const auto isLateUse = [&](const TraceFinding& finding) {
+        return finding.kind == TraceFinding::Kind::WorkOutlastsTtl
+            && std::ranges::any_of(
+                finding.keys, [&](const QByteArray& key) { return isOfGroup(finding.database, key); });
+    };
+    return std::ranges::any_of(trace.locks, wasUsedLate) || std::ranges::any_of(trace.findings, isLateUse) ? nullptr
+                                                                                                           : &*group;
+}
+
+/// A watch cannot tell a missing release from a late one, but a trace can.
+Problem explainedStreak(
+    const LockPlace& group, const LockAccount::Totals& totals, const TraceReport* trace, qint64 nowMs)
+{
+    Problem problem = problemOfStreak(group, totals);
+    if (!trace)
+        return problem;
+
+    // The application may have been fixed since the trace.
+    const bool isOutdated
+        = totals.releases > 0 && Milliseconds(nowMs - trace->startedMs - trace->durationMs) > threshold::slowestRetry;
+    if (const TracedGroup* traced = isOutdated ? nullptr : groupWithoutReturningHolders(*trace, group)) {
+        problem.rule = Rule::NeverReleased;
+        problem.kind = problemKindOf(problem.rule);
+        problem.values.count = traced->expiries;
+        problem.values.longestWaitMs = traced->waitMaxMs;
+    }
+    return problem;
+}
+
 } // namespace
 
 /// Holds of one group keep expiring, and something shows that their holders were not finished.
@@ -65,7 +108,7 @@ std::vector<Problem> repeatedExpiry(const LockAccount& account, const TraceRepor
         const LockAccount::ShortLease& lease = group->shortLease;
         if (lease.streak.expiries >= threshold::conclusiveExpiries && isRecentStreak(group.key(), lease, nowMs)
             && !isStreakExcusedByTrace(group.key(), lease, trace))
-            problems.push_back(problemOfStreak(group.key(), *group));
+            problems.push_back(explainedStreak(group.key(), *group, trace, nowMs));
     }
     return problems;
 }

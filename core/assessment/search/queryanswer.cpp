@@ -97,6 +97,7 @@ void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, co
         };
         return !matcher.concerns(lock.database, lock.key) || std::ranges::any_of(otherFields, isTraced);
     });
+    matching.stalledKeys.removeIf([&](const TracedLock& key) { return !matcher.concerns(key.database, key.key); });
     for (GroupSummary& group : report.groups) {
         group.keys.clear();
         group.lead = {};

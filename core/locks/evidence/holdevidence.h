@@ -13,6 +13,7 @@ struct HoldEvidence {
     static constexpr qsizetype mostNamedClients = 20;
 
     QList<TracedHolder> holders; ///< at most mostNamedClients
+    QList<TracedClient> blockedClients {}; ///< see TracedLock; as of the latest trace
     bool isHolderGone = false; ///< the holder's pod no longer exists
     bool holdsData = false; ///< see TracedLock; once set, it stays for as long as the value is of that kind
 
@@ -23,6 +24,7 @@ struct HoldEvidence {
     qint64 refusals = 0; ///< refused attempts that traces saw during this hold
     bool doWaitersOnlyRead = false; ///< no waiter tried to acquire the lock
     bool isExhaustedCounter = false; ///< see TracedLock
+    std::optional<bool> areTimesOffered {}; ///< see TracedLock
     bool doWaitersPoll = false; ///< the waiters retry so often that a watch can tell when they stop
     bool hasOnlyReaders = false; ///< a trace found no waiter while a watch saw polling; not stored
     bool wasPolled = false; ///< a watch saw polling, which says nothing about the number of waiters
@@ -50,6 +52,9 @@ struct HoldEvidence {
     bool isGroupNeverReleased = false; ///< many of its keys were acquired, and few or none were released
     bool isGroupGrowing = false; ///< several of its keys were acquired, and none was released
     bool isOfThrottle = false; ///< the group's keys are left to expire
+    /// The usual hold of the group, if a watch has found this hold far longer. A short command cannot measure it.
+    Milliseconds exceededUsualHold { 0 };
+    qint32 comparedHolds = 0; ///< from which `exceededUsualHold` was measured
 
     SteadyTime observedUntil = unknownTime;
     SteadyTime deadline = noDeadline; ///< as of `observedUntil`

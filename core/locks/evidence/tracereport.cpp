@@ -2,6 +2,7 @@
 #include "locks/evidence/tracereport.h"
 
 #include "base/text/bytetext.h"
+#include "locks/evidence/unseenrelease.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -229,6 +230,8 @@ QString dataCollisionFix()
 
 QString traceFindingFix(const TraceFinding& finding)
 {
+    if (finding.isReleaseUnseen)
+        return unseenReleaseFix();
     if (!finding.isDataCollision)
         return traceKindFix(finding.kind);
     if (finding.kind != TraceFinding::Kind::LostLock)

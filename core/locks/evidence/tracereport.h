@@ -83,6 +83,8 @@ struct TracedLock {
     QList<quint64> tokenIds; ///< of all current holders, identified or not; the results apply while one of them holds
     QList<TracedHolder> holders; ///< the identified ones; several for read locks and semaphores
     QList<TracedWaiter> waiters; ///< at the end of the trace, longest wait first
+    /// A few of the clients that sleep in a command such as BLPOP and may hold this lock, the likeliest first.
+    QList<TracedClient> blockedClients {};
     qint64 queued = -1; ///< subscribers or queue entries that the server reports for the lock; -1 if unknown
     qint64 leaseMs = -1; ///< the TTL that holders or waiters ask for; -1 if unknown or none
     bool isLeaseFromHolder = false; ///< the current holder itself requested `leaseMs`
@@ -97,6 +99,7 @@ struct TracedLock {
     qint64 wrongTypeCalls = 0; ///< scripts that failed because the key has another type than they expect
     /// Holds that expired after their holder's script had read the key and changed nothing, as a denied release does.
     qint64 checkedExpiries = 0;
+    qint64 lateReads = 0; ///< GET commands of a client whose hold had expired, as a release without a script sends
     qint64 refusedRenewals = 0; ///< attempts to renew the lock by clients that did not hold it
     qint64 releases = 0;
     qint64 expiries = 0; ///< holds that ended by expiry during the trace
@@ -113,6 +116,7 @@ struct TracedLock {
     /// where they offer tokens.
     bool holdsData = false;
     bool hasDataValue = false; ///< the value is a counter, a document or no string, whatever the clients offer
+    std::optional<bool> areTimesOffered {}; ///< whether attempts write current or future times; empty if none was seen
     bool isExhaustedCounter = false; ///< the key counts permits, and none is free
     bool isUsedAsThrottle = false; ///< its holds expire, and no client waits for it or acts as its holder
     /// The most hosts that acquired and released the key in one burst between quiet periods, without waiting.
@@ -212,6 +216,8 @@ struct TraceFinding {
     LockStory story {}; ///< of the first key; only the worst findings have one
     SteadyTime seenAt = SteadyTime::min(); ///< the end of the report that had it; set only in a hold's evidence
     bool isDataCollision = false; ///< the cause is that the application stores data under the lock's key
+    /// FailedRelease: holds expired, and the trace saw neither a release nor a late use in their group.
+    bool isReleaseUnseen = false;
     /// WorkOutlastsTtl: the end of `evidence`, if it describes a hold whose TTL was set before the trace. Not stored.
     QString unseenLeaseEvidence {};
 

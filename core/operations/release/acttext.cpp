@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/acttext.h"
 
+#include "assessment/advice/blockedholder.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/rules/rules.h"
 #include "base/durationtext.h"
@@ -148,6 +149,8 @@ void addVerdictLines(ImpactLines& lines, const LockRecord& record, const LockIns
         lines.alive.text = hasOtherEvidence ? activity + u' ' + lines.alive.text : activity;
         lines.alive.worrying = lines.alive.worrying || isOwnerActive(record, now);
     }
+    if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty())
+        lines.alive.text = QString(lines.alive.text + u' ' + blocked).trimmed();
 }
 
 ImpactLine fencingLine(const LockInspection& seen)

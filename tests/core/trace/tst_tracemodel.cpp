@@ -413,19 +413,20 @@ void TraceModelTest::readersWaitButToolsDoNot()
 void TraceModelTest::expiringLeasesAreAProblem()
 {
     const TraceReport overrun = modelReport(expiringLeases(3000));
-    QCOMPARE(overrun.findings.value(0).kind, TraceFinding::Kind::WorkOutlastsTtl);
+    QCOMPARE(overrun.findings.value(0).kind, TraceFinding::Kind::FailedRelease);
+    QVERIFY(overrun.findings.value(0).isReleaseUnseen);
     QCOMPARE(overrun.findings.value(0).severity, TraceSeverity::Warning);
     QVERIFY(overrun.locks.first().contendedExpiries >= 8);
     // A throttle: the client that set the key goes on sending the same command.
-    QCOMPARE(findingCount(expiringLeases(100), TraceFinding::Kind::WorkOutlastsTtl), 0);
-    QCOMPARE(findingCount(expiringLeases(100, 1), TraceFinding::Kind::WorkOutlastsTtl), 0);
+    QCOMPARE(findingCount(expiringLeases(100), TraceFinding::Kind::FailedRelease), 0);
+    QCOMPARE(findingCount(expiringLeases(100, 1), TraceFinding::Kind::FailedRelease), 0);
 
     MonitorCapture crash = freeLock();
     crash.setNx(modelClient(1), modelKey, modelToken(1), 1950);
     for (int step = 0; step <= 20; ++step, tick(crash, 100))
         crash.setNx(modelClient(2), modelKey, modelToken(2));
     QCOMPARE(modelLock(crash).contendedExpiries, 1);
-    QCOMPARE(findingCount(crash, TraceFinding::Kind::WorkOutlastsTtl), 0);
+    QCOMPARE(findingCount(crash, TraceFinding::Kind::FailedRelease), 0);
 }
 
 void TraceModelTest::idleHolderMustFitTheAcquisition()
