@@ -4,7 +4,8 @@
 #include "families/familyregistry.h"
 #include "families/libraryhabits.h"
 #include "families/model/serialisedtext.h"
-#include "families/model/tokenshape.h"
+#include "families/model/tokencontents.h"
+#include "locks/evidence/holdevidence.h"
 #include "locks/names/keypattern.h"
 
 #include <algorithm>
@@ -58,20 +59,27 @@ std::optional<qint64> storedDeadlineMs(const LockRecord& record)
         return {};
     const QByteArrayView inside = textInside(record.token);
     const QByteArrayView value = inside.isEmpty() ? QByteArrayView(record.token) : inside;
-    std::optional<qint64> timeMs = unixTimeMs(value);
-    // The holder's name may follow the deadline. A random number can look like a time, but rarely like a near one.
+
+    // The holder's name may follow the deadline. Ticks are often in local time, which can be hours ahead.
+    const std::optional<TokenTime> time = timeInToken(value);
+    if (!time || time->start != 0 || time->isInTicks())
+        return {};
+    if (habitsOf(record).storesDeadline)
+        return time->ms;
+
+    // What other clients write to acquire the lock decides. Otherwise, a random number rarely looks like a near time.
     constexpr qint64 longestLeaseMs = 86'400'000;
-    if (const auto* end = std::ranges::find_first_of(value, QByteArrayView("-:_|")); !timeMs && end != value.end()) {
-        const std::optional<qint64> leading = unixTimeMs(value.first(end - value.begin()));
-        timeMs = leading && *leading < QDateTime::currentMSecsSinceEpoch() + longestLeaseMs ? leading : std::nullopt;
-    }
+    const bool isPlausible = !time->mayBeRandom() || time->ms < QDateTime::currentMSecsSinceEpoch() + longestLeaseMs;
+    const HoldEvidence* evidence = record.extras->evidence.get();
+    if (!(evidence ? evidence->areTimesOffered.value_or(isPlausible) : isPlausible))
+        return {};
+
     // No lock was acquired in the future, unless the holder's clock is ahead.
     constexpr qint64 clockSkewMs = 5000;
     const qint64 firstSeenMs = QDateTime::currentMSecsSinceEpoch()
         - std::chrono::duration_cast<Milliseconds>(std::max(record.verifiedAt, record.firstSeen) - record.firstSeen)
               .count();
-    const bool isDeadline = timeMs && (habitsOf(record).storesDeadline || *timeMs > firstSeenMs + clockSkewMs);
-    return isDeadline ? timeMs : std::nullopt;
+    return time->ms > firstSeenMs + clockSkewMs ? std::optional(time->ms) : std::nullopt;
 }
 
 } // namespace lockscope

@@ -81,15 +81,16 @@ void setAge(LockRecord& record, const AgeEvidence& evidence)
         = [&record] { return std::chrono::duration_cast<Milliseconds>(record.firstSeen - record.idleSince()).count(); };
     if (claimedMs < 0)
         return;
+    const bool isGuess = !isStored && evidence.isTokenTimeGuessed;
     // A client's clock wrote the claimed time, so the server's measurement wins a contradiction, unless it is in doubt.
-    if (record.ageDoubt != AgeDoubt::None && (isStored || idleMs() > claimedMs + resolutionMs)) {
+    if (!isGuess && record.ageDoubt != AgeDoubt::None && (isStored || idleMs() > claimedMs + resolutionMs)) {
         record.setIdleSeconds(-1);
         record.ageDoubt = AgeDoubt::None;
     }
     const qint64 leastMs = idleMs();
     if (leastMs > claimedMs + resolutionMs)
         return;
-    const bool isExact = isStored || (record.idleSeconds() >= 0 && claimedMs - leastMs <= 2 * resolutionMs);
+    const bool isExact = isStored || (!isGuess && record.idleSeconds() >= 0 && claimedMs - leastMs <= 2 * resolutionMs);
     // Of two bounds that are close, the lower one is more useful: it shows that the lock is old.
     if (!isExact && leastMs > 0 && leastMs >= claimedMs - claimedMs / 10)
         return;

@@ -13,6 +13,7 @@ struct AgeEvidence {
     qint64 tokenMs = -1; ///< since the token was created: an upper bound
     qint64 idleSeconds = -1; ///< OBJECT IDLETIME before the read: a lower bound, unless it is in doubt
     AgeDoubt idleDoubt = AgeDoubt::None;
+    bool isTokenTimeGuessed = false; ///< see TokenContents::isGuessed; `tokenMs` then confirms and refutes nothing
 };
 
 /// What determines whether a server's idle times can be too high.

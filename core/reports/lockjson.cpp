@@ -95,6 +95,14 @@ void writeRhythm(JsonWriter& json, const RenewalRhythm* rhythm, const JsonInstan
     json.field("missed_beats", rhythm ? rhythm->missed : 0);
 }
 
+/// An age that is measured from `first_seen` or `acquired_at` must be the exact difference of the written times.
+qint64 jsonHeldMs(const LockRecord& record, const JsonInstant& now)
+{
+    const bool isSinceStart = !record.isAgeFrozen() && !ageByEvidence(record, now.steady);
+    return qMax<qint64>(
+        0, isSinceStart ? now.wallMs - now.wallOf(record.heldSince()) : shownAgeOf(record, now.steady).count());
+}
+
 void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& now)
 {
     const bool mortal = record.hasDeadline();
@@ -104,11 +112,7 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     // Without `at_most` beside it, the creation time of a token would pass for an observed acquisition.
     const bool isAcquisitionKnown = record.acquiredAt != unknownTime && record.acquiredAt == record.heldSince();
     json.timeField("acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
-    // An age that is measured from one of the times above must be their exact difference.
-    const bool isSinceStart = !record.isAgeFrozen() && !ageByEvidence(record, now.steady);
-    const qint64 heldMs
-        = isSinceStart ? now.wallMs - now.wallOf(record.heldSince()) : shownAgeOf(record, now.steady).count();
-    json.field("held_ms", qMax<qint64>(0, heldMs));
+    json.field("held_ms", jsonHeldMs(record, now));
     json.field("held_bound", heldBoundName(record.heldBound(now.steady)));
     json.field("held_proven", record.isAgeProven());
     json.field("idle_s", record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
@@ -207,9 +211,27 @@ void writeNature(JsonWriter& json, FamilyId family, float confidence, const QByt
     json.field("mode", lockModeName(mode));
 }
 
+/// The lock of a list of holders, with the `held_ms` that is written for it.
+struct AgedLock {
+    const LockRecord& record;
+    SteadyTime now;
+    qint64 heldMs = 0;
+};
+
+void writeHolderAge(JsonWriter& json, const LockHolder& holder, const AgedLock& lock)
+{
+    std::optional<HolderAge> age = holderAgeOf(lock.record, holder, lock.now);
+    // Evidence and memory may know more about the key's age than its record does.
+    if (age && holder.since == unknownTime)
+        age->held = Milliseconds(lock.heldMs);
+
+    json.field("held_ms", age ? std::optional(qint64(age->held.count())) : std::nullopt);
+    json.field("held_bound", age ? std::optional(heldBoundName(age->bound)) : std::nullopt);
+}
+
 /// `count` of all, also where only some were read; `ttlMs` is that of the whole lock, for holders without one of their
 /// own; `passed` what has gone by since they were read.
-void writeHolders(JsonWriter& json, const std::vector<LockHolder>& holders, quint64 count,
+void writeHolders(JsonWriter& json, const AgedLock& lock, const std::vector<LockHolder>& holders, quint64 count,
     const std::optional<qint64>& ttlMs, qint64 passed, bool isPast = false)
 {
     json.beginArray("holders");
@@ -224,6 +246,7 @@ void writeHolders(JsonWriter& json, const std::vector<LockHolder>& holders, quin
         else
             json.field("ttl_ms", qMax<qint64>(0, holder.ttlMs - passed));
         json.field("count", holder.count);
+        writeHolderAge(json, holder, lock);
         json.endObject();
     }
     json.endArray();
@@ -250,7 +273,8 @@ void writeLockFields(
     writeHolderToken(json, isPast, record.hasToken, record.token);
     const auto left = record.hasDeadline() ? std::optional(qint64(record.remaining(now.steady).count())) : std::nullopt;
     const auto passed = std::chrono::duration_cast<Milliseconds>(now.steady - record.verifiedAt);
-    writeHolders(json, listedHolders(record), holderCountOf(record), left, passed.count(), isPast);
+    writeHolders(json, { record, now.steady, jsonHeldMs(record, now) }, listedHolders(record), holderCountOf(record),
+        left, passed.count(), isPast);
     if (isPast && !past->holder.tokenPrefix.isEmpty())
         json.bytes("token_prefix", past->holder.tokenPrefix);
     writeOwner(json,
@@ -289,7 +313,8 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
     writeLockParts(json, seen.family, seen.key);
     writeToken(json, "token", seen.hasToken, seen.token);
     const auto ttl = ttlOrNull(seen.ttlMs);
-    writeHolders(json, seen.holders, seen.holderCount, ttl, 0);
+    writeHolders(
+        json, { recordOf(seen), seen.at, std::max<qint64>(seen.heldMs, 0) }, seen.holders, seen.holderCount, ttl, 0);
     writeOwner(json, seen.owner);
     json.field("ttl_ms", ttl);
     json.timeField("expires_at", ttl ? std::optional(seen.atMs + *ttl) : std::nullopt);

@@ -14,6 +14,7 @@
 #include "cli/session/typedlock.h"
 #include "connections/locklink.h"
 #include "families/familyregistry.h"
+#include "families/model/lockholders.h"
 #include "locks/lockage.h"
 #include "memory/auditbook.h"
 #include "memory/markfile.h"
@@ -33,13 +34,15 @@ namespace lockscope::cli {
 
 namespace {
 
-QString holderText(const LockHolder& holder)
+QString holderText(const LockHolder& holder, const std::optional<HolderAge>& age)
 {
     QString text = displayText(holder.token);
     if (holder.count != 1)
         text += QStringLiteral("  \u00d7%1").arg(holder.count);
     if (holder.ttlMs >= 0)
         text += QStringLiteral("  ") + durationText(Milliseconds(holder.ttlMs));
+    if (age)
+        text += QStringLiteral("  ") + Cli::tr("held for %1").arg(heldSign(age->bound) + durationText(age->held));
     return text;
 }
 
@@ -108,8 +111,12 @@ QString holdersLookText(const LockInspection& seen)
     QString text;
     const auto line = [&text](const char* name, const QString& value) { text += lookLine(name, value); };
     if (seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1)) {
+        const LockRecord record = recordOf(seen);
         for (const LockHolder& holder : seen.holders) {
-            line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder));
+            // The age of a single holder has a line of its own.
+            const std::optional<HolderAge> age
+                = seen.holders.size() > 1 ? holderAgeOf(record, holder, seen.at) : std::nullopt;
+            line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder, age));
             line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
         }
         if (seen.holderCount > seen.holders.size())

@@ -5,6 +5,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
 #include "families/lockrole.h"
+#include "families/model/ownerhints.h"
 #include "locks/jobstate.h"
 #include "locks/names/leadername.h"
 #include "locks/names/namewords.h"
@@ -43,7 +44,7 @@ bool isLongHold(const Hold& hold)
         return true;
     if (facts.heldFor < threshold::blockingHoldOfUnknownAge || evidence.isStartKnown)
         return false;
-    if (hold.record.heldBound(hold.now) != HeldBound::AtLeast)
+    if (hold.record.heldBound(hold.now) != HeldBound::AtLeast && !hasGuessedAge(hold.record))
         return hold.record.heldFor(hold.now) >= threshold::oldToken;
     // Neither the holder nor the TTL says how long the lock was held before the trace.
     const bool hasAgeEstimate = hold.record.hasDeadline() && evidence.lease.count() > 0

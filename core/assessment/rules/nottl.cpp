@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "families/libraryhabits.h"
+#include "families/model/ownerhints.h"
 #include "locks/jobstate.h"
 
 namespace lockscope::rules {
@@ -20,8 +21,8 @@ std::optional<RuleFinding> noTtl(const Hold& hold)
     // Reading a key resets its idle time on some servers, so an earlier command may know a greater age.
     const bool isOld = facts.heldFor >= oldFrom - hold.record.heldSince();
     // A token's timestamp is only an upper bound on the age, so it counts only with further evidence.
-    const bool mayBeOld
-        = hold.now >= oldFrom && (facts.liveness == Liveness::Silent || jobStateOf(hold.record) == JobState::Missing);
+    const bool mayBeOld = hold.now >= oldFrom && !hasGuessedAge(hold.record)
+        && (facts.liveness == Liveness::Silent || jobStateOf(hold.record) == JobState::Missing);
     if ((!isOld && !mayBeOld) || isLongHoldNormal(hold))
         return {};
     return RuleFinding { Rule::NoTtl, TraceSeverity::Warning };

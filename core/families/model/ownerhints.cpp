@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/bytetests.h"
+#include "families/model/tokencontents.h"
 #include "families/model/tokenshape.h"
 
 #include <QCoreApplication>
@@ -23,6 +24,8 @@ constexpr const char* timeUuidRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the timestamp and node ID in a version 1 UUID");
 constexpr const char* hostAndPidRule = QT_TRANSLATE_NOOP("lockscope::Rules", "the host and process ID in the token");
 constexpr const char* epochRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix timestamp in the token");
+constexpr const char* guessedTimeRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "a number in the token that looks like a timestamp");
 constexpr const char* jsonRule = QT_TRANSLATE_NOOP("lockscope::Rules", "fields of the JSON token");
 constexpr const char* shedLockRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a timestamp and host name in ShedLock's format");
@@ -121,33 +124,25 @@ QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
 {
     if (std::optional<QList<OwnerHint>> timed = fromIsoTime(token))
         return std::move(*timed);
-    QList<OwnerHint> hints;
-    switch (tokenShape(token)) {
-    case TokenShape::TimeUuid: {
-        const auto decoded = decodeTimeUuid(token);
-        hints.append({ "created_at", rfc3339(decoded->createdAt), timeUuidRule });
-        append(hints, "node", decoded->node, timeUuidRule);
-        return hints;
-    }
-    case TokenShape::HostAndPid: {
-        const auto decoded = decodeHostAndPid(token);
-        append(hints, "user", decoded->user, hostAndPidRule);
-        append(hints, "host", decoded->host, hostAndPidRule);
-        append(hints, "pid", decoded->pid, hostAndPidRule);
-        append(hints, "thread", decoded->thread, hostAndPidRule);
-        if (decoded->timeMs > 0)
-            hints.append({ "created_at", rfc3339(QDateTime::fromMSecsSinceEpoch(decoded->timeMs)), epochRule });
-        return hints;
-    }
-    case TokenShape::Json:
+    if (token.startsWith('{') && tokenShape(token) == TokenShape::Json)
         return fromJson(token);
-    case TokenShape::None:
+    if (token.startsWith("ADDED:"))
         return fromShedLock(token);
-    case TokenShape::Uuid:
-    case TokenShape::Hex:
-    case TokenShape::Base64:
-        break;
+
+    const TokenContents contents = decodeToken(token);
+    const HostAndPid& process = contents.process;
+    QList<OwnerHint> hints;
+    append(hints, "user", process.user, hostAndPidRule);
+    append(hints, "host", process.host, hostAndPidRule);
+    append(hints, "pid", process.pid, hostAndPidRule);
+    append(hints, "thread", process.thread, hostAndPidRule);
+
+    const bool isDeadline = contents.isGuessed && process.timeMs > QDateTime::currentMSecsSinceEpoch();
+    if (process.timeMs > 0 && !isDeadline) {
+        const char* rule = contents.isTimeUuid ? timeUuidRule : contents.isGuessed ? guessedTimeRule : epochRule;
+        hints.append({ "created_at", rfc3339(QDateTime::fromMSecsSinceEpoch(process.timeMs)), rule });
     }
+    append(hints, "node", contents.node, timeUuidRule);
     return hints;
 }
 
@@ -220,10 +215,20 @@ AgeEvidence ageEvidenceOf(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 
     };
     AgeEvidence evidence { ageOf(sinceMs), -1, idleSeconds };
     for (const OwnerHint& hint : hints) {
-        if (evidence.tokenMs < 0 && hint.name == "created_at")
-            evidence.tokenMs = ageOf(QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch());
+        if (evidence.tokenMs >= 0 || hint.name != "created_at")
+            continue;
+        evidence.tokenMs = ageOf(QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch());
+        evidence.isTokenTimeGuessed = qstrcmp(hint.rule, guessedTimeRule) == 0;
     }
     return evidence;
+}
+
+bool hasGuessedAge(const LockRecord& record)
+{
+    if (!record.hasToken || record.heldBound(record.verifiedAt) != HeldBound::AtMost)
+        return false;
+    return std::ranges::any_of(FamilyRegistry::instance().ownerHints(record.family, record.token),
+        [](const OwnerHint& hint) { return qstrcmp(hint.rule, guessedTimeRule) == 0; });
 }
 
 } // namespace lockscope

@@ -29,5 +29,7 @@ inline constexpr QByteArrayView processKeyPrefix = "process/";
 /// holder. A time ahead of the server's clock (`serverMs`) is ignored. `idleSeconds` is passed through.
 [[nodiscard]] AgeEvidence ageEvidenceOf(
     qint64 sinceMs, const QList<OwnerHint>& hints, qint64 serverMs, qint64 idleSeconds);
+/// Whether the upper bound of the lock's age rests on a number that only looks like a time. No release may rely on it.
+[[nodiscard]] bool hasGuessedAge(const LockRecord& record);
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "base/text/letters.h"
 #include "families/model/bytetests.h"
 #include "families/model/serialisedtext.h"
+#include "families/model/tokencontents.h"
 #include "families/model/tokenshape.h"
 #include "locks/fencing.h"
 #include "locks/keysample.h"
@@ -27,14 +28,11 @@ bool isNumeric(QByteArrayView value)
         && std::all_of(value.begin(), value.end(), [](char c) { return isDigit(c) || c == '.'; });
 }
 
-/// A whole number of 10, 13, 16 or 19 digits that is a time of these decades: seconds, ms, µs or ns since 1970.
+/// A token with a time proves the identity of its hold, so a number that begins with 2 stays a random one.
 bool isEpoch(QByteArrayView number)
 {
-    const qsizetype point = number.indexOf('.');
-    const QByteArrayView whole = point < 0 ? number : number.first(point);
-    const bool hasLength = whole.size() == 10 || whole.size() == 13 || whole.size() == 16 || whole.size() == 19;
-    const bool isDotNetTicks = whole.size() == 18 && (whole.startsWith("63") || whole.startsWith("64"));
-    return isDotNetTicks || (hasLength && whole[0] == '1' && whole[1] >= '5');
+    const std::optional<TokenTime> time = timeInToken(number);
+    return time && time->start == 0 && !number.startsWith('2');
 }
 
 /// `2026-12-23T14:38:05…`, and PHP's `0.58211800 1766110321`.
@@ -226,18 +224,13 @@ bool hasUuidPart(QByteArrayView value)
 /// stream ID such as `TIME-0`.
 qsizetype timePartOf(QByteArrayView value)
 {
-    constexpr qsizetype timeDigits = 13;
     constexpr qsizetype shortestRest = 5;
-    if (value.size() <= timeDigits + 1)
+    const std::optional<TokenTime> time = timeInToken(value);
+    if (!time || !time->isInMilliseconds() || !isEpoch(value.sliced(time->start, time->size)))
         return -1;
-    for (qsizetype start = 0, end = 0; start < value.size(); start = ++end) {
-        while (end < value.size() && (isDigit(value[end]) || isLetter(value[end])))
-            ++end;
-        const QByteArrayView part = value.sliced(start, end - start);
-        if (part.size() == timeDigits && isDecimal(part) && isEpoch(part))
-            return start == 0 && value.size() < timeDigits + shortestRest ? -1 : start;
-    }
-    return -1;
+
+    const qsizetype rest = value.size() - time->size;
+    return rest <= 1 || (time->start == 0 && rest < shortestRest) ? -1 : time->start;
 }
 
 bool saysLocked(QByteArrayView value)

@@ -52,6 +52,8 @@ LockRecord recordOf(const LockInspection& seen)
         record.acquiredAt = seen.at - Milliseconds(seen.heldMs);
         record.isAcquiredAtEarliest = seen.heldBound == HeldBound::AtMost;
     }
+    if (seen.idleSeconds > 1 && hasGuessedAge(record))
+        record.ageDoubt = AgeDoubt::Unchecked;
     record.deadline = seen.ttlMs < 0 ? noDeadline : seen.at + Milliseconds(std::min(seen.ttlMs, maximumTtlMs));
     record.extras.set(&LockExtras::deadlineErrorMs, seen.ttlErrorMs);
     record.lease = Milliseconds(std::clamp<qint64>(seen.ttlMs, 0, maximumTtlMs));

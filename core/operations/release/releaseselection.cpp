@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
+#include "families/model/ownerhints.h"
 #include "locks/lockage.h"
 #include "operations/release/holdcondition.h"
 #include "table/holdermatch.h"
@@ -237,7 +238,7 @@ ReleaseSelection::AgeRange ReleaseSelection::provenAgeRange(const LockRecord& ho
 {
     if (m_rules.acceptsUnprovenAges)
         return { hold.heldFor(m_now), hold.heldFor(m_now) };
-    const Milliseconds greatest = hold.mayBeHeldLonger(m_now)
+    const Milliseconds greatest = hold.mayBeHeldLonger(m_now) || hasGuessedAge(hold)
         ? Milliseconds(maximumTtlMs)
         : std::chrono::duration_cast<Milliseconds>(m_now - hold.heldSince());
     const AgeDoubt doubt = ageDoubtOf(hold);

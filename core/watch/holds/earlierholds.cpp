@@ -78,7 +78,7 @@ bool provesEarlierAge(const LockRecord& lock, const LockRecord& earlier, const H
 {
     if (current.scope == TokenScope::Timed || current.storedMs > 0)
         return true;
-    if (lock.isAgeProven() && lock.surelyHeldSince() <= earlier.surelyHeldSince() + threshold::slack)
+    if (lock.ageDoubt == AgeDoubt::None && lock.surelyHeldSince() <= earlier.surelyHeldSince() + threshold::slack)
         return true;
     return identifiesHold(current.scope) && lock.hasDeadline() && lock.renewals == 0 && earlier.renewals == 0;
 }

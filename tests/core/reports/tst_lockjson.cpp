@@ -314,8 +314,10 @@ void LockJsonTest::everyHolderIsListed()
     const QJsonArray holders = json.value(QLatin1StringView("holders")).toArray();
     QCOMPARE(holders.size(), 2);
     const QJsonObject first = holders.at(0).toObject();
-    QCOMPARE(
-        first.keys(), (QStringList { QStringLiteral("count"), QStringLiteral("token"), QStringLiteral("ttl_ms") }));
+    QCOMPARE(first.keys(),
+        (QStringList { QStringLiteral("count"), QStringLiteral("held_bound"), QStringLiteral("held_ms"),
+            QStringLiteral("token"), QStringLiteral("ttl_ms") }));
+    QVERIFY(first.value(u"held_ms").isNull() && first.value(u"held_bound").isNull());
     QCOMPARE(first.value(QLatin1StringView("token")).toString(), QStringLiteral("a"));
     QCOMPARE(first.value(QLatin1StringView("count")).toInt(), 2);
     QCOMPARE(first.value(QLatin1StringView("ttl_ms")), json.value(QLatin1StringView("ttl_ms")));
@@ -351,6 +353,8 @@ void LockJsonTest::anInspectionTellsWhatIsBesideTheLock()
     const QJsonObject holder = json.value(QLatin1StringView("holders")).toArray().at(0).toObject();
     QCOMPARE(holder.value(QLatin1StringView("count")).toInt(), 3);
     QCOMPARE(holder.value(QLatin1StringView("ttl_ms")).toInt(), 1000);
+    QCOMPARE(holder.value(u"held_ms"), json.value(u"held_ms"));
+    QCOMPARE(holder.value(u"held_bound"), json.value(u"held_bound"));
     const QJsonArray waiters = json.value(QLatin1StringView("first_waiters")).toArray();
     QCOMPARE(waiters.at(0).toObject().value(QLatin1StringView("token")).toString(), QStringLiteral("w1"));
     QCOMPARE(waiters.at(1).toObject().value(QLatin1StringView("token_base64")).toString(), QStringLiteral("/w=="));
