@@ -100,6 +100,9 @@ QString rulePhrase(const Assessment& verdict)
     };
     if (verdict.holdsData && (verdict.problem == ProblemKind::Blocking || verdict.problem == ProblemKind::Abandoned))
         return withWaiters(dataCollisionPhrase());
+    if (verdict.isQueue && (verdict.rule == Rule::NoHandover || verdict.rule == Rule::NoTtl))
+        return withWaiters(
+            AssessmentText::tr("the lock is free, but its queue has not moved for at least %1").arg(held));
     switch (verdict.rule) {
     case Rule::WaitCycle:
         if (verdict.finding && verdict.finding->cycle.size() == 1)
@@ -224,6 +227,9 @@ QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken)
 
 QString holderName(const LockRecord& record)
 {
+    if (isQueueOfFreeLock(record))
+        return {};
+
     const QString byToken
         = record.hasToken ? ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)) : QString();
     const HoldEvidence* evidence = record.extras->evidence.get();
@@ -248,6 +254,8 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
     if (verdict.holdsData)
         return AssessmentText::tr("No client holds this key as a lock. Its value is application data, unlike the "
                                   "values that clients write to acquire it.");
+    if (verdict.isQueue)
+        return AssessmentText::tr("No client holds the lock. Only the first waiter in its queue may acquire it.");
     if (jobStateOf(record) == JobState::Missing && verdict.liveness != Liveness::Alive)
         return missingJobText();
     const QString quiet = evidenceAgeText(verdict.quietFor);
@@ -412,6 +420,9 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     const HoldEvidence* evidence = record.extras->evidence.get();
     for (const TraceFinding& finding : evidence ? evidence->findings : QList<TraceFinding>())
         texts += findingText(finding, now);
+    if (verdict.isQueue && record.hasToken)
+        texts += AssessmentText::tr("The first waiter is %1.")
+                     .arg(ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)));
     if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty() && verdict.problem)
         texts += blocked;
     if (!verdict.isAgeProven && verdict.problem)

@@ -140,6 +140,9 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("longest_hold_of_group_ms", hold.longestHoldOfGroup);
     field("longest_expired_lease_of_group_ms", hold.longestExpiredLeaseOfGroup);
     field("throttle", hold.isOfThrottle);
+    field("times_offered", hold.areTimesOffered);
+    field("exceeded_usual_hold_ms", hold.exceededUsualHold);
+    field("compared_holds", hold.comparedHolds);
     field("presumed_from", hold.presumedFrom);
     field("observed_until", hold.observedUntil);
     field("deadline", hold.deadline);

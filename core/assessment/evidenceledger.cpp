@@ -6,6 +6,7 @@
 #include "assessment/groupfacts.h"
 #include "assessment/holderpods.h"
 #include "assessment/ledger/annotatedrecord.h"
+#include "assessment/ledger/peercomparison.h"
 #include "assessment/ledger/revisedfindings.h"
 #include "assessment/ledger/shortleases.h"
 #include "assessment/ledger/traceupdate.h"
@@ -202,6 +203,8 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         && !isCappedDeadline(traced.deadline, end.steady)
         && tracedDeadline - 2 * ledgerSlack > entry->firstTracedDeadline;
     traced.hasOnlyReaders = !entry->tokenIds.isEmpty() && entry->hold.hasOnlyReaders;
+    traced.comparedHolds = entry->tokenIds.isEmpty() ? 0 : entry->hold.comparedHolds;
+    traced.exceededUsualHold = entry->hold.exceededUsualHold;
     if (traced.isStartKnown && entry->tokenIds != lock.tokenIds)
         entry->refused.clear();
     noteRefusedClients(entry->refused, lock);
@@ -321,8 +324,8 @@ LedgerEntries EvidenceLedger::entries() const
         const HoldEvidence& hold = it->hold;
         const bool isWorthStoring = hold.holdsData || !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
             || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
-            || !hold.blockedClients.isEmpty() || hold.ownerSeenAt != unknownTime || it->mistakesSeenAt != unknownTime
-            || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
+            || !hold.blockedClients.isEmpty() || hold.comparedHolds > 0 || hold.ownerSeenAt != unknownTime
+            || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
     }
@@ -427,9 +430,11 @@ SharedLock EvidenceLedger::withEvidence(const SharedLock& lock, const Tracked& t
 /// Reading a key resets its idle time on some servers, so the age of an old lock without a TTL is kept too.
 bool EvidenceLedger::isNotable(const LockRecord& record) const
 {
+    const bool isOldWithoutTtl
+        = !record.hasDeadline() && std::chrono::seconds(record.idleSeconds()) >= threshold::oldWithoutTtl;
     return isWaitedFor(record)
-        || (!record.hasDeadline() && std::chrono::seconds(record.idleSeconds()) >= threshold::oldWithoutTtl
-            && m_listed.size() < mostIdleEntries && record.hasToken && !isPossible(record));
+        || ((isOldWithoutTtl || isSilentOutlier(record)) && m_listed.size() < mostIdleEntries && record.hasToken
+            && !isPossible(record));
 }
 
 /// Keeps what the watch knows about a hold, because the next process would not know it.
@@ -474,6 +479,9 @@ void EvidenceLedger::observe(const LockRecord& record)
     }
     entry->hold.ownerSeenAt = std::max(entry->hold.ownerSeenAt, m_owners.seenAt(record));
     addWatchedPolling(entry->hold, record);
+    entry->wasComparedByWatch = entry->wasComparedByWatch || isSilentOutlier(record);
+    if (entry->wasComparedByWatch)
+        keepPeerComparison(entry->hold, record);
     if (watched.observedUntil > entry->changedAt + 5 * ledgerSlack || !isKnown) {
         entry->changedAt = m_clock.now();
         ++m_changes;

@@ -84,6 +84,7 @@ private:
         std::shared_ptr<const HoldEvidence> beforeTrace {}; ///< what was known before that trace; may be null
         std::shared_ptr<const HoldEvidence> ofTrace {}; ///< what that trace saw by itself, if `hold` is presumed
         std::pair<int, qint32> published { -1, -1 }; ///< the problem and the waiters that consumers last received
+        bool wasComparedByWatch = false; ///< this process has set HoldEvidence::exceededUsualHold
     };
 
     void addHold(const TracedLock& lock, const TraceReport& report, const EvidenceMoment& end);

@@ -6,6 +6,7 @@
 #include "assessment/holdidentity.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
+#include "families/familyregistry.h"
 #include "families/libraryhabits.h"
 #include "families/model/lockholders.h"
 #include "locks/names/keypattern.h"
@@ -329,6 +330,12 @@ bool isHeartbeat(const LockRecord& record)
         && knownRoleOf(record.key, record.family).source == RoleSource::Observed;
 }
 
+bool isQueueOfFreeLock(const LockRecord& record)
+{
+    return record.family != FamilyId::None
+        && FamilyRegistry::instance().family(record.family).nextHolderKey(record.key) != record.key;
+}
+
 bool isOwnerActive(const LockRecord& record, SteadyTime now)
 {
     const SteadyTime seenAt = evidenceIn(record).ownerSeenAt;
@@ -347,6 +354,7 @@ HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
     countWaiters(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();
     facts.holdsData = holdsApplicationData(record);
+    facts.isQueue = (record.type == KeyType::List || !record.hasToken) && isQueueOfFreeLock(record);
     return facts;
 }
 

@@ -43,6 +43,7 @@ struct HoldFacts {
     Milliseconds evidenceAge { 0 }; ///< of the waiters, if an earlier observation counted them; else 0
     bool isPresumed = false; ///< the evidence may be about an earlier hold with the same token
     bool holdsData = false; ///< the value is evidently application data, so the key has no holder
+    bool isQueue = false; ///< see isQueueOfFreeLock()
 
     /// Whether the holder is alive, or renews regularly and is not known to have stopped. A renewal can also be late
     /// because the observer lags.
@@ -66,6 +67,8 @@ struct HoldFacts {
 /// Whether the key only shows that a client is present, as the heartbeat of a waiter does. It ends when its renewals
 /// stop, by design.
 [[nodiscard]] bool isHeartbeat(const LockRecord& record);
+/// Whether the key is only the waiter queue of a lock that nobody holds. Its token is that of the first waiter.
+[[nodiscard]] bool isQueueOfFreeLock(const LockRecord& record);
 /// Whether the holder's process has acquired another lock so recently that it is probably still running.
 [[nodiscard]] bool isOwnerActive(const LockRecord& record, SteadyTime now);
 

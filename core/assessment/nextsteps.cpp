@@ -412,6 +412,11 @@ QList<NextStep> observedSteps(const Problem& problem, const CommandTarget& targe
         return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
     if (problem.verdict.holdsData)
         return { { dataCollisionFix(), commandForValue(problem, target) } };
+    if (problem.verdict.isQueue && problem.severity != TraceSeverity::Info) {
+        return releaseSteps(problem,
+            StepText::tr("Check whether the first waiter is still running. If not, remove it from the queue."), target,
+            size);
+    }
     if (problem.finding && problem.finding->cycle.size() == 1) {
         return { { StepText::tr("If a thread dump confirms the deadlock, restart the holder's process. To prevent it, "
                                 "release a read lock before requesting the write lock."),

@@ -424,6 +424,23 @@ void dropSlowHolders(std::vector<Problem>& problems)
     });
 }
 
+/// Nobody holds a key on which the lock's commands fail, although the failed attempts look like polling.
+void dropHoldsOfWrongType(std::vector<Problem>& problems)
+{
+    QSet<LockPlace> failing;
+    for (const Problem& problem : std::as_const(problems)) {
+        if (problem.values.errorCode != "WRONGTYPE")
+            continue;
+        for (const QByteArray& key : problem.keys)
+            failing.insert({ problem.database, key });
+    }
+
+    std::erase_if(problems, [&failing](const Problem& problem) {
+        const auto fails = [&](const QByteArray& key) { return failing.contains({ problem.database, key }); };
+        return problem.isAboutCurrentHolds() && problem.verdict.holdsData && std::ranges::all_of(problem.keys, fails);
+    });
+}
+
 /// The watch cannot see these problems end, so their warnings outlast the trace and show its age.
 void addTracedProblems(std::vector<Problem>& problems, const TraceReport& trace, Milliseconds age)
 {
@@ -724,6 +741,7 @@ ProblemReport ProblemFinder::diagnose(const TraceReport* trace, const EvidenceMo
     m_leases.judge(remembered, m_account, now.wallMs);
     addRememberedProblems(diagnosis, std::move(remembered));
     dropSlowHolders(diagnosis.problems);
+    dropHoldsOfWrongType(diagnosis.problems);
     if (m_memory)
         std::ranges::move(
             rules::expiredPredecessor(diagnosis.problems, *m_memory), std::back_inserter(diagnosis.problems));

@@ -199,7 +199,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     if (evidenceIn(*lock).isExhaustedCounter)
         return ProblemText::tr("The key counts the free permits of a semaphore, and names no holders.");
     const QString liveness = livenessText(*lock, problem.verdict, now);
-    if (problem.verdict.holdsData)
+    if (problem.verdict.holdsData || problem.verdict.isQueue)
         return liveness;
     if (problem.isOneProcess) {
         return name.isEmpty() ? ProblemText::tr("One process, identified only by its tokens. %1").arg(liveness)
@@ -357,7 +357,8 @@ bool needsEvidence(const Problem& problem)
     const bool isExtended = !problem.locks.empty() && evidenceIn(*problem.locks.front()).isExtendedByOthers;
     const bool mayBeBlocked = problem.isAboutCurrentHolds() && !problem.locks.empty()
         && !blockedHolderEvidence(*problem.locks.front(), problem.verdict).isEmpty();
-    return problem.finding || isJobMissing || mayBeBlocked || isExtended || !periodEvidence(problem).isEmpty();
+    return problem.finding || isJobMissing || mayBeBlocked || problem.verdict.isQueue || isExtended
+        || !periodEvidence(problem).isEmpty();
 }
 
 } // namespace lockscope

@@ -73,6 +73,20 @@ void keepEarlierWaiters(HoldEvidence& later, const HoldEvidence& earlier)
     later.waitersSeenAt = earlier.waitersSeenAt;
 }
 
+void keepEarlierGroupFacts(HoldEvidence& later, const HoldEvidence& earlier)
+{
+    later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
+    later.longestExpiredLeaseOfGroup = std::max(later.longestExpiredLeaseOfGroup, earlier.longestExpiredLeaseOfGroup);
+    later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
+
+    if (!later.areTimesOffered.has_value())
+        later.areTimesOffered = earlier.areTimesOffered;
+    if (later.comparedHolds == 0) {
+        later.exceededUsualHold = earlier.exceededUsualHold;
+        later.comparedHolds = earlier.comparedHolds;
+    }
+}
+
 void keepEarlierHolders(HoldEvidence& later, const HoldEvidence& earlier)
 {
     for (const TracedHolder& holder : earlier.holders) {
@@ -105,6 +119,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     evidence.lease = Milliseconds(std::clamp<qint64>(lock.leaseMs, 0, maximumTtlMs));
     evidence.isLeaseFromHolder = lock.isLeaseFromHolder;
     evidence.holdsData = lock.holdsData;
+    evidence.areTimesOffered = lock.areTimesOffered;
     evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
     if (lock.ttlMs)
         evidence.deadline = end.steady + Milliseconds(std::min(*lock.ttlMs, maximumTtlMs));
@@ -148,12 +163,10 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.refusals = std::max(later.refusals, earlier.refusals);
     else
         later.refusals += earlier.refusals;
-    later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
-    later.longestExpiredLeaseOfGroup = std::max(later.longestExpiredLeaseOfGroup, earlier.longestExpiredLeaseOfGroup);
+    keepEarlierGroupFacts(later, earlier);
     later.hasOnlyReaders = (later.hasOnlyReaders || earlier.hasOnlyReaders) && later.waiterCount <= 0;
     later.ownerSeenAt = std::max(later.ownerSeenAt, earlier.ownerSeenAt);
     later.holdsData = later.holdsData || earlier.holdsData;
-    later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);
     if (later.lease == 0ms || (earlier.isLeaseFromHolder && !later.isLeaseFromHolder)) {
         later.lease = earlier.lease;

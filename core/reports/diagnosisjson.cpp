@@ -44,7 +44,7 @@ void writeProblemTime(JsonWriter& json, const char* name, qint64 ms)
 void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const EvidenceMoment& now)
 {
     json.name("holder");
-    if (!lock)
+    if (!lock || isQueueOfFreeLock(*lock))
         return json.null();
     const QList<OwnerHint> hints
         = lock->hasToken ? FamilyRegistry::instance().ownerHints(lock->family, lock->token) : QList<OwnerHint>();

@@ -2,6 +2,7 @@
 #include "trace/datacollision.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "families/model/tokencontents.h"
 #include "trace/tokenfacts.h"
 
 #include <algorithm>
@@ -12,7 +13,15 @@ void DataCollision::noteOffer(const LockEffect& effect)
 {
     // A script that only tested the key's existence does not reveal the type that it would write.
     if (effect.kind == LockEffect::Kind::Attempt || effect.type != KeyType::String)
-        m_offeredType = effect.type;
+        m_offeredType = effect.type == KeyType::Other ? effect.collection : effect.type;
+
+    // Most random numbers are no times, or lie years in the past.
+    if (effect.kind == LockEffect::Kind::Attempt && m_areTimesOffered.value_or(true)) {
+        constexpr qint64 longestWaitMs = 86'400'000;
+        const std::optional<TokenTime> time = timeInToken(traceBytes(effect.token));
+        m_areTimesOffered = time && time->ms > effect.timeUs / traceMillisecond - longestWaitMs;
+    }
+
     // Once a client has offered data itself, no later offer matters. A busy key is sampled, to keep the trace cheap.
     if (effect.hasNoToken || effect.token.empty() || m_hasOtherOffers || (m_hasTokenOffers && !m_isData))
         return;

@@ -18,6 +18,8 @@ public:
 
     /// Whether the key stores another type than its clients write, or a counter or document where they offer tokens.
     [[nodiscard]] bool isEvident() const;
+    /// See TracedLock::areTimesOffered.
+    [[nodiscard]] std::optional<bool> areTimesOffered() const { return m_areTimesOffered; }
     /// Whether the stored value could be data, whatever the clients offer.
     [[nodiscard]] bool hasDataValue() const { return m_isData || (m_storedType && m_storedType != KeyType::String); }
 
@@ -26,6 +28,7 @@ private:
     void noteString(std::string_view value);
 
     std::optional<KeyType> m_offeredType;
+    std::optional<bool> m_areTimesOffered;
     std::optional<KeyType> m_storedType; // empty if the key is free, unknown or evidently a lock
     bool m_isData = false; // the stored string is a counter or a document
     bool m_hasTokenOffers = false;

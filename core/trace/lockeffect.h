@@ -46,6 +46,7 @@ struct LockEffect {
     std::string_view key;
     quint64 keyId = 0;
     KeyType type = KeyType::String;
+    KeyType collection = KeyType::Other; ///< the type that a script's first member command requires; Other: none
     const PeerRef* client = nullptr;
     std::string_view token; ///< the value or member; for a script that wrote neither, its most token-like argument
     std::string_view expected; ///< Replace only

@@ -52,6 +52,9 @@ void addUsage(TracedLockSummary& summary)
     lock.hasUnexplainedReads
         = lock.state == TracedLock::State::Held && key.unexplainedReads.areCurrent(key.trace, summary.node->nowUs());
     lock.hasDataValue = key.collision.hasDataValue();
+    // One random number can pass for a time.
+    if (lock.failedAttempts >= threshold::mentionedFailures || key.collision.areTimesOffered() == false)
+        lock.areTimesOffered = key.collision.areTimesOffered();
     lock.holdsData = lock.state != TracedLock::State::Free && key.member.isEmpty() && key.collision.isEvident();
     lock.hasHolderValue = key.storesDeadline || looksLikeLockToken(traceView(key.token));
     if (!key.trace.isShared())

@@ -58,7 +58,7 @@ bool isFailedIncrement(const TracedKey& key, const LockEffect& effect)
     return !isNumber;
 }
 
-/// Whether the script has used a string as a collection, or a collection as a string. MONITOR shows the command that
+/// Whether the script has sent a command for another type than the key has. MONITOR shows the command that
 /// failed, but not the error.
 bool hasWrongType(const TracedKey& key, const LockEffect& effect)
 {
@@ -74,8 +74,10 @@ bool hasWrongType(const TracedKey& key, const LockEffect& effect)
     const bool storesString = hold.isPlainWrite || key.type == KeyType::String;
     if (effect.type == KeyType::String)
         return !storesString && effect.checkedOwner;
+    if (!storesString)
+        return effect.collection != KeyType::Other && key.type != KeyType::Other && effect.collection != key.type;
     // A script that has deleted the string may create a collection.
-    return storesString && (effect.kind == Check || effect.expiresUs == traceNever);
+    return effect.kind == Check || effect.expiresUs == traceNever;
 }
 
 /// Whether a script has looked for its token in a collection. That fails if the key is a string.
@@ -600,7 +602,8 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
     if (!key.trace.apply(state, readUs))
         requestReading(key);
     // A job that runs once a minute may not try again during the trace.
-    else if (std::exchange(key.wasAskedAsCollection, false) && reading.exists && key.type == KeyType::String)
+    else if (std::exchange(key.wasAskedAsCollection, false) && reading.exists
+        && (key.type == KeyType::String || (key.type == KeyType::List && key.collision.isEvident())))
         key.trace.noteWrongType();
     key.story.follow(key.trace, nullptr, std::max(readUs, m_nowUs));
 }

@@ -22,6 +22,17 @@ bool isScriptNumber(std::string_view text)
         && std::ranges::all_of(text, [](char c) { return (c >= '0' && c <= '9') || c == '.' || c == '-'; });
 }
 
+/// The name of each command for members begins with the letter of its type.
+KeyType collectionOfCommand(std::string_view name)
+{
+    const std::string_view letter = name.substr(0, 1);
+    if (isMonitorWord(letter, "h"))
+        return KeyType::Hash;
+    if (isMonitorWord(letter, "z"))
+        return KeyType::SortedSet;
+    return isMonitorWord(letter, "s") ? KeyType::Set : KeyType::Other;
+}
+
 /// Adds the ids of the token-sized strings in a MessagePack map or array, in which some scripts receive their token.
 void addPackedStringIds(std::string_view packed, std::vector<quint64>& ids)
 {
@@ -108,6 +119,11 @@ void ScriptCall::addStep(const MonitorLine& line, std::span<const CommandEffect>
         if (!use)
             return;
         use->hasWriteCommand = use->hasWriteCommand || (canChangeKeys(line.verb) && line.verb != MonitorVerb::Prune);
+        // A script that has deleted the key may create another type.
+        const bool needsCollection = isMemberVerb(line.verb) || line.verb == MonitorVerb::MemberCount;
+        if (needsCollection && use->type == KeyType::String && !use->deletes)
+            use->collection = collectionOfCommand(line.name);
+
         if (isMemberVerb(line.verb))
             return addMemberStep(*use, line.verb, effects);
         addKeyStep(*use, line.verb, step);
@@ -308,6 +324,7 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.key = use.key;
     effect.keyId = use.keyId;
     effect.type = use.type;
+    effect.collection = use.collection;
     effect.token = use.token.empty() && !hasWritten ? likeliestToken() : use.token;
     effect.expected = use.expected;
     effect.member = use.member;

@@ -30,6 +30,7 @@ private:
         quint64 keyId = 0;
         qint32 database = 0;
         KeyType type = KeyType::String;
+        KeyType collection = KeyType::Other;
         qint64 expiresUs = traceNever;
         LockEffect::TtlRule ttlRule = LockEffect::TtlRule::Always;
         std::optional<LockEffect::Kind> conditional; ///< a command that makes its own comparison

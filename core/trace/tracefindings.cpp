@@ -432,7 +432,8 @@ void addTraceFindings(TraceReport& report, const std::vector<TracedLockSummary>&
     for (TraceFinding& finding : findings) {
         const bool isWarning = finding.severity != TraceSeverity::Info;
         if (++counts[finding.kind] <= mostFindingsOfKind) {
-            finding.fix = traceFindingFix(finding);
+            if (finding.fix.isEmpty())
+                finding.fix = traceFindingFix(finding);
             report.findings.append(finding);
             continue;
         }

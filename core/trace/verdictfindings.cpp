@@ -4,6 +4,7 @@
 #include "assessment/advice/blockedholder.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/rules/tracedhold.h"
+#include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
 #include "families/model/ownerhints.h"
 #include "trace/findingtext.h"
@@ -47,9 +48,9 @@ JudgedTraceLock judgeTraceLock(const TracedLockSummary& summary)
     const qint64 serverMs = summary.node->nowUs() / traceMillisecond;
     const EvidenceMoment end { SteadyTime() + 24h, serverMs + summary.clockOffsetMs };
     JudgedTraceLock judged { tracedRecord(lock, tracedEvidence(lock, end)), {} };
-    const qint64 tokenMs = ageEvidenceOf(-1, ownerHintsByShape(summary.key->token), serverMs, -1).tokenMs;
-    if (summary.soleHold() && !lock.isHeldExact && tokenMs >= 0) {
-        judged.record.acquiredAt = end.steady - Milliseconds(tokenMs);
+    const AgeEvidence age = ageEvidenceOf(-1, ownerHintsByShape(summary.key->token), serverMs, -1);
+    if (summary.soleHold() && !lock.isHeldExact && age.tokenMs >= 0 && !age.isTokenTimeGuessed) {
+        judged.record.acquiredAt = end.steady - Milliseconds(age.tokenMs);
         judged.record.isAcquiredAtEarliest = true;
     }
     judged.verdict = assess(judged.record, end.steady);
@@ -127,12 +128,35 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
         = TraceFindingText::tr("Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Current waiters: %4.")
               .arg(tracedKeyText(lock), QString::number(lock.failedAttempts), QString::number(lock.acquisitions),
                   tracedCountText(lock.waiterCount, lock.isWaiterCountExact || lock.waiterCount == 0));
+
+    const bool wasAlwaysFree
+        = lock.state == TracedLock::State::Free && lock.acquisitions + lock.releases + lock.expiries == 0;
+    if (wasAlwaysFree && lock.refusalsWhileFree > 0)
+        finding.fix = TraceFindingText::tr(
+            "The lock was free, so check whether its queue begins with a client that no longer runs.");
+    return finding;
+}
+
+TraceFinding wrongTypeFinding(const TracedLockSummary& summary)
+{
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::Blocking;
+    finding.severity = TraceSeverity::Warning;
+    finding.certainty = TraceCertainty::Probable;
+    finding.isDataCollision = true;
+    finding.count = summary.lock.wrongTypeCalls;
+    finding.evidence
+        = TraceFindingText::tr("Lock scripts fail with WRONGTYPE, because %1 stores another type of value.")
+              .arg(tracedKeyText(summary.lock));
     return finding;
 }
 
 std::optional<TraceFinding> findingOfHold(
     const TracedLockSummary& summary, const std::vector<const TracedLockSummary*>& silent)
 {
+    if (summary.lock.holdsData && summary.lock.wrongTypeCalls >= threshold::failingSamples)
+        return wrongTypeFinding(summary);
+
     // A saved capture does not tell a lock without a TTL from one whose TTL is unknown.
     const bool wasRead = summary.soleHold() && summary.key->readUs != 0 && summary.lock.isRecognised;
     if (!rules::hasTracedWaiters(summary.lock) && !wasRead)

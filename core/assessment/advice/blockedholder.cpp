@@ -12,7 +12,7 @@ QString blockedHolderEvidence(const LockRecord& lock, const HoldFacts& facts)
 {
     const QList<TracedClient>& clients = evidenceIn(lock).blockedClients;
     const bool isHolderKnown = facts.liveness == Liveness::Alive || facts.liveness == Liveness::Gone;
-    const bool hasNoHolder = facts.holdsData || jobStateOf(lock) == JobState::Missing;
+    const bool hasNoHolder = facts.holdsData || facts.isQueue || jobStateOf(lock) == JobState::Missing;
     if (clients.isEmpty() || isHolderKnown || hasNoHolder)
         return {};
 

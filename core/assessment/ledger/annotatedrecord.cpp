@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/ledger/peercomparison.h"
 #include "assessment/unconfirmedblocking.h"
 
 #include <algorithm>
@@ -25,6 +26,7 @@ LockRecord annotatedRecord(const LockRecord& lock, HoldEvidence evidence, Steady
     evidence.ownerByToken = lock.extras->owner;
 
     LockRecord record = lock;
+    restorePeerComparison(record, evidence, now);
     if (!evidence.holders.isEmpty())
         record.extras.set(&LockExtras::owner, tracedOwnerText(evidence.holders.first(), lock.extras->owner));
     record.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));

@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/deadlinereading.h"
+#include "assessment/ledger/peercomparison.h"
 #include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
 #include "families/separatelocks.h"
@@ -22,7 +23,7 @@ HoldEvidence watchedEvidenceOf(const LockRecord& record)
     watched.deadlineError = Milliseconds(record.extras->deadlineErrorMs);
 
     const bool wasWritten = record.renewals > 0 || record.ageDoubt == AgeDoubt::Rewritten;
-    if (!record.hasDeadline() && !wasWritten && !isWaitedFor(record))
+    if ((!record.hasDeadline() || isSilentOutlier(record)) && !wasWritten && !isWaitedFor(record))
         watched.quietSince = record.idleSince();
     if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
         watched.lastSign = rhythm->lastBeat;

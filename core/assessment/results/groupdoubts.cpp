@@ -328,6 +328,21 @@ bool haveRenewalsPaused(const LockRecord& lock, const HoldFacts& facts)
         + std::max(threshold::longestExpectedRenewal, threshold::unusualHoldFactor * facts.renewalInterval);
 }
 
+/// The age of the oldest permit whose start the key stores, and that has no TTL of its own to renew; else 0.
+Milliseconds oldestStoredPermit(const LockRecord& lock, SteadyTime now)
+{
+    Milliseconds oldest = 0ms;
+    if (lock.mode != LockMode::Semaphore || !lock.extras->holders)
+        return oldest;
+
+    for (const LockHolder& holder : *lock.extras->holders) {
+        if (const std::optional<HolderAge> age = holderAgeOf(lock, holder, now);
+            age && holder.storedMs > 0 && holder.ttlMs < 0)
+            oldest = std::max(oldest, age->held);
+    }
+    return oldest;
+}
+
 /// The lead that this hold alone would give.
 std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, SteadyTime now)
 {
@@ -339,7 +354,9 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         age = lock.extras->holders ? std::min(age, oldestHolderAge(lock, asOf)) : 0ms;
     // The writes to a hash make the rules doubt the age of its fields, although each reading has shown this one.
     const bool isPresent = hasSeparateLocks(lock) && !evidenceIn(lock).isStartKnown;
-    const Milliseconds present = isPresent ? lock.surelyHeldFor(asOf) : 0ms;
+    // The activity of other holders says nothing about one old permit.
+    const Milliseconds permit = oldestStoredPermit(lock, asOf);
+    const Milliseconds present = isPresent ? lock.surelyHeldFor(asOf) : permit;
     age = std::max(age, present);
     const Milliseconds usual = usualHoldOfCase(group, lock);
     Lead lead { .cause = LeadCause::JobMissing,
@@ -352,7 +369,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
     if (jobStateOf(lock) == JobState::Missing)
         return lead;
     const bool isPaused = haveRenewalsPaused(lock, facts);
-    if ((facts.mayStillRenew() && !isPaused) || lock.state == LockState::Minority)
+    if ((facts.mayStillRenew() && !isPaused && permit < threshold::oldHold) || lock.state == LockState::Minority)
         return {};
     // The watch's record has the refusals of only one field, so this field may also be refusing clients.
     const bool mayRefuse = isPresent && group.summary.refusals >= threshold::blockingRefusals;

@@ -58,7 +58,7 @@ void addTracedHolds(QueryMatcher& matcher, const TraceReport& trace, qint64 nowM
     const qint64 endMs = trace.startedMs + trace.durationMs;
     const bool isCurrent = trace.stop == TraceStop::None && Milliseconds(nowMs - endMs) <= threshold::slowestRetry;
     for (const TracedLock& lock : trace.locks) {
-        if (lock.state != TracedLock::State::Held || !lock.hasActivity())
+        if (lock.state != TracedLock::State::Held || !lock.hasActivity() || lock.holdsData)
             continue;
         matcher.add({ .database = lock.database,
             .key = lock.key,

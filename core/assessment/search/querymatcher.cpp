@@ -3,6 +3,7 @@
 
 #include "assessment/search/storednames.h"
 #include "base/text/bytetext.h"
+#include "families/familyregistry.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/lockrole.h"
 #include "families/separatelocks.h"
@@ -18,6 +19,9 @@ namespace {
 
 /// Beyond this, the worse half is dropped. A key that fits by itself still concerns the query then.
 constexpr qsizetype mostKeptMatches = 4000;
+
+/// A lock's queue is part of that lock, and is all that remains of a free lock.
+QByteArray queueOfAskedLock(const LockQuery& query) { return FamilyRegistry::instance().queueLeftBy(query.text()); }
 
 auto rankOfMatch(const LockMatch& match)
 {
@@ -156,6 +160,9 @@ bool QueryMatcher::isWanted(const LockMatch& match) const
 
 bool QueryMatcher::concerns(qint32 database, const QByteArray& key) const
 {
+    if (matchedAs() == MatchedAs::Key && key.contains(m_query.text()) && key == queueOfAskedLock(m_query))
+        return true;
+
     const NameFit fit = std::max(m_query.fit(key), m_matches.value({ database, key }).fit);
     return isWanted({ .database = database, .key = key, .fit = fit, .isLock = true });
 }

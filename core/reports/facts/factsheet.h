@@ -54,6 +54,7 @@ struct HolderFacts {
     Liveness liveness = Liveness::Unknown;
     qint64 heldMs = 0; ///< a lower bound
     bool isAgeProven = true;
+    qint64 estimatedAgeMs = 0; ///< HoldFacts::estimatedAge, if it is far greater than `heldMs`; else 0
     bool isPresumed = false; ///< see HoldFacts
     qint64 quietMs = 0; ///< see HoldFacts::quietFor
     qint64 formerRenewalIntervalMs = 0; ///< set if the renewals have stopped

@@ -165,6 +165,11 @@ HolderFacts holderFactsOf(const LockRecord& lock, const Assessment& verdict, con
         .formerRenewalIntervalMs = verdict.haveRenewalsStopped ? verdict.renewalInterval.count() : 0,
         .lastSignAtMs = wallTime(verdict.isLastSignEstimated ? unknownTime : verdict.lastSign),
         .processSeenAtMs = wallTime(evidenceIn(lock).ownerSeenAt) };
+    // After a renewal, the TTL dates only that renewal.
+    if (verdict.lastSign == unknownTime
+        && verdict.estimatedAge > std::max(threshold::oldHold, threshold::unusualHoldFactor * verdict.heldFor))
+        holder.estimatedAgeMs = verdict.estimatedAge.count();
+
     addHolderConnection(holder, lock, sources);
     // The server that showed an open connection may be gone.
     if (lock.state == LockState::Stale && holder.isConnected.value_or(false))
@@ -282,7 +287,7 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
     const bool isLock = isEvidentlyALock(lock, verdict) && !holdsApplicationData(lock);
     if (isLock || verdict.isContended)
         sheet.waiters = waiterFactsOf(lock, verdict, now, sheet.activity);
-    if (isLock && !evidenceIn(lock).isExhaustedCounter)
+    if (isLock && !evidenceIn(lock).isExhaustedCounter && !verdict.isQueue)
         sheet.holder = holderFactsOf(lock, verdict, sources);
     if (!sheet.stored)
         return;

@@ -143,6 +143,8 @@ QString holderFactsText(const HolderFacts& holder, qint64 nowMs)
                                      : FactWords::tr("held for at least %1 (unproven)"))
                      .arg(factAge(holder.heldMs));
     }
+    if (holder.estimatedAgeMs > 0)
+        facts += FactWords::tr("held for about %1 (estimated from the TTL)").arg(factAge(holder.estimatedAgeMs));
     facts += sign;
     if (holder.processSeenAtMs && holder.liveness != Liveness::Alive)
         facts

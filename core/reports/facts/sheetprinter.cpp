@@ -30,7 +30,7 @@ bool describesHold(const FactSheet* sheet, const LockRecord& lock)
 bool isHolderBlank(const HolderFacts& holder)
 {
     return holderIdentityText(holder).isEmpty() && holder.status.isEmpty() && !holder.lastSignAtMs
-        && !holder.processSeenAtMs;
+        && !holder.processSeenAtMs && holder.estimatedAgeMs == 0;
 }
 
 /// Removes what adds nothing to the clients' commands, or to an entry about earlier holds.
