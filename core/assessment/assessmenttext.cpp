@@ -90,19 +90,32 @@ QString waiterCountText(const Assessment& verdict)
                                       : AssessmentText::tr("at least %n clients waiting", nullptr, verdict.waiters);
 }
 
+QString causeWithWaiters(const QString& cause, const Assessment& verdict)
+{
+    return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict)) : cause;
+}
+
+/// Empty unless the key keeps clients out although nobody holds the lock.
+QString causeWithoutHolder(const Assessment& verdict)
+{
+    if (verdict.problem != ProblemKind::Blocking && verdict.problem != ProblemKind::Abandoned)
+        return {};
+    if (verdict.holdsData)
+        return dataCollisionPhrase();
+    if (!verdict.isQueue)
+        return {};
+    return AssessmentText::tr("the lock is free, but its queue has not moved for at least %1")
+        .arg(evidenceAgeText(verdict.heldFor));
+}
+
 QString rulePhrase(const Assessment& verdict)
 {
     const QString quiet = evidenceAgeText(verdict.quietFor);
     const QString held = evidenceAgeText(verdict.heldFor);
-    const auto withWaiters = [&verdict](const QString& cause) {
-        return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict))
-                                   : cause;
-    };
-    if (verdict.holdsData && (verdict.problem == ProblemKind::Blocking || verdict.problem == ProblemKind::Abandoned))
-        return withWaiters(dataCollisionPhrase());
-    if (verdict.isQueue && (verdict.rule == Rule::NoHandover || verdict.rule == Rule::NoTtl))
-        return withWaiters(
-            AssessmentText::tr("the lock is free, but its queue has not moved for at least %1").arg(held));
+    const auto withWaiters = [&verdict](const QString& cause) { return causeWithWaiters(cause, verdict); };
+    if (const QString cause = causeWithoutHolder(verdict); !cause.isEmpty())
+        return withWaiters(cause);
+
     switch (verdict.rule) {
     case Rule::WaitCycle:
         if (verdict.finding && verdict.finding->cycle.size() == 1)

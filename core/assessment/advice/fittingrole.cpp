@@ -72,7 +72,8 @@ bool mayExpireByDesign(const Problem& problem)
     };
     const bool areOthersReleased
         = problem.rule == Rule::RepeatedExpiry && problem.values.streak.evidence == ExpiryEvidence::UsuallyReleased;
-    return !areOthersReleased && std::ranges::all_of(problem.keys, mayBeThrottle);
+    // A trace reports expiries only if their holders did not behave like the clients of a throttle.
+    return !areOthersReleased && !problem.finding && std::ranges::all_of(problem.keys, mayBeThrottle);
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "reports/diagnosis/observedstory.h"
 
 #include "assessment/search/storednames.h"
+#include "families/familyregistry.h"
 
 #include <algorithm>
 
@@ -62,9 +63,11 @@ LockStory ObservedStory::story(const QueryMatcher& matcher, LockStory earlier, c
         }
     }
     LockStory traced = trace ? trace->story : LockStory();
+    // The entries of the lock's queue are no holds.
+    const QByteArray queue = FamilyRegistry::instance().queueLeftBy(matcher.query().text());
     for (LockStory* part : { &earlier, &watched, &traced }) {
-        part->removeIf([&matcher](const StoryEvent& event) {
-            return !event.key.isEmpty() && !matcher.concerns(event.database, event.key);
+        part->removeIf([&](const StoryEvent& event) {
+            return !event.key.isEmpty() && (event.key == queue || !matcher.concerns(event.database, event.key));
         });
     }
     LockStory all
