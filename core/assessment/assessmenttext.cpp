@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 
+#include "assessment/advice/blockedholder.h"
 #include "assessment/rules/rules.h"
 #include "assessment/suspiciontext.h"
 #include "assessment/thresholds.h"
@@ -89,16 +90,32 @@ QString waiterCountText(const Assessment& verdict)
                                       : AssessmentText::tr("at least %n clients waiting", nullptr, verdict.waiters);
 }
 
+QString causeWithWaiters(const QString& cause, const Assessment& verdict)
+{
+    return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict)) : cause;
+}
+
+/// Empty unless the key keeps clients out although nobody holds the lock.
+QString causeWithoutHolder(const Assessment& verdict)
+{
+    if (verdict.problem != ProblemKind::Blocking && verdict.problem != ProblemKind::Abandoned)
+        return {};
+    if (verdict.holdsData)
+        return dataCollisionPhrase();
+    if (!verdict.isQueue)
+        return {};
+    return AssessmentText::tr("the lock is free, but its queue has not moved for at least %1")
+        .arg(evidenceAgeText(verdict.heldFor));
+}
+
 QString rulePhrase(const Assessment& verdict)
 {
     const QString quiet = evidenceAgeText(verdict.quietFor);
     const QString held = evidenceAgeText(verdict.heldFor);
-    const auto withWaiters = [&verdict](const QString& cause) {
-        return verdict.isContended ? AssessmentText::tr("%1, %2", "two facts").arg(cause, waiterCountText(verdict))
-                                   : cause;
-    };
-    if (verdict.holdsData && (verdict.problem == ProblemKind::Blocking || verdict.problem == ProblemKind::Abandoned))
-        return withWaiters(dataCollisionPhrase());
+    const auto withWaiters = [&verdict](const QString& cause) { return causeWithWaiters(cause, verdict); };
+    if (const QString cause = causeWithoutHolder(verdict); !cause.isEmpty())
+        return withWaiters(cause);
+
     switch (verdict.rule) {
     case Rule::WaitCycle:
         if (verdict.finding && verdict.finding->cycle.size() == 1)
@@ -133,7 +150,7 @@ QString rulePhrase(const Assessment& verdict)
     case Rule::RepeatedRun:
         return AssessmentText::tr("the scheduled job may have run more than once");
     case Rule::NeverReleased:
-        return AssessmentText::tr("clients wait, and every hold ends by expiry");
+        return AssessmentText::tr("holds keep expiring, and no release was seen");
     case Rule::WaitersOnFreeLock:
         return AssessmentText::tr("clients wait although the lock is free");
     case Rule::NoFreePermit:
@@ -223,6 +240,9 @@ QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken)
 
 QString holderName(const LockRecord& record)
 {
+    if (isQueueOfFreeLock(record))
+        return {};
+
     const QString byToken
         = record.hasToken ? ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)) : QString();
     const HoldEvidence* evidence = record.extras->evidence.get();
@@ -247,6 +267,8 @@ QString livenessText(const LockRecord& record, const Assessment& verdict, Steady
     if (verdict.holdsData)
         return AssessmentText::tr("No client holds this key as a lock. Its value is application data, unlike the "
                                   "values that clients write to acquire it.");
+    if (verdict.isQueue)
+        return AssessmentText::tr("No client holds the lock. Only the first waiter in its queue may acquire it.");
     if (jobStateOf(record) == JobState::Missing && verdict.liveness != Liveness::Alive)
         return missingJobText();
     const QString quiet = evidenceAgeText(verdict.quietFor);
@@ -292,7 +314,7 @@ QString waitersText(const LockRecord& record, const Assessment& verdict, SteadyT
     const HoldEvidence* evidence = record.extras->evidence.get();
     const QString count = waiterCountNumber(verdict.waiters, verdict.isWaiterCountExact);
     if (verdict.isOnlyRefused() && (!evidence || evidence->waiters.isEmpty()))
-        return AssessmentText::tr("No client is waiting now. Refused attempts: at least %1.").arg(verdict.refusals);
+        return AssessmentText::tr("No client was seen waiting. Refused attempts: at least %1.").arg(verdict.refusals);
     if (!evidence || evidence->waiters.isEmpty())
         return AssessmentText::tr("%1 waiting").arg(count);
     QStringList names;
@@ -411,6 +433,11 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     const HoldEvidence* evidence = record.extras->evidence.get();
     for (const TraceFinding& finding : evidence ? evidence->findings : QList<TraceFinding>())
         texts += findingText(finding, now);
+    if (verdict.isQueue && record.hasToken)
+        texts += AssessmentText::tr("The first waiter is %1.")
+                     .arg(ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)));
+    if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty() && verdict.problem)
+        texts += blocked;
     if (!verdict.isAgeProven && verdict.problem)
         texts += AssessmentText::tr("The age is unproven: %1.").arg(ageDoubtText(record.ageDoubt));
     if (rules::isTakenOver(record))

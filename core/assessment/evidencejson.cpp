@@ -86,6 +86,7 @@ template <typename Archive> void storedFields(Archive& field, TraceFinding& find
     field("seen_at", finding.seenAt);
     field("cycle", finding.cycle);
     field("data_collision", finding.isDataCollision);
+    field("release_unseen", finding.isReleaseUnseen);
     field("story", finding.story);
 }
 
@@ -115,6 +116,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("mistakes", entry.mistakes);
     field("mistakes_seen_at", entry.mistakesSeenAt);
     field("holders", hold.holders);
+    field("blocked_clients", hold.blockedClients);
     field("holder_gone", hold.isHolderGone);
     field("holds_data", hold.holdsData);
     field("waiters", hold.waiters);
@@ -142,6 +144,9 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("longest_hold_of_group_ms", hold.longestHoldOfGroup);
     field("longest_expired_lease_of_group_ms", hold.longestExpiredLeaseOfGroup);
     field("throttle", hold.isOfThrottle);
+    field("times_offered", hold.areTimesOffered);
+    field("exceeded_usual_hold_ms", hold.exceededUsualHold);
+    field("compared_holds", hold.comparedHolds);
     field("presumed_from", hold.presumedFrom);
     field("observed_until", hold.observedUntil);
     field("deadline", hold.deadline);

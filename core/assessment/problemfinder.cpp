@@ -369,8 +369,8 @@ void addUnexplained(std::vector<Problem>& problems, std::vector<Problem> more)
 {
     const auto isSameCause = [](const Problem& known, const Problem& problem) {
         const auto isShared = [&](const QByteArray& key) {
-            return problem.rule == Rule::RepeatedExpiry ? groupPatternOf(key) == groupPatternOf(problem.keys.first())
-                                                        : problem.keys.contains(key);
+            const bool isOfGroup = problem.rule == Rule::RepeatedExpiry || problem.rule == Rule::NeverReleased;
+            return isOfGroup ? groupPatternOf(key) == groupPatternOf(problem.keys.first()) : problem.keys.contains(key);
         };
         const bool isUnreleased = problem.rule == Rule::NeverReleased || problem.ending == HoldEnd::Expired;
         const bool hasExpired = problem.rule == Rule::RepeatedExpiry || isUnreleased;
@@ -421,6 +421,23 @@ void dropSlowHolders(std::vector<Problem>& problems)
     }
     std::erase_if(problems, [&](const Problem& problem) {
         return problem.rule == Rule::RenewalsStopped && !problem.isContended && overrun.contains(groupOf(problem));
+    });
+}
+
+/// Nobody holds a key on which the lock's commands fail, although the failed attempts look like polling.
+void dropHoldsOfWrongType(std::vector<Problem>& problems)
+{
+    QSet<LockPlace> failing;
+    for (const Problem& problem : std::as_const(problems)) {
+        if (problem.values.errorCode != "WRONGTYPE")
+            continue;
+        for (const QByteArray& key : problem.keys)
+            failing.insert({ problem.database, key });
+    }
+
+    std::erase_if(problems, [&failing](const Problem& problem) {
+        const auto fails = [&](const QByteArray& key) { return failing.contains({ problem.database, key }); };
+        return problem.isAboutCurrentHolds() && problem.verdict.holdsData && std::ranges::all_of(problem.keys, fails);
     });
 }
 
@@ -726,6 +743,7 @@ ProblemReport ProblemFinder::diagnose(
     m_leases.judge(remembered, m_account, now.wallMs);
     addRememberedProblems(diagnosis, std::move(remembered));
     dropSlowHolders(diagnosis.problems);
+    dropHoldsOfWrongType(diagnosis.problems);
     if (m_memory)
         std::ranges::move(
             rules::expiredPredecessor(diagnosis.problems, *m_memory), std::back_inserter(diagnosis.problems));

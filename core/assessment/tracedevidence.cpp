@@ -73,6 +73,20 @@ void keepEarlierWaiters(HoldEvidence& later, const HoldEvidence& earlier)
     later.waitersSeenAt = earlier.waitersSeenAt;
 }
 
+void keepEarlierGroupFacts(HoldEvidence& later, const HoldEvidence& earlier)
+{
+    later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
+    later.longestExpiredLeaseOfGroup = std::max(later.longestExpiredLeaseOfGroup, earlier.longestExpiredLeaseOfGroup);
+    later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
+
+    if (!later.areTimesOffered.has_value())
+        later.areTimesOffered = earlier.areTimesOffered;
+    if (later.comparedHolds == 0) {
+        later.exceededUsualHold = earlier.exceededUsualHold;
+        later.comparedHolds = earlier.comparedHolds;
+    }
+}
+
 void keepEarlierHolders(HoldEvidence& later, const HoldEvidence& earlier)
 {
     for (const TracedHolder& holder : earlier.holders) {
@@ -95,6 +109,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
 {
     HoldEvidence evidence;
     evidence.holders = lock.holders.mid(0, HoldEvidence::mostNamedClients);
+    evidence.blockedClients = lock.blockedClients;
     evidence.observedUntil = evidence.reviewedAt = end.steady;
     evidence.heldSince = end.steady - Milliseconds(std::max(lock.heldMs.value_or(0), lock.observedMs));
     evidence.isStartKnown = lock.heldMs && lock.isHeldExact;
@@ -104,6 +119,7 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     evidence.lease = Milliseconds(std::clamp<qint64>(lock.leaseMs, 0, maximumTtlMs));
     evidence.isLeaseFromHolder = lock.isLeaseFromHolder;
     evidence.holdsData = lock.holdsData;
+    evidence.areTimesOffered = lock.areTimesOffered;
     evidence.longestHold = Milliseconds(lock.longestReleasedHoldMs);
     if (lock.ttlMs)
         evidence.deadline = end.steady + Milliseconds(std::min(*lock.ttlMs, maximumTtlMs));
@@ -127,6 +143,9 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
 HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
 {
     keepEarlierHolders(later, earlier);
+    if (!later.isTraced() && later.blockedClients.isEmpty())
+        later.blockedClients = earlier.blockedClients;
+
     const Milliseconds observed
         = later.isTraced() ? std::chrono::duration_cast<Milliseconds>(later.tracedUntil - later.quietSince) : 0ms;
     const bool isConclusive = observed >= (earlier.doWaitersPoll ? traceThatSeesPolling : traceThatSeesSlowWaiters);
@@ -144,12 +163,10 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.refusals = std::max(later.refusals, earlier.refusals);
     else
         later.refusals += earlier.refusals;
-    later.longestHoldOfGroup = std::max(later.longestHoldOfGroup, earlier.longestHoldOfGroup);
-    later.longestExpiredLeaseOfGroup = std::max(later.longestExpiredLeaseOfGroup, earlier.longestExpiredLeaseOfGroup);
+    keepEarlierGroupFacts(later, earlier);
     later.hasOnlyReaders = (later.hasOnlyReaders || earlier.hasOnlyReaders) && later.waiterCount <= 0;
     later.ownerSeenAt = std::max(later.ownerSeenAt, earlier.ownerSeenAt);
     later.holdsData = later.holdsData || earlier.holdsData;
-    later.isOfThrottle = later.isOfThrottle || earlier.isOfThrottle;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);
     if (later.lease == 0ms || (earlier.isLeaseFromHolder && !later.isLeaseFromHolder)) {
         later.lease = earlier.lease;

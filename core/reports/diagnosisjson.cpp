@@ -44,7 +44,7 @@ void writeProblemTime(JsonWriter& json, const char* name, qint64 ms)
 void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const EvidenceMoment& now)
 {
     json.name("holder");
-    if (!lock)
+    if (!lock || isQueueOfFreeLock(*lock))
         return json.null();
     const QList<OwnerHint> hints
         = lock->hasToken ? FamilyRegistry::instance().ownerHints(lock->family, lock->token) : QList<OwnerHint>();
@@ -52,9 +52,10 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
     const bool isTraced = evidence && !evidence->holders.isEmpty();
     const LockDoubts* doubts = lock->extras->doubts.get();
     const bool isLinked = doubts && doubts->link != HolderLink::Unknown;
-    if (!isTraced && !isLinked && hints.isEmpty())
-        return json.null();
     const qint64 ownerSeenMs = now.wallOf(evidenceIn(*lock).ownerSeenAt);
+    if (!isTraced && !isLinked && hints.isEmpty() && ownerSeenMs == 0)
+        return json.null();
+
     json.beginObject();
     if (isTraced) {
         TracedHolder holder = evidence->holders.first();

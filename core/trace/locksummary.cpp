@@ -52,6 +52,9 @@ void addUsage(TracedLockSummary& summary)
     lock.hasUnexplainedReads
         = lock.state == TracedLock::State::Held && key.unexplainedReads.areCurrent(key.trace, summary.node->nowUs());
     lock.hasDataValue = key.collision.hasDataValue();
+    // One random number can pass for a time.
+    if (lock.failedAttempts >= threshold::mentionedFailures || key.collision.areTimesOffered() == false)
+        lock.areTimesOffered = key.collision.areTimesOffered();
     lock.holdsData = lock.state != TracedLock::State::Free && key.member.isEmpty() && key.collision.isEvident();
     lock.hasHolderValue = key.storesDeadline || looksLikeLockToken(traceView(key.token));
     if (!key.trace.isShared())
@@ -454,6 +457,7 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.rejectedAttempts = key.trace.usage().misses().rejectedAttempts;
     lock.wrongTypeCalls = key.trace.usage().misses().wrongTypeCalls;
     lock.checkedExpiries = counts.checkedExpiries;
+    lock.lateReads = key.trace.mistakes().lateReads();
     lock.contendedExpiries = counts.contendedExpiries;
     lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
     lock.failedAttempts = key.trace.waits().failedAttempts();

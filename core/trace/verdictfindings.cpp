@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/verdictfindings.h"
 
+#include "assessment/advice/blockedholder.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/rules/tracedhold.h"
+#include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
 #include "families/model/ownerhints.h"
 #include "trace/findingtext.h"
@@ -46,9 +48,9 @@ JudgedTraceLock judgeTraceLock(const TracedLockSummary& summary)
     const qint64 serverMs = summary.node->nowUs() / traceMillisecond;
     const EvidenceMoment end { SteadyTime() + 24h, serverMs + summary.clockOffsetMs };
     JudgedTraceLock judged { tracedRecord(lock, tracedEvidence(lock, end)), {} };
-    const qint64 tokenMs = ageEvidenceOf(-1, ownerHintsByShape(summary.key->token), serverMs, -1).tokenMs;
-    if (summary.soleHold() && !lock.isHeldExact && tokenMs >= 0) {
-        judged.record.acquiredAt = end.steady - Milliseconds(tokenMs);
+    const AgeEvidence age = ageEvidenceOf(-1, ownerHintsByShape(summary.key->token), serverMs, -1);
+    if (summary.soleHold() && !lock.isHeldExact && age.tokenMs >= 0 && !age.isTokenTimeGuessed) {
+        judged.record.acquiredAt = end.steady - Milliseconds(age.tokenMs);
         judged.record.isAcquiredAtEarliest = true;
     }
     judged.verdict = assess(judged.record, end.steady);
@@ -126,22 +128,51 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
         = TraceFindingText::tr("Clients competed for %1. Failed attempts: %2. Acquisitions: %3. Current waiters: %4.")
               .arg(tracedKeyText(lock), QString::number(lock.failedAttempts), QString::number(lock.acquisitions),
                   tracedCountText(lock.waiterCount, lock.isWaiterCountExact || lock.waiterCount == 0));
+
+    const bool wasAlwaysFree
+        = lock.state == TracedLock::State::Free && lock.acquisitions + lock.releases + lock.expiries == 0;
+    if (wasAlwaysFree && lock.refusalsWhileFree > 0)
+        finding.fix = TraceFindingText::tr(
+            "The lock was free, so check whether its queue begins with a client that no longer runs.");
+    return finding;
+}
+
+TraceFinding wrongTypeFinding(const TracedLockSummary& summary)
+{
+    TraceFinding finding;
+    finding.kind = TraceFinding::Kind::Blocking;
+    finding.severity = TraceSeverity::Warning;
+    finding.certainty = TraceCertainty::Probable;
+    finding.isDataCollision = true;
+    finding.count = summary.lock.wrongTypeCalls;
+    finding.evidence
+        = TraceFindingText::tr("Lock scripts fail with WRONGTYPE, because %1 stores another type of value.")
+              .arg(tracedKeyText(summary.lock));
     return finding;
 }
 
 std::optional<TraceFinding> findingOfHold(
     const TracedLockSummary& summary, const std::vector<const TracedLockSummary*>& silent)
 {
+    if (summary.lock.holdsData && summary.lock.wrongTypeCalls >= threshold::failingSamples)
+        return wrongTypeFinding(summary);
+
     // A saved capture does not tell a lock without a TTL from one whose TTL is unknown.
     const bool wasRead = summary.soleHold() && summary.key->readUs != 0 && summary.lock.isRecognised;
     if (!rules::hasTracedWaiters(summary.lock) && !wasRead)
         return contentionFinding(summary.lock);
     const JudgedTraceLock judged = judgeTraceLock(summary);
     const std::optional<TraceFinding::Kind> kind = rules::tracedKindOf(summary.lock, judged.record, judged.verdict);
-    if (kind != TraceFinding::Kind::SilentHolder || summary.lock.holdsData)
-        return kind ? problemFinding(*kind, summary.lock, judged) : contentionFinding(summary.lock);
-    TraceFinding finding = silentHolderFinding(summary, judged);
-    addDeadlockHint(finding, summary, silent);
+    if (!kind)
+        return contentionFinding(summary.lock);
+
+    const bool isSilent = kind == TraceFinding::Kind::SilentHolder && !summary.lock.holdsData;
+    TraceFinding finding
+        = isSilent ? silentHolderFinding(summary, judged) : problemFinding(*kind, summary.lock, judged);
+    if (isSilent)
+        addDeadlockHint(finding, summary, silent);
+    if (const QString blocked = blockedHolderEvidence(judged.record, judged.verdict); !blocked.isEmpty())
+        finding.evidence += u' ' + blocked;
     return finding;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/groupdoubts.h"
 
+#include "assessment/ledger/watchedevidence.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
@@ -327,6 +328,21 @@ bool haveRenewalsPaused(const LockRecord& lock, const HoldFacts& facts)
         + std::max(threshold::longestExpectedRenewal, threshold::unusualHoldFactor * facts.renewalInterval);
 }
 
+/// The age of the oldest permit whose start the key stores, and that has no TTL of its own to renew; else 0.
+Milliseconds oldestStoredPermit(const LockRecord& lock, SteadyTime now)
+{
+    Milliseconds oldest = 0ms;
+    if (lock.mode != LockMode::Semaphore || !lock.extras->holders)
+        return oldest;
+
+    for (const LockHolder& holder : *lock.extras->holders) {
+        if (const std::optional<HolderAge> age = holderAgeOf(lock, holder, now);
+            age && holder.storedMs > 0 && holder.ttlMs < 0)
+            oldest = std::max(oldest, age->held);
+    }
+    return oldest;
+}
+
 /// The lead that this hold alone would give.
 std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, SteadyTime now)
 {
@@ -338,7 +354,9 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         age = lock.extras->holders ? std::min(age, oldestHolderAge(lock, asOf)) : 0ms;
     // The writes to a hash make the rules doubt the age of its fields, although each reading has shown this one.
     const bool isPresent = hasSeparateLocks(lock) && !evidenceIn(lock).isStartKnown;
-    const Milliseconds present = isPresent ? lock.surelyHeldFor(asOf) : 0ms;
+    // The activity of other holders says nothing about one old permit.
+    const Milliseconds permit = oldestStoredPermit(lock, asOf);
+    const Milliseconds present = isPresent ? lock.surelyHeldFor(asOf) : permit;
     age = std::max(age, present);
     const Milliseconds usual = usualHoldOfCase(group, lock);
     Lead lead { .cause = LeadCause::JobMissing,
@@ -351,7 +369,7 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
     if (jobStateOf(lock) == JobState::Missing)
         return lead;
     const bool isPaused = haveRenewalsPaused(lock, facts);
-    if ((facts.mayStillRenew() && !isPaused) || lock.state == LockState::Minority)
+    if ((facts.mayStillRenew() && !isPaused && permit < threshold::oldHold) || lock.state == LockState::Minority)
         return {};
     // The watch's record has the refusals of only one field, so this field may also be refusing clients.
     const bool mayRefuse = isPresent && group.summary.refusals >= threshold::blockingRefusals;
@@ -449,6 +467,73 @@ MaybeDoubt renewedHoldDoubt(const GroupCase& group, const ProblemReport& report)
     return doubt;
 }
 
+/// A hold that has only just begun is ordinary turnover. One that fills most of the observation was not seen to work.
+bool fillsObservation(Milliseconds held, const ProblemReport& report)
+{
+    return report.duration > 0ms && held >= std::max(report.duration / 2, threshold::longWait);
+}
+
+std::optional<Lead> leadOfRefusingHold(const GroupCase& group, const LockRecord& lock, const ProblemReport& report)
+{
+    const SteadyTime now = report.takenAt;
+    const HoldFacts facts = holdFactsOf(lock, now);
+    const rules::Hold hold { lock, facts, roleOf(lock), now };
+    if (!hold.keepsClientsOut() || !fillsObservation(facts.heldFor, report))
+        return {};
+
+    const Milliseconds usual = usualHoldOfCase(group, lock);
+    const bool isUsual
+        = hold.length() == HoldLength::LikePeers || facts.heldFor <= threshold::unusualHoldFactor * usual;
+    const bool isRenewed = facts.wasRenewed && facts.mayStillRenew();
+    const bool fitsRole
+        = rules::isLongHoldNormal(hold) || (group.summary.role == LockRole::Throttle && lock.hasDeadline());
+    if (isUsual || isRenewed || fitsRole)
+        return {};
+
+    return Lead { .cause = LeadCause::RefusingHold,
+        .count = 1,
+        .total = facts.refusals,
+        .durationMs = facts.heldFor.count(),
+        .usualMs = usual.count(),
+        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1,
+        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job };
+}
+
+/// The rules need a long hold. If the observation ends before that, a key that keeps its clients out is still not known
+/// to work.
+MaybeDoubt refusalDoubt(const GroupCase& group, const ProblemReport& report)
+{
+    MaybeDoubt doubt;
+    const auto add = [&doubt](const Lead& lead, const QByteArray& key) {
+        if (!doubt)
+            doubt = GroupDoubt { lead };
+        if (doubt->keys.size() < mostResultKeys && !doubt->keys.contains(key))
+            doubt->keys += key;
+    };
+
+    for (const LockRecord* lock : group.holds) {
+        const bool isHeld = lock->state != LockState::Stale && lock->state != LockState::Minority;
+        const bool mayRefuse = isHeld && (lock->extras->evidence || isWaitedFor(*lock));
+        if (const std::optional<Lead> lead = mayRefuse ? leadOfRefusingHold(group, *lock, report) : std::nullopt)
+            add(*lead, lock->key);
+    }
+
+    for (const TracedLock* key : group.stalledKeys) {
+        const Milliseconds stalled(key->observedMs);
+        const bool isUsual = stalled <= threshold::unusualHoldFactor * knownRoleOf(key->key, FamilyId::None).usualHold;
+        if (isUsual || !fillsObservation(stalled, report))
+            continue;
+
+        add({ .cause = key->isExhaustedCounter ? LeadCause::RefusingHold : LeadCause::PossibleLock,
+                .count = 1,
+                .total = key->refusalsOnHold,
+                .durationMs = key->observedMs,
+                .ttlMs = key->ttlMs.value_or(-1) },
+            key->key);
+    }
+    return doubt;
+}
+
 /// The operator may have answered the lead by declaring the group's role.
 MaybeDoubt earlierDoubt(const GroupCase& group)
 {
@@ -496,6 +581,8 @@ std::optional<GroupDoubt> doubtAbout(
     }
     if (strongest)
         addErrorReplies(strongest->lead, group, report, errors);
+    else
+        strongest = refusalDoubt(group, report);
     return strongest ? strongest : earlierDoubt(group);
 }
 

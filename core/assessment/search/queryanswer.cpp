@@ -58,7 +58,7 @@ void addTracedHolds(QueryMatcher& matcher, const TraceReport& trace, qint64 nowM
     const qint64 endMs = trace.startedMs + trace.durationMs;
     const bool isCurrent = trace.stop == TraceStop::None && Milliseconds(nowMs - endMs) <= threshold::slowestRetry;
     for (const TracedLock& lock : trace.locks) {
-        if (lock.state != TracedLock::State::Held || !lock.hasActivity())
+        if (lock.state != TracedLock::State::Held || !lock.hasActivity() || lock.holdsData)
             continue;
         matcher.add({ .database = lock.database,
             .key = lock.key,
@@ -97,6 +97,7 @@ void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, co
         };
         return !matcher.concerns(lock.database, lock.key) || std::ranges::any_of(otherFields, isTraced);
     });
+    matching.stalledKeys.removeIf([&](const TracedLock& key) { return !matcher.concerns(key.database, key.key); });
     for (GroupSummary& group : report.groups) {
         group.keys.clear();
         group.lead = {};
