@@ -5,6 +5,7 @@
 #include "redis/link/linkwaiter.h"
 
 #include <QCryptographicHash>
+#include <QHash>
 
 namespace lockscope {
 
@@ -14,17 +15,18 @@ namespace {
 constexpr Milliseconds cutPatience { 500 };
 
 Command scriptCommand(
-    const QByteArray& name, const QByteArray& script, const QList<QByteArray>& keys, const QList<QByteArray>& arguments)
+    const LuaScript& script, bool sendsText, const QList<QByteArray>& keys, const QList<QByteArray>& arguments)
 {
-    QList<QByteArray> words { name, script, QByteArray::number(keys.size()) };
+    QList<QByteArray> words { sendsText ? "EVAL" : "EVALSHA", sendsText ? script.source() : script.sha1(),
+        QByteArray::number(keys.size()) };
     words += keys;
     words += arguments;
     return Command(words);
 }
 
-/// Refused before anything ran, and EVAL may still pass: the script is not cached, or EVALSHA is renamed or not
-/// permitted.
-bool mayRunByText(const Error& error)
+/// Nothing ran, and the other of EVAL and EVALSHA may still pass: the script is not cached, or the command is renamed
+/// or not permitted.
+bool mayRunInOtherForm(const Error& error)
 {
     return error.serverCode == "NOSCRIPT" || error.serverCode == "NOPERM" || error.kind == ErrorKind::NotSupported;
 }
@@ -79,6 +81,48 @@ void sendScript(Connection& connection, const Command& command, const std::share
     connection.send(command, std::move(answered), timeout);
 }
 
+/// The calls of one script that are awaited on one connection at the same time. Their handlers own it.
+struct ScriptBurst {
+    quint64 calls = 0;
+};
+
+/// A child of the connection whose bursts it knows.
+class ScriptBursts final : public QObject {
+public:
+    using QObject::QObject;
+
+    /// Counts one more call.
+    [[nodiscard]] static std::shared_ptr<ScriptBurst> join(Connection& connection, const QByteArray& sha1)
+    {
+        const QString name = QStringLiteral("scriptBursts");
+        auto* bursts = static_cast<ScriptBursts*>(connection.findChild<QObject*>(name, Qt::FindDirectChildrenOnly));
+        if (!bursts) {
+            bursts = new ScriptBursts(&connection);
+            bursts->setObjectName(name);
+        }
+
+        std::weak_ptr<ScriptBurst>& current = bursts->m_bySha1[sha1];
+        std::shared_ptr<ScriptBurst> burst = current.expired() ? std::make_shared<ScriptBurst>() : current.lock();
+        current = burst;
+        ++burst->calls;
+        return burst;
+    }
+
+private:
+    QHash<QByteArray, std::weak_ptr<ScriptBurst>> m_bySha1;
+};
+
+/// If EVALSHA cannot replace a refused EVAL, that refusal is the error that the operator can fix.
+ReplyHandler reportingEvalRefusal(const Error& refusal, ReplyHandler handler)
+{
+    return [refusal, handler = std::move(handler)](Result<ReplyView> reply) mutable {
+        if (!reply && reply.error().serverCode == "NOSCRIPT")
+            handler(fail(refusal));
+        else
+            handler(std::move(reply));
+    };
+}
+
 } // namespace
 
 LuaScript::LuaScript(QByteArray source)
@@ -90,16 +134,24 @@ LuaScript::LuaScript(QByteArray source)
 void runScript(Connection& connection, const LuaScript& script, const QList<QByteArray>& keys,
     const QList<QByteArray>& arguments, ReplyHandler handler, Milliseconds timeout, std::function<bool()> isWanted)
 {
+    // The second call of a burst sends the text, which caches the script for all calls that are pipelined behind it.
+    // Otherwise, each of them would add a NOSCRIPT error to the server's statistics, and take another round trip.
+    std::shared_ptr<ScriptBurst> burst = ScriptBursts::join(connection, script.sha1());
+    const bool sendsText = burst->calls == 2;
+
     const auto wasCut = std::make_shared<bool>(false);
-    auto withFallback = [&connection, wasCut, source = script.source(), keys, arguments, handler = std::move(handler),
-                            timeout, isWanted = std::move(isWanted)](Result<ReplyView> reply) mutable {
-        if (reply || !mayRunByText(reply.error()) || *wasCut || (isWanted && !isWanted()))
-            handler(std::move(reply));
-        else
-            sendScript(connection, scriptCommand("EVAL", source, keys, arguments), wasCut, std::move(handler), timeout);
+    auto withFallback = [&connection, burst = std::move(burst), sendsText, wasCut, script, keys, arguments,
+                            handler = std::move(handler), timeout,
+                            isWanted = std::move(isWanted)](Result<ReplyView> reply) mutable {
+        burst.reset();
+        if (reply || !mayRunInOtherForm(reply.error()) || *wasCut || (isWanted && !isWanted()))
+            return handler(std::move(reply));
+
+        if (sendsText)
+            handler = reportingEvalRefusal(reply.error(), std::move(handler));
+        sendScript(connection, scriptCommand(script, !sendsText, keys, arguments), wasCut, std::move(handler), timeout);
     };
-    sendScript(
-        connection, scriptCommand("EVALSHA", script.sha1(), keys, arguments), wasCut, std::move(withFallback), timeout);
+    sendScript(connection, scriptCommand(script, sendsText, keys, arguments), wasCut, std::move(withFallback), timeout);
 }
 
 } // namespace lockscope

@@ -110,7 +110,9 @@ std::optional<ServerEvents> KeyJournal::serverEvents() const
         for (auto it = last.byCode.begin(); it != last.byCode.end(); ++it) {
             const qint64 added = *it - first.byCode.value(it.key());
             const bool mayBeOwn = isAlsoCausedByProbes(it.key()) && m_errors.recentErrors(it.key()).count == 0;
-            if (added > 0 && !mayBeOwn && it.key() != "ERRORSTATS_DISABLED")
+            // The first call of a script fails once before the client sends its text. Lockscope's actions do that too.
+            const bool isScriptLoading = it.key() == "NOSCRIPT" && added <= last.scripts - first.scripts;
+            if (added > 0 && !mayBeOwn && !isScriptLoading && it.key() != "ERRORSTATS_DISABLED")
                 events.errors[it.key()] += added;
         }
     }

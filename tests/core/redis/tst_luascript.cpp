@@ -12,6 +12,7 @@ class LuaScriptTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
+    void aBurstCausesOneNoscriptError();
     void scriptsFallBackOnNoscript();
     void withoutEvalShaTheTextIsSent_data();
     void withoutEvalShaTheTextIsSent();
@@ -27,6 +28,35 @@ void LuaScriptTest::initTestCase()
     Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start(options);
     VERIFY_RESULT(server);
     m_server = std::move(*server);
+}
+
+void LuaScriptTest::aBurstCausesOneNoscriptError()
+{
+    const auto server = SandboxServer::start();
+    VERIFY_RESULT(server);
+    BlockingClient admin((*server)->socketPath());
+    int replies = 0;
+    Connection connection((*server)->spec(), openGate());
+    connection.open();
+    QTRY_VERIFY(connection.isReady());
+
+    const LuaScript script("return redis.call('INCR', KEYS[1])");
+    const auto runsEachCallOnce = [&] {
+        const int expected = replies + 50;
+        for (int i = 0; i < 50; ++i)
+            runScript(connection, script, { "runs" }, {}, [&replies](const Result<ReplyView>&) { ++replies; });
+        return QTest::qWaitFor([&] { return replies == expected; }, 30'000)
+            && admin.run({ "GET", "runs" }).text.toInt() == expected;
+    };
+    for (const char* errors : { "NOSCRIPT:count=1\r", "NOSCRIPT:count=2\r" }) {
+        admin.run({ "SCRIPT", "FLUSH" });
+        QVERIFY(runsEachCallOnce());
+        QVERIFY(admin.run({ "INFO", "errorstats" }).text.contains(errors));
+    }
+
+    // A cached script needs no permission for EVAL.
+    admin.run({ "ACL", "SETUSER", "default", "-eval" });
+    QVERIFY(runsEachCallOnce());
 }
 
 void LuaScriptTest::scriptsFallBackOnNoscript()

@@ -109,6 +109,7 @@ private Q_SLOTS:
     void anUnconfirmedLockHasNoTtl();
     void aReportHasAtMostThirtySheets();
     void theJournalIsBoundedButKeepsTheNamedKey();
+    void loadingAScriptIsNoServerError();
     void countersStartAgainAfterAReset();
     void anAnonymousSheetNamesNobody();
     void aLeadAboutSeveralKeysNamesTheirGroup();
@@ -418,6 +419,17 @@ void FactSheetTest::theJournalIsBoundedButKeepsTheNamedKey()
     QCOMPARE(journal.lastHolds(0, "lock:regular").size(), mostEndedHolds);
     QVERIFY(journal.lastHolds(0, "lock:early").isEmpty());
     QVERIFY(journal.lastHolds(1, "lock:named").isEmpty());
+}
+
+void FactSheetTest::loadingAScriptIsNoServerError()
+{
+    KeyJournal journal;
+    journal.take(deltaWithCounters({ 100, {}, 3, 0 }));
+    journal.take(deltaWithCounters({ 105, { { "NOSCRIPT", 1 } }, 4, 0 }));
+    QVERIFY(journal.serverEvents().value_or(ServerEvents()).errors.isEmpty());
+
+    journal.take(deltaWithCounters({ 110, { { "NOSCRIPT", 9 } }, 4, 0 }));
+    QCOMPARE(journal.serverEvents().value_or(ServerEvents()).errors.value("NOSCRIPT"), 9);
 }
 
 void FactSheetTest::countersStartAgainAfterAReset()
