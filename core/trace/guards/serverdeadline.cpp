@@ -20,6 +20,15 @@ constexpr Milliseconds shortestTunnelDeadline { 4000 };
 
 Milliseconds deadlineSpanSince(SteadyTime time) { return std::chrono::ceil<Milliseconds>(steadyNow() - time); }
 
+/// No client has this address.
+constexpr char unusedClientAddress[] = "0.0.0.0:0";
+
+/// A proxy can pass any command to another server, where the ID alone would name another client.
+Command deadlineKillCommand(const QByteArray& id, const QByteArray& address)
+{
+    return { "CLIENT", "KILL", "ID", id, "ADDR", address };
+}
+
 } // namespace
 
 ServerDeadline::ServerDeadline(ConnectionSpec spec, Milliseconds timeout)
@@ -70,8 +79,7 @@ void ServerDeadline::probe(ProbeHandler done)
 
     const auto onId = [this](ReplyView reply) {
         const QByteArray ownId = QByteArray::number(reply.toInteger());
-        // CLIENT KILL skips the connection that sends it.
-        ask({ "CLIENT", "KILL", "ID", ownId }, [this, ownId](ReplyView) {
+        ask(deadlineKillCommand(ownId, unusedClientAddress), [this, ownId](ReplyView) {
             ask({ "CLIENT", "LIST", "ID", ownId }, [this](ReplyView) { probeBlocking(); });
         });
     };
@@ -144,7 +152,7 @@ void ServerDeadline::replaceCurrent(Milliseconds wait)
 
     // The three commands leave in one write. The first matches no client; its reply shows that they have arrived, and
     // that CLIENT KILL is still permitted.
-    ask({ "CLIENT", "KILL", "ID", m_clientId, "TYPE", "master" }, [this](ReplyView) {
+    ask(deadlineKillCommand(m_clientId, unusedClientAddress), [this](ReplyView) {
         const bool isFirst = !m_current;
         m_wasLate = hasPassed();
         retire(m_current);
@@ -160,7 +168,7 @@ void ServerDeadline::replaceCurrent(Milliseconds wait)
         return;
     const auto ignore = [](const Result<ReplyView>&) {};
     m_next->send(blockingCommand(wait), ignore, wait + m_timeout);
-    m_next->send({ "CLIENT", "KILL", "ID", m_clientId }, ignore, wait + m_timeout);
+    m_next->send(deadlineKillCommand(m_clientId, m_clientAddress), ignore, wait + m_timeout);
 }
 
 bool ServerDeadline::hasPassed() const { return m_wasLate || steadyNow() >= std::min(m_currentEnd, m_nextEnd); }
@@ -170,7 +178,7 @@ void ServerDeadline::finish()
     // Without a prepared connection, the pending CLIENT KILL remains for as long as this object.
     if (std::exchange(m_phase, Phase::Ended) != Phase::Prepared)
         return;
-    m_next->send({ "CLIENT", "KILL", "ID", m_clientId }, [this](const Result<ReplyView>& reply) {
+    m_next->send(deadlineKillCommand(m_clientId, m_clientAddress), [this](const Result<ReplyView>& reply) {
         if (reply)
             withdraw();
     });

@@ -14,6 +14,7 @@
 #include <QTest>
 
 #include <algorithm>
+#include <list>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -64,6 +65,8 @@ private Q_SLOTS:
     void countsOnlyEvictableMemory();
     void renewsAndEnforcesTheDeadline_data();
     void renewsAndEnforcesTheDeadline();
+    void reportsThatADemotionCanceledTheDeadline();
+    void closesNoClientOfAnotherServer();
     void closesNoOtherClient();
 };
 
@@ -237,6 +240,59 @@ void TraceGuardsTest::renewsAndEnforcesTheDeadline()
     QTRY_VERIFY_WITH_TIMEOUT((deadline.renew(steadyNow(), 500ms), blockedId() != second), guardPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(!clients().contains("flags=O"), guardPatienceMs);
     QVERIFY(deadline.hasPassed());
+}
+
+void TraceGuardsTest::reportsThatADemotionCanceledTheDeadline()
+{
+    const auto server = SandboxServer::start({ true, {}, {} });
+    const auto successor = SandboxServer::start({ true, {}, {} });
+    QVERIFY(server && successor);
+    BlockingClient client((*server)->socketPath());
+    ServerDeadline deadline((*server)->tcpSpec(), 20s);
+    QVERIFY(probesSuccessfully(deadline));
+    MonitorStream stream((*server)->tcpSpec(), 20s, [](QByteArrayView) {});
+    stream.openPaused();
+    QTRY_VERIFY_WITH_TIMEOUT(stream.clientId() >= 0, guardPatienceMs);
+    const QSignalSpy failures(&deadline, &ServerDeadline::failed);
+    deadline.start(stream.clientId(), 10min);
+    QTRY_VERIFY_WITH_TIMEOUT(client.run({ "CLIENT", "LIST" }).text.contains("flags=b"), guardPatienceMs);
+
+    client.run({ "REPLICAOF", "127.0.0.1", QByteArray::number((*successor)->tcpSpec().endpoint().port) });
+    QTRY_COMPARE_WITH_TIMEOUT(failures.size(), 1, guardPatienceMs);
+}
+
+void TraceGuardsTest::closesNoClientOfAnotherServer()
+{
+    const auto server = SandboxServer::start({ true, {}, {} });
+    const auto successor = SandboxServer::start({ true, {}, {} });
+    QVERIFY(server && successor);
+    BlockingClient client((*server)->socketPath());
+    client.run({ "CONFIG", "SET", "slowlog-log-slower-than", "0" });
+    client.run({ "CONFIG", "SET", "slowlog-max-len", "100000" });
+    ServerDeadline deadline((*server)->tcpSpec(), 20s);
+    QVERIFY(probesSuccessfully(deadline));
+    MonitorStream stream((*server)->tcpSpec(), 20s, [](QByteArrayView) {});
+    stream.openPaused();
+    QTRY_VERIFY_WITH_TIMEOUT(stream.clientId() >= 0, guardPatienceMs);
+    const QByteArray monitorId = QByteArray::number(stream.clientId());
+    deadline.start(stream.clientId(), 1ms);
+    QTRY_VERIFY_WITH_TIMEOUT(client.run({ "CLIENT", "LIST", "ID", monitorId }).text.isEmpty(), guardPatienceMs);
+
+    // A proxy passes the same commands to the successor, where applications have these IDs.
+    std::list<BlockingClient> applications;
+    for (qint64 id = 0; id <= monitorId.toLongLong();)
+        id = applications.emplace_back((*successor)->socketPath()).run({ "CLIENT", "ID" }).number;
+    int kills = 0;
+    for (const auto log = client.run({ "SLOWLOG", "GET", "100000" }); const auto& entry : log.items) {
+        QByteArrayList command;
+        for (const auto& word : entry.items.at(3).items)
+            command += word.text;
+        if (command.value(1) != "KILL")
+            continue;
+        ++kills;
+        QCOMPARE(applications.back().run(command).number, 0);
+    }
+    QCOMPARE(kills, 3);
 }
 
 void TraceGuardsTest::closesNoOtherClient()
