@@ -4,6 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/noticejson.h"
 #include "base/config/typedbytes.h"
+#include "families/secretvalue.h"
 #include "memory/storedservers.h"
 #include "recording/recordedlock.h"
 
@@ -82,7 +83,7 @@ void MemoryWriter::lock(const LockRecord& record)
     json.field("node", record.node);
     json.field("waiters", record.extras->waiters);
     json.field("owner", record.extras->owner);
-    if (record.hasToken)
+    if (hasPublicToken(record))
         json.field("print", latin(isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token))));
     if (record.extras->doubts)
         doubts(*record.extras->doubts);

@@ -10,6 +10,7 @@
 #include "base/config/typedbytes.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "families/secretvalue.h"
 #include "locks/lockage.h"
 #include "recording/recordedlock.h"
 #include "table/filterterms.h"
@@ -231,7 +232,7 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
 
 QString NoticeWriter::holderOf(const LockRecord& record) const
 {
-    if (!record.extras->owner.isEmpty() || !record.hasToken)
+    if (!record.extras->owner.isEmpty() || !hasPublicToken(record))
         return record.extras->owner;
     return QString::fromLatin1(
         m_setting.isPast || isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token)));

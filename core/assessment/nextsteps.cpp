@@ -17,6 +17,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
 #include "families/model/valuekind.h"
+#include "families/secretvalue.h"
 #include "families/separatelocks.h"
 #include "families/suggestedgroup.h"
 #include "locks/jobstate.h"
@@ -40,7 +41,7 @@ constexpr size_t mostSuggestedBatches = 10;
 /// A command can be bound to a hold only through its token. Nobody is advised to undo a take-over.
 bool isReleasable(const SharedLock& lock)
 {
-    return lock->hasToken && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
+    return hasPublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
         && !holdsApplicationData(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }

@@ -11,6 +11,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
+#include "families/secretvalue.h"
 #include "families/separatelocks.h"
 #include "locks/jobstate.h"
 
@@ -202,7 +203,7 @@ QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
     }
     if (!name.isEmpty())
         return ProblemText::tr("%1. %2").arg(name, liveness);
-    if (!lock->hasToken)
+    if (!hasPublicToken(*lock))
         return ProblemText::tr("Not identified. %1").arg(liveness);
     const QString token
         = showsToken ? displayText(lock->token, widestProblemToken) : QString(u'#' + tokenFingerprint(lock->token));

@@ -9,6 +9,7 @@
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "families/secretvalue.h"
 #include "memory/storedservers.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/holds/presumedgap.h"
@@ -220,6 +221,12 @@ void keepDeadlineOfLastRenewal(LockRecord& lock, const LockRecord& stored, Stead
         lock.deadline = stored.deadline;
 }
 
+/// Any key that the operator names is read like a lock, whatever it stores.
+bool mayRevealData(const LockRecord& lock)
+{
+    return (verdictOf(lock) == Verdict::None && isGuessableData(lock.token)) || !hasPublicToken(lock);
+}
+
 /// The holder may have renewed the lock since, which a later command can still presume.
 bool mayStillBeHeld(const LockRecord& hold, SteadyTime now)
 {
@@ -290,7 +297,7 @@ std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks)
         const LockRecord& lock = *shared;
         const SteadyTime start = lock.surelyHeldSince();
         const bool isStorable = lock.hasToken && lock.state != LockState::Stale && lock.key.size() <= longestAgedKey;
-        if (isStorable && lock.verifiedAt - start > threshold::slack)
+        if (isStorable && lock.verifiedAt - start > threshold::slack && !mayRevealData(lock))
             starts.emplace_back(start.time_since_epoch().count(), &shared);
     }
     if (starts.size() > mostStoredAges) {

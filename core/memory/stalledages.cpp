@@ -59,6 +59,9 @@ void StalledAges::takeReading(const LockPlace& place, LockRecord lock)
     lock.setIdleSeconds(-1);
     lock.ageDoubt = AgeDoubt::None;
 
+    // A key that keeps clients out may be a lock, whatever it looks like.
+    lock.ownVerdict = std::max(verdictOf(lock), Verdict::Possible);
+
     // A window does not read again what its own earlier trace has stored.
     if (std::optional<LockRecord> former = stalled->lock) {
         former->token = '#' + tokenFingerprint(former->token).toLatin1();

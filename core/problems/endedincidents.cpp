@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/lockrole.h"
+#include "families/secretvalue.h"
 #include "problems/incidentvalues.h"
 
 #include <algorithm>
@@ -61,8 +62,8 @@ bool EndedIncidents::addLoss(const LockEvent& event, const WatchStatus& status)
     incident->keys.append(event.key);
     incident->holds.append({ .key = event.key,
         .family = registry.name(event.family),
-        .fingerprint = event.hasToken ? tokenFingerprint(event.token) : QString(),
-        .owner = event.hasToken ? registry.ownerHints(event.family, event.token) : QList<OwnerHint>(),
+        .fingerprint = hasPublicToken(event) ? tokenFingerprint(event.token) : QString(),
+        .owner = hasPublicToken(event) ? registry.ownerHints(event.family, event.token) : QList<OwnerHint>(),
         .ending = incident->ending,
         .endedMs = event.atMs });
     return isNews;

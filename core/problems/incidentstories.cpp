@@ -3,6 +3,7 @@
 
 #include "assessment/results/sameproblem.h"
 #include "assessment/thresholds.h"
+#include "families/secretvalue.h"
 
 #include <QMultiHash>
 
@@ -25,7 +26,7 @@ void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemRepo
             .atMs = report.takenAtMs - lock.surelyHeldFor(report.takenAt).count(),
             .database = lock.database,
             .key = lock.key,
-            .client = lock.hasToken ? storyHolderName(lock.family, lock.token) : QString() });
+            .client = hasPublicToken(lock) ? storyHolderName(lock.family, lock.token) : QString() });
     }
 }
 

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/jobname.h"
+#include "families/secretvalue.h"
 
 #include <algorithm>
 
@@ -13,7 +14,7 @@ namespace lockscope {
 
 QString fingerprintOfHold(const LockRecord& lock)
 {
-    if (!lock.hasToken)
+    if (!hasPublicToken(lock))
         return {};
     return isFingerprint(lock.token) ? QString::fromLatin1(lock.token.sliced(1)) : tokenFingerprint(lock.token);
 }
@@ -24,7 +25,7 @@ void describeIncidentHolder(IncidentHold& hold, const LockRecord& lock)
     hold.family = registry.name(lock.family);
     if (hold.owner.isEmpty())
         hold.owner = withJobName(
-            lock.hasToken ? registry.ownerHints(lock.family, lock.token) : QList<OwnerHint>(), lock.extras->job);
+            hasPublicToken(lock) ? registry.ownerHints(lock.family, lock.token) : QList<OwnerHint>(), lock.extras->job);
     const HoldEvidence* evidence = lock.extras->evidence.get();
     const LockDoubts* doubts = lock.extras->doubts.get();
     if (evidence && !evidence->holders.isEmpty()) {

@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "base/bringnear.h"
 #include "families/familyregistry.h"
+#include "families/secretvalue.h"
 #include "locks/fencing.h"
 #include "recording/recordedrenewals.h"
 
@@ -323,8 +324,8 @@ void EntryWriter::tellTracedClient(const LockRecord& record)
 {
     constexpr qsizetype shortestUniqueToken = 16; // every holder may write the same short token
     const HoldEvidence* evidence = record.extras->evidence.get();
-    if (!evidence || evidence->holders.size() != 1 || !record.hasToken || record.token.size() < shortestUniqueToken
-        || (record.extras->holders && record.extras->holders->size() > 1))
+    if (!evidence || evidence->holders.size() != 1 || !hasPublicToken(record)
+        || record.token.size() < shortestUniqueToken || (record.extras->holders && record.extras->holders->size() > 1))
         return;
     const TokenPrint print = m_tokens.printOf(record.token);
     const QString client = tracedOwnerText(evidence->holders.first(), {});
@@ -378,7 +379,8 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
                                   : changedFields(record, fresh) | FirstSeenField | VerifiedField | WholeField;
     if (fields == 0)
         return;
-    if ((fields & TokenField) && record.hasToken)
+    const bool writesToken = (fields & TokenField) && hasPublicToken(record);
+    if (writesToken)
         tell(record.family, record.token);
     if ((fields & HoldersField) && record.extras->holders) {
         for (const LockHolder& holder : *record.extras->holders)
@@ -391,8 +393,8 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
     if (fields & NodeField)
         m_out.number(record.node);
     if (fields & TokenField) {
-        m_out.byte(record.hasToken);
-        if (record.hasToken)
+        m_out.byte(writesToken);
+        if (writesToken)
             m_out.four(m_tokens.printOf(record.token));
     }
     if (fields & NatureField)
@@ -465,8 +467,9 @@ void EntryWriter::extras(const LockRecord& record, quint64 fields, SteadyTime no
         const LockVotes votes = extras.votes ? *extras.votes : LockVotes();
         m_out.number(votes.byNode.size());
         for (const LockVote& vote : votes.byNode) {
-            m_out.byte(quint8(vote.exists | vote.hasToken << 1 | vote.isStale << 2));
-            if (vote.hasToken)
+            const bool hasToken = vote.hasToken && !isGuessableSecret(record.family, record.key, vote.token);
+            m_out.byte(quint8(vote.exists | hasToken << 1 | vote.isStale << 2));
+            if (hasToken)
                 m_out.four(m_tokens.printOf(vote.token));
             optionalTime(vote.deadline != noDeadline, vote.deadline, now);
         }
@@ -486,22 +489,24 @@ void EntryWriter::gone(quint32 slot)
 
 void EntryWriter::event(const LockEvent& event)
 {
-    if (event.hasToken)
+    const bool hasToken = hasPublicToken(event);
+    const bool hasPreviousToken
+        = event.hasPreviousToken && !isGuessableSecret(event.family, event.key, event.previousToken);
+    if (hasToken)
         tell(event.family, event.token);
-    if (event.hasPreviousToken)
+    if (hasPreviousToken)
         tell(event.family, event.previousToken);
     begin(EventTag);
     m_out.number(event.id.slot);
     m_out.byte(quint8(quint8(event.kind) | quint8(event.source) << 4));
     const auto detail = quint8(quint8(event.loss) | (event.forced ? ForcedBit : 0) | (event.inGap ? InGapBit : 0)
         | (event.unread ? UnreadBit : 0));
-    const auto flags
-        = quint8((detail != 0 ? DetailFlag : 0) | (event.certain ? CertainFlag : 0) | (event.hasToken ? TokenFlag : 0)
-            | (event.hasPreviousToken ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
+    const auto flags = quint8((detail != 0 ? DetailFlag : 0) | (event.certain ? CertainFlag : 0)
+        | (hasToken ? TokenFlag : 0) | (hasPreviousToken ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
     m_out.byte(flags);
-    if (event.hasToken)
+    if (hasToken)
         m_out.four(m_tokens.printOf(event.token));
-    if (event.hasPreviousToken)
+    if (hasPreviousToken)
         m_out.four(m_tokens.printOf(event.previousToken));
     if (event.ttlMs >= 0)
         m_out.number(quint64(event.ttlMs));

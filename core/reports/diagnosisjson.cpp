@@ -6,6 +6,7 @@
 #include "assessment/tracedevidence.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/secretvalue.h"
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"
 #include "reports/diagnosis/groupreport.h"
@@ -84,7 +85,7 @@ void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
         json.beginObject();
         json.bytes("key", lock->key);
         json.fieldOrNull("family", FamilyRegistry::instance().name(lock->family));
-        json.fieldOrNull("token_fingerprint", lock->hasToken ? tokenFingerprint(lock->token) : QString());
+        json.fieldOrNull("token_fingerprint", hasPublicToken(*lock) ? tokenFingerprint(lock->token) : QString());
         json.fieldOrNull("job", lock->extras->job);
         writeProblemCount(
             json, "ttl_ms", lock->hasDeadline() && !problem.hasEnded() ? lock->remaining(now).count() : -1);

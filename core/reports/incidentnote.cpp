@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
+#include "families/secretvalue.h"
 #include "operations/release/acttext.h"
 #include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
@@ -81,6 +82,8 @@ QStringList holderLines(const ReleaseImpact& impact)
     const LockInspection& seen = impact.seen;
     if (!seen.exists || !seen.held)
         return { NoteText::tr("no current holder") };
+    if (seen.hasToken && isGuessableSecret(seen.family, seen.key, seen.token))
+        return { NoteText::tr("the value is omitted, because it may be a secret") };
     // A sole holder has the name that the table and the details show, which may come from a trace.
     const bool isSole = impact.known && seen.hasToken && seen.holders.size() <= 1;
     if (const QString name = isSole ? holderName(*impact.known) : QString(); !name.isEmpty())

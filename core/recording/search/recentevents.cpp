@@ -2,6 +2,7 @@
 #include "recording/search/recentevents.h"
 
 #include "families/familyregistry.h"
+#include "families/secretvalue.h"
 #include "recording/historytext.h"
 
 namespace lockscope {
@@ -53,19 +54,23 @@ LockStory storyOf(const LockEvent& event)
 {
     const bool isHandover = event.kind == LockEventKind::HolderChanged;
     const StoryEvent common { .atMs = event.atMs, .database = event.database, .key = event.key };
+    const auto holderOf = [&event](const QByteArray& token) {
+        return isGuessableSecret(event.family, event.key, token) ? QString() : storyHolderName(event.family, token);
+    };
+
     LockStory story;
     if (const std::optional<HoldEnd> ending = holdEndOf(event)) {
         StoryEvent& end = story.emplace_back(common);
         end.step = event.inGap && !isLoss(event) ? StoryStep::Ended : storyStepOf(*ending);
         if (isHandover ? event.hasPreviousToken : event.hasToken)
-            end.client = storyHolderName(event.family, isHandover ? event.previousToken : event.token);
+            end.client = holderOf(isHandover ? event.previousToken : event.token);
         end.other = event.forcedBy;
         end.isCertain = event.certain || end.step == StoryStep::Ended;
     }
     if (isHandover || event.kind == LockEventKind::Acquired) {
         StoryEvent& start = story.emplace_back(common);
         start.step = StoryStep::Acquired;
-        start.client = event.hasToken ? storyHolderName(event.family, event.token) : QString();
+        start.client = event.hasToken ? holderOf(event.token) : QString();
         start.ttlMs = std::max<qint64>(event.ttlMs, 0);
     }
     return story;

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
+#include "families/secretvalue.h"
 #include "locks/evidence/tracereport.h"
 #include "recording/historytext.h"
 #include "recording/search/recentevents.h"
@@ -69,8 +70,8 @@ void ObservedHolds::take(const LockEvent& event)
     m_changedMs = event.atMs;
     const bool isFound = event.kind == LockEventKind::Found;
     if (event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged || (isFound && !isHeld)) {
-        Hold& hold
-            = add(event.family, event.hasToken ? &event.token : nullptr, event.unread ? event.sinceMs : event.atMs);
+        Hold& hold = add(
+            event.family, hasPublicToken(event) ? &event.token : nullptr, event.unread ? event.sinceMs : event.atMs);
         hold.isFromKnown = !isFound;
         hold.ttlMs = std::max<qint64>(event.ttlMs, 0);
     }

@@ -8,6 +8,7 @@
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "families/model/valuekind.h"
+#include "families/secretvalue.h"
 #include "locks/jobstate.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "reports/facts/keyjournal.h"
@@ -288,7 +289,7 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
         return;
 
     sheet.stored->isLock = isLock;
-    if (isLock && lock.hasToken && holderCountOf(lock) <= 1 && !mayHoldApplicationData(lock))
+    if (isLock && hasPublicToken(lock) && holderCountOf(lock) <= 1 && !mayHoldApplicationData(lock))
         sheet.stored->fingerprint = tokenFingerprint(lock.token);
 }
 

@@ -103,7 +103,7 @@ void CommandText::read(std::string_view key, std::span<const MonitorLine> lines,
 /// The arguments of a script have no syntax, but its steps show what it used them for.
 void CommandText::findTokensAndDurations()
 {
-    for (std::vector<std::string_view>* words : { &m_tokens, &m_stepDurations, &m_stepKeys, &m_stepValues })
+    for (std::vector<std::string_view>* words : { &m_tokens, &m_stepDurations, &m_stepKeys })
         words->clear();
 
     const bool hasTokens = m_verdict.tokenIds != decltype(m_verdict.tokenIds)();
@@ -122,8 +122,6 @@ void CommandText::findTokensAndDurations()
                 m_stepDurations.push_back(step.words[i]);
             else if (m_roles[i] == WordRole::Key || i == 0) // a channel counts as a key
                 m_stepKeys.push_back(step.words[i]);
-            else if (m_roles[i] == WordRole::Value || m_roles[i] == WordRole::KeyOrValue)
-                m_stepValues.push_back(step.words[i]);
         }
     }
 }
@@ -141,13 +139,10 @@ bool CommandText::isScriptDuration(std::string_view word) const
     return number > 0 && (number == leaseMs || (leaseMs % 1000 == 0 && number == leaseMs / 1000));
 }
 
-/// Some scripts receive their token or other values in KEYS.
+/// Some scripts receive their token or other values in KEYS, so only a step can prove that such a word is a key.
 bool CommandText::isValueAmongKeys(std::string_view word) const
 {
-    if (hasCommandWord(m_stepKeys, word))
-        return isToken(word);
-    return isToken(word) || hasCommandWord(m_stepValues, word)
-        || (word.find(m_key) == std::string_view::npos && (looksLikeLockToken(word) || !mayBeLockValue(word)));
+    return isToken(word) || !hasCommandWord(m_stepKeys, word);
 }
 
 void CommandText::addLine(const MonitorLine& line, size_t mostWords)

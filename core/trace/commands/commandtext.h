@@ -53,7 +53,6 @@ private:
     std::vector<std::string_view> m_tokens; // the distinct ones
     std::vector<std::string_view> m_stepDurations;
     std::vector<std::string_view> m_stepKeys;
-    std::vector<std::string_view> m_stepValues;
     std::vector<std::string_view> m_markedTokens; // one for each mark in the text
     std::string m_text;
     std::string m_leaseCommand;

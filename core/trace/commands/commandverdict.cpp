@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/commandverdict.h"
 
+#include "families/secretvalue.h"
 #include "locks/names/namewords.h"
 
 #include <algorithm>
@@ -21,12 +22,26 @@ quint64 weighedMistakes(const KeyMistakes& mistakes)
 }
 
 /// Unlike for TracedKey::isLock(), it is not enough that the operator has named the key.
+bool isProvenLock(const TracedKey& key)
+{
+    return key.isRecognised || key.trace.isUsedAsLock()
+        || (key.isPinned ? lockWordIn(key.key) >= LockWord::Semaphore : key.isNamedLock);
+}
+
 bool isEvidentLock(const TracedKey& key)
 {
     const MonitorVerb verb = key.trace.acquiringVerb();
     const bool isTakenIfAbsent = key.member.isEmpty() && (verb == MonitorVerb::Set || verb == MonitorVerb::SetNx);
-    return key.isRecognised || isTakenIfAbsent || key.trace.isUsedAsLock()
-        || (key.isPinned ? lockWordIn(key.key) >= LockWord::Semaphore : key.isNamedLock);
+    return isTakenIfAbsent || isProvenLock(key);
+}
+
+/// Applications also store login codes with SET NX, and redeem them with a script that looks like a release.
+bool mayShowFingerprint(const TracedKey& key, std::string_view value)
+{
+    if (key.isRecognised)
+        return true;
+    return isProvenLock(key) ? !isGuessableSecret(key.family, key.key, traceBytes(value))
+                             : !isGuessableData(traceBytes(value));
 }
 
 /// See CommandVerdict::earlierHoldSinceUs. Only a generated token tells the holder from the clients that have tried.
@@ -111,7 +126,7 @@ bool CommandJudge::isToken(std::string_view value, bool isLock) const
 {
     using enum LockEffect::Kind;
     const LockEffect::Kind kind = m_effect.kind;
-    if (value.empty() || (!isLock && kind > Check))
+    if (value.empty() || (!isLock && kind > Check) || !mayShowFingerprint(m_key, value))
         return false;
 
     const bool isOwnValue = value == m_effect.token && !m_effect.hasNoToken;
@@ -151,7 +166,8 @@ CommandVerdict CommandJudge::verdict() const
     verdict.isOpenAttempt = isWholeLock && m_effect.kind == Attempt && verdict.outcome == CommandOutcome::Unknown;
     verdict.earlierHoldSinceUs = isWholeLock ? startOfEarlierHold(trace) : 0;
 
-    const bool isHolders = isLock && m_holderId != 0 && !m_effect.hasNoToken;
+    const std::string_view holderToken = m_holderId == m_tokenId ? m_effect.token : traceView(m_key.token);
+    const bool isHolders = isLock && m_holderId != 0 && !m_effect.hasNoToken && mayShowFingerprint(m_key, holderToken);
     const std::string_view other = m_effect.expected.empty() ? m_effect.member : m_effect.expected;
     verdict.tokenIds[0] = !(isHolders && m_holderId == m_tokenId) && isToken(m_effect.token, isLock) ? m_tokenId : 0;
     verdict.tokenIds[1] = isHolders ? m_holderId : 0;

@@ -137,6 +137,7 @@ private Q_SLOTS:
     void showsEachArgumentByItsRole();
     void showsAReleaseWithTheWrongToken();
     void showsTheStepsOfAScript();
+    void showsOnlyTheKeysThatAScriptUses();
     void hidesTokensAmongKeys();
     void collapsesCyclesOfSeveralClients();
     void keepsTheCommandsAroundAnAnomaly();
@@ -148,6 +149,7 @@ private Q_SLOTS:
     void leavesEarlierReportsUnchanged();
     void accountsForEveryCommand();
     void neverShowsAValue();
+    void showsNoFingerprintOfAShortCode();
     void keepsHostileBytesAsText();
     void dropsTheLeastSuspectKeysFirst();
 };
@@ -241,8 +243,8 @@ void KeyCommandsTest::showsEachArgumentByItsRole_data()
     row("XADD k * to me", "XADD k <1 byte> <2 bytes> <2 bytes>");
     row("OBJECT IDLETIME k", "OBJECT IDLETIME k");
     row("JSON.SET k $ 12345", "JSON.SET k <1 byte> <5 bytes>");
-    row("EVAL return 2 k queue:jobs 42", "EVAL <6 bytes> 2 k queue:jobs <2 bytes>");
-    row("EVAL return 5 a b c d k 42", "EVAL <6 bytes> 5 a b c ... <2 bytes>");
+    row("EVAL return 2 k queue:jobs 42", "EVAL <6 bytes> 2 k <10 bytes> <2 bytes>");
+    row("EVAL return 5 a b c d k 42", "EVAL <6 bytes> 5 <1 byte> <1 byte> <1 byte> ... <2 bytes>");
     row("FCALL take 1 k px 42", "FCALL take 1 k <2 bytes> <2 bytes>");
     row("SET other k", "");
     row("MSET other k", "");
@@ -294,13 +296,25 @@ void KeyCommandsTest::showsTheStepsOfAScript()
     QVERIFY(activity.isLeaseFromScript && activity.leaseCommand == u"PEXPIRE");
 }
 
+void KeyCommandsTest::showsOnlyTheKeysThatAScriptUses()
+{
+    for (const char* token : { "mailer", "web-1:4121", "lock:a:mailer", "4121" }) {
+        CommandCapture capture("lock:a");
+        capture.script(
+            capture.client(1), { "lock:a", "queue:a", token }, {}, { { "EXISTS", "lock:a" }, { "LLEN", "queue:a" } });
+        QCOMPARE(capture.activity("lock:a").commands.value(0).text,
+            u"EVALSHA aaaaaaaa 3 lock:a queue:a <%1 bytes> => EXISTS lock:a"_s.arg(qstrlen(token)));
+    }
+}
+
 void KeyCommandsTest::hidesTokensAmongKeys()
 {
     CommandCapture capture("lock:a");
     const QByteArray token = capture.token(1);
     capture.read("lock:a");
     capture.setNx(capture.client(1), "lock:a", token);
-    capture.script(capture.client(1), { "lock:a", "lock:a:" + token }, { token }, { { "GET", "lock:a" } });
+    capture.script(capture.client(1), { "lock:a", "lock:a:" + token }, { token },
+        { { "GET", "lock:a" }, { "PTTL", "lock:a:" + token } });
     capture.script(capture.client(2), { "lock:a", capture.token(2) }, {}, { { "GET", "lock:a" } });
     capture.script(capture.client(1), { "lock:a", token }, {}, { { "GET", "lock:a" }, { "DEL", "lock:a" } });
     // The server does not know this script, so no step reveals the token.
@@ -555,6 +569,24 @@ void KeyCommandsTest::neverShowsAValue()
     capture.command(capture.client(1), { "APPEND", "profile", QByteArray(5000, '\n') });
     const QByteArray json = keyActivityJson(capture.activity("profile"));
     QVERIFY2(!json.contains('#') && json.contains("APPEND profile <5000 bytes>"), json.constData());
+}
+
+void KeyCommandsTest::showsNoFingerprintOfAShortCode()
+{
+    for (const QByteArray& key : { "otp:bob"_ba, "sms:bob"_ba, "lock:bob"_ba }) {
+        for (const QByteArray& code : { "730415"_ba, "K7Q29XPA"_ba, "sunshine"_ba }) {
+            CommandCapture capture(key);
+            capture.read(key);
+            for (const int host : { 1, 1, 2 })
+                capture.setNx(capture.client(host), key, code);
+            // Under a neutral name, this script would prove that the key is a lock.
+            if (!key.startsWith("sms"))
+                capture.release(capture.client(1), key, code);
+
+            const QByteArray json = keyActivityJson(capture.activity(key));
+            QVERIFY2(json.contains('#') == key.startsWith("lock"), json.constData());
+        }
+    }
 }
 
 void KeyCommandsTest::keepsHostileBytesAsText()

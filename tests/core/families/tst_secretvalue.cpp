@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/familyregistry.h"
+#include "memory/agefile.h"
+#include "problems/incidentvalues.h"
+#include "recording/recordingentries.h"
+#include "recording/search/recentevents.h"
+
+#include <QTest>
+
+namespace lockscope {
+
+namespace {
+
+LockRecord oldPlainKey(const QByteArray& key, const QByteArray& value)
+{
+    LockRecord lock;
+    lock.key = key;
+    lock.token = value;
+    lock.family = FamilyRegistry::instance().byName("plain");
+    lock.verifiedAt = lock.firstSeen + std::chrono::minutes(1);
+    return lock;
+}
+
+LockEvent handoverOf(const LockRecord& lock)
+{
+    LockEvent event;
+    event.kind = LockEventKind::HolderChanged;
+    event.family = lock.family;
+    event.key = lock.key;
+    event.token = event.previousToken = lock.token;
+    event.hasToken = event.hasPreviousToken = true;
+    return event;
+}
+
+/// The entries for the lock and for a change of its holder, with token prefixes.
+QByteArray recordedBytesOf(const LockRecord& lock)
+{
+    QByteArray bytes;
+    TokenSource tokens(8);
+    EntryWriter writer(tokens, [&bytes](QByteArrayView entries) { bytes.append(entries); });
+    writer.lock(lock, nullptr, lock.verifiedAt);
+    writer.event(handoverOf(lock));
+    writer.flush();
+    return bytes;
+}
+
+} // namespace
+
+class SecretValueTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void filesKeepOnlyTheFingerprintsOfTokens_data();
+    void filesKeepOnlyTheFingerprintsOfTokens();
+    void dataUnderAnyNameHasNoStoredAge();
+};
+
+void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
+{
+    QTest::addColumn<QByteArray>("key");
+    QTest::addColumn<QByteArray>("value");
+    QTest::addColumn<bool>("isToken");
+    const auto row = [](const char* key, const char* value, bool isToken) {
+        QTest::newRow(key) << QByteArray(key) << QByteArray(value) << isToken;
+    };
+    row("otp:bob", "730415", false);
+    row("card:7:pin", "4711", false);
+    row("verify:email:9", "K7Q2-9XPA", false);
+    row("password:bob", "sunshine", false);
+    row("login:code:bob", R"({"code":730415})", false);
+    row("lock:otp:bob", "730415", true);
+    row("orders:42", "alice", true);
+    row("search:index", "worker-3", true);
+    row("session:7", "9f86d081884c7d659a2feaa0c55ad015", true);
+}
+
+void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens()
+{
+    QFETCH(const QByteArray, key);
+    QFETCH(const QByteArray, value);
+    QFETCH(const bool, isToken);
+    const LockRecord lock = oldPlainKey(key, value);
+
+    QCOMPARE(!holdsWorthStoring({ lock }).empty(), isToken);
+    QCOMPARE(!incidentHoldOf(lock).fingerprint.isEmpty(), isToken);
+    for (const LockStory story = storyOf(handoverOf(lock)); const StoryEvent& step : story)
+        QCOMPARE(!step.client.isEmpty(), isToken);
+    // A recording that is the same for another value reveals nothing about this one.
+    QCOMPARE(recordedBytesOf(lock) != recordedBytesOf(oldPlainKey(key, "555123")), isToken);
+}
+
+void SecretValueTest::dataUnderAnyNameHasNoStoredAge()
+{
+    LockRecord lock = oldPlainKey("sms:bob", "730415");
+    lock.ownVerdict = Verdict::None;
+    QVERIFY(holdsWorthStoring({ lock }).empty());
+    lock.token = "1";
+    QVERIFY(!holdsWorthStoring({ lock }).empty());
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::SecretValueTest)
+#include "tst_secretvalue.moc"
