@@ -15,6 +15,22 @@
 
 namespace lockscope {
 
+namespace {
+
+Result<QHash<qint64, AuditOldValue>> oldValuesInFile(const QString& file, const QList<qint64>& ids)
+{
+    if (!QFile::exists(file))
+        return {};
+    AuditDatabase database;
+    if (const Status opened = database.open(file, AuditDatabase::Mode::Read); !opened)
+        return fail(opened.error());
+    if (database.isEmpty())
+        return {};
+    return AuditReader(database).oldValues(ids);
+}
+
+} // namespace
+
 AuditLog::AuditLog(QString file)
     : m_file(file.isEmpty() ? standardFile() : std::move(file))
 {
@@ -74,32 +90,21 @@ Result<qint64> AuditLog::count(const AuditQuery& query) const
     return database.isEmpty() ? Result<qint64>(0) : AuditReader(database).count(query);
 }
 
-Result<AuditOldValue> AuditLog::oldValue(qint64 id) const
-{
-    AuditQuery query;
-    query.id = id;
-    const auto missing
-        = [id] { return fail(ErrorKind::Usage, HistoryText::tr("the audit log has no entry %1").arg(id)); };
-    if (!QFile::exists(m_file))
-        return missing();
-    AuditDatabase database;
-    if (const Status opened = database.open(m_file, AuditDatabase::Mode::Read); !opened)
-        return fail(opened.error());
-    if (database.isEmpty() || id < 1)
-        return missing();
+Result<AuditOldValue> AuditLog::oldValue(qint64 id) const { return oldValues({ id }).constFirst(); }
 
-    const Result<QList<AuditEntry>> found = AuditReader(database).entries(query);
-    if (!found)
-        return fail(found.error());
-    if (found->isEmpty())
-        return missing();
-    Result<QByteArray> payload = AuditReader(database).payload(id);
-    if (!payload)
-        return fail(payload.error());
-    const Result<qint64> restore = AuditReader(database).restoreSentBy(id);
-    if (!restore)
-        return fail(restore.error());
-    return AuditOldValue { found->first(), std::move(*payload), *restore };
+QList<Result<AuditOldValue>> AuditLog::oldValues(const QList<qint64>& ids) const
+{
+    const Result<QHash<qint64, AuditOldValue>> found = oldValuesInFile(m_file, ids);
+    QList<Result<AuditOldValue>> values;
+    for (const qint64 id : ids) {
+        if (!found)
+            values.emplace_back(fail(found.error()));
+        else if (found->contains(id))
+            values.emplace_back(found->value(id));
+        else
+            values.emplace_back(fail(ErrorKind::Usage, HistoryText::tr("the audit log has no entry %1").arg(id)));
+    }
+    return values;
 }
 
 Result<AuditVerdict> AuditLog::inspect() const

@@ -32,6 +32,8 @@ public:
     [[nodiscard]] Result<qint64> count(const AuditQuery& query) const;
     /// Errors: Storage; Usage where there is no such entry or its value was not kept.
     [[nodiscard]] Result<AuditOldValue> oldValue(qint64 id) const;
+    /// The same for many entries in one query, in the order of `ids`.
+    [[nodiscard]] QList<Result<AuditOldValue>> oldValues(const QList<qint64>& ids) const;
     /// Walks the chain. An error only where the file could not be read at all.
     [[nodiscard]] Result<AuditVerdict> inspect() const;
     /// The same as a status: the error names the first row that does not fit.

@@ -8,6 +8,7 @@
 #include <QJsonObject>
 #include <QSqlError>
 #include <QSqlQuery>
+#include <QSqlRecord>
 
 #include <algorithm>
 
@@ -172,6 +173,25 @@ const QString& entryColumns()
     return text;
 }
 
+/// A restore counts only if its outcome says that it succeeded.
+QString restoredByColumn(const QString& source)
+{
+    return QStringLiteral(
+        "(SELECT min(r.id) FROM %1 r JOIN entries ro ON ro.intent_id = r.id AND ro.kind = 'outcome' AND "
+        "ro.outcome = 'restored' WHERE r.related_id = i.id AND r.related_id <> 0 AND r.action = 'restore')")
+        .arg(source);
+}
+
+/// See AuditOldValue::restoreSentBy.
+QString restoreSentByColumn(const QString& source)
+{
+    return QStringLiteral(
+        "(SELECT min(r.id) FROM %1 r LEFT JOIN entries ro ON ro.intent_id = r.id AND ro.kind = 'outcome' "
+        "WHERE r.related_id = i.id AND r.related_id <> 0 AND r.kind = 'intent' AND r.action = 'restore' AND "
+        "(ro.id IS NULL OR ro.outcome IN ('restored', 'outcome_unknown')))")
+        .arg(source);
+}
+
 AuditEntry entryOf(const QSqlQuery& row)
 {
     int column = 0;
@@ -285,16 +305,11 @@ Result<QList<AuditEntry>> AuditReader::entries(const AuditQuery& query)
             {});
     }
     const QString source = m_database.source();
-    // A restore counts only if it says that it did.
-    const QString restoredBy = QStringLiteral(
-        "(SELECT min(r.id) FROM %1 r JOIN entries ro ON ro.intent_id = r.id AND ro.kind = 'outcome' AND "
-        "ro.outcome = 'restored' WHERE r.related_id = i.id AND r.related_id <> 0 AND r.action = 'restore')")
-                                   .arg(source);
     QSqlQuery rows(m_database.handle());
     rows.setForwardOnly(true);
     const QString order = query.afterId ? QStringLiteral("ASC") : QStringLiteral("DESC");
     rows.prepare(QStringLiteral("SELECT %1, %2%3 WHERE %4 ORDER BY i.id %5 LIMIT %6")
-                     .arg(entryColumns(), restoredBy, joined(source), condition.text, order)
+                     .arg(entryColumns(), restoredByColumn(source), joined(source), condition.text, order)
                      .arg(query.limit));
     bindAll(rows, condition.values);
     if (!rows.exec())
@@ -344,28 +359,30 @@ Result<qint64> AuditReader::count(const AuditQuery& query)
     return rows.value(0).toLongLong();
 }
 
-Result<QByteArray> AuditReader::payload(qint64 id)
+Result<QHash<qint64, AuditOldValue>> AuditReader::oldValues(const QList<qint64>& ids)
 {
-    QSqlQuery rows(m_database.handle());
-    rows.prepare(QStringLiteral("SELECT old_value FROM %1 WHERE id = ? AND kind = 'intent'").arg(m_database.source()));
-    rows.addBindValue(id);
-    if (!rows.exec())
-        return m_database.failure(rows.lastError());
-    return rows.next() ? rows.value(0).toByteArray() : QByteArray();
-}
+    QStringList numbers;
+    for (const qint64 id : ids)
+        numbers += QString::number(id);
 
-Result<qint64> AuditReader::restoreSentBy(qint64 id)
-{
+    const QString source = m_database.source();
     QSqlQuery rows(m_database.handle());
-    rows.prepare(QStringLiteral(
-        "SELECT r.id FROM %1 r LEFT JOIN entries o ON o.intent_id = r.id AND o.kind = 'outcome' "
-        "WHERE r.related_id = ? AND r.related_id <> 0 AND r.kind = 'intent' AND r.action = 'restore' AND "
-        "(o.id IS NULL OR o.outcome IN ('restored', 'outcome_unknown')) ORDER BY r.id LIMIT 1")
-                     .arg(m_database.source()));
-    rows.addBindValue(id);
-    if (!rows.exec())
+    rows.setForwardOnly(true);
+    if (!rows.exec(QStringLiteral("SELECT %1, %2, i.old_value, %3%4 WHERE i.kind = 'intent' AND i.id IN (%5)")
+                       .arg(entryColumns(), restoredByColumn(source), restoreSentByColumn(source), joined(source),
+                           numbers.join(u','))))
         return m_database.failure(rows.lastError());
-    return rows.next() ? rows.value(0).toLongLong() : 0;
+
+    QHash<qint64, AuditOldValue> values;
+    const int lastColumn = rows.record().count() - 1;
+    while (rows.next()) {
+        const AuditEntry entry = entryOf(rows);
+        values.insert(
+            entry.id, { entry, rows.value(lastColumn - 1).toByteArray(), rows.value(lastColumn).toLongLong() });
+    }
+    if (rows.lastError().isValid())
+        return m_database.failure(rows.lastError());
+    return values;
 }
 
 Result<QByteArray> AuditReader::hashOf(qint64 row)

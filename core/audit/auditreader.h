@@ -3,6 +3,8 @@
 
 #include "audit/auditdatabase.h"
 
+#include <QHash>
+
 namespace lockscope {
 
 /// The questions that are asked of an audit log. A database opened for reading outlives it.
@@ -15,9 +17,8 @@ public:
     /// The newest last.
     [[nodiscard]] Result<QList<AuditEntry>> entries(const AuditQuery& query);
     [[nodiscard]] Result<qint64> count(const AuditQuery& query);
-    /// The payload of one intent.
-    [[nodiscard]] Result<QByteArray> payload(qint64 id);
-    [[nodiscard]] Result<qint64> restoreSentBy(qint64 id); ///< AuditOldValue::restoreSentBy
+    /// By entry ID. An ID that is not that of an intent is left out.
+    [[nodiscard]] Result<QHash<qint64, AuditOldValue>> oldValues(const QList<qint64>& ids);
     /// Hash of one row, as hex; empty where there is none.
     [[nodiscard]] Result<QByteArray> hashOf(qint64 row);
 

@@ -108,10 +108,10 @@ void AuditWriter::appendAftermaths(const QList<AuditAftermath>& aftermaths, Uniq
     });
 }
 
-void AuditWriter::readOldValue(qint64 id, UniqueFunction<void(Result<AuditOldValue>)> handler)
+void AuditWriter::readOldValues(const QList<qint64>& ids, UniqueFunction<void(QList<Result<AuditOldValue>>)> handler)
 {
-    post([this, id, handler = std::move(handler)]() mutable {
-        answer([value = m_log.oldValue(id), handler = std::move(handler)]() mutable { handler(std::move(value)); });
+    post([this, ids, handler = std::move(handler)]() mutable {
+        answer([values = m_log.oldValues(ids), handler = std::move(handler)]() mutable { handler(std::move(values)); });
     });
 }
 

@@ -25,8 +25,8 @@ public:
     void appendIntents(const QList<AuditIntent>& intents, UniqueFunction<void(Result<QList<qint64>>)> handler);
     void appendOutcomes(const QList<AuditOutcome>& outcomes, UniqueFunction<void(Status)> handler);
     void appendAftermaths(const QList<AuditAftermath>& aftermaths, UniqueFunction<void(Status)> handler);
-    /// AuditLog::oldValue(), for `restore`.
-    void readOldValue(qint64 id, UniqueFunction<void(Result<AuditOldValue>)> handler);
+    /// AuditLog::oldValues(), for `restore`.
+    void readOldValues(const QList<qint64>& ids, UniqueFunction<void(QList<Result<AuditOldValue>>)> handler);
 
 Q_SIGNALS:
     void answersReady(); ///< internal: from the writing thread to this object's

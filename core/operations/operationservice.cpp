@@ -105,6 +105,7 @@ OperationService::OperationService(ServerTopology& topology, std::shared_ptr<Com
     , m_timeout(timeout)
     , m_router(topology, std::move(gate), timeout)
     , m_audit(auditFile)
+    , m_restoreSteps(std::make_unique<SharedRestoreSteps>(m_router, m_audit))
     , m_guards(m_router, m_addEvidence, timeout)
 {
     connect(&m_router, &LockRouter::idle, this, &OperationService::checkIdle);
@@ -263,7 +264,7 @@ void OperationService::checkForUndo(
         return;
     }
     ++m_tasks;
-    m_audit.readOldValue(lock.auditId,
+    m_restoreSteps->readOldValue(lock.auditId,
         [this, lock, next = std::move(next), handler = std::move(handler)](const Result<AuditOldValue>& old) mutable {
             if (old && old->restoreSentBy > 0)
                 next.kind = NextHolder::Kind::Restored;
@@ -487,7 +488,7 @@ void OperationService::restore(const RestoreRequest& request, Completion<Restore
     if (!writable)
         return completion.finish(fail(writable.error()));
     ++m_tasks;
-    m_audit.readOldValue(
+    m_restoreSteps->readOldValue(
         request.auditId, [this, request, completion = std::move(completion)](Result<AuditOldValue> old) mutable {
             if (old)
                 return startRestore(request, std::move(*old), std::move(completion));
@@ -542,7 +543,7 @@ void OperationService::startRestore(
         }
         ActContext here = auditPlaceOf(nodeNames({ masters->begin(), masters->end() }));
         here.database = place.database < 0 ? here.database : place.database;
-        auto* task = new RestoreTask(m_router, m_audit,
+        auto* task = new RestoreTask(m_router, *m_restoreSteps,
             { place, here, { std::move(*masters), m_sentinels, m_gate, m_timeout } }, request, std::move(old),
             std::move(completion), this);
         connect(task, &RestoreTask::restored, this, &OperationService::lockRestored);

@@ -15,6 +15,8 @@
 
 namespace lockscope {
 
+class SharedRestoreSteps;
+
 /// The operations of one deployment. What changes a lock passes the gate and, where it is recorded, the audit log,
 /// before it goes to the masters of the lock; the log gets the outcome. Engine thread.
 class OperationService final : public QObject {
@@ -125,6 +127,7 @@ private:
     Milliseconds m_timeout;
     LockRouter m_router; // outlives the log, which answers to the last
     AuditWriter m_audit;
+    std::unique_ptr<SharedRestoreSteps> m_restoreSteps;
     std::function<void(ReleaseImpact&)> m_addEvidence;
     std::function<void(const LockInspection&)> m_noteInspection;
     WriteObserver m_writeObserver;

@@ -144,8 +144,8 @@ QByteArray restoreResultToJson(const RestoreResult& result)
     json.field("audit_id", result.auditId);
     writeNumberOrNull(json, "restore_id", result.restoreId, result.restoreId > 0);
     json.bytes("key", result.key);
-    json.field("server", result.server);
-    json.field("db", result.database);
+    json.fieldOrNull("server", result.server);
+    writeNumberOrNull(json, "db", result.database, !result.server.isEmpty());
     json.field("outcome", restoreOutcomeName(result.outcome));
     json.fieldOrNull("token_fingerprint", result.tokenFingerprint);
     writeNumberOrNull(json, "ttl_ms", result.ttlMs, result.ttlMs >= 0);

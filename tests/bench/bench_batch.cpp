@@ -113,7 +113,7 @@ bool undoAll(LiveWindow& live, int count)
         && live.cli.ask({ "DBSIZE" }) == QByteArray::number(count);
 }
 
-/// Answers the time for both, and sets `isMet` to false if the window was blocked.
+/// Answers the time for both, and sets `isMet` to false if the window was blocked or the undo was slow.
 double measureBatch(int count, bool& isMet)
 {
     LiveWindow live(cliPath());
@@ -136,6 +136,9 @@ double measureBatch(int count, bool& isMet)
             { u"longest_undo_cpu_ms"_s, undo.longestCpuMs } },
         { { "longest wait while releasing ms", release.longestWaitMs, longestWaitMs },
             { "longest wait while undoing ms", undo.longestWaitMs, longestWaitMs } });
+    if (count == manyRows)
+        isMet &= bench::report(
+            "batch undo", {}, { { "time of the undo by that of the release", undo.ms / release.ms, 2 } });
     return release.ms + undo.ms;
 }
 

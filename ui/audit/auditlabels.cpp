@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "operations/model/restorable.h"
 
 #include <QCoreApplication>
 
@@ -115,8 +116,7 @@ QString whyNoRestore(const AuditEntry& entry)
     case OldValueState::Kept:
         break;
     }
-    const bool mayHaveEnded = entry.outcome.isEmpty() || entry.outcome == QLatin1StringView("outcome_unknown");
-    if (mayHaveEnded || auditOutcomeTone(entry.outcome) == Tone::Positive)
+    if (!changedNothing(entry))
         return {};
     return AuditLabelWords::tr("The action did not change anything");
 }

@@ -443,11 +443,7 @@ void AuditWindow::undoBatch(qint64 batch)
         if (entries->isEmpty() || !m_session.deployment() || findChild<BatchRestoreDialog*>())
             return;
 
-        QList<RestorableLock> locks;
-        for (const AuditEntry& entry : *entries) {
-            if (whyNoRestore(entry).isEmpty())
-                locks.append({ entry.id, entry.key });
-        }
+        const QList<RestorableLock> locks = restorableLocks(*entries);
         if (locks.isEmpty())
             return m_message->showMessage(
                 Tone::Info, tr("No lock of this batch can be restored."), whyNoRestore(entries->constFirst()));

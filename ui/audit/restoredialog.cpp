@@ -2,7 +2,6 @@
 #include "audit/restoredialog.h"
 
 #include "audit/auditlabels.h"
-#include "audit/sendrestore.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
@@ -164,8 +163,15 @@ void RestoreDialog::restore()
         return;
     m_busy = true;
     updateButtons();
-    sendRestore(*m_deployment, m_sentActs, request(false), m_key, this,
-        [this](const Result<RestoreResult>& result) { showResult(result); });
+
+    // The window learns of the restore even if this dialog is closed before the reply.
+    onFinished(m_sentActs.await(m_deployment->restore(request(false)), m_key), &m_sentActs,
+        [acts = &m_sentActs, id = m_auditId, self = QPointer(this)](const Result<RestoreResult>& result) {
+            if (result && result->outcome == RestoreOutcome::Restored)
+                Q_EMIT acts->restored({ id });
+            if (self)
+                self->showResult(result);
+        });
 }
 
 void RestoreDialog::showResult(const Result<RestoreResult>& result)

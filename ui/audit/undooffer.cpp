@@ -8,6 +8,7 @@
 #include "common/widgets/plaindialog.h"
 
 #include <QPushButton>
+#include <QSet>
 
 namespace lockscope {
 
@@ -29,7 +30,7 @@ UndoOffer::UndoOffer(MessageStrip& strip, const Session& session, QWidget* windo
     connect(m_strip.addButton(tr("&Restore…")), &QPushButton::clicked, this, &UndoOffer::take);
     connect(&m_strip, &MessageStrip::closed, this, &UndoOffer::withdraw);
     connect(&session, &Session::deploymentChanged, this, &UndoOffer::withdraw);
-    connect(&session.sentActs(), &SentActs::restored, this, &UndoOffer::drop);
+    connect(&session.sentActs(), &SentActs::restored, this, &UndoOffer::dropRestored);
     connect(&session.sentActs(), &SentActs::acquiredAgain, this, &UndoOffer::drop);
     m_check.setSingleShot(true);
     connect(&m_check, &QTimer::timeout, this, &UndoOffer::checkNext);
@@ -41,6 +42,13 @@ void UndoOffer::drop(qint64 auditId)
         show();
 }
 
+void UndoOffer::dropRestored(const QList<qint64>& auditIds)
+{
+    const QSet<qint64> ids(auditIds.begin(), auditIds.end());
+    m_restoredCount += m_locks.removeIf([&ids](const RestorableLock& lock) { return ids.contains(lock.auditId); });
+    show();
+}
+
 void UndoOffer::checkNext()
 {
     if (m_locks.isEmpty() || !m_session.deployment())
@@ -48,7 +56,10 @@ void UndoOffer::checkNext()
     const qint64 auditId = m_locks.at(m_checked++ % m_locks.size()).auditId;
     onFinished(m_session.deployment()->restore({ auditId, {}, false, true }), this,
         [this, auditId](const Result<RestoreResult>& plan) {
-            if (plan && (plan->outcome == RestoreOutcome::KeyExists || plan->outcome == RestoreOutcome::Expired))
+            // During an undo, the key may exist because it has just been restored.
+            const bool isLost
+                = plan && (plan->outcome == RestoreOutcome::KeyExists || plan->outcome == RestoreOutcome::Expired);
+            if (isLost && !m_session.sentActs().keys().contains(plan->key))
                 drop(auditId);
             m_check.start(undoCheckInterval);
         });
@@ -56,16 +67,13 @@ void UndoOffer::checkNext()
 
 void UndoOffer::offer(const QList<ForceReleaseResult>& results, quint64 selection)
 {
-    QList<RestorableLock> locks;
-    for (const ForceReleaseResult& result : results) {
-        if (result.canRestore)
-            locks.append({ result.auditId, result.target.key, result.target.act != LockAct::Release });
-    }
+    const QList<RestorableLock> locks = restorableLocks(results);
     if (locks.isEmpty())
         return;
     if (std::exchange(m_selection, selection) != selection || selection == 0)
         m_locks.clear();
     m_locks += locks;
+    m_restoredCount = 0;
     m_isBatch = results.size() > 1 || m_locks.size() > 1;
     m_check.start(undoCheckInterval);
     show();
@@ -92,6 +100,9 @@ void UndoOffer::show()
         return m_strip.clear();
     const QString what = m_locks.size() == 1 ? displayText(m_locks.constFirst().key, maximumUndoKey)
                                              : tr("%Ln locks", nullptr, int(m_locks.size()));
+    if (m_restoredCount > 0)
+        return m_strip.showMessage(
+            Tone::Warning, tr("Restored %Ln locks. Not restored: %1.", nullptr, int(m_restoredCount)).arg(what));
     if (m_locks.constFirst().isTtlChange)
         return m_strip.showMessage(Tone::Info, tr("TTL changed: %1.").arg(what),
             tr("You can restore the previous TTL as long as the lock has not been renewed or released."));

@@ -28,6 +28,7 @@ private:
     void take();
     void withdraw();
     void drop(qint64 auditId);
+    void dropRestored(const QList<qint64>& auditIds);
     void checkNext();
     void show();
 
@@ -35,6 +36,7 @@ private:
     const Session& m_session;
     QWidget* m_window;
     QList<RestorableLock> m_locks;
+    qsizetype m_restoredCount = 0; ///< locks that have left this offer because they were restored
     quint64 m_selection = 0;
     bool m_isBatch = false; ///< the audit page has no row for a single lock of it
     QTimer m_check;

@@ -33,7 +33,7 @@ public:
 
 Q_SIGNALS:
     void changed();
-    void restored(qint64 auditId); ///< the force-release of this audit entry was undone from this window
+    void restored(const QList<qint64>& auditIds); ///< the actions of these audit entries were undone from this window
     void acquiredAgain(qint64 auditId); ///< the lock that this audit entry released has had a holder since then
 
 private:

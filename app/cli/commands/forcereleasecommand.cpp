@@ -14,6 +14,7 @@
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
 #include "deployment/lockrelease.h"
+#include "deployment/restorebatch.h"
 #include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
@@ -501,6 +502,8 @@ int ForceReleaseCommand::conclude(Session& session, const Selection& selection) 
     const QList<ForceReleaseResult> results = selection.release->review().outcomes();
     session.writeReport(
         invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
+    if (restorableLocks(results).size() > 1 && !invocation().json)
+        session.note(Cli::tr("to undo the whole batch, add --batch to one of these commands"));
     writeReport(session, results);
     return session.exitStatus(statusOf(results, selection.holds));
 }

@@ -85,7 +85,7 @@ bool LockPage::isDone() const { return m_release && m_release->step() == LockRel
 
 bool LockPage::isSending() const
 {
-    return m_restores.current() || (m_release && m_release->step() == LockRelease::Step::Sending);
+    return isRestoring() || (m_release && m_release->step() == LockRelease::Step::Sending);
 }
 
 QByteArray LockPage::results() const
@@ -202,16 +202,16 @@ void LockPage::askToRestore()
     m_message.clear();
 }
 
-void LockPage::restoreNext()
+void LockPage::restore()
 {
-    const std::optional<qint64> entry = m_restores.current();
-    if (!entry)
-        return;
-    onFinished(m_deployment->restore({ *entry, {} }), this, [this](const Result<RestoreResult>& result) {
-        m_restores.finishCurrent(result);
-        restoreNext();
+    m_restore = std::make_unique<RestoreBatch>(*m_deployment, m_restores.take());
+    connect(m_restore.get(), &RestoreBatch::finished, this, [this] {
+        m_restores.finish(m_restore->items());
+        m_message = m_restore->summary();
         Q_EMIT changed();
     });
+    m_message = Cli::tr("Request sent. Waiting for the server…");
+    m_restore->send({});
 }
 
 /// The next question after an answer.
@@ -287,8 +287,7 @@ void LockPage::answer(const QString& text)
         return arm();
     if (m_question == Question::Restore) {
         m_question = Question::None;
-        m_restores.start();
-        return restoreNext();
+        return restore();
     }
     if (m_question == Question::Caution) {
         m_release->decide([caution = *nextCaution()](ReleaseReview& review) { review.accept(caution, true); });
@@ -316,6 +315,10 @@ bool LockPage::take(const TerminalInput& input)
     if (input.kind == Kind::Escape && m_release && m_release->step() == LockRelease::Step::Checking) {
         m_release->stop();
         m_message = Cli::tr("Canceled. Nothing was changed.");
+        return true;
+    }
+    if (input.kind == Kind::Escape && isRestoring()) {
+        m_restore->stop();
         return true;
     }
     if (selectHolders(input) || (m_batches && takeForBatch(input)))

@@ -53,7 +53,8 @@ private:
     void ask();
     void answer(const QString& text);
     void arm();
-    void restoreNext();
+    void restore();
+    [[nodiscard]] bool isRestoring() const { return m_restore && m_restore->isBusy(); }
     [[nodiscard]] bool selectHolders(const TerminalInput& input);
     void stopAsking(const QString& why);
     void onChanged();
@@ -78,6 +79,7 @@ private:
     QString m_lastReason; ///< of the last release that was sent
     std::optional<ReleaseBatches> m_batches;
     RestoreQueue m_restores;
+    std::unique_ptr<RestoreBatch> m_restore; // the latest one
     int m_top = 0; // first line on screen
 };
 

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "connections/suggestedcommand.h"
-#include "operations/model/restorerequest.h"
+#include "deployment/restorebatch.h"
 #include "operations/release/releasereview.h"
 
 namespace lockscope::cli {
 
-/// The force-releases of a page that can be undone, by audit entry, and the results of restoring them one at a time.
+/// The force-releases of a page that can be undone, by audit entry, and the results of restoring them.
 /// Sends nothing itself.
 class RestoreQueue {
 public:
@@ -15,12 +15,10 @@ public:
     void offer(const QList<ForceReleaseResult>& results);
     [[nodiscard]] qsizetype restorableCount() const { return m_restorable.size(); }
 
-    /// Queues all restorable entries.
-    void start() { m_queued = std::exchange(m_restorable, {}); }
-    /// The entry to send, or whose reply is awaited; empty when the queue is done.
-    [[nodiscard]] std::optional<qint64> current() const;
-    /// Records the reply for current(). The entry stays restorable only if it is certain that nothing was written.
-    void finishCurrent(const Result<RestoreResult>& result);
+    /// Removes all restorable entries, for a RestoreBatch.
+    [[nodiscard]] QList<RestorableLock> take() { return std::exchange(m_restorable, {}); }
+    /// Records the results of that batch. An entry is offered again only if it is certain that nothing was written.
+    void finish(const QList<RestoreItem>& items);
 
     /// A line for each reply since the last takeText().
     [[nodiscard]] const QByteArray& text() const { return m_text; }
@@ -29,8 +27,7 @@ public:
     [[nodiscard]] QByteArray outcomesText(QList<ForceReleaseResult> outcomes, const CommandTarget& target) const;
 
 private:
-    QList<qint64> m_restorable;
-    QList<qint64> m_queued;
+    QList<RestorableLock> m_restorable;
     QList<qint64> m_settled; ///< restored or expired
     QByteArray m_text;
 };

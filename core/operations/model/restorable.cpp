@@ -34,4 +34,32 @@ QString restoreCaution(FamilyId family)
         "expires even if the holder is still working. Check that renewals resume, or stop the holder.");
 }
 
+bool changedNothing(const AuditEntry& entry)
+{
+    static const QStringList outcomes { QStringLiteral("already_gone"), QStringLiteral("holder_changed"),
+        QStringLiteral("refused"), QStringLiteral("not_sent"), QStringLiteral("key_exists"),
+        QStringLiteral("unneeded") };
+    return outcomes.contains(entry.outcome);
+}
+
+bool takesLockAway(const AuditEntry& entry)
+{
+    return entry.action == QLatin1StringView(auditaction::forceRelease)
+        || entry.action == QLatin1StringView(auditaction::takeOver);
+}
+
+bool isUnconfirmedRelease(const AuditEntry& entry)
+{
+    const bool isConfirmed = entry.outcome == releaseOutcomeName(ReleaseOutcome::Released)
+        || entry.outcome == releaseOutcomeName(ReleaseOutcome::Done);
+    return takesLockAway(entry) && !isConfirmed && !changedNothing(entry);
+}
+
+QString unconfirmedReleaseCaution()
+{
+    return QCoreApplication::translate("lockscope::Restore",
+        "The outcome of the release is unknown. If the holder has released the lock itself, a restore creates a lock "
+        "that nobody holds.");
+}
+
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/auditentry.h"
 #include "operations/model/lockoperation.h"
 
 namespace lockscope {
@@ -11,5 +12,14 @@ namespace lockscope {
 /// Why a restored lock with a TTL may not protect its holder until the work ends. Translated; empty if nothing is
 /// known.
 [[nodiscard]] QString restoreCaution(FamilyId family);
+
+/// Whether the entry's outcome proves that its action left the lock as it was.
+[[nodiscard]] bool changedNothing(const AuditEntry& entry);
+/// Whether the entry's action removes a holder. After any other action, only the holder can have released the lock.
+[[nodiscard]] bool takesLockAway(const AuditEntry& entry);
+/// Whether the action was to remove a holder, and the audit log does not say whether it did.
+[[nodiscard]] bool isUnconfirmedRelease(const AuditEntry& entry);
+/// The translated warning for a restore of such an entry.
+[[nodiscard]] QString unconfirmedReleaseCaution();
 
 } // namespace lockscope

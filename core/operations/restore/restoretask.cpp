@@ -4,7 +4,6 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "families/familyregistry.h"
-#include "operations/execute/announcer.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/restorable.h"
 #include "operations/restore/restoreoperation.h"
@@ -23,27 +22,13 @@ struct RestoreText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Restore)
 };
 
-bool endedNothing(const QString& outcome)
-{
-    static const QStringList names { QStringLiteral("already_gone"), QStringLiteral("holder_changed"),
-        QStringLiteral("refused"), QStringLiteral("not_sent"), QStringLiteral("key_exists"),
-        QStringLiteral("unneeded") };
-    return names.contains(outcome);
-}
-
-/// Any other act leaves the lock to its holder: if it is gone by now, he may have released it himself.
-bool takesLockAway(const QString& action)
-{
-    return action == QLatin1StringView(auditaction::forceRelease) || action == QLatin1StringView(auditaction::takeOver);
-}
-
 } // namespace
 
-RestoreTask::RestoreTask(LockRouter& router, AuditWriter& audit, Target target, const RestoreRequest& request,
+RestoreTask::RestoreTask(LockRouter& router, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
     AuditOldValue old, Completion<RestoreResult> answer, QObject* parent)
     : QObject(parent)
     , m_router(router)
-    , m_audit(audit)
+    , m_steps(steps)
     , m_target(std::move(target))
     , m_request(request)
     , m_old(std::move(old))
@@ -62,7 +47,7 @@ RestoreTask::RestoreTask(LockRouter& router, AuditWriter& audit, Target target, 
 Status RestoreTask::checkEntry() const
 {
     const AuditEntry& entry = m_old.entry;
-    if (endedNothing(entry.outcome))
+    if (changedNothing(entry))
         return fail(ErrorKind::Usage,
             RestoreText::tr("the action in entry %1 changed nothing (%2), so there is nothing to restore")
                 .arg(entry.id)
@@ -80,7 +65,7 @@ Status RestoreTask::checkEntry() const
     const bool hasValue = !m_old.payload.isEmpty() && entry.ttlMs >= -1;
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
-    if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry.action))
+    if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry))
         why = RestoreText::tr("this action did not remove the lock. The holder may have released the lock since then, "
                               "so a restore could create a lock with no holder");
     if (!why.isEmpty())
@@ -105,7 +90,7 @@ void RestoreTask::start()
         return look();
     if (entry.database != m_target.here.database)
         return onCompared(false);
-    m_target.servers.compare(entry, this, [self = QPointer(this)](bool isOurs) {
+    m_steps.compare(m_target.servers, entry, [self = QPointer(this)](bool isOurs) {
         if (self)
             self->onCompared(isOurs);
     });
@@ -222,7 +207,7 @@ void RestoreTask::onLook()
     if (m_result.outcome == RestoreOutcome::Possible && !m_request.planOnly)
         return record(m_result.ttlMs);
     m_result.nodes.clear();
-    finish(std::move(m_result));
+    finish(m_result);
 }
 
 QString RestoreTask::reason() const
@@ -249,19 +234,19 @@ void RestoreTask::record(qint64 ttlMs)
     intent.relatedId = entry.id;
     intent.batch = m_request.batch;
     intent.environment = m_target.servers.gate->environment();
-    m_audit.appendIntents({ intent }, [self = QPointer(this)](const Result<QList<qint64>>& ids) {
+    m_steps.recordIntent(std::move(intent), [self = QPointer(this)](const Result<qint64>& id) {
         if (!self)
             return;
-        if (!ids)
-            return self->finish(fail(ids.error()));
-        self->claim(ids->first());
+        if (!id)
+            return self->finish(fail(id.error()));
+        self->claim(*id);
     });
 }
 
 /// The audit log orders the intents of all processes, and only the first restore of an entry is sent.
 void RestoreTask::claim(qint64 intentId)
 {
-    m_audit.readOldValue(m_old.entry.id, [self = QPointer(this), intentId](const Result<AuditOldValue>& old) {
+    m_steps.readOldValue(m_old.entry.id, [self = QPointer(this), intentId](const Result<AuditOldValue>& old) {
         if (!self)
             return;
         if (old && (old->restoreSentBy == intentId || old->restoreSentBy == 0))
@@ -271,7 +256,7 @@ void RestoreTask::claim(qint64 intentId)
                                      RestoreText::tr("entry %1 is already being restored by entry %2")
                                          .arg(old->entry.id)
                                          .arg(old->restoreSentBy));
-        self->m_audit.appendOutcomes({ { intentId, "not_sent", self->m_result.tokenFingerprint, errorMessage(error) } },
+        self->m_steps.recordEnding({ { intentId, "not_sent", self->m_result.tokenFingerprint, errorMessage(error) } },
             [self, error](const Status& /*written*/) {
                 if (self)
                     self->finish(fail(error));
@@ -308,22 +293,21 @@ void RestoreTask::onSent()
     if (m_result.outcome == RestoreOutcome::Restored && !m_ttlChange)
         Q_EMIT restored(m_result.key);
     Q_EMIT keyTouched(m_result.key, m_target.place);
-    if (m_result.outcome == RestoreOutcome::Restored)
-        announceRestore();
     if (m_result.outcome == RestoreOutcome::OutcomeUnknown)
         return lookAfterwards();
     complete();
 }
 
-void RestoreTask::announceRestore()
+Announcement RestoreTask::announcement() const
 {
-    Announcement announcement;
-    announcement.action = AnnouncedAction::Restore;
-    announcement.database = m_result.database;
-    announcement.locks = { { m_result.key, m_result.tokenFingerprint } };
-    announcement.reason = reason();
-    announcement.ticket = m_old.entry.ticket;
-    announce(m_router, m_target.place, std::move(announcement));
+    Announcement message;
+    message.action = AnnouncedAction::Restore;
+    message.database = m_result.database;
+    message.reason = reason();
+    message.ticket = m_old.entry.ticket;
+    if (m_result.outcome == RestoreOutcome::Restored)
+        message.locks = { { m_result.key, m_result.tokenFingerprint } };
+    return message;
 }
 
 void RestoreTask::lookAfterwards()
@@ -349,21 +333,32 @@ void RestoreTask::complete()
     if (m_result.nodes.size() == 1)
         m_result.nodes.clear();
     outcome.nodes = auditNodes(m_result);
-    m_audit.appendOutcomes({ outcome }, [self = QPointer(this)](const Status& written) {
+    m_steps.recordEnding({ outcome, m_target.place, announcement() }, [self = QPointer(this)](const Status& written) {
         // What was done is done, and the intent is on disk.
         if (!written)
             qCWarning(logDeployment).noquote() << errorMessage(written.error());
         if (self)
-            self->finish(std::move(self->m_result));
+            self->finish(self->m_result);
     });
+}
+
+QString RestoreTask::caution() const
+{
+    const bool isBack = m_result.outcome == RestoreOutcome::Possible || m_result.outcome == RestoreOutcome::Restored;
+    const bool mayBeBack = isBack || m_result.outcome == RestoreOutcome::OutcomeUnknown;
+
+    QStringList sentences;
+    if (mayBeBack && isUnconfirmedRelease(m_old.entry))
+        sentences += unconfirmedReleaseCaution();
+    if (isBack && !m_ttlChange && m_result.ttlMs >= 0)
+        sentences += restoreCaution(FamilyRegistry::instance().byName(m_old.entry.family.toUtf8()));
+    return sentences.join(u' ').trimmed();
 }
 
 void RestoreTask::finish(Result<RestoreResult> result)
 {
-    const bool isBack
-        = result && (result->outcome == RestoreOutcome::Possible || result->outcome == RestoreOutcome::Restored);
-    if (isBack && !m_ttlChange && result->ttlMs >= 0)
-        result->caution = restoreCaution(FamilyRegistry::instance().byName(m_old.entry.family.toUtf8()));
+    if (result)
+        result->caution = caution();
     m_answer.finish(std::move(result));
     Q_EMIT finished();
     deleteLater();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "audit/auditwriter.h"
 #include "base/async/completion.h"
 #include "operations/execute/lockrouter.h"
 #include "operations/inspect/savedholder.h"
@@ -9,6 +8,7 @@
 #include "operations/model/restorerequest.h"
 #include "operations/restore/formerservers.h"
 #include "operations/restore/savedttl.h"
+#include "operations/restore/sharedrestoresteps.h"
 
 #include <functional>
 
@@ -25,9 +25,9 @@ public:
         ActContext here; ///< the same for the log
         FormerServers servers; ///< the one master that has the place, or all of a quorum
     };
-    /// Router and log outlive it.
-    RestoreTask(LockRouter& router, AuditWriter& audit, Target target, const RestoreRequest& request, AuditOldValue old,
-        Completion<RestoreResult> answer, QObject* parent);
+    /// `router` and `steps` outlive it.
+    RestoreTask(LockRouter& router, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
+        AuditOldValue old, Completion<RestoreResult> answer, QObject* parent);
     void start();
 
 Q_SIGNALS:
@@ -48,18 +48,19 @@ private:
     void onSent();
     /// The same to every master; `next` once all have answered.
     void askAll(const Send& send, void (RestoreTask::*next)());
-    void announceRestore();
     void lookAfterwards();
     void complete();
     void finish(Result<RestoreResult> result);
     [[nodiscard]] QString reason() const;
+    [[nodiscard]] Announcement announcement() const;
+    [[nodiscard]] QString caution() const;
     [[nodiscard]] Status checkEntry() const;
     [[nodiscard]] Error notReached() const;
     /// What is left of the TTL, less the time that an answer takes; 0: nothing.
     [[nodiscard]] qint64 remaining() const;
 
     LockRouter& m_router;
-    AuditWriter& m_audit;
+    SharedRestoreSteps& m_steps;
     const Target m_target;
     const RestoreRequest m_request;
     const AuditOldValue m_old;

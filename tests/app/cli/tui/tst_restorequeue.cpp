@@ -21,43 +21,39 @@ private:
         result.canRestore = true;
         return result;
     }
-    static RestoreResult restored(RestoreOutcome outcome)
+    static RestoreItem attempted(const RestorableLock& lock, RestoreOutcome outcome)
     {
         RestoreResult result;
         result.outcome = outcome;
-        return result;
+        return { .lock = lock, .wasAttempted = true, .result = result };
     }
 };
 
 void RestoreQueueTest::onlyWhatWasCertainlyNotWrittenIsOfferedAgain()
 {
     cli::RestoreQueue queue;
-    queue.offer({ released(0), released(1), released(2), released(3), released(4), released(5) });
-    QCOMPARE(queue.restorableCount(), 5);
-    QVERIFY(!queue.current());
-    queue.start();
+    queue.offer({ ForceReleaseResult(), released(1), released(2), released(3), released(4), released(5) });
+    const QList<RestorableLock> locks = queue.take();
+    QCOMPARE(locks.size(), 5);
     QCOMPARE(queue.restorableCount(), 0);
-    queue.finishCurrent(restored(RestoreOutcome::Restored));
-    queue.finishCurrent(restored(RestoreOutcome::Refused));
-    queue.finishCurrent(restored(RestoreOutcome::OutcomeUnknown));
-    queue.finishCurrent(fail(makeError(ErrorKind::OutcomeUnknown)));
-    queue.finishCurrent(fail(makeError(ErrorKind::Usage)));
-    QVERIFY(!queue.current());
+    queue.finish({ attempted(locks[0], RestoreOutcome::Restored), attempted(locks[1], RestoreOutcome::Refused),
+        attempted(locks[2], RestoreOutcome::OutcomeUnknown), attempted(locks[3], RestoreOutcome::KeyExists),
+        { .lock = locks[4] } });
+    QVERIFY(queue.text().contains("lock:5: not sent"));
     QCOMPARE(queue.takeText().count('\n'), 5);
     QVERIFY(queue.text().isEmpty());
 
-    queue.start();
-    QCOMPARE(queue.current().value_or(0), 2);
-    queue.finishCurrent(restored(RestoreOutcome::Restored));
-    QCOMPARE(queue.current().value_or(0), 5);
+    const QList<RestorableLock> rest = queue.take();
+    QCOMPARE(rest.size(), 2);
+    QCOMPARE(rest[0].auditId, 2);
+    QCOMPARE(rest[1].auditId, 5);
 }
 
 void RestoreQueueTest::aRestoredLockHasNoUndoCommand()
 {
     cli::RestoreQueue queue;
     queue.offer({ released(1), released(2) });
-    queue.start();
-    queue.finishCurrent(restored(RestoreOutcome::Restored));
+    queue.finish({ attempted(queue.take().constFirst(), RestoreOutcome::Restored) });
     QVERIFY(!queue.outcomesText({ released(1) }, {}).contains("to undo"));
     QVERIFY(queue.outcomesText({ released(2) }, {}).contains("to undo"));
 }
