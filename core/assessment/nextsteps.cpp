@@ -18,6 +18,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
 #include "families/model/valuekind.h"
+#include "families/secretvalue.h"
 #include "families/separatelocks.h"
 #include "families/suggestedgroup.h"
 #include "locks/evidence/unseenrelease.h"
@@ -42,7 +43,7 @@ constexpr size_t mostSuggestedBatches = 10;
 /// A command can be bound to a hold only through its token. Nobody is advised to undo a take-over.
 bool isReleasable(const SharedLock& lock)
 {
-    return lock->hasToken && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
+    return hasPublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
         && !holdsApplicationData(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }

@@ -15,6 +15,7 @@
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
 #include "deployment/lockrelease.h"
+#include "deployment/restorebatch.h"
 #include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
@@ -537,6 +538,8 @@ int ForceReleaseCommand::conclude(Session& session, const Selection& selection) 
     const QList<ForceReleaseResult> results = selection.release->review().outcomes();
     session.writeReport(
         invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
+    if (restorableLocks(results).size() > 1 && !invocation().json)
+        session.note(Cli::tr("to undo the whole batch, add --batch to one of these commands"));
     writeReport(session, results);
     // With --yes, the release has not waited for the search.
     if (!asks() && selection.release->review().finished())
