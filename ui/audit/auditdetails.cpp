@@ -63,11 +63,13 @@ QString aftermathText(const AuditEntry& entry, const NextHolders& names)
     if (!entry.aftermath)
         return {};
     if (entry.aftermath->afterMs < 0)
-        return AuditDetails::tr("none within %1").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
+        return AuditDetails::tr("none seen within %1").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
     // Hand-overs take milliseconds, which a countdown's text would round away.
     const qint64 after = entry.aftermath->afterMs;
     const QString delay = after < 1000 ? QStringLiteral("%1 ms").arg(after) : durationText(Milliseconds(after));
     const QString& print = entry.aftermath->nextFingerprint;
+    if (print.isEmpty())
+        return AuditDetails::tr("an unidentified client after %1").arg(delay);
     const QString name = names.nameOf(print);
     return AuditDetails::tr("%1 after %2").arg(name.isEmpty() ? print : QString(name + u" (" + print + u')'), delay);
 }
