@@ -83,8 +83,8 @@ inline constexpr int maximumAlertRules = 207; ///< the shipped ones included
 
 /// The rules that are on from the start.
 [[nodiscard]] QList<AlertRule> shippedAlertRules();
-/// Reads the text of a rules file (format: docs/alerts.md), as any editor or word processor saves it. Never fails:
-/// faults are in the result.
+/// Reads the text of a rules file (format: docs/reference/alerts.md), as any editor or word processor saves it. Never
+/// fails: faults are in the result.
 [[nodiscard]] AlertFileContents parseAlertFile(const QByteArray& text);
 /// What a new file begins with: everything explained, all of it commented out.
 [[nodiscard]] QByteArray alertFileTemplate();

@@ -6,7 +6,8 @@
 
 #include <functional>
 
-// The stored form of an EvidenceLedger (docs/files.md). Times are stored on the wall clock and converted through `now`.
+// The stored form of an EvidenceLedger (docs/reference/files.md). Times are stored on the wall clock and converted
+// through `now`.
 
 namespace lockscope {
 

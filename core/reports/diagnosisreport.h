@@ -31,7 +31,7 @@ struct Incident {
 /// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.
 /// Lines longer than `cells` are broken between words, but never inside a key or a command; 0 breaks no line.
 [[nodiscard]] QString incidentToText(const Incident& incident, bool isFull, int cells = 0);
-/// One document without a line end; docs/json.md describes its fields.
+/// One document without a line end; docs/reference/json.md describes its fields.
 [[nodiscard]] QByteArray incidentToJson(const Incident& incident);
 /// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and
 /// otherwise JSON.

@@ -18,7 +18,7 @@ struct FamilyOverview {
     std::optional<DiscoveryReport> preview; ///< where a server was asked
 };
 
-/// One document without a line end; docs/json.md describes its fields.
+/// One document without a line end; docs/reference/json.md describes its fields.
 [[nodiscard]] QByteArray familiesToJson(const FamilyOverview& overview);
 
 } // namespace lockscope

@@ -6,7 +6,7 @@
 
 namespace lockscope {
 
-/// One JSON document without a line end; docs/trace.md describes its fields.
+/// One JSON document without a line end; docs/reference/trace.md describes its fields.
 [[nodiscard]] QByteArray traceToJson(const TraceReport& report);
 /// The fields of a client, inside an object that the caller has begun.
 void writeTracedClient(JsonWriter& json, const TracedClient& client);

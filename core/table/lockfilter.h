@@ -14,7 +14,7 @@ namespace lockscope {
 struct BriefNames;
 struct FilterClause;
 
-/// A compiled filter; all of its terms must match. The language is described in docs/filters.md and parsed in
+/// A compiled filter; all of its terms must match. The language is described in docs/reference/filters.md and parsed in
 /// filtersyntax.h. Keys and tokens are found in every form in which they are shown (base/config/typedbytes.h).
 /// Immutable value; thread-safe.
 class LockFilter {

@@ -25,8 +25,8 @@ inline constexpr size_t maximumDeclaredGroups = 250;
 /// Of all groups together. Every lock is matched against each pattern.
 inline constexpr int maximumGroupPatterns = 2500;
 
-/// Reads the text of a families file (format: docs/families-file.md), as any editor saves it. `fileName` is what rules
-/// call it. Never fails: faults are in the result.
+/// Reads the text of a families file (format: docs/reference/families-file.md), as any editor saves it. `fileName` is
+/// what rules call it. Never fails: faults are in the result.
 [[nodiscard]] FamilyFileContents parseFamilyFile(const QByteArray& text, const QString& fileName);
 
 /// Reads the families that come with the program (resources/families/shipped.conf), which are written as the operator's

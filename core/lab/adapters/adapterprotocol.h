@@ -6,7 +6,7 @@
 
 namespace lockscope {
 
-// The wire format of docs/test-your-own-lock.md: one JSON object per line in each direction. No I/O.
+// The wire format of docs/reference/adapters.md: one JSON object per line in each direction. No I/O.
 
 inline constexpr int adapterProtocolVersion = 1;
 inline constexpr qsizetype longestAdapterLine = qsizetype(64) * 1024; ///< bytes

@@ -6,7 +6,7 @@
 
 namespace lockscope {
 
-/// Writes one object, whose fields docs/json.md describes. What was not observed is null. Any thread.
+/// Writes one object, whose fields docs/reference/json.md describes. What was not observed is null. Any thread.
 void writeFactSheet(JsonWriter& json, const FactSheet& sheet);
 /// The document of `show` for a key that does not exist, without a line end.
 [[nodiscard]] QByteArray freeKeyToJson(const FactSheet& sheet);
