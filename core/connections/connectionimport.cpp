@@ -38,7 +38,7 @@ QString unknownExport()
 }
 
 using Names = ExportFields::Names;
-using Answer = ExportFields::Answer;
+using FieldAnswer = ExportFields::Answer;
 
 /// Some write an IPv6 address in brackets.
 QString hostOf(const ExportFields& fields)
@@ -116,11 +116,11 @@ void ImportedEntryReader::readTopology()
     m_spec.sentinelMaster = m_fields.text(
         { "sentinelMaster.name", "sentinelOptions.masterName", "sentinelOptions.name", "sentinel.master" });
     // Tiny RDM keeps the settings of what is switched off.
-    if (m_fields.answer({ "sentinel" }) == Answer::No)
+    if (m_fields.answer({ "sentinel" }) == FieldAnswer::No)
         m_spec.sentinelMaster.clear();
     if (!m_spec.sentinelMaster.isEmpty())
         m_spec.topology = Topology::Sentinel;
-    else if (m_fields.answer({ "cluster" }) == Answer::Yes || type == QLatin1StringView("CLUSTER"))
+    else if (m_fields.answer({ "cluster" }) == FieldAnswer::Yes || type == QLatin1StringView("CLUSTER"))
         m_spec.topology = Topology::Cluster;
     const quint16 usualPort = m_spec.topology == Topology::Sentinel ? 26379 : 6379;
     const qsizetype unclear = m_fields.unclear().size();
@@ -174,17 +174,17 @@ void ImportedEntryReader::readTls()
     readFile({ "clientCert.key", "sslOptions.key", "ssl_private_key_path", "ssl.keyFile", "keyFile" },
         ConnectionText::tr("client key"), m_spec.tls.keyFile);
     const bool hasCertificate = m_spec.tls != TlsOptions() || !m_textsOfFiles.isEmpty();
-    const Answer wanted = m_fields.answer({ "tls", "ssl", "sslOptions" });
-    m_isAddressClear = m_isAddressClear && wanted != Answer::Unclear;
+    const FieldAnswer wanted = m_fields.answer({ "tls", "ssl", "sslOptions" });
+    m_isAddressClear = m_isAddressClear && wanted != FieldAnswer::Unclear;
     // Who names a certificate and forgets the switch means TLS.
-    if (wanted == Answer::No || (wanted == Answer::Absent && !hasCertificate)) {
+    if (wanted == FieldAnswer::No || (wanted == FieldAnswer::Absent && !hasCertificate)) {
         m_spec.tls = {};
         return;
     }
     m_spec.link = LinkKind::Tls;
     m_spec.tls.serverName = m_fields.word({ "tlsServername", "sslOptions.servername", "ssl.sni" });
-    const bool checksNot = m_fields.answer({ "verifyServerCert", "sslOptions.rejectUnauthorized" }) == Answer::No
-        || m_fields.answer({ "ssl_ignore_all_errors", "ssl.allowInsecure" }) == Answer::Yes;
+    const bool checksNot = m_fields.answer({ "verifyServerCert", "sslOptions.rejectUnauthorized" }) == FieldAnswer::No
+        || m_fields.answer({ "ssl_ignore_all_errors", "ssl.allowInsecure" }) == FieldAnswer::Yes;
     if (checksNot)
         m_result.notes.append(ConnectionText::tr("The original connection accepted any certificate. Lockscope will "
                                                  "verify the certificate unless you turn verification off."));
@@ -215,8 +215,8 @@ void ImportedEntryReader::readSsh()
 {
     SshDestination destination;
     destination.host = m_fields.word({ "sshOptions.host", "ssh.addr", "ssh_host", "sshHost" });
-    const Answer isUsed = m_fields.answer({ "ssh", "use_ssh_tunnel" });
-    if (isUsed == Answer::No || (destination.host.isEmpty() && isUsed == Answer::Absent))
+    const FieldAnswer isUsed = m_fields.answer({ "ssh", "use_ssh_tunnel" });
+    if (isUsed == FieldAnswer::No || (destination.host.isEmpty() && isUsed == FieldAnswer::Absent))
         return;
     destination.user = m_fields.word({ "sshOptions.username", "ssh.username", "ssh_user" });
     const int port = m_fields.number({ "sshOptions.port", "ssh.port", "ssh_port" }, 1, 65535).value_or(usualSshPort);
@@ -244,9 +244,9 @@ void ImportedEntryReader::readGuards()
     if (!word.isEmpty() && !known)
         m_fields.addUnclear("environment", word);
     connection.environment = known.value_or(Environment::Unspecified);
-    const Answer readOnly = m_fields.answer({ "connectionReadOnly", "readOnly", "read_only" });
+    const FieldAnswer readOnly = m_fields.answer({ "connectionReadOnly", "readOnly", "read_only" });
     // Such programs arm nothing: what can do harm begins as read-only.
-    connection.readOnly = readOnly == Answer::Yes || connection.environment == Environment::Production;
+    connection.readOnly = readOnly == FieldAnswer::Yes || connection.environment == Environment::Production;
     if (m_fields.unclear().isEmpty())
         return;
     connection.readOnly = true;
