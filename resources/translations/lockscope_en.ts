@@ -170,13 +170,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n clients tried repeatedly, and then left without the lock.</source>
-        <translation>
-            <numerusform>%n client tried repeatedly, and then left without the lock.</numerusform>
-            <numerusform>%n clients tried repeatedly, and then left without the lock.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n releases found the lock already free.</source>
         <translation>
             <numerusform>%n release found the lock already free.</numerusform>
@@ -230,6 +223,13 @@
         <translation>
             <numerusform>The server also sent %n reply with error %1, for an unknown key.</numerusform>
             <numerusform>The server also sent %n replies with error %1, for unknown keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n waits ended without the lock after repeated attempts.</source>
+        <translation>
+            <numerusform>%n wait ended without the lock after repeated attempts.</numerusform>
+            <numerusform>%n waits ended without the lock after repeated attempts.</numerusform>
         </translation>
     </message>
 </context>
@@ -299,10 +299,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Restored %1 of %2 locks.</source>
+        <source>%n releases are unconfirmed.</source>
         <translation>
-            <numerusform>Restored %1 of %2 lock.</numerusform>
-            <numerusform>Restored %1 of %2 locks.</numerusform>
+            <numerusform>%n release is unconfirmed.</numerusform>
+            <numerusform>%n releases are unconfirmed.</numerusform>
         </translation>
     </message>
 </context>
@@ -546,6 +546,13 @@
 </numerusform>
             <numerusform>%1: %2 sections in %3 s, %4/s
 </numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>warning: %n locks are skipped. %1 To restore such a lock, name its entry without --batch.</source>
+        <translation>
+            <numerusform>warning: %n lock is skipped. %1 To restore such a lock, name its entry without --batch.</numerusform>
+            <numerusform>warning: %n locks are skipped. %1 To restore such a lock, name its entry without --batch.</numerusform>
         </translation>
     </message>
 </context>
@@ -1217,6 +1224,30 @@
     </message>
 </context>
 <context>
+    <name>lockscope::RestoreBatch</name>
+    <message numerus="yes">
+        <source>Restored %1 of %2 locks.</source>
+        <translation>
+            <numerusform>Restored %1 of %2 lock.</numerusform>
+            <numerusform>Restored %1 of %2 locks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The outcome of %n restores is unknown.</source>
+        <translation>
+            <numerusform>The outcome of %n restore is unknown.</numerusform>
+            <numerusform>The outcome of %n restores is unknown.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restores were not sent.</source>
+        <translation>
+            <numerusform>%n restore was not sent.</numerusform>
+            <numerusform>%n restores were not sent.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::RunView</name>
     <message numerus="yes">
         <source>%1 sections</source>
@@ -1456,6 +1487,13 @@
         <translation>
             <numerusform>%Ln lock</numerusform>
             <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
+            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
         </translation>
     </message>
 </context>

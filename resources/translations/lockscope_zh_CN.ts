@@ -537,6 +537,13 @@
     </message>
 </context>
 <context>
+    <name>StressText</name>
+    <message>
+        <source>The adapter replies to &apos;%1&apos; with an error that does not come from Redis: %2</source>
+        <translation>适配器对“%1”返回了并非来自 Redis 的错误：%2</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::AcquireDialog</name>
     <message>
         <source>TTL</source>
@@ -2160,10 +2167,6 @@
         <translation>此行不属于任何节；请在其上方添加 [rule NAME] 之类的节标题</translation>
     </message>
     <message>
-        <source>earlier alerts could not be loaded because %1 is corrupt; the file was saved as %1.damaged</source>
-        <translation>%1 已损坏，无法加载此前的告警；该文件已另存为 %1.damaged</translation>
-    </message>
-    <message>
         <source>%1 became the master after a failover</source>
         <translation>%1 在故障转移后成为主节点</translation>
     </message>
@@ -2396,6 +2399,10 @@
     <message>
         <source>This recorder now runs the hooks in place of the recorder of %1.</source>
         <translation>此录制器现已接替 %1 的录制器运行钩子。</translation>
+    </message>
+    <message>
+        <source>earlier alerts could not be loaded because %1 is corrupt; the file was saved as %2</source>
+        <translation>%1 已损坏，无法加载此前的告警；该文件已另存为 %2</translation>
     </message>
 </context>
 <context>
@@ -3139,10 +3146,6 @@
         <translation>前 %1 个之外的分组合并计入“其他”。</translation>
     </message>
     <message>
-        <source>No client is waiting now. Refused attempts: at least %1.</source>
-        <translation>当前没有客户端在等待。被拒绝的获取次数：至少 %1。</translation>
-    </message>
-    <message>
         <source>Without a TTL, the problem will not clear by itself.</source>
         <translation>没有 TTL，此问题不会自行消除。</translation>
     </message>
@@ -3211,10 +3214,6 @@
         <translation>如果客户端在一条命令中锁定多个键，请为这些键使用相同的哈希标签。</translation>
     </message>
     <message>
-        <source>these locks are never released, and commands keep failing with %1</source>
-        <translation>这些锁从未被释放，且命令持续因 %1 失败</translation>
-    </message>
-    <message>
         <source>Within %1, %2 hosts acquired and released the lock one after another, without waiting.</source>
         <translation>在 %1内，%2 台主机先后获取并释放了该锁，且均未等待。</translation>
     </message>
@@ -3235,10 +3234,6 @@
         <translation>领导者停止续期，其锁已过期</translation>
     </message>
     <message>
-        <source>clients wait, and every hold ends by expiry</source>
-        <translation>客户端在等待，而每次持有都以过期结束</translation>
-    </message>
-    <message>
         <source>clients wait although the lock is free</source>
         <translation>锁已空闲，但客户端仍在等待</translation>
     </message>
@@ -3257,10 +3252,6 @@
     <message>
         <source>The lock was acquired again after %1.</source>
         <translation>该锁在 %1后被再次获取。</translation>
-    </message>
-    <message>
-        <source>No client has acquired the lock for %1.</source>
-        <translation>已有 %1没有客户端获取该锁。</translation>
     </message>
     <message>
         <source>During the trace, %1 holds expired and none was released. Longest wait: at least %2.</source>
@@ -3476,12 +3467,6 @@
         <source>Check whether the lock&apos;s queue begins with a client that no longer runs.</source>
         <translation>请检查锁的队首是否为已不再运行的客户端。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n clients tried repeatedly, and then left without the lock.</source>
-        <translation>
-            <numerusform>%n 个客户端反复尝试后，未获取到锁便离开了。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The application may be designed to skip its work after a timeout.</source>
         <translation>应用可能本就设计为超时后跳过工作。</translation>
@@ -3640,11 +3625,6 @@
         <source>%1 seen working</source>
         <comment>lock groups</comment>
         <translation>%1 个运行正常</translation>
-    </message>
-    <message>
-        <source>%1 with young or expected holds</source>
-        <comment>lock groups</comment>
-        <translation>%1 个持有时间尚短或符合预期</translation>
     </message>
     <message>
         <source>%1 not verified</source>
@@ -3903,10 +3883,6 @@
         <translation>这可能是使用相同令牌的一次新持有，因此现在释放还不安全。更长时间的诊断可以确认该问题。</translation>
     </message>
     <message>
-        <source>Leave the lock: its holder is connected, and nobody waits. If one step of the work can outlast the TTL, raise the TTL or renew the lock from a separate thread.</source>
-        <translation>请保留该锁：持有者仍保持连接，且没有等待者。如果工作中的某个步骤可能超过 TTL，请增大 TTL，或在单独的线程中续期。</translation>
-    </message>
-    <message>
         <source>%1; %2</source>
         <comment>a problem and its end</comment>
         <translation>%1；%2</translation>
@@ -4117,6 +4093,73 @@
         <source>%1 refused</source>
         <comment>clients</comment>
         <translation>%1 个被拒绝</translation>
+    </message>
+    <message>
+        <source>The holder may be a client that the trace saw blocked in a command, such as %1.</source>
+        <translation>持有者可能是跟踪期间阻塞在某条命令上的客户端，例如 %1。</translation>
+    </message>
+    <message>
+        <source>Check the blocked clients first: a blocked holder would later resume its work without the lock.</source>
+        <translation>请先检查阻塞的客户端：阻塞的持有者之后会在没有锁的情况下继续工作。</translation>
+    </message>
+    <message>
+        <source>the lock is free, but its queue has not moved for at least %1</source>
+        <translation>锁处于空闲状态，但其队列已至少 %1 没有推进</translation>
+    </message>
+    <message>
+        <source>holds keep expiring, and no release was seen</source>
+        <translation>持有反复过期，且未观察到释放</translation>
+    </message>
+    <message>
+        <source>No client holds the lock. Only the first waiter in its queue may acquire it.</source>
+        <translation>没有客户端持有该锁。只有队首的等待者可以获取它。</translation>
+    </message>
+    <message>
+        <source>No client was seen waiting. Refused attempts: at least %1.</source>
+        <translation>未观察到等待的客户端。被拒绝的尝试：至少 %1 次。</translation>
+    </message>
+    <message>
+        <source>The first waiter is %1.</source>
+        <translation>队首的等待者是 %1。</translation>
+    </message>
+    <message>
+        <source>Check that holders release the lock. If their work outlasts the TTL, raise the TTL or renew the lock.</source>
+        <translation>请检查持有者是否释放了锁。如果其工作时间超过 TTL，请增大 TTL 或为锁续期。</translation>
+    </message>
+    <message>
+        <source>Check whether the first waiter is still running. If not, remove it from the queue.</source>
+        <translation>请检查队首的等待者是否仍在运行。如果已停止，请将其移出队列。</translation>
+    </message>
+    <message>
+        <source>Leave the lock: its holder is connected, and no waiter was seen. If one step of the work can outlast the TTL, raise the TTL or renew the lock from a separate thread.</source>
+        <translation>请保留该锁：其持有者仍处于连接状态，且未观察到等待者。如果某个工作步骤可能超过 TTL，请增大 TTL，或在单独的线程中续期。</translation>
+    </message>
+    <message>
+        <source>no release of these locks was seen, and commands keep failing with %1</source>
+        <translation>未观察到这些锁被释放，且命令持续因 %1 失败</translation>
+    </message>
+    <message>
+        <source>No client was seen to acquire the lock for %1.</source>
+        <translation>已有 %1 未观察到客户端获取该锁。</translation>
+    </message>
+    <message>
+        <source>During the trace, %1 holds expired and none was released.</source>
+        <translation>跟踪期间有 %1 次持有过期，没有一次被释放。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n waits ended without the lock after repeated attempts.</source>
+        <translation>
+            <numerusform>有 %n 次等待在多次尝试后仍未获取锁便结束。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Clients are kept out. Observe for longer to see whether the lock changes hands, or check whether its holder is running.</source>
+        <translation>客户端无法获取该锁。请延长观察时间以确认锁是否易手，或检查其持有者是否仍在运行。</translation>
+    </message>
+    <message>
+        <source>%1 with no unusual hold seen</source>
+        <comment>lock groups</comment>
+        <translation>%1 个未观察到异常持有</translation>
     </message>
 </context>
 <context>
@@ -4409,10 +4452,6 @@
         <translation>已保存，可用于恢复</translation>
     </message>
     <message>
-        <source>none within %1</source>
-        <translation>%1内无人获取</translation>
-    </message>
-    <message>
         <source>restored by entry %1</source>
         <translation>已恢复（见条目 %1）</translation>
     </message>
@@ -4435,6 +4474,14 @@
     <message>
         <source>TTL was %1 at the time of the action</source>
         <translation>操作时 TTL 剩余 %1</translation>
+    </message>
+    <message>
+        <source>none seen within %1</source>
+        <translation>%1 内未观察到</translation>
+    </message>
+    <message>
+        <source>an unidentified client after %1</source>
+        <translation>身份不明的客户端，%1 后</translation>
     </message>
 </context>
 <context>
@@ -4698,18 +4745,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>要恢复的锁</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>checking…</source>
-        <translation>正在检查…</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <translation>原因</translation>
     </message>
@@ -4724,12 +4759,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Server: %1</source>
         <translation>服务器：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %1 of %2 locks.</source>
-        <translation>
-            <numerusform>已恢复 %1 个锁，共 %2 个。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Waiting for the server&apos;s reply</source>
@@ -4774,8 +4803,18 @@ are recorded here before any command is sent to the server.</source>
         <translation>进度</translation>
     </message>
     <message>
-        <source>Not sent: the batch was stopped.</source>
-        <translation>未发送：批量操作已停止。</translation>
+        <source>Select &amp;all</source>
+        <translation>全选(&amp;A)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n releases are unconfirmed.</source>
+        <translation>
+            <numerusform>%n 个释放操作未确认。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select the locks to restore</source>
+        <translation>请选择要恢复的锁</translation>
     </message>
 </context>
 <context>
@@ -5715,10 +5754,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>释放</translation>
     </message>
     <message>
-        <source>the lock is no longer held</source>
-        <translation>该锁已不再被持有</translation>
-    </message>
-    <message>
         <source>the lock is not held at this time</source>
         <translation>该锁当前未被持有</translation>
     </message>
@@ -6621,10 +6656,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>如果锁仍由同一持有者持有，则退出码为 1</translation>
     </message>
     <message>
-        <source>(no client acquired the lock within %1)</source>
-        <translation>（%1内没有客户端获取该锁）</translation>
-    </message>
-    <message>
         <source>verify the hash chain; exit with code 1 if the chain is broken</source>
         <translation>校验哈希链；链断裂时退出码为 1</translation>
     </message>
@@ -7051,10 +7082,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>--adapter 与 --strategy 不能同时使用；要运行两者，请使用 --compare</translation>
     </message>
     <message>
-        <source>stop after this duration (in seconds if no unit is given; default: 10s)</source>
-        <translation>经过此时长后停止（不带单位时以秒计；默认：10s）</translation>
-    </message>
-    <message>
         <source>inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more than once</source>
         <translation>注入故障，可带 at=5s、for=2s 或 every=10s 等参数；可多次指定</translation>
     </message>
@@ -7159,10 +7186,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>run the COMMAND given after -- in a sandbox and check it for protocol errors</source>
         <translation>在沙箱中运行 -- 之后的 COMMAND，并检查是否存在协议错误</translation>
-    </message>
-    <message>
-        <source>--adapter is required when a command is given after --</source>
-        <translation>-- 之后的命令需要配合 --adapter 使用</translation>
     </message>
     <message>
         <source>NOT INJECTED: %1
@@ -8892,6 +8915,108 @@ To declare what is normal for some keys, add lines like these to
         <source>unknown: none was recorded</source>
         <translation>未知：没有记录</translation>
     </message>
+    <message>
+        <source>(acquired by an unidentified client after %1)</source>
+        <translation>（%1 后被身份不明的客户端获取）</translation>
+    </message>
+    <message>
+        <source>(next holder: none seen within %1)</source>
+        <translation>（下一个持有者：%1 内未观察到）</translation>
+    </message>
+    <message>
+        <source>to undo the whole batch, add --batch to one of these commands</source>
+        <translation>要撤销整批操作，请在其中任一命令后加上 --batch</translation>
+    </message>
+    <message>
+        <source>restore all locks that were released together with this one</source>
+        <translation>恢复与此锁一同释放的所有锁</translation>
+    </message>
+    <message numerus="yes">
+        <source>warning: %n locks are skipped. %1 To restore such a lock, name its entry without --batch.</source>
+        <translation>
+            <numerusform>警告：已跳过 %n 个锁。%1 要恢复这样的锁，请指定其条目且不加 --batch。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 To restore the remaining locks, run the command again.</source>
+        <translation>%1 要恢复其余的锁，请再次运行该命令。</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>held for %1</source>
+        <translation>已持有 %1</translation>
+    </message>
+    <message>
+        <source>run the unmodified COMMAND given after -- many times on a private server, and test its locks; the address is in $REDIS_URL and replaces {url}</source>
+        <translation>在私有服务器上多次运行 -- 之后未经修改的 COMMAND，并测试其锁；地址通过 $REDIS_URL 传入，并会替换 {url}</translation>
+    </message>
+    <message>
+        <source>with --program, never test keys that match this pattern; can be specified more than once</source>
+        <translation>与 --program 一起使用，不测试匹配此模式的键；可多次指定</translation>
+    </message>
+    <message>
+        <source>a program is always tested on one private server; remove --uri, --connection and --kube</source>
+        <translation>程序始终在一台私有服务器上测试；请去掉 --uri、--connection 和 --kube</translation>
+    </message>
+    <message>
+        <source>--program and --%1 cannot be used together</source>
+        <translation>--program 和 --%1 不能同时使用</translation>
+    </message>
+    <message>
+        <source>put -- before the program&apos;s command: lockscope-cli stress --program -- COMMAND [ARGUMENT...]</source>
+        <translation>请在程序的命令之前加上 --：lockscope-cli stress --program -- COMMAND [ARGUMENT...]</translation>
+    </message>
+    <message>
+        <source>--program or --adapter is required when a command is given after --</source>
+        <translation>在 -- 之后给出命令时，必须指定 --program 或 --adapter</translation>
+    </message>
+    <message>
+        <source>stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run this long after its first Redis command</source>
+        <translation>经过此时长后停止（未指定单位时为秒；默认：10s）；使用 --program 时，每次运行在其第一条 Redis 命令之后经过此时长即结束</translation>
+    </message>
+    <message>
+        <source>--ignore requires --program</source>
+        <translation>--ignore 需要 --program</translation>
+    </message>
+    <message>
+        <source>Run the program? [y/N] </source>
+        <translation>运行该程序？[y/N] </translation>
+    </message>
+    <message>
+        <source>The program was not run.</source>
+        <translation>程序未运行。</translation>
+    </message>
+    <message>
+        <source>skipped, because the outcome of its release (entry %1) is unknown</source>
+        <translation>已跳过，因为其释放操作（条目 %1）的结果未知</translation>
+    </message>
+    <message>
+        <source>not sent, because the batch was stopped</source>
+        <translation>未发送，因为批量操作已停止</translation>
+    </message>
+    <message>
+        <source>NOT TESTED: %1</source>
+        <translation>未测试：%1</translation>
+    </message>
+    <message>
+        <source>passed: %1</source>
+        <translation>通过：%1</translation>
+    </message>
+    <message>
+        <source>the lock is not held</source>
+        <translation>该锁未被持有</translation>
+    </message>
+    <message>
+        <source>Counters</source>
+        <translation>计数器</translation>
+    </message>
+    <message>
+        <source>Similar keys</source>
+        <translation>相似的键</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -10137,6 +10262,25 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::Counters</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>以及另外 %1 个</translation>
+    </message>
+    <message>
+        <source>These related counters are left unchanged: %1.</source>
+        <translation>以下相关计数器保持不变：%1。</translation>
+    </message>
+    <message>
+        <source>Warning: a counter is not zero. If it counts readers or holders, clients may overlap or stay blocked until it is corrected.</source>
+        <translation>警告：有计数器不为零。如果它统计的是读者或持有者，在修正之前，客户端可能同时持有锁或一直被阻塞。</translation>
+    </message>
+    <message>
+        <source>The search for related counters was cut short and may have missed some.</source>
+        <translation>对相关计数器的搜索提前结束，可能有遗漏。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Counts</name>
     <message>
         <source>not a lock: this number is a limit, size or setting that applications read</source>
@@ -10267,6 +10411,10 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>有 %n 个作业队列仅被部分读取，其中包括 %1</numerusform>
         </translation>
     </message>
+    <message>
+        <source>cluster slots moved during the scan, so locks in those slots may be missing</source>
+        <translation>扫描期间集群槽发生了迁移，因此这些槽中的锁可能未被列出</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CredentialsStrip</name>
@@ -10336,6 +10484,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The lock has changed hands since you selected it.</source>
         <translation>选中之后，这把锁已更换持有者。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DamagedFile</name>
+    <message>
+        <source>A stored file cannot be read (%1). Lockscope has renamed it to %2, and starts a new file.</source>
+        <translation>无法读取已保存的文件（%1）。Lockscope 已将其重命名为 %2，并将创建新文件。</translation>
     </message>
 </context>
 <context>
@@ -12674,10 +12829,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>请恢复故障的主节点；必须有过半数的主节点可以访问</translation>
     </message>
     <message>
-        <source>see docs/test-your-own-lock.md for the adapter protocol</source>
-        <translation>适配器协议见 docs/test-your-own-lock.md</translation>
-    </message>
-    <message>
         <source>a function is blocking the server; if the function has not written any data, you can stop it with FUNCTION KILL</source>
         <translation>某个函数正在阻塞服务器；如果该函数尚未写入数据，可以使用 FUNCTION KILL 将其停止</translation>
     </message>
@@ -12692,10 +12843,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>read the password from a Secret with --kube-secret NAME[:KEY], or provide it in the URI, in $REDISCLI_AUTH or with --password-file</source>
         <translation>请使用 --kube-secret NAME[:KEY] 从 Secret 读取密码，或者通过 URI、$REDISCLI_AUTH 或 --password-file 提供密码</translation>
-    </message>
-    <message>
-        <source>check your kubectl login and the names of the target and the Secret; docs/kubernetes.md lists the required permissions</source>
-        <translation>请检查 kubectl 的登录状态以及目标和 Secret 的名称；docs/kubernetes.md 列出了所需的权限</translation>
     </message>
     <message>
         <source>wait for the lock to be released, or contact the holder</source>
@@ -12744,6 +12891,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>nothing was sent because the saved connection %1 is read-only, and --arm does not override that setting. To allow writes, turn off Read-only in the connection dialog, or set &quot;read_only&quot;: false in %2</source>
         <translation>未发送任何命令；已保存的连接 %1 为只读，--arm 不会覆盖该设置。如需写入，请在连接对话框中取消勾选“只读”，或在 %2 中设置 &quot;read_only&quot;: false</translation>
+    </message>
+    <message>
+        <source>check your kubectl login and the names of the target and the Secret; docs/reference/kubernetes.md lists the required permissions</source>
+        <translation>请检查 kubectl 的登录状态以及目标和 Secret 的名称；docs/reference/kubernetes.md 列出了所需的权限</translation>
+    </message>
+    <message>
+        <source>see docs/reference/adapters.md for the adapter protocol</source>
+        <translation>适配器协议见 docs/reference/adapters.md</translation>
+    </message>
+    <message>
+        <source>use a development or staging environment</source>
+        <translation>请使用开发或预发布环境</translation>
     </message>
 </context>
 <context>
@@ -13066,6 +13225,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>reads like Lockscope&apos;s own are omitted</source>
         <translation>已省略与 Lockscope 自身读取相同的命令</translation>
+    </message>
+    <message>
+        <source>held for about %1 (estimated from the TTL)</source>
+        <translation>已持有约 %1（根据 TTL 估算）</translation>
     </message>
 </context>
 <context>
@@ -14528,6 +14691,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Lockscope will look up %1 when the server responds.</source>
         <translation>连接成功后将查找 %1。</translation>
     </message>
+    <message>
+        <source>The key does not exist, but these keys have a similar name: %1</source>
+        <translation>该键不存在，但以下键的名称相似：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HeldLocksQuestion</name>
@@ -15218,6 +15385,14 @@ To declare what is normal for some keys, add lines like these to
         <source>The holder&apos;s thread also holds these locks, which are not selected: %1. If they are parts of the same multi-lock, select them too, or the waiters stay blocked.</source>
         <translation>持有者的线程还持有以下未被选中的锁：%1。如果它们属于同一个联锁，请一并选中，否则等待者会一直阻塞。</translation>
     </message>
+    <message>
+        <source>A client acquired the lock within %1, but its token could not be read in time.</source>
+        <translation>有客户端在 %1 内获取了该锁，但未能及时读取其令牌。</translation>
+    </message>
+    <message>
+        <source>Next holder: none seen within %1. A brief hold may have been missed.</source>
+        <translation>下一个持有者：%1 内未观察到。短暂的持有可能被遗漏。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ImportDialog</name>
@@ -15393,10 +15568,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>当前没有持有者</translation>
     </message>
     <message>
-        <source>No client acquired the lock within %1.</source>
-        <translation>%1内没有客户端获取该锁。</translation>
-    </message>
-    <message>
         <source>the server did not reply at %1; this note shows the last known state</source>
         <translation>服务器在 %1 未响应；此记录显示的是最后已知的状态</translation>
     </message>
@@ -15455,6 +15626,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Not listed: entries for the same key on another server, in another database, or before a restart of this server (%1).</source>
         <translation>未列出：同名键在其他服务器、其他数据库或本服务器重启之前的条目（%1 条）。</translation>
+    </message>
+    <message>
+        <source>the value is omitted, because it may be a secret</source>
+        <translation>该值可能是机密，已省略</translation>
+    </message>
+    <message>
+        <source>Next holder: none seen within %1.</source>
+        <translation>下一个持有者：%1 内未观察到。</translation>
+    </message>
+    <message>
+        <source>An unidentified client acquired the lock %1 later.</source>
+        <translation>%1 后，一个身份不明的客户端获取了该锁。</translation>
     </message>
 </context>
 <context>
@@ -15962,6 +16145,45 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::LabQuestion</name>
+    <message>
+        <source>An unmodified program</source>
+        <translation>未经修改的程序</translation>
+    </message>
+    <message>
+        <source>A library, through an adapter</source>
+        <translation>锁组件（通过适配器）</translation>
+    </message>
+    <message>
+        <source>What do you want to test?</source>
+        <translation>要测试什么？</translation>
+    </message>
+    <message>
+        <source>My code</source>
+        <translation>我的代码</translation>
+    </message>
+    <message>
+        <source>Find locking mistakes in a program or a library.</source>
+        <translation>查找程序或锁组件中的加锁错误。</translation>
+    </message>
+    <message>
+        <source>A live lock&apos;s TTL</source>
+        <translation>现有锁的 TTL</translation>
+    </message>
+    <message>
+        <source>Test the hold times observed on this server.</source>
+        <translation>测试在此服务器上观察到的持有时间。</translation>
+    </message>
+    <message>
+        <source>A locking strategy</source>
+        <translation>加锁策略</translation>
+    </message>
+    <message>
+        <source>Put a built-in lock under load, and inject faults.</source>
+        <translation>对内置锁施加负载并注入故障。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::LabSetup</name>
     <message>
         <source>Clients</source>
@@ -16218,10 +16440,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>在负载之前运行检查(&amp;K)</translation>
     </message>
     <message>
-        <source>Retries, rate and faults</source>
-        <translation>重试、速率和故障</translation>
-    </message>
-    <message>
         <source>How long the server or the adapter may take to reply</source>
         <translation>服务器或适配器最多可用多长时间响应</translation>
     </message>
@@ -16236,6 +16454,34 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the fault %1 disrupts the server; select a sandbox as the server</source>
         <translation>故障 %1 会干扰服务器；请选择沙箱作为服务器</translation>
+    </message>
+    <message>
+        <source>Key or pattern</source>
+        <translation>键或模式</translation>
+    </message>
+    <message>
+        <source>Strategy:</source>
+        <translation>策略：</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>命令：</translation>
+    </message>
+    <message>
+        <source>Lock:</source>
+        <translation>锁：</translation>
+    </message>
+    <message>
+        <source>Enter a key or a pattern, or select Test this lock in the list of locks. The test runs on a sandbox.</source>
+        <translation>请输入键或模式，或在锁列表中选择“测试此锁”。测试在沙箱中运行。</translation>
+    </message>
+    <message>
+        <source>Load and faults</source>
+        <translation>负载和故障</translation>
+    </message>
+    <message>
+        <source>Shipped adapters</source>
+        <translation>自带的适配器</translation>
     </message>
 </context>
 <context>
@@ -17939,10 +18185,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%2 个主节点中有 %1 个同意，但至少需要 %3 个；失败的主节点：%4</translation>
     </message>
     <message>
-        <source>the key no longer exists</source>
-        <translation>该键已不存在</translation>
-    </message>
-    <message>
         <source>the lease expired before the reply arrived</source>
         <translation>响应到达之前租约已过期</translation>
     </message>
@@ -18109,6 +18351,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>a %1 lock needs a single master, and cannot have a fencing token or a token of your choice</source>
         <translation>%1 锁只能用于单个主节点，且不能使用防护令牌或自定义令牌</translation>
+    </message>
+    <message>
+        <source>the key does not exist</source>
+        <translation>该键不存在</translation>
     </message>
 </context>
 <context>
@@ -18627,6 +18873,73 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Some checks are missing; see the tooltip.</source>
         <translation>部分检查未完成，详见工具提示。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ProgramForm</name>
+    <message>
+        <source>Program command</source>
+        <translation>程序命令</translation>
+    </message>
+    <message>
+        <source>Working directory</source>
+        <translation>工作目录</translation>
+    </message>
+    <message>
+        <source>default: the current directory</source>
+        <translation>默认：当前目录</translation>
+    </message>
+    <message>
+        <source>Duration of a run</source>
+        <translation>每次运行的时长</translation>
+    </message>
+    <message>
+        <source>Keys to test</source>
+        <translation>要测试的键</translation>
+    </message>
+    <message>
+        <source>Keys to ignore</source>
+        <translation>要忽略的键</translation>
+    </message>
+    <message>
+        <source> s</source>
+        <translation> 秒</translation>
+    </message>
+    <message>
+        <source>until the program exits</source>
+        <translation>直到程序退出</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>选择…</translation>
+    </message>
+    <message>
+        <source>The command runs many times, without a shell. The program must use the private server, whose address is in REDIS_URL and replaces {url} in the command.</source>
+        <translation>该命令会运行多次，且不经过 shell。程序必须使用私有服务器，其地址通过 REDIS_URL 传入，并会替换命令中的 {url}。</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>命令：</translation>
+    </message>
+    <message>
+        <source>Directory:</source>
+        <translation>目录：</translation>
+    </message>
+    <message>
+        <source>Run for:</source>
+        <translation>运行时长：</translation>
+    </message>
+    <message>
+        <source>Match:</source>
+        <translation>匹配：</translation>
+    </message>
+    <message>
+        <source>Ignore:</source>
+        <translation>忽略：</translation>
+    </message>
+    <message>
+        <source>More options</source>
+        <translation>更多选项</translation>
     </message>
 </context>
 <context>
@@ -20098,6 +20411,31 @@ To declare what is normal for some keys, add lines like these to
         <source>The holder stops renewing the lock if it attempted a renewal while the lock was gone. The restored lock then expires even if the holder is still working. Check that renewals resume, or stop the holder.</source>
         <translation>如果持有者在锁不存在期间尝试过续期，就会停止续期。此时即使持有者仍在工作，恢复的锁也会过期。请确认续期已继续，或停止持有者。</translation>
     </message>
+    <message>
+        <source>The outcome of the release is unknown. If the holder has released the lock itself, a restore creates a lock that nobody holds.</source>
+        <translation>该次释放的结果未知。如果持有者已自行释放该锁，恢复操作会产生一个无人持有的锁。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::RestoreBatch</name>
+    <message numerus="yes">
+        <source>Restored %1 of %2 locks.</source>
+        <translation>
+            <numerusform>已恢复 %1 个锁，共 %2 个。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The outcome of %n restores is unknown.</source>
+        <translation>
+            <numerusform>%n 个恢复操作的结果未知。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restores were not sent.</source>
+        <translation>
+            <numerusform>%n 个恢复操作未发送。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RestoreDialog</name>
@@ -20172,6 +20510,33 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Re&amp;store</source>
         <translation>恢复(&amp;S)</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::RestoreListModel</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>Release unconfirmed. The restored lock would never expire.</source>
+        <translation>释放未确认。恢复后的锁将永不过期。</translation>
+    </message>
+    <message>
+        <source>Release unconfirmed.</source>
+        <translation>释放未确认。</translation>
+    </message>
+    <message>
+        <source>Not sent.</source>
+        <translation>未发送。</translation>
     </message>
 </context>
 <context>
@@ -21161,6 +21526,10 @@ To declare what is normal for some keys, add lines like these to
         <source>a key with &quot;:scheduler-lock:&quot; that has a TTL and contains a version 4 UUID (32 hexadecimal digits)</source>
         <translation>名称含“:scheduler-lock:”、带有 TTL 且包含第 4 版 UUID（32 位十六进制数字）的键</translation>
     </message>
+    <message>
+        <source>a number in the token that looks like a timestamp</source>
+        <translation>令牌中形似时间戳的数字</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -21325,14 +21694,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此策略不安全，但当前负载未触发其缺陷。请点击“加载示例”。</translation>
     </message>
     <message>
-        <source>Select a strategy and a load, then click Start.
-
-The lab first checks the lock for common mistakes. Then it runs virtual clients that compete for the lock, injects the selected faults, and checks every critical section.</source>
-        <translation>选择策略和负载，然后点击“开始”。
-
-实验室先检查锁是否有常见错误，然后运行争用该锁的虚拟客户端，注入所选故障，并检查每个临界区。</translation>
-    </message>
-    <message>
         <source>The server may be blocked or stopped. Try a longer timeout.</source>
         <translation>服务器可能被阻塞或已停止。请尝试更长的超时时间。</translation>
     </message>
@@ -21343,6 +21704,18 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>Load: %1</source>
         <translation>负载：%1</translation>
+    </message>
+    <message>
+        <source>Clients and violations</source>
+        <translation>客户端和违规</translation>
+    </message>
+    <message>
+        <source>Throughput and latency</source>
+        <translation>吞吐量和延迟</translation>
+    </message>
+    <message>
+        <source>Method: the timings were tested, not your code</source>
+        <translation>方法：测试的是时间参数，而不是你的代码</translation>
     </message>
 </context>
 <context>
@@ -22313,6 +22686,13 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>Match</source>
         <translation>匹配</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::SimilarNames</name>
+    <message>
+        <source>(the search was cut short)</source>
+        <translation>（搜索提前结束）</translation>
     </message>
 </context>
 <context>
@@ -23609,10 +23989,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>当前的一次持有已持续 %1。</translation>
     </message>
     <message>
-        <source>An expired hold is only a lower bound: its work may have taken much longer.</source>
-        <translation>过期的持有只是一个下限：其工作可能耗时长得多。</translation>
-    </message>
-    <message>
         <source>The server could only be polled, so the hold times are imprecise.</source>
         <translation>只能轮询该服务器，因此持有时间不精确。</translation>
     </message>
@@ -23707,10 +24083,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>The lock has a fixed TTL, which is too long to wait for.</source>
         <translation>该锁的 TTL 是固定的，并且过长，无法等待其过期。</translation>
-    </message>
-    <message>
-        <source>The adapter does not keep its lock on the server and database given in the init request.</source>
-        <translation>适配器没有把锁保存在 init 请求指定的服务器和数据库中。</translation>
     </message>
     <message>
         <source>The adapter does not use the &quot;key&quot; of each request.</source>
@@ -24522,6 +24894,302 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>Acquire with SET NX PX, so that Redis expires the lock, or check and replace it in one Lua script.</source>
         <translation>使用 SET NX PX 获取锁，让 Redis 使其过期；或在一个 Lua 脚本中检查并替换它。</translation>
     </message>
+    <message>
+        <source>The adapter ignores the &quot;db&quot; field of the init request, so the lab cannot remove its keys after the load.</source>
+        <translation>适配器忽略了 init 请求的 &quot;db&quot; 字段，因此负载结束后无法删除它的键。</translation>
+    </message>
+    <message>
+        <source>The adapter does not keep its lock on the server given in the init request.</source>
+        <translation>适配器没有把锁保存在 init 请求指定的服务器上。</translation>
+    </message>
+    <message>
+        <source>The server becomes unreachable for %1, so PING fails too.</source>
+        <translation>%1 无法访问服务器，因此 PING 也会失败。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 is delayed until the wait has timed out.</source>
+        <translation>发给 %1 的响应被延迟到等待超时之后。</translation>
+    </message>
+    <message>
+        <source>%1 sends further commands.</source>
+        <translation>%1 继续发送命令。</translation>
+    </message>
+    <message>
+        <source>A client that was refused releases the lock of the client that holds it.</source>
+        <translation>被拒绝的客户端释放了持有者的锁。</translation>
+    </message>
+    <message>
+        <source>Release the lock only after acquiring it, and compare a random token when releasing.</source>
+        <translation>仅在获取锁之后才释放，并在释放时比较随机令牌。</translation>
+    </message>
+    <message>
+        <source>A waiter that has given up keeps trying, so it acquires a lock that nobody releases.</source>
+        <translation>已放弃的等待者仍在重试，因此会获取一把无人释放的锁。</translation>
+    </message>
+    <message>
+        <source>Stop retrying at the deadline, and release a lock that is granted after it.</source>
+        <translation>到达截止时间后停止重试，并释放在此之后获得的锁。</translation>
+    </message>
+    <message>
+        <source>An expired hold is only a lower bound: the length of its work is unknown.</source>
+        <translation>过期的持有只给出下限：其工作的实际时长未知。</translation>
+    </message>
+    <message>
+        <source>No TTL is proposed, because some holds seemed to outlast the TTL although no renewal was seen. Observe the lock for longer.</source>
+        <translation>未建议 TTL，因为部分持有似乎超过了 TTL，却未观察到续期。请延长观察时间。</translation>
+    </message>
+    <message>
+        <source>The TTL of %1 is too short.</source>
+        <translation>%1 的 TTL 太短。</translation>
+    </message>
+    <message>
+        <source>The TTL of %1 was long enough for the observed holds.</source>
+        <translation>%1 的 TTL 足以覆盖观察到的持有。</translation>
+    </message>
+    <message>
+        <source>A crash blocks other clients for up to %1.</source>
+        <translation>崩溃最多会阻塞其他客户端 %1。</translation>
+    </message>
+    <message>
+        <source>a program cannot be tested in production, because it would run many times</source>
+        <translation>不能在生产环境中测试程序，因为程序会运行多次</translation>
+    </message>
+    <message>
+        <source>enter the command that starts the program</source>
+        <translation>请输入启动程序的命令</translation>
+    </message>
+    <message>
+        <source>the duration of a run must be greater than zero</source>
+        <translation>每次运行的时长必须大于零</translation>
+    </message>
+    <message>
+        <source>The program did not repeat the commands that this check needs.</source>
+        <translation>程序没有再次发送此检查所需的命令。</translation>
+    </message>
+    <message>
+        <source>The program was not seen to release the lock.</source>
+        <translation>未观察到程序释放该锁。</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL, so the lab cannot make it expire.</source>
+        <translation>该锁没有 TTL，因此无法使其过期。</translation>
+    </message>
+    <message>
+        <source>The protected work leaves no recognizable trace in Redis.</source>
+        <translation>受保护的工作没有在 Redis 中留下可识别的痕迹。</translation>
+    </message>
+    <message>
+        <source>A run that is refused this key waits for it.</source>
+        <translation>获取此键被拒绝的实例会等待。</translation>
+    </message>
+    <message>
+        <source>Only a run that has created this key releases or renews it.</source>
+        <translation>只有创建了此键的实例才会释放或续期。</translation>
+    </message>
+    <message>
+        <source>A run that is refused this key skips the holder&apos;s writes.</source>
+        <translation>获取此键被拒绝的实例会跳过持有者的写入。</translation>
+    </message>
+    <message>
+        <source>A second run was not refused, so this key is not known to be a lock.</source>
+        <translation>第二个实例未被拒绝，因此无法确定此键是锁。</translation>
+    </message>
+    <message>
+        <source>A refused run makes the same writes as the holder. The program ignores the refusal, or the lock protects something outside Redis.</source>
+        <translation>被拒绝的实例执行了与持有者相同的写入。程序忽略了拒绝，或者该锁保护的是 Redis 之外的资源。</translation>
+    </message>
+    <message>
+        <source>Make sure that the program checks the result of the acquisition.</source>
+        <translation>请确保程序检查获取锁的结果。</translation>
+    </message>
+    <message>
+        <source>A refusal changes nothing that the program does in Redis, so this key may be a cache.</source>
+        <translation>拒绝不会改变程序在 Redis 中的行为，因此此键可能是缓存。</translation>
+    </message>
+    <message>
+        <source>A refused run changes the key, but it may be extending a cooldown or replacing a stale lock.</source>
+        <translation>被拒绝的实例修改了此键，但它可能是在延长冷却期或替换失效的锁。</translation>
+    </message>
+    <message>
+        <source>Redis never expires this key. After a crash, it blocks other runs unless the program replaces it.</source>
+        <translation>Redis 不会使此键过期。崩溃后，除非程序替换此键，否则其他实例会一直被阻塞。</translation>
+    </message>
+    <message>
+        <source>The lock expired before the program released or renewed it.</source>
+        <translation>该锁在程序释放或续期之前已过期。</translation>
+    </message>
+    <message>
+        <source>Raise the TTL, or renew the lock.</source>
+        <translation>请增大 TTL，或为锁续期。</translation>
+    </message>
+    <message>
+        <source>The TTL is set by a second command. A crash before it leaves a lock that only the program can replace.</source>
+        <translation>TTL 由第二条命令设置。在此之前崩溃会留下一把只有程序才能替换的锁。</translation>
+    </message>
+    <message>
+        <source>No second run acquired the lock after it had expired.</source>
+        <translation>锁过期后，没有第二个实例获取该锁。</translation>
+    </message>
+    <message>
+        <source>The delayed command did not run while the second run held the lock.</source>
+        <translation>被延迟的命令未能在第二个实例持有锁期间执行。</translation>
+    </message>
+    <message>
+        <source>The result may depend on the time that the lab skipped.</source>
+        <translation>结果可能取决于测试跳过的时间。</translation>
+    </message>
+    <message>
+        <source>%1 reads the token.</source>
+        <translation>%1 读取令牌。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s next command on the lock is delayed.</source>
+        <translation>%1 对该锁的下一条命令被延迟。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s command arrives.</source>
+        <translation>%1 的命令到达。</translation>
+    </message>
+    <message>
+        <source>After an error, the program may have acquired another lock instead.</source>
+        <translation>出错后，程序可能改为获取了另一把锁。</translation>
+    </message>
+    <message>
+        <source>%1 tries to acquire the lock, and the command fails.</source>
+        <translation>%1 尝试获取锁，但命令失败。</translation>
+    </message>
+    <message>
+        <source>%1 makes the writes that otherwise only a holder makes.</source>
+        <translation>%1 执行了通常只有持有者才执行的写入。</translation>
+    </message>
+    <message>
+        <source>The lock has a TTL that outlasts the work</source>
+        <translation>锁的 TTL 长于工作时间</translation>
+    </message>
+    <message>
+        <source>If the program is meant to continue without the lock, exclude the key with --ignore %1.</source>
+        <translation>如果程序本应在没有锁时继续运行，请用 --ignore %1 排除此键。</translation>
+    </message>
+    <message>
+        <source>If each real instance has its own token, such as its host name, exclude the key with --ignore %1.</source>
+        <translation>如果每个真实实例都有自己的令牌（例如主机名），请用 --ignore %1 排除此键。</translation>
+    </message>
+    <message>
+        <source>If this key is not meant as a lock, exclude it with --ignore %1.</source>
+        <translation>如果此键并非用作锁，请用 --ignore %1 将其排除。</translation>
+    </message>
+    <message>
+        <source>The test reached its limit of %1 runs. Select fewer keys.</source>
+        <translation>测试已达到 %1 次运行的上限。请选择更少的键。</translation>
+    </message>
+    <message>
+        <source>This happened in only one of two attempts: %1</source>
+        <translation>两次尝试中只出现了一次：%1</translation>
+    </message>
+    <message>
+        <source>The test reached its limit of %1 minutes. Select fewer keys, or give the program less work.</source>
+        <translation>测试已达到 %1 分钟的上限。请选择更少的键，或减少程序的工作量。</translation>
+    </message>
+    <message>
+        <source>The test was stopped.</source>
+        <translation>测试已停止。</translation>
+    </message>
+    <message>
+        <source>No two runs acquired the same key, so the runs never compete for a lock.</source>
+        <translation>各次运行没有获取相同的键，因此不会争用锁。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 possible locks were tested. Select the others with --match.</source>
+        <translation>%2 个疑似锁中只测试了 %1 个。请用 --match 选择其余的键。</translation>
+    </message>
+    <message>
+        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, or put {url} in its arguments.</source>
+        <translation>程序可能在使用真实服务器，因此没有再次运行。请让程序读取 REDIS_URL，或 REDIS_HOST 和 REDIS_PORT，或在参数中使用 {url}。</translation>
+    </message>
+    <message>
+        <source>The program did not connect to the private server.</source>
+        <translation>程序没有连接到私有服务器。</translation>
+    </message>
+    <message>
+        <source>The program acquired no lock on the private server.</source>
+        <translation>程序没有在私有服务器上获取锁。</translation>
+    </message>
+    <message>
+        <source>The key patterns exclude every possible lock of the program.</source>
+        <translation>键模式排除了程序的所有疑似锁。</translation>
+    </message>
+    <message>
+        <source>The program had to be ended before it released a lock. If it is a daemon, set a duration for its runs.</source>
+        <translation>程序在释放锁之前被终止。如果它是守护进程，请设置每次运行的时长。</translation>
+    </message>
+    <message>
+        <source>Lock test of a program</source>
+        <translation>程序的锁测试</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>held for %1</source>
+        <translation>已持有 %1</translation>
+    </message>
+    <message>
+        <source>no release seen</source>
+        <translation>未观察到释放</translation>
+    </message>
+    <message>
+        <source>Lock %1 (database %2, %3, %4): %5</source>
+        <translation>锁 %1（数据库 %2，%3，%4）：%5</translation>
+    </message>
+    <message>
+        <source>Only the Redis server is private. The program&apos;s databases, queues and mail stay real. Lockscope runs the program up to %1 times within %2 minutes, lets its runs compete for their locks, and kills some of them midway.</source>
+        <translation>只有 Redis 服务器是私有的。程序使用的数据库、队列和邮件仍然是真实的。Lockscope 会在 %2 分钟内最多运行该程序 %1 次，让各实例争用锁，并中途终止其中一些实例。</translation>
+    </message>
+    <message>
+        <source>Testing the program: run %1…</source>
+        <translation>正在测试程序：第 %1 次运行…</translation>
+    </message>
+    <message>
+        <source>The lock %1 is unsafe. %2</source>
+        <translation>锁 %1 不安全。%2</translation>
+    </message>
+    <message>
+        <source>None of the program&apos;s keys could be judged as a lock.</source>
+        <translation>程序的键都无法作为锁来评估。</translation>
+    </message>
+    <message>
+        <source>No check failed, but the release of %1 was not tested, because the program was ended first.</source>
+        <translation>没有检查失败，但程序被提前终止，因此未测试 %1 的释放。</translation>
+    </message>
+    <message>
+        <source>The checks found no mistake in the program&apos;s locks.</source>
+        <translation>检查未发现程序的锁有错误。</translation>
+    </message>
+    <message>
+        <source>The first run exited with code %1.</source>
+        <translation>第一次运行的退出码为 %1。</translation>
+    </message>
+    <message>
+        <source>Last output of the program:</source>
+        <translation>程序最后的输出：</translation>
+    </message>
+    <message>
+        <source>Runs: %1 in %2.</source>
+        <translation>运行 %1 次，用时 %2。</translation>
+    </message>
+    <message>
+        <source>The lock has not passed, because the check &apos;%1&apos; could not run. %2</source>
+        <translation>该锁未通过，因为检查“%1”无法运行。%2</translation>
+    </message>
+    <message>
+        <source>The load did not provoke the mistake that the checks found. The lock is still unsafe.</source>
+        <translation>负载没有触发检查发现的错误。该锁仍然不安全。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -24707,10 +25375,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>压力实验室</translation>
     </message>
     <message>
-        <source>&amp;Run</source>
-        <translation>运行(&amp;R)</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare</source>
         <translation>比较(&amp;M)</translation>
     </message>
@@ -24759,10 +25423,6 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <translation>停止</translation>
     </message>
     <message>
-        <source>Settings</source>
-        <translation>设置</translation>
-    </message>
-    <message>
         <source>Server:</source>
         <translation>服务器：</translation>
     </message>
@@ -24801,6 +25461,26 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>JUnit XML (*.xml)</source>
         <translation>JUnit XML (*.xml)</translation>
+    </message>
+    <message>
+        <source>New test</source>
+        <translation>新建测试</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>再次运行</translation>
+    </message>
+    <message>
+        <source>Last result</source>
+        <translation>上次结果</translation>
+    </message>
+    <message>
+        <source>Test a program</source>
+        <translation>测试程序</translation>
+    </message>
+    <message>
+        <source>Run the program</source>
+        <translation>运行程序</translation>
     </message>
 </context>
 <context>
@@ -25988,6 +26668,18 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
         <source>%1 tried to use %2 up to %3 after its expiry.</source>
         <translation>%1 在锁过期后最多 %3 仍尝试使用 %2。</translation>
     </message>
+    <message>
+        <source>%1 repeatedly expired (TTL: %2) while other clients were waiting. The trace saw no release, and no holder that used the lock after its expiry.</source>
+        <translation>%1 在其他客户端等待期间反复过期（TTL：%2）。跟踪未观察到释放，也未观察到持有者在过期后使用该锁。</translation>
+    </message>
+    <message>
+        <source>The lock was free, so check whether its queue begins with a client that no longer runs.</source>
+        <translation>该锁处于空闲状态，请检查其队首的客户端是否已不再运行。</translation>
+    </message>
+    <message>
+        <source>Lock scripts fail with WRONGTYPE, because %1 stores another type of value.</source>
+        <translation>锁脚本因 WRONGTYPE 失败，因为 %1 存储的是其他类型的值。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -26312,6 +27004,12 @@ The lab first checks the lock for common mistakes. Then it runs virtual clients 
     <message>
         <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
         <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
