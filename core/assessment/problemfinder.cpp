@@ -632,12 +632,6 @@ void ProblemFinder::remember(std::shared_ptr<const Recollection> memory, std::ve
     m_remembered.replace(std::move(problems));
 }
 
-void ProblemFinder::forgetEndedBefore(qint64 ms)
-{
-    if (m_ended)
-        m_ended->forgetBefore(ms);
-}
-
 void ProblemFinder::take(const LockDelta& delta)
 {
     m_remembered.take(delta);
@@ -647,8 +641,6 @@ void ProblemFinder::take(const LockDelta& delta)
         m_nested.take(event);
     }
     m_errors.take(delta.status);
-    if (m_ended)
-        m_ended->take(delta);
     if (delta.reset) {
         m_candidates.clear();
         m_hasOmitted = false;
@@ -692,11 +684,6 @@ void ProblemFinder::addOwnLimits(Coverage& coverage) const
         coverage.add({ BlindSpot::Kind::NotChecked,
             FinderText::tr("Only the first %1 possibly stuck locks were assessed").arg(mostCandidates) });
     }
-    if (m_ended && m_ended->isCapped()) {
-        coverage.add({ BlindSpot::Kind::NotChecked,
-            FinderText::tr("Only the first %1 holds that ended with a problem were kept")
-                .arg(EndedProblems::mostHolds) });
-    }
     for (const NodeStatus& node : m_status.nodes) {
         if (node.errors.byCode.contains("ERRORSTATS_DISABLED")) {
             coverage.add({ BlindSpot::Kind::NotChecked,
@@ -734,8 +721,6 @@ ProblemReport ProblemFinder::diagnose(
     addUnexplained(diagnosis.problems, rules::failingCommands(m_status, m_errors));
     if (trace)
         addTracedProblems(diagnosis.problems, *trace, traceAge);
-    if (m_ended)
-        std::ranges::move(m_ended->problems(m_account), std::back_inserter(ended));
     addPeriodProblems(diagnosis.problems, traceAge <= currentReportAge ? trace : nullptr, std::move(ended));
     addUnexplained(diagnosis.problems, rules::leaderExpired(m_account, now.wallMs));
     m_leases.judge(diagnosis.problems, m_account, now.wallMs);

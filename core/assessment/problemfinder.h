@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/endedproblems.h"
 #include "assessment/errortrend.h"
+#include "assessment/problemreport.h"
 #include "assessment/results/leasehistory.h"
 #include "assessment/results/nestedholds.h"
 #include "assessment/results/rememberedproblems.h"
@@ -18,10 +18,6 @@ public:
     /// Locks without waiters or trace evidence beyond this number are a blind spot.
     static constexpr qsizetype mostCandidates = 2000;
 
-    /// From now on, diagnose() also reports problems that have ended.
-    void keepEndedProblems() { m_ended.emplace(); }
-    /// Forgets the problems that ended before this time of the wall clock.
-    void forgetEndedBefore(qint64 ms);
     /// What memory knows, in place of what it knew before. `memory` may be null.
     void remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems);
     /// Every delta of one watch, in order.
@@ -59,7 +55,6 @@ private:
     LeaseHistory m_leases;
     NestedHolds m_nested;
     ErrorTrend m_errors;
-    std::optional<EndedProblems> m_ended;
     std::shared_ptr<const Recollection> m_memory;
     RememberedProblems m_remembered;
     bool m_hasOmitted = false;

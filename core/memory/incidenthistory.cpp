@@ -8,6 +8,7 @@
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
 #include "problems/announcedhistory.h"
+#include "problems/incidentending.h"
 #include "problems/incidentfile.h"
 #include "problems/incidentset.h"
 #include "problems/incidentstate.h"
@@ -104,33 +105,6 @@ void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entr
                 incident.actions.append(shifted);
         }
     }
-}
-
-/// The audit log may be the only witness of the release that has solved a problem.
-void endByAuditedReleases(RecordedIncident& incident)
-{
-    if (incident.endedMs != 0)
-        return;
-
-    QHash<QByteArray, qint64> restoredBy; // the latest entry that has undone a release of the key
-    for (const AuditEntry& entry : std::as_const(incident.actions)) {
-        if (entry.outcome == u"restored")
-            restoredBy.insert(entry.key, std::max(restoredBy.value(entry.key), entry.id));
-    }
-
-    for (const AuditEntry& entry : std::as_const(incident.actions)) {
-        const auto hold = std::ranges::find(incident.holds, entry.key, &IncidentHold::key);
-        if (entry.outcome != u"released" || hold == incident.holds.end() || hold->ending != HoldEnd::StillHeld
-            || restoredBy.value(entry.key) > entry.id)
-            continue;
-        hold->ending = HoldEnd::Forced;
-        hold->endedMs = entry.atMs;
-        hold->forcedBy = entry.osUser + u'@' + entry.host;
-    }
-
-    const qsizetype forced = std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending);
-    if (forced > 0 && (incident.kind == ProblemKind::Deadlock || forced >= incident.keyCount))
-        endIncidentWithItsHolds(incident);
 }
 
 QList<AuditEntry> actionsDuring(const QList<RecordedIncident>& incidents, const QString& auditFile)

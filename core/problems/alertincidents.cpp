@@ -3,6 +3,7 @@
 
 #include "audit/auditplace.h"
 #include "families/lockrole.h"
+#include "problems/incidentending.h"
 #include "problems/incidentvalues.h"
 
 #include <QSet>
@@ -243,17 +244,11 @@ bool AlertIncidents::closeAbsent(qint64 nowMs)
         if (isHeld && !isAbsent)
             continue;
 
-        incident.endedMs = incident.lastSeenMs;
-        incident.ending = HoldEnd::Unknown;
-        for (IncidentHold& hold : incident.holds) {
-            if (hold.ending == HoldEnd::StillHeld) {
-                hold.ending = HoldEnd::Unknown;
+        for (const IncidentHold& hold : std::as_const(incident.holds)) {
+            if (hold.ending == HoldEnd::StillHeld)
                 m_held.remove({ incident.database, hold.key });
-            } else if (!isHeld && hold.endedMs >= incident.endedMs - alertToleranceMs) {
-                incident.endedMs = std::max(incident.endedMs, hold.endedMs);
-                incident.ending = hold.ending == HoldEnd::HandedOver ? HoldEnd::Unknown : hold.ending;
-            }
         }
+        endAlertIncident(incident, alertToleranceMs);
         hasClosed = true;
     }
     return hasClosed;

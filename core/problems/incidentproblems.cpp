@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "families/heuristics/plainfamily.h"
+#include "problems/incidentending.h"
 #include "problems/incidenthold.h"
 #include "problems/incidentset.h"
 #include "problems/incidentstate.h"
@@ -46,29 +47,6 @@ ContinuingHolds continuingHoldsOf(RecordedIncident& incident, const PresentLocks
             hold.ending = HoldEnd::Unknown;
     }
     return continuing;
-}
-
-/// Why an incident without a recorded end is over; empty if it is current.
-std::optional<Resolution> resolutionOfOpenIncident(
-    const RecordedIncident& incident, const ContinuingHolds& continuing, const PresentLocks& present)
-{
-    if (incident.rule == ruleName(Rule::LeaderExpired)) {
-        const auto isHeld = [&](const QByteArray& key) { return bool(present.find({ incident.database, key })); };
-        if (std::ranges::all_of(incident.keys, isHeld))
-            return Resolution::Succeeded;
-        const bool isOld = Milliseconds(present.now.wallMs - incident.startedMs) > threshold::mistakeLifetime;
-        return isOld ? std::optional(Resolution::NotSeen) : std::nullopt;
-    }
-
-    const qsizetype held = std::ranges::count(incident.holds, HoldEnd::StillHeld, &IncidentHold::ending);
-    const bool isCycleBroken = incident.kind == ProblemKind::Deadlock && held < incident.holds.size();
-    if (isCycleBroken || (held == 0 && !incident.holds.isEmpty() && incident.holds.size() >= incident.keyCount))
-        return Resolution::HoldEnded;
-
-    const bool isProven = !continuing.locks.empty() && !continuing.isPresumed;
-    const bool isCurrent
-        = isOpenIncidentCurrent(incident, present.now.wallMs, isProven ? HoldProof::Continues : HoldProof::Unproven);
-    return isCurrent ? std::nullopt : std::optional(Resolution::NotSeen);
 }
 
 void addContinuingHolds(Problem& problem, ContinuingHolds continuing, SteadyTime now)
@@ -135,11 +113,11 @@ Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present
     ContinuingHolds continuing;
     if (incident.endedMs == 0) {
         continuing = continuingHoldsOf(incident, present);
-        if (const std::optional<Resolution> how = resolutionOfOpenIncident(incident, continuing, present)) {
-            endIncidentWithItsHolds(incident);
-            incident.resolution = *how;
+        const auto isHeld = [&](const QByteArray& key) { return bool(present.find({ incident.database, key })); };
+        const bool isProven = !continuing.locks.empty() && !continuing.isPresumed;
+        if (endStoredIncident(
+                incident, isProven ? HoldProof::Continues : HoldProof::Unproven, isHeld, present.now.wallMs))
             continuing = {};
-        }
     }
     if (incident.endedMs != 0 && isIncidentDeclared(incident))
         incident.resolution = Resolution::Declared;

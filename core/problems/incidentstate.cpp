@@ -117,20 +117,6 @@ bool isIncidentDeclared(const RecordedIncident& incident)
     return isExplainedByDeclaration(rememberedProblemOf(incident));
 }
 
-void endIncidentWithItsHolds(RecordedIncident& incident)
-{
-    incident.resolution = Resolution::HoldEnded;
-    incident.ending = HoldEnd::Unknown;
-    incident.endedMs = incident.lastSeenMs;
-    const auto last = std::ranges::max_element(std::as_const(incident.holds), {}, &IncidentHold::endedMs);
-    if (last != incident.holds.cend() && last->endedMs >= incident.lastSeenMs) {
-        incident.ending = last->ending == HoldEnd::HandedOver ? HoldEnd::Unknown : last->ending;
-        incident.endedMs = last->endedMs;
-    }
-    if (std::ranges::count(std::as_const(incident.holds), HoldEnd::Forced, &IncidentHold::ending) > 0)
-        incident.ending = HoldEnd::Forced;
-}
-
 bool areOfOneServer(const RecordedIncident& one, const RecordedIncident& other, const ServerLineage& lineage)
 {
     const bool areInherited = !lineage.present.isEmpty() && isInherited(lineage.originOf(one.servers))

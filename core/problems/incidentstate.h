@@ -27,8 +27,6 @@ enum class HoldProof : quint8 {
 [[nodiscard]] RecordedIncident incidentOfRemembered(const Problem& problem);
 /// Whether a declared role explains the incident now.
 [[nodiscard]] bool isIncidentDeclared(const RecordedIncident& incident);
-/// Ends the incident with its holds: the last one decides how, unless an operator ended one of them.
-void endIncidentWithItsHolds(RecordedIncident& incident);
 
 /// Whether both incidents were seen on one server, or on the servers of `lineage` before and after a restart.
 [[nodiscard]] bool areOfOneServer(

@@ -4,6 +4,7 @@
 #include "assessment/thresholds.h"
 #include "assessment/unconfirmedblocking.h"
 #include "families/separatelocks.h"
+#include "problems/incidentending.h"
 #include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "problems/incidentvalues.h"
@@ -347,31 +348,9 @@ bool IncidentTracker::isOver(OpenIncident& open, qint64 nowMs) const
     return open.absentSinceMs != 0 && nowMs - open.absentSinceMs >= problemGraceMs;
 }
 
-/// The incident as it would be stored if it ended now.
-RecordedIncident IncidentTracker::closed(const OpenIncident& open) const
-{
-    RecordedIncident incident = open.incident;
-    const bool isDeclared = isIncidentDeclared(incident);
-    endIncidentWithItsHolds(incident);
-    for (const qsizetype index : open.heldKeys)
-        incident.holds[index].ending = HoldEnd::Unknown;
-
-    // One release resolves a deadlock.
-    const bool haveHoldsEnded = incident.ending != HoldEnd::Unknown || cycleBrokenMs(incident)
-        || (!incident.holds.isEmpty() && open.heldKeys.isEmpty());
-    const bool hasRecovered = incident.kind == ProblemKind::Failing && incident.keys.isEmpty() && m_seesLocks;
-    if (open.resolution)
-        incident.resolution = *open.resolution;
-    else if (!haveHoldsEnded)
-        incident.resolution = isDeclared ? Resolution::Declared
-            : hasRecovered               ? Resolution::Recovered
-                                         : Resolution::NotSeen;
-    return withNamedHolds(incident);
-}
-
 void IncidentTracker::close(OpenIncident& open)
 {
-    m_ended.add(closed(open));
+    m_ended.add(closedIncident(open, m_seesLocks));
     forgetKeysOf(open);
 }
 
@@ -509,7 +488,7 @@ QList<RecordedIncident> IncidentTracker::overSince(qint64 ms, qsizetype most) co
         // While the locks cannot be seen, no problem counts as absent.
         const bool isAbsent = !open.isSeen && open.absentSinceMs != 0;
         if (isAbsent && over.size() < most && (!open.incident.keys.isEmpty() || open.incident.holds.isEmpty()))
-            over.append(closed(open));
+            over.append(closedIncident(open, m_seesLocks));
     }
     for (auto ended = m_ended.all().crbegin(); ended != m_ended.all().crend() && over.size() < most; ++ended) {
         if (ended->endedMs >= ms)

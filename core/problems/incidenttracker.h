@@ -64,7 +64,6 @@ private:
     void continueInherited(OpenIncident& open);
     [[nodiscard]] OpenIncident& entryFor(const Problem& problem, const ProblemReport& report);
     void noteResolved(const Problem& problem);
-    [[nodiscard]] RecordedIncident closed(const OpenIncident& open) const;
     [[nodiscard]] OpenIncident* find(const Problem& problem);
     [[nodiscard]] OpenIncident* findCommonStop(const Problem& problem);
     [[nodiscard]] OpenIncident* findInterrupted(const Problem& problem);

@@ -19,7 +19,6 @@ constexpr qsizetype mostSettledEntries = 100;
 ProblemLog::ProblemLog(const Clock& clock)
     : m_clock(&clock)
 {
-    m_finder.keepEndedProblems();
 }
 
 void ProblemLog::remember(std::shared_ptr<const Recollection> memory, std::vector<Problem> problems)
@@ -31,6 +30,7 @@ void ProblemLog::take(const LockDelta& delta)
 {
     m_succession.take(delta, m_clock->now());
     m_finder.take(delta);
+    m_endedHolds.take(delta);
     m_entries.take(delta);
 }
 
@@ -60,7 +60,12 @@ ProblemReport ProblemLog::update(const TraceReport* trace, const EvidenceMoment&
 
 ProblemReport ProblemLog::find(const TraceReport* trace, const EvidenceMoment& moment) const
 {
-    return m_finder.diagnose(trace, moment, m_entries.losses().problems());
+    std::vector<Problem> ended = m_entries.losses().problems();
+    std::ranges::move(m_endedHolds.problems(m_finder.account()), std::back_inserter(ended));
+
+    ProblemReport report = m_finder.diagnose(trace, moment, std::move(ended));
+    m_endedHolds.addLimit(report.coverage);
+    return report;
 }
 
 bool ProblemLog::enter(ProblemReport& report)
@@ -80,7 +85,7 @@ bool ProblemLog::enter(ProblemReport& report)
     addSettled(report);
 
     const qint64 oldestMs = report.takenAtMs - threshold::mistakeLifetime.count();
-    m_finder.forgetEndedBefore(oldestMs);
+    m_endedHolds.forgetBefore(oldestMs);
     m_entries.forgetLossesBefore(oldestMs);
     if (!m_keepsAll)
         m_entries.prune(oldestMs, mostSettledEntries);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/problemfinder.h"
+#include "problems/endedproblems.h"
 #include "problems/incidenttracker.h"
 #include "problems/serversuccession.h"
 
@@ -45,6 +46,7 @@ private:
 
     const Clock* m_clock;
     ProblemFinder m_finder;
+    EndedProblems m_endedHolds;
     IncidentTracker m_entries;
     ServerSuccession m_succession;
     bool m_keepsAll = false;

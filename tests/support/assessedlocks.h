@@ -3,6 +3,7 @@
 
 #include "assessment/problemfinder.h"
 #include "families/familyregistry.h"
+#include "problems/endedproblems.h"
 #include "support/steppedclock.h"
 #include "support/storedevidence.h"
 #include "watch/state/lockeventwriter.h"
@@ -111,8 +112,15 @@ public:
         ledger.review(find);
         ledger.apply(delta, find);
         finder.take(delta);
+        if (endedHolds)
+            endedHolds->take(delta);
         for (const SharedLock& lock : delta.changed)
             m_shown.insert(lock->key, lock);
+    }
+    [[nodiscard]] ProblemReport diagnose(const TraceReport* trace)
+    {
+        return finder.diagnose(
+            trace, now(), endedHolds ? endedHolds->problems(finder.account()) : std::vector<Problem>());
     }
     /// The record as a consumer of the deltas has it.
     [[nodiscard]] const LockRecord& shown(const QByteArray& key)
@@ -152,6 +160,7 @@ public:
     SteppedClock clock;
     EvidenceLedger ledger { clock };
     ProblemFinder finder;
+    std::optional<EndedProblems> endedHolds; ///< if set, diagnose() includes them, as a problem log does
 
 private:
     QHash<QByteArray, LockRecord> m_listed;

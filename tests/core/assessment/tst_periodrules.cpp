@@ -34,7 +34,7 @@ QString periodProblems(AssessedLocks& locks, const TraceReport* trace = nullptr)
 {
     locks.publish();
     QStringList lines;
-    for (const Problem& problem : locks.finder.diagnose(trace, locks.now()).problems) {
+    for (const Problem& problem : locks.diagnose(trace).problems) {
         lines += QStringLiteral("%1 %2 %3%4")
                      .arg(traceSeverityName(problem.severity), ruleName(problem.rule), problemSubject(problem),
                          problem.hasEnded() ? u" ended" : u"");
@@ -172,7 +172,7 @@ void PeriodRulesTest::theSuggestedDeclarationEndsTheWarning()
     locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:tenant:7:poller", 40'000, 2), "leader", 1000),
         refusedLock(locks, "lock:refresh", 40'000, 3) }));
     locks.publish();
-    const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
+    const ProblemReport found = locks.diagnose(nullptr);
     QCOMPARE(found.problems.size(), 2U);
     QVERIFY(incidentToText({ found, {}, {} }, false).contains(u"   key = lock:tenant:[0-9]*:poller\n"));
     QStringList declarations;
@@ -205,7 +205,7 @@ void PeriodRulesTest::aLeakedLookingLockCanBeDeclared()
         locks.end("lock:digest", LockEventKind::Expired);
     }
     locks.publish();
-    const ProblemReport found = locks.finder.diagnose(nullptr, locks.now());
+    const ProblemReport found = locks.diagnose(nullptr);
     QStringList declarations;
     for (const Problem& problem : found.problems)
         declarations += nextSteps(problem, {}, 10).constLast().declaration;
@@ -226,7 +226,7 @@ void PeriodRulesTest::aSharedAddressIsMentioned()
         locks.ledger.add(locks.report({ lock }));
         locks.publish();
         for (const bool isFull : { false, true }) {
-            const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, isFull);
+            const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, isFull);
             QCOMPARE(text.count(u"all connect from 10.0.3.7."), QByteArray(waiter).startsWith("10.0.3.7") ? 1 : 0);
         }
     }
@@ -278,7 +278,7 @@ void PeriodRulesTest::anEndedProblemIsReported()
     for (const auto& [kind, expected] : { std::pair(LockEventKind::Expired, "warning no_handover lock:a ended"),
              { LockEventKind::Released, "info no_handover lock:a ended" } }) {
         AssessedLocks locks;
-        locks.finder.keepEndedProblems();
+        locks.endedHolds.emplace();
         locks.put("lock:a", periodToken(1), 25'000);
         locks.clock.advance(24s);
         locks.ledger.add(locks.report({ locks.traced("lock:a", 24'000, 2) }));
@@ -287,7 +287,7 @@ void PeriodRulesTest::anEndedProblemIsReported()
         locks.end("lock:a", kind);
         locks.acquire("lock:a", periodToken(2), 25'000);
         QCOMPARE(periodProblems(locks), QLatin1StringView(expected));
-        const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, true);
+        const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, true);
         QVERIFY2(text.contains(u"; ended when") && !text.contains(u"force-release"), qPrintable(text));
     }
 }
@@ -343,7 +343,7 @@ void PeriodRulesTest::applicationDataIsNotReleased()
         locks.put(key, R"({"name":"Bob"})", 3'600'000);
         locks.ledger.add(locks.report({ locks.traced(key, 40'000, 2) }));
         QCOMPARE(periodProblems(locks), QStringLiteral("warning no_handover ") + QLatin1StringView(key));
-        const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false);
+        const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, false);
         QCOMPARE(text.contains(u"force-release"), QByteArrayView(key).startsWith("lock"));
     }
 }
@@ -356,7 +356,7 @@ void PeriodRulesTest::refusalsNeedASecondAttempt()
         locks.put("lock:a", periodToken(1), 3'600'000);
         locks.ledger.add(locks.report({ refusedLock(locks, "lock:a", 40'000, refusals) }));
         QCOMPARE(periodProblems(locks), QLatin1StringView(expected));
-        const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false);
+        const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, false);
         QVERIFY2(text.contains(u"refused") && !text.contains(u"waiting"), qPrintable(text));
         QCOMPARE(text.contains(u"force-release"), refusals == 2);
         QCOMPARE(text.contains(u"(worth checking)"), refusals == 1);
@@ -395,7 +395,7 @@ void PeriodRulesTest::errorsMustContinue()
     sampleErrors(locks, 125, 60, 9);
     sampleErrors(locks, 130, 72, 9);
     QCOMPARE(periodProblems(locks), u"warning command_errors Server");
-    QVERIFY(incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false).contains(u"23 NOSCRIPT"));
+    QVERIFY(incidentToText({ locks.diagnose(nullptr), {}, {} }, false).contains(u"23 NOSCRIPT"));
     sampleErrors(locks, 135, 72, 10);
     QCOMPARE(periodProblems(locks), u"");
 }
@@ -407,7 +407,7 @@ void PeriodRulesTest::refusedWritesAreAProblem()
     QCOMPARE(periodProblems(locks), u"");
     locks.status.troubles = { makeTrouble(Trouble::TooFewReplicas, {}, QStringLiteral("redis:6379")) };
     QCOMPARE(periodProblems(locks), u"critical writes_refused Server");
-    const Incident incident { locks.finder.diagnose(nullptr, locks.now()), {}, {} };
+    const Incident incident { locks.diagnose(nullptr), {}, {} };
     QVERIFY(incidentToJson(incident).contains(R"("kind":"failing")")
         && incidentToText(incident, false).contains(u"replica"));
 }
@@ -438,8 +438,7 @@ void PeriodRulesTest::anUncertainCycleIsMentioned()
     const TraceReport trace = locks.report({ lock }, { contention });
     locks.ledger.add(trace);
     QCOMPARE(periodProblems(locks, &trace), u"warning no_handover lock:a");
-    QVERIFY(
-        incidentToText({ locks.finder.diagnose(&trace, locks.now()), {}, {} }, false).contains(u"may be a deadlock"));
+    QVERIFY(incidentToText({ locks.diagnose(&trace), {}, {} }, false).contains(u"may be a deadlock"));
 }
 
 void PeriodRulesTest::locksThatExpireTogetherAreOneProblem()
@@ -475,7 +474,7 @@ void PeriodRulesTest::aTakeOverIsNoWarning()
     locks.put("lock:a", plain.operatorToken({}, "ada@laptop"), 1'800'000);
     locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 3) }));
     QCOMPARE(periodProblems(locks), u"info no_handover lock:a");
-    const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false);
+    const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, false);
     QVERIFY2(text.contains(u"operator") && !text.contains(u"force-release"), qPrintable(text));
 }
 
@@ -609,14 +608,14 @@ void PeriodRulesTest::threadsOnOneConnectionWaitForSeveralLocks()
         }
         locks.ledger.add(locks.report(traced));
         locks.publish();
-        QCOMPARE(locks.finder.diagnose(nullptr, locks.now()).problems.at(0).waiters, threads == 1 ? 1 : 20);
+        QCOMPARE(locks.diagnose(nullptr).problems.at(0).waiters, threads == 1 ? 1 : 20);
     }
 }
 
 void PeriodRulesTest::locksOfSeveralGroupsExpireTogether()
 {
     AssessedLocks locks;
-    locks.finder.keepEndedProblems();
+    locks.endedHolds.emplace();
     QList<TracedLock> traced;
     for (const auto& [key, holder] : { std::pair("lock:a", "ada"), { "lock:b", "ada" }, { "lock:c", "grace" } }) {
         locks.put(key, periodToken(key[5]), 2000);
@@ -648,8 +647,7 @@ void PeriodRulesTest::aDeclarationCoversEveryKeyAndNoOthers()
     }
     locks.ledger.add(locks.report(traced));
     QCOMPARE(periodProblems(locks), u"warning no_handover lock:mail, lock:report");
-    declareGroups(
-        nextSteps(locks.finder.diagnose(nullptr, locks.now()).problems.at(0), {}, 10).constLast().declaration);
+    declareGroups(nextSteps(locks.diagnose(nullptr).problems.at(0), {}, 10).constLast().declaration);
     QCOMPARE(periodProblems(locks), u"");
 }
 
@@ -661,7 +659,7 @@ void PeriodRulesTest::crossSlotErrorsAreWorthChecking()
         locks.status.nodes.first().errors = { 5 * sample, { { "CROSSSLOT", 10 * sample } }, 1 };
         QCOMPARE(periodProblems(locks), QLatin1StringView(sample < 3 ? "" : "info command_errors Server"));
     }
-    QVERIFY(incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false).contains(u"hash tag"));
+    QVERIFY(incidentToText({ locks.diagnose(nullptr), {}, {} }, false).contains(u"hash tag"));
 }
 
 void PeriodRulesTest::aSlowHolderIsNotAbandoned()
@@ -688,7 +686,7 @@ void PeriodRulesTest::anUnverifiedJobIsWorthChecking()
         locks.ledger.add(locks.report({ refusedLock(locks, "laravel_unique_job:Sync", 25'000, refusals) }));
         QCOMPARE(
             periodProblems(locks), QLatin1StringView(refusals > 1 ? "info no_handover laravel_unique_job:Sync" : ""));
-        const QString text = incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, false);
+        const QString text = incidentToText({ locks.diagnose(nullptr), {}, {} }, false);
         QCOMPARE(text.contains(u"deleted job"), refusals > 1);
         QVERIFY(!text.contains(u"force-release"));
     }
@@ -709,7 +707,7 @@ void PeriodRulesTest::aBriefHeartbeatIsNotAbandoned()
 void PeriodRulesTest::aCrashWithRandomTokensIsOneProblem()
 {
     AssessedLocks locks;
-    locks.finder.keepEndedProblems();
+    locks.endedHolds.emplace();
     QList<TracedLock> traced;
     // Each holder has a connection of its own. The holder of lock:c stopped earlier, and lock:d has another host.
     for (const auto& [key, quietMs] :
@@ -825,13 +823,13 @@ void PeriodRulesTest::settingsAndMarkersAreNotReleased()
     locks.ledger.add(
         locks.report({ refusedLock(locks, "event:0", 40'000, 3), locks.traced("config:theme", 40'000, 2) }));
     QCOMPARE(periodProblems(locks), u"warning no_handover config:theme; info no_handover event:0");
-    QVERIFY(!incidentToText({ locks.finder.diagnose(nullptr, locks.now()), {}, {} }, true).contains(u"force-release"));
+    QVERIFY(!incidentToText({ locks.diagnose(nullptr), {}, {} }, true).contains(u"force-release"));
 }
 
 void PeriodRulesTest::aCrashBeforeTheTraceIsOneProblem()
 {
     AssessedLocks locks;
-    locks.finder.keepEndedProblems();
+    locks.endedHolds.emplace();
     QList<TracedLock> traced;
     for (const char* key : { "lock:a", "lock:b", "lock:c" }) {
         locks.put(key, periodToken(key[5]), 2000);
@@ -938,7 +936,7 @@ void PeriodRulesTest::permanentKeysWithWordsAreOneProblem()
     for (const char* key : { "username:ada", "username:grace", "username:edsger" })
         locks.put(key, "1001", -1).setIdleSeconds(7200);
     locks.publish();
-    QCOMPARE(std::ssize(locks.finder.diagnose(nullptr, locks.now()).problems), 1);
+    QCOMPARE(std::ssize(locks.diagnose(nullptr).problems), 1);
 }
 
 void PeriodRulesTest::holdsThatBeginDuringTheScanAreAcquisitions()

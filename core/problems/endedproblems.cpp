@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/endedproblems.h"
+#include "problems/endedproblems.h"
 
 #include "assessment/commoncause.h"
 #include "assessment/holdidentity.h"
@@ -8,6 +8,8 @@
 #include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
+
+#include <QCoreApplication>
 
 namespace lockscope {
 
@@ -157,6 +159,16 @@ void EndedProblems::forgetBefore(qint64 ms)
     m_isCapped = m_isCapped && m_holds >= mostHolds;
     if (m_expiredParts.size() >= mostHolds)
         m_expiredParts.removeIf([ms](const auto& part) { return part.value().second < ms; });
+}
+
+void EndedProblems::addLimit(Coverage& coverage) const
+{
+    if (!m_isCapped)
+        return;
+
+    const QString text = QCoreApplication::translate(
+        "lockscope::Assessment", "Only the first %1 holds that ended with a problem were kept");
+    coverage.add({ BlindSpot::Kind::NotChecked, text.arg(mostHolds) });
 }
 
 /// Clients waited only for the first part of a multi-lock, but the other parts have expired for the same reason.

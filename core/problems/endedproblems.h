@@ -21,8 +21,8 @@ public:
     [[nodiscard]] std::vector<Problem> problems(const LockAccount& account) const;
     /// Forgets what ended before this time of the wall clock, so that a watch without an end stays within the limit.
     void forgetBefore(qint64 ms);
-    /// Whether holds were left out because of `mostHolds`.
-    [[nodiscard]] bool isCapped() const { return m_isCapped; }
+    /// Adds a blind spot if holds were left out because of `mostHolds`.
+    void addLimit(Coverage& coverage) const;
 
 private:
     struct Suspect {
