@@ -108,6 +108,8 @@ install(FILES adapters/broken.py adapters/laravel.php adapters/node_redlock.js a
 install(PROGRAMS hooks/alertmanager hooks/mail hooks/pagerduty hooks/slack hooks/webhook
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")
 install(FILES hooks/lockscope_hooks.py DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")
-# The programs of a build find them where installed programs do: in ../share.
+# The programs of a build find both folders where installed programs do: in ../share.
 file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/app/share/lockscope")
-file(CREATE_LINK "${CMAKE_CURRENT_SOURCE_DIR}/hooks" "${PROJECT_BINARY_DIR}/app/share/lockscope/hooks" SYMBOLIC)
+foreach(folder adapters hooks)
+    file(CREATE_LINK "${CMAKE_CURRENT_SOURCE_DIR}/${folder}" "${PROJECT_BINARY_DIR}/app/share/lockscope/${folder}" SYMBOLIC)
+endforeach()

@@ -142,7 +142,7 @@ QWidget* LabSetup::buildAdapter()
             .arg(examples.isEmpty() ? QStringLiteral("PREFIX/share/lockscope/adapters") : examples));
 
     QFormLayout* form = labparts::form();
-    labparts::addRow(form, tr("Command:"), { m_adapter })->addWidget(labparts::shippedAdapters(m_adapter));
+    labparts::addRow(form, tr("Command:"), { m_adapter })->addWidget(labparts::shippedAdapters(examples, m_adapter));
     auto* section = new QWidget;
     section->setLayout(form);
     return section;

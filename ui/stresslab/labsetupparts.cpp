@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labsetupparts.h"
 
-#include "base/files/sharedfolder.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
@@ -74,14 +73,13 @@ QFormLayout* form()
     return form;
 }
 
-QPushButton* shippedAdapters(QLineEdit* command)
+QPushButton* shippedAdapters(const QString& folder, QLineEdit* command)
 {
     const QMap<QString, QString> runtimes { { QStringLiteral("js"), QStringLiteral("node") },
         { QStringLiteral("php"), QStringLiteral("php") }, { QStringLiteral("py"), QStringLiteral("python3") } };
     auto* button = new QPushButton(QCoreApplication::translate("lockscope::LabSetup", "Shipped adapters"));
     auto* menu = new QMenu(button);
 
-    const QString folder = sharedFolder(u"adapters");
     const QFileInfoList files = folder.isEmpty() ? QFileInfoList() : QDir(folder).entryInfoList(QDir::Files);
     for (const QFileInfo& file : files) {
         if (!runtimes.contains(file.suffix()))

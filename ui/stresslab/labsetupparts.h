@@ -23,8 +23,8 @@ namespace lockscope::labparts {
 [[nodiscard]] QSpinBox* milliseconds(const QString& name, int least);
 [[nodiscard]] QLineEdit* line(const QString& name, const QString& placeholder);
 [[nodiscard]] QFormLayout* form();
-/// A menu of the shipped adapters that need no compiler. Choosing one fills in `command`.
-[[nodiscard]] QPushButton* shippedAdapters(QLineEdit* command);
+/// A menu of the adapters in `folder` that need no compiler. Choosing one fills in `command`.
+[[nodiscard]] QPushButton* shippedAdapters(const QString& folder, QLineEdit* command);
 /// One or two fields beside their name; between two stands "to", where both are numbers.
 QHBoxLayout* addRow(QFormLayout* form, const QString& title, std::initializer_list<QWidget*> fields);
 

@@ -8,6 +8,7 @@
 #include "stresslab/checklanes.h"
 #include "stresslab/checksview.h"
 #include "stresslab/labfigures.h"
+#include "stresslab/labsetupparts.h"
 #include "stresslab/lanesview.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
@@ -19,9 +20,13 @@
 #include "ui/onscreen.h"
 
 #include <QClipboard>
+#include <QFileInfo>
 #include <QGuiApplication>
 #include <QLineEdit>
+#include <QMenu>
 #include <QMessageBox>
+#include <QProcess>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTreeWidget>
@@ -41,6 +46,7 @@ private Q_SLOTS:
     void defaultSettingsExposeAnUnsafeStrategy();
     void aLiveLockIsTested();
     void aProgramRunsAfterOneConfirmation();
+    void aBuildOffersTheShippedAdapters();
 
 private:
     [[nodiscard]] static QSpinBox* field(const QWidget& window, const QString& name)
@@ -235,6 +241,23 @@ void LabChecksTest::aProgramRunsAfterOneConfirmation()
 
     lab.setConnection({ {}, {}, true });
     QVERIFY(!lab.startButton()->isEnabled() && lab.message()->text().contains(u"production"));
+}
+
+void LabChecksTest::aBuildOffersTheShippedAdapters()
+{
+    const QString folder = QFileInfo(cliPath()).path() + u"/../share/lockscope/adapters"_s;
+    QLineEdit command;
+    const std::unique_ptr<QPushButton> button(labparts::shippedAdapters(folder, &command));
+    QVERIFY(button->isEnabled());
+
+    const QList<QAction*> adapters = button->menu()->actions();
+    for (QAction* adapter : adapters) {
+        adapter->trigger();
+        const QStringList words = QProcess::splitCommand(command.text());
+        QCOMPARE(words.size(), 2);
+        QVERIFY(QFileInfo::exists(words.last()) && words.last().endsWith(adapter->text()));
+        QCOMPARE(words.first() == u"python3", adapter->text().endsWith(u".py"));
+    }
 }
 
 QTEST_MAIN(LabChecksTest)
