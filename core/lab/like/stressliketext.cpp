@@ -138,7 +138,13 @@ QList<TestedTtl> testedTtls(const StressReport& report)
     };
     if (plan.isRunnable && hasPresentTtl)
         add(StressText::tr("With the present TTL of %1: %2."), plan.timings.ttl, report);
-    if (plan.proposedTtl && proposed)
+    if (!plan.proposedTtl || !proposed)
+        return tested;
+
+    if (plan.isLowerBound() && proposed->verdict() == StressVerdict::Held)
+        add(StressText::tr("With the proposed TTL of %1: %2 if the work takes less than %1."), *plan.proposedTtl,
+            *proposed);
+    else
         add(StressText::tr("With the proposed TTL of %1: %2."), *plan.proposedTtl, *proposed);
     return tested;
 }

@@ -124,7 +124,7 @@ void discardImpossibleHolds(LockTimings& timings, const std::vector<SharedLock>&
         return;
 
     if (timings.expiredHolds == 0) {
-        timings.hasUnexplainedHolds = std::max(timings.longestHold, timings.currentHold) > timings.ttl * 5 / 4;
+        timings.hasUnexplainedHolds = timings.longestHold > timings.ttl || timings.currentHold > timings.ttl * 5 / 4;
         return;
     }
     for (Milliseconds* time : { &timings.usualHold, &timings.longestHold, &timings.currentHold }) {

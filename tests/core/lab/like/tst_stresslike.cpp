@@ -21,6 +21,7 @@ private Q_SLOTS:
     void aKeyStandsForItsGroup();
     void memoryAddsItsHolds();
     void anExpiredHoldIsOnlyALowerBound();
+    void aProposalForUnknownWorkNamesItsCondition();
     void tooFewHoldsProposeNothing();
     void longTimesAreScaledDown();
     void aShorterTtlNeedsMoreEvidence();
@@ -115,6 +116,18 @@ void StressLikeTest::anExpiredHoldIsOnlyALowerBound()
         QVERIFY2(words(made).contains(QLatin1StringView(phrase)), qPrintable(words(made)));
 }
 
+void StressLikeTest::aProposalForUnknownWorkNamesItsCondition()
+{
+    endHolds(fewestHoldsForTtl, LockEventKind::Expired, 1s, 1s);
+    StressReport report;
+    report.counters.sections = 10;
+    report.like
+        = std::make_shared<const LikeResult>(LikeResult { plan(), std::make_shared<const StressReport>(report) });
+
+    QCOMPARE(testedTtls(report).constLast().result,
+        u"With the proposed TTL of 3 s: no violation if the work takes less than 3 s.");
+}
+
 void StressLikeTest::tooFewHoldsProposeNothing()
 {
     endHolds(fewestHoldsForTtl - 1, LockEventKind::Expired, 1s, 1s);
@@ -186,7 +199,7 @@ void StressLikeTest::aRenewedLockGetsNoProposal()
 void StressLikeTest::onlyASeenRenewalCounts()
 {
     // The token was made before a wait, so the hold seems to be older than it is.
-    endHolds(1, LockEventKind::Released, 2500ms, 1s);
+    endHolds(1, LockEventKind::Released, 1200ms, 1s);
     QCOMPARE(plan().advice, TtlAdvice::Unexplained);
     QVERIFY(!plan().timings.isRenewed && !plan().isRunnable);
 
