@@ -65,6 +65,11 @@ def acquire(redis: Redis, token: str) -> bool:
         redis("EXPIRE", KEY, 3600)
     if has("ttl-later"):
         return redis("SETNX", KEY, token) == "1" and redis("EXPIRE", KEY, 3600) == "1"
+    if has("always-sets-ttl"):
+        redis("MULTI")
+        redis("SETNX", KEY, token)
+        redis("EXPIRE", KEY, 3600)
+        return redis("EXEC") == "1 1"
     if has("heartbeat"):
         redis("SETEX", "alive:" + token, 60, 1)
 
@@ -110,8 +115,39 @@ def use_markers(redis: Redis) -> None:
         redis("EXPIRE", "cooldown", 60)
 
 
+def use_records(redis: Redis) -> None:
+    redis("WATCH", "task:7")
+    if redis("EXISTS", "task:7") == "0":
+        redis("MULTI")
+        redis("SETEX", "task:7", 600, "payload")
+        redis("RPUSH", "tasks", 7)
+        redis("EXEC")
+    if redis("LPOP", "tasks"):
+        redis("DEL", "task:7")
+
+    if redis("SET", "session", os.urandom(4).hex(), "NX", "EX", 60):
+        redis("INCR", "sessions")
+    redis("GET", "session")
+    redis("EXPIRE", "session", 600)
+
+    if redis("SET", "failures", 0, "NX", "EX", 60):
+        redis("RPUSH", "counters", "new")
+    redis("INCR", "failures")
+    redis("DEL", "failures")
+
+
+def lock_orders(redis: Redis) -> None:
+    token = os.urandom(8).hex()
+    for key in ("order:1", "order:2", "order:3"):
+        if redis("SET", key, token, "NX", "EX", 600):
+            redis("EVAL", IF_MINE + "return redis.call('DEL', KEYS[1])", 1, key, token)
+
+
 def work(redis: Redis) -> None:
-    redis("RPUSH", "job:log", f"exported at {time.time()}")
+    log = f"job:log:{os.urandom(8).hex()}" if has("own-log") else "job:log"
+    redis("RPUSH", log, f"exported at {time.time()}")
+    while has("floods"):
+        redis("SADD", "job:rows", *range(1000))
     if has("blind-renewal"):
         time.sleep(0.02)
         redis("EXPIRE", KEY, 3600)
@@ -128,6 +164,13 @@ def main() -> None:
     redis = Redis()
     if has("markers"):
         use_markers(redis)
+    if has("records"):
+        use_records(redis)
+    if has("orders"):
+        lock_orders(redis)
+    if has("fills-server"):
+        for number in range(32):
+            redis("SETRANGE", f"blob:{number}", 1 << 20, "x")
     if has("runs-once") and redis("GET", "job:done"):
         return
 
@@ -141,6 +184,8 @@ def main() -> None:
 
     if is_held:
         work(redis)
+    if has("never-releases"):
+        return
     if is_held or has("finally"):
         release(redis, token)
     redis("SET", "job:done", 1)

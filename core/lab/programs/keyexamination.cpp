@@ -11,7 +11,7 @@ namespace {
 
 constexpr int programA = 0;
 constexpr int programB = 1;
-/// Separates the expiry times that a rival and a late renewal set by more than a snapshot's tolerance.
+/// Separates the expiry times that two runs set by more than a snapshot's tolerance.
 constexpr Milliseconds lateWriteDelay { 25 };
 
 QString unrepeatedStepText()
@@ -72,7 +72,7 @@ std::optional<ProgramLock> KeyExamination::lock() const
 
     ProgramLock found { m_key.name, m_key.database, {}, m_hold.ttl() };
     found.reason = m_refusal->hasWaited ? StressText::tr("A run that is refused this key waits for it.")
-        : m_refusal->work.isEmpty()     ? StressText::tr("Only a run that has created this key releases or renews it.")
+        : !m_refusal->hasSkippedWork()  ? StressText::tr("Only a run that has created this key releases or renews it.")
                                         : StressText::tr("A run that is refused this key skips the holder's writes.");
     if (m_hold.isReleased())
         found.held = std::chrono::ceil<Milliseconds>(m_hold.steps.last().sentAt() - m_hold.acquisition.sentAt());
@@ -103,6 +103,7 @@ Task<> KeyExamination::provokeRefusal()
         if (!isPlaced && rival.step().shape == attempt) {
             isPlaced = true;
             co_await m_context.sandbox.restore(held);
+            co_await m_context.trial.sleep(lateWriteDelay);
         }
 
         co_await rival.pass();
@@ -120,7 +121,10 @@ void KeyExamination::judgeExclusion()
     if (!m_refusal)
         return m_checks.skip(
             check, StressText::tr("A second run was not refused, so this key is not known to be a lock."));
-    if (!m_refusal->work.isEmpty() || (m_refusal->provesLock() && m_refusal->hasWaited && !m_refusal->repeatsWrites))
+    if (m_refusal->isData)
+        return m_checks.skip(
+            check, StressText::tr("The program uses this key as data or for a queued job, so it is not a lock."));
+    if (m_refusal->hasSkippedWork() || (m_refusal->provesLock() && m_refusal->hasWaited && !m_refusal->repeatsWrites))
         return m_checks.pass(check);
 
     const bool isReleasedLikeLock = m_refusal->provesLock() || (m_hold.isReleased() && m_hold.steps.last().mayCompare);
@@ -347,9 +351,9 @@ void KeyExamination::convictOfOutage(StepProxy::Failure failure, const ProgramSt
     m_checks.noteCommands(programA, StressText::tr("%1 makes the writes that otherwise only a holder makes."), work,
         CheckStep::Hold::Begins);
 
-    // A cooldown or a rate limit often opens on errors by design.
+    // A key that refused runs change too is a debounce or a rate limit, which often opens on errors by design.
     const MistakeText text = explainMistake(Mistake::ErrorTakenForLock, {});
-    if (m_hasOwner)
+    if (m_hasOwner || !m_refusal->harm)
         m_checks.convict(ProgramCheck::AcquireError, Mistake::ErrorTakenForLock);
     else
         m_checks.remark(ProgramCheck::AcquireError, text.cause, text.fix);

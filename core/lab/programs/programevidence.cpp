@@ -105,6 +105,73 @@ void findSkippedWrites(
     }
 }
 
+/// The shapes, without IDs and times, of the writes to keys that the `other` run did not use.
+QSet<QByteArray> varyingWritesOf(const ProgramHold& hold, const ProgramHold& other)
+{
+    QSet<QByteArray> found;
+    for (const ProgramStep& step : hold.steps) {
+        if (!step.names(hold.key) && step.hasWritten() && !other.shapesOfRun.contains(step.shape))
+            found.insert(argumentSkeleton(step.shape));
+    }
+    return found;
+}
+
+bool skipsVaryingWrite(const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin)
+{
+    QSet<QByteArray> skipped = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
+    for (const ProgramStep& step : trace.steps)
+        skipped.remove(argumentSkeleton(step.shape));
+    return trace.exitCode && !skipped.isEmpty();
+}
+
+/// The queue to which the step adds the ID that ends the key's name.
+std::optional<ProgramKey> queueOfRecord(const ProgramStep& step, const ProgramKey& key)
+{
+    const auto isId
+        = [&key](const QByteArray& word) { return key.name == word || key.name.endsWith(QByteArray(':' + word)); };
+    for (const auto& command : step.commands) {
+        const QByteArrayList& words = command->words;
+        const bool enqueues = words.first().endsWith("PUSH") || words.first() == "ZADD";
+        if (enqueues && words.size() > 2 && isId(words.last()))
+            return ProgramKey { step.database, words[1] };
+    }
+    return std::nullopt;
+}
+
+/// Whether the key is created for a queued job, which the run then fetches. Any worker may delete such a key.
+bool isRecordOfQueuedJob(const ProgramHold& hold)
+{
+    std::optional<ProgramKey> queue = queueOfRecord(hold.acquisition, hold.key);
+    if (!queue && !hold.steps.isEmpty())
+        queue = queueOfRecord(hold.steps.first(), hold.key);
+
+    return queue && std::ranges::any_of(hold.steps, [&queue](const ProgramStep& step) {
+        const QByteArray& name = step.name();
+        return step.names(*queue) && (name.contains("POP") || name.endsWith("LMOVE") || name.startsWith("ZRANGE"));
+    });
+}
+
+/// Whether the refusal only skips an initialization, after which every run uses the value, whoever has written it.
+bool isValueOfEveryRun(const ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
+{
+    if (!refusal.harm || refusal.hasWaited || refusal.hasSkippedOwnWrite || refusal.work.isEmpty())
+        return false;
+
+    const StepsByShape sent = stepsByShape(steps);
+    for (qsizetype i = 0; i < hold.steps.size(); ++i) {
+        const ProgramStep& step = hold.steps[i];
+        const bool followsWork = step.sentAt() > refusal.work.last().sentAt();
+        if (!followsWork || !step.names(hold.key) || !sent.contains(step.shape))
+            continue;
+
+        // A read just before the release is the comparison of a token.
+        const bool precedesRelease = hold.isReleased() && i + 2 == hold.steps.size();
+        if (step.name().contains("INCR") || (step.name().contains("GET") && !precedesRelease))
+            return true;
+    }
+    return false;
+}
+
 // The holder was killed, so a run that examines the lock may rightly find it stale.
 void findRefusalHarm(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
 {
@@ -301,6 +368,8 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
     findRefusalWait(refusal, steps.mid(1), hold);
     findSkippedWrites(refusal, trace, hold, twin);
     findRefusalHarm(refusal, steps, hold);
+    refusal.hasSkippedVaryingWrite = skipsVaryingWrite(trace, hold, twin);
+    refusal.isData = isRecordOfQueuedJob(hold) || isValueOfEveryRun(refusal, steps, hold);
     return refusal;
 }
 

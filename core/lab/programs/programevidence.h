@@ -18,6 +18,7 @@ struct ProgramTrace {
     std::optional<SteadyTime> connectedAt {}; ///< its first command
     SteadyTime endedAt {};
     std::optional<int> exitCode {}; ///< empty if the run was killed
+    bool isFull = false; ///< the run was killed because its steps needed too much memory
 
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
@@ -62,6 +63,8 @@ struct ProgramRefusal {
     bool hasRetried = false;
     bool hasWaited = false; ///< it retried or blocked before it wrote anything
     bool hasSkippedOwnWrite = false; ///< a release or a renewal
+    bool hasSkippedVaryingWrite = false; ///< a write to a key whose name differs in each run
+    bool isData = false; ///< the program uses the key as a record, a counter or a queued job
     bool repeatsWrites = false; ///< it made writes to other keys that the holder makes too
     ProgramSteps work {}; ///< the holder's writes to other keys that it skipped, one of each shape
     std::optional<ProgramStep> harm {}; ///< its first change of the holder's lock
@@ -70,7 +73,8 @@ struct ProgramRefusal {
     /// Compares the run with two undisturbed holds. Empty if the run was not refused.
     [[nodiscard]] static std::optional<ProgramRefusal> of(
         const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin);
-    [[nodiscard]] bool provesLock() const { return hasSkippedOwnWrite || !work.isEmpty(); }
+    [[nodiscard]] bool hasSkippedWork() const { return hasSkippedVaryingWrite || !work.isEmpty(); }
+    [[nodiscard]] bool provesLock() const { return !isData && (hasSkippedOwnWrite || hasSkippedWork()); }
 };
 
 /// Whether a repetition of `work` can be told from bookkeeping, which a program also does without the lock.

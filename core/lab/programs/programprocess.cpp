@@ -6,6 +6,9 @@
 #include "base/text/urlpasswords.h"
 
 #include <QRegularExpression>
+#include <QUrl>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -17,23 +20,48 @@ constexpr int programLineCharacters = 200;
 constexpr int unstartableExitCode = 127;
 constexpr int signaledExitBase = 128;
 
-/// Masks the values of variables such as DB_PASSWORD, and whatever the text itself labels as a secret.
-QString withoutProgramSecrets(QString text, const QProcessEnvironment& environment)
+/// The secrets in the program's variables, options and URLs. The longest come first, because they may contain others.
+QStringList secretsGivenTo(const QProcess& process)
 {
-    constexpr qsizetype shortestSecret = 4;
-    static const QRegularExpression secretName(
-        QStringLiteral("PASS|SECRET|TOKEN|AUTH$|_KEY|_PWD"), QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression named(
+        QStringLiteral(R"(^[\w.-]*(?:PASS|SECRET|TOKEN|AUTH(?==)|[_-]KEY|_PWD)[\w.-]*=(.{4,}))"),
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression inUrl(QStringLiteral(R"(://[^:/@\s]*:(\S{4,})@)"));
+
+    const QStringList arguments = process.arguments();
+    QStringList settings = process.processEnvironment().toStringList() + arguments;
+    for (qsizetype i = 1; i < arguments.size(); ++i) {
+        if (arguments[i - 1].startsWith(u'-'))
+            settings.append(arguments[i - 1] + u'=' + arguments[i]);
+    }
+
+    QStringList secrets;
+    for (const QString& setting : std::as_const(settings)) {
+        const QString password = inUrl.match(setting).captured(1);
+        secrets << named.match(setting).captured(1) << password << QUrl::fromPercentEncoding(password.toUtf8());
+    }
+    secrets.removeAll(QString());
+    std::sort(secrets.begin(), secrets.end(), [](const QString& a, const QString& b) { return a.size() > b.size(); });
+    return secrets;
+}
+
+/// Masks `secrets`, and whatever the text itself labels as a secret.
+QString withoutProgramSecrets(QString text, const QStringList& secrets)
+{
+    static const QRegularExpression color(QStringLiteral(R"(\x1b\[[\d;]*m)"));
     static const QRegularExpression labeled(
-        QStringLiteral(R"((?:password|passwd|secret|token)["']? ?(?:=>|[=:]) ?\K(?:"[^"\n]*"|'[^'\n]*'|\S+))"),
+        QStringLiteral(
+            R"((?:pass(?:word|wd)?|pwd|secret|token|api.?key)\\?["']?\h*(?:=>|[=:])\h*\K(?:"[^"\n]*"|'[^'\n]*'|\S+))"),
         QRegularExpression::CaseInsensitiveOption);
+    // An HTTP header, an AUTH command as text and as ioredis prints it, and the address of a MySQL server in Go.
+    static const QRegularExpression login(QStringLiteral(
+        R"(Authorization: \K.+|\bAUTH (?!<|failed)\K.+|'auth',\s*args: \[\K[^\]]+|:\K[^\s:]+(?=@tcp\())"));
 
     const QString mask = QString::fromLatin1(passwordMask);
-    const QStringList names = environment.keys().filter(secretName);
-    for (const QString& name : names) {
-        if (const QString value = environment.value(name); value.size() >= shortestSecret)
-            text.replace(value, mask);
-    }
-    return text.replace(labeled, mask);
+    text.remove(color);
+    for (const QString& secret : secrets)
+        text.replace(secret, mask);
+    return text.replace(labeled, mask).replace(login, mask);
 }
 
 } // namespace
@@ -95,7 +123,7 @@ void ProgramProcess::readOutput()
 QStringList ProgramProcess::lastOutput() const
 {
     // The cut may have split a password, which could then not be masked.
-    const QString text = withoutProgramSecrets(QString::fromUtf8(m_output), m_process.processEnvironment());
+    const QString text = withoutProgramSecrets(QString::fromUtf8(m_output), secretsGivenTo(m_process));
     QStringList lines = text.split(u'\n', Qt::SkipEmptyParts).mid(m_isOutputCut ? 1 : 0);
 
     lines = lines.last(std::min(lines.size(), programLinesShown));

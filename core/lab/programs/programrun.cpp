@@ -11,7 +11,6 @@ namespace {
 
 /// A program may send its last commands and exit without reading the replies.
 constexpr Milliseconds lastCommandsLimit { 20 };
-constexpr qsizetype mostRecordedStepBytes = qsizetype(programlimits::recordedMiB) * 1024 * 1024;
 
 qsizetype estimatedStepBytes(const ProgramStep& step)
 {
@@ -50,16 +49,16 @@ ProgramRun::ProgramRun(ProgramContext& context)
 Task<> ProgramRun::start()
 {
     Trial& trial = m_context.trial;
-    if (m_context.runs >= programlimits::runs)
+    if (m_context.runs >= m_context.budget.runs)
         co_await trial.notTested(
-            StressText::tr("The test reached its limit of %1 runs. Select fewer keys.").arg(programlimits::runs));
+            StressText::tr("The test reached its limit of %1 runs. Select fewer keys.").arg(m_context.budget.runs));
     const Status listening = m_proxy.listen();
     if (!listening)
         co_await trial.notTested(StressText::tr("The sandbox failed: %1").arg(listening.error().detail));
 
     const quint16 port = m_proxy.doors().constFirst().endpoint().port;
     m_process = std::make_unique<ProgramProcess>(m_context.config, port, [&trial] { trial.wake(); });
-    m_deadline = steadyNow() + programlimits::connection;
+    m_deadline = steadyNow() + m_context.budget.connection;
     ++m_context.runs;
     m_context.onRunStarted();
 }
@@ -79,7 +78,8 @@ Task<bool> ProgramRun::next()
     if (!command && m_process->exitCode())
         co_await m_context.trial.waitFor(hasCommand, lastCommandsLimit);
 
-    if (!command || steadyNow() > m_deadline || m_recordedBytes > mostRecordedStepBytes) {
+    m_trace.isFull = command && m_recordedBytes > qsizetype(m_context.budget.recordedMiB) * 1024 * 1024;
+    if (!command || steadyNow() > m_deadline || m_trace.isFull) {
         if (!command)
             m_trace.exitCode = m_process->exitCode();
         kill();

@@ -7,9 +7,21 @@
 
 namespace lockscope {
 
+/// The limits of one test, as in `programlimits`. A value.
+struct ProgramBudget {
+    int runs = programlimits::runs;
+    int keys = programlimits::keys;
+    int serverMiB = programlimits::serverMiB;
+    int recordedMiB = programlimits::recordedMiB;
+    Milliseconds connection = programlimits::connection;
+    Milliseconds firstRun = programlimits::firstRun;
+    Milliseconds test = programlimits::test;
+};
+
 /// What the runs of one test share. The references outlive every run.
 struct ProgramContext {
     const ProgramConfig& config;
+    const ProgramBudget& budget;
     Trial& trial;
     ProgramSandbox& sandbox;
     std::function<void()> onRunStarted {};

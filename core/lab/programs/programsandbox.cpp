@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programsandbox.h"
 
-#include "lab/model/stressprogram.h"
 #include "lab/model/stresstext.h"
 
 #include <QPointer>
@@ -66,10 +65,10 @@ Task<> ProgramSandbox::askIn(int database, QByteArrayList words)
     co_await ask(call);
 }
 
-Task<> ProgramSandbox::prepare()
+Task<> ProgramSandbox::prepare(int memoryMiB)
 {
     const QByteArrayList limit
-        = sandboxWords("CONFIG", "SET", "maxmemory", QByteArray::number(programlimits::serverMiB * 1024 * 1024));
+        = sandboxWords("CONFIG", "SET", "maxmemory", QByteArray::number(memoryMiB * 1024 * 1024));
     co_await ask(limit);
 
     const QByteArrayList listing = sandboxWords("ACL", "CAT", "write");

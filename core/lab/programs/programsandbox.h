@@ -17,7 +17,7 @@ public:
     }
 
     /// Limits the server's memory, and learns its commands. Call it first.
-    Task<> prepare();
+    Task<> prepare(int memoryMiB);
     [[nodiscard]] QList<ConnectionSpec> specs() const { return m_servers.specs(); }
     [[nodiscard]] const QSet<QByteArray>& writeCommands() const { return m_writeCommands; }
 

@@ -91,7 +91,9 @@ bool ProgramStep::releases(const ProgramKey& key) const { return !stateAfter(key
 
 bool ProgramStep::changes(const ProgramKey& key) const
 {
-    if (harmTo(key) == LockHarm::Unknown)
+    // Before Redis 7, two readings of one expiry time may differ, so a plain read could look like a renewal.
+    const bool canWrite = hasWriteCommand || mayCompare;
+    if (!canWrite || harmTo(key) == LockHarm::Unknown)
         return false;
     const SnapshotKey* const earlier = stateBefore(key);
     const SnapshotKey* const later = stateAfter(key);

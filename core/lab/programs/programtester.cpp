@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/text/globpattern.h"
+#include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyexamination.h"
 
@@ -28,6 +29,20 @@ QHash<ProgramKey, SteadyTime> firstReleasesIn(const ProgramTrace& trace)
     return releases;
 }
 
+/// The keys of one group share their code, so they must not use up the limit of keys.
+QList<ProgramKey> oneKeyOfEachGroupFirst(const QList<ProgramKey>& keys)
+{
+    QSet<QByteArray> groups;
+    QList<ProgramKey> firsts;
+    QList<ProgramKey> others;
+    for (const ProgramKey& key : keys) {
+        const QByteArray group = groupPatternOf(key.name);
+        (groups.contains(group) ? others : firsts).append(key);
+        groups.insert(group);
+    }
+    return firsts + others;
+}
+
 QByteArrayList failedCheckNames(const QList<LockCheck>& checks)
 {
     QByteArrayList names;
@@ -50,9 +65,10 @@ void withdrawUnconfirmed(QList<LockCheck>& checks, const QByteArrayList& confirm
 
 } // namespace
 
-ProgramTester::ProgramTester(ProgramConfig config, Observer observer)
+ProgramTester::ProgramTester(ProgramConfig config, Observer observer, const ProgramBudget& budget)
     : m_config(std::move(config))
     , m_observer(std::move(observer))
+    , m_budget(budget)
     , m_trial(std::make_unique<Trial>(m_servers, m_profile, Trial::Clients(), 1))
 {
     const auto onOpened = [this](const Status& status) {
@@ -63,10 +79,10 @@ ProgramTester::ProgramTester(ProgramConfig config, Observer observer)
                 [this](const TrialOutcome& outcome) { finish(outcome.text); });
     };
     QTimer::singleShot(0, this, [this, onOpened] { m_servers.open(1, onOpened); });
-    QTimer::singleShot(programlimits::test, this, [this] {
+    QTimer::singleShot(m_budget.test, this, [this] {
         finish(StressText::tr(
             "The test reached its limit of %1 minutes. Select fewer keys, or give the program less work.")
-                   .arg(programlimits::test.count()));
+                   .arg(std::chrono::ceil<std::chrono::minutes>(m_budget.test).count()));
     });
 }
 
@@ -85,12 +101,12 @@ void ProgramTester::finish(const QString& obstacle)
 Task<> ProgramTester::test(Trial& trial)
 {
     ProgramSandbox sandbox(trial, m_servers);
-    ProgramContext context { m_config, trial, sandbox };
+    ProgramContext context { m_config, m_budget, trial, sandbox };
     context.onRunStarted = [this, &context] {
         m_report.runs = context.runs;
         m_observer(m_report, false);
     };
-    co_await sandbox.prepare();
+    co_await sandbox.prepare(m_budget.serverMiB);
     co_await runFirst(context);
     co_await runSecond(context);
 
@@ -104,7 +120,7 @@ Task<> ProgramTester::test(Trial& trial)
         co_await trial.notTested(
             StressText::tr("No two runs acquired the same key, so the runs never compete for a lock."));
 
-    const QList<ProgramKey> examined = keys.mid(0, programlimits::keys);
+    const QList<ProgramKey> examined = keys.mid(0, m_budget.keys);
     for (const ProgramKey& key : examined)
         co_await examine(context, key);
 
@@ -120,7 +136,7 @@ Task<> ProgramTester::test(Trial& trial)
 
 Task<> ProgramTester::runFirst(ProgramContext& context)
 {
-    context.runLimit = m_config.duration.value_or(programlimits::firstRun);
+    context.runLimit = m_config.duration.value_or(m_budget.firstRun);
     ProgramRun run(context);
     co_await run.finish();
     m_first = run.trace();
@@ -149,6 +165,10 @@ QString ProgramTester::obstacleOfFirstRun() const
         return StressText::tr("The program acquired no lock on the private server.") + u' ' + advice;
     if (selectedKeys().isEmpty())
         return StressText::tr("The key patterns exclude every possible lock of the program.");
+    if (!m_config.duration && m_first.isFull && !lastFirstRelease())
+        return StressText::tr(
+            "The program's commands reached the limit of %1 MiB before it released a lock. Give the program less work.")
+            .arg(m_budget.recordedMiB);
     if (!m_config.duration && !m_first.exitCode && !lastFirstRelease())
         return StressText::tr(
             "The program had to be ended before it released a lock. If it is a daemon, set a duration for its runs.");
@@ -208,7 +228,7 @@ QList<ProgramKey> ProgramTester::sharedKeys() const
     keys.removeIf([&repeated](const ProgramKey& key) { return !repeated.contains(key); });
     std::stable_partition(
         keys.begin(), keys.end(), [&releases](const ProgramKey& key) { return releases.contains(key); });
-    return keys;
+    return oneKeyOfEachGroupFirst(keys);
 }
 
 std::optional<SteadyTime> ProgramTester::lastFirstRelease() const

@@ -13,7 +13,7 @@ public:
     using Observer = std::function<void(const ProgramReport& report, bool isFinal)>;
 
     /// `config` has passed checkProgramConfig(). The test starts from the event loop.
-    ProgramTester(ProgramConfig config, Observer observer);
+    ProgramTester(ProgramConfig config, Observer observer, const ProgramBudget& budget = {});
 
     /// Ends the test with the results so far.
     void stop();
@@ -34,6 +34,7 @@ private:
 
     const ProgramConfig m_config;
     const Observer m_observer;
+    const ProgramBudget m_budget;
     const SteadyTime m_startedAt = steadyNow();
     const LockProfile m_profile {};
     ProgramReport m_report;

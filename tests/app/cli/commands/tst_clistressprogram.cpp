@@ -26,6 +26,7 @@ private Q_SLOTS:
     void keysAreSelected();
     void aDaemonIsEnded();
     void aProgramThatDoesNotConnectRunsOnce();
+    void theOutputHasNoPasswords();
     void aProgramOnAnotherServerRunsOnce();
     void inheritedAddressesAreReplaced();
     void detachedChildrenEnd();
@@ -80,7 +81,12 @@ void CliStressProgramTest::onlyMistakesFail_data()
     row("get-then-del blind-renewal", "late_renewal late_release", "in separate commands");
     row("one-token runs-once", "late_release", "the same token");
     row("ttl-later opens", "interrupted_acquire acquire_error", "--ignore job:lock");
+    row("always-sets-ttl", "refused_attempt", "expires at another time");
+    row("own-log plain-del finally", "refused_attempt late_release", "skips the holder's writes");
+    row("one-token get-then-del finally", "refused_attempt late_release", "was refused releases");
+    row("one-token never-releases opens", "acquire_error", "meant to continue without the lock");
 
+    row("records", "", "so it is not a lock");
     row("watch finally markers", "", "may be a cache");
     row("waits", "", "waits for it");
     row("counted-token finally", "", "time that the lab skipped");
@@ -163,6 +169,19 @@ void CliStressProgramTest::aProgramThatDoesNotConnectRunsOnce()
     const CliResult missing = stress(u"--json"_s, { u"/nonexistent/job"_s });
     QVERIFY(missing.status == 1 && missing.out.contains("/nonexistent/job"));
     QVERIFY(missing.json().value(u"checks").isArray());
+}
+
+void CliStressProgramTest::theOutputHasNoPasswords()
+{
+    m_cli->setEnvironment(u"DATABASE_URL"_s, u"postgres://shop:hunter%21@db/shop"_s);
+    m_cli->setEnvironment(u"A_TOKEN"_s, u"wild"_s);
+    m_cli->setEnvironment(u"B_TOKEN"_s, u"wildhunter"_s);
+    const CliResult result = stress({},
+        { u"printf"_s, u"%s\n"_s, u"--password"_s, u"hunter1"_s, u"denied for hunter!"_s, u"wildhunter"_s,
+            u"sent AUTH shop hunter2"_s, u"{ name: 'auth', args: [ 'hunter3' ] }"_s, u"Server=db;Pwd=hunter4"_s,
+            u"password   = \033[32m hunter5"_s, u"Authorization: Bearer hunter6"_s, u"shop:hunter7@tcp(db)/shop"_s,
+            u"{\\\"api_key\\\":\\\"hunter8\\\"}"_s, u"ERR AUTH <password> called without any password"_s });
+    QVERIFY2(result.out.contains("called without any") && !result.out.contains("hunter"), result.out.constData());
 }
 
 void CliStressProgramTest::aProgramOnAnotherServerRunsOnce()
