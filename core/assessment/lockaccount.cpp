@@ -22,10 +22,11 @@ constexpr qsizetype mostShortLeaseKeys = 20;
 constexpr qsizetype mostNotableAges = 3;
 constexpr qsizetype mostScanWrites = 100'000;
 
-void noteReleasedHold(Totals& totals, const HoldSummary& hold)
+void noteReleasedHold(Totals& totals, const HoldSummary& hold, qint64 watchedMs)
 {
     ++totals.releases;
     totals.longestReleasedMs = std::max(totals.longestReleasedMs, hold.heldMs);
+    totals.longestWatchedMs = std::max(totals.longestWatchedMs, std::min(hold.heldMs, watchedMs));
     if (!hold.isStartKnown || hold.heldMs < 0)
         return;
     const auto bucket = size_t(std::log2(double(std::max<qint64>(hold.heldMs, 1))) * accountBucketsPerOctave);
@@ -41,7 +42,7 @@ bool isOverwrittenHold(const LockEvent& event)
             && identifiesHold(tokenScopeOf(event.previousToken)) && tokenScopeOf(event.token) == TokenScope::Shared);
 }
 
-void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event)
+void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event, qint64 watchedMs)
 {
     if (!event.inGap)
         totals.longestEndedMs = std::max(totals.longestEndedMs, event.hold.heldMs);
@@ -57,7 +58,7 @@ void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event)
     } else if (isOverwrittenHold(event)) {
         ++totals.overwritten;
     } else {
-        noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold);
+        noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold, watchedMs);
     }
 }
 
@@ -207,6 +208,9 @@ bool LockAccount::wasAcquiredDuringScan(const LockEvent& event)
 
 void LockAccount::take(const LockEvent& event)
 {
+    if (m_watchedSinceMs == 0 || event.kind == LockEventKind::Gap)
+        m_watchedSinceMs = event.atMs;
+
     const bool wasAcquired = wasAcquiredDuringScan(event);
     const std::optional<HoldEnd> ending = holdEndOf(event);
     const bool begins = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged;
@@ -220,7 +224,7 @@ void LockAccount::take(const LockEvent& event)
     if (begins)
         totals.lastAcquiredMs = event.atMs;
     if (ending)
-        noteHoldEnding(totals, *ending, event);
+        noteHoldEnding(totals, *ending, event, event.atMs - m_watchedSinceMs);
     if (event.kind == LockEventKind::Acquired || isExpiryUnderHolder(event))
         noteLeader(event);
     if (expiryKindOf(event) == ExpiryKind::Lapsed)

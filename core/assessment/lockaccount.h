@@ -88,6 +88,7 @@ public:
         qint64 removed = 0;
         qint64 unknownEndings = 0;
         qint64 longestReleasedMs = 0; ///< also of holds whose acquisition was not seen
+        qint64 longestWatchedMs = 0; ///< of the released holds, without any time before the watch began or resumed
         qint64 longestExpiredLeaseMs = 0;
         qint64 longestMeasuredMs = -1;
         qint64 longestEndedMs = -1;
@@ -121,6 +122,7 @@ private:
     QMap<LockPlace, ExpiredLeader> m_expiredLeaders;
     ExpiryTally m_streaks;
     QSet<quint32> m_writtenDuringScan; // slots of current holds; see wasAcquiredDuringScan()
+    qint64 m_watchedSinceMs = 0; // wall clock: the first event, or the end of the latest gap
 };
 
 } // namespace lockscope

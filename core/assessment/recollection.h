@@ -27,6 +27,7 @@ struct RememberedGroup {
     qint64 releases = 0;
     qint64 expiries = 0;
     qint64 longestReleasedMs = -1; ///< a duration; -1 without a release
+    qint64 longestWatchedMs = 0; ///< of the released holds, without any time before the recording began or resumed
     qint64 lastAcquiredMs = 0;
     qint64 lastReleasedMs = 0;
     qint64 lastExpiredMs = 0;

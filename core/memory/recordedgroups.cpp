@@ -43,6 +43,17 @@ qint64 watchedUntil(const LockHistory& history, qint64 ms, qint64 otherwiseMs)
     return otherwiseMs;
 }
 
+/// The first recorded moment at or after `ms`.
+qint64 firstRecordedMoment(const LockHistory& history, qint64 ms)
+{
+    ms = std::max(ms, history.firstMs);
+    for (const RecordedGap& gap : history.gaps) {
+        if (gap.sinceMs <= ms)
+            ms = std::max(ms, gap.untilMs);
+    }
+    return ms;
+}
+
 void addRecordedAcquisition(GroupRecord& record, const LockHistory& history, qint64 atMs)
 {
     const qint64 beforeMs = std::exchange(record.group.lastAcquiredMs, std::max(record.group.lastAcquiredMs, atMs));
@@ -56,12 +67,16 @@ void addRecordedAcquisition(GroupRecord& record, const LockHistory& history, qin
     record.nextLongestPauseMs = pauseMs;
 }
 
-void addRecordedEnding(RememberedGroup& group, const HeldInterval& held, const QByteArray& key)
+void addRecordedEnding(
+    RememberedGroup& group, const LockHistory& history, const HeldInterval& held, const QByteArray& key)
 {
     if (held.ended == HoldEnd::Released || held.ended == HoldEnd::HandedOver) {
         ++group.releases;
         group.lastReleasedMs = std::max(group.lastReleasedMs, held.untilMs);
         group.longestReleasedMs = std::max(group.longestReleasedMs, held.untilMs - held.fromMs);
+        if (held.untilMs - held.fromMs > group.longestWatchedMs)
+            group.longestWatchedMs
+                = std::max(group.longestWatchedMs, held.untilMs - firstRecordedMoment(history, held.fromMs));
     } else if (expiryKindOf(held.ended, !held.isPartlyUnobserved(), held.wasShortened) == ExpiryKind::Lapsed) {
         ++group.expiries;
         group.lastExpiredMs = std::max(group.lastExpiredMs, held.untilMs);
@@ -112,7 +127,7 @@ QList<RememberedGroup> recordedGroups(const LockHistory& history, qint64 sinceMs
         if (held.isFromKnown && held.fromMs >= sinceMs)
             addRecordedAcquisition(*record, history, held.fromMs);
         if (held.untilMs < untilMs && !held.isPartlyUnobserved())
-            addRecordedEnding(record->group, held, name.key);
+            addRecordedEnding(record->group, history, held, name.key);
     }
     QList<RememberedGroup> groups;
     for (GroupRecord& record : records)

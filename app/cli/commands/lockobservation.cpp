@@ -35,7 +35,6 @@ private:
     void pull();
 
     LiveDeployment& m_deployment;
-    const SteadyTime m_startedAt = steadyNow();
     LockAccount m_account;
     LockMirror m_locks;
     QHash<QByteArray, SharedLock> m_busiest; // by group: the hold with the most waiters
@@ -52,12 +51,8 @@ void TimingWatch::pull()
         return;
 
     m_locks.apply(*delta);
-    const auto watched = std::chrono::ceil<Milliseconds>(steadyNow() - m_startedAt);
-    for (LockEvent event : delta->events) {
-        if (event.kind == LockEventKind::Released)
-            event.hold.heldMs = heldWithoutWait(Milliseconds(event.hold.heldMs), watched).count();
+    for (const LockEvent& event : delta->events)
         m_account.take(event);
-    }
     for (const SharedLock& lock : delta->changed) {
         const QByteArray group = groupPatternOf(lock->key);
         SharedLock& longest = m_longestLease[group];

@@ -62,14 +62,15 @@ void addWatchedTimings(LockTimings& timings, const LockPlace& place, const Timin
     timings.ttl = Milliseconds(totals->lapses.leaseMs > 0 ? totals->lapses.leaseMs : totals->longestExpiredLeaseMs);
     timings.releasedHolds = totals->releases;
     timings.expiredHolds = totals->lapses.count;
-    timings.longestHold = Milliseconds(totals->longestReleasedMs);
+    timings.longestHold
+        = heldWithoutWait(Milliseconds(totals->longestReleasedMs), Milliseconds(totals->longestWatchedMs));
 
     const QList<GroupSummary> summaries = sources.account.groups({}, nullptr, sources.now);
     for (const GroupSummary& summary : summaries) {
         if (LockPlace(summary.database, summary.glob) != place)
             continue;
         timings.name = summary.pattern;
-        timings.usualHold = Milliseconds(std::max<qint64>(summary.holdP50Ms, 0));
+        timings.usualHold = std::clamp(Milliseconds(summary.holdP50Ms), Milliseconds(0), timings.longestHold);
     }
 }
 
@@ -80,7 +81,8 @@ void addRememberedTimings(LockTimings& timings, const LockPlace& place, const Re
             continue;
         timings.releasedHolds += group.releases;
         timings.expiredHolds += group.expiries;
-        timings.longestHold = std::max(timings.longestHold, Milliseconds(group.longestReleasedMs));
+        timings.longestHold = std::max(timings.longestHold,
+            heldWithoutWait(Milliseconds(group.longestReleasedMs), Milliseconds(group.longestWatchedMs)));
         if (timings.family == FamilyId::None)
             timings.family = group.family;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 #include "lab/like/stressliketext.h"
+#include "memory/recordedgroups.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
 
@@ -17,9 +18,15 @@ private Q_SLOTS:
     {
         m_account = {};
         m_earlier.clear();
+
+        LockEvent found;
+        found.atMs = watchStartMs;
+        m_account.take(found);
     }
     void aKeyStandsForItsGroup();
     void memoryAddsItsHolds();
+    void aWaitBeforeTheWatchIsNoHold();
+    void aWaitBeforeTheRecordingIsNoHold();
     void anExpiredHoldIsOnlyALowerBound();
     void aProposalForUnknownWorkNamesItsCondition();
     void tooFewHoldsProposeNothing();
@@ -34,6 +41,8 @@ private Q_SLOTS:
     void everyPlanIsSafeAndRunnable();
 
 private:
+    static constexpr qint64 watchStartMs = 1'000'000;
+
     void endHolds(int count, LockEventKind kind, Milliseconds held, Milliseconds ttl, bool wasRenewed = false);
     [[nodiscard]] LikePlan plan(const QByteArray& name = "lock:job:7", std::vector<SharedLock> current = {}) const
     {
@@ -51,6 +60,7 @@ void StressLikeTest::endHolds(int count, LockEventKind kind, Milliseconds held, 
 {
     for (int i = 0; i < count; ++i) {
         LockEvent event;
+        event.atMs = watchStartMs + held.count();
         event.kind = kind;
         event.key = "lock:job:" + QByteArray::number(i);
         event.hold = { held.count(), ttl, true, wasRenewed };
@@ -97,11 +107,46 @@ void StressLikeTest::memoryAddsItsHolds()
 {
     endHolds(1, LockEventKind::Released, 100ms, 10s);
     Recollection memory;
-    memory.groups.append({ .pattern = "lock:job:*", .releases = 9, .longestReleasedMs = 8000 });
+    memory.groups.append(
+        { .pattern = "lock:job:*", .releases = 9, .longestReleasedMs = 8000, .longestWatchedMs = 8000 });
 
     const LikePlan made = planLike(lockTimingsOf("lock:job:7", 0, { m_account, &memory, {}, m_earlier }));
     QCOMPARE(made.timings.releasedHolds, 10);
     QCOMPARE(made.proposedTtl.value_or(0ms).count(), 25'000);
+}
+
+void StressLikeTest::aWaitBeforeTheWatchIsNoHold()
+{
+    LockEvent release;
+    release.atMs = watchStartMs + 200;
+    release.kind = LockEventKind::Released;
+    release.key = "lock:job:7";
+    release.hold = { 2500, 10'000ms, true };
+    m_account.take(release);
+    QVERIFY(plan().timings.longestHold == 200ms && plan().timings.usualHold == 200ms);
+
+    LockEvent gap;
+    gap.atMs = watchStartMs + 60'000;
+    gap.kind = LockEventKind::Gap;
+    m_account.take(gap);
+    release.atMs = gap.atMs + 300;
+    m_account.take(release);
+    QCOMPARE(plan().timings.longestHold.count(), 300);
+    QCOMPARE(m_account.totalsOf(0, release.key)->longestReleasedMs, 2500);
+}
+
+void StressLikeTest::aWaitBeforeTheRecordingIsNoHold()
+{
+    LockHistory history;
+    history.firstMs = 10'000;
+    history.gaps.push_back({ 20'000, 30'000 });
+    history.locks.emplace_back().key = "lock:job:7";
+    history.intervals.push_back({ .fromMs = 8000, .untilMs = 10'200, .ended = HoldEnd::Released });
+    history.intervals.push_back({ .fromMs = 28'000, .untilMs = 30'300, .ended = HoldEnd::Released });
+
+    const Recollection memory { .groups = recordedGroups(history, 0, 60'000) };
+    QCOMPARE(lockTimingsOf("lock:job:7", 0, { m_account, &memory }).longestHold.count(), 300);
+    QCOMPARE(memory.groups.first().longestReleasedMs, 2300);
 }
 
 void StressLikeTest::anExpiredHoldIsOnlyALowerBound()
