@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/slotcheck.h"
 
+#include "redis/serverfacts.h"
+
 #include <QPointer>
 
 #include <algorithm>
@@ -56,8 +58,10 @@ void SlotCheck::readSlots(const WatchedDatabase& place, OwnSlots& result)
 
             const std::optional<OwnSlots> own = reply ? ownSlotsOf(reply->bytes()) : std::nullopt;
             const bool hasReplied = reply || isRefusal(reply.error());
-            if (!own && hasReplied)
+            if (!own && hasReplied) {
+                self->compareMigrationCounts(connection, nodeId);
                 return self->readServedSlots(connection, nodeId, result);
+            }
 
             result = own.value_or(OwnSlots());
             self->finishRead();
@@ -76,6 +80,24 @@ void SlotCheck::readServedSlots(Connection& connection, const QByteArray& nodeId
                 if (range.at(2).at(2).toByteArray() == nodeId)
                     result.served |= slotRange(range.at(0).toInteger(), range.at(1).toInteger());
             }
+        }
+        self->finishRead();
+    });
+}
+
+/// The counts show that keys have moved, but not where to. The target may be a master that CLUSTER SLOTS omits.
+void SlotCheck::compareMigrationCounts(Connection& connection, const QByteArray& nodeId)
+{
+    ++m_pendingReads;
+    connection.send({ "INFO", "commandstats" }, [self = QPointer(this), nodeId](const Result<ReplyView>& reply) {
+        if (!self)
+            return;
+
+        if (reply) {
+            const QByteArray counts
+                = infoField(reply->bytes(), "cmdstat_migrate") + infoField(reply->bytes(), "cmdstat_restore-asking");
+            const auto earliest = self->m_migrationCounts.try_emplace(nodeId, counts).first;
+            self->m_hasUnlocatedMoves = self->m_hasUnlocatedMoves || earliest->second != counts;
         }
         self->finishRead();
     });
@@ -132,7 +154,7 @@ void SlotCheck::finishRound()
     m_coverage.addRound(scans);
 
     if (m_coverage.isComplete() || ++m_rounds == mostListingRounds) {
-        m_hasGivenUp = !m_coverage.isComplete();
+        m_hasGivenUp = !m_coverage.isComplete() || m_hasUnlocatedMoves;
         m_phase = Phase::Done;
         return;
     }

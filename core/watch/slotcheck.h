@@ -35,6 +35,7 @@ private:
     void readFirstSlots(const WatchedDatabase& place);
     void readSlots(const WatchedDatabase& place, OwnSlots& result);
     void readServedSlots(Connection& connection, const QByteArray& nodeId, OwnSlots& result);
+    void compareMigrationCounts(Connection& connection, const QByteArray& nodeId);
     void finishRead();
     void readLastSlots();
     void finishRound();
@@ -43,10 +44,12 @@ private:
     const ServerTopology& m_topology;
     WatchedDatabases& m_places;
     std::map<quint16, Master> m_masters; // by node
+    std::map<QByteArray, QByteArray> m_migrationCounts; // by node ID, from before the first scan
     SlotCoverage m_coverage;
     Phase m_phase = Phase::Scanning;
     int m_pendingReads = 0;
     int m_rounds = 0;
+    bool m_hasUnlocatedMoves = false; // keys have migrated, and CLUSTER NODES is unavailable
     bool m_hasGivenUp = false;
 };
 

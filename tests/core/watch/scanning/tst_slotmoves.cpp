@@ -21,6 +21,7 @@ private Q_SLOTS:
     void locksThatMoveToAScannedMasterAreListed_data();
     void locksThatMoveToAScannedMasterAreListed();
     void aSlotWithoutAKnownTargetMakesTheListIncomplete();
+    void withoutClusterNodesAMigrationMakesTheListIncomplete();
 };
 
 namespace {
@@ -139,6 +140,39 @@ void SlotMovesTest::aSlotWithoutAKnownTargetMakesTheListIncomplete()
     const Coverage coverage = coverageOf(servers.list({ fixture.spec() }).status);
     QVERIFY(!coverage.isComplete());
     QVERIFY(coverage.has(BlindSpot::Kind::SlotMove));
+}
+
+void SlotMovesTest::withoutClusterNodesAMigrationMakesTheListIncomplete()
+{
+    constexpr int patienceMs = 60'000;
+
+    ClusterFixture fixture(3, false);
+    GroupFixture& servers = fixture.servers();
+    QVERIFY(fixture.waitUntilOk());
+    const QByteArray key = fixture.keyOn(0, "lock:");
+    fixture.set(0, key, "t", "600000");
+    fixture.beginMove(clusterSlotOf(key), 0, 1);
+    for (const int node : { 0, 1, 2 }) {
+        if (servers.run(node, { "ACL", "SETUSER", "default", "-cluster|nodes" }).text != "OK")
+            QSKIP("Denying a subcommand needs Redis 7.0");
+    }
+    QVERIFY(coverageOf(servers.list({ fixture.spec() }).status).isComplete());
+
+    // The key moves within the signal, so the listing cannot end first.
+    WatchOptions options = WatchFixture::allKeys();
+    options.follow = false;
+    servers.watch({ fixture.spec() }, options);
+    bool hasMoved = false;
+    const QObject context;
+    connect(&servers.engine(), &WatchEngine::deltaAvailable, &context, [&] {
+        const bool isScanned = servers.engine().takeDelta().status.completeness.complete;
+        if (isScanned && !std::exchange(hasMoved, true))
+            fixture.moveKeys(clusterSlotOf(key), 0, 1);
+    });
+
+    QTRY_VERIFY_WITH_TIMEOUT(servers.engine().isSettled(), patienceMs);
+    QVERIFY(hasMoved);
+    QVERIFY(coverageOf(servers.engine().status()).has(BlindSpot::Kind::SlotMove));
 }
 
 QTEST_GUILESS_MAIN(SlotMovesTest)
