@@ -232,6 +232,9 @@ Result<QList<RecordedIncident>> readIncidents(const QString& file)
     const Result<QJsonObject> stored = readVersionedJson(file, 2 * mostIncidentFileBytes, { incidentFileVersion });
     if (!stored)
         return fail(stored.error());
+    if (!stored->isEmpty() && !stored->value(u"incidents").isArray())
+        return fail(ErrorKind::Unreadable, file);
+
     QList<RecordedIncident> incidents;
     IncidentDecoder::read(stored->value(u"incidents"), incidents);
 

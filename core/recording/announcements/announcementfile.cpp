@@ -32,6 +32,9 @@ Result<QList<Announcement>> readAnnouncements(const QString& file)
         = readVersionedJson(file, 2 * mostAnnouncementFileBytes, { announcementFileVersion });
     if (!stored)
         return fail(stored.error());
+    if (!stored->isEmpty() && !stored->value(u"actions").isArray())
+        return fail(ErrorKind::Unreadable, file);
+
     QList<Announcement> announcements;
     for (const QJsonArray array = stored->value(u"actions").toArray(); const QJsonValue& item : array) {
         if (std::optional<Announcement> announcement = announcementFromJson(item.toObject()))

@@ -72,6 +72,7 @@ class DamagedFilesTest : public QObject {
 private Q_SLOTS:
     void noWriterDestroysWhatItCannotRead_data();
     void noWriterDestroysWhatItCannotRead();
+    void validJsonWithoutItsListIsDamaged();
 };
 
 void DamagedFilesTest::noWriterDestroysWhatItCannotRead_data()
@@ -111,6 +112,23 @@ void DamagedFilesTest::noWriterDestroysWhatItCannotRead()
     update(file);
     QCOMPARE(fileContents(file), later);
     QVERIFY(!QFile::exists(file + u".damaged-3"));
+}
+
+void DamagedFilesTest::validJsonWithoutItsListIsDamaged()
+{
+    const QTemporaryDir data;
+    qputenv("XDG_DATA_HOME", data.path().toUtf8());
+    const QString base = standardRecording(storedSpecs()).section(u'.', 0, -2);
+    QVERIFY(makeFolderOf(base));
+
+    const QByteArray damaged = R"({"version":1,"misspelled":[{}]})";
+    QVERIFY(writeFile(base + u".incidents.json", damaged));
+    QVERIFY(writeFile(base + u".actions.json", damaged));
+    updateIncidents({});
+    updateActions({});
+
+    QCOMPARE(fileContents(base + u".incidents.json.damaged"), damaged);
+    QCOMPARE(fileContents(base + u".actions.json.damaged"), damaged);
 }
 
 QTEST_GUILESS_MAIN(DamagedFilesTest)
