@@ -8,11 +8,13 @@
 #include "assessment/ledger/annotatedrecord.h"
 #include "assessment/ledger/peercomparison.h"
 #include "assessment/ledger/revisedfindings.h"
+#include "assessment/ledger/secrettokenid.h"
 #include "assessment/ledger/shortleases.h"
 #include "assessment/ledger/traceupdate.h"
 #include "assessment/ledger/watchedevidence.h"
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
+#include "families/secretvalue.h"
 #include "locks/status/serverlineage.h"
 
 #include <algorithm>
@@ -38,6 +40,16 @@ bool endsLedgerHold(LockEventKind kind)
 bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
 {
     return std::ranges::any_of(one, [&other](quint64 id) { return other.contains(id); });
+}
+
+HoldIdentity ledgerIdentityOf(const LockRecord& lock, const QList<ServerIdentity>& servers)
+{
+    HoldIdentity hold = holdIdentityOf(lock, servers);
+    if (lock.type == KeyType::String && lock.hasToken && !hasPublicToken(lock)) {
+        hold.tokenIds = { secretTokenId };
+        hold.scope = TokenScope::Shared;
+    }
+    return hold;
 }
 
 EarlierLeaseEvidence earlierLeaseEvidenceOf(const LedgerEntry& entry)
@@ -204,6 +216,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         && tracedDeadline - 2 * ledgerSlack > entry->firstTracedDeadline;
     traced.hasOnlyReaders = !entry->tokenIds.isEmpty() && entry->hold.hasOnlyReaders;
     traced.comparedHolds = entry->tokenIds.isEmpty() ? 0 : entry->hold.comparedHolds;
+    traced.ownerSeenAt = entry->tokenIds.isEmpty() ? unknownTime : entry->hold.ownerSeenAt;
     traced.exceededUsualHold = entry->hold.exceededUsualHold;
     if (traced.isStartKnown && entry->tokenIds != lock.tokenIds)
         entry->refused.clear();
@@ -382,7 +395,7 @@ SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
     if (found == m_entries.cend() && m_owners.seenAt(*lock) == unknownTime)
         return lock;
     const Tracked* entry = found == m_entries.cend() ? &none : &*found;
-    const HoldIdentity observed = holdIdentityOf(*lock, m_servers);
+    const HoldIdentity observed = ledgerIdentityOf(*lock, m_servers);
     std::optional<HoldEvidence> own = evidenceFor(*entry, observed);
     if (!own && observed.wasRewritten)
         own = provenFieldEvidence(entry->hold, identityOf({ lock->database, lock->key }, *entry), *lock, observed);
@@ -443,7 +456,7 @@ void EvidenceLedger::observe(const LockRecord& record)
     if (record.state == LockState::Stale)
         return;
     const LockPlace place(record.database, record.key);
-    const HoldIdentity observed = holdIdentityOf(record, m_servers);
+    const HoldIdentity observed = ledgerIdentityOf(record, m_servers);
     const auto known = m_entries.find(place);
     if (known != m_entries.end() && !known->tokenIds.isEmpty()) {
         std::optional<HoldEvidence> own = evidenceFor(*known, observed);

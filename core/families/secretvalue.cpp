@@ -6,6 +6,10 @@
 #include "families/model/valuekind.h"
 #include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
+#include "locks/names/resourcename.h"
+
+#include <algorithm>
+#include <array>
 
 namespace lockscope {
 
@@ -19,6 +23,16 @@ bool hasWorkerWord(QByteArrayView value)
 {
     const QByteArray text = value.toByteArray().toLower();
     return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
+}
+
+/// These words do not speak against a lock, so they are not in the vocabulary that recognizes locks.
+bool hasSecretCodeWord(const QByteArray& key)
+{
+    constexpr std::array words { "2fa", "sms", "cvv", "cvc" };
+    return std::ranges::any_of(words, [&key](const char* word) {
+        const bool hasLetters = QLatin1StringView(key).contains(QLatin1StringView(word), Qt::CaseInsensitive);
+        return hasLetters && resourceNameOf(key).words.contains(word);
+    });
 }
 
 } // namespace
@@ -46,7 +60,8 @@ bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView va
         return false;
 
     const NameSense name = nameSenseOf(key);
-    if ((!name.ofSecret && !name.ofSignIn) || name.ofWork || name.ofExclusion || !isGuessableData(value))
+    const bool namesSecret = name.ofSecret || name.ofSignIn || hasSecretCodeWord(key);
+    if (!namesSecret || name.ofWork || name.ofExclusion || !isGuessableData(value))
         return false;
 
     KeySample sample;

@@ -267,7 +267,9 @@ QString incidentNote(const IncidentFacts& facts)
             markdownCode(node.node + QStringLiteral(": ")
                 + (node.error          ? NoteText::tr("no reply")
                         : !node.exists ? NoteText::tr("nothing")
-                                       : QLatin1Char('#') + tokenFingerprint(node.token))));
+                        : isGuessableSecret(seen.family, seen.key, node.token)
+                        ? NoteText::tr("the value is omitted, because it may be a secret")
+                        : QLatin1Char('#') + tokenFingerprint(node.token))));
     // A link needs the exact key, so it is left out if the key contains a password.
     if (!facts.link.isEmpty() && withMaskedUrls(seen.key) == seen.key)
         line(NoteText::tr("Open it:"), markdownCode(facts.link));

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/traceanalysis.h"
 
+#include "assessment/ledger/secrettokenid.h"
 #include "families/model/releasescripts.h"
+#include "families/secretvalue.h"
 #include "trace/blockedholders.h"
 #include "trace/commands/activitysnapshot.h"
 #include "trace/tracefindings.h"
@@ -52,6 +54,17 @@ TracedLockSummary mergedTracedLock(std::span<TracedLockSummary> group, int quoru
         merged.lock.heldMs.reset();
     }
     return merged;
+}
+
+void hideSecretTokenIds(TracedLockSummary& summary)
+{
+    const TracedKey& key = *summary.key;
+    if (key.type != KeyType::String || !isGuessableSecret(key.family, key.key, key.token))
+        return;
+
+    summary.lock.tokenIds.fill(secretTokenId);
+    for (TracedHolder& holder : summary.lock.holders)
+        holder.tokenId = secretTokenId;
 }
 
 TracedLocks mergeTracedNodes(TracedLocks locks, int quorum)
@@ -114,6 +127,7 @@ void addTracedLocks(
     for (const size_t i : order) {
         const bool isContended = locks[i].lock.waiterCount > 0;
         if (report.locks.size() < (isContended ? mostReportedContendedLocks : mostReportedLocks)) {
+            hideSecretTokenIds(locks[i]);
             report.locks.append(std::move(locks[i].lock));
         } else {
             ++report.omittedLocks;

@@ -4,6 +4,8 @@
 #include "assessment/problemtext.h"
 #include "assessment/results/groupresults.h"
 #include "families/declared/familyfile.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "operations/release/acttext.h"
 #include "reports/diagnosisreport.h"
 #include "support/assessedlocks.h"
 #include "support/replay/replay.h"
@@ -91,7 +93,9 @@ private Q_SLOTS:
     void theReleaseIsSuspectedFirst();
     void aReusedOwnerIdShowsALivingProcess_data();
     void aReusedOwnerIdShowsALivingProcess();
+    void ownerActivityOutlastsTheTrace();
     void singleUseTokensDisplaceNoOwner();
+    void storedEvidenceRevealsNoSecret();
     void anOldPermitIsALead();
     void anEstimatedAgeIsShown();
     void aListKeepsTheVerdict();
@@ -154,7 +158,11 @@ void ClaimsTest::aBlockedClientMayHold()
     QCOMPARE(run.text.contains(u"blocked holder"), isClaimed);
 
     Replay next(run.workload, false, run.evidence);
-    QCOMPARE(evidenceIn(*next.list().at(0)).blockedClients.size(), isClaimed ? 1 : 0);
+    ReleaseImpact preview;
+    preview.known = next.list().at(0);
+    preview.seen = inspectionOf(*preview.known, {}, preview.known->verifiedAt);
+    QCOMPARE(evidenceIn(*preview.known).blockedClients.size(), isClaimed ? 1 : 0);
+    QCOMPARE(impactLines(preview).alive.text.contains(u"such as 10.7.7.7:7"), isClaimed);
 }
 
 void ClaimsTest::theReleaseIsSuspectedFirst_data()
@@ -215,6 +223,28 @@ void ClaimsTest::aReusedOwnerIdShowsALivingProcess()
     QCOMPARE(isOwnerActive(*locks.ledger.annotated(held), locks.clock.now()), isClaimed);
 }
 
+void ClaimsTest::ownerActivityOutlastsTheTrace()
+{
+    const QByteArray owner = "5b1c9a7e-3f2d-48c6-a0e4-b8d2f6a1c3e5";
+    AssessedLocks locks;
+    locks.acquire("lock:first", owner, 600'000);
+    locks.clock.advance(10s);
+    TraceReport trace = locks.report({ locks.traced("lock:first", 10'000, 1) });
+    trace.isFinal = false;
+    locks.ledger.add(trace);
+    locks.publish();
+    locks.acquire("lock:second", owner, 600'000);
+    locks.publish();
+    locks.publish(); // reviews the first lock
+
+    trace.isFinal = true;
+    locks.ledger.add(trace);
+    AssessedLocks next;
+    next.continueFrom(locks, 1s);
+    next.put("lock:first", owner, 589'000);
+    QVERIFY(isOwnerActive(next.shown("lock:first"), next.clock.now()));
+}
+
 void ClaimsTest::singleUseTokensDisplaceNoOwner()
 {
     AssessedLocks locks;
@@ -232,6 +262,24 @@ void ClaimsTest::singleUseTokensDisplaceNoOwner()
         event.token.replace(0, 8, QByteArray::number(10'000'000 + i));
     }
     QVERIFY(owners.seenAt(held) == now.steady);
+}
+
+void ClaimsTest::storedEvidenceRevealsNoSecret()
+{
+    const QByteArray id = QByteArray::number(traceTokenId("730415"), 16);
+    for (const QByteArray key : { "otp:bob", "sms:bob", "2fa:bob", "lock:bob" }) {
+        const QByteArray attempts = "send at=-1s every=300ms SET " + key + " 730415 NX EX 300";
+        const Scenario scenario = scenarioOfLines({ "duration 10s", attempts });
+        ModelWorkload workload(scenario, scenario.originMs);
+        workload.runUntil(scenario.originMs, [](const QByteArray&) {});
+        Replay replay(workload, true);
+        replay.ask(LockQuery::ofArgument(key));
+        std::ignore = replay.diagnose();
+
+        const QByteArray stored = replay.evidenceFile();
+        QVERIFY2(stored.contains(key), key.constData());
+        QCOMPARE(stored.contains(id), key.startsWith("lock:"));
+    }
 }
 
 void ClaimsTest::anOldPermitIsALead()

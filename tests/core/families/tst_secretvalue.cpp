@@ -67,6 +67,9 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
     row("verify:email:9", "K7Q2-9XPA", false);
     row("password:bob", "sunshine", false);
     row("login:code:bob", R"({"code":730415})", false);
+    row("smsCode:bob", "730415", false);
+    row("2fa:bob", "730415", false);
+    row("orders:9e2fa1", "730415", true);
     row("lock:otp:bob", "730415", true);
     row("orders:42", "alice", true);
     row("search:index", "worker-3", true);
@@ -90,7 +93,7 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens()
 
 void SecretValueTest::dataUnderAnyNameHasNoStoredAge()
 {
-    LockRecord lock = oldPlainKey("sms:bob", "730415");
+    LockRecord lock = oldPlainKey("text:bob", "730415");
     lock.ownVerdict = Verdict::None;
     QVERIFY(holdsWorthStoring({ lock }).empty());
     lock.token = "1";
