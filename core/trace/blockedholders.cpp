@@ -80,7 +80,10 @@ void addBlockedHolders(
             if (!listed.isBlocked || isLockscopeClientName(listed.name))
                 continue;
 
-            const TracedClient client { listed.address, listed.name, listed.library, names.nameOf(listed.address), {} };
+            // CLIENT LIST prints a Unix socket without the prefix that MONITOR gives it.
+            const QByteArray address
+                = listed.address.contains('/') ? QByteArray("unix:" + listed.address) : listed.address;
+            const TracedClient client { address, listed.name, listed.library, names.nameOf(listed.address), {} };
             if (const BlockingPurpose purpose = blockingPurposeOf(listed, *node, waiters);
                 purpose != BlockingPurpose::Work)
                 byDatabase[std::max(listed.database, 0)].append({ client, purpose });

@@ -250,6 +250,7 @@ private Q_SLOTS:
     void redissonLateUnlock();
     void recordedNodeLibraries();
     void blockedWaiter();
+    void blockedHolder();
     void serverSideComparisons();
     void deadlockOfTwoConnections();
     void sharedAddressesAreNotADeadlock();
@@ -396,6 +397,16 @@ void TraceAnalysisTest::blockedWaiter()
     capture.wait(4000);
     capture.extend(alice(), invoice(), token(1));
     QCOMPARE(parties(analyse(capture.text()), invoice()), alice() + '<' + bob());
+}
+
+void TraceAnalysisTest::blockedHolder()
+{
+    const auto evidenceWith = [](const QByteArray& clients) {
+        return traceOfOldLocks({ invoice() }, clients, { { bob(), invoice() } }).findings.value(0).evidence;
+    };
+    QVERIFY(evidenceWith("addr=10.7.7.7:7 flags=b cmd=blpop").endsWith(u"such as 10.7.7.7:7."));
+    QVERIFY(evidenceWith("addr=[/run/valkey.sock:0]:0 flags=bU cmd=blpop").endsWith(u"such as Unix socket client."));
+    QVERIFY(!evidenceWith("addr=10.7.7.7:7 flags=N cmd=blpop").contains(u"such as"));
 }
 
 void TraceAnalysisTest::serverSideComparisons()
