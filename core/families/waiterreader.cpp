@@ -53,10 +53,15 @@ void readQueue(Connection& connection, const WaiterSource& source, int names, bo
 
 void readSubscribers(Connection& connection, const QByteArray& channel, const LookPtr& look)
 {
-    connection.send({ "PUBSUB", "NUMSUB", channel }, [look](const Result<ReplyView>& reply) {
+    // Servers before 7.0 have no sharded channels. Repeated refusals would look like errors of the application.
+    const bool readsShards = !connection.hasRefused("PUBSUB SHARDNUMSUB");
+    connection.send({ "PUBSUB", "NUMSUB", channel }, [look, readsShards](const Result<ReplyView>& reply) {
         countAnswered(reply.map([](ReplyView counts) { return counts.at(1).toInteger(); }), look);
+        finishIf(!readsShards, look);
     });
-    // Servers before 7.0 have no such channels.
+    if (!readsShards)
+        return;
+
     connection.send({ "PUBSUB", "SHARDNUMSUB", channel }, [look](const Result<ReplyView>& reply) {
         if (reply)
             countAnswered(reply->at(1).toInteger(), look);

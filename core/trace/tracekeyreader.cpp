@@ -275,7 +275,8 @@ void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node
             connection.send({ source.kind == WaiterSource::Kind::List ? "LLEN" : "ZCARD", source.name }, add);
         if (const QByteArray& channel = lock.channel(); !channel.isEmpty()) {
             connection.send({ "PUBSUB", "NUMSUB", channel }, add);
-            connection.send({ "PUBSUB", "SHARDNUMSUB", channel }, add);
+            if (!connection.hasRefused("PUBSUB SHARDNUMSUB"))
+                connection.send({ "PUBSUB", "SHARDNUMSUB", channel }, add);
         }
     }
 }

@@ -5,6 +5,7 @@
 #include "base/text/jsonwriter.h"
 #include "operations/model/operationtext.h"
 #include "redis/serverfacts.h"
+#include "trace/tracepeer.h"
 
 #include <QDateTime>
 #include <QSysInfo>
@@ -42,8 +43,17 @@ struct ListenerSum {
     }
 };
 
-void countAt(
-    const QList<Connection*>& masters, const QByteArray& channel, UniqueFunction<void(Result<AskReport>)> handler)
+/// The server does not tell which patterns a client has subscribed to.
+bool mayHavePatternSubscribers(const Result<ReplyView>& clientList)
+{
+    const auto hasPatterns
+        = [](const ListedClient& client) { return client.hasPatterns && !isLockscopeClientName(client.name); };
+    return !clientList || std::ranges::any_of(parseListedClients(clientList->bytes()), hasPatterns);
+}
+
+/// `isPreview`: no PUBLISH follows, whose reply would include the subscribers to patterns.
+void countAt(const QList<Connection*>& masters, const QByteArray& channel, bool isPreview,
+    UniqueFunction<void(Result<AskReport>)> handler)
 {
     const auto sum = std::make_shared<ListenerSum>();
     sum->awaited = masters.size();
@@ -54,11 +64,19 @@ void countAt(
             if (reply)
                 *replicas = infoField(reply->bytes(), "connected_slaves").toLongLong();
         });
-        master->send({ "PUBSUB", "NUMSUB", channel }, [sum, replicas](const Result<ReplyView>& reply) {
-            if (reply)
-                sum->add(AskReport { {}, reply->at(1).toInteger(), 1, 0, *replicas });
-            else
-                sum->add(fail(reply.error()));
+
+        const auto mayMissSome = std::make_shared<bool>(isPreview);
+        if (isPreview && !master->hasRefused("CLIENT LIST")) {
+            master->send({ "CLIENT", "LIST", "TYPE", "pubsub" },
+                [mayMissSome](const Result<ReplyView>& reply) { *mayMissSome = mayHavePatternSubscribers(reply); });
+        }
+
+        master->send({ "PUBSUB", "NUMSUB", channel }, [sum, replicas, mayMissSome](const Result<ReplyView>& reply) {
+            if (!reply)
+                return sum->add(fail(reply.error()));
+            const qint64 listeners = reply->at(1).toInteger();
+            const bool isCounted = listeners > 0 || !*mayMissSome;
+            sum->add(AskReport { {}, listeners, isCounted ? 1 : 0, 0, *replicas });
         });
     }
 }
@@ -88,6 +106,9 @@ QByteArray askChannel(const QByteArray& key) { return "lockscope:please-release:
 QString listenersText(const AskReport& report)
 {
     const QString channel = displayText(report.channel, longestChannelText);
+    if (report.listeners == 0 && report.nodesCounted < report.nodes)
+        return OperationText::tr("No subscriber to %1 was seen, but the count is incomplete.").arg(channel);
+
     QString text = report.listeners == 0
         ? OperationText::tr("No client is subscribed to %1, so the holder is unlikely to receive the request.")
               .arg(channel)
@@ -108,9 +129,10 @@ QString listenersText(const AskReport& report)
 void countListeners(LockRouter& router, const AskRequest& request, UniqueFunction<void(Result<AskReport>)> handler)
 {
     const QByteArray channel = askChannel(request.key);
-    const LockRouter::Act<AskReport> count = [channel](LockTarget& target, LockRouter::Handler<AskReport> answered) {
-        countAt(target.masters(), channel, std::move(answered));
-    };
+    const LockRouter::Act<AskReport> count
+        = [channel, isPreview = request.onlyCount](LockTarget& target, LockRouter::Handler<AskReport> answered) {
+              countAt(target.masters(), channel, isPreview, std::move(answered));
+          };
     const auto sum = std::make_shared<ListenerSum>();
     sum->report.channel = channel;
     sum->awaited = 1;

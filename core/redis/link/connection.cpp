@@ -123,7 +123,8 @@ void Connection::Private::linkReplied(ReplyView reply)
         // In whatever words: who can do without the command must know.
         if (troubleOf(error) == Trouble::CommandMissing)
             error.kind = ErrorKind::NotSupported;
-        if (error.kind == ErrorKind::NotSupported || error.kind == ErrorKind::Permission)
+        const bool isUnknownToRedis6 = error.detail.startsWith(u"ERR Unknown subcommand");
+        if (error.kind == ErrorKind::NotSupported || error.kind == ErrorKind::Permission || isUnknownToRedis6)
             refused.insert(answered.name);
         answered.handler(fail(std::move(error)));
     } else if (answered.handler) {
