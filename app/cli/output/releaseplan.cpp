@@ -202,6 +202,8 @@ QString restoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
     case RestoreOutcome::Restored:
+        if (result.ttlMs < 0)
+            return Cli::tr("restored; no TTL");
         return Cli::tr("restored; remaining %1").arg(restoredTtlText(result.ttlMs));
     case RestoreOutcome::Possible:
         return Cli::tr("to be restored on %1 (database %2); remaining time: %3")
@@ -215,6 +217,8 @@ QString restoreOutcomeText(const RestoreResult& result)
     case RestoreOutcome::Expired:
         return Cli::tr("left alone: the lock would already have expired");
     case RestoreOutcome::Refused:
+        if (std::ranges::count(result.nodes, RestoreOutcome::Restored, &NodeRestore::outcome) > 0)
+            return Cli::tr("restored on too few masters");
         return Cli::tr("nothing was done");
     case RestoreOutcome::OutcomeUnknown:
         break;

@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "families/familyregistry.h"
 #include "operations/model/actanswer.h"
+#include "operations/model/quorumround.h"
 #include "operations/model/restorable.h"
 #include "operations/restore/restoreoperation.h"
 #include "redis/servertroubles.h"
@@ -145,8 +146,45 @@ void RestoreTask::askAll(const Send& send, void (RestoreTask::*next)())
     }
 }
 
+/// A failed attempt can leave its token on a minority of the masters. Writing that token to all of them would create a
+/// lock that nobody has ever held.
+void RestoreTask::limitToReleasedMinority()
+{
+    const AuditEntry& entry = m_old.entry;
+    QStringList released;
+    qsizetype withoutHold = 0;
+    for (const AuditNodeResult& node : entry.nodes) {
+        const QLatin1StringView outcome(node.outcome);
+        if (outcome == releaseOutcomeName(ReleaseOutcome::Released)
+            || outcome == releaseOutcomeName(ReleaseOutcome::Done))
+            released += node.node;
+        else if (outcome == releaseOutcomeName(ReleaseOutcome::AlreadyGone)
+            || outcome == releaseOutcomeName(ReleaseOutcome::HolderChanged))
+            ++withoutHold;
+    }
+
+    const bool mayHaveHadQuorum = entry.nodes.size() - withoutHold >= quorumOf(entry.nodes.size());
+    if (entry.nodes.isEmpty() || mayHaveHadQuorum || !takesLockAway(entry))
+        return;
+
+    for (qsizetype i = m_result.nodes.size() - 1; i >= 0; --i) {
+        if (!released.contains(m_result.nodes.at(i).node)) {
+            m_result.nodes.removeAt(i);
+            m_target.servers.masters.removeAt(i);
+        }
+    }
+    m_result.server = released.join(u',');
+}
+
 void RestoreTask::look()
 {
+    limitToReleasedMinority();
+    if (m_result.nodes.isEmpty())
+        return finish(fail(ErrorKind::Usage,
+            RestoreText::tr(
+                "the lock of entry %1 had no quorum, so it can be restored only on the masters that released it")
+                .arg(m_old.entry.id)));
+
     auto send = [this, askedAt = SystemClock::instance().now()](Connection& master, auto answered) {
         auto seen = [self = QPointer(this), askedAt, answered = std::move(answered)](
                         RestoreOutcome outcome, std::optional<Error> error) mutable {
@@ -221,7 +259,7 @@ void RestoreTask::record(qint64 ttlMs)
     const AuditEntry& entry = m_old.entry;
     AuditIntent intent;
     intent.redisUser = m_target.here.redisUser;
-    intent.server = m_result.server;
+    intent.server = m_target.here.server;
     intent.database = m_result.database;
     intent.action = auditaction::restore;
     intent.family = entry.family.toUtf8();

@@ -39,6 +39,7 @@ private:
     using Send = std::function<void(Connection&, UniqueFunction<void(RestoreOutcome, std::optional<Error>)>)>;
 
     void onCompared(bool isOurs);
+    void limitToReleasedMinority();
     void look();
     void lookAt(Connection& master, HolderRestoreHandler handler);
     void onLook();
@@ -61,7 +62,7 @@ private:
 
     LockRouter& m_router;
     SharedRestoreSteps& m_steps;
-    const Target m_target;
+    Target m_target;
     const RestoreRequest m_request;
     const AuditOldValue m_old;
     const std::optional<SavedHolder> m_holder; ///< if the entry saved one holder instead of the whole key
