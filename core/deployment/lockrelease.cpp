@@ -323,8 +323,31 @@ void LockRelease::confirm(const Order& order)
     lookAtQueued();
 }
 
+/// A client that has joined a shared lock since the preview is no next holder. The release does not wait for these
+/// reads, but still follows them, because it first saves the old values on the same connection.
+void LockRelease::readSharedHolders()
+{
+    m_sharedHolders.clear();
+    if (!m_followTicket)
+        return;
+
+    for (qsizetype i = 0; i < std::min(m_review.count(), mostFollowedLocks); ++i) {
+        const LockInspection& lock = m_review.at(i).found;
+        if (lock.mode != LockMode::Read && lock.mode != LockMode::Semaphore)
+            continue;
+
+        const InspectRequest request { lock.key, { m_review.at(i).seen.database, {} } };
+        onFinished(m_deployment->inspect(request), this, [this, i](const Result<LockInspection>& seen) {
+            if (seen)
+                m_sharedHolders.insert(i, seen->holders);
+        });
+    }
+}
+
 void LockRelease::send()
 {
+    readSharedHolders();
+
     ForceReleaseRequest request { m_confirmed, m_order.reason.trimmed(), m_order.ticket.trimmed() };
     request.evenIfLost = m_review.isAccepted(ReleaseCaution::NoWayBack);
     request.batch = m_confirmed.size() > 1 ? newAuditBatch() : 0;
@@ -399,7 +422,8 @@ void LockRelease::follow()
         FollowRequest::Lock lock { candidate.seen.key, result.token, {}, result.auditId, result.target.place,
             result.target.family };
         const QByteArrayList released = m_review.holdersAt(index);
-        for (const LockHolder& holder : candidate.found.holders) {
+        const std::vector<LockHolder> holders = m_sharedHolders.value(index, candidate.found.holders);
+        for (const LockHolder& holder : holders) {
             if (!released.isEmpty() && !released.contains(holder.token))
                 lock.others.append(holder.token);
         }

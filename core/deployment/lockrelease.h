@@ -105,6 +105,7 @@ private:
     void take(qsizetype index, const Result<LockInspection>& seen);
     void onLooked(qsizetype index);
     void lookInTurn();
+    void readSharedHolders();
     void send();
     void onSent();
     void follow();
@@ -120,6 +121,7 @@ private:
     QSet<qsizetype> m_samples; // of a large batch: the locks that are read in full
     qsizetype m_next = 0; // whose turn it is to be looked at again
     QList<ForceReleaseTarget> m_confirmed; // what was meant when it was confirmed
+    QHash<qsizetype, std::vector<LockHolder>> m_sharedHolders; // by lock, as read right before the release
     WatchTicket m_followTicket; // from prepareFollow() until the next holders are known
     bool m_areCountersAsked = false;
     bool m_differs = false;

@@ -132,8 +132,9 @@ Result<int> WaitCommand::run(Session& session)
         return fail(opened.error());
     if (const Status found = findTypedKey(session); !found)
         return fail(found.error());
-    // Before the first read, so that the search cannot outdate the answer.
-    noteIfKeyIsMissing(session);
+    // Before the first read, so that the search cannot outdate the answer. For a script, a free key is normal.
+    constexpr Milliseconds longestSearchInScript { 100 };
+    noteIfKeyIsMissing(session, session.streams().outIsTerminal ? longestSimilarSearch : longestSearchInScript);
     const Progress progress(
         session, Cli::tr("Waiting for %1").arg(displayText(invocation().key(), 40)), m_longest.value_or(0ms));
     bool wasSeen = false;

@@ -2,7 +2,6 @@
 #include "cli/session/namehint.h"
 
 #include "cli/output/clitext.h"
-#include "deployment/search/similarnames.h"
 #include "memory/recordingplace.h"
 
 #include <QEventLoop>
@@ -18,13 +17,13 @@ bool wantsNameHints(const Session& session)
 
 } // namespace
 
-void noteNameMatches(Session& session, const QByteArray& typed)
+void noteNameMatches(Session& session, const QByteArray& typed, Milliseconds limit)
 {
     if (!wantsNameHints(session) || NameQuery(typed).isEmpty())
         return;
 
     const QList<ConnectionSpec>& specs = session.invocation().deployment.specs;
-    const MissingKey missing { typed, specs.first().database, existingRecording(specs) };
+    const MissingKey missing { typed, specs.first().database, existingRecording(specs), limit };
     QEventLoop loop;
     findSimilarNames(session.deployment(), missing, &loop, [&session, &loop](const QStringList& lines) {
         if (!lines.isEmpty())
@@ -34,13 +33,13 @@ void noteNameMatches(Session& session, const QByteArray& typed)
     session.run(loop);
 }
 
-void noteIfKeyIsMissing(Session& session)
+void noteIfKeyIsMissing(Session& session, Milliseconds limit)
 {
     if (!wantsNameHints(session) || session.invocation().isKeyExact)
         return;
     const Result<LockInspection> seen = session.await(session.deployment().inspect({ session.invocation().key() }));
     if (seen && !seen->exists)
-        noteNameMatches(session, seen->key);
+        noteNameMatches(session, seen->key, limit);
 }
 
 } // namespace lockscope::cli

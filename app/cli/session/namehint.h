@@ -2,14 +2,15 @@
 #pragma once
 
 #include "cli/session/session.h"
+#include "deployment/search/similarnames.h"
 
 namespace lockscope::cli {
 
 /// After a command has found nothing under `typed`, searches briefly for it as a name, and notes the keys that match.
 /// Does nothing with `--json` or `--quiet`, because scripts ask for free keys and must not cause scans. The session is
 /// open.
-void noteNameMatches(Session& session, const QByteArray& typed);
+void noteNameMatches(Session& session, const QByteArray& typed, Milliseconds limit = longestSimilarSearch);
 /// The same for the command's KEY, unless a read finds that key or it was given as exact bytes.
-void noteIfKeyIsMissing(Session& session);
+void noteIfKeyIsMissing(Session& session, Milliseconds limit = longestSimilarSearch);
 
 } // namespace lockscope::cli

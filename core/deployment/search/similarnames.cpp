@@ -12,7 +12,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr Milliseconds longestSimilarSearch { 1000 };
 constexpr Milliseconds similarSearchTick { 10 };
 constexpr qsizetype mostSimilarNames = 5;
 
@@ -36,8 +35,8 @@ void findSimilarNames(
     Deployment& deployment, const MissingKey& missing, QObject* guard, std::function<void(const QStringList&)> handler)
 {
     const LockQuery query(missing.key, LockQuery::Kind::Name);
-    const auto lookup = std::make_shared<NameLookup>(deployment, query, missing.recording, longestSimilarSearch);
-    const SteadyTime end = steadyNow() + longestSimilarSearch;
+    const auto lookup = std::make_shared<NameLookup>(deployment, query, missing.recording, missing.searchLimit);
+    const SteadyTime end = steadyNow() + missing.searchLimit;
 
     auto* timer = new QTimer(guard);
     auto check = [timer, lookup, query, end, database = missing.database, handler = std::move(handler)] {

@@ -7,14 +7,17 @@
 
 namespace lockscope {
 
+inline constexpr Milliseconds longestSimilarSearch { 1000 };
+
 /// A key that somebody named and that does not exist.
 struct MissingKey {
     QByteArray key;
     qint32 database = 0;
     QString recording {}; ///< a path to search too; may be empty
+    Milliseconds searchLimit = longestSimilarSearch;
 };
 
-/// Searches for keys with a similar name for at most a second. `handler` gets a translated line for each of the best
+/// Searches for keys with a similar name within the limit. `handler` gets a translated line for each of the best
 /// matches, if there are any. It is called once from the event loop, unless `guard` is deleted first.
 /// Use it from the deployment's thread.
 void findSimilarNames(

@@ -16,7 +16,8 @@ constexpr auto counterNouns
         "readcount", "readercount", "writecount", "writercount", "readers", "nreaders", "holders", "waiters" });
 /// These also name flags and locks.
 constexpr auto countedRoleWords = std::to_array<std::string_view>({ "writers", "reader", "refs", "references", "owners",
-    "waiting", "active", "inflight", "pending", "permits", "slots", "semaphore", "sem", "num", "depth" });
+    "waiting", "active", "inflight", "pending", "permits", "slots", "semaphore", "sem", "num", "depth", "read", "reads",
+    "reading", "r", "hold", "holds", "reentry", "recursion" });
 constexpr auto accessRoleWords = std::to_array<std::string_view>({ "read", "reads", "reading", "reader", "write",
     "writes", "writing", "writer", "rw", "rwlock", "readlock", "writelock", "rlock", "wlock", "shared", "exclusive" });
 constexpr auto lockRoleWords = std::to_array<std::string_view>({ "lock", "locks", "locked", "mutex", "lease", "gate",

@@ -359,7 +359,8 @@ void Inspection::readAround()
         m_seen.waitersReason = QCoreApplication::translate("lockscope::Waiters", source.reason);
     ++m_awaited;
     readWaiters(m_connection, source, waitersByName, [self = shared_from_this()](WaiterReading waiters) {
-        self->m_seen.waiters = waiters.count;
+        // A lock can have a queue and a channel, of which only one may be readable.
+        self->m_seen.waiters = waiters.error && waiters.count == 0 ? -1 : waiters.count;
         self->m_seen.firstWaiters = std::move(waiters.first);
         if (waiters.error)
             self->m_seen.waitersReason = errorMessage(*waiters.error);

@@ -103,8 +103,7 @@ ImpactLine waitersLine(const LockInspection& seen)
     if (seen.waiters < 0 && seen.waitersReason.isEmpty())
         return { subject,
             ImpactText::tr("Unknown: the lock library was not recognized, so waiters cannot be detected.") };
-    // A lock can have a queue and a channel, of which only one may be readable.
-    if (seen.waiters <= 0 && !seen.waitersReason.isEmpty())
+    if (seen.waiters < 0)
         return { subject, ImpactText::tr("Unknown: %1").arg(seen.waitersReason) };
     if (seen.waiters == 0)
         return { subject, ImpactText::tr("No waiters detected.") };

@@ -28,8 +28,12 @@ private Q_SLOTS:
     void forbiddenCommandsProveNothing();
     void proxyThatClosesAtWatchStillReleases();
     void otherWritesAreNoNextHolder();
+    void readerThatJoinsDuringThePreviewIsNoNextHolder();
     void redlockNeedsAQuorum();
     void clusterIsCoveredOnEveryMaster();
+    void undoCreatesNoQuorum();
+    void partlyReadWaitersAreUnknown();
+    void waitSearchesOnlyBrieflyInAScript();
     void missingKeyPointsToSimilarKeys();
     void previewNamesCounters_data();
     void previewNamesCounters();
@@ -183,6 +187,29 @@ void ReleaseEvidenceTest::otherWritesAreNoNextHolder()
     QVERIFY(isLeftFree());
 }
 
+void ReleaseEvidenceTest::readerThatJoinsDuringThePreviewIsNoNextHolder()
+{
+    const QByteArray client = "0b6f5c1e-8d47-4a39-b2c5-71e9d3a4f608:";
+    const auto join = [this](const QByteArray& reader) {
+        m_cli->ask({ "HSET", "lock:shared", "mode", "read", reader, "1" });
+        m_cli->ask({ "SET", QByteArray("{lock:shared}:" + reader + ":rwlock_timeout:1"), "1", "EX", "600" });
+    };
+    const QByteArray first = client + "1";
+    join(first);
+    PseudoTerminal terminal(160, 40);
+    const QString line
+        = QString::fromUtf8(QByteArray("force-release lock:shared --reason test --expect-token " + first));
+    const auto process = terminal.start(cliPath(), line.split(u' '), m_cli->environment());
+    QVERIFY2(terminal.waitFor("Release it anyway? Type yes"), terminal.output().constData());
+    terminal.type("yes\n");
+    QVERIFY2(terminal.waitFor(". Type yes"), terminal.output().constData());
+
+    join(client + "2");
+    terminal.type("yes\n");
+    QVERIFY2(terminal.waitFor(noneSeen), terminal.output().constData());
+    QCOMPARE(CliFixture::finish(*process).status, 0);
+}
+
 void ReleaseEvidenceTest::redlockNeedsAQuorum()
 {
     GroupFixture masters(3);
@@ -219,13 +246,55 @@ void ReleaseEvidenceTest::clusterIsCoveredOnEveryMaster()
     QCOMPARE(release("--match lock:* --watch-after 20s").count(acquired), 30);
 }
 
+void ReleaseEvidenceTest::undoCreatesNoQuorum()
+{
+    GroupFixture masters(3);
+    QByteArray uris;
+    for (int i = 0; i < 3; ++i)
+        uris += " --uri unix://" + masters.server(i).socketPath().toUtf8();
+    masters.run(1, { "SET", "lock:a", token });
+    QVERIFY(release("lock:a --any-token --watch-after 1ms" + uris).contains("restore 1"));
+
+    QVERIFY(run("restore 1 --yes --on-other-server").err.contains("had no quorum"));
+    QCOMPARE(run("restore 1 --yes" + uris).out, "lock:a: restored; no TTL\n");
+    for (int i = 0; i < 3; ++i)
+        QCOMPARE(masters.run(i, { "EXISTS", "lock:a" }).number, i == 1 ? 1 : 0);
+}
+
+void ReleaseEvidenceTest::partlyReadWaitersAreUnknown()
+{
+    m_cli->ask({ "HSET", "lock:a", "0b6f5c1e-8d47-4a39-b2c5-71e9d3a4f608:1", "1" });
+    const QByteArray preview = "force-release lock:a --any-token --dry-run";
+    QVERIFY(run(preview).out.contains("No waiters detected"));
+
+    deny("-pubsub");
+    QVERIFY(run(preview).out.contains("Waiting: Unknown"));
+    QVERIFY(run("show lock:a --json").out.contains(R"("waiters":null)"));
+}
+
+void ReleaseEvidenceTest::waitSearchesOnlyBrieflyInAScript()
+{
+    hold("shop:lock:payout");
+    PseudoTerminal terminal(160, 40);
+    const auto process
+        = terminal.start(cliPath(), QStringLiteral("wait lock:payout").split(u' '), m_cli->environment());
+    QVERIFY2(terminal.waitFor("shop:lock:payout"), terminal.output().constData());
+    QCOMPARE(CliFixture::finish(*process).status, 0);
+
+    TcpProxy proxy(socket());
+    proxy.setDelay(Milliseconds(60));
+    const CliResult scripted = run("wait lock:payout --uri " + proxy.spec().redactedUri().toUtf8());
+    QCOMPARE(scripted.status, 0);
+    QVERIFY2(!scripted.err.contains("shop:lock:payout"), scripted.err.constData());
+}
+
 void ReleaseEvidenceTest::missingKeyPointsToSimilarKeys()
 {
     hold("shop:lock:payout");
     hold("shop:lock:refund");
-    for (const QByteArray command : { "show", "ask", "wait", "release --token t", "extend --token t --ttl 5s",
-             "force-release --any-token --dry-run", "force-release --any-token --yes --reason test",
-             "trace --yes --duration 1s" }) {
+    for (const QByteArray command :
+        { "show", "ask", "release --token t", "extend --token t --ttl 5s", "force-release --any-token --dry-run",
+            "force-release --any-token --yes --reason test", "trace --yes --duration 1s" }) {
         const QByteArray hint = run(command + " lock:payout").err;
         QVERIFY2(hint.contains("shop:lock:payout") && !hint.contains("refund"), QByteArray(command + hint).constData());
     }
@@ -246,6 +315,8 @@ void ReleaseEvidenceTest::previewNamesCounters_data()
     row("lock:no_writers:maps", "lock:counter:read_switch:maps", "lock:counter:read_switch:old_maps");
     row("eu:doc:7:writeLock", "eu:doc:7:readerCount", "us:doc:7:readerCount");
     row("rwlock:{doc:7}:w", "rwlock:{doc:7}:readers", "rwlock:{doc:71}:readers");
+    row("lock:doc:write", "lock:doc:read", "lock:page:read");
+    row("lock:doc", "lock:doc:hold_count", "lock:doc:word_count");
     row("report_mutex", "report_refcount", "report_version");
 }
 
