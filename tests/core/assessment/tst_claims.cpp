@@ -267,7 +267,7 @@ void ClaimsTest::singleUseTokensDisplaceNoOwner()
 void ClaimsTest::storedEvidenceRevealsNoSecret()
 {
     const QByteArray id = QByteArray::number(traceTokenId("730415"), 16);
-    for (const QByteArray key : { "otp:bob", "sms:bob", "2fa:bob", "lock:bob" }) {
+    for (const QByteArray& key : std::initializer_list<QByteArray> { "otp:bob", "sms:bob", "2fa:bob", "lock:bob" }) {
         const QByteArray attempts = "send at=-1s every=300ms SET " + key + " 730415 NX EX 300";
         const Scenario scenario = scenarioOfLines({ "duration 10s", attempts });
         ModelWorkload workload(scenario, scenario.originMs);

@@ -139,7 +139,7 @@ void ReleaseEvidenceTest::batchTellsItsLocksApart()
 void ReleaseEvidenceTest::forbiddenCommandsProveNothing()
 {
     const BriefHolder waiter(socket(), { "lock:a" });
-    for (const QByteArray command : { "watch", "multi", "exec" }) {
+    for (const QByteArray& command : std::initializer_list<QByteArray> { "watch", "multi", "exec" }) {
         deny("+@all -client -" + command);
         hold("lock:a");
         const QByteArray text = release("lock:a --any-token --watch-after 100ms");
@@ -292,9 +292,9 @@ void ReleaseEvidenceTest::missingKeyPointsToSimilarKeys()
 {
     hold("shop:lock:payout");
     hold("shop:lock:refund");
-    for (const QByteArray command :
-        { "show", "ask", "release --token t", "extend --token t --ttl 5s", "force-release --any-token --dry-run",
-            "force-release --any-token --yes --reason test", "trace --yes --duration 1s" }) {
+    for (const QByteArray& command : std::initializer_list<QByteArray> { "show", "ask", "release --token t",
+             "extend --token t --ttl 5s", "force-release --any-token --dry-run",
+             "force-release --any-token --yes --reason test", "trace --yes --duration 1s" }) {
         const QByteArray hint = run(command + " lock:payout").err;
         QVERIFY2(hint.contains("shop:lock:payout") && !hint.contains("refund"), QByteArray(command + hint).constData());
     }
