@@ -157,7 +157,7 @@ void LockStore::markStale(const WatchedPlace& place)
     }
 
     m_nextStaleMark = 0;
-    applyStaleMarks(qEnvironmentVariableIsSet("TMP_EAGER") ? m_size : mostStaleMarks);
+    applyStaleMarks(mostStaleMarks);
 }
 
 void LockStore::applyStaleMarks(size_t most)
