@@ -9017,6 +9017,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Similar keys</source>
         <translation>相似的键</translation>
     </message>
+    <message>
+        <source>restored; no TTL</source>
+        <translation>已恢复；无 TTL</translation>
+    </message>
+    <message>
+        <source>restored on too few masters</source>
+        <translation>恢复成功的主节点数量不足</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -15393,6 +15401,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Next holder: none seen within %1. A brief hold may have been missed.</source>
         <translation>下一个持有者：%1 内未观察到。短暂的持有可能被遗漏。</translation>
     </message>
+    <message>
+        <source>The search for other keys of this lock was cut short.</source>
+        <translation>对此锁其他键的搜索提前结束。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ImportDialog</name>
@@ -18356,6 +18368,10 @@ To declare what is normal for some keys, add lines like these to
         <source>the key does not exist</source>
         <translation>该键不存在</translation>
     </message>
+    <message>
+        <source>No subscriber to %1 was seen, but the count is incomplete.</source>
+        <translation>未发现 %1 的订阅者，但统计不完整。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::OutputGuard</name>
@@ -20414,6 +20430,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The outcome of the release is unknown. If the holder has released the lock itself, a restore creates a lock that nobody holds.</source>
         <translation>该次释放的结果未知。如果持有者已自行释放该锁，恢复操作会产生一个无人持有的锁。</translation>
+    </message>
+    <message>
+        <source>the lock of entry %1 had no quorum, so it can be restored only on the masters that released it</source>
+        <translation>条目 %1 的锁未达到法定数量，因此只能在释放过它的主节点上恢复</translation>
     </message>
 </context>
 <context>
@@ -25189,6 +25209,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The load did not provoke the mistake that the checks found. The lock is still unsafe.</source>
         <translation>负载没有触发检查发现的错误。该锁仍然不安全。</translation>
+    </message>
+    <message>
+        <source>With the proposed TTL of %1: %2 if the work takes less than %1.</source>
+        <translation>使用建议的 TTL %1：如果工作耗时少于 %1，则%2。</translation>
+    </message>
+    <message>
+        <source>The program uses this key as data or for a queued job, so it is not a lock.</source>
+        <translation>程序将此键用作数据或用于排队的任务，因此它不是锁。</translation>
+    </message>
+    <message>
+        <source>The program&apos;s commands reached the limit of %1 MiB before it released a lock. Give the program less work.</source>
+        <translation>程序在释放锁之前，其命令已达到 %1 MiB 的上限。请减少程序的工作量。</translation>
     </message>
 </context>
 <context>

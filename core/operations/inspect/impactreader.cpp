@@ -88,7 +88,8 @@ void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
         && (isMultiLock || m_registry.family(id).spansKeys(m_impact.seen.token))) {
         ++m_awaited;
         findSameToken(m_connection, m_impact.seen.key, isMultiLock ? KeyType::Hash : KeyType::String,
-            m_impact.seen.token, [self](QByteArrayList keys) {
+            m_impact.seen.token, [self](QByteArrayList keys, bool isComplete) {
+                self->m_impact.mayHaveMoreKeys = !isComplete;
                 self->takeOtherKeys(std::move(keys));
                 self->answered();
             });

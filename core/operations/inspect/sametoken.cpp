@@ -14,7 +14,7 @@ constexpr qint64 sameLeaseMs = 1000;
 class SameToken : public std::enable_shared_from_this<SameToken> {
 public:
     SameToken(Connection& connection, const QByteArray& key, KeyType type, const QByteArray& token,
-        UniqueFunction<void(QByteArrayList)> handler)
+        UniqueFunction<void(QByteArrayList, bool isComplete)> handler)
         : m_connection(connection)
         , m_key(key)
         , m_isHash(type == KeyType::Hash)
@@ -50,6 +50,8 @@ private:
         // Behind this page's reads, so that each page costs one round trip.
         if (cursor != "0" && m_seen < mostSearchedKeys)
             readPage(cursor);
+        else
+            m_isComplete = reply && cursor == "0";
         answered();
     }
     /// PTTL does not count as an access, so other keys keep their idle time and their place in the eviction order.
@@ -92,25 +94,26 @@ private:
     void answered()
     {
         if (--m_awaited == 0)
-            m_handler(QByteArrayList(m_found.begin(), m_found.end()));
+            m_handler(QByteArrayList(m_found.begin(), m_found.end()), m_isComplete);
     }
 
     Connection& m_connection;
     const QByteArray m_key;
     const bool m_isHash;
     const QByteArray m_token;
-    UniqueFunction<void(QByteArrayList)> m_handler;
+    UniqueFunction<void(QByteArrayList, bool isComplete)> m_handler;
     std::set<QByteArray> m_found;
     qint64 m_ttlMs = -2; ///< of the lock's own key, read with each page
     SteadyTime m_ttlAt {};
     qsizetype m_seen = 0;
     int m_awaited = 0;
+    bool m_isComplete = false;
 };
 
 } // namespace
 
 void findSameToken(Connection& connection, const QByteArray& key, KeyType type, const QByteArray& token,
-    UniqueFunction<void(QByteArrayList)> handler)
+    UniqueFunction<void(QByteArrayList, bool isComplete)> handler)
 {
     std::make_shared<SameToken>(connection, key, type, token, std::move(handler))->readPage("0");
 }

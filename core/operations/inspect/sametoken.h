@@ -12,7 +12,7 @@ namespace lockscope {
 /// reads the values only of keys that expire together with `key`; what cannot be read is left out. The handler is
 /// called exactly once.
 void findSameToken(Connection& connection, const QByteArray& key, KeyType type, const QByteArray& token,
-    UniqueFunction<void(QByteArrayList)> handler);
+    UniqueFunction<void(QByteArrayList, bool isComplete)> handler);
 
 inline constexpr qsizetype mostSearchedKeys = 200'000;
 

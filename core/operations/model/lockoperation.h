@@ -370,6 +370,7 @@ struct ReleaseImpact {
     /// Other locks of the holder's thread with the same expiry time, if a watchdog may be the reason for that. They may
     /// be parts of one lock or unrelated, so a release does not include them.
     QByteArrayList ofSameThread {};
+    bool mayHaveMoreKeys = false; ///< the search for `seen.together` and `ofSameThread` was cut short
     ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
 };
 

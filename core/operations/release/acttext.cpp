@@ -283,6 +283,11 @@ ImpactLines impactLines(const ReleaseImpact& impact)
                 .arg(listed(impact.ofSameThread)),
             true };
     }
+    if (impact.mayHaveMoreKeys) {
+        const QString note = ImpactText::tr("The search for other keys of this lock was cut short.");
+        lines.together.subject = ImpactText::tr("Together");
+        lines.together.text = QString(lines.together.text + u' ' + note).trimmed();
+    }
     if (!impact.otherSlots.isEmpty() && !releasesCopies)
         lines.cluster = { ImpactText::tr("Cluster"),
             ImpactText::tr("These related keys are in other cluster slots and cannot be updated atomically with the "

@@ -39,6 +39,7 @@ private Q_SLOTS:
     void previewNamesCounters();
     void countersTakeOneBoundedSearch();
     void counterIsNoLock();
+    void unfinishedSearchForOtherKeysIsAdmitted();
     void terminalShowsTheSame();
 
 private:
@@ -367,6 +368,18 @@ void ReleaseEvidenceTest::counterIsNoLock()
         QVERIFY2(!listed.contains(key), key.constData());
     for (const QByteArray& key : flags)
         QVERIFY2(listed.contains(key), key.constData());
+}
+
+void ReleaseEvidenceTest::unfinishedSearchForOtherKeysIsAdmitted()
+{
+    const QByteArray note = "other keys of this lock was cut short";
+    m_cli->ask({ "HSET", "lock:a", "8743c9c0-0795-4907-87fd-6c719a6b4586:1", "1" });
+    m_cli->ask({ "EXPIRE", "lock:a", "600" });
+    QVERIFY(!release("lock:a --any-token --dry-run").contains(note));
+
+    deny("-scan");
+    const QByteArray preview = release("lock:a --any-token --dry-run");
+    QVERIFY2(preview.contains(note), preview.constData());
 }
 
 void ReleaseEvidenceTest::terminalShowsTheSame()
