@@ -537,13 +537,6 @@
     </message>
 </context>
 <context>
-    <name>StressText</name>
-    <message>
-        <source>The adapter replies to &apos;%1&apos; with an error that does not come from Redis: %2</source>
-        <translation>适配器对“%1”返回了并非来自 Redis 的错误：%2</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::AcquireDialog</name>
     <message>
         <source>TTL</source>
@@ -25221,6 +25214,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The program&apos;s commands reached the limit of %1 MiB before it released a lock. Give the program less work.</source>
         <translation>程序在释放锁之前，其命令已达到 %1 MiB 的上限。请减少程序的工作量。</translation>
+    </message>
+    <message>
+        <source>The adapter replies to &apos;%1&apos; with an error that does not come from Redis: %2</source>
+        <translation>适配器对“%1”返回了并非来自 Redis 的错误：%2</translation>
     </message>
 </context>
 <context>

@@ -22,7 +22,8 @@ bool isRejectedByServer(const Trial& trial, const LockCall& call)
     return std::ranges::any_of(trial.proxy(call.actor).log().subspan(call.firstCommand), isRejected);
 }
 
-Trial::End blameAdapter(Trial& trial, LockProfile& profile, const LockCall& call)
+// With the return type Trial::End, lupdate would give the text a wrong context.
+auto blameAdapter(Trial& trial, LockProfile& profile, const LockCall& call)
 {
     profile.hasAdapterError = true;
     return trial.notTested(StressText::tr("The adapter replies to '%1' with an error that does not come from Redis: %2")

@@ -77,10 +77,10 @@ QList<ServerIdentity> unitedServers(const QList<ServerIdentity>& first, const QL
 
 void refreshServers(QList<ServerIdentity>& stored, const QList<ServerIdentity>& seen)
 {
-    for (qsizetype i = 0; i < stored.size(); ++i) {
+    for (ServerIdentity& known : stored) {
         for (const ServerIdentity& server : seen) {
-            if (server.replication.seenMs > stored.at(i).replication.seenMs && haveEqualIds(stored.at(i), server))
-                stored[i].replication = server.replication;
+            if (server.replication.seenMs > known.replication.seenMs && haveEqualIds(known, server))
+                known.replication = server.replication;
         }
     }
 }
