@@ -4470,7 +4470,7 @@
     </message>
     <message>
         <source>none seen within %1</source>
-        <translation>%1 内未观察到</translation>
+        <translation>%1内未观察到</translation>
     </message>
     <message>
         <source>an unidentified client after %1</source>
@@ -8914,7 +8914,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>(next holder: none seen within %1)</source>
-        <translation>（下一个持有者：%1 内未观察到）</translation>
+        <translation>（下一个持有者：%1内未观察到）</translation>
     </message>
     <message>
         <source>to undo the whole batch, add --batch to one of these commands</source>
@@ -15388,11 +15388,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>A client acquired the lock within %1, but its token could not be read in time.</source>
-        <translation>有客户端在 %1 内获取了该锁，但未能及时读取其令牌。</translation>
+        <translation>有客户端在 %1内获取了该锁，但未能及时读取其令牌。</translation>
     </message>
     <message>
         <source>Next holder: none seen within %1. A brief hold may have been missed.</source>
-        <translation>下一个持有者：%1 内未观察到。短暂的持有可能被遗漏。</translation>
+        <translation>下一个持有者：%1内未观察到。短暂的持有可能被遗漏。</translation>
     </message>
     <message>
         <source>The search for other keys of this lock was cut short.</source>
@@ -15638,11 +15638,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Next holder: none seen within %1.</source>
-        <translation>下一个持有者：%1 内未观察到。</translation>
+        <translation>下一个持有者：%1内未观察到。</translation>
     </message>
     <message>
         <source>An unidentified client acquired the lock %1 later.</source>
-        <translation>%1 后，一个身份不明的客户端获取了该锁。</translation>
+        <translation>%1后，一个身份不明的客户端获取了该锁。</translation>
     </message>
 </context>
 <context>

@@ -21,15 +21,14 @@ constexpr int unstartableExitCode = 127;
 constexpr int signaledExitBase = 128;
 
 /// The secrets in the program's variables, options and URLs. The longest come first, because they may contain others.
-QStringList secretsGivenTo(const QProcess& process)
+QStringList secretsGivenTo(const QStringList& arguments, const QProcessEnvironment& environment)
 {
     static const QRegularExpression named(
         QStringLiteral(R"(^[\w.-]*(?:PASS|SECRET|TOKEN|AUTH(?==)|[_-]KEY|_PWD)[\w.-]*=(.{4,}))"),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression inUrl(QStringLiteral(R"(://[^:/@\s]*:(\S{4,})@)"));
 
-    const QStringList arguments = process.arguments();
-    QStringList settings = process.processEnvironment().toStringList() + arguments;
+    QStringList settings = environment.toStringList() + arguments;
     for (qsizetype i = 1; i < arguments.size(); ++i) {
         if (arguments[i - 1].startsWith(u'-'))
             settings.append(arguments[i - 1] + u'=' + arguments[i]);
@@ -122,8 +121,10 @@ void ProgramProcess::readOutput()
 
 QStringList ProgramProcess::lastOutput() const
 {
+    const QStringList secrets = secretsGivenTo(m_process.arguments(), m_process.processEnvironment());
+
     // The cut may have split a password, which could then not be masked.
-    const QString text = withoutProgramSecrets(QString::fromUtf8(m_output), secretsGivenTo(m_process));
+    const QString text = withoutProgramSecrets(QString::fromUtf8(m_output), secrets);
     QStringList lines = text.split(u'\n', Qt::SkipEmptyParts).mid(m_isOutputCut ? 1 : 0);
 
     lines = lines.last(std::min(lines.size(), programLinesShown));
