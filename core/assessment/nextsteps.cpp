@@ -440,6 +440,20 @@ QList<NextStep> observedSteps(const Problem& problem, const CommandTarget& targe
         + declarationSteps(problem);
 }
 
+StepAction actionOfStep(const NextStep& step, const Problem& problem)
+{
+    const QString command = step.command.section(u' ', 1, 1);
+    if (command == u"force-release")
+        return StepAction::ForceRelease;
+    if (command == u"diagnose")
+        return StepAction::Diagnose;
+    if (command == u"doctor")
+        return StepAction::CheckServer;
+
+    const bool changesTtl = problem.kind == ProblemKind::LeaseTooShort && step.declaration.isEmpty();
+    return changesTtl ? StepAction::TestLock : StepAction::None;
+}
+
 QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, size_t batchSize)
 {
     const bool hasHolds = problem.isAboutCurrentHolds();
@@ -540,6 +554,9 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
     const bool endsWithDeclaration = !steps.isEmpty() && !steps.constLast().declaration.isEmpty();
     if (const QString setting = librarySettingAdvice(problem); !setting.isEmpty())
         steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), { setting, {} });
+
+    for (NextStep& step : steps)
+        step.action = actionOfStep(step, problem);
     return steps;
 }
 

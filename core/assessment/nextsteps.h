@@ -22,11 +22,21 @@ struct SuggestedRelease {
 /// Why no release of this hold may be suggested, and what to do instead; empty if one may be. `verdict` is the hold's.
 [[nodiscard]] QString adviceInsteadOfRelease(const LockRecord& lock, const Assessment& verdict);
 
+/// What a front end can do for a step.
+enum class StepAction : quint8 {
+    None,
+    ForceRelease,
+    Diagnose, ///< trace the lock
+    CheckServer, ///< the checks of `doctor`
+    TestLock, ///< reproduce the lock's timing in the stress lab
+};
+
 struct NextStep {
     QString text; ///< ends with `warning`
     QString command; ///< valid as printed; empty if there is none
     QString warning {}; ///< what must stay beside the command when it is copied; may be empty
     QString declaration {}; ///< lines for families.conf; may be empty
+    StepAction action = StepAction::None;
 };
 /// What to do, in order. A release command names at most `batchSize` locks. The times of `problem` must be those of
 /// the system clock.

@@ -312,6 +312,8 @@ QString problemSummary(const Problem& problem)
     return phraseOfProblem(problem);
 }
 
+QString problemPhraseOf(const Problem& problem) { return phraseOfProblem(problem); }
+
 QString problemHolderText(const Problem& problem, SteadyTime now) { return problemHolder(problem, now, false); }
 
 ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool namesClients)
@@ -337,12 +339,15 @@ ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool names
     return row;
 }
 
+QString decidingEvidence(const Problem& problem, SteadyTime now)
+{
+    return problem.finding ? findingText(*problem.finding, now) : periodEvidence(problem);
+}
+
 QStringList problemEvidence(const Problem& problem, SteadyTime now)
 {
     QStringList texts;
-    if (problem.finding)
-        texts += findingText(*problem.finding, now);
-    else if (const QString text = periodEvidence(problem); !text.isEmpty())
+    if (const QString text = decidingEvidence(problem, now); !text.isEmpty())
         texts += text;
     if (problem.locks.empty() || problem.hasEnded() || (problem.finding && problem.kind != ProblemKind::Deadlock))
         return texts;

@@ -12,6 +12,8 @@ namespace lockscope {
 [[nodiscard]] QString problemSubject(const Problem& problem);
 /// What is wrong, for one line: `5 clients waiting, no handover for at least 14 m 05 s`.
 [[nodiscard]] QString problemSummary(const Problem& problem);
+/// The same without the names of clients.
+[[nodiscard]] QString problemPhraseOf(const Problem& problem);
 /// The holder's name, if it is known, and whether the holder is alive. Empty if no one holder stands for the problem.
 [[nodiscard]] QString problemHolderText(const Problem& problem, SteadyTime now);
 
@@ -25,6 +27,8 @@ struct ProblemRowText {
 /// Without `namesClients`, the texts contain no client names, addresses or tokens.
 [[nodiscard]] ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool namesClients = true);
 
+/// The finding or the measurements behind the problem, as sentences. Empty if the facts of its holds are the evidence.
+[[nodiscard]] QString decidingEvidence(const Problem& problem, SteadyTime now);
 /// Further evidence, each item as complete sentences.
 [[nodiscard]] QStringList problemEvidence(const Problem& problem, SteadyTime now);
 

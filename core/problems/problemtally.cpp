@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/problemtally.h"
 
-#include "assessment/assessmenttext.h"
 #include "assessment/results/blockedclients.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/text/plural.h"
-#include "locks/names/leadername.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -38,13 +36,6 @@ void addToTally(ProblemTally& tally, const Problem& problem)
 
 } // namespace
 
-Urgency urgencyOf(const Problem& problem)
-{
-    if (problem.severity == TraceSeverity::Info)
-        return Urgency::WorthChecking;
-    return isKnownToBlock(problem) ? Urgency::Blocking : Urgency::Warning;
-}
-
 void rankByEvidence(std::vector<Problem>& problems)
 {
     const auto remarks = std::ranges::find(problems, TraceSeverity::Info, &Problem::severity);
@@ -56,12 +47,6 @@ void rankByEvidence(std::vector<Problem>& problems)
         problems.begin(), polled, [](const Problem& problem) { return urgencyOf(problem) == Urgency::Blocking; });
 }
 
-QString problemTitle(ProblemKind kind, Urgency urgency)
-{
-    return kind == ProblemKind::Blocking && urgency != Urgency::Blocking ? TallyText::tr("Possibly blocking")
-                                                                         : problemKindTitle(kind);
-}
-
 bool isExplainedByRole(const TraceFinding& finding, const LockAccount& account, const ProblemReport& report)
 {
     const auto isExplained = [&](const QByteArray& key) {
@@ -71,35 +56,6 @@ bool isExplainedByRole(const TraceFinding& finding, const LockAccount& account, 
         });
     };
     return !ruleOf(finding) && !finding.keys.isEmpty() && std::ranges::all_of(finding.keys, isExplained);
-}
-
-QString urgencyText(Urgency urgency)
-{
-    switch (urgency) {
-    case Urgency::WorthChecking:
-        return TallyText::tr("Worth checking");
-    case Urgency::Warning:
-        return TallyText::tr("Warning");
-    case Urgency::Blocking:
-        return TallyText::tr("Blocks clients");
-    case Urgency::None:
-        break;
-    }
-    return {};
-}
-
-bool isLeaderWithStandbys(const Problem& problem)
-{
-    return problem.severity == TraceSeverity::Info && problem.rule == Rule::NoHandover && !problem.hasEnded()
-        && problem.verdict.mayStillRenew() && !problem.keys.isEmpty()
-        && std::ranges::all_of(problem.keys, [](const QByteArray& key) { return isLeaderName(key); });
-}
-
-QString leaderText(qint64 standbys)
-{
-    if (standbys > 0)
-        return TallyText::tr("leader, %n standbys", nullptr, pluralCount(standbys));
-    return standbys < 0 ? TallyText::tr("leader, with standby") : TallyText::tr("leader");
 }
 
 QString problemCountText(const ProblemTally& tally)

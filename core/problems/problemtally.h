@@ -2,33 +2,18 @@
 #pragma once
 
 #include "assessment/results/groupresults.h"
+#include "assessment/results/urgency.h"
 #include "locks/status/health.h"
 
 // The one count of problems that every part of the window shows. Pure functions and values, for any thread.
 namespace lockscope {
 
-/// How much attention something needs, in ascending order.
-enum class Urgency : quint8 {
-    None,
-    WorthChecking, ///< notable, but may well be normal
-    Warning, ///< a problem for which no client is known to wait
-    Blocking, ///< a problem that blocks clients
-};
-[[nodiscard]] Urgency urgencyOf(const Problem& problem);
 /// Moves the problems that block clients to the front. Those that rest on polling alone follow the other warnings,
 /// because they may be mere reads.
 void rankByEvidence(std::vector<Problem>& problems);
-/// Translated: the title of the kind, or `Possibly blocking` unless clients are known to be blocked.
-[[nodiscard]] QString problemTitle(ProblemKind kind, Urgency urgency);
 /// Whether a trace's remark about a holder concerns a throttle, which the trace alone cannot recognize.
 [[nodiscard]] bool isExplainedByRole(
     const TraceFinding& finding, const LockAccount& account, const ProblemReport& report);
-/// Translated: `Worth checking`, `Warning`, `Blocks clients`. Empty for Urgency::None.
-[[nodiscard]] QString urgencyText(Urgency urgency);
-/// Whether the problem is only that standbys retry a lock that probably belongs to a leader.
-[[nodiscard]] bool isLeaderWithStandbys(const Problem& problem);
-/// Translated: `leader, 1 standby`. `standbys` is -1 if clients retry, but their number is unknown.
-[[nodiscard]] QString leaderText(qint64 standbys);
 
 struct ProblemTally {
     enum class State : quint8 {

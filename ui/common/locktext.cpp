@@ -2,7 +2,6 @@
 #include "common/locktext.h"
 
 #include "assessment/assessmenttext.h"
-#include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
@@ -10,7 +9,6 @@
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
 #include "locks/lockage.h"
-#include "problems/problemtally.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>
@@ -28,8 +26,6 @@ QString ageText(SteadyTime since, SteadyTime now)
 {
     return durationText(std::chrono::duration_cast<Milliseconds>(now - since));
 }
-
-QString heldWord() { return QCoreApplication::translate("lockscope::LockColumns", "held"); }
 
 QString heldReason(const LockRecord& record, SteadyTime now)
 {
@@ -71,42 +67,22 @@ QString votesReason(const LockRecord& record)
 
 } // namespace
 
-Tone lockTone(const LockRecord& record)
+Tone toneOfCard(CardTone tone)
 {
-    if (record.state == LockState::Stale || isPossible(record))
-        return Tone::Neutral;
-    if (lockSeverity(record) == 0)
-        return Tone::Info;
-    const bool blocks = blocksClients(record) && !isBlockingUnconfirmed(record, assess(record));
-    return record.state == LockState::Minority || blocks ? Tone::Danger : Tone::Warning;
+    static constexpr std::array tones { Tone::Info, Tone::Neutral, Tone::Warning, Tone::Danger };
+    return tones.at(size_t(tone));
 }
+
+Tone lockTone(const LockRecord& record) { return toneOfCard(lockVerdictOf(record).tone); }
 
 LockStanding lockStanding(const LockRecord& record)
 {
-    LockStanding standing { heldWord(), QStringLiteral("state-held"), lockTone(record) };
-    if (isPossible(record)) {
-        standing.word = QCoreApplication::translate("lockscope::LockColumns", "possible lock");
-        standing.icon = QStringLiteral("help");
-    } else if (record.state == LockState::Stale) {
-        standing.word = QCoreApplication::translate("lockscope::LockColumns", "unconfirmed");
-        standing.icon = QStringLiteral("state-stale");
-    } else if (record.state == LockState::Minority) {
-        standing.word = record.extras->votes && record.extras->votes->isSplit
-            ? QCoreApplication::translate("lockscope::LockColumns", "split")
-            : QCoreApplication::translate("lockscope::LockColumns", "no quorum");
-        standing.icon = QStringLiteral("warning");
-    } else if (const std::optional<ProblemKind> problem = lockProblem(record)) {
-        standing.word
-            = problemTitle(*problem, standing.tone == Tone::Danger ? Urgency::Blocking : Urgency::Warning).toLower();
-        standing.icon = QStringLiteral("warning");
-    } else if (const std::vector<Suspicion> suspicions
-               = standing.tone == Tone::Info ? std::vector<Suspicion>() : suspicionsOf(record);
-               !suspicions.empty()) {
-        // A long hold is the evidence for "abandoned", and must not read as a second verdict beside it.
-        const SuspicionKind kind = suspicions.front().kind;
-        standing.word = kind == SuspicionKind::HeldLong ? LockWords::tr("possibly stuck") : suspicionTitle(kind);
-        standing.icon = QStringLiteral("warning");
-    }
+    const LockVerdict verdict = lockVerdictOf(record);
+    LockStanding standing { verdict.word, QStringLiteral("warning"), toneOfCard(verdict.tone) };
+    if (verdict.tone == CardTone::Plain)
+        standing.icon = QStringLiteral("state-held");
+    else if (verdict.tone == CardTone::Muted)
+        standing.icon = isPossible(record) ? QStringLiteral("help") : QStringLiteral("state-stale");
     if (record.extras->votes) // of independent masters
         standing.word
             += QStringLiteral(" %1/%2").arg(record.extras->votes->winning).arg(record.extras->votes->byNode.size());
@@ -167,23 +143,6 @@ QString lockConfidenceText(const LockRecord& record)
         + LockWords::tr(
             "This is inferred from the key's name and value. To confirm that the key is a lock, open the row's menu "
             "and choose Mark as › A lock.");
-}
-
-QString suspicionTitle(SuspicionKind kind)
-{
-    switch (kind) {
-    case SuspicionKind::NoTtl:
-        return LockWords::tr("no TTL");
-    case SuspicionKind::RenewedWithoutHolder:
-        return LockWords::tr("renewed without holder");
-    case SuspicionKind::HolderGone:
-        return LockWords::tr("connection gone");
-    case SuspicionKind::HeldLong:
-        return LockWords::tr("held very long");
-    case SuspicionKind::MissedBeats:
-        break;
-    }
-    return LockWords::tr("renewals missing");
 }
 
 QString suspicionText(const LockRecord& record, SteadyTime now)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/card/lockverdict.h"
 #include "assessment/suspiciontext.h"
 #include "base/durationtext.h"
 #include "common/style/theme.h"
@@ -12,6 +13,9 @@
 namespace lockscope {
 
 // What several panels say of a lock in the same words.
+
+/// CardTone::Plain is Tone::Info, and CardTone::Muted is Tone::Neutral.
+[[nodiscard]] Tone toneOfCard(CardTone tone);
 
 /// How a lock stands: `held`, or what is wrong with it.
 struct LockStanding {
@@ -28,8 +32,6 @@ struct LockStanding {
 /// That, and the evidence: when the server confirmed it last, what was seen of its holder, and how sure it is that this
 /// is a lock at all. Several sentences, one line each.
 [[nodiscard]] QString lockWhyText(const LockRecord& record, LinkState link, SteadyTime now);
-/// `no TTL`, `connection gone`…: a suspicion in two words.
-[[nodiscard]] QString suspicionTitle(SuspicionKind kind);
 /// The evidence for all that speaks against a lock, one line each, and that it is no proof; says so where there is
 /// none.
 [[nodiscard]] QString suspicionText(const LockRecord& record, SteadyTime now);

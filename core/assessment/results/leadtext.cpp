@@ -317,6 +317,27 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     return text;
 }
 
+QString openHoldPhrase(const Lead& lead)
+{
+    switch (lead.stoppedGroups > 0 ? LeadCause::Overdue : lead.cause) {
+    case LeadCause::JobMissing:
+        return LeadWords::tr("the job that holds the lock was not found");
+    case LeadCause::RenewalOverdue:
+        return LeadWords::tr("a renewal is overdue");
+    case LeadCause::PossibleLock:
+        return LeadWords::tr("the key may be a lock, and does not change");
+    case LeadCause::RenewedBeyondPeers:
+    case LeadCause::WaitersUnseen:
+        return LeadWords::tr("the key is renewed, but never released");
+    case LeadCause::RefusingHold:
+    case LeadCause::SilentHold:
+    case LeadCause::ManySilentHolds:
+        return LeadWords::tr("no sign of the holder");
+    default:
+        return {};
+    }
+}
+
 QString answerText(const ProblemReport& report)
 {
     const ProblemCounts problems = report.counts();

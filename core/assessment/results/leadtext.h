@@ -20,6 +20,9 @@ struct LeadText {
 [[nodiscard]] LeadText leadText(
     const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {}, bool statesTtl = true);
 
+/// Why a lead about one open hold is in doubt, as a phrase without the hold's age and TTL. Empty for any other lead.
+[[nodiscard]] QString openHoldPhrase(const Lead& lead);
+
 /// The first sentence of every report. It says "No problems found." only if a group was seen, no group is a lead, and
 /// the coverage is complete.
 [[nodiscard]] QString answerText(const ProblemReport& report);

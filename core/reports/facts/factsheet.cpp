@@ -18,6 +18,7 @@ FactSheet anonymousFacts(FactSheet sheet)
         sheet.stored->fingerprint.clear();
         sheet.stored->relatedKeys.clear(); // some libraries name them after a token
     }
+    sheet.hold = {};
     sheet.holder.reset();
     sheet.waiters.reset();
     sheet.activity.reset();

@@ -9,8 +9,9 @@
 
 #include <optional>
 
-// What was observed about one key, apart from any verdict. All types are values and may cross threads. They contain no
-// tokens and no application values. What was not observed is empty. Times are ms of the wall clock.
+// What was observed about one key, apart from any verdict. All types are values and may cross threads. Only
+// FactSheet::hold contains a token or an application's value. What was not observed is empty. Times are ms of the wall
+// clock.
 
 namespace lockscope {
 
@@ -97,6 +98,8 @@ struct FactSheet {
     std::optional<KeyActivity> activity {};
     QList<HoldEndFacts> lastHolds {}; ///< at most mostEndedHolds, oldest first
     std::optional<ServerEvents> server {};
+    SharedLock hold {}; ///< that the key's card describes; null if the key is free, or only its size was read
+    SteadyTime takenAt {}; ///< the same instant as `takenAtMs`
 };
 
 /// The sheet of this key, or null. It belongs to `sheets`.

@@ -286,6 +286,8 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
     const SteadyTime now = sources.now.steady;
     const Assessment verdict = assess(lock, now);
     const bool isLock = isEvidentlyALock(lock, verdict) && !holdsApplicationData(lock);
+    if (isLock || verdict.isContended || verdict.holdsData)
+        sheet.hold = lock;
     if (isLock || verdict.isContended)
         sheet.waiters = waiterFactsOf(lock, verdict, now, sheet.activity);
     if (isLock && !evidenceIn(lock).isExhaustedCounter && !verdict.isQueue)
@@ -303,6 +305,7 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
 FactSheet factSheetOf(const FactSources& sources)
 {
     FactSheet sheet { sources.key, sources.database, sources.now.wallMs, storedFactsOf(sources) };
+    sheet.takenAt = sources.now.steady;
     if (sources.trace)
         sheet.activity = keyActivityOf(*sources.trace, sources.database, sources.key);
 

@@ -69,18 +69,8 @@ QString storedFactsText(const StoredFacts& stored)
     if (!stored.exists())
         return FactWords::tr("no such key");
 
-    QStringList facts { QString::fromUtf8(stored.type) };
-    if (stored.size) {
-        facts += stored.type == "string" ? FactWords::tr("%n bytes", nullptr, pluralCount(*stored.size))
-                                         : FactWords::tr("%n elements", nullptr, pluralCount(*stored.size));
-    }
-
-    const bool isToken = !stored.fingerprint.isEmpty();
-    const bool isUsualToken
-        = isToken && (stored.shape == ValueShape::RandomId || stored.shape == ValueShape::ClientName);
-    if (stored.shape && !isUsualToken)
-        facts += valueShapeText(*stored.shape);
-    if (isToken)
+    QStringList facts { storedValueText(stored) };
+    if (!stored.fingerprint.isEmpty())
         facts += FactWords::tr("token #%1").arg(stored.fingerprint);
 
     facts += stored.isConfirmed ? factTtlText(stored.ttlMs) : FactWords::tr("unconfirmed");
@@ -369,7 +359,9 @@ QString missingFactText(const FactSheet& sheet, FactPart part)
     return {};
 }
 
-bool isWorthABriefLine(const FactSheet& sheet, FactPart part)
+} // namespace
+
+bool isFactNotable(const FactSheet& sheet, FactPart part)
 {
     switch (part) {
     case FactPart::Waiters:
@@ -383,7 +375,24 @@ bool isWorthABriefLine(const FactSheet& sheet, FactPart part)
     }
 }
 
-} // namespace
+QString storedValueText(const StoredFacts& stored)
+{
+    if (!stored.exists())
+        return {};
+
+    QStringList facts { QString::fromUtf8(stored.type) };
+    if (stored.size) {
+        facts += stored.type == "string" ? FactWords::tr("%n bytes", nullptr, pluralCount(*stored.size))
+                                         : FactWords::tr("%n elements", nullptr, pluralCount(*stored.size));
+    }
+
+    const bool isToken = !stored.fingerprint.isEmpty();
+    const bool isUsualToken
+        = isToken && (stored.shape == ValueShape::RandomId || stored.shape == ValueShape::ClientName);
+    if (stored.shape && !isUsualToken)
+        facts += valueShapeText(*stored.shape);
+    return factsWithCommas(facts);
+}
 
 QString factLabel(FactPart part)
 {
@@ -436,7 +445,7 @@ QList<FactLine> factLines(const FactSheet& sheet, FactDetail detail)
     QList<FactLine> lines;
     for (int index = 0; index <= int(lastPart); ++index) {
         const auto part = FactPart(index);
-        if (detail == FactDetail::Brief && !isWorthABriefLine(sheet, part))
+        if (detail == FactDetail::Brief && !isFactNotable(sheet, part))
             continue;
 
         const bool listsEachClient = detail == FactDetail::Full && part == FactPart::Clients && sheet.activity;

@@ -29,6 +29,10 @@ enum class FactDetail : quint8 {
 [[nodiscard]] QString factLabel(FactPart part);
 /// The text of one part, as in FactDetail::Usual; empty if the part is unknown or does not apply.
 [[nodiscard]] QString factText(const FactSheet& sheet, FactPart part);
+/// The type, size and kind of the stored value, without its token and TTL. Empty if the key does not exist.
+[[nodiscard]] QString storedValueText(const StoredFacts& stored);
+/// Whether a part says more than that nothing happened.
+[[nodiscard]] bool isFactNotable(const FactSheet& sheet, FactPart part);
 /// The beginning of the holder's line: `billing-1 (10.0.3.7:30001), connection open`. Empty if neither is known.
 [[nodiscard]] QString holderIdentityText(const HolderFacts& holder);
 

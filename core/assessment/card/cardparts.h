@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/nextsteps.h"
+
+#include <array>
+
+// The parts of a card. All texts are translated plain text, with the control characters of keys and names escaped.
+// Values, for any thread.
+
+namespace lockscope {
+
+enum class CardTone : quint8 {
+    Plain,
+    Muted, ///< unknown, unconfirmed, unverified or ended
+    Warning,
+    Critical,
+};
+
+/// In display order.
+enum class CardFact : quint8 { Holder, Waiters, HeldFor, Ttl, Token };
+inline constexpr std::array cardFacts { CardFact::Holder, CardFact::Waiters, CardFact::HeldFor, CardFact::Ttl,
+    CardFact::Token };
+/// `Holder`, `Waiters`, `Held for`, `TTL`, `Token`
+[[nodiscard]] QString cardFactLabel(CardFact fact);
+
+enum class ValueCertainty : quint8 { Exact, AtLeast, AtMost, Estimated, Unknown };
+
+/// One fact. Its text shows the certainty as a mark or a word.
+struct CardValue {
+    QString text {}; ///< `≥ 34 s`, `unknown`; empty if the fact does not apply
+    ValueCertainty certainty = ValueCertainty::Exact;
+    QString note {}; ///< `usually 400 ms`, `silent; may still be working`; may be empty
+    CardTone noteTone = CardTone::Muted;
+    Milliseconds observedAgo { 0 }; ///< 0 if the value is current
+
+    /// The note, followed by the time of the observation unless the value is current. May be empty.
+    [[nodiscard]] QString remark() const;
+    /// The text and the remark in one line.
+    [[nodiscard]] QString line() const;
+
+    friend bool operator==(const CardValue&, const CardValue&) = default;
+};
+
+/// Something that supports the verdict, and that the facts do not state.
+struct CardEvidence {
+    QString label {}; ///< at most nine characters in English
+    QString text {}; ///< may have several lines
+    bool isDecisive = false; ///< the verdict cannot be understood without it, so even a brief layout shows it
+    bool isVerbatim = false; ///< commands, which must not be wrapped
+
+    friend bool operator==(const CardEvidence&, const CardEvidence&) = default;
+};
+
+struct CardStep {
+    QString text {}; ///< empty if there is nothing to do
+    StepAction action = StepAction::None;
+    QString command {}; ///< valid as printed; may be empty
+    QString commandWarning {}; ///< must stay beside `command`; may be empty
+    QString declaration {}; ///< lines for families.conf; may be empty
+
+    friend bool operator==(const CardStep&, const CardStep&) = default;
+};
+
+/// A card in one row, beside its verdict and subject. Either cell may be empty.
+struct CardRow {
+    QString who {}; ///< `3 clients waiting`, `worker-7 is gone`
+    QString howLong {}; ///< `held 34 s`, `18 of 59 holds expired`
+    QString howLongNote {}; ///< `usually 400 ms`
+
+    friend bool operator==(const CardRow&, const CardRow&) = default;
+};
+
+/// How much of a holder's identity a card may contain.
+enum class Disclosure : quint8 {
+    Tokens, ///< for the screen, and for `show`
+    Fingerprints, ///< for reports, notes, alerts and logs
+    Nothing, ///< presentation mode: no token, client, address or command
+};
+
+/// What a higher module knows of one key beyond its lock record.
+struct SuppliedFacts {
+    std::optional<bool> exists {};
+    bool isTtlKnown = false; ///< a read of the key has supplied `ttl`
+    std::optional<Milliseconds> ttl {}; ///< what is left; empty: the key has no TTL
+    Milliseconds lease { 0 }; ///< the TTL that was granted; 0: unknown
+    bool isLeaseExact = true; ///< false: a lower bound
+    std::optional<bool> isConnected {}; ///< the holder's connection
+    bool isConnectionProbable = false;
+    QList<CardEvidence> evidence {};
+};
+
+/// What a card depends on besides its subject.
+struct CardContext {
+    SteadyTime now {};
+    Disclosure disclosure = Disclosure::Fingerprints;
+    const ProblemReport* report = nullptr; ///< for the usual hold and the group's counts; must outlive the call
+    CommandTarget target {}; ///< of suggested commands
+    int batchSize = 10; ///< the most locks that one suggested command releases
+    bool isOwn = false; ///< the operator holds the lock
+    SuppliedFacts supplied {}; ///< about the only lock, or about the first key of a problem or lead
+};
+
+} // namespace lockscope

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/facts/cardfacts.h"
+
+#include "reports/facts/facttext.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// Whether a part of the sheet can show a cause that the five facts do not.
+bool isPartDecisive(const FactSheet& sheet, FactPart part)
+{
+    switch (part) {
+    case FactPart::Stored:
+        return !sheet.holder;
+    case FactPart::Endings:
+        return std::ranges::any_of(
+            sheet.lastHolds, [](const HoldEndFacts& hold) { return hold.ending != HoldEnd::Released; });
+    case FactPart::Related:
+    case FactPart::Clients:
+    case FactPart::Server:
+        return isFactNotable(sheet, part);
+    default:
+        return false;
+    }
+}
+
+QList<CardEvidence> evidenceOfSheet(const FactSheet& sheet, bool isFull)
+{
+    QList<CardEvidence> evidence;
+    for (const QList<FactLine> lines = factLines(sheet, isFull ? FactDetail::Full : FactDetail::Brief);
+         const FactLine& line : lines) {
+        if (line.part == FactPart::Holder || line.part == FactPart::Waiters)
+            continue;
+
+        // The card's TTL has the length of a current lease.
+        QString text = line.text;
+        if (line.part == FactPart::Stored && sheet.stored)
+            text = storedValueText(*sheet.stored);
+        else if (line.part == FactPart::Lease && sheet.hold && sheet.lease)
+            text = sheet.lease->command;
+
+        if (!text.isEmpty())
+            evidence.append({ line.label, text, isPartDecisive(sheet, line.part), line.part == FactPart::Commands });
+    }
+    return evidence;
+}
+
+} // namespace
+
+SuppliedFacts suppliedFactsOf(const FactSheet& sheet, Disclosure disclosure, bool isFull)
+{
+    SuppliedFacts supplied;
+    if (const std::optional<StoredFacts>& stored = sheet.stored) {
+        supplied.exists = stored->exists();
+        supplied.isTtlKnown = stored->exists() && stored->isConfirmed;
+        if (stored->ttlMs)
+            supplied.ttl = Milliseconds(*stored->ttlMs);
+    }
+    if (sheet.lease) {
+        supplied.lease = Milliseconds(sheet.lease->lengthMs);
+        supplied.isLeaseExact = sheet.lease->isExact;
+    }
+    if (sheet.holder) {
+        supplied.isConnected = sheet.holder->isConnected;
+        supplied.isConnectionProbable = sheet.holder->isConnectionProbable;
+    }
+
+    FactSheet shown = disclosure == Disclosure::Nothing ? anonymousFacts(sheet) : sheet;
+    shown.hold = sheet.hold;
+    supplied.evidence = evidenceOfSheet(shown, isFull);
+    return supplied;
+}
+
+LockCard sheetCard(const FactSheet& sheet, CardContext context, bool isFull)
+{
+    context.now = sheet.takenAt;
+    context.supplied = suppliedFactsOf(sheet, context.disclosure, isFull);
+    return sheet.hold ? lockCard(sheet.hold, context) : keyCard(sheet.database, sheet.key, context);
+}
+
+} // namespace lockscope
