@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemtext.h"
 
-#include "assessment/advice/blockedholder.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/results/blockedclients.h"
 #include "assessment/results/rememberedproblems.h"
@@ -14,7 +13,6 @@
 #include "families/lockrole.h"
 #include "families/secretvalue.h"
 #include "families/separatelocks.h"
-#include "locks/jobstate.h"
 
 #include <QCoreApplication>
 
@@ -355,16 +353,6 @@ QStringList problemEvidence(const Problem& problem, SteadyTime now)
     const qsizetype findings = lock.extras->evidence ? lock.extras->evidence->findings.size() : 0;
     // Each finding is a problem of its own.
     return texts + evidenceTexts(lock, problem.verdict, now).mid(findings);
-}
-
-bool needsEvidence(const Problem& problem)
-{
-    const bool isJobMissing = !problem.locks.empty() && jobStateOf(*problem.locks.front()) == JobState::Missing;
-    const bool isExtended = !problem.locks.empty() && evidenceIn(*problem.locks.front()).isExtendedByOthers;
-    const bool mayBeBlocked = problem.isAboutCurrentHolds() && !problem.locks.empty()
-        && !blockedHolderEvidence(*problem.locks.front(), problem.verdict).isEmpty();
-    return problem.finding || isJobMissing || mayBeBlocked || problem.verdict.isQueue || isExtended
-        || !periodEvidence(problem).isEmpty();
 }
 
 } // namespace lockscope

@@ -32,7 +32,4 @@ struct ProblemRowText {
 /// Further evidence, each item as complete sentences.
 [[nodiscard]] QStringList problemEvidence(const Problem& problem, SteadyTime now);
 
-/// Whether the summary is not enough without the first text of problemEvidence().
-[[nodiscard]] bool needsEvidence(const Problem& problem);
-
 } // namespace lockscope

@@ -25,12 +25,18 @@ struct Incident {
     QList<RecordedIncident> past {}; ///< recorded incidents, the latest last
     std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
     QString traceRefusal {}; ///< why the requested trace could not run; translated
-    QList<FactSheet> facts {}; ///< from factSheetsOf(); a problem whose key has no sheet describes its holder itself
+    QList<FactSheet> facts {}; ///< from factSheetsOf()
 };
 
-/// For a terminal. Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.
+enum class TextReader : quint8 {
+    Script, ///< piped text, which keeps every released label and header, even where a line repeats another
+    Person, ///< a terminal, which shows each fact once, and the tables only with `isFull`
+};
+
+/// Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.
 /// Lines longer than `cells` are broken between words, but never inside a key or a command; 0 breaks no line.
-[[nodiscard]] QString incidentToText(const Incident& incident, bool isFull, int cells = 0);
+[[nodiscard]] QString incidentToText(
+    const Incident& incident, bool isFull, int cells = 0, TextReader reader = TextReader::Script);
 /// One document without a line end; docs/reference/json.md describes its fields.
 [[nodiscard]] QByteArray incidentToJson(const Incident& incident);
 /// The contents of a file with this name: HTML for `.html` and `.htm`, Markdown for `.md` and `.markdown`, and

@@ -261,9 +261,10 @@ Result<int> DiagnoseCommand::present(
     session.deployment().memorize(diagnosis);
     if (answer)
         session.deployment().memorize(answer->unrelated);
-    session.writeReport(invocation().json
-            ? QByteArray(incidentToJson(incident) + '\n')
-            : incidentToText(incident, invocation().verbose, TerminalStyle::of(session.streams().out).width).toUtf8());
+    const int width = TerminalStyle::of(session.streams().out).width;
+    const TextReader reader = width > 0 ? TextReader::Person : TextReader::Script;
+    session.writeReport(invocation().json ? QByteArray(incidentToJson(incident) + '\n')
+                                          : incidentToText(incident, invocation().verbose, width, reader).toUtf8());
     // The text abridges the blind spots, but this one names the master, where the diagnosis should run.
     for (const BlindSpot& spot : diagnosis.coverage.blindSpots()) {
         if (spot.kind == BlindSpot::Kind::Replica && !spot.couldChangeAnswer && !invocation().json)

@@ -35,7 +35,7 @@ QString CardValue::remark() const
 QString CardValue::line() const
 {
     const QString more = remark();
-    return more.isEmpty() ? text : CardWords::tr("%1 (%2)", "a value and a remark").arg(text, more);
+    return more.isEmpty() ? text : QString(text + u" \u00b7 " + more);
 }
 
 } // namespace lockscope

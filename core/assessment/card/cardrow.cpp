@@ -43,8 +43,6 @@ QString rowHolderName(const Problem& problem, Disclosure disclosure)
 QString holderCell(const Problem& problem, Disclosure disclosure)
 {
     const Assessment& verdict = problem.verdict;
-    if (verdict.holdsData)
-        return CardWords::tr("the key stores data");
     if (jobStateOf(*problem.locks.front()) == JobState::Missing)
         return CardWords::tr("the job is gone");
 
@@ -61,6 +59,8 @@ QString holderCell(const Problem& problem, Disclosure disclosure)
 
 QString cellOfEvents(const Problem& problem)
 {
+    if (problem.verdict.holdsData)
+        return CardWords::tr("the key stores data");
     if (problem.rule == Rule::DroppedByServer)
         return lossText(problem.values.loss);
     if (problem.rule == Rule::WritesRefused)

@@ -268,7 +268,8 @@ CardValue holderValue(std::span<const JudgedHold> holds, const CardContext& cont
     const auto isLikeFirst = [&first](const JudgedHold& hold) {
         return hold.verdict.liveness == first.verdict.liveness && jobStateOf(*hold.lock) == jobStateOf(*first.lock);
     };
-    if (std::ranges::all_of(holds, isLikeFirst))
+    // The sign of one reader or permit says nothing about the others.
+    if (holderCountOf(*first.lock) <= 1 && std::ranges::all_of(holds, isLikeFirst))
         addHolderStatus(value, first, context.supplied);
     value.observedAgo = unconfirmedFor(*first.lock, context.now);
     return value;

@@ -50,7 +50,7 @@ void setCardSubject(LockCard& card, const QList<QByteArray>& keys, qint64 count,
     const auto isOfGroup = [&pattern](const QByteArray& key) { return groupPatternOf(key) == pattern; };
     if (count == 2 && keys.size() == 2)
         card.subject = displayText(keys.first(), widestCardKey) + u", " + displayText(keys.last(), widestCardKey);
-    else if (std::ranges::all_of(keys, isOfGroup))
+    else if (pattern != "*" && std::ranges::all_of(keys, isOfGroup))
         card.subject = displayText(pattern, widestCardKey);
     else
         card.subject = displayText(keys.first(), widestCardKey) + u", \u2026";
@@ -71,7 +71,8 @@ void describeHolds(
     const bool isConfirmed = first.lock->state != LockState::Stale;
     card.fact(CardFact::Holder) = holderValue(holds, context);
     card.fact(CardFact::Waiters) = waitersValue(isConfirmed ? counted : HoldFacts());
-    card.fact(CardFact::HeldFor) = heldForValue(holds, context);
+    if (!first.verdict.holdsData && !first.verdict.isQueue)
+        card.fact(CardFact::HeldFor) = heldForValue(holds, context);
     card.fact(CardFact::Ttl) = ttlValue(holds, context);
     if (holds.size() == 1)
         card.fact(CardFact::Token) = tokenValue(first, context);
@@ -100,8 +101,10 @@ QString holdReason(Rule rule, const Assessment& verdict, const TraceFinding* fin
 {
     if (verdict.holdsData)
         return dataCollisionPhrase();
-    if (verdict.isQueue)
-        return CardWords::tr("the lock is free, but its queue does not move");
+    if (verdict.isQueue) {
+        return CardWords::tr("the lock is free, but its queue has not moved for at least %1")
+            .arg(evidenceAgeText(verdict.heldFor));
+    }
 
     switch (rule) {
     case Rule::WaitCycle:

@@ -28,10 +28,10 @@ QString leadWait(qint64 ms) { return ms < 1000 ? LeadWords::tr("%1 ms").arg(ms) 
 
 QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
 
-QString withExpiryDetails(const QString& count, const Lead& lead, bool statesTtl)
+QString withExpiryDetails(const QString& count, const Lead& lead)
 {
     QStringList facts { count };
-    if (lead.usualMs > 0 && statesTtl)
+    if (lead.usualMs > 0)
         facts += LeadWords::tr("The TTL was %1.").arg(durationText(Milliseconds(lead.usualMs)));
     if (lead.lastMs > 0)
         facts += LeadWords::tr("Latest expiry: %1.").arg(leadTime(lead.lastMs));
@@ -39,18 +39,17 @@ QString withExpiryDetails(const QString& count, const Lead& lead, bool statesTtl
 }
 
 /// `Lead::total` counts the expiries, and `Lead::count` the errors.
-QString errorRepliesFacts(const Lead& lead, bool statesTtl)
+QString errorRepliesFacts(const Lead& lead)
 {
     return withExpiryDetails(
-               LeadWords::tr("%n holds expired instead of being released.", nullptr, pluralCount(lead.total)), lead,
-               statesTtl)
+               LeadWords::tr("%n holds expired instead of being released.", nullptr, pluralCount(lead.total)), lead)
         + u' ' + LeadWords::tr("A holder's script read the key, but did not delete it.") + u' '
         + LeadWords::tr(
             "The server also sent %n replies with error %1, for unknown keys.", nullptr, pluralCount(lead.count))
               .arg(displayText(lead.errorCode));
 }
 
-LeadText failingLeadText(const Lead& lead, bool statesTtl)
+LeadText failingLeadText(const Lead& lead)
 {
     if (lead.cause == LeadCause::RejectedAttempts && !lead.errorCode.isEmpty()) {
         return { {}, LeadWords::tr("%n lock commands returned an error.", nullptr, pluralCount(lead.count)),
@@ -64,7 +63,7 @@ LeadText failingLeadText(const Lead& lead, bool statesTtl)
             LeadWords::tr("A client may compute its TTL from a deadline that had just passed."),
             LeadWords::tr("Search the application's log for \"invalid expire time\".") };
     }
-    return { {}, errorRepliesFacts(lead, statesTtl),
+    return { {}, errorRepliesFacts(lead),
         LeadWords::tr("The server does not say which keys caused the errors, so they may concern other commands."),
         LeadWords::tr("Search the application's log for errors of its lock commands or scripts.") };
 }
@@ -100,7 +99,7 @@ LeadText unservedLeadText(const Lead& lead)
                       "with the length of a hold.") };
 }
 
-LeadText unbalancedLeadText(const Lead& lead, bool statesTtl)
+LeadText unbalancedLeadText(const Lead& lead)
 {
     if (lead.cause == LeadCause::StrayReleases) {
         return { {}, LeadWords::tr("%n releases found the lock already free.", nullptr, pluralCount(lead.count)),
@@ -125,7 +124,7 @@ LeadText unbalancedLeadText(const Lead& lead, bool statesTtl)
     const QString count
         = LeadWords::tr("%1 of %n holds expired instead of being released.", nullptr, pluralCount(lead.total))
               .arg(lead.count);
-    QString facts = withExpiryDetails(count, lead, statesTtl);
+    QString facts = withExpiryDetails(count, lead);
     if (!lead.errorCode.isEmpty())
         facts += u' '
             + LeadWords::tr("The server also sent replies with error %1, which may concern other keys.")
@@ -163,7 +162,7 @@ LeadText stalledJobLeadText(const Lead& lead)
         LeadWords::tr("Check whether the worker was killed, or whether the job blocks it for longer than the TTL.") };
 }
 
-QString openHoldFacts(const Lead& lead, const QByteArray& key, bool statesTtl)
+QString openHoldFacts(const Lead& lead, const QByteArray& key)
 {
     const QString age = leadSpan(lead.durationMs);
     QStringList facts;
@@ -187,17 +186,14 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key, bool statesTtl)
         facts += LeadWords::tr("Refused attempts: %1.").arg(lead.total);
     if (lead.usualMs > 0)
         facts += LeadWords::tr("Other holds took up to %1.").arg(leadWait(lead.usualMs));
-    if (statesTtl) {
-        facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
-                                : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
-    }
+    facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
+                            : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
     return facts.join(u' ');
 }
 
-LeadText openHoldLeadText(const Lead& lead, const QByteArray& key, bool statesTtl)
+LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
 {
-    LeadText text { {}, openHoldFacts(lead, key, statesTtl),
-        LeadWords::tr("A running job and a killed one look the same."),
+    LeadText text { {}, openHoldFacts(lead, key), LeadWords::tr("A running job and a killed one look the same."),
         LeadWords::tr("Check whether that job is running.") };
     if (lead.cause == LeadCause::PossibleLock) {
         text.innocent = LeadWords::tr("The key may be ordinary data, or its holder may still be working.");
@@ -290,19 +286,19 @@ QString presentAnswerText(const ProblemReport& report, const ProblemCounts& prob
 
 } // namespace
 
-LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target, bool statesTtl)
+LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target)
 {
     if (lead.lead.stoppedGroups > 0)
         return commonStopText(lead);
     using enum LeadCause;
     const LeadCause cause = lead.lead.cause;
-    LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead, statesTtl)
+    LeadText text = cause <= ErrorReplies ? failingLeadText(lead.lead)
         : cause <= GaveUp                 ? unservedLeadText(lead.lead)
-        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead, statesTtl)
+        : cause <= NeverAcquired          ? unbalancedLeadText(lead.lead)
         : cause <= JobUnclaimed           ? stalledJobLeadText(lead.lead)
         : cause == Overdue                ? stoppedLeadText(lead.lead)
         : cause == Remark                 ? remarkLeadText(remarkOf(report, lead))
-                                          : openHoldLeadText(lead.lead, lead.keys.value(0), statesTtl);
+                                          : openHoldLeadText(lead.lead, lead.keys.value(0));
     if (lead.lead.diagnosedMs > 0)
         text.facts += u' ' + LeadWords::tr("Seen by the diagnosis of %1.").arg(leadTime(lead.lead.diagnosedMs));
     if (!lead.lead.setting.isEmpty())

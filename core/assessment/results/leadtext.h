@@ -16,9 +16,9 @@ struct LeadText {
     QString decision; ///< what would tell the two apart
     QString command {}; ///< for `decision`; may be empty
 };
-/// `lead` is an unverified group of `report`. Without `statesTtl`, the facts leave the TTL to the key's fact sheet.
+/// `lead` is an unverified group of `report`.
 [[nodiscard]] LeadText leadText(
-    const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {}, bool statesTtl = true);
+    const GroupSummary& lead, const ProblemReport& report, const CommandTarget& target = {});
 
 /// Why a lead about one open hold is in doubt, as a phrase without the hold's age and TTL. Empty for any other lead.
 [[nodiscard]] QString openHoldPhrase(const Lead& lead);

@@ -17,6 +17,7 @@
 #include "reports/diagnosisreport.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
+#include "support/replay/cardinvariants.h"
 #include "support/replay/replay.h"
 #include "support/testseed.h"
 
@@ -55,6 +56,7 @@ struct DiagnosedScenario {
         report = replay.diagnose();
         answer = replay.answer();
         facts = replay.facts(report);
+        contradictions = cardContradictions(report, facts);
 
         const QHash<QByteArray, ModelServer::Changes> changes = workload.server().takeChanges();
         for (auto it = changes.begin(); it != changes.end(); ++it)
@@ -182,7 +184,7 @@ void checkRepetitions(DiagnosedScenario& run)
     static const QRegularExpression entryStart(QStringLiteral(R"(\n(?=\d+\. ))"));
 
     const Incident incident { .diagnosis = run.report, .server = {}, .target = {}, .facts = run.facts };
-    for (const QStringList entries = incidentToText(incident, false).split(entryStart);
+    for (const QStringList entries = incidentToText(incident, false, 0, TextReader::Person).split(entryStart);
          const QString& entry : entries) {
         for (const auto& [invariant, repetition] : repetitions)
             run.require(!entry.contains(repetition), invariant, entry.toUtf8());

@@ -6,7 +6,6 @@
 #include "reports/facts/facttext.h"
 #include "reports/facts/rememberedfacts.h"
 #include "reports/facts/reportfacts.h"
-#include "reports/facts/sheetprinter.h"
 #include "support/assessedlocks.h"
 #include "support/replay/replay.h"
 #include "support/tracedcapture.h"
@@ -45,6 +44,8 @@ Incident diagnosedWithFacts(QByteArray lines, bool isTraced, const QByteArray& a
     incident.facts = observer.facts(incident.diagnosis);
     return incident;
 }
+
+QString sheetTerminalText(const Incident& incident) { return incidentToText(incident, false, 0, TextReader::Person); }
 
 QJsonArray sheetsInJson(const Incident& incident)
 {
@@ -100,8 +101,7 @@ private Q_SLOTS:
     void aLeadHasTheSheetInPlaceOfItsHedges();
     void aBriefReportSaysEachThingOnce_data();
     void aBriefReportSaysEachThingOnce();
-    void aShortLeaseOmitsOnlyWhatItsEvidenceStates();
-    void aLeaseThatRepeatsTheTtlIsOmitted();
+    void aShortLeaseHasItsFactsOnlyInTheEvidence();
     void anIncidentTellsEarlierClients();
     void aClosedConnectionIsStated();
     void relatedKeysHaveTheirDeadlines();
@@ -151,8 +151,7 @@ void FactSheetTest::aHeldLockHasEveryPart()
     QVERIFY2(
         text.contains(u"   Stored    string, 32 bytes, token #" + fingerprint + u", expires in "), qPrintable(text));
     QVERIFY2(text.contains(u"   Lease     12.0 s"), qPrintable(text));
-    QVERIFY2(
-        text.contains(u"   Holder    export-1 (10.0.1.5:30001), connected. The holder is alive"), qPrintable(text));
+    QVERIFY2(text.contains(u"   Holder    export-1 (10.0.1.5:30001) · alive"), qPrintable(text));
     QVERIFY2(text.contains(u"   Clients   10.0.1.7:30002 (connected ") && text.contains(u"SET refused, 5/s"),
         qPrintable(text));
     // No rule understands this command.
@@ -176,8 +175,10 @@ void FactSheetTest::whatWasNotObservedIsNull()
     QVERIFY(sheet[u"holder"][u"last_active_at"].isNull() && sheet[u"server"][u"errors"].isNull());
 
     const QString brief = incidentToText(incident, false);
-    QVERIFY2(brief.contains(u", no TTL\n   Holder    unknown; silent for at least 3 h"), qPrintable(brief));
-    QVERIFY2(!brief.contains(u"Clients") && !brief.contains(u"Expiry"), qPrintable(brief));
+    QVERIFY2(brief.contains(u"   Holder    unknown · silent; may still be working\n   Waiters   unknown\n"),
+        qPrintable(brief));
+    QVERIFY2(brief.contains(u"   Held for  ~ 3 h") && brief.contains(u", no TTL\n"), qPrintable(brief));
+    QVERIFY2(!brief.contains(u"Clients"), qPrintable(brief));
     QCOMPARE(brief.count(u"Stored"), 1);
     QVERIFY(incidentToText(incident, true).contains(u"   Clients   unknown"));
 }
@@ -254,7 +255,7 @@ void FactSheetTest::aLeadHasTheSheetInPlaceOfItsHedges()
     const Incident incident = diagnosedWithFacts("worker key=lock:export ttl=240m start=-90m dies=-80m\n", false);
     const QString text = incidentToText(incident, false);
     QVERIFY2(text.contains(u"1. Unverified  lock:export") && text.contains(u"   Stored    string"), qPrintable(text));
-    QCOMPARE(text.count(u"expires in"), 1);
+    QCOMPARE(sheetTerminalText(incident).count(u"2 h 29 m"), 1);
     QVERIFY(!text.contains(u"However") && incidentToText(incident, true).contains(u"However"));
 }
 
@@ -262,28 +263,28 @@ void FactSheetTest::aBriefReportSaysEachThingOnce_data()
 {
     QTest::addColumn<QByteArray>("lines");
     QTest::addColumn<int>("mostWords");
-    QTest::newRow("lead") << QByteArray("worker key=lock:export ttl=240m start=-90m dies=-80m\n") << 87;
-    QTest::newRow("abandoned") << QByteArray("worker key=lock:export acquire=setnx start=-200m dies=-195m\n") << 135;
+    QTest::newRow("lead") << QByteArray("worker key=lock:export ttl=240m start=-90m dies=-80m\n") << 70;
+    QTest::newRow("abandoned") << QByteArray("worker key=lock:export acquire=setnx start=-200m dies=-195m\n") << 100;
     QTest::newRow("blocking") << QByteArray("worker key=lock:export ttl=12s renew=4s start=1s\n"
                                             "worker key=lock:export ttl=12s retry=200ms start=2s\n")
-                              << 142;
+                              << 100;
 }
 
 void FactSheetTest::aBriefReportSaysEachThingOnce()
 {
     QFETCH(QByteArray, lines);
     QFETCH(int, mostWords);
-    const QString text = incidentToText(diagnosedWithFacts(lines, true), false);
+    const QString text = sheetTerminalText(diagnosedWithFacts(lines, true));
     const qsizetype words = QString(text).replace(standardFamilyFile(), u"FILE"_s).simplified().split(u' ').size();
     QVERIFY2(words <= mostWords, qPrintable(u"%1 words:\n%2"_s.arg(words).arg(text)));
 }
 
-void FactSheetTest::aShortLeaseOmitsOnlyWhatItsEvidenceStates()
+void FactSheetTest::aShortLeaseHasItsFactsOnlyInTheEvidence()
 {
     const QByteArray late = "worker key=lock:export ttl=8s work=12s start=1s\n";
     const Incident incident = diagnosedWithFacts(late + "worker key=lock:export ttl=8s start=10s\n", true);
-    const QString brief = incidentToText(incident, false);
-    QVERIFY2(brief.contains(u"but the TTL was 8.0 s.") && brief.contains(u"   Clients   "), qPrintable(brief));
+    const QString brief = sheetTerminalText(incident);
+    QVERIFY2(brief.contains(u"but the TTL was 8.0 s."), qPrintable(brief));
     QVERIFY2(!brief.contains(u"   Lease") && !brief.contains(u"   Endings"), qPrintable(brief));
 
     const QString full = incidentToText(incident, true);
@@ -293,23 +294,6 @@ void FactSheetTest::aShortLeaseOmitsOnlyWhatItsEvidenceStates()
     const QString raised
         = incidentToText(diagnosedWithFacts(late + "worker key=lock:export ttl=50s start=10s\n", true), false);
     QVERIFY2(raised.contains(u"the TTL was 8.0 s.") && raised.contains(u"   Lease     50.0 s"), qPrintable(raised));
-}
-
-void FactSheetTest::aLeaseThatRepeatsTheTtlIsOmitted()
-{
-    const auto hasLease = [](qint64 ttlMs, bool isExact, bool isFull) {
-        const QList<FactSheet> sheets { { .key = "lock:a",
-            .stored = StoredFacts { .type = "string", .ttlMs = ttlMs },
-            .lease = LeaseFacts { 60'000, isExact } } };
-        GroupSummary lead;
-        lead.keys = { "lock:a" };
-        const QList<FactLine> lines = SheetPrinter(sheets, {}, isFull, false).linesOf(lead);
-        return std::ranges::count(lines, FactPart::Lease, &FactLine::part) > 0;
-    };
-    QVERIFY(!hasLease(58'000, false, false));
-    QVERIFY(hasLease(20'000, false, false));
-    QVERIFY(hasLease(58'000, true, false));
-    QVERIFY(hasLease(58'000, false, true));
 }
 
 void FactSheetTest::anIncidentTellsEarlierClients()
@@ -473,7 +457,7 @@ void FactSheetTest::aLeadAboutSeveralKeysNamesTheirGroup()
     lead.glob = "bull:mail:*:lock";
     lead.keys = { "bull:mail:3:lock", "bull:mail:2:lock" };
     lead.lead.cause = LeadCause::JobFailed;
-    QCOMPARE(leadText(lead, {}, {}, true).subject, u"bull:mail:*:lock");
+    QCOMPARE(leadText(lead, {}).subject, u"bull:mail:*:lock");
 }
 
 void FactSheetTest::aScriptOnAFreeKeyIsNoRefusal()

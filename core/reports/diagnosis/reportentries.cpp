@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/reportentries.h"
+
+#include "assessment/assessmenttext.h"
+#include "assessment/results/leadtext.h"
+#include "assessment/search/queryanswer.h"
+#include "base/errortext.h"
+#include "base/text/bytetext.h"
+#include "reports/diagnosis/pastincidents.h"
+#include "reports/facts/cardfacts.h"
+#include "reports/facts/facttext.h"
+#include "reports/facts/reportfacts.h"
+
+#include <QCoreApplication>
+#include <QSet>
+
+namespace lockscope {
+
+namespace {
+
+struct EntryText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Assessment)
+};
+
+constexpr qsizetype mostBriefEntries = 4;
+constexpr qsizetype mostFullLeads = 100;
+constexpr qsizetype mostUnbrokenKeys = 10; // of one section; no text names more
+
+/// One key can store several locks, and its hold may have changed since a problem began.
+bool describesHold(const FactSheet& sheet, const LockRecord& lock)
+{
+    return sheet.holder && sheet.holder->tokenId == (lock.hasToken ? traceTokenId(lock.token) : 0);
+}
+
+/// Lays out the entries of one report, which shows each sheet only once.
+class DiagnosisEntryWriter {
+public:
+    /// `incident` outlives this object.
+    DiagnosisEntryWriter(const Incident& incident, bool isFull, TextReader reader)
+        : m_incident(incident)
+        , m_isFull(isFull)
+        , m_isForScript(reader == TextReader::Script)
+    {
+    }
+
+    void addProblem(const Problem& problem);
+    void addLead(const GroupSummary& lead);
+    void addNamedKey();
+
+    [[nodiscard]] bool hasRoom() const { return m_isFull || m_entries.sections.size() < mostBriefEntries; }
+    [[nodiscard]] const IncidentEntries& entries() const { return m_entries; }
+
+private:
+    /// Null if the key has no sheet, or an earlier entry has shown it.
+    [[nodiscard]] const FactSheet* takeSheet(const std::optional<LockPlace>& place);
+    /// `sheet` may be null. `namesKey`: the entry is about several keys.
+    [[nodiscard]] CardContext contextOf(const FactSheet* sheet, FactDetail detail, bool namesKey) const;
+    [[nodiscard]] FactDetail entryDetail() const { return m_isFull ? FactDetail::Full : FactDetail::Brief; }
+    [[nodiscard]] QList<CardLine> descriptionOf(const LockCard& card) const;
+    [[nodiscard]] QList<CardLine> stepsOf(LockCard card);
+    [[nodiscard]] QString titleOf(const Problem& problem, const LockCard& card) const;
+    void addNumbered(
+        const QString& title, TraceSeverity severity, QList<CardLine> lines, const QList<QByteArray>& keys);
+
+    const Incident& m_incident;
+    const bool m_isFull;
+    const bool m_isForScript;
+    QSet<const FactSheet*> m_shown;
+    IncidentEntries m_entries;
+};
+
+const FactSheet* DiagnosisEntryWriter::takeSheet(const std::optional<LockPlace>& place)
+{
+    const FactSheet* sheet = place ? findFactSheet(m_incident.facts, place->first, place->second) : nullptr;
+    if (!sheet || m_shown.contains(sheet))
+        return nullptr;
+
+    m_shown.insert(sheet);
+    return sheet;
+}
+
+CardContext DiagnosisEntryWriter::contextOf(const FactSheet* sheet, FactDetail detail, bool namesKey) const
+{
+    CardContext context { .now = m_incident.diagnosis.takenAt,
+        .report = &m_incident.diagnosis,
+        .target = m_incident.target,
+        .batchSize = m_incident.batchSize };
+    if (!sheet)
+        return context;
+
+    context.supplied = suppliedFactsOf(*sheet, context.disclosure, m_isFull);
+    QList<CardEvidence>& evidence = context.supplied.evidence;
+    if (m_isForScript) {
+        evidence.clear();
+        for (const QList<FactLine> lines = factLines(*sheet, detail); const FactLine& line : lines) {
+            if (line.part != FactPart::Holder && line.part != FactPart::Waiters)
+                evidence.append({ line.label, line.text, true, line.part == FactPart::Commands });
+        }
+    }
+
+    const auto isShown = [this](const CardEvidence& line) { return m_isFull || line.isDecisive; };
+    if (const auto first = std::ranges::find_if(evidence, isShown); namesKey && first != evidence.end())
+        first->text = EntryText::tr("%1: %2").arg(displayText(sheet->key), first->text);
+    return context;
+}
+
+QList<CardLine> DiagnosisEntryWriter::descriptionOf(const LockCard& card) const
+{
+    QList<CardLine> lines = cardFactLines(card);
+    if (const QString ttl = card.fact(CardFact::Ttl).line(); m_isForScript && !ttl.isEmpty()) {
+        const auto line = std::ranges::find(lines, cardFactLabel(CardFact::Ttl), &CardLine::label);
+        *line = { EntryText::tr("Expiry"), EntryText::tr("%1: %2").arg(line->label, ttl) };
+    }
+    return lines + cardEvidenceLines(card, m_isFull ? CardDetail::Full : CardDetail::Brief);
+}
+
+QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card)
+{
+    if (m_isFull)
+        return cardStepLines(card, CardDetail::Full);
+
+    // A screen has room for one release command and two declarations.
+    QList<CardStep>& further = card.furtherSteps;
+    qsizetype releases = card.next.action == StepAction::ForceRelease ? 1 : 0;
+    const bool hasRoomForDeclaration = m_entries.sections.size() < 2;
+    const qsizetype omitted = further.removeIf([&](const CardStep& step) {
+        releases += step.action == StepAction::ForceRelease ? 1 : 0;
+        return !m_isForScript || releases > 1 || (!step.declaration.isEmpty() && !hasRoomForDeclaration);
+    });
+
+    QList<CardLine> lines = cardStepLines(card, CardDetail::Full);
+    const bool showsRelease = m_isForScript || card.next.action == StepAction::ForceRelease;
+    if (releases > 1 && showsRelease) {
+        lines.append({ {},
+            EntryText::tr("This command releases only the first batch of locks. Use --verbose to show all batches.") });
+    } else if (omitted > 0 && !m_isForScript) {
+        m_entries.omitsSteps = true;
+    }
+    return lines;
+}
+
+QString DiagnosisEntryWriter::titleOf(const Problem& problem, const LockCard& card) const
+{
+    constexpr int kindWidth = 8;
+    if (!m_isForScript)
+        return cardHeadline(card);
+
+    if (problem.remembered) {
+        return (problem.remembered->isFromDiagnosis ? EntryText::tr("%1 (seen by an earlier diagnosis)")
+                                                    : EntryText::tr("%1 (reported by the recorder)"))
+            .arg(pastIncidentTitle(*problem.remembered));
+    }
+    const QString summary = problem.severity == TraceSeverity::Info
+        ? EntryText::tr("%1 (worth checking)").arg(problemSummary(problem))
+        : problemSummary(problem);
+    return QStringLiteral("%1  %2   %3")
+        .arg(problemKindTitle(problem.kind).leftJustified(kindWidth), problemSubject(problem), summary);
+}
+
+void DiagnosisEntryWriter::addNumbered(
+    const QString& title, TraceSeverity severity, QList<CardLine> lines, const QList<QByteArray>& keys)
+{
+    const QString number = QString::number(m_entries.sections.size() + 1);
+    m_entries.sections.append(
+        { QStringLiteral("%1. %2").arg(number, title), severity, std::move(lines), keys.mid(0, mostUnbrokenKeys) });
+}
+
+void DiagnosisEntryWriter::addProblem(const Problem& problem)
+{
+    const bool showsSheet = !problem.remembered || m_isFull || problem.isCurrent();
+    const FactSheet* sheet = showsSheet ? takeSheet(factPlaceOf(problem)) : nullptr;
+    CardContext context = contextOf(sheet, entryDetail(), problem.keys.size() > 1);
+    if (sheet && (problem.locks.empty() || !describesHold(*sheet, *problem.locks.front())))
+        context.supplied.isConnected.reset();
+
+    // A finding tells how the holds that it is about have ended.
+    for (CardEvidence& line : context.supplied.evidence) {
+        if (problem.finding && !m_isForScript && line.label == factLabel(FactPart::Endings))
+            line.isDecisive = false;
+    }
+    const LockCard card = problemCard(problem, context);
+
+    QList<CardLine> lines;
+    if (problem.remembered && m_isForScript)
+        lines.append({ EntryText::tr("State"), capitalized(problemSummary(problem)) });
+
+    // The first line of a stored incident has its period, which the title or the state gives.
+    constexpr qsizetype mostBriefPastLines = 4;
+    const bool describesHolds = !card.fact(CardFact::Holder).text.isEmpty();
+    if (problem.remembered && (m_isForScript || m_isFull || !describesHolds)) {
+        const auto past = pastIncidentLines(*problem.remembered);
+        for (const auto shown = m_isFull ? past : past.mid(1, mostBriefPastLines); const auto& [label, text] : shown)
+            lines.append({ label, text });
+    }
+
+    // The hold of a problem that has ended is no longer one of the card's facts.
+    const LockRecord* ended = problem.hasEnded() && problem.keys.size() == 1 ? problem.representative() : nullptr;
+    if (const QString holder = ended ? holderName(*ended) : QString(); !holder.isEmpty() && !problem.remembered)
+        lines.append({ cardFactLabel(CardFact::Holder), holder });
+
+    addNumbered(titleOf(problem, card), problem.severity, lines + descriptionOf(card) + stepsOf(card), problem.keys);
+}
+
+void DiagnosisEntryWriter::addLead(const GroupSummary& lead)
+{
+    const bool isAboutKey = !lead.keys.isEmpty() && lead.lead.stoppedGroups == 0;
+    const FactSheet* sheet = isAboutKey ? takeSheet(LockPlace(lead.database, lead.keys.first())) : nullptr;
+    const CardContext context = contextOf(sheet, entryDetail(), lead.keys.size() > 1);
+    LockCard card = leadCard(lead, sheet ? sheet->hold : SharedLock(), context);
+
+    // The facts let the reader weigh the lead. Without any, the other explanation takes their place.
+    const bool hasFacts = !descriptionOf(card).isEmpty();
+    card.evidence.last().isDecisive = !hasFacts;
+
+    QList<CardLine> lines;
+    const bool isReasonShort = !card.fact(CardFact::Holder).text.isEmpty() && !m_isForScript;
+    if (!isReasonShort) {
+        lines.append({ EntryText::tr("Seen"), leadText(lead, m_incident.diagnosis).facts });
+        card.reason.clear();
+    }
+
+    QList<CardLine> steps = stepsOf(card);
+    steps.first().label = EntryText::tr("To decide");
+    addNumbered(cardHeadline(card), TraceSeverity::Info, lines + descriptionOf(card) + steps, lead.keys);
+}
+
+/// The key that the operator has asked about, unless a problem or a lead shows it.
+void DiagnosisEntryWriter::addNamedKey()
+{
+    if (!m_incident.answer)
+        return;
+    std::optional<LockPlace> place = namedPlaceOf(*m_incident.answer, m_incident.diagnosis);
+
+    // Nothing else in the report describes a match that is no lock.
+    const LockMatch first = m_incident.answer->matches.value(0);
+    if (!place && !first.key.isEmpty() && (m_isFull || (first.exists && !first.isLock)))
+        place = LockPlace(first.database, first.key);
+    const FactSheet* sheet = takeSheet(place);
+    if (!sheet)
+        return;
+
+    const CardContext context = contextOf(sheet, m_isFull ? FactDetail::Full : FactDetail::Usual, false);
+    const LockCard card = sheet->hold ? lockCard(sheet->hold, context) : keyCard(sheet->database, sheet->key, context);
+    const QString title = m_isForScript
+        ? EntryText::tr("Facts about %1:").arg(tracedKeyText(sheet->database, sheet->key))
+        : cardHeadline(card);
+    m_entries.sections.append({ title, TraceSeverity::Info, descriptionOf(card), { sheet->key } });
+}
+
+} // namespace
+
+IncidentEntries incidentEntries(const Incident& incident, bool isFull, TextReader reader)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    DiagnosisEntryWriter writer(incident, isFull, reader);
+    QSet<const Problem*> shown;
+    const auto addProblem = [&](const Problem& problem) {
+        if (shown.contains(&problem) || !writer.hasRoom())
+            return;
+        shown += &problem;
+        writer.addProblem(problem);
+    };
+
+    for (const Problem& problem : diagnosis.problems) {
+        if (problem.severity != TraceSeverity::Info)
+            addProblem(problem);
+    }
+
+    const QList<GroupSummary> leads = leadsOf(diagnosis, isFull ? mostFullLeads : mostShownLeads);
+    for (const GroupSummary& lead : leads) {
+        if (const Problem* remark = remarkOf(diagnosis, lead))
+            addProblem(*remark);
+        else
+            writer.addLead(lead);
+    }
+
+    for (const Problem& problem : diagnosis.problems)
+        addProblem(problem);
+    writer.addNamedKey();
+
+    IncidentEntries entries = writer.entries();
+    entries.omittedProblems = std::ssize(diagnosis.problems) - shown.size();
+    entries.omittedLeads = leadsOf(diagnosis, diagnosis.groups.size()).size() - leads.size();
+    return entries;
+}
+
+} // namespace lockscope

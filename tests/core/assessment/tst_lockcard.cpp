@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/lockcard.h"
+#include "families/declared/familyfile.h"
+#include "reports/diagnosisreport.h"
+#include "support/assessedlocks.h"
+#include "support/buildpaths.h"
+#include "support/replay/replay.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* cardToken = "3f9c1b7e5a2d4c6f8e0a1b2c3d4e5f60";
+
+CardContext cardContextOf(const AssessedLocks& locks, Disclosure disclosure = Disclosure::Tokens)
+{
+    return { .now = locks.clock.now(), .disclosure = disclosure };
+}
+
+Incident tracedIncidentOf(const replay::Scenario& scenario)
+{
+    FamilyRegistry::install(
+        *FamilyRegistry::builtIn().withDeclared({}, {}, parseFamilyFile(scenario.declarations, {}).groups));
+    replay::ModelWorkload workload(scenario, scenario.originMs);
+    workload.runUntil(scenario.originMs, [](const QByteArray&) {});
+
+    replay::Replay observer(workload, true);
+    Incident incident { observer.diagnose(), {}, {} };
+    incident.facts = observer.facts(incident.diagnosis);
+    return incident;
+}
+
+qsizetype wordsBesideCommands(const QString& report)
+{
+    QStringList lines = report.split(u'\n');
+    lines.removeIf([](const QString& line) { return line.trimmed().startsWith(u"lockscope-cli "); });
+    return lines.join(u' ').simplified().split(u' ').size();
+}
+
+} // namespace
+
+class LockCardTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void cleanup() { FamilyRegistry::install(*FamilyRegistry::builtIn().withDeclared({}, {}, {})); }
+    void unknownIsNeverNone();
+    void anUnconfirmedLockHasNoTtlAndNoRelease();
+    void aTokenIsDisclosedOnlyAsAllowed();
+    void aSelectionHasRanges();
+    void aMixedSelectionAdvisesNoRelease();
+    void aLeaderWithStandbysIsHeld();
+    void theMedianDiagnosisIsShortOnATerminal();
+};
+
+void LockCardTest::unknownIsNeverNone()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", cardToken, 60'000);
+    locks.clock.advance(5s);
+
+    const LockCard card = lockCard(locks.shown("lock:a"), cardContextOf(locks));
+    QCOMPARE(card.verdict, u"Held");
+    QCOMPARE(card.fact(CardFact::Holder).line(), u"unknown");
+    QCOMPARE(card.fact(CardFact::Waiters).line(), u"unknown");
+    QCOMPARE(card.fact(CardFact::Waiters).certainty, ValueCertainty::Unknown);
+    QCOMPARE(card.fact(CardFact::HeldFor).line(), u"≥ 5 s");
+    QCOMPARE(card.fact(CardFact::Ttl).line(), u"55 s");
+    QCOMPARE(card.next.action, StepAction::Diagnose);
+}
+
+void LockCardTest::anUnconfirmedLockHasNoTtlAndNoRelease()
+{
+    AssessedLocks locks;
+    LockRecord lock = locks.put("lock:a", cardToken, -1);
+    lock.setIdleSeconds(7200);
+    QCOMPARE(lockCard(lock, cardContextOf(locks)).releaseCount, 1);
+
+    lock.state = LockState::Stale;
+    locks.clock.advance(20s);
+    const LockCard card = lockCard(lock, cardContextOf(locks));
+    QCOMPARE(card.verdict, u"Unconfirmed");
+    QCOMPARE(card.fact(CardFact::Ttl).certainty, ValueCertainty::Unknown);
+    QCOMPARE(card.fact(CardFact::Holder).observedAgo, 20s);
+    QCOMPARE(card.releaseCount, 0);
+}
+
+void LockCardTest::aTokenIsDisclosedOnlyAsAllowed()
+{
+    AssessedLocks locks;
+    const SharedLock lock = locks.put("lock:a", cardToken, 60'000);
+    const auto token = [&](Disclosure disclosure) {
+        return lockCard(lock, cardContextOf(locks, disclosure)).fact(CardFact::Token).text;
+    };
+    QCOMPARE(token(Disclosure::Tokens), QLatin1StringView(cardToken));
+    QVERIFY(token(Disclosure::Fingerprints).startsWith(u'#') && token(Disclosure::Fingerprints).size() == 9);
+    QCOMPARE(token(Disclosure::Nothing), u"hidden");
+}
+
+void LockCardTest::aSelectionHasRanges()
+{
+    AssessedLocks locks;
+    std::vector<SharedLock> selected;
+    for (int i = 0; i < 3; ++i, locks.clock.advance(10s))
+        selected.emplace_back(locks.put("lock:invoice:" + QByteArray::number(100 + i), cardToken, 50'000));
+
+    const LockCard card = selectionCard(selected, cardContextOf(locks));
+    QCOMPARE(card.title(), u"3 locks: lock:invoice:*");
+    QCOMPARE(card.fact(CardFact::HeldFor).text, u"≥ 10 s to ≥ 30 s");
+    QCOMPARE(card.fact(CardFact::Ttl).text, u"20 s to 40 s");
+    QCOMPARE(card.fact(CardFact::Waiters).text, u"unknown");
+    QVERIFY(card.fact(CardFact::Token).text.isEmpty());
+}
+
+void LockCardTest::aMixedSelectionAdvisesNoRelease()
+{
+    AssessedLocks locks;
+    std::vector<SharedLock> selected;
+    for (const char* key : { "lock:invoice:101", "lock:invoice:102" }) {
+        LockRecord& lock = locks.put(key, cardToken, -1);
+        lock.setIdleSeconds(7200);
+        selected.emplace_back(lock);
+    }
+    QCOMPARE(selectionCard(selected, cardContextOf(locks)).releaseCount, 2);
+
+    selected.emplace(selected.begin(), locks.put("lock:invoice:103", cardToken, 50'000));
+    const LockCard card = selectionCard(selected, cardContextOf(locks));
+    QCOMPARE(card.verdict, u"Abandoned");
+    QCOMPARE(card.reason, u"this verdict applies to 2 of the locks");
+    QCOMPARE(card.releaseCount, 0);
+}
+
+void LockCardTest::aLeaderWithStandbysIsHeld()
+{
+    AssessedLocks locks;
+    locks.put("lock:leader:scheduler", cardToken, 600'000);
+    locks.publish();
+    locks.clock.advance(40s);
+    const TraceReport trace
+        = locks.report({ locks.renewedBy(locks.traced("lock:leader:scheduler", 40'000, 2), "scheduler-1", 1000) });
+    const Problem remark = locks.diagnose(&trace).problems.at(0);
+    QCOMPARE(remark.severity, TraceSeverity::Info);
+
+    const LockCard card = lockCard(remark.locks.at(0), cardContextOf(locks));
+    QCOMPARE(card.verdict, u"Held");
+    QCOMPARE(card.tone, CardTone::Plain);
+    QCOMPARE(card.fact(CardFact::Waiters).text, u"2");
+}
+
+void LockCardTest::theMedianDiagnosisIsShortOnATerminal()
+{
+    QList<qsizetype> lengths;
+    for (const QList<replay::Scenario> all = replay::readScenarios(sourceDir("/tests/scenarios"));
+         const replay::Scenario& scenario : all) {
+        const auto isTwin
+            = [&scenario](const replay::Scenario& other) { return other.name == scenario.name + "-healthy"; };
+        if (std::ranges::none_of(all, isTwin))
+            continue;
+
+        const QString report = incidentToText(tracedIncidentOf(scenario), false, 0, TextReader::Person);
+        QVERIFY2(!report.contains(u"GROUP") && !report.contains(u"Latest holds"), qPrintable(report));
+        lengths += wordsBesideCommands(report);
+    }
+
+    QVERIFY(lengths.size() >= 20);
+    std::ranges::sort(lengths);
+    QVERIFY2(lengths.at(lengths.size() / 2) <= 90, qPrintable(QString::number(lengths.at(lengths.size() / 2))));
+}
+
+QTEST_GUILESS_MAIN(LockCardTest)
+#include "tst_lockcard.moc"
