@@ -2,6 +2,7 @@
 #include "deployment/engineworker.h"
 
 #include "assessment/thresholds.h"
+#include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/platform/tuning.h"
@@ -89,7 +90,7 @@ EngineWorker::EngineWorker(DeploymentOptions options, std::shared_ptr<CommandGat
     connect(&m_linkPatience, &QTimer::timeout, this,
         [this] { failSnapshots(m_watch->status().error.value_or(makeError(ErrorKind::Timeout))); });
     connect(&m_drainLimit, &QTimer::timeout, this, &EngineWorker::drained);
-    connect(&m_trimRest, &QTimer::timeout, this, [] { trimHeap(); });
+    connect(&m_trimRest, &QTimer::timeout, this, [] { runInPool([] { trimHeap(); }); });
 }
 
 EngineWorker::~EngineWorker() = default;

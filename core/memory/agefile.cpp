@@ -290,28 +290,10 @@ Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now)
     return ages;
 }
 
-std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks)
+bool isAgeWorthStoring(const LockRecord& lock)
 {
-    // The selection compares each start several times, and the records are scattered in memory.
-    std::vector<std::pair<SteadyTime::rep, const SharedLock*>> starts;
-    for (const SharedLock& shared : locks) {
-        const LockRecord& lock = *shared;
-        const SteadyTime start = lock.surelyHeldSince();
-        const bool isStorable = lock.hasToken && lock.state != LockState::Stale && lock.key.size() <= longestAgedKey;
-        if (isStorable && lock.verifiedAt - start > threshold::slack && !mayRevealData(lock))
-            starts.emplace_back(start.time_since_epoch().count(), &shared);
-    }
-    if (starts.size() > mostStoredAges) {
-        const auto isOlder = [](const auto& one, const auto& other) { return one.first < other.first; };
-        std::nth_element(starts.begin(), starts.begin() + mostStoredAges, starts.end(), isOlder);
-        starts.resize(mostStoredAges);
-    }
-
-    std::vector<SharedLock> old;
-    old.reserve(starts.size());
-    for (const auto& start : starts)
-        old.push_back(*start.second);
-    return old;
+    const bool isStorable = lock.hasToken && lock.state != LockState::Stale && lock.key.size() <= longestAgedKey;
+    return isStorable && lock.verifiedAt - lock.surelyHeldSince() > threshold::slack && !mayRevealData(lock);
 }
 
 Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMoment& now)

@@ -40,8 +40,8 @@ struct AgeUpdate {
 
 /// Empty if there is no such file. Errors: Unreadable, and NotSupported for the file of a later version.
 [[nodiscard]] Result<StoredAges> readAges(const QString& file, const EvidenceMoment& now);
-/// The oldest of these live records that are worth storing, at most `mostStoredAges`.
-[[nodiscard]] std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks);
+/// Whether this live record has an age that a later command could lose, and may be stored.
+[[nodiscard]] bool isAgeWorthStoring(const LockRecord& lock);
 /// Adds the update to the file. A hold never becomes younger by it, and the holds of other servers remain. Errors:
 /// Storage, NotSupported.
 [[nodiscard]] Status saveAges(const QString& file, const AgeUpdate& update, const EvidenceMoment& now);

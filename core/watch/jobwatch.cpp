@@ -6,6 +6,7 @@
 #include "locks/jobstate.h"
 #include "redis/link/connection.h"
 #include "watch/state/lockannotations.h"
+#include "watch/state/storewalk.h"
 
 #include <QPointer>
 
@@ -36,7 +37,7 @@ JobWatch::JobWatch(Connection& connection, const Clock& clock, LockTracker& trac
 
 void JobWatch::start()
 {
-    if (!m_timer.isActive() && m_pending.empty())
+    if (!m_timer.isActive() && !m_collection.isRunning() && m_pending.empty())
         beginRound();
 }
 
@@ -47,32 +48,36 @@ void JobWatch::beginRound()
     m_hasFailed = false;
     m_pending = std::exchange(m_missedOnce, {});
     m_isSecondSearch = !m_pending.empty();
-    if (!m_isSecondSearch)
-        collectLocks();
+    if (m_isSecondSearch)
+        return beginSearches();
+
+    const auto step = [this, walk = StoreWalk()]() mutable {
+        return walk.step(
+            m_tracker.store(), [this, now = m_clock.now()](const LockStore::Slot& slot) { collectLock(slot, now); });
+    };
+    m_collection.start(step, [this] { beginSearches(); });
+}
+
+void JobWatch::collectLock(const LockStore::Slot& slot, SteadyTime now)
+{
+    const std::optional<QByteArray> prefix = m_tracker.owns(slot) ? jobStorePrefixOf(slot.record()) : std::nullopt;
+    if (!prefix || slot.record().heldFor(now) < threshold::oldWithoutTtl)
+        return;
+    const std::pair place(habitsOf(slot.record()).jobs, *prefix);
+    if (!place.first || !place.first->search || (m_pending.size() >= mostJobNamespaces && !m_pending.contains(place)))
+        return;
+
+    const SoughtJob& sought = m_pending[place].emplace_back(SoughtJob { slot.record().id, slot.record().token });
+    if (jobStateOf(slot.record()) == JobState::Unknown)
+        setJobState(m_tracker.store(), sought.lock, sought.job, JobState::Sought);
+}
+
+void JobWatch::beginSearches()
+{
     if (m_pending.empty())
         return m_timer.start(jobSearchInterval);
     searchNext();
     Q_EMIT changed();
-}
-
-void JobWatch::collectLocks()
-{
-    LockStore& store = m_tracker.store();
-    const SteadyTime now = m_clock.now();
-    for (quint32 index = 0; index < store.slotCount(); ++index) {
-        store.prefetch(index + LockStore::prefetchDistance);
-        const LockStore::Slot& slot = std::as_const(store).slot(index);
-        const std::optional<QByteArray> prefix = m_tracker.owns(slot) ? jobStorePrefixOf(slot.record()) : std::nullopt;
-        if (!prefix || slot.record().heldFor(now) < threshold::oldWithoutTtl)
-            continue;
-        const std::pair place(habitsOf(slot.record()).jobs, *prefix);
-        if (!place.first || !place.first->search
-            || (m_pending.size() >= mostJobNamespaces && !m_pending.contains(place)))
-            continue;
-        const SoughtJob& sought = m_pending[place].emplace_back(SoughtJob { slot.record().id, slot.record().token });
-        if (jobStateOf(slot.record()) == JobState::Unknown)
-            setJobState(store, sought.lock, sought.job, JobState::Sought);
-    }
 }
 
 void JobWatch::searchNext()

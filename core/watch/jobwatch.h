@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/async/steppedwork.h"
 #include "families/jobs/jobstore.h"
 #include "watch/load/loadbudget.h"
 #include "watch/state/locktracker.h"
@@ -35,7 +36,8 @@ private:
     using SoughtJobs = std::map<std::pair<const JobStore*, QByteArray>, std::vector<SoughtJob>>;
 
     void beginRound();
-    void collectLocks();
+    void collectLock(const LockStore::Slot& slot, SteadyTime now);
+    void beginSearches();
     void searchNext();
     void conclude(const FoundJobs& jobs);
 
@@ -44,6 +46,7 @@ private:
     LockTracker& m_tracker;
     LoadBudget& m_budget;
     QTimer m_timer;
+    SteppedWork m_collection; ///< fills `m_pending`
     SoughtJobs m_pending; ///< of this round; the first is being searched
     SoughtJobs m_missedOnce; ///< for the next round
     bool m_isSecondSearch = false;

@@ -383,6 +383,12 @@ LockSnapshot WatchEngine::snapshot()
     return result;
 }
 
+LockStore& WatchEngine::store()
+{
+    d->updateGroups();
+    return *d->books().store;
+}
+
 SharedLock WatchEngine::find(qint32 database, const QByteArray& key)
 {
     const LockStore::Slot* slot = d->books().store->find(database, key);

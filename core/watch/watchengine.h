@@ -13,6 +13,7 @@
 
 namespace lockscope {
 
+class LockStore;
 struct TrafficCounters;
 
 /// Keeps the table of live locks of a deployment true: subscribes, scans, verifies, keeps deadlines, notices gaps and
@@ -36,7 +37,10 @@ public:
     [[nodiscard]] bool hasDelta() const;
     /// Everything since the last call; the engine goes on marking changes per lock until the next one.
     [[nodiscard]] LockDelta takeDelta();
+    /// Takes time in proportion to the number of locks. Periodic work uses store() instead.
     [[nodiscard]] LockSnapshot snapshot();
+    /// The current locks, for reading with a StoreWalk. The store lives as long as the engine.
+    [[nodiscard]] LockStore& store();
     /// The current record of one key, or null.
     [[nodiscard]] SharedLock find(qint32 database, const QByteArray& key);
     /// Whether a snapshot is as whole as it can be: every node that can be reached is complete. Which are missing, the

@@ -12,12 +12,14 @@
 #include "families/familyregistry.h"
 #include "families/separatelocks.h"
 #include "memory/leadfile.h"
+#include "memory/oldestholds.h"
 #include "memory/othernames.h"
 #include "memory/presumedages.h"
 #include "memory/recordingplace.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "problems/incidentproblems.h"
 #include "watch/holds/holdhistory.h"
+#include "watch/state/storewalk.h"
 
 namespace lockscope {
 
@@ -47,6 +49,11 @@ bool haveServersAnswered(const WatchStatus& status)
 
 bool isFlagHold(const LockRecord& lock) { return !lock.hasDeadline() && lock.idleSeconds() < 0; }
 
+bool hasReadAllChanges(const WatchStatus& status)
+{
+    return status.isAnswering() && !status.gapOpen && status.verifyBacklog == 0;
+}
+
 /// An incident of another server, or of an unknown one, applies only through a hold that is still there.
 bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const Problem& problem)
 {
@@ -57,6 +64,14 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
 }
 
 } // namespace
+
+struct LockMemory::AgeSearch {
+    QList<ServerIdentity> servers {}; ///< when the search began
+    SteadyTime confirmedUntil = unknownTime; ///< every hold that the search finds has lasted until then
+    StoreWalk walk {};
+    OldestHolds oldest {};
+    SteadyTime::duration workTime {};
+};
 
 LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options, const Clock& clock)
     : m_watch(watch)
@@ -106,6 +121,7 @@ void LockMemory::finish()
     // A watch that reads each lock once has nothing to add after its scan.
     if (m_watch && (m_follows || m_ageSave.isActive()))
         saveAges();
+    m_ageSearch.finish();
     if (m_watch)
         m_ageSave.stop();
     m_holdTimes.setMaySave(false);
@@ -381,71 +397,112 @@ LockSnapshot LockMemory::snapshot()
     return all;
 }
 
-AgeUpdate LockMemory::watchedAges()
+void LockMemory::saveAges()
 {
-    LockSnapshot all = m_watch->snapshot();
-    for (size_t i = 0; !m_holds->earlier().isEmpty() && i < all.locks.size(); ++i) {
-        if (LockRecord aged = *all.locks[i]; m_holds->earlier().recognize(aged, true))
-            all.locks[i] = std::move(aged);
-    }
-    AgeUpdate update { m_places.lineage, holdsWorthStoring(all.locks) };
+    m_ageSave.stop();
+    if (m_files.ages.isEmpty())
+        return;
+    followServers();
+    if (!m_watch)
+        return writeAges({ m_places.lineage });
+
+    const auto search = std::make_shared<AgeSearch>();
+    search->servers = m_places.lineage.present;
 
     // The server would have announced the end of a hold, so each one has lasted until now.
-    const WatchStatus& status = all.status;
-    const bool isCurrent = status.isAnswering() && !status.gapOpen && status.verifyBacklog == 0;
+    const WatchStatus& status = m_watch->status();
     const bool isPrompt = status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking;
-    for (size_t i = 0; isCurrent && isPrompt && i < update.locks.size(); ++i) {
-        LockRecord confirmed = *update.locks[i];
-        confirmed.verifiedAt = std::max(confirmed.verifiedAt, all.takenAt - threshold::slack);
-        update.locks[i] = std::move(confirmed);
+    if (isPrompt && hasReadAllChanges(status))
+        search->confirmedUntil = m_clock.now() - threshold::slack;
+
+    m_ageSearch.start([this, search] { return searchAges(*search); }, [this, search] { finishAgeSearch(*search); });
+}
+
+/// One step. Returns whether it was the last one.
+bool LockMemory::searchAges(AgeSearch& search)
+{
+    const SteadyTime start = m_clock.now();
+    const EarlierHolds& earlier = m_holds->earlier();
+    const bool isLast = search.walk.step(m_watch->store(), [&](const LockStore::Slot& slot) {
+        if (earlier.isEmpty())
+            return search.oldest.offer(slot.record());
+
+        LockRecord aged = slot.record();
+        std::ignore = earlier.recognize(aged, true);
+        search.oldest.offer(aged);
+    });
+    search.workTime += m_clock.now() - start;
+    return isLast;
+}
+
+void LockMemory::finishAgeSearch(AgeSearch& search)
+{
+    // The holds of two servers must not be stored as those of one.
+    followServers();
+    if (!search.servers.isEmpty() && m_places.lineage.originOf(search.servers) != ServerOrigin::ThisServer)
+        return saveAges();
+
+    AgeUpdate update { m_places.lineage, search.oldest.take(), endedFlags() };
+    for (SharedLock& lock : update.locks) {
+        if (isFlagHold(*lock) && size_t(m_storedFlags.size()) < mostStoredAges)
+            m_storedFlags.insert({ lock->database, lock->key });
+        if (lock->verifiedAt < search.confirmedUntil) {
+            LockRecord confirmed = *lock;
+            confirmed.verifiedAt = search.confirmedUntil;
+            lock = std::move(confirmed);
+        }
     }
 
-    // Nothing tells one hold of a flag from the next, so the stored one must go once its end has been seen.
+    writeAges(std::move(update));
+    scheduleAgeSave(std::chrono::duration_cast<Milliseconds>(search.workTime));
+}
+
+/// Nothing tells one hold of a flag from the next, so the stored one must go once its end has been seen.
+QSet<LockPlace> LockMemory::endedFlags()
+{
+    const WatchStatus& status = m_watch->status();
     const bool seesEveryKey
-        = isCurrent && status.completeness.complete && status.sampledOut == 0 && status.unreadable == 0;
+        = hasReadAllChanges(status) && status.completeness.complete && status.sampledOut == 0 && status.unreadable == 0;
+
+    QSet<LockPlace> ended;
     for (const LockPlace& place : std::as_const(m_storedFlags)) {
         const SharedLock lock = m_watch->find(place.first, place.second);
         const bool isCovered = seesEveryKey && isWatchedDatabase(place.first)
             && m_places.selection.accepts(place.second, place.first, {});
-        if (lock ? lock->heldBound(all.takenAt) == HeldBound::Exact : isCovered)
-            update.ended.insert(place);
+        if (lock ? lock->heldBound(m_clock.now()) == HeldBound::Exact : isCovered)
+            ended.insert(place);
     }
-    for (const SharedLock& lock : update.locks) {
-        if (isFlagHold(*lock) && size_t(m_storedFlags.size()) < mostStoredAges)
-            m_storedFlags.insert({ lock->database, lock->key });
-    }
-    return update;
+    return ended;
 }
 
-void LockMemory::saveAges()
+void LockMemory::writeAges(AgeUpdate update)
 {
-    m_ageSave.stop();
-    const SteadyTime start = m_clock.now();
-    if (!m_files.ages.isEmpty()) {
-        followServers();
-        AgeUpdate update = m_watch ? watchedAges() : AgeUpdate { m_places.lineage };
-        // A window adds key names only if the operator allows recordings. Its reads must still not erase a stored age.
-        update.addsNoKeys = m_hasWindow && !m_recorder;
-        // A watch can outlast the trace that has seen a key, and must not keep storing an outdated record.
-        m_read.removeIf([this, start](const auto& read) {
-            const bool isOutdated = start - read.value().verifiedAt > threshold::longestPresumedGap;
-            return m_watch && (isOutdated || m_watch->find(read.key().first, read.key().second));
-        });
-        for (const LockRecord& lock : std::as_const(m_read))
-            update.locks.emplace_back(lock);
-        if (!update.locks.empty() || !update.ended.isEmpty() || !update.lineage.predecessors.isEmpty())
-            m_ages.save(std::move(update));
-    }
+    // A window adds key names only if the operator allows recordings. Its reads must still not erase a stored age.
+    update.addsNoKeys = m_hasWindow && !m_recorder;
 
+    // A watch can outlast the trace that has seen a key, and must not keep storing an outdated record.
+    m_read.removeIf([this, now = m_clock.now()](const auto& read) {
+        const bool isOutdated = now - read.value().verifiedAt > threshold::longestPresumedGap;
+        return m_watch && (isOutdated || m_watch->find(read.key().first, read.key().second));
+    });
+    for (const LockRecord& lock : std::as_const(m_read))
+        update.locks.emplace_back(lock);
+
+    if (!update.locks.empty() || !update.ended.isEmpty() || !update.lineage.predecessors.isEmpty())
+        m_ages.save(std::move(update));
+}
+
+void LockMemory::scheduleAgeSave(Milliseconds searchTime)
+{
     // After the first scan, a recording confirms the holds by itself.
     const bool isRecorded = m_recorder && m_recorder->status().isWriting;
-    if (!m_watch || (m_wasScanned && (!m_follows || isRecorded)))
+    if (m_wasScanned && (!m_follows || isRecorded))
         return;
+
     const Milliseconds usual = !m_wasScanned ? firstAgeSaveInterval
         : m_isShort                          ? shortAgeSaveInterval
                                              : longAgeSaveInterval;
-    m_ageSave.start(
-        std::max(usual, std::chrono::duration_cast<Milliseconds>(m_clock.now() - start) * restAfterAgeSave));
+    m_ageSave.start(std::max(usual, searchTime * restAfterAgeSave));
 }
 
 bool LockMemory::noteRead(LockRecord lock)
@@ -468,7 +525,7 @@ bool LockMemory::noteRead(LockRecord lock)
         continued.verifiedAt = lock.verifiedAt;
         lock = std::move(continued);
     }
-    if (holdsWorthStoring({ lock }).empty() || (size_t(m_read.size()) >= mostStoredAges && !m_read.contains(place)))
+    if (!isAgeWorthStoring(lock) || (size_t(m_read.size()) >= mostStoredAges && !m_read.contains(place)))
         return false;
 
     if (!m_ageSave.isActive())
@@ -482,11 +539,11 @@ LockRecord LockMemory::noteUnlisted(LockRecord lock)
     std::ignore = m_holds->earlier().recognize(lock, true);
     const LockPlace place(lock.database, lock.key);
     const bool hasRoom = size_t(m_read.size()) < mostStoredAges || m_read.contains(place);
-    if (m_files.ages.isEmpty() || !hasRoom || holdsWorthStoring({ lock }).empty())
+    if (m_files.ages.isEmpty() || !hasRoom || !isAgeWorthStoring(lock))
         return lock;
 
     m_read.insert(place, lock);
-    if (!m_ageSave.isActive())
+    if (!m_ageSave.isActive() && !m_ageSearch.isRunning())
         m_ageSave.start(shortAgeSaveInterval);
     return lock;
 }

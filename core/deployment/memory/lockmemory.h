@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/async/completion.h"
+#include "base/async/steppedwork.h"
 #include "base/uniquefunction.h"
 #include "deployment/evidencekeeper.h"
 #include "locks/status/databasechoice.h"
@@ -75,6 +76,7 @@ private:
         RecallQuery query;
         UniqueFunction<void()> done;
     };
+    struct AgeSearch;
 
     void read(const RecallQuery& query, UniqueFunction<void()> done);
     void readNext();
@@ -89,8 +91,12 @@ private:
     [[nodiscard]] SteadyTime serverStart() const;
     void useEarlierHolds();
     void useEarlierHolds(const PresentServers& present);
-    [[nodiscard]] AgeUpdate watchedAges();
     void saveAges();
+    [[nodiscard]] bool searchAges(AgeSearch& search);
+    void finishAgeSearch(AgeSearch& search);
+    [[nodiscard]] QSet<LockPlace> endedFlags();
+    void writeAges(AgeUpdate update);
+    void scheduleAgeSave(Milliseconds searchTime);
     [[nodiscard]] QList<ServerIdentity> watchedServers() const;
     [[nodiscard]] bool isWatchedDatabase(qint32 database) const;
     [[nodiscard]] std::shared_ptr<const Recall> recalled(const RecallQuery& query);
@@ -120,6 +126,7 @@ private:
     QHash<LockPlace, LockRecord> m_read; // the locks that were read without a watch, or that it does not list
     QSet<LockPlace> m_storedFlags; // the stored holds that have neither a TTL nor an idle time
     QTimer m_ageSave;
+    SteppedWork m_ageSearch; // for the oldest holds of the watch; m_ageSave rests meanwhile
     QTimer m_identityCheck; // runs until the servers have answered or failed
     QDeadlineTimer m_identityLimit;
     SteadyTime m_holdsNeededUntil = SteadyTime::max(); // until the first scan has ended

@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "base/text/globpattern.h"
 #include "redis/serverfacts.h"
+#include "watch/state/storewalk.h"
 
 namespace lockscope {
 
@@ -272,6 +273,7 @@ void PassRunner::abort()
 void PassRunner::stopPass()
 {
     m_scanner.stop();
+    m_walk.stop();
     if (m_link)
         m_link->queue().clear();
     m_link = nullptr;
@@ -325,12 +327,14 @@ void PassRunner::endScan(const Status& status)
 
 void PassRunner::advance()
 {
+    if (m_walk.isRunning())
+        return;
     if (m_phase == Phase::Scanning && backlog() < readBacklogLimit / 2)
         m_scanner.setHeldBack(false);
     if (m_phase == Phase::Reading && backlog() == 0)
         finishReading();
-    if (m_phase == Phase::Sweeping && m_queue.passBacklog() == 0)
-        complete();
+    else if (m_phase == Phase::Sweeping && m_queue.passBacklog() == 0)
+        m_walk.start([this] { return m_tracker.prepareCompletion(); }, [this] { complete(); });
 }
 
 /// Each step may reveal a lock in a group with skipped keys, so it waits for the reads of the step before it.
@@ -342,20 +346,26 @@ void PassRunner::finishReading()
                 requestKey(key);
         }
     }
-    if (backlog() == 0 && !std::exchange(m_arePostponedRead, true)) {
-        ChangeHints hints;
-        hints.byPass = true;
-        for (const QByteArray& key : m_tracker.takePostponed())
-            m_queue.request(key, VerifyQueue::Priority::Unknown, hints);
-    }
     if (backlog() != 0)
         return;
+    if (!std::exchange(m_arePostponedRead, true))
+        return m_walk.start([this] { return m_tracker.preparePostponed(); }, [this] { readPostponed(); });
+
     m_isRescan = m_selector.beginRescan();
     if (!m_isRescan)
         return sweep();
     m_arePostponedRead = false;
     m_phase = Phase::Scanning;
     m_scanner.start(m_pace, m_keysExpected, m_thorough);
+}
+
+void PassRunner::readPostponed()
+{
+    ChangeHints hints;
+    hints.byPass = true;
+    for (const QByteArray& key : m_tracker.takePostponed())
+        m_queue.request(key, VerifyQueue::Priority::Unknown, hints);
+    advance();
 }
 
 void PassRunner::complete()
@@ -383,12 +393,13 @@ void PassRunner::sweep()
     ChangeHints hints;
     hints.byPass = true;
     hints.unnamed = true;
-    LockStore& store = m_tracker.store();
-    for (quint32 index = 0; index < store.slotCount(); ++index) {
-        const LockStore::Slot& slot = store.slot(index);
-        if (!m_tracker.isSeenByPass(slot) && m_tracker.owns(slot)) // the first is at hand, the second is not
+    const auto requestUnseen = [this, hints](const LockStore::Slot& slot) {
+        if (!m_tracker.isSeenByPass(slot) && m_tracker.owns(slot))
             m_queue.request(slot.record().key, VerifyQueue::Priority::Background, hints);
-    }
+    };
+    m_walk.start(
+        [this, requestUnseen, walk = StoreWalk()]() mutable { return walk.step(m_tracker.store(), requestUnseen); },
+        [this] { advance(); });
 }
 
 Completeness PassRunner::progress() const

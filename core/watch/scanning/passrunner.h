@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/async/steppedwork.h"
 #include "watch/scanning/backfill.h"
 #include "watch/scanning/keyselector.h"
 #include "watch/scanning/scanner.h"
@@ -75,6 +76,7 @@ private:
     void endScan(const Status& status);
     void advance();
     void finishReading();
+    void readPostponed();
     void sweep();
     void complete();
 
@@ -89,6 +91,7 @@ private:
     Scanner m_scanner;
     KeySelector m_selector;
     Backfill m_backfill;
+    SteppedWork m_walk; ///< over all known locks; the pass waits for it
     UniqueFunction<void(QByteArrayView)> m_observer;
     ScanReplica* m_replica = nullptr;
     ReplicaLink* m_link = nullptr; ///< where the running pass looks; null: on the master

@@ -44,16 +44,20 @@ size_t registryOf(QByteArrayView key, QByteArrayView token)
     return colon > 0 && isUuidV4(token) ? qHashMulti(1, key.first(colon), token) : 0;
 }
 
+} // namespace
+
 /// Where each registry was met first. A flat table: it is made for every pass, and looked into for every lock.
-class FirstSlots {
+class KeyClassifier::RegistrySearch {
 public:
-    explicit FirstSlots(size_t most)
+    explicit RegistrySearch(size_t most)
         : m_cells(std::bit_ceil(2 * most + 1))
+        , m_most(most)
     {
     }
-    [[nodiscard]] size_t count() const { return m_count; }
-    /// `slot`, where it is the first one.
-    [[nodiscard]] quint32 of(size_t registry, quint32 slot)
+    [[nodiscard]] StoreWalk& walk() { return m_walk; }
+    [[nodiscard]] bool isFull() const { return m_count >= m_most; }
+    /// `slot`, where it is the first one. Requires !isFull().
+    [[nodiscard]] quint32 firstSlotOf(size_t registry, quint32 slot)
     {
         const size_t mask = m_cells.size() - 1;
         size_t at = registry & mask;
@@ -72,10 +76,10 @@ private:
         quint32 slot = 0;
     };
     std::vector<Cell> m_cells; // at most half of them are used
+    const size_t m_most;
     size_t m_count = 0;
+    StoreWalk m_walk;
 };
-
-} // namespace
 
 KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
     : m_options(std::move(options))
@@ -83,6 +87,8 @@ KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
     , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch, m_options.namedKey)
 {
 }
+
+KeyClassifier::~KeyClassifier() = default;
 
 void KeyClassifier::setRegistry(const FamilyRegistry& registry)
 {
@@ -127,10 +133,18 @@ std::vector<QByteArray> KeyClassifier::takePostponed()
     return m_similar.takePostponed();
 }
 
+void KeyClassifier::beginScan()
+{
+    m_possible.beginPass();
+    m_tokenWalk = {};
+    m_registrySearch.reset();
+}
+
 void KeyClassifier::endScan(LockStore& store, const SlotTest& isOwn)
 {
     m_isCompanyKnown = true;
-    findRegistries(store, isOwn);
+    while (!findRegistries(store, isOwn)) { }
+    m_registrySearch.reset();
     m_possible.endPass();
     m_possibleSample.retain([this](const QByteArray& key) { return m_possible.contains(key); });
 }
@@ -179,20 +193,24 @@ bool KeyClassifier::weighBehaviour(LockLook& look, bool isRecognised)
     return true;
 }
 
-std::vector<QByteArray> KeyClassifier::takeKeysWithSharedTokens(const LockStore& store)
+bool KeyClassifier::matchSharedTokens(LockStore& store)
 {
-    std::vector<QByteArray> keys;
-    for (quint32 index = 0; index < store.slotCount() && m_behaviour.hasTokens(); ++index) {
-        const LockStore::Slot& slot = store.slot(index);
-        if (!slot.alive || verdictOf(slot.record()) != Verdict::Lock || !slot.record().hasToken)
-            continue;
-        m_behaviour.matchToken(slot.record().token, keys);
+    return !m_behaviour.hasTokens() || m_tokenWalk.step(store, [this](const LockStore::Slot& slot) {
+        if (verdictOf(slot.record()) != Verdict::Lock || !slot.record().hasToken)
+            return;
+        m_behaviour.matchToken(slot.record().token, m_keysWithSharedTokens);
         if (const auto& holders = slot.record().extras->holders) {
             for (const LockHolder& holder : *holders)
-                m_behaviour.matchToken(holder.token, keys);
+                m_behaviour.matchToken(holder.token, m_keysWithSharedTokens);
         }
-    }
-    return keys;
+    });
+}
+
+std::vector<QByteArray> KeyClassifier::takeKeysWithSharedTokens(LockStore& store)
+{
+    while (!matchSharedTokens(store)) { }
+    m_tokenWalk = {};
+    return std::exchange(m_keysWithSharedTokens, {});
 }
 
 /// True: the others of its form have a say, and were not all seen yet.
@@ -221,31 +239,38 @@ bool KeyClassifier::askCompany(LockLook& look)
 }
 
 /// Other libraries leave such a UUID as well, but a new one for each lock.
-void KeyClassifier::findRegistries(LockStore& store, const SlotTest& isOwn)
+bool KeyClassifier::findRegistries(LockStore& store, const SlotTest& isOwn)
 {
     const FamilyId plain = m_options.registry->byName("plain");
     const FamilyId spring = m_options.registry->byName("spring-integration");
     if (spring == FamilyId::None || !m_examiner.wants(spring))
-        return;
-    FirstSlots first(std::min(store.size(), mostRegistries));
-    for (quint32 index = 0; index < store.slotCount() && first.count() < mostRegistries; ++index) {
-        store.prefetch(index + LockStore::prefetchDistance);
-        const LockStore::Slot& slot = store.slot(index);
-        if (!isOwn(slot) || slot.record().family != plain || slot.deadline == noDeadline)
-            continue;
-        const size_t registry = registryOf(slot.record().key, slot.record().token);
+        return true;
+    if (!m_registrySearch)
+        m_registrySearch = std::make_unique<RegistrySearch>(std::min(store.size(), mostRegistries));
+    RegistrySearch& search = *m_registrySearch;
+
+    const auto registryIn = [&](const LockStore::Slot& slot) -> size_t {
+        const bool isCandidate = isOwn(slot) && slot.record().family == plain && slot.deadline != noDeadline;
+        return isCandidate ? registryOf(slot.record().key, slot.record().token) : 0;
+    };
+    const auto name = [&](LockStore::Slot& slot) {
+        store.edit(slot).family = spring;
+        store.touch(slot);
+    };
+    return search.isFull() || search.walk().step(store, [&](LockStore::Slot& slot) {
+        const size_t registry = search.isFull() ? 0 : registryIn(slot);
         if (registry == 0)
-            continue;
-        const bool isKnown = m_registries.contains(registry);
-        const quint32 other = first.of(registry, index);
-        if (other == index && !isKnown)
-            continue;
+            return;
+        LockStore::Slot& first = store.slot(search.firstSlotOf(registry, slot.record().id.slot));
+        if (&first == &slot && !m_registries.contains(registry))
+            return;
+
         m_registries.insert(registry);
-        for (const quint32 which : { other, index }) {
-            store.edit(store.slot(which)).family = spring;
-            store.touch(store.slot(which));
-        }
-    }
+        name(slot);
+        // Since an earlier step, another lock may have taken the first slot.
+        if (registryIn(first) == registry)
+            name(first);
+    });
 }
 
 void KeyClassifier::nameRegistry(LockLook& look) const

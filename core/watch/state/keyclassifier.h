@@ -8,6 +8,7 @@
 #include "watch/state/behaviourevidence.h"
 #include "watch/state/lockstore.h"
 #include "watch/state/similarkeys.h"
+#include "watch/state/storewalk.h"
 
 #include <functional>
 
@@ -31,6 +32,8 @@ public:
 
     /// `isKnown`: whether a key is in the table.
     KeyClassifier(Options options, KnownTest isKnown);
+    ~KeyClassifier();
+    Q_DISABLE_COPY_MOVE(KeyClassifier)
 
     void setDatabase(qint32 database) { m_database = database; }
     void setRegistry(const FamilyRegistry& registry);
@@ -61,15 +64,24 @@ public:
 
     /// Keys whose verdict depends on similar keys. Read them again once a scan has seen all keys.
     [[nodiscard]] std::vector<QByteArray> takePostponed();
-    /// Possible locks that contain the token of a lock in `store`. They have to be read again.
-    [[nodiscard]] std::vector<QByteArray> takeKeysWithSharedTokens(const LockStore& store);
-    /// Also corrects the family of own locks whose shared tokens reveal their library.
+
+    /// Restarts both of the following searches.
+    void beginScan();
+    /// One step of the search for takeKeysWithSharedTokens(). Returns whether it was the last one.
+    bool matchSharedTokens(LockStore& store);
+    /// Possible locks that contain the token of a lock in `store`. They have to be read again. Completes the search.
+    [[nodiscard]] std::vector<QByteArray> takeKeysWithSharedTokens(LockStore& store);
+    /// One step of correcting the family of own locks whose shared tokens reveal their library. Returns whether it was
+    /// the last one.
+    bool findRegistries(LockStore& store, const SlotTest& isOwn);
+    /// Also completes findRegistries().
     void endScan(LockStore& store, const SlotTest& isOwn);
 
 private:
+    class RegistrySearch;
+
     [[nodiscard]] bool askCompany(LockLook& look);
     [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
-    void findRegistries(LockStore& store, const SlotTest& isOwn);
     void nameRegistry(LockLook& look) const;
 
     Options m_options;
@@ -78,7 +90,10 @@ private:
     qint32 m_database = 0;
     SimilarKeys m_similar;
     BehaviourEvidence m_behaviour;
+    StoreWalk m_tokenWalk;
+    std::vector<QByteArray> m_keysWithSharedTokens; // that m_tokenWalk has found
     QSet<size_t> m_registries; // of Spring Integration
+    std::unique_ptr<RegistrySearch> m_registrySearch; // null unless it has begun in this scan
     KeyCounter m_possible;
     PossibleSample m_possibleSample;
     bool m_isCompanyKnown = false; // a scan has seen all keys

@@ -149,8 +149,13 @@ KeyType LockTracker::typeOf(QByteArrayView key)
 void LockTracker::beginPass(quint32 pass)
 {
     m_passes.begin(pass, m_clock.now());
-    m_classifier.possible().beginPass();
+    m_classifier.beginScan();
     m_unreadable.beginPass();
+}
+
+bool LockTracker::prepareCompletion()
+{
+    return m_classifier.findRegistries(m_store, [this](const LockStore::Slot& slot) { return owns(slot); });
 }
 
 void LockTracker::completePass()

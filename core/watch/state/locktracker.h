@@ -90,6 +90,8 @@ public:
     [[nodiscard]] const std::optional<Error>& refusal() const { return m_unreadable.refusal(); }
     /// Keys that are judged by the others of their form: to be read once the pass has come upon all.
     [[nodiscard]] std::vector<QByteArray> takePostponed();
+    /// One bounded step of the work that takePostponed() would otherwise do at once. True if none remains.
+    bool preparePostponed() { return m_classifier.matchSharedTokens(m_store); }
 
     /// What is on screen: these keep the history of their renewals, however many others renew.
     void setCloselyWatched(std::vector<LockId> ids) { m_deadlines.renewals().setVisible(std::move(ids)); }
@@ -102,6 +104,8 @@ public:
     void beginPass(quint32 pass);
     /// The table is whole: what appears from now on is new.
     void completePass();
+    /// One bounded step of the work that completePass() would otherwise do at once. True if none remains.
+    bool prepareCompletion();
     /// Evidence of evictions, flushes, restarts and failovers. It outlives the connection and the server.
     [[nodiscard]] LossEvidence& losses() { return m_endings.losses(); }
     [[nodiscard]] quint64 holdersSeen() const { return m_holdersSeen; } ///< holds that were read, ever

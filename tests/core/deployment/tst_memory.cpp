@@ -8,6 +8,7 @@
 #include "memory/inheritedholds.h"
 #include "memory/leadfile.h"
 #include "memory/memoryfiles.h"
+#include "memory/oldestholds.h"
 #include "memory/presumedages.h"
 #include "memory/recordedgroups.h"
 #include "memory/stalledages.h"
@@ -29,6 +30,14 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
+
+std::vector<SharedLock> holdsWorthStoring(const std::vector<SharedLock>& locks)
+{
+    OldestHolds oldest;
+    for (const SharedLock& lock : locks)
+        oldest.offer(*lock);
+    return oldest.take();
+}
 
 constexpr const char* randomToken = "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b";
 constexpr const char* processToken = "worker-3:4242";

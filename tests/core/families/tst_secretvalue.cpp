@@ -83,7 +83,7 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens()
     QFETCH(const bool, isToken);
     const LockRecord lock = oldPlainKey(key, value);
 
-    QCOMPARE(!holdsWorthStoring({ lock }).empty(), isToken);
+    QCOMPARE(isAgeWorthStoring(lock), isToken);
     QCOMPARE(!incidentHoldOf(lock).fingerprint.isEmpty(), isToken);
     for (const LockStory story = storyOf(handoverOf(lock)); const StoryEvent& step : story)
         QCOMPARE(!step.client.isEmpty(), isToken);
@@ -95,9 +95,9 @@ void SecretValueTest::dataUnderAnyNameHasNoStoredAge()
 {
     LockRecord lock = oldPlainKey("text:bob", "730415");
     lock.ownVerdict = Verdict::None;
-    QVERIFY(holdsWorthStoring({ lock }).empty());
+    QVERIFY(!isAgeWorthStoring(lock));
     lock.token = "1";
-    QVERIFY(!holdsWorthStoring({ lock }).empty());
+    QVERIFY(isAgeWorthStoring(lock));
 }
 
 } // namespace lockscope
