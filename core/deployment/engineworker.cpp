@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/engineworker.h"
 
-#include "assessment/thresholds.h"
+#include "assessment/holdfacts.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/logging.h"
@@ -17,6 +17,7 @@
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
 #include "memory/markfile.h"
+#include "memory/presumedages.h"
 #include "memory/stalledages.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "redis/commandflags.h"
@@ -44,19 +45,6 @@ bool maySubscribeAgain(const WatchStatus& status)
     };
     return status.listening == ListenMode::Notifications || status.listening == ListenMode::Tracking
         || (status.completeness.complete && !isCut(status.notificationsRefusal) && !isCut(status.error));
-}
-
-/// A trace that has just ended read the key's idle time before this inspection did.
-LockRecord withTracedAge(LockRecord lock, EvidenceKeeper& keeper)
-{
-    const SharedLock known = keeper.annotated(lock, {});
-    const HoldEvidence& evidence = evidenceIn(*known);
-    const bool wasJustTraced = lock.verifiedAt - threshold::currentEvidence <= evidence.observedUntil;
-    if (wasJustTraced && evidence.heldSince != unknownTime && evidence.heldSince < lock.surelyHeldSince()) {
-        lock.setIdleSeconds(std::chrono::floor<std::chrono::seconds>(lock.firstSeen - evidence.heldSince).count());
-        lock.ageDoubt = evidence.isPresumed() ? AgeDoubt::Rewritten : AgeDoubt::Unchecked;
-    }
-    return lock;
 }
 
 /// Both arguments outlive the result.
@@ -293,8 +281,9 @@ void EngineWorker::startMemory()
     m_operations->setInspectionListener([this, isIdentified = false](const LockInspection& seen) mutable {
         if (!seen.exists || !seen.held)
             return;
-        if (!m_memory->noteRead(withTracedAge(recordOf(seen), m_memory->evidence()))
-            || std::exchange(isIdentified, true))
+        const LockRecord read = recordOf(seen);
+        const SharedLock known = m_memory->evidence().annotated(read, {});
+        if (!m_memory->noteRead(withTracedAge(read, evidenceIn(*known))) || std::exchange(isIdentified, true))
             return;
         m_operations->identifyMaster(
             seen.key, { seen.database, {} }, [this](const ServerIdentity& server) { m_memory->noteServer(server); });

@@ -45,6 +45,16 @@ SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince, SteadyT
     return verdict.isWarning() && (!isWarned || isSameProblem) ? SharedLock(std::move(aged)) : lock;
 }
 
+LockRecord withTracedAge(LockRecord lock, const HoldEvidence& evidence)
+{
+    const bool wasJustTraced = lock.verifiedAt - threshold::currentEvidence <= evidence.observedUntil;
+    if (wasJustTraced && evidence.heldSince != unknownTime && evidence.heldSince < lock.surelyHeldSince()) {
+        lock.setIdleSeconds(std::chrono::floor<std::chrono::seconds>(lock.firstSeen - evidence.heldSince).count());
+        lock.ageDoubt = evidence.isPresumed() ? AgeDoubt::Rewritten : AgeDoubt::Unchecked;
+    }
+    return lock;
+}
+
 std::vector<LockRecord> possiblyLoadedHolds(
     const std::vector<ServerHolds>& stored, const PresentServers& present, const ServerLineage& lineage)
 {

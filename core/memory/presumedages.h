@@ -11,6 +11,9 @@ namespace lockscope {
 /// itself, because each of its renewals may have been a new acquisition.
 [[nodiscard]] SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince, SteadyTime now);
 
+/// `lock` with the age that a trace has just found, which read the key's idle time before the read of `lock` did.
+[[nodiscard]] LockRecord withTracedAge(LockRecord lock, const HoldEvidence& evidence);
+
 /// The stored holds without a TTL that the present servers have probably loaded, if they have loaded any data. A flag
 /// such as `1` cannot prove a restart, so inheritedHolds() omits these holds, and their servers are no predecessors.
 [[nodiscard]] std::vector<LockRecord> possiblyLoadedHolds(

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/suspiciontext.h"
+#include "base/text/bytetext.h"
+#include "locks/lockage.h"
+#include "memory/presumedages.h"
+#include "operations/release/releaseselection.h"
+#include "support/assessedlocks.h"
+#include "support/buildpaths.h"
+#include "support/testfiles.h"
+#include "watch/holds/earlierholds.h"
+
+#include <QTest>
+
+#include <array>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr const char* agedKey = "lock:a";
+/// In the order of TokenScope.
+constexpr std::array tokenOfScope { "1", "worker-3:4242", "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b",
+    "6ba7b8109dad11f080b400c04fd430c8" };
+
+enum class TtlUse : quint8 { None, Fixed, Renewed };
+constexpr std::array ttlUseNames { "no-ttl", "fixed", "renewed" };
+
+/// Two observations of one key with the same token. The first one has seen the hold for ten minutes.
+struct TwoReads {
+    TtlUse ttl = TtlUse::None;
+    std::chrono::seconds gap { 0 };
+    bool isContended = false; ///< waiters have reset the idle time
+    QByteArray token {};
+
+    [[nodiscard]] qint64 ttlMsAfter(Milliseconds time) const
+    {
+        return ttl == TtlUse::None ? -1 : Milliseconds(ttl == TtlUse::Fixed ? 24h - time : 30s).count();
+    }
+    LockRecord& putFirst(AssessedLocks& locks) const
+    {
+        LockRecord& lock = locks.put(agedKey, token, ttlMsAfter(0s));
+        lock.renewals = ttl == TtlUse::Renewed ? 60 : 0;
+        return lock;
+    }
+    LockRecord& putSecond(AssessedLocks& locks) const
+    {
+        LockRecord& lock = locks.put(agedKey, token, ttlMsAfter(gap));
+        lock.setIdleSeconds(isContended || ttl == TtlUse::Renewed ? 0 : gap.count());
+        return lock;
+    }
+};
+
+/// The greatest whole number of seconds for which `held>=…` selects the lock for a release.
+qint64 releasableSeconds(const LockRecord& lock, SteadyTime now, ListenMode mode)
+{
+    WatchStatus status;
+    status.listening = mode;
+    qint64 selected = 0;
+    for (qint64 step = 1 << 15; step > 0; step /= 2) {
+        const LockFilter filter = LockFilter::parse(u"held>=%1s"_s.arg(selected + step));
+        if (ReleaseSelection::ofRows({ lock }, status, filter, now).count() > 0)
+            selected += step;
+    }
+    return selected;
+}
+
+QString ageCell(const LockRecord& lock, SteadyTime now)
+{
+    static constexpr std::array signs { "=", ">", "<" }; // in the order of HeldBound
+    const qint64 notified = releasableSeconds(lock, now, ListenMode::Notifications);
+    const qint64 polled = releasableSeconds(lock, now, ListenMode::Polling);
+    const QString shown = QString::fromLatin1(signs[size_t(lock.heldBound(now))])
+        + QString::number(shownAgeOf(lock, now) / 1s) + (lock.isAgeProven() ? u"" : u"?");
+    return u"%1/%2%3"_s.arg(shown, QString::number(notified), polled == notified ? QString() : u"/%1"_s.arg(polled));
+}
+
+QString tableRow(const QString& name, const std::function<QString(const QByteArray& token)>& cellOf)
+{
+    QString row = name.leftJustified(40);
+    for (const char* token : tokenOfScope)
+        row += cellOf(token).leftJustified(18);
+    return row.trimmed();
+}
+
+/// `lock` has been watched for a minute.
+QString cellOfOneRead(const TwoReads& reads, const AgeEvidence& evidence)
+{
+    AssessedLocks locks;
+    LockRecord lock = reads.putFirst(locks);
+    setAge(lock, evidence);
+    locks.clock.advance(1min);
+    lock.verifiedAt = locks.clock.now();
+    return ageCell(lock, locks.clock.now());
+}
+
+QStringList rowsOfOneRead()
+{
+    const QList<std::pair<const char*, AgeEvidence>> sources { { "watch", {} }, { "idle-time", { .idleSeconds = 600 } },
+        { "doubted-idle-time", { .idleSeconds = 600, .idleDoubt = AgeDoubt::Save } },
+        { "stored-time", { .storedMs = 600'000 } }, { "token-time", { .tokenMs = 600'000, .idleSeconds = 100 } } };
+    QStringList rows;
+    for (const auto& source : sources) {
+        for (const TtlUse ttl : { TtlUse::None, TtlUse::Fixed, TtlUse::Renewed }) {
+            rows += tableRow(QString::asprintf("%s %s", source.first, ttlUseNames[size_t(ttl)]),
+                [&](const QByteArray& token) { return cellOfOneRead({ .ttl = ttl, .token = token }, source.second); });
+        }
+    }
+    return rows;
+}
+
+enum class Recaller : quint8 { Release, Watch, List, Diagnose, Trace, ShowAfterTrace };
+constexpr std::array recallerNames { "release", "watch", "list", "diagnose", "trace", "show-after-trace" };
+
+/// The first observation is in the file of ages.
+QString cellOfStoredAge(const TwoReads& reads, Recaller recaller)
+{
+    AssessedLocks locks;
+    LockRecord stored = reads.putFirst(locks);
+    stored.firstSeen -= 10min;
+    stored.token = '#' + tokenFingerprint(stored.token).toLatin1();
+    EarlierHolds earlier;
+    earlier.replace({ stored }, recaller == Recaller::Release);
+
+    locks.clock.advance(reads.gap);
+    const SteadyTime now = locks.clock.now();
+    LockRecord lock = reads.putSecond(locks);
+    std::ignore = earlier.restore(lock);
+    LockRecord presumed = lock;
+    std::ignore = earlier.recognize(presumed, true);
+
+    if (recaller == Recaller::Diagnose)
+        return ageCell(*withPresumedAge(lock, presumed.surelyHeldSince(), now), now);
+    return ageCell(recaller == Recaller::List ? presumed : lock, now);
+}
+
+/// The first observation is a trace, whose evidence was stored.
+QString cellOfTracedAge(const TwoReads& reads, Recaller recaller)
+{
+    AssessedLocks first;
+    first.connectTo("server");
+    reads.putFirst(first);
+    first.publish();
+    first.ledger.add(first.report({ first.traced(agedKey, 600'000, 1) }));
+    first.publish();
+
+    AssessedLocks second;
+    second.connectTo("server");
+    second.continueFrom(first, reads.gap);
+    const LockRecord read = reads.putSecond(second);
+    const LockRecord known = second.shown(agedKey);
+    return ageCell(recaller == Recaller::Trace ? known : withTracedAge(read, evidenceIn(known)), second.clock.now());
+}
+
+QStringList rowsOfTwoReads(Recaller recaller, TtlUse ttl)
+{
+    QStringList rows;
+    for (const std::chrono::seconds gap : { 2s, 60s, 18'000s }) {
+        for (const bool isContended : { false, true }) {
+            if (ttl == TtlUse::Renewed && isContended)
+                continue; // each renewal resets the idle time too
+            const QString name = QString::asprintf("%s %s %ds%s", recallerNames[size_t(recaller)],
+                ttlUseNames[size_t(ttl)], int(gap.count()), isContended ? " waiters" : "");
+            rows += tableRow(name, [&](const QByteArray& token) {
+                const TwoReads reads { ttl, gap, isContended, token };
+                return recaller >= Recaller::Trace ? cellOfTracedAge(reads, recaller)
+                                                   : cellOfStoredAge(reads, recaller);
+            });
+        }
+    }
+    return rows;
+}
+
+} // namespace
+
+/// The age of a hold, on a virtual clock.
+class HoldAgeTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void agesMatchTheTable();
+};
+
+void HoldAgeTest::agesMatchTheTable()
+{
+    for (size_t scope = 0; scope < tokenOfScope.size(); ++scope)
+        QCOMPARE(tokenScopeOf(tokenOfScope[scope]), TokenScope(scope));
+
+    QStringList rows = rowsOfOneRead();
+    for (size_t recaller = 0; recaller < recallerNames.size(); ++recaller) {
+        for (const TtlUse ttl : { TtlUse::None, TtlUse::Fixed, TtlUse::Renewed })
+            rows += rowsOfTwoReads(Recaller(recaller), ttl);
+    }
+    std::ignore = writeFile(u"/tmp/age_table.txt"_s, rows.join(u'\n').toUtf8() + '\n'); // DUMP
+
+    QStringList expected = QString::fromUtf8(fileContents(sourceDir("/tests/core/assessment/holdages.txt")))
+                               .split(u'\n', Qt::SkipEmptyParts);
+    expected.removeIf([](const QString& line) { return line.startsWith(u'#'); });
+    QCOMPARE(rows, expected);
+}
+
+QTEST_GUILESS_MAIN(HoldAgeTest)
+#include "tst_holdage.moc"
