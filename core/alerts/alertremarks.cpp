@@ -4,6 +4,7 @@
 #include "alerts/alerttext.h"
 #include "alerts/servervisibility.h"
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "locks/status/omissiontext.h"
 #include "locks/verdict.h"
 #include "redis/connectionuri.h"
@@ -32,11 +33,11 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
     const LockRecord* oldest = nullptr;
     locks.each([&](const SharedLock& lock) {
         const bool isSuspect = stuckScore(lock) > 0;
-        if ((!isSuspect && lock->heldFor(moment.now) < std::chrono::minutes(1)) || isPossible(*lock)
+        if ((!isSuspect && holdAgeOf(*lock, moment.now).length < std::chrono::minutes(1)) || isPossible(*lock)
             || subjects.contains(lock->database, lock->key))
             return;
         ++(isSuspect ? stuck : longHeld);
-        if (!isSuspect && (!oldest || lock->heldSince() < oldest->heldSince()))
+        if (!isSuspect && (!oldest || holdStartOf(*lock) < holdStartOf(*oldest)))
             oldest = &*lock;
     });
     const CommandTarget target = server.orNode(status.nodeName(0));

@@ -4,6 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/alerttext.h"
 #include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "assessment/nextsteps.h"
 #include "assessment/rules/rules.h"
 #include "assessment/suspiciontext.h"
@@ -195,8 +196,8 @@ void NoticeWriter::chooseLocks()
         const SharedLock& b = other.finding->lock;
         if (!a || !b)
             return a && !b;
-        return std::tuple(-a->extras->waiters, a->heldSince(), a->key)
-            < std::tuple(-b->extras->waiters, b->heldSince(), b->key);
+        return std::tuple(-a->extras->waiters, holdStartOf(*a), a->key)
+            < std::tuple(-b->extras->waiters, holdStartOf(*b), b->key);
     };
     const auto shown = m_troubles.begin() + std::min<ptrdiff_t>(Notice::mostLocks, std::ssize(m_troubles));
     std::partial_sort(m_troubles.begin(), shown, m_troubles.end(), isWorse);
@@ -220,8 +221,9 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.database = record.database;
     lock.node = m_status.nodeName(record.node);
     lock.holder = holderOf(record);
-    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, shownAgeOf(record, m_moment.now).count()));
-    lock.heldBound = record.heldBound(m_moment.now);
+    const HoldAge age = holdAgeOf(record, m_moment.now);
+    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, age.length.count()));
+    lock.heldBound = age.bound;
     lock.waiters = record.extras->waiters;
     lock.isWaiterCountExact = isWaiterCountExact(record);
     if (isStillHeld(trouble))
@@ -249,9 +251,7 @@ QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
     if (text.isEmpty() && finding.endedHoldMs)
         text = AlertText::tr("The holder no longer has the lock.");
     else if (text.isEmpty())
-        text = AlertText::tr("Held for %1.")
-                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(shownAgeOf(record, m_moment.now))
-                       + heldMark(record));
+        text = AlertText::tr("Held for %1.").arg(holdAgeText(holdAgeOf(record, m_moment.now), durationText));
     if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled() && !finding.endedHoldMs)
         text += QLatin1Char(' ')
             + AlertText::tr("Other clients have been polling the key for at least %1.")

@@ -1,29 +1,167 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdage.h"
 
-#include "assessment/suspiciontext.h"
+#include "assessment/holdfacts.h"
+#include "assessment/holdidentity.h"
 #include "base/durationtext.h"
-#include "locks/lockage.h"
+#include "families/model/lockholders.h"
+#include "families/model/ownerhints.h"
+
+#include <QCoreApplication>
 
 namespace lockscope {
 
+namespace {
+
+struct HoldAgeText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::HoldAge)
+};
+
+/// 0 for an unknown or future start.
+Milliseconds ageFromStart(SteadyTime start, SteadyTime now)
+{
+    return start == unknownTime || start > now ? Milliseconds(0)
+                                               : std::chrono::duration_cast<Milliseconds>(now - start);
+}
+
+/// Nothing is known about an unconfirmed lock after its last confirmation.
+SteadyTime endOfKnownAge(const LockRecord& record, SteadyTime now)
+{
+    return record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now;
+}
+
+AgeSource ageSourceOfRecord(const LockRecord& record, HeldBound bound)
+{
+    if (bound == HeldBound::AtLeast)
+        return record.idleSeconds() > 1 ? AgeSource::IdleTime : AgeSource::Watch;
+    return bound == HeldBound::Exact ? AgeSource::Acquisition : AgeSource::Token;
+}
+
+AgeDoubt ageDoubtForRelease(const LockRecord& hold, bool isPolled)
+{
+    const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
+    // With a reused token, a new acquisition looks like a renewal. Without a TTL, polling does not notice it at all.
+    const bool mayHideAcquisition = hold.renewals > 0 || (isPolled && !hold.hasDeadline());
+    const bool isTokenOwn = hold.hasToken && identifiesHold(tokenScopeOf(hold.token, hold.type, hold.family));
+    return !isStored && mayHideAcquisition && !isTokenOwn ? AgeDoubt::Rewritten : AgeDoubt(hold.ageDoubt);
+}
+
+} // namespace
+
 HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
 {
-    if (const std::optional<Milliseconds> longer = ageByEvidence(record, now))
-        return { *longer, HeldBound::AtLeast, AgeSource::Evidence, true };
+    const HeldBound bound = record.heldBound(now);
+    HoldAge age { record.heldFor(now), bound, ageSourceOfRecord(record, bound), record.isAgeProven() };
+    const HoldEvidence* evidence = record.extras->evidence.get();
+    if (!evidence || evidence->isPresumed() || bound != HeldBound::AtLeast)
+        return age;
 
-    HoldAge age { record.heldFor(now), record.heldBound(now), AgeSource::Watch, record.isAgeProven() };
-    if (age.bound != HeldBound::AtLeast)
-        age.source = age.bound == HeldBound::Exact ? AgeSource::Acquisition : AgeSource::Token;
-    else if (record.idleSeconds() > 1)
-        age.source = AgeSource::IdleTime;
+    // The evidence may repeat a doubted reading of the record, so it does not remove the doubt.
+    if (const Milliseconds longer = timeWithoutHandover(record, endOfKnownAge(record, now)); longer > age.length) {
+        age.length = longer;
+        age.source = AgeSource::Evidence;
+    }
     return age;
+}
+
+std::optional<HoldAge> holdAgeOf(const LockRecord& record, const LockHolder& holder, SteadyTime now)
+{
+    if (holder.since == unknownTime) {
+        const bool isSoleHolder = record.mode == LockMode::Exclusive && holderCountOf(record) == 1;
+        return isSoleHolder ? std::optional(holdAgeOf(record, now)) : std::nullopt;
+    }
+
+    const bool isStored = holder.storedMs > 0;
+    return HoldAge { .length = ageFromStart(holder.since, endOfKnownAge(record, now)),
+        .bound = isStored && record.state != LockState::Stale ? HeldBound::Exact : HeldBound::AtLeast,
+        .source = isStored ? AgeSource::Acquisition : AgeSource::Watch,
+        .isProven = isStored || record.ageDoubt != AgeDoubt::Rewritten };
+}
+
+SteadyTime holdStartOf(const LockRecord& record)
+{
+    const HoldEvidence* evidence = record.extras->evidence.get();
+    if (!evidence)
+        return record.heldSince();
+
+    const SteadyTime asOf = endOfKnownAge(record, std::max(record.verifiedAt, evidence->reviewedAt));
+    const HoldAge age = holdAgeOf(record, asOf);
+    return age.source == AgeSource::Evidence ? asOf - age.length : record.heldSince();
+}
+
+Milliseconds timeWithoutHandover(const LockRecord& record, SteadyTime now)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    const Milliseconds byEvidence = ageFromStart(evidence.heldSince, now);
+    if (isAgedOnlyByTrace(record))
+        return byEvidence;
+    // Only a trace can tell whether a write of the same token was a new hold.
+    if (isRewrittenWithoutTtl(record))
+        return evidence.isTraced() ? std::min(byEvidence, ageFromStart(evidence.quietSince, now)) : Milliseconds(0);
+
+    Milliseconds held = std::max(byEvidence, record.surelyHeldFor(now));
+    // Each new permit of a semaphore is a handover.
+    if (const auto& holders = record.extras->holders; record.mode == LockMode::Semaphore && holders) {
+        for (const LockHolder& holder : *holders) {
+            if (holder.since != unknownTime)
+                held = std::min(held, ageFromStart(holder.since, now));
+        }
+    }
+    return held;
+}
+
+bool isAgedOnlyByTrace(const LockRecord& record)
+{
+    return record.mode != LockMode::Exclusive && record.mode != LockMode::Write && evidenceIn(record).isTraced();
+}
+
+bool isRewrittenWithoutTtl(const LockRecord& record)
+{
+    return record.ageDoubt == AgeDoubt::Rewritten && !record.hasDeadline();
+}
+
+ProvenAges provenAgesOf(const LockRecord& hold, SteadyTime now, bool isPolled)
+{
+    ProvenAges ages { .doubt = ageDoubtForRelease(hold, isPolled) };
+    ages.greatest = hold.mayBeHeldLonger(now) || hasGuessedAge(hold)
+        ? Milliseconds(maximumTtlMs)
+        : std::chrono::duration_cast<Milliseconds>(now - hold.heldSince());
+    if (ages.doubt == AgeDoubt::Rewritten)
+        return ages;
+
+    // The other doubts concern only the time before the watch first saw the hold.
+    LockRecord proven = hold;
+    if (ages.doubt != AgeDoubt::None)
+        setAge(proven, {});
+    ages.least = proven.surelyHeldFor(now);
+    return ages;
 }
 
 QString holdAgeText(const HoldAge& age)
 {
-    const bool isShort = age.length < std::chrono::seconds(1);
-    return heldSign(age.bound, !age.isProven) + (isShort ? durationText(age.length) : wholeSecondsText(age.length));
+    return holdAgeText(age, age.length < std::chrono::seconds(1) ? durationText : wholeSecondsText);
+}
+
+QString holdAgeText(const HoldAge& age, DurationFormat format)
+{
+    const QString length = format(age.length);
+    // An estimate can be wrong in either direction, so it has no bound.
+    if (!age.isProven)
+        return QStringLiteral("~ ") + length;
+    if (age.bound == HeldBound::Exact)
+        return length;
+    return (age.bound == HeldBound::AtLeast ? QStringLiteral("\u2265 ") : QStringLiteral("\u2264 ")) + length;
+}
+
+QString holdAgeInWords(const HoldAge& age, DurationFormat format)
+{
+    const QString length = format(age.length);
+    if (!age.isProven)
+        return HoldAgeText::tr("about %1").arg(length);
+    if (age.bound == HeldBound::Exact)
+        return length;
+    return (age.bound == HeldBound::AtLeast ? HoldAgeText::tr("at least %1") : HoldAgeText::tr("at most %1"))
+        .arg(length);
 }
 
 } // namespace lockscope

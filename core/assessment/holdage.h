@@ -5,7 +5,9 @@
 
 #include <QString>
 
-// The one age of a hold. Pure functions, for any thread.
+#include <optional>
+
+// The one age of a hold, which lists, filters, metrics, alerts and JSON all read. Pure functions, for any thread.
 
 namespace lockscope {
 
@@ -19,14 +21,42 @@ enum class AgeSource : quint8 {
 };
 
 struct HoldAge {
-    Milliseconds length { 0 };
+    Milliseconds length { 0 }; ///< stands still while the lock is unconfirmed
     HeldBound bound = HeldBound::AtLeast;
     AgeSource source = AgeSource::Watch;
-    bool isProven = true; ///< false: the hold may be younger, so this age must not authorize a release
+    bool isProven = true; ///< false: the hold may be younger. A release needs more; see provenAgesOf()
 };
 
+/// Cheap enough to call for each row of a large list.
 [[nodiscard]] HoldAge holdAgeOf(const LockRecord& record, SteadyTime now);
-/// `34 s`, `≥ 34 s`, `≤ 34 s`, or `~ 34 s` if the age is unproven.
+/// The age of one holder of `record`; empty if it is unknown. The key's age counts only for its exclusive holder.
+[[nodiscard]] std::optional<HoldAge> holdAgeOf(const LockRecord& record, const LockHolder& holder, SteadyTime now);
+/// The time from which holdAgeOf() counts. It sorts locks by age without depending on the current time.
+[[nodiscard]] SteadyTime holdStartOf(const LockRecord& record);
+
+/// How long the lock has not changed hands, as the rules count it. This is a lower bound, and unlike holdAgeOf(), it
+/// includes evidence that is only presumed to be about this hold.
+[[nodiscard]] Milliseconds timeWithoutHandover(const LockRecord& record, SteadyTime now);
+/// Whether the lock is shared and traced. Its key outlives its holders, so only the trace tells that they stayed.
+[[nodiscard]] bool isAgedOnlyByTrace(const LockRecord& record);
+/// Whether a key without a TTL has been written again with the same token, which may have begun a new hold.
+[[nodiscard]] bool isRewrittenWithoutTtl(const LockRecord& record);
+
+/// The ages that a hold can have. An age condition selects the hold for a release only if both limits meet it.
+struct ProvenAges {
+    Milliseconds least { 0 };
+    Milliseconds greatest { 0 };
+    AgeDoubt doubt = AgeDoubt::None; ///< why an observation does not count
+};
+/// `hold` has at most one holder. Evidence and estimates do not count. `isPolled`: the watch gets no notifications.
+[[nodiscard]] ProvenAges provenAgesOf(const LockRecord& hold, SteadyTime now, bool isPolled);
+
+using DurationFormat = QString (*)(Milliseconds);
+/// `34 s`, `≥ 34 s`, `≤ 34 s`, or `~ 34 s` if the age is unproven. Only an age below a second has tenths.
 [[nodiscard]] QString holdAgeText(const HoldAge& age);
+/// The same with another format of the length, such as durationText().
+[[nodiscard]] QString holdAgeText(const HoldAge& age, DurationFormat format);
+/// For a sentence or a screen reader, translated: `34 s`, `at least 34 s`, `at most 34 s` or `about 34 s`.
+[[nodiscard]] QString holdAgeInWords(const HoldAge& age, DurationFormat format);
 
 } // namespace lockscope

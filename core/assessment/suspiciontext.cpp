@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/suspiciontext.h"
 
-#include "assessment/holdfacts.h"
+#include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/libraryhabits.h"
@@ -30,22 +30,9 @@ QString renewalPeriodText(const RenewalRhythm& rhythm)
 
 QString noTtlText(const LockRecord& record, SteadyTime now)
 {
-    const QString held = durationText(shownAgeOf(record, now));
-    switch (record.heldBound(now)) {
-    case HeldBound::AtLeast:
-        return SuspicionText::tr(
-            "The lock has no TTL and never expires, even if its holder crashes. It has been held for at least %1.")
-            .arg(held);
-    case HeldBound::AtMost:
-        return SuspicionText::tr(
-            "The lock has no TTL and never expires, even if its holder crashes. It has been held for at most %1.")
-            .arg(held);
-    case HeldBound::Exact:
-        break;
-    }
     return SuspicionText::tr(
         "The lock has no TTL and never expires, even if its holder crashes. It has been held for %1.")
-        .arg(held);
+        .arg(holdAgeInWords(holdAgeOf(record, now), durationText));
 }
 
 QString missedText(const LockRecord& record, SteadyTime now)
@@ -66,8 +53,7 @@ QString missedText(const LockRecord& record, SteadyTime now)
 QString heldLongText(const LockRecord& record, SteadyTime now)
 {
     const LockDoubts& doubts = *record.extras->doubts;
-    const QString seen = durationText(shownAgeOf(record, now));
-    const QString age = record.mayBeHeldLonger(now) ? SuspicionText::tr("at least %1").arg(seen) : seen;
+    const QString age = holdAgeInWords(holdAgeOf(record, now), durationText);
     if (doubts.holdLength() == HoldLength::LongForItsTtl && certainHabitsOf(record).renewal == Renewal::Manual)
         return SuspicionText::tr("The lock has been held for %1. It expires in %2.")
             .arg(age, durationText(record.remaining(now)));
@@ -99,20 +85,6 @@ QString linkText(const LockRecord& record, SteadyTime now)
 }
 
 } // namespace
-
-std::optional<Milliseconds> ageByEvidence(const LockRecord& record, SteadyTime now)
-{
-    if (!record.extras->evidence || record.heldBound(now) != HeldBound::AtLeast)
-        return {};
-
-    const HoldFacts facts = holdFactsOf(record, record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now);
-    return !facts.isPresumed && facts.heldFor > record.heldFor(now) ? std::optional(facts.heldFor) : std::nullopt;
-}
-
-Milliseconds shownAgeOf(const LockRecord& record, SteadyTime now)
-{
-    return ageByEvidence(record, now).value_or(record.heldFor(now));
-}
 
 QString suspicionEvidence(const LockRecord& record, SuspicionKind kind, SteadyTime now)
 {

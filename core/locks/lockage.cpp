@@ -108,21 +108,6 @@ void setAcquired(LockRecord& record, SteadyTime when)
     record.isAcquiredAtEarliest = false;
 }
 
-QString heldSign(HeldBound bound, bool isEstimate)
-{
-    if (isEstimate)
-        return QStringLiteral("~ ");
-    if (bound == HeldBound::Exact)
-        return {};
-    return bound == HeldBound::AtLeast ? QStringLiteral("\u2265 ") : QStringLiteral("\u2264 ");
-}
-
-QString heldMark(const LockRecord& lock)
-{
-    return lock.isAgeProven() ? QString()
-                              : QString(u' ' + QCoreApplication::translate("lockscope::LockAge", "(estimated)"));
-}
-
 bool mayBeSharedInteger(QByteArrayView value)
 {
     constexpr qsizetype mostDigits = 4; // Redis shares 0 to 9999

@@ -41,12 +41,6 @@ void setAge(LockRecord& record, const AgeEvidence& evidence);
 /// Sets the age of `record` from an acquisition that was observed at `when`.
 void setAcquired(LockRecord& record, SteadyTime when);
 
-/// The one sign before an uncertain time, with its space: `≥ ` for a lower bound, `≤ ` for an upper bound, and `~ ` for
-/// an estimate, which can be wrong in either direction and therefore has no bound. Empty for an exact time.
-[[nodiscard]] QString heldSign(HeldBound bound, bool isEstimate = false);
-/// What follows an age in a sentence: a translated remark in parentheses if the age is unproven, otherwise nothing.
-[[nodiscard]] QString heldMark(const LockRecord& lock);
-
 /// Whether the server may keep this string as a shared integer. All keys with such a value share one idle time, which
 /// is then meaningless; OBJECT REFCOUNT is greater than 1 for them.
 [[nodiscard]] bool mayBeSharedInteger(QByteArrayView value);

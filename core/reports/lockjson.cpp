@@ -2,6 +2,7 @@
 #include "reports/lockjson.h"
 
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "assessment/suspiciontext.h"
 #include "base/async/workahead.h"
 #include "base/text/bytetext.h"
@@ -98,9 +99,9 @@ void writeRhythm(JsonWriter& json, const RenewalRhythm* rhythm, const JsonInstan
 /// An age that is measured from `first_seen` or `acquired_at` must be the exact difference of the written times.
 qint64 jsonHeldMs(const LockRecord& record, const JsonInstant& now)
 {
-    const bool isSinceStart = !record.isAgeFrozen() && !ageByEvidence(record, now.steady);
-    return qMax<qint64>(
-        0, isSinceStart ? now.wallMs - now.wallOf(record.heldSince()) : shownAgeOf(record, now.steady).count());
+    const HoldAge age = holdAgeOf(record, now.steady);
+    const bool isSinceStart = !record.isAgeFrozen() && age.source != AgeSource::Evidence;
+    return qMax<qint64>(0, isSinceStart ? now.wallMs - now.wallOf(holdStartOf(record)) : age.length.count());
 }
 
 void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& now)
@@ -112,9 +113,10 @@ void writeTimes(JsonWriter& json, const LockRecord& record, const JsonInstant& n
     // Without `at_most` beside it, the creation time of a token would pass for an observed acquisition.
     const bool isAcquisitionKnown = record.acquiredAt != unknownTime && record.acquiredAt == record.heldSince();
     json.timeField("acquired_at", isAcquisitionKnown ? std::optional(now.wallOf(record.acquiredAt)) : std::nullopt);
+    const HoldAge age = holdAgeOf(record, now.steady);
     json.field("held_ms", jsonHeldMs(record, now));
-    json.field("held_bound", heldBoundName(record.heldBound(now.steady)));
-    json.field("held_proven", record.isAgeProven());
+    json.field("held_bound", heldBoundName(age.bound));
+    json.field("held_proven", age.isProven);
     json.field("idle_s", record.idleSeconds() < 0 ? std::nullopt : std::optional(record.idleSeconds()));
     json.field("renewals", record.renewals);
     writeRhythm(json, record.extras->rhythm.get(), now);
@@ -220,12 +222,12 @@ struct AgedLock {
 
 void writeHolderAge(JsonWriter& json, const LockHolder& holder, const AgedLock& lock)
 {
-    std::optional<HolderAge> age = holderAgeOf(lock.record, holder, lock.now);
-    // Evidence and memory may know more about the key's age than its record does.
+    std::optional<HoldAge> age = holdAgeOf(lock.record, holder, lock.now);
+    // A sole holder repeats the lock's `held_ms`, which may be rounded differently or come from memory.
     if (age && holder.since == unknownTime)
-        age->held = Milliseconds(lock.heldMs);
+        age->length = Milliseconds(lock.heldMs);
 
-    json.field("held_ms", age ? std::optional(qint64(age->held.count())) : std::nullopt);
+    json.field("held_ms", age ? std::optional(qint64(age->length.count())) : std::nullopt);
     json.field("held_bound", age ? std::optional(heldBoundName(age->bound)) : std::nullopt);
 }
 

@@ -3,6 +3,7 @@
 
 #include "alerts/criticalproblems.h"
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "assessment/rules/expiryevidence.h"
 #include "audit/auditplace.h"
 #include "base/version.h"
@@ -87,9 +88,8 @@ struct LockMeter::Present {
     Milliseconds oldestUnexpected { 0 }; ///< of the locks whose role does not explain a long hold
     quint64 unexpectedWithoutTtl = 0; ///< likewise
 
-    void countUnlessExpected(const LockRecord& lock, SteadyTime now)
+    void countUnlessExpected(const LockRecord& lock, Milliseconds age, SteadyTime now)
     {
-        const Milliseconds age = lock.heldFor(now);
         const bool lacksTtl = lock.state == LockState::NoTtl;
         // The role is looked up last, because few locks can change the result.
         if ((age <= oldestUnexpected && !lacksTtl) || isLongHoldNormal(lock, now))
@@ -163,8 +163,9 @@ void LockMeter::writeFamilies(MetricsWriter& writer)
             verdict.problem && verdict.severity != TraceSeverity::Info)
             ++problems[size_t(*verdict.problem)];
         if (lock->state != LockState::Minority) {
-            family.oldest = std::max(family.oldest, lock->heldFor(now));
-            family.countUnlessExpected(*lock, now);
+            const Milliseconds age = holdAgeOf(*lock, now).length;
+            family.oldest = std::max(family.oldest, age);
+            family.countUnlessExpected(*lock, age, now);
         }
         if (lock->extras->waiters >= 0)
             family.waiters = std::max<qint64>(family.waiters, 0) + lock->extras->waiters;

@@ -2,12 +2,12 @@
 #include "table/lockcolumn.h"
 
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "assessment/suspiciontext.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
-#include "locks/lockage.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>
@@ -65,13 +65,7 @@ QString remainingCellValue(const ColumnCell& cell)
 
 QString heldCellValue(const ColumnCell& cell)
 {
-    const HeldBound bound = cell.lock.heldBound(cell.now);
-    const QString age = cell.style.duration(shownAgeOf(cell.lock, cell.now));
-    if (!cell.lock.isAgeProven())
-        return heldSign(bound, true) + age;
-    return bound == HeldBound::Exact
-        ? age
-        : QString((bound == HeldBound::AtLeast ? cell.style.atLeast : cell.style.atMost) + age);
+    return holdAgeText(holdAgeOf(cell.lock, cell.now), cell.style.duration);
 }
 
 QString waitersCellValue(const ColumnCell& cell)
@@ -93,7 +87,7 @@ QByteArray ownerSortText(const LockRecord& lock)
 quint64 ordered(qint64 value) { return quint64(value) ^ (quint64(1) << 63); }
 
 // The longer it is held, the more.
-quint64 heldRank(const LockRecord& record) { return ~ordered(record.heldSince().time_since_epoch().count()); }
+quint64 heldRank(const LockRecord& record) { return ~ordered(holdStartOf(record).time_since_epoch().count()); }
 
 // First those that never renewed, then by period; whoever is late comes last.
 quint64 rhythmRank(const LockRecord& record)

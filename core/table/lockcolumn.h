@@ -37,8 +37,7 @@ struct LockCellStyle {
     QString (*duration)(Milliseconds) = nullptr;
     QString unknown {}; ///< replaces a value that is not known
     QString noTtl {};
-    QString atLeast {}; ///< prefix of an age that is a lower bound
-    QString atMost {}; ///< prefix of an age that is an upper bound
+    QString atLeast {}; ///< prefix of a count that is a lower bound
     bool showsTokenAsOwner = false; ///< if the holder has no name
 };
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockfilter.h"
 
-#include "assessment/suspiciontext.h"
+#include "assessment/holdage.h"
+#include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
 #include "base/text/letters.h"
 #include "families/familyregistry.h"
@@ -300,11 +301,11 @@ bool LockFilter::holds(const Term& term, const LockRecord& record, SteadyTime no
     case Term::Kind::TtlAbove:
         return !record.hasDeadline() || record.remaining(now) > term.duration;
     case Term::Kind::HeldBelow:
-        return shownAgeOf(record, now) < term.duration;
+        return holdAgeOf(record, now).length < term.duration;
     case Term::Kind::HeldAbove:
         break;
     }
-    return shownAgeOf(record, now) > term.duration;
+    return holdAgeOf(record, now).length > term.duration;
 }
 
 } // namespace lockscope

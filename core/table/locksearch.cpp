@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/locksearch.h"
 
+#include "assessment/holdage.h"
 #include "assessment/search/storednames.h"
-#include "assessment/suspiciontext.h"
+#include "assessment/suspicions.h"
 #include "base/config/typedbytes.h"
 #include "table/filtersyntax.h"
 #include "table/lockfilter.h"
@@ -115,7 +116,7 @@ void countFigures(LockCensus& census)
             figures.isWaitingKnown = true;
             figures.waiting += quint64(lock->extras->waiters);
         }
-        const Milliseconds held = shownAgeOf(*lock, census.now);
+        const Milliseconds held = holdAgeOf(*lock, census.now).length;
         if (!figures.oldestLock || held > figures.oldest) {
             figures.oldest = held;
             figures.oldestLock = lock;

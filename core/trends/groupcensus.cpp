@@ -2,6 +2,7 @@
 #include "trends/groupcensus.h"
 
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "locks/names/leadername.h"
 
 namespace lockscope {
@@ -11,7 +12,9 @@ namespace {
 void noteOldGroupHold(QList<SharedLock>& oldest, const SharedLock& lock)
 {
     const auto isOlder = [](const SharedLock& one, const SharedLock& other) {
-        return one->heldSince() != other->heldSince() ? one->heldSince() < other->heldSince() : one->key < other->key;
+        const SteadyTime start = holdStartOf(*one);
+        const SteadyTime otherStart = holdStartOf(*other);
+        return start != otherStart ? start < otherStart : one->key < other->key;
     };
     if (oldest.size() == GroupHolds::mostOldest) {
         if (!isOlder(lock, oldest.constLast()))

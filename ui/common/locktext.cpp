@@ -2,13 +2,13 @@
 #include "common/locktext.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/presentation.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
-#include "locks/lockage.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>
@@ -188,20 +188,10 @@ QString remainingText(const LockRecord& record, SteadyTime now)
 
 QString heldText(const LockRecord& record, SteadyTime now)
 {
-    if (const std::optional<Milliseconds> age = ageByEvidence(record, now))
-        return heldText(*age, HeldBound::AtLeast);
-    return heldText(record.heldFor(now), record.heldBound(now)) + heldMark(record);
+    return holdAgeInWords(holdAgeOf(record, now), calmDurationText);
 }
 
-QString heldText(Milliseconds held, HeldBound bound)
-{
-    const QString age = calmDurationText(held);
-    if (bound == HeldBound::Exact)
-        return age;
-    if (bound == HeldBound::AtMost)
-        return LockWords::tr("at most %1").arg(age);
-    return LockWords::tr("at least %1").arg(age);
-}
+QString heldText(Milliseconds held, HeldBound bound) { return holdAgeInWords({ held, bound }, calmDurationText); }
 
 QString boundsInWords(QString text)
 {

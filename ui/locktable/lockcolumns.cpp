@@ -119,7 +119,7 @@ QString lockFamilyText(FamilyId family)
 QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now, const QString& node)
 {
     static const LockCellStyle style { paintedTextLimit, paintedTextLimit, calmDurationText, unknownFigure(),
-        QStringLiteral("∞"), QStringLiteral("≥ "), QStringLiteral("≤ "), true };
+        QStringLiteral("∞"), QStringLiteral("≥ "), true };
     const LockRecord lock = presentable(record);
     switch (column) {
     case LockColumn::State:
@@ -130,10 +130,6 @@ QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now
         return rhythmCell(lock);
     case LockColumn::Suspicion:
         return suspicionCell(lock);
-    case LockColumn::Held:
-        if (const std::optional<Milliseconds> age = ageByEvidence(record, now))
-            return style.atLeast + calmDurationText(*age);
-        [[fallthrough]];
     default:
         return lockCell(lock, column, style, now, column == LockColumn::Node ? presentable(node) : node);
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdage.h"
 #include "assessment/results/leadtext.h"
 #include "base/diagnosis.h"
 #include "base/durationtext.h"
@@ -12,7 +13,6 @@
 #include "cli/session/historysearch.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
-#include "locks/lockage.h"
 #include "memory/auditbook.h"
 #include "memory/incidenthistory.h"
 #include "memory/memoryfiles.h"
@@ -93,10 +93,9 @@ QString holderCell(const HistoryHolder& holder)
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
-    return { from,
-        heldSign(held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast)
-            + durationText(Milliseconds(held.untilMs - held.fromMs)),
-        displayText(history.locks[held.lock].key, longestHistoryCell),
+    const HoldAge age { Milliseconds(held.untilMs - held.fromMs),
+        held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
+    return { from, holdAgeText(age, durationText), displayText(history.locks[held.lock].key, longestHistoryCell),
         held.isUnread          ? Cli::tr("unknown")
             : held.holder == 0 ? QStringLiteral("-")
                                : holderCell(history.holderOf(held)),
@@ -413,12 +412,15 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
         const HoldStatistics& sum = sums[index];
         if (invocation().json && !lines.write(statisticsToJson(sum)))
             return;
-        const QString sign = heldSign(sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact, sum.isUncertain);
+        const auto timeText = [&sum](qint64 ms) {
+            const HeldBound bound = sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact;
+            return holdAgeText(
+                { .length = Milliseconds(ms), .bound = bound, .isProven = !sum.isUncertain }, durationText);
+        };
         const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
         if (!invocation().json)
             rows.push_back({ isUnknown ? Cli::tr("unknown") : displayText(sum.shownName(), longestHistoryCell),
-                QString::number(sum.holds), sign + durationText(Milliseconds(sum.totalMs)),
-                sign + durationText(Milliseconds(sum.longestMs)),
+                QString::number(sum.holds), timeText(sum.totalMs), timeText(sum.longestMs),
                 sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
                 QString::number(sum.expired), QString::number(sum.forced), QString::number(sum.lost) });
     }

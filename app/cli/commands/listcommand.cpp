@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -148,7 +149,8 @@ void ListCommand::arrange(LockSnapshot& snapshot, bool isOnTerminal) const
         if (!m_stuck || m_choice.sort)
             return m_choice.isBefore(one, other);
         // Whole seconds, so that the order in which keys were read does not decide.
-        const auto age = [&snapshot](const LockRecord& lock) { return lock.heldFor(snapshot.takenAt).count() / 1000; };
+        const auto age
+            = [&snapshot](const LockRecord& lock) { return holdAgeOf(lock, snapshot.takenAt).length.count() / 1000; };
         return age(one) != age(other) ? age(one) > age(other) : one.key < other.key;
     });
 }

@@ -2,6 +2,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/advice/earliertraces.h"
 #include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -34,7 +35,7 @@ namespace lockscope::cli {
 
 namespace {
 
-QString holderText(const LockHolder& holder, const std::optional<HolderAge>& age)
+QString holderText(const LockHolder& holder, const std::optional<HoldAge>& age)
 {
     QString text = displayText(holder.token);
     if (holder.count != 1)
@@ -42,7 +43,7 @@ QString holderText(const LockHolder& holder, const std::optional<HolderAge>& age
     if (holder.ttlMs >= 0)
         text += QStringLiteral("  ") + durationText(Milliseconds(holder.ttlMs));
     if (age)
-        text += QStringLiteral("  ") + Cli::tr("held for %1").arg(heldSign(age->bound) + durationText(age->held));
+        text += QStringLiteral("  ") + Cli::tr("held for %1").arg(holdAgeText(*age, durationText));
     return text;
 }
 
@@ -114,8 +115,8 @@ QString holdersLookText(const LockInspection& seen)
         const LockRecord record = recordOf(seen);
         for (const LockHolder& holder : seen.holders) {
             // The age of a single holder has a line of its own.
-            const std::optional<HolderAge> age
-                = seen.holders.size() > 1 ? holderAgeOf(record, holder, seen.at) : std::nullopt;
+            const std::optional<HoldAge> age
+                = seen.holders.size() > 1 ? holdAgeOf(record, holder, seen.at) : std::nullopt;
             line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder, age));
             line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
         }
@@ -211,7 +212,7 @@ QString lookText(
             QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()));
     if (seen.held && seen.heldMs >= 0)
         line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
-            heldSign(seen.heldBound) + durationText(Milliseconds(seen.heldMs)));
+            holdAgeText({ Milliseconds(seen.heldMs), seen.heldBound }, durationText));
     const ImpactLines verdict = impactLines(impact);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), verdict.problem.text);
     line(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), verdict.client.text);

@@ -5,7 +5,6 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/output/clitext.h"
-#include "locks/lockage.h"
 #include "locks/status/coverage.h"
 #include "locks/status/databasechoice.h"
 #include "locks/status/omissiontext.h"
@@ -29,7 +28,7 @@ QString columnTitle(LockColumn column) { return Cli::tr(lockColumnSpec(column).h
 LockCellStyle textCellStyle()
 {
     return { longestKeyText, longestTokenText, [](Milliseconds time) { return durationText(time); },
-        QStringLiteral("-"), Cli::tr("no TTL"), heldSign(HeldBound::AtLeast), heldSign(HeldBound::AtMost) };
+        QStringLiteral("-"), Cli::tr("no TTL"), QStringLiteral("\u2265 ") };
 }
 
 QString columnText(const LockRecord& record, LockColumn column, const WatchStatus& status, SteadyTime now)

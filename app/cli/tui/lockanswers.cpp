@@ -2,6 +2,7 @@
 #include "cli/tui/lockanswers.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
@@ -61,20 +62,21 @@ QString heldSinceText(const LockRecord* watched, const ReleaseImpact* impact, St
     if (!isInspected && !watched)
         return Cli::tr("unknown: neither the key nor the token contains an acquisition time");
     // The watch has the better evidence: it read the idle time first, and may have observed the acquisition.
-    const SteadyTime since = watched ? watched->heldSince() : impact->seen.at - Milliseconds(impact->seen.heldMs);
+    const SteadyTime since = watched ? holdStartOf(*watched) : impact->seen.at - Milliseconds(impact->seen.heldMs);
     const auto age = std::chrono::duration_cast<Milliseconds>(now - since);
-    const HeldBound bound = watched ? watched->heldBound(now) : impact->seen.heldBound;
-    const bool mayBeOver = watched && watched->state == LockState::Stale;
-    const QString held = watched ? wholeSecondsText(watched->heldFor(now)) + heldMark(*watched) : wholeSecondsText(age);
-    if (watched ? since != watched->acquiredAt : bound == HeldBound::AtLeast)
-        return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)").arg(held);
-    if (bound == HeldBound::AtMost)
-        return Cli::tr("at most %1, based on the timestamp in the token").arg(held);
+    const HoldAge held = watched ? holdAgeOf(*watched, now) : HoldAge { age, impact->seen.heldBound };
+    if (!held.isProven)
+        return holdAgeInWords(held, wholeSecondsText);
+    if (watched ? since != watched->acquiredAt : held.bound == HeldBound::AtLeast)
+        return Cli::tr("more than %1 (the lock was already held when Lockscope started watching)")
+            .arg(wholeSecondsText(held.length));
+    if (held.bound == HeldBound::AtMost)
+        return Cli::tr("at most %1, based on the timestamp in the token").arg(wholeSecondsText(held.length));
     const QDateTime then = QDateTime::fromMSecsSinceEpoch(nowMs - age.count());
     const bool isToday = then.date() == QDateTime::fromMSecsSinceEpoch(nowMs).date();
     return Cli::tr("%1, for %2")
         .arg(then.toString(isToday ? QStringLiteral("HH:mm:ss") : QStringLiteral("yyyy-MM-dd HH:mm:ss")),
-            mayBeOver ? heldSign(HeldBound::AtLeast) + held : held);
+            holdAgeText(held, wholeSecondsText));
 }
 
 /// The release preview, with the watch's latest evidence. Before the preview is read, the verdict stands alone.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/groupdoubts.h"
 
+#include "assessment/holdage.h"
 #include "assessment/ledger/watchedevidence.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/rules/rules.h"
@@ -336,9 +337,9 @@ Milliseconds oldestStoredPermit(const LockRecord& lock, SteadyTime now)
         return oldest;
 
     for (const LockHolder& holder : *lock.extras->holders) {
-        if (const std::optional<HolderAge> age = holderAgeOf(lock, holder, now);
+        if (const std::optional<HoldAge> age = holdAgeOf(lock, holder, now);
             age && holder.storedMs > 0 && holder.ttlMs < 0)
-            oldest = std::max(oldest, age->held);
+            oldest = std::max(oldest, age->length);
     }
     return oldest;
 }

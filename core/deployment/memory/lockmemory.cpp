@@ -2,6 +2,7 @@
 #include "deployment/memory/lockmemory.h"
 
 #include "assessment/deadlinereading.h"
+#include "assessment/holdage.h"
 #include "assessment/rules/rules.h"
 #include "assessment/thresholds.h"
 #include "audit/auditplace.h"
@@ -583,7 +584,9 @@ void LockMemory::apply(ReleaseImpact& impact)
     impact.known = m_evidence.annotated(lock, impact.server);
     LockRecord shown = *lock;
     std::ignore = m_holds->earlier().recognize(shown, true);
-    const qint64 heldMs = std::chrono::duration_cast<Milliseconds>(seen.at - shown.surelyHeldSince()).count();
+    qint64 heldMs = std::chrono::duration_cast<Milliseconds>(seen.at - shown.surelyHeldSince()).count();
+    if (const HoldAge known = holdAgeOf(*impact.known, seen.at); known.source == AgeSource::Evidence)
+        heldMs = std::max<qint64>(heldMs, known.length.count());
     if ((seen.heldMs < 0 || seen.heldBound == HeldBound::AtLeast) && heldMs > std::max<qint64>(seen.heldMs, 0)) {
         seen.heldMs = heldMs;
         seen.heldBound = HeldBound::AtLeast;

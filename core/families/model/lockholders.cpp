@@ -140,20 +140,6 @@ Milliseconds oldestHolderAge(const LockRecord& record, SteadyTime now)
         : std::min(ofKey, std::chrono::duration_cast<Milliseconds>(std::max(now, since) - since));
 }
 
-std::optional<HolderAge> holderAgeOf(const LockRecord& record, const LockHolder& holder, SteadyTime now)
-{
-    if (holder.since == unknownTime) {
-        if (record.mode != LockMode::Exclusive || holderCountOf(record) != 1)
-            return {};
-        return HolderAge { std::max(record.heldFor(now), Milliseconds(0)), record.heldBound(now) };
-    }
-
-    const SteadyTime until = std::max(record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now, holder.since);
-    const bool isExact = holder.storedMs > 0 && record.state != LockState::Stale;
-    return HolderAge { std::chrono::duration_cast<Milliseconds>(until - holder.since),
-        isExact ? HeldBound::Exact : HeldBound::AtLeast };
-}
-
 quint64 holderCountOf(const LockRecord& record)
 {
     return std::max<quint64>(record.extras->holderCount, holderCount(record));

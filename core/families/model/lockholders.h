@@ -42,12 +42,4 @@ struct LeaseTimes {
 /// A lower bound on the age of the longest current hold. The key of a shared lock can be older than all its holders.
 [[nodiscard]] Milliseconds oldestHolderAge(const LockRecord& record, SteadyTime now);
 
-struct HolderAge {
-    Milliseconds held { 0 };
-    HeldBound bound = HeldBound::AtLeast;
-};
-
-/// The age of one holder of `record`; empty if it is unknown. The key's age counts only for its exclusive holder.
-[[nodiscard]] std::optional<HolderAge> holderAgeOf(const LockRecord& record, const LockHolder& holder, SteadyTime now);
-
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/releaseselection.h"
 
+#include "assessment/holdage.h"
 #include "assessment/holdidentity.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -31,6 +32,30 @@ QList<LockRecord> holdsOfLock(const LockRecord& lock)
     for (const LockHolder& holder : listedHolders(lock))
         holds.append(withOnlyHolder(lock, holder));
     return holds.isEmpty() ? QList<LockRecord> { lock } : holds;
+}
+
+AgeDoubt selectedAgeDoubt(const LockRecord& hold, bool isPolled)
+{
+    const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
+    // With a reused token, a new acquisition looks like a renewal. Without a TTL, polling does not notice it at all.
+    const bool mayHideAcquisition = hold.renewals > 0 || (isPolled && !hold.hasDeadline());
+    if (!isStored && mayHideAcquisition && !hasOwnToken(hold))
+        return AgeDoubt::Rewritten;
+    return hold.ageDoubt;
+}
+
+ProvenAges provenAgeRange(const LockRecord& hold, SteadyTime now, bool isPolled)
+{
+    const Milliseconds greatest = hold.mayBeHeldLonger(now) || hasGuessedAge(hold)
+        ? Milliseconds(maximumTtlMs)
+        : std::chrono::duration_cast<Milliseconds>(now - hold.heldSince());
+    const AgeDoubt doubt = selectedAgeDoubt(hold, isPolled);
+    if (doubt == AgeDoubt::Rewritten)
+        return { Milliseconds(0), greatest, doubt };
+    LockRecord proven = hold;
+    if (doubt != AgeDoubt::None)
+        setAge(proven, {});
+    return { proven.surelyHeldFor(now), greatest, doubt };
 }
 
 QString firstKeysText(const QByteArrayList& keys)
@@ -224,32 +249,6 @@ std::shared_ptr<const HoldCondition> ReleaseSelection::conditionOf(const Selecte
         filter, lock, one.holders.value_or(QByteArrayList { lock.token }), m_now);
 }
 
-AgeDoubt ReleaseSelection::ageDoubtOf(const LockRecord& hold) const
-{
-    const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
-    // With a reused token, a new acquisition looks like a renewal. Without a TTL, polling does not notice it at all.
-    const bool mayHideAcquisition = hold.renewals > 0 || (m_isPolled && !hold.hasDeadline());
-    if (!isStored && mayHideAcquisition && !hasOwnToken(hold))
-        return AgeDoubt::Rewritten;
-    return hold.ageDoubt;
-}
-
-ReleaseSelection::AgeRange ReleaseSelection::provenAgeRange(const LockRecord& hold) const
-{
-    if (m_rules.acceptsUnprovenAges)
-        return { hold.heldFor(m_now), hold.heldFor(m_now) };
-    const Milliseconds greatest = hold.mayBeHeldLonger(m_now) || hasGuessedAge(hold)
-        ? Milliseconds(maximumTtlMs)
-        : std::chrono::duration_cast<Milliseconds>(m_now - hold.heldSince());
-    const AgeDoubt doubt = ageDoubtOf(hold);
-    if (doubt == AgeDoubt::Rewritten)
-        return { Milliseconds(0), greatest };
-    LockRecord proven = hold;
-    if (doubt != AgeDoubt::None)
-        setAge(proven, {});
-    return { proven.surelyHeldFor(m_now), greatest };
-}
-
 /// Each holder is selected only if the filter matches at every age that the holder can have.
 void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
 {
@@ -260,7 +259,7 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     bool isPresumed = false;
     for (const LockRecord& hold : holdsOfLock(lock)) {
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
-        const AgeRange range = provenAgeRange(hold);
+        const ProvenAges range = provenAgeRange(hold, m_now, m_isPolled);
         const bool isMatch = matchesAt(range.least) && matchesAt(range.greatest);
         if (isMatch && !filter.accepts(withExactAge(provenRecord(hold), range.least, m_now), m_now)) {
             isPresumed = true;
@@ -268,7 +267,7 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
             proven.append(hold.token);
             m_usesIdleTime = m_usesIdleTime || (hold.idleSeconds() > 0 && !matchesAt(Milliseconds(0)));
         } else if (filter.accepts(hold, m_now)) {
-            doubt = ageDoubtOf(hold);
+            doubt = range.doubt;
         } else {
             const auto matchesNear
                 = [&](Milliseconds age) { return matchesAt(std::max(range.least, std::min(age, range.greatest))); };

@@ -18,7 +18,6 @@ public:
     struct Rules {
         LockFilter filter {};
         bool includesPossible = false; ///< ofListing(): also select possible locks
-        bool acceptsUnprovenAges = false; ///< an age condition matches the age that a list shows
     };
 
     ReleaseSelection() = default; ///< selects nothing
@@ -69,15 +68,8 @@ private:
         bool isByFilter = true; ///< false: the operator picked it although it does not match
     };
 
-    struct AgeRange {
-        Milliseconds least;
-        Milliseconds greatest;
-    };
-
     ReleaseSelection(const WatchStatus& status, const Rules& rules, SteadyTime now);
     [[nodiscard]] bool matches(const LockRecord& lock) const;
-    [[nodiscard]] AgeRange provenAgeRange(const LockRecord& hold) const;
-    [[nodiscard]] AgeDoubt ageDoubtOf(const LockRecord& hold) const;
     void add(const LockRecord& lock);
     [[nodiscard]] std::shared_ptr<const HoldCondition> conditionOf(const Selected& one) const;
     void addByAge(const LockRecord& lock, bool isPicked);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "assessment/nextsteps.h"
 #include "assessment/observation.h"
 #include "assessment/problemtext.h"
@@ -315,14 +316,14 @@ void AssessmentTest::theEvidenceHasTheAgeOfTheVerdict()
 
     LockCellStyle style;
     style.duration = [](Milliseconds age) { return QString::number(age.count()); };
-    QCOMPARE(lockCell(lock, LockColumn::Held, style, now, {}), u"50000");
+    QCOMPARE(lockCell(lock, LockColumn::Held, style, now, {}), u"≥ 50000");
     QVERIFY(LockFilter::parse(QStringLiteral("held>49s")).accepts(lock, now));
     QVERIFY(!LockFilter::parse(QStringLiteral("held<49s")).accepts(lock, now));
 
     // The age of an unconfirmed lock stands still, whatever its source.
     LockRecord unconfirmed = lock;
     unconfirmed.state = LockState::Stale;
-    QCOMPARE(shownAgeOf(unconfirmed, now + 1min), 50s);
+    QCOMPARE(holdAgeOf(unconfirmed, now + 1min).length, 50s);
 }
 
 void AssessmentTest::aKeyThatOnlyTheTraceKnowsHasItsGroupsRole()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/suspiciontext.h"
+#include "assessment/holdage.h"
 #include "base/text/bytetext.h"
 #include "locks/lockage.h"
 #include "memory/presumedages.h"
@@ -64,6 +64,15 @@ qint64 releasableSeconds(const LockRecord& lock, SteadyTime now, ListenMode mode
             selected += step;
     }
     return selected;
+}
+
+/// The age that version 0.6.0 shows, from which the table is recorded.
+Milliseconds shownAgeOf(const LockRecord& record, SteadyTime now)
+{
+    if (!record.extras->evidence || record.heldBound(now) != HeldBound::AtLeast)
+        return record.heldFor(now);
+    const HoldFacts facts = holdFactsOf(record, record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now);
+    return facts.isPresumed ? record.heldFor(now) : std::max(facts.heldFor, record.heldFor(now));
 }
 
 QString ageCell(const LockRecord& lock, SteadyTime now)

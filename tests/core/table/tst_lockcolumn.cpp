@@ -46,8 +46,7 @@ void LockColumnTest::namesAndHeadersAreStable()
 
 void LockColumnTest::anUncertainAgeHasOneSign()
 {
-    const LockCellStyle style { 0, 0, wholeSecondsText, {}, {}, heldSign(HeldBound::AtLeast),
-        heldSign(HeldBound::AtMost) };
+    const LockCellStyle style { 0, 0, wholeSecondsText };
     const auto cell = [&style](const AgeEvidence& evidence) {
         LockRecord lock;
         lock.firstSeen = lock.verifiedAt = SteadyTime(std::chrono::hours(1));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdage.h"
 #include "families/familyregistry.h"
 #include "families/lockrole.h"
 #include "families/model/lockholders.h"
@@ -113,8 +114,8 @@ void TokenContentsTest::eachHolderHasItsAge()
     record.mode = LockMode::Semaphore;
     const SteadyTime now = record.firstSeen + 1h;
     const auto ageText = [&](const LockHolder& holder) {
-        const std::optional<HolderAge> age = holderAgeOf(record, holder, now);
-        return age ? QStringLiteral("%1 %2").arg(heldBoundName(age->bound)).arg(age->held / 1s) : QString();
+        const std::optional<HoldAge> age = holdAgeOf(record, holder, now);
+        return age ? QStringLiteral("%1 %2").arg(heldBoundName(age->bound)).arg(age->length / 1s) : QString();
     };
 
     QCOMPARE(ageText({ .token = "a", .storedMs = 1, .since = now - 2h }), u"exact 7200");
