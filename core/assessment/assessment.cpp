@@ -22,6 +22,14 @@ bool explainsHold(const RuleFinding& finding, const rules::Hold& hold)
         && hold.record.remaining(hold.now) <= std::max(hold.facts.heldFor, threshold::longestSignValidity);
 }
 
+/// An old hold that keeps clients out is blocking rather than abandoned. It stays abandoned until that is established,
+/// so that its first waiters do not withdraw the warning.
+bool yieldsToBlocking(Rule rule, const rules::Hold& hold)
+{
+    const bool restsOnAge = rule == Rule::NoTtl || rule == Rule::LongerThanPeers;
+    return restsOnAge && hold.keepsClientsOut() && rules::noHandover(hold);
+}
+
 /// Every rule runs. The problem finder reports the findings of a trace whether or not they come first here.
 std::optional<RuleFinding> firstFindingOf(const rules::Hold& hold)
 {
@@ -30,7 +38,8 @@ std::optional<RuleFinding> firstFindingOf(const rules::Hold& hold)
     };
     std::optional<RuleFinding> first;
     for (const rules::HoldRule rule : rules::holdRules) {
-        if (const std::optional<RuleFinding> found = rule(hold); found && (!first || rank(*found) < rank(*first)))
+        const std::optional<RuleFinding> found = rule(hold);
+        if (found && !yieldsToBlocking(found->rule, hold) && (!first || rank(*found) < rank(*first)))
             first = found;
     }
     return first;

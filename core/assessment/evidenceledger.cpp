@@ -338,7 +338,8 @@ LedgerEntries EvidenceLedger::entries() const
         const bool isWorthStoring = hold.holdsData || !hold.holders.isEmpty() || hold.waiterCount > 0 || hold.wasPolled
             || hold.refusals > 0 || !it->refused.isEmpty() || hold.lastSign != unknownTime
             || !hold.blockedClients.isEmpty() || hold.comparedHolds > 0 || hold.ownerSeenAt != unknownTime
-            || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime);
+            || it->mistakesSeenAt != unknownTime || (hold.deadline == noDeadline && hold.heldSince != unknownTime)
+            || (it->id.isValid() && it->published.first >= 0);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
     }
@@ -367,7 +368,17 @@ std::optional<HoldEvidence> EvidenceLedger::evidenceFor(const Tracked& entry, co
     // The clients of another server's evidence are not connected to this one.
     if (!isSameDeployment(entry.servers, m_servers))
         return {};
-    return carriedEvidence(entry.hold, identityOf({ observed.database, observed.key }, entry), observed, m_clock.now());
+    std::optional<HoldEvidence> carried
+        = carriedEvidence(entry.hold, identityOf({ observed.database, observed.key }, entry), observed, m_clock.now());
+
+    // A trace sees every handover, so nothing needs to be presumed about a reading that was made while it ran.
+    const HoldEvidence& hold = entry.hold;
+    const bool isOfThisTrace
+        = hold.isTraced() && entry.traceStartedMs != 0 && entry.traceStartedMs == m_trace.startedMs;
+    const Milliseconds unreported = m_trace.isRunning ? threshold::currentEvidence : 0ms;
+    if (carried && carried->isPresumed() && isOfThisTrace && observed.observedAt <= hold.tracedUntil + unreported)
+        carried->presumedFrom = hold.presumedFrom;
+    return carried;
 }
 
 std::optional<HoldEvidence> EvidenceLedger::presentEvidence(
@@ -445,9 +456,13 @@ bool EvidenceLedger::isNotable(const LockRecord& record) const
 {
     const bool isOldWithoutTtl
         = !record.hasDeadline() && std::chrono::seconds(record.idleSeconds()) >= threshold::oldWithoutTtl;
+    // A short command sees neither the renewals that have stopped, nor a connection that has closed.
+    const auto hasWarning = [&record] {
+        return (record.extras->rhythm || record.extras->doubts) && mayHaveProblem(record) && assess(record).isWarning();
+    };
     return isWaitedFor(record)
-        || ((isOldWithoutTtl || isSilentOutlier(record)) && m_listed.size() < mostIdleEntries && record.hasToken
-            && !isPossible(record));
+        || ((isOldWithoutTtl || isSilentOutlier(record) || hasWarning()) && m_listed.size() < mostIdleEntries
+            && record.hasToken && !isPossible(record));
 }
 
 /// Keeps what the watch knows about a hold, because the next process would not know it.

@@ -84,21 +84,37 @@ bool ObservationPeriod::areVerdictsStable(bool isTraced) const
     return !isOpen;
 }
 
-/// A diagnosis that is shorter than a blocking hold cannot clear a hold that outlasted it.
-bool ObservationPeriod::hasUnjudgedWaiters() const
+/// A diagnosis that is shorter than a blocking hold cannot clear a hold that outlasted it. Beside a warning, that needs
+/// saying only for a lock whose group the report would otherwise pass as healthy.
+void ObservationPeriod::addUnjudgedWaiters(ProblemReport& report) const
 {
     const Milliseconds outlasting = m_limit * 3 / 4;
     if (outlasting >= threshold::blockingHold)
-        return false;
-    const SteadyTime now = m_clock.now();
-    bool isOpen = false;
+        return;
+
+    QSet<LockPlace> reported;
+    const bool hasAnswer = report.counts().current > 0;
+    for (const GroupSummary& group : std::as_const(report.groups)) {
+        if (hasAnswer && group.result <= GroupResult::Unverified)
+            reported.insert({ group.database, group.glob });
+    }
+
+    SharedLock unjudged;
     m_locks.each([&](const SharedLock& lock) {
-        const Assessment verdict = assess(*lock, now);
-        isOpen = isOpen
-            || (verdict.isContended && !verdict.problem && verdict.heldFor >= outlasting
-                && (!m_matcher || m_matcher->concerns(*lock)));
+        const Assessment verdict = assess(*lock, report.takenAt);
+        const bool isOpen = verdict.isContended && !verdict.problem && verdict.heldFor >= outlasting;
+        if (isOpen && !unjudged && (!m_matcher || m_matcher->concerns(*lock))
+            && !reported.contains({ lock->database, groupPatternOf(lock->key) }))
+            unjudged = lock;
     });
-    return isOpen;
+    if (!unjudged)
+        return;
+
+    report.coverage.add({ BlindSpot::Kind::NotChecked,
+        QCoreApplication::translate("lockscope::Assessment",
+            "The observation was too short to tell whether %1 is stuck. Clients waited for that lock, and it was not "
+            "released")
+            .arg(tracedKeyText(unjudged->database, unjudged->key)) });
 }
 
 ProblemReport ObservationPeriod::allProblems() const
@@ -141,12 +157,7 @@ ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) cons
     } else {
         joinStoppedGroups(result, m_log.finder().account());
     }
-    if (hasUnjudgedWaiters()) {
-        result.coverage.add({ BlindSpot::Kind::NotChecked,
-            QCoreApplication::translate("lockscope::Assessment",
-                "The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it "
-                "was not released") });
-    }
+    addUnjudgedWaiters(result);
     return result;
 }
 

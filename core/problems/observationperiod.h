@@ -53,7 +53,7 @@ private:
     [[nodiscard]] Milliseconds elapsed() const;
     [[nodiscard]] ProblemReport allProblems() const;
     [[nodiscard]] bool areVerdictsStable(bool isTraced) const;
-    [[nodiscard]] bool hasUnjudgedWaiters() const;
+    void addUnjudgedWaiters(ProblemReport& report) const;
 
     const Clock& m_clock;
     Milliseconds m_limit;

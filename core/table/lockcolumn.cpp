@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockcolumn.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/assessment.h"
 #include "assessment/suspiciontext.h"
 #include "assessment/unconfirmedblocking.h"
@@ -50,6 +51,10 @@ QString tokenCellValue(const ColumnCell& cell)
 
 QString ownerCellValue(const ColumnCell& cell)
 {
+    // The token of a queue is that of its first waiter.
+    if (isKeyWithoutHolder(cell.lock))
+        return QCoreApplication::translate("lockscope::Assessment", "no holder");
+
     const QString owner = displayText(cell.lock.extras->owner.toUtf8(), cell.style.longestHolder);
     if (!cell.style.showsTokenAsOwner)
         return owner;

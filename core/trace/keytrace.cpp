@@ -77,6 +77,9 @@ bool KeyTrace::apply(LockEffect effect)
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
+    // Until the key's type was read, the scripts that failed on it looked like refusals.
+    if (effect.hasWrongType && m_usage.misses().wrongTypeCalls == 0 && m_acquiringVerb == MonitorVerb::Script)
+        m_waits.retractRefusalsOnHold();
     if (!m_usage.acceptCommand(effect) || !applyTtlRule(effect))
         return true;
     TokenFacts token;

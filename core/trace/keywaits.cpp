@@ -118,6 +118,15 @@ void KeyWaits::retractFailure()
     m_refusalsOnHold = std::max<qint64>(m_refusalsOnHold - 1, 0);
 }
 
+void KeyWaits::retractRefusalsOnHold()
+{
+    m_failedAttempts = std::max<qint64>(m_failedAttempts - std::exchange(m_refusalsOnHold, 0), 0);
+    m_waits.clear();
+    m_trails.clear();
+    if (m_failedAttempts == 0)
+        m_waitedUs = m_longestWaitUs = 0;
+}
+
 void KeyWaits::addWaitingTime(qint64 sinceUs, qint64 countedUs, qint64 nowUs)
 {
     m_waitedUs += std::max<qint64>(nowUs - std::max(sinceUs, countedUs), 0);

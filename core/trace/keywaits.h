@@ -117,6 +117,8 @@ public:
     void excuseRefusal() { m_refusalsOnHold = std::max<qint64>(m_refusalsOnHold - 1, 0); }
     /// An attempt that was counted as failed has succeeded.
     void retractFailure();
+    /// The attempts since the last handover have failed with an error, so no client was refused or has waited.
+    void retractRefusalsOnHold();
     /// Marks the latest waiter on this peer's connection (blocking) or host (subscription). False if there is none.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
     /// Returns whether a thread has thereby stopped waiting for a lock that it never acquired.

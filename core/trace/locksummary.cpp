@@ -296,6 +296,12 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
     // An idle connection may just as well hold a lock that the trace does not know.
     if (m_node.knowsOtherLocks())
         guessIdleHolders(summaries);
+
+    // The client that wrote the data holds nothing.
+    for (TracedLockSummary& summary : summaries) {
+        if (summary.lock.holdsData)
+            summary.lock.holders.clear();
+    }
     return summaries;
 }
 

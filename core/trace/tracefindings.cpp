@@ -424,7 +424,7 @@ void addTraceFindings(TraceReport& report, const std::vector<TracedLockSummary>&
             isExplained[edge.held] = cycle.link != WaitEdge::Link::Address;
     }
     addMistakeFindings(findings, locks, names);
-    findings += verdictFindings(locks, isExplained);
+    findings += verdictFindings(locks, isExplained, report.groups);
     std::stable_sort(findings.begin(), findings.end(), [](const TraceFinding& a, const TraceFinding& b) {
         return std::tuple(b.severity, a.kind, b.count) < std::tuple(a.severity, b.kind, a.count);
     });

@@ -6,6 +6,7 @@
 #include "assessment/rules/tracedhold.h"
 #include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
+#include "assessment/tracedgroupfacts.h"
 #include "families/model/ownerhints.h"
 #include "trace/findingtext.h"
 
@@ -40,14 +41,20 @@ qint64 provenWaitMs(const TracedLockSummary& summary)
     return std::max<qint64>(lastUs - sinceUs, 0) / traceMillisecond;
 }
 
-JudgedTraceLock judgeTraceLock(const TracedLockSummary& summary)
+JudgedTraceLock judgeTraceLock(const TracedLockSummary& summary, const TracedGroupFacts& groups)
 {
     TracedLock lock = summary.lock;
     if (summary.key->trace.holds().empty())
         lock.observedMs = provenWaitMs(summary);
     const qint64 serverMs = summary.node->nowUs() / traceMillisecond;
     const EvidenceMoment end { SteadyTime() + 24h, serverMs + summary.clockOffsetMs };
-    JudgedTraceLock judged { tracedRecord(lock, tracedEvidence(lock, end)), {} };
+
+    // A diagnosis knows the groups of the locks that its watch recognizes.
+    HoldEvidence evidence = tracedEvidence(lock, end);
+    if (lock.isRecognised)
+        groups.addTo(evidence, lock.database, lock.key);
+
+    JudgedTraceLock judged { tracedRecord(lock, evidence), {} };
     const AgeEvidence age = ageEvidenceOf(-1, ownerHintsByShape(summary.key->token), serverMs, -1);
     if (summary.soleHold() && !lock.isHeldExact && age.tokenMs >= 0 && !age.isTokenTimeGuessed) {
         judged.record.acquiredAt = end.steady - Milliseconds(age.tokenMs);
@@ -131,37 +138,24 @@ std::optional<TraceFinding> contentionFinding(const TracedLock& lock)
 
     const bool wasAlwaysFree
         = lock.state == TracedLock::State::Free && lock.acquisitions + lock.releases + lock.expiries == 0;
-    if (wasAlwaysFree && lock.refusalsWhileFree > 0)
+    if (wasAlwaysFree)
         finding.fix = TraceFindingText::tr(
             "The lock was free, so check whether its queue begins with a client that no longer runs.");
     return finding;
 }
 
-TraceFinding wrongTypeFinding(const TracedLockSummary& summary)
+std::optional<TraceFinding> findingOfHold(const TracedLockSummary& summary,
+    const std::vector<const TracedLockSummary*>& silent, const TracedGroupFacts& groups)
 {
-    TraceFinding finding;
-    finding.kind = TraceFinding::Kind::Blocking;
-    finding.severity = TraceSeverity::Warning;
-    finding.certainty = TraceCertainty::Probable;
-    finding.isDataCollision = true;
-    finding.count = summary.lock.wrongTypeCalls;
-    finding.evidence
-        = TraceFindingText::tr("Lock scripts fail with WRONGTYPE, because %1 stores another type of value.")
-              .arg(tracedKeyText(summary.lock));
-    return finding;
-}
-
-std::optional<TraceFinding> findingOfHold(
-    const TracedLockSummary& summary, const std::vector<const TracedLockSummary*>& silent)
-{
+    // No hold is at fault, and a rule reports the failing scripts.
     if (summary.lock.holdsData && summary.lock.wrongTypeCalls >= threshold::failingSamples)
-        return wrongTypeFinding(summary);
+        return {};
 
     // A saved capture does not tell a lock without a TTL from one whose TTL is unknown.
     const bool wasRead = summary.soleHold() && summary.key->readUs != 0 && summary.lock.isRecognised;
     if (!rules::hasTracedWaiters(summary.lock) && !wasRead)
         return contentionFinding(summary.lock);
-    const JudgedTraceLock judged = judgeTraceLock(summary);
+    const JudgedTraceLock judged = judgeTraceLock(summary, groups);
     const std::optional<TraceFinding::Kind> kind = rules::tracedKindOf(summary.lock, judged.record, judged.verdict);
     if (!kind)
         return contentionFinding(summary.lock);
@@ -178,13 +172,16 @@ std::optional<TraceFinding> findingOfHold(
 
 } // namespace
 
-QList<TraceFinding> verdictFindings(const std::vector<TracedLockSummary>& locks, const std::vector<bool>& isExplained)
+QList<TraceFinding> verdictFindings(
+    const std::vector<TracedLockSummary>& locks, const std::vector<bool>& isExplained, const QList<TracedGroup>& totals)
 {
+    const TracedGroupFacts groups(totals);
+
     // Contended locks whose holder is silent and unidentified, up to the number that a report can show.
     std::vector<const TracedLockSummary*> silent;
     for (const TracedLockSummary& summary : locks) {
         if (std::ssize(silent) < mostFindingsOfKind && summary.lock.holders.isEmpty()
-            && rules::hasTracedWaiters(summary.lock) && hasSilentHolder(summary, judgeTraceLock(summary)))
+            && rules::hasTracedWaiters(summary.lock) && hasSilentHolder(summary, judgeTraceLock(summary, groups)))
             silent.push_back(&summary);
     }
     QList<TraceFinding> findings;
@@ -193,7 +190,7 @@ QList<TraceFinding> verdictFindings(const std::vector<TracedLockSummary>& locks,
     std::map<std::pair<TraceFinding::Kind, TraceSeverity>, qsizetype> counts;
     for (size_t i = 0; i < locks.size(); ++i) {
         std::optional<TraceFinding> finding
-            = locks[i].isSelected && !isExplained[i] ? findingOfHold(locks[i], silent) : std::nullopt;
+            = locks[i].isSelected && !isExplained[i] ? findingOfHold(locks[i], silent, groups) : std::nullopt;
         if (!finding)
             continue;
         // The report only counts the findings beyond its limit, so their texts and clients would waste memory.

@@ -7,7 +7,7 @@ namespace lockscope {
 
 /// Expresses the verdicts on the selected locks as trace findings, without their `fix`. `isExplained` is parallel to
 /// `locks` and marks those that a deadlock finding already covers.
-[[nodiscard]] QList<TraceFinding> verdictFindings(
-    const std::vector<TracedLockSummary>& locks, const std::vector<bool>& isExplained);
+[[nodiscard]] QList<TraceFinding> verdictFindings(const std::vector<TracedLockSummary>& locks,
+    const std::vector<bool>& isExplained, const QList<TracedGroup>& totals);
 
 } // namespace lockscope

@@ -41,6 +41,12 @@ bool holdsApplicationData(const LockRecord& lock)
         || (std::ranges::any_of(evidence.findings, &TraceFinding::isDataCollision) && hasDataValue(lock));
 }
 
+bool isKeyWithoutHolder(const LockRecord& lock)
+{
+    return (lock.extras->evidence && holdsApplicationData(lock))
+        || (lock.type == KeyType::List && isQueueOfFreeLock(lock));
+}
+
 bool mayHoldApplicationData(const LockRecord& lock)
 {
     if (!lock.hasToken || lock.type != KeyType::String || hasLockLikeName(lock.key)

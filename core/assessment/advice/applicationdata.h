@@ -14,6 +14,9 @@ namespace lockscope {
 [[nodiscard]] bool hasDataValue(const LockRecord& lock);
 /// Whether a trace has shown that the value is not of the kind that the key's clients write to acquire it.
 [[nodiscard]] bool holdsApplicationData(const LockRecord& lock);
+/// Whether the key is listed like a lock although no client holds it: it stores data, or is the queue of a free lock.
+/// Cheap.
+[[nodiscard]] bool isKeyWithoutHolder(const LockRecord& lock);
 /// Whether the name and the value suggest data, although no trace has shown it.
 [[nodiscard]] bool mayHoldApplicationData(const LockRecord& lock);
 

@@ -25,6 +25,10 @@ LockRecord annotatedRecord(const LockRecord& lock, HoldEvidence evidence, Steady
     evidence.queuedWaiters = lock.extras->waiters;
     evidence.ownerByToken = lock.extras->owner;
 
+    // An earlier report may have named the client that wrote the data.
+    if (evidence.holdsData)
+        evidence.holders.clear();
+
     LockRecord record = lock;
     restorePeerComparison(record, evidence, now);
     if (!evidence.holders.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/reportgroups.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/thresholds.h"
@@ -64,6 +65,44 @@ void markSemaphores(QList<GroupSummary>& groups, const LockAccount& account, con
         group.isSemaphore = !group.glob.isEmpty() && semaphores.contains({ group.database, group.glob });
 }
 
+/// The watch lists a key that stores data and the queue of a free lock, but no client holds either.
+void uncountKeysWithoutHolder(QList<GroupSummary>& groups, const std::vector<SharedLock>& listed)
+{
+    QHash<LockPlace, qint64> counts;
+    for (const SharedLock& lock : listed) {
+        if (isKeyWithoutHolder(*lock))
+            ++counts[{ lock->database, groupPatternOf(lock->key) }];
+    }
+    for (GroupSummary& group : groups) {
+        const qint64 count = counts.value({ group.database, group.glob });
+        group.held = std::max<qint64>(group.held - count, 0);
+        if (count > 0 && group.held == 0)
+            group.oldestHoldMs = -1;
+    }
+}
+
+/// A finding also rests on earlier evidence and on the library's queue, which the account does not have. Its group must
+/// not show a shorter hold, or claim that nobody has waited.
+void raiseGroupsToFindings(ProblemReport& report)
+{
+    QHash<LockPlace, GroupSummary*> groups;
+    for (GroupSummary& group : report.groups)
+        groups.insert({ group.database, group.glob }, &group);
+
+    for (const Problem& problem : report.problems) {
+        GroupSummary* group = groups.value({ problem.database, groupPatternOf(problem.keys.value(0)) });
+        if (!group || !problem.isCurrent())
+            continue;
+
+        const Assessment& verdict = problem.verdict;
+        const bool isOfFirstKey = !problem.locks.empty() && groupPatternOf(problem.locks.front()->key) == group->glob;
+        if (problem.isAboutCurrentHolds() && isOfFirstKey && !verdict.holdsData && !verdict.isQueue)
+            group->oldestHoldMs = std::max<qint64>(group->oldestHoldMs, verdict.heldFor.count());
+        if (problem.isContended && problem.waiting != 0 && group->waitTotalMs == 0)
+            group->waitTotalMs = group->waitMaxMs = -1;
+    }
+}
+
 /// A key that no scan recognizes is a held lock too if clients wait for it.
 void countTracedHolds(ProblemReport& report, const TraceReport& trace)
 {
@@ -84,8 +123,7 @@ void countProblemHolds(ProblemReport& report)
 {
     QSet<LockPlace> keys;
     for (const Problem& problem : report.problems) {
-        // Application data under a lock's key is no hold.
-        const bool hasHolds = problem.isAboutCurrentHolds() && !problem.verdict.holdsData;
+        const bool hasHolds = problem.isAboutCurrentHolds() && !problem.verdict.holdsData && !problem.verdict.isQueue;
         for (size_t i = 0; hasHolds && i < problem.locks.size(); ++i)
             keys << LockPlace(problem.locks[i]->database, problem.locks[i]->key);
     }
@@ -152,7 +190,9 @@ void addGroupsToReport(ProblemReport& report, const ProblemFinder& finder, const
 
     // These steps also concern the groups that only a result has added.
     markSemaphores(report.groups, finder.account(), held, trace);
+    uncountKeysWithoutHolder(report.groups, held);
     countProblemHolds(report);
+    raiseGroupsToFindings(report);
     if (trace) {
         countTracedHolds(report, *trace);
         countRefusalsOfStalledKeys(report.groups, *trace);

@@ -5,13 +5,13 @@
 
 namespace lockscope::rules {
 
-/// The holder has kept the lock far longer than usual without a sign of life, although nobody waits yet.
+/// The holder has kept the lock far longer than usual without a sign of life.
 std::optional<RuleFinding> longerThanPeers(const Hold& hold)
 {
     const HoldFacts& facts = hold.facts;
     const bool isOutlier = hold.length() == HoldLength::LongerThanPeers || hold.role.usualHold.count() > 0;
     const bool isQuiet = facts.lastSign == unknownTime && facts.quietFor >= threshold::blockingHold;
-    if (!isOutlier || !isQuiet || hold.keepsClientsOut() || isLongHoldNormal(hold))
+    if (!isOutlier || !isQuiet || isLongHoldNormal(hold))
         return {};
     return RuleFinding { Rule::LongerThanPeers, TraceSeverity::Warning };
 }

@@ -29,7 +29,11 @@ bool isUsualHold(const Hold& hold)
     const bool hasPeers = (hold.facts.isOnlyRefused() || isTakenInTurns(hold)) && !habitsOf(hold.record).mixesJobs;
     const Milliseconds longest
         = std::max(evidence.longestHold, hasPeers ? evidence.longestHoldOfGroup : Milliseconds(0));
-    return (hold.length() == HoldLength::LikePeers && !hold.outlastsExpiringPeers())
+    // The watch compares only the part of the hold that it has seen.
+    const Milliseconds declared = hold.role.usualHold;
+    const bool exceedsDeclared
+        = declared.count() > 0 && hold.facts.estimatedAge > threshold::unusualHoldFactor * declared;
+    return (hold.length() == HoldLength::LikePeers && !hold.outlastsExpiringPeers() && !exceedsDeclared)
         || std::max(hold.facts.heldFor, hold.facts.estimatedAge) < threshold::unusualHoldFactor * longest;
 }
 
@@ -46,6 +50,9 @@ bool isLongHold(const Hold& hold)
         return false;
     if (hold.record.heldBound(hold.now) != HeldBound::AtLeast && !hasGuessedAge(hold.record))
         return hold.record.heldFor(hold.now) >= threshold::oldToken;
+    // The holder's next renewal would withdraw this guess, and its library renews within a blocking hold.
+    if (mustBeRenewed(hold.record))
+        return false;
     // Neither the holder nor the TTL says how long the lock was held before the trace.
     const bool hasAgeEstimate = hold.record.hasDeadline() && evidence.lease.count() > 0
         && hold.record.remaining(hold.now) <= evidence.lease + threshold::slack;

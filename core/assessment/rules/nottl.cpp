@@ -8,12 +8,12 @@
 
 namespace lockscope::rules {
 
-/// The lock has no TTL, and nobody has used it for a long time. If clients wait for it, it is blocking instead.
+/// The lock has no TTL, and nobody has used it for a long time.
 std::optional<RuleFinding> noTtl(const Hold& hold)
 {
     const HoldFacts& facts = hold.facts;
     const SteadyTime oldFrom = oldWithoutTtlFrom(hold.record);
-    if (oldFrom == SteadyTime::max() || facts.liveness == Liveness::Alive || hold.keepsClientsOut())
+    if (oldFrom == SteadyTime::max() || facts.liveness == Liveness::Alive)
         return {};
     // A job may run for hours without touching its lock.
     if (jobStateOf(hold.record) != JobState::Missing && jobStorePrefixOf(hold.record))

@@ -29,7 +29,7 @@ struct Hold {
         const Milliseconds usual = std::max(evidence().longestExpiredLeaseOfGroup, evidence().longestHoldOfGroup);
         return role.source == RoleSource::Observed && facts.waiting > 0
             && evidence().longestExpiredLeaseOfGroup.count() > 0
-            && facts.heldFor > threshold::unusualHoldFactor * usual;
+            && std::max(facts.heldFor, facts.estimatedAge) > threshold::unusualHoldFactor * usual;
     }
     /// Whether clients wait, or were refused more often than ordinary contention explains. Less than that must not
     /// excuse a hold that would be reported if nobody wanted the lock.

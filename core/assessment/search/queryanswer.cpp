@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/search/queryanswer.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/problemfinder.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/results/reportgroups.h"
@@ -124,7 +125,7 @@ void countMatchingLocks(ProblemReport& report, const QueryAnswer& answer, const 
     QHash<LockPlace, qint64> counts;
     QSet<LockPlace> listed;
     for (const SharedLock& lock : held) {
-        ++counts[{ lock->database, groupPatternOf(lock->key) }];
+        counts[{ lock->database, groupPatternOf(lock->key) }] += isKeyWithoutHolder(*lock) ? 0 : 1;
         listed.insert({ lock->database, lock->key });
     }
     for (const LockMatch& match : answer.matches) {

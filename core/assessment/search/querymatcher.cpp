@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/search/querymatcher.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/search/storednames.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
@@ -103,9 +104,10 @@ void QueryMatcher::take(const LockDelta& delta)
 void QueryMatcher::takeHeld(const LockRecord& lock, qint64 nowMs)
 {
     LockMatch match = matchOf(m_query, lock);
-    match.isHeld = match.exists = true;
+    match.exists = true;
+    match.isHeld = !isKeyWithoutHolder(lock);
     match.isLock = !isPossible(lock);
-    match.lastHeldMs = nowMs;
+    match.lastHeldMs = match.isHeld ? nowMs : 0;
     add(match);
 }
 

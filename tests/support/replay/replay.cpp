@@ -226,6 +226,8 @@ void Replay::step()
     if (m_trace)
         reportTrace(false);
     publish();
+    if (m_observer && m_period)
+        m_observer(*m_period);
 }
 
 ProblemReport Replay::diagnose(Milliseconds shortest)

@@ -38,6 +38,10 @@ public:
     [[nodiscard]] QList<FactSheet> facts(const ProblemReport& report) const;
     /// Observes until the diagnosis is settled, as the CLI does, but for at least `shortest`.
     [[nodiscard]] ProblemReport diagnose(Milliseconds shortest = Milliseconds(0));
+    /// The next diagnosis calls `observer` once a second, as a terminal shows what it knows so far.
+    void followDiagnosis(std::function<void(const ObservationPeriod&)> observer) { m_observer = std::move(observer); }
+    /// The final report of the latest trace; null without one.
+    [[nodiscard]] const TraceReport* trace() const { return m_latestTrace ? &*m_latestTrace : nullptr; }
     /// Continues without a trace, as a recorder does.
     void watchFor(Milliseconds time);
     /// Continues with a trace, as the window's Diagnose button does.
@@ -88,6 +92,7 @@ private:
     Replay* m_recorder = nullptr;
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;
+    std::function<void(const ObservationPeriod&)> m_observer;
     std::optional<QueryAnswer> m_answer;
     ObservedStory m_story;
     KeyJournal m_journal;
