@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracehtml.h"
 
+#include "assessment/traceproblems.h"
 #include "base/clock.h"
 #include "reports/tracetext.h"
 
@@ -17,11 +18,12 @@ section{border-left:5px solid #8c959f;padding:4px 14px;margin:14px 0}section p{m
 .warning{border-color:#d4a72c}.critical{border-color:#cf222e}
 pre{white-space:pre-wrap}.row{font:13px/1.5 ui-monospace,monospace}.lock{font-weight:600}.root{margin-top:12px})";
 
-QString traceFindingHtml(const TraceFinding& finding)
+QString traceSectionHtml(
+    TraceSeverity severity, const QString& heading, const QList<std::pair<QString, QString>>& fields)
 {
-    QString html = QStringLiteral("<section class=\"%1\">\n").arg(traceSeverityName(finding.severity));
-    html += htmlElement("h3", traceFindingHeading(finding));
-    for (const auto& [label, value] : traceFindingFields(finding)) {
+    QString html = QStringLiteral("<section class=\"%1\">\n").arg(traceSeverityName(severity));
+    html += htmlElement("h3", heading);
+    for (const auto& [label, value] : fields) {
         html += htmlElement(
             "p", label.isEmpty() ? value : QCoreApplication::translate("lockscope::Trace", "%1: %2").arg(label, value));
     }
@@ -60,16 +62,23 @@ QByteArray htmlReportPage(const QString& title, const QString& body)
     return page.toUtf8();
 }
 
-QByteArray traceToHtml(const TraceReport& report)
+QByteArray traceToHtml(const TraceReport& report) { return traceToHtml(report, problemsBeyondFindings(report)); }
+
+QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further)
 {
     const QStringList origin = QStringList(rfc3339(QDateTime::fromMSecsSinceEpoch(report.startedMs))) + report.nodes;
-    QString html = htmlElement("p", origin.join(QStringLiteral(", "))) + htmlElement("p", traceSummaryText(report));
+    QString html = htmlElement("p", origin.join(QStringLiteral(", ")))
+        + htmlElement("p", traceSummaryText(report, std::ssize(further.problems)));
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         html += u"<section class=\"warning\">" + htmlElement("p", coverage) + u"</section>\n";
-    if (!report.findings.isEmpty())
+    if (!report.findings.isEmpty() || !further.problems.empty())
         html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Findings"));
-    for (const TraceFinding& finding : report.findings)
-        html += traceFindingHtml(finding);
+    for (const Problem& problem : further.problems)
+        html += traceSectionHtml(problem.severity, traceProblemHeading(problem), traceProblemFields(problem, further));
+    for (const TraceFinding& finding : report.findings) {
+        if (!isSupersededFinding(finding, further))
+            html += traceSectionHtml(finding.severity, traceFindingHeading(finding), traceFindingFields(finding));
+    }
     if (!report.locks.isEmpty())
         html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Blocking tree"))
             + traceTreeHtml(report);

@@ -5,7 +5,11 @@
 
 namespace lockscope {
 
-/// A self-contained UTF-8 page without scripts or external resources.
+struct ProblemReport;
+
+/// A self-contained UTF-8 page without scripts or external resources. `further`: see traceToText().
+[[nodiscard]] QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further);
+/// The same for a trace without a scan.
 [[nodiscard]] QByteArray traceToHtml(const TraceReport& report);
 
 /// One element with escaped text. `attributes` is markup that begins with a space.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracejson.h"
 
+#include "assessment/problemtext.h"
+#include "assessment/traceproblems.h"
 #include "base/text/bytetext.h"
 #include "reports/coveragejson.h"
 
@@ -129,6 +131,22 @@ void writeTraceFinding(JsonWriter& json, const TraceFinding& finding)
     json.endObject();
 }
 
+void writeFurtherProblem(JsonWriter& json, const Problem& problem)
+{
+    json.beginObject();
+    json.field("kind", problemKindName(problem.kind));
+    json.field("rule", ruleName(problem.rule));
+    json.field("severity", traceSeverityName(problem.severity));
+    json.field("certainty", traceCertaintyName(problem.certainty));
+    writeTracedCount(json, "db", problem.database);
+    json.beginArray("keys");
+    for (const QByteArray& key : problem.keys)
+        json.string(tracedUtf8(key));
+    json.endArray();
+    json.field("summary", problemSummary(problem));
+    json.endObject();
+}
+
 void writeTracedTexts(JsonWriter& json, QByteArrayView name, const QStringList& texts)
 {
     json.beginArray(name);
@@ -158,7 +176,9 @@ void writeTracedHolderFields(JsonWriter& json, const TracedHolder& holder)
     json.field("connected", holder.isConnected);
 }
 
-QByteArray traceToJson(const TraceReport& report)
+QByteArray traceToJson(const TraceReport& report) { return traceToJson(report, problemsBeyondFindings(report)); }
+
+QByteArray traceToJson(const TraceReport& report, const ProblemReport& further)
 {
     JsonWriter json;
     json.beginObject();
@@ -182,6 +202,10 @@ QByteArray traceToJson(const TraceReport& report)
     json.beginArray("findings");
     for (const TraceFinding& finding : report.findings)
         writeTraceFinding(json, finding);
+    json.endArray();
+    json.beginArray("further_problems");
+    for (const Problem& problem : further.problems)
+        writeFurtherProblem(json, problem);
     json.endArray();
     writeTracedTexts(json, "notes", report.notes);
     writeTracedTexts(json, "warnings", report.warnings);

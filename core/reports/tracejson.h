@@ -6,7 +6,12 @@
 
 namespace lockscope {
 
-/// One JSON document without a line end; docs/reference/trace.md describes its fields.
+struct ProblemReport;
+
+/// One JSON document without a line end; docs/reference/trace.md describes its fields. `further`: see
+/// traceToText().
+[[nodiscard]] QByteArray traceToJson(const TraceReport& report, const ProblemReport& further);
+/// The same for a trace without a scan.
 [[nodiscard]] QByteArray traceToJson(const TraceReport& report);
 /// The fields of a client, inside an object that the caller has begun.
 void writeTracedClient(JsonWriter& json, const TracedClient& client);

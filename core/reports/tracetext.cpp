@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracetext.h"
 
+#include "assessment/assessmenttext.h"
+#include "assessment/traceproblems.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "families/lockrole.h"
+#include "reports/cardlines.h"
 
 #include <QCoreApplication>
 #include <QLocale>
+#include <QSet>
 
 #include <algorithm>
 #include <array>
@@ -33,17 +39,16 @@ QString traceLoadText(const TraceNodeLoad& load)
     const QLocale locale;
     QStringList facts { TraceText::tr("%1 commands/s").arg(locale.toString(load.commandsPerSecond)) };
     if (load.inputBytesPerSecond >= 0)
-        facts += TraceText::tr("%1/s incoming").arg(locale.formattedDataSize(load.inputBytesPerSecond, 1));
+        facts += TraceText::tr("%1/s").arg(locale.formattedDataSize(load.inputBytesPerSecond, 1));
     if (load.cpuPercent >= 0)
         facts += TraceText::tr("CPU %1%").arg(load.cpuPercent);
     const QString free = locale.formattedDataSize(load.freeBytes, 1);
     if (load.freeBytes < 0)
         facts += TraceText::tr("free memory unknown");
     else if (load.memoryLimitBytes > 0)
-        facts += TraceText::tr("%1 of memory free before reaching maxmemory (policy: %2)")
-                     .arg(free, displayText(load.evictionPolicy));
+        facts += TraceText::tr("%1 of memory free (%2)").arg(free, displayText(load.evictionPolicy));
     else
-        facts += TraceText::tr("at most %1 of memory free (maxmemory is not set)").arg(free);
+        facts += TraceText::tr("≤ %1 of memory free").arg(free);
     return QStringLiteral("%1: %2").arg(load.node, tracedList(facts));
 }
 
@@ -52,7 +57,9 @@ QString tracedLockText(const TracedLock& lock)
     QStringList facts;
     if (lock.database != 0)
         facts += TraceText::tr("db %1").arg(lock.database);
-    if (lock.heldMs) {
+    if (lock.holdsData) {
+        facts += TraceText::tr("stores application data, so no client holds it");
+    } else if (lock.heldMs) {
         facts += (lock.isHeldExact ? TraceText::tr("held for %1") : TraceText::tr("held for at least %1"))
                      .arg(tracedMsText(*lock.heldMs));
         facts += lock.ttlMs ? TraceText::tr("TTL %1").arg(tracedMsText(*lock.ttlMs)) : TraceText::tr("no TTL");
@@ -65,6 +72,8 @@ QString tracedLockText(const TracedLock& lock)
         facts += TraceText::tr("idle for %1 before the trace").arg(tracedMsText(lock.idleSeconds * 1000));
     if (lock.acquisitions > 0)
         facts += TraceText::tr("acquisitions: %1").arg(lock.acquisitions);
+    if (const qint64 errors = lock.wrongTypeCalls + lock.rejectedAttempts; errors > 0)
+        facts += TraceText::tr("errors: %1").arg(errors);
     if (lock.renewals > 0)
         facts += TraceText::tr("renewals: %1").arg(lock.renewals);
     if (lock.waiterTotal() > std::max<qint64>(lock.waiters.size(), lock.queued)
@@ -116,18 +125,79 @@ QString wrappedTraceText(const QString& text, int indent, int width)
     return result + QString(indent, u' ') + line + u'\n';
 }
 
+/// The locks of one group that are free, and that nobody waits for.
+struct FreeTracedLocks {
+    qsizetype count = 0;
+    qint64 acquisitions = 0;
+    bool isShown = false;
+};
+
+bool isFreeAndUnwanted(const TracedLock& lock)
+{
+    return lock.state == TracedLock::State::Free && lock.waiters.isEmpty() && lock.queued <= 0;
+}
+
+QHash<LockPlace, FreeTracedLocks> freeTracedLocksOf(const TraceReport& report)
+{
+    QHash<LockPlace, FreeTracedLocks> groups;
+    for (const TracedLock& lock : report.locks) {
+        if (!isFreeAndUnwanted(lock))
+            continue;
+        FreeTracedLocks& group = groups[{ lock.database, groupPatternOf(lock.key) }];
+        ++group.count;
+        group.acquisitions += lock.acquisitions;
+    }
+    return groups;
+}
+
+QString freeTracedLocksText(const LockPlace& group, const FreeTracedLocks& free)
+{
+    const QStringList facts { TraceText::tr("%n free locks", nullptr, pluralCount(free.count)),
+        TraceText::tr("acquisitions: %1").arg(free.acquisitions) };
+    return QStringLiteral("%1  %2").arg(tracedKeyText(group.first, group.second), tracedList(facts));
+}
+
+QString traceHeadingOf(const QString& title, TraceSeverity severity, TraceCertainty certainty)
+{
+    const std::array severities { TraceText::tr("info"), TraceText::tr("warning"), TraceText::tr("critical") };
+    return QStringLiteral("%1 (%2, %3)")
+        .arg(title, severities[size_t(severity)],
+            certainty == TraceCertainty::Observed ? TraceText::tr("observed") : TraceText::tr("probable"));
+}
+
+QString traceSectionText(const QString& heading, const QList<std::pair<QString, QString>>& fields, int width)
+{
+    QString text = u'\n' + heading + u'\n';
+    for (const auto& [label, value] : fields)
+        text += wrappedTraceText(label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value), 2, width);
+    return text;
+}
+
 QString tracedTreeText(const TraceReport& report, int mostLocks)
 {
     constexpr qsizetype mostWaiters = 20;
     QString text;
     qsizetype shown = 0;
+    qsizetype folded = 0;
+    QHash<LockPlace, FreeTracedLocks> freeLocks = freeTracedLocksOf(report);
     const QList<BlockingRow> rows = blockingTree(report);
     for (const BlockingRow& row : rows) {
         if (row.depth == 0 && shown >= mostLocks)
             break;
-        shown += row.waiter < 0 && !row.closesCycle ? 1 : 0;
-        const QString indent(2 + 2 * row.depth, u' ');
         const TracedLock& lock = report.locks[row.lock];
+        const QString indent(2 + 2 * row.depth, u' ');
+
+        const LockPlace group(lock.database, isFreeAndUnwanted(lock) ? groupPatternOf(lock.key) : QByteArray());
+        if (const auto free = freeLocks.find(group); free != freeLocks.end() && free->count > 1) {
+            if (std::exchange(free->isShown, true))
+                continue;
+            text += indent + freeTracedLocksText(group, *free) + u'\n';
+            folded += free->count - 1;
+            ++shown;
+            continue;
+        }
+
+        shown += row.waiter < 0 && !row.closesCycle ? 1 : 0;
         const QList<TracedWaiter>& waiters = lock.waiters;
         if (row.waiter >= mostWaiters && waiters[row.waiter].heldLocks.isEmpty()) {
             if (row.waiter == waiters.size() - 1)
@@ -141,10 +211,8 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
         for (qsizetype i = 0; i < lines.size(); ++i)
             text += indent + QString(i > 0 ? 2 : 0, u' ') + lines[i] + u'\n';
     }
-    if (shown < report.locks.size())
-        text += u"  "
-            + TraceText::tr("Locks not shown: %1. The JSON output lists all locks.").arg(report.locks.size() - shown)
-            + u'\n';
+    if (const qsizetype rest = report.locks.size() - shown - folded; rest > 0)
+        text += u"  " + TraceText::tr("Locks not shown: %1. The JSON output lists all locks.").arg(rest) + u'\n';
     return text;
 }
 
@@ -153,16 +221,14 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
 QString tracePreflightText(const TracePreflight& preflight, const TraceRequest& request)
 {
     QStringList lines { TraceText::tr(
-        "The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. "
-        "Lockscope keeps client addresses and the commands for locks, but discards all values.")
-                            .arg(durationText(request.duration)) };
+        "MONITOR slows the server for %1, and sends every command here. Values are discarded.")
+                            .arg(wholeSecondsText(std::chrono::ceil<std::chrono::seconds>(request.duration))) };
     for (const TraceNodeLoad& load : preflight.nodes)
         lines += traceLoadText(load);
     const auto keepsBuffering
         = [](const TraceNodeLoad& load) { return load.bufferLimitBytes <= 0 && !load.shortestDeadline; };
     if (std::ranges::any_of(preflight.nodes, keepsBuffering))
-        lines += TraceText::tr("If this machine freezes or loses its network connection, the server may keep buffering "
-                               "the MONITOR output.");
+        lines += TraceText::tr("If this machine becomes unreachable, the server may keep buffering the output.");
     return lines.join(u'\n');
 }
 
@@ -186,35 +252,65 @@ QString traceExtentText(const TraceReport& report)
         .arg(tracedMsText(report.durationMs), QLocale().toString(report.commands), locks);
 }
 
-QString traceSummaryText(const TraceReport& report)
+QString traceSummaryText(const TraceReport& report, qsizetype further)
 {
     const auto warnings = std::ranges::count_if(
         report.findings, [](const TraceFinding& finding) { return finding.severity != TraceSeverity::Info; });
     if (report.stop == TraceStop::MonitorRefused)
         return traceExtentText(report);
     return TraceText::tr("%1 Problems: %2.")
-        .arg(traceExtentText(report), QString::number(warnings + report.omittedWarnings));
+        .arg(traceExtentText(report), QString::number(warnings + report.omittedWarnings + further));
 }
 
 QString traceCoverageText(const TraceReport& report)
 {
     if (report.stop != TraceStop::None && report.coverage.blindSpots().size() < 2)
         return TraceText::tr("The report is incomplete. %1").arg(report.stopDetail);
-    const QString summary = report.coverage.summary();
     if (!report.coverage.isComplete()) {
-        const QString text = TraceText::tr("The report is incomplete: %1.").arg(summary);
+        const QString text = TraceText::tr("The report is incomplete: %1.").arg(report.coverage.summary());
         const bool namesStop = report.stopDetail.startsWith(report.coverage.blindSpots().constFirst().message);
         return namesStop || report.stopDetail.isEmpty() ? text : text + u' ' + report.stopDetail;
     }
-    return summary.isEmpty() ? summary : TraceText::tr("Note: %1.").arg(summary);
+
+    // A trace sees the commands for every key, including those that the scan has skipped.
+    Coverage remarks = Coverage::complete();
+    for (const QList<BlindSpot> spots = report.coverage.blindSpots(); const BlindSpot& spot : spots) {
+        if (spot.kind != BlindSpot::Kind::SampledKeys || report.locks.isEmpty())
+            remarks.add(spot);
+    }
+    return remarks.summary().isEmpty() ? QString() : TraceText::tr("Note: %1.").arg(remarks.summary());
 }
 
 QString traceFindingHeading(const TraceFinding& finding)
 {
-    const std::array severities { TraceText::tr("info"), TraceText::tr("warning"), TraceText::tr("critical") };
-    return QStringLiteral("%1 (%2, %3)")
-        .arg(traceKindTitle(finding.kind), severities[size_t(finding.severity)],
-            finding.certainty == TraceCertainty::Observed ? TraceText::tr("observed") : TraceText::tr("probable"));
+    return traceHeadingOf(traceKindTitle(finding.kind), finding.severity, finding.certainty);
+}
+
+QString traceProblemHeading(const Problem& problem)
+{
+    return traceHeadingOf(problemKindTitle(problem.kind), problem.severity, problem.certainty);
+}
+
+QList<std::pair<QString, QString>> traceProblemFields(const Problem& problem, const ProblemReport& further)
+{
+    CardContext context;
+    context.now = further.takenAt;
+    const LockCard card = problemCard(problem, context);
+
+    const QString title = problem.database == 0
+        ? card.title()
+        : TraceText::tr("%1 (db %2)").arg(card.title(), QString::number(problem.database));
+    QList<std::pair<QString, QString>> fields { { {},
+        card.reason.isEmpty() ? title : TraceText::tr("%1: %2").arg(title, card.reason) } };
+    for (const QList<CardLine> lines = cardFactLines(card) + cardEvidenceLines(card, CardDetail::Brief);
+         const CardLine& line : lines)
+        fields.append({ line.label, line.text });
+
+    // A report does not know the options with which a suggested command would reach the server.
+    const bool needsCommand = !card.next.command.isEmpty() || card.next.text.isEmpty();
+    fields.append(
+        { TraceText::tr("Fix"), needsCommand ? TraceText::tr("Run diagnose for the next step.") : card.next.text });
+    return fields;
 }
 
 QString traceFindingKeysText(const TraceFinding& finding)
@@ -262,33 +358,69 @@ QStringList traceRowText(const TraceReport& report, const BlockingRow& row)
     QStringList lines { tracedLockText(lock) };
     for (const TracedHolder& holder : lock.holders)
         lines += tracedHolderText(holder, report.startedMs + report.durationMs);
-    if (lock.holders.isEmpty() && lock.state == TracedLock::State::Held)
+    if (lock.holders.isEmpty() && lock.state == TracedLock::State::Held && !lock.holdsData)
         lines += TraceText::tr("holder unknown");
+    return lines;
+}
+
+QStringList liveTraceLines(const TraceReport& report)
+{
+    constexpr qsizetype mostLines = 8;
+    QStringList lines;
+    QSet<LockPlace> groups;
+    for (const TraceFinding& finding : report.findings) {
+        const LockPlace group(finding.database, groupPatternOf(finding.keys.value(0)));
+        if (finding.severity == TraceSeverity::Info || groups.contains(group) || lines.size() >= mostLines)
+            continue;
+        groups.insert(group);
+        lines += TraceText::tr("%1: %2").arg(
+            traceFindingHeading(finding), tracedKeyText(finding.database, finding.keys.value(0)));
+    }
+
+    if (report.durationMs > 0)
+        lines += TraceText::tr("Locks seen: %1.").arg(tracedCountText(report.locks.size(), report.omittedLocks == 0));
     return lines;
 }
 
 QString traceToText(const TraceReport& report, int width, int mostLocks)
 {
+    // The terminal UI asks again for each report of a running trace.
+    return traceToText(report, report.isFinal ? problemsBeyondFindings(report) : ProblemReport(), width, mostLocks);
+}
+
+QString traceToText(const TraceReport& report, const ProblemReport& further, int width, int mostLocks)
+{
     constexpr int mostContended = 3;
-    QString text = traceSummaryText(report) + u'\n';
+    constexpr size_t mostFurtherProblems = 10;
+    QString text = traceSummaryText(report, std::ssize(further.problems)) + u'\n';
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         text += wrappedTraceText(coverage, 0, width);
+
+    for (size_t i = 0; i < std::min(further.problems.size(), mostFurtherProblems); ++i) {
+        const Problem& problem = further.problems[i];
+        text += traceSectionText(traceProblemHeading(problem), traceProblemFields(problem, further), width);
+    }
+    if (further.problems.size() > mostFurtherProblems) {
+        const int rest = pluralCount(qint64(further.problems.size() - mostFurtherProblems));
+        text += u'\n' + TraceText::tr("%n more problems are in the JSON output.", nullptr, rest) + u'\n';
+    }
+
     int contended = 0;
+    const bool hasWarnings = report.hasWarnings() || further.hasWarnings();
     for (const TraceFinding& finding : report.findings) {
         // The tree shows the same.
-        if (finding.kind == TraceFinding::Kind::Contention && finding.cycle.isEmpty()
-            && (report.hasWarnings() || ++contended > mostContended))
+        const bool isContention = finding.kind == TraceFinding::Kind::Contention && finding.cycle.isEmpty();
+        if (isSupersededFinding(finding, further) || (isContention && (hasWarnings || ++contended > mostContended)))
             continue;
-        text += u'\n' + traceFindingHeading(finding) + u'\n';
-        for (const auto& [label, value] : traceFindingFields(finding))
-            text += wrappedTraceText(label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value), 2, width);
+        text += traceSectionText(traceFindingHeading(finding), traceFindingFields(finding), width);
     }
-    if (report.locks.isEmpty() && report.coverage.isComplete())
-        text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
-    else if (report.locks.isEmpty())
-        text += u'\n' + TraceText::tr("The trace found no locks, but it may have missed some.") + u'\n';
-    else
+
+    if (!report.locks.isEmpty())
         text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(report, mostLocks);
+    else if (!report.coverage.isComplete())
+        text += u'\n' + TraceText::tr("The trace found no locks, but it may have missed some.") + u'\n';
+    else if (further.problems.empty())
+        text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
     for (const QString& note : report.notes)
         text += u'\n' + wrappedTraceText(note, 0, width);
     return text;

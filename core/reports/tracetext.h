@@ -6,6 +6,9 @@
 
 namespace lockscope {
 
+struct Problem;
+struct ProblemReport;
+
 // Translated plain text for a trace. Keys and client names have their control characters escaped.
 
 /// What the operator consents to: the cost of MONITOR and each server's traffic and free memory. Without the risks.
@@ -14,8 +17,8 @@ namespace lockscope {
 [[nodiscard]] QString traceNoticeText(const TracePreflight& preflight, const TraceRequest& request);
 /// One line: duration, commands and locks.
 [[nodiscard]] QString traceExtentText(const TraceReport& report);
-/// The same with the number of warnings among the findings.
-[[nodiscard]] QString traceSummaryText(const TraceReport& report);
+/// The same with the number of warnings among the findings, and among the `further` problems; see traceproblems.h.
+[[nodiscard]] QString traceSummaryText(const TraceReport& report, qsizetype further = 0);
 /// Why the trace stopped early, and what else it did not see, in one line. Empty if there is nothing to say.
 [[nodiscard]] QString traceCoverageText(const TraceReport& report);
 /// `Deadlock (critical, probable)`
@@ -26,9 +29,19 @@ namespace lockscope {
 [[nodiscard]] QString traceFindingClientsText(const QList<TracedClient>& clients, bool hasMore);
 /// The evidence, the lists that the evidence abbreviates, and the fix, as label and text. The evidence has no label.
 [[nodiscard]] QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding);
+/// A problem of `further` in the form of a finding: its heading, and its fields.
+[[nodiscard]] QString traceProblemHeading(const Problem& problem);
+[[nodiscard]] QList<std::pair<QString, QString>> traceProblemFields(
+    const Problem& problem, const ProblemReport& further);
 /// One row of the blocking tree. A lock row has a line for the lock and one for each holder.
 [[nodiscard]] QStringList traceRowText(const TraceReport& report, const BlockingRow& row);
-/// The whole report, wrapped at `width` columns. Lists at most `mostLocks` locks.
+/// What a terminal shows of a running trace: one line for the warnings of each lock group, and the number of locks.
+[[nodiscard]] QStringList liveTraceLines(const TraceReport& report);
+/// The whole report, wrapped at `width` columns. `further` is the result of problemsBeyondFindings(). Lists at most
+/// `mostLocks` locks; the free locks of one group count as one.
+[[nodiscard]] QString traceToText(
+    const TraceReport& report, const ProblemReport& further, int width = 100, int mostLocks = 30);
+/// The same for a trace without a scan.
 [[nodiscard]] QString traceToText(const TraceReport& report, int width = 100, int mostLocks = 30);
 
 } // namespace lockscope

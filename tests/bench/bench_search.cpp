@@ -28,8 +28,7 @@ bool measureKeys()
     timer.start();
     const auto process = terminal.start(
         cliPath(), QStringLiteral("diagnose weekly-invoice --no-trace").split(u' '), fixture.cli.environment());
-    const double seconds
-        = terminal.waitFor("matching so far: job-lock") ? double(timer.elapsed()) / 1000 : bench::notMeasured;
+    const double seconds = terminal.waitFor("job-lock:default") ? double(timer.elapsed()) / 1000 : bench::notMeasured;
     process->kill();
     process->waitForFinished();
     return bench::report("search, one lock of 1 000 000 keys", {}, { { "first match, s", seconds, goalSeconds } });

@@ -9,8 +9,8 @@
 #include "cli/options/queryoption.h"
 #include "cli/output/terminalstyle.h"
 #include "cli/session/diagnosissearch.h"
-#include "cli/session/earlyfindings.h"
-#include "cli/session/progress.h"
+#include "cli/session/livediagnosis.h"
+#include "cli/session/liveview.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
@@ -19,6 +19,8 @@
 #include "deployment/factreader.h"
 #include "memory/incidenthistory.h"
 #include "operations/model/safetysettings.h"
+
+#include <csignal>
 
 #include <unistd.h>
 
@@ -42,8 +44,20 @@ void observeUntil(Session& session, Milliseconds limit, const std::function<bool
             loop.quit();
     });
     check.start(250ms);
-    if (limit > 0ms && !isDone())
-        session.run(loop);
+    if (limit <= 0ms || isDone())
+        return;
+
+    // After Ctrl+Z, the shell would write its prompt into the live view.
+    const bool catchesStops = LiveView::isPossible(session);
+    if (catchesStops)
+        session.signalWatcher().catchStops();
+    QObject::connect(&session.signalWatcher(), &SignalWatcher::stopRequested, &loop, [cli = &session] {
+        cli->showStatus({});
+        ::raise(SIGSTOP);
+    });
+    session.run(loop);
+    if (catchesStops)
+        std::signal(SIGTSTP, SIG_DFL);
 }
 
 /// A key that does not reply in time keeps the facts that the observation has.
@@ -76,7 +90,7 @@ private:
     [[nodiscard]] Status open(Session& session);
     [[nodiscard]] Status scan(Session& session, const DiagnosisFeed& run, const DiagnosisSearch& search) const;
     /// Whether the trace ran to its end. If not, the reason has been reported.
-    [[nodiscard]] bool trace(Session& session, DiagnosisFeed& run, EarlyFindings& early);
+    [[nodiscard]] bool trace(Session& session, DiagnosisFeed& run, LiveView& view);
     [[nodiscard]] Result<int> present(
         Session& session, const DiagnosisFeed& run, MemoryBriefing& briefing, DiagnosisSearch& search) const;
 
@@ -156,7 +170,6 @@ Status DiagnoseCommand::open(Session& session)
 /// The scan would count as the server's load and flood MONITOR, so it gets a head start.
 Status DiagnoseCommand::scan(Session& session, const DiagnosisFeed& run, const DiagnosisSearch& search) const
 {
-    const Progress progress(session, Cli::tr("Scanning for locks"));
     const QFuture<Result<LockSnapshot>> first = session.deployment().completeSnapshot();
     observeUntil(session, m_limit / 3, [&] { return (first.isFinished() && !search.isScanning()) || run.failure(); });
     if (const std::optional<Error> failure = run.failure())
@@ -164,7 +177,7 @@ Status DiagnoseCommand::scan(Session& session, const DiagnosisFeed& run, const D
     return first.isFinished() && !first.result() ? fail(first.result().error()) : Status();
 }
 
-bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings& early)
+bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, LiveView& view)
 {
     if (m_isPassive || session.interrupted())
         return false;
@@ -175,23 +188,19 @@ bool DiagnoseCommand::trace(Session& session, DiagnosisFeed& run, EarlyFindings&
     }
     m_request.duration = std::max<Milliseconds>(run.period().remaining(), 1s);
     const SteadyTime askedAt = steadyNow();
-    early.pause();
-    const Result<bool> hasConsent = askForTrace(session, m_request, true);
-    early.resume();
+    const Result<bool> hasConsent = askForTrace(session, m_request, view, true);
     if (!invocation().yes)
         run.period().extend(std::chrono::duration_cast<Milliseconds>(steadyNow() - askedAt));
-    if (hasConsent && !*hasConsent) {
-        session.note(Cli::tr("the diagnosis continues without MONITOR"));
+    if (hasConsent && !*hasConsent)
         return false;
-    }
     // The trace measures the load for about half a second before it starts.
     m_request.duration = std::max<Milliseconds>(run.period().remaining() - 1s, 1s);
     const Result<TraceReport> report = hasConsent.and_then([&](bool) {
-        early.acceptEnter();
-        const Progress progress(
-            session, Cli::tr("Observing locks with MONITOR"), m_request.duration, [&early] { return early.status(); });
+        view.show(Cli::tr("Observing locks with MONITOR"), m_request.duration);
+        view.finishOnEnter([&run] { run.period().finish(); });
         return runTrace(session, m_request);
     });
+    view.setRemark({});
     if (report)
         run.period().take(*report);
     if (session.interrupted() || (report && report->stop == TraceStop::None))
@@ -213,20 +222,25 @@ Result<int> DiagnoseCommand::run(Session& session)
     MemoryBriefing briefing(session, run.period(), m_sinceMs);
     briefing.brief();
     DiagnosisSearch search(session, run, briefing.recalledRecording(), m_limit / 3);
-    EarlyFindings early(session, run);
-    early.resume();
+
+    LiveDiagnosis live(session, run, search);
+    LiveView view(session, [&live](int cells) { return live.lines(cells); });
+    view.show(Cli::tr("Scanning for locks"));
     if (const Status scanned = scan(session, run, search); !scanned)
         return fail(scanned.error());
-    search.stopShowing();
-    early.resume();
-    if (!trace(session, run, early)) {
-        early.acceptEnter();
-        const Progress progress(
-            session, Cli::tr("Observing locks"), run.period().remaining(), [&early] { return early.status(); });
+    search.collect();
+
+    // The view stands still while the question about MONITOR is open, so it needs the named key before that.
+    if (LiveView::isPossible(session) && !m_isPassive && !invocation().yes)
+        observeUntil(session, 2s, [&live] { return !live.isReadingNamedKey(); });
+    if (!trace(session, run, view)) {
+        view.show(Cli::tr("Observing locks"), run.period().remaining());
+        view.finishOnEnter([&run] { run.period().finish(); });
         observeUntil(
             session, run.period().remaining(), [&run] { return run.period().isSettled(false) || run.failure(); });
     }
-    early.pause();
+    view.stop();
+
     // A holder's pod may have been deleted since a trace identified the holder.
     HostNames names = m_request.scope.names;
     names.complete(session.await(session.deployment().hostNames(), 5s).value_or(HostNames()));

@@ -3,6 +3,7 @@
 
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
+#include "cli/session/liveview.h"
 #include "cli/session/session.h"
 #include "problems/incidentstate.h"
 #include "problems/observationperiod.h"
@@ -85,7 +86,13 @@ void MemoryBriefing::brief()
     // A shared recorder's recording may take long to fetch, so it follows the incidents.
     m_recall = m_session.recall(m_query, {});
     const bool isShared = m_recall->has(MemorySource::Recorder);
-    const QString text = briefedLines(relatedRecall(*m_recall, m_period.matcher())).join(u'\n');
+    Recall related = relatedRecall(*m_recall, m_period.matcher());
+
+    // The live view and the report show these problems, with their present state.
+    if (LiveView::isPossible(m_session) && !isShared)
+        related.problems.clear();
+
+    const QString text = briefedLines(related).join(u'\n');
     // Scripts read the incidents of `--recorder` from standard output.
     if (!text.isEmpty() && isShared && !m_session.invocation().json)
         m_session.writeLine(text + u'\n');

@@ -1,24 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "base/durationtext.h"
+#include "assessment/traceproblems.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
 #include "cli/session/commandfollower.h"
+#include "cli/session/liveview.h"
 #include "cli/session/namehint.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
 #include "cli/session/tracesteps.h"
 #include "deployment/tracecapture.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
-
-#include <QSet>
-
-#include <unistd.h>
 
 namespace lockscope::cli {
 
@@ -32,6 +30,7 @@ constexpr Milliseconds longestScanBeforeTrace { 3000 };
 /// The safety check's refusal, in the form of an error.
 int refuseTrace(Session& session, const QString& risks)
 {
+    session.showStatus({});
     const QString hint = Cli::tr("run the trace when the load is lower, or use --force to accept the risk");
     if (!session.invocation().json) {
         session.complain(Cli::tr("trace refused: %1 (%2)").arg(risks, hint));
@@ -49,53 +48,26 @@ int refuseTrace(Session& session, const QString& risks)
     return traceRefusedStatus;
 }
 
-/// Keeps a status line on the terminal, and prints each problem when it first appears.
-class TraceProgress {
-public:
-    TraceProgress(Session& session, Milliseconds duration)
-        : m_session(session)
-    {
-        if (session.invocation().quiet || ::isatty(STDERR_FILENO) != 1)
-            return;
-        m_connection = QObject::connect(&session.deployment(), &Deployment::traceProgressed, &session,
-            [this, duration](const TraceReport& report) { show(report, duration); });
-    }
-    ~TraceProgress()
-    {
-        if (QObject::disconnect(m_connection))
-            m_session.streams().err->write("\r\x1b[K");
-    }
-    Q_DISABLE_COPY_MOVE(TraceProgress)
-
-private:
-    void show(const TraceReport& report, Milliseconds duration)
-    {
-        QString text = QStringLiteral("\r\x1b[K");
-        for (const TraceFinding& finding : report.findings) {
-            const QString line
-                = QStringLiteral("%1: %2\n")
-                      .arg(traceFindingHeading(finding), tracedKeyText(finding.database, finding.keys.value(0)));
-            if (finding.severity != TraceSeverity::Info && !m_shown.contains(line))
-                text += *m_shown.insert(line);
-        }
-        text += Cli::tr("Tracing: %1 of %2 elapsed (locks seen: %3). Press Ctrl+C to stop.")
-                    .arg(durationText(Milliseconds(report.durationMs)), durationText(duration),
-                        tracedCountText(report.locks.size(), report.omittedLocks == 0));
-        m_session.streams().err->write(text.toUtf8());
-    }
-
-    Session& m_session;
-    QMetaObject::Connection m_connection;
-    QSet<QString> m_shown;
-};
-
-/// The trace has reset the key's idle time. An inspection makes memory keep the age that the trace found; a trace of
-/// all keys has a watch for that.
-void keepAgeOfTracedKey(Session& session, const TraceRequest& request)
+/// The locks that were read apart from the trace, with its evidence: the traced key, or else those of the scan.
+std::vector<SharedLock> locksBesideTrace(Session& session, const TraceRequest& request)
 {
     constexpr Milliseconds patience { 2000 };
-    if (request.scope.key && !session.interrupted())
-        std::ignore = session.await(session.deployment().inspect({ *request.scope.key }), patience);
+    if (session.interrupted())
+        return {};
+
+    if (request.scope.key) {
+        // The trace has reset the key's idle time. An inspection makes memory keep the age that the trace found.
+        if (!session.await(session.deployment().inspect({ *request.scope.key }), patience))
+            return {};
+
+        const Result<ReleaseImpact> key = session.await(session.deployment().assess({ *request.scope.key }), patience);
+        if (!key || !key->seen.exists || !key->seen.held || verdictAt(key->seen.confidence) != Verdict::Lock)
+            return {};
+        return { assessedRecordOf(*key) };
+    }
+
+    const Result<LockSnapshot> scan = session.await(session.deployment().completeSnapshot(), patience);
+    return scan ? scan->locks : std::vector<SharedLock>();
 }
 
 class TraceCommand final : public Command {
@@ -107,13 +79,14 @@ public:
 private:
     [[nodiscard]] Status prepare(const Session& session);
     [[nodiscard]] Result<int> traceServer(Session& session);
-    [[nodiscard]] Result<TraceReport> traceWithProgress(Session& session);
+    [[nodiscard]] Result<TraceReport> traceUntilEnter(Session& session, LiveView& view);
     [[nodiscard]] Result<TraceReport> followCommands(Session& session);
     [[nodiscard]] Status connectAndScan(Session& session);
-    [[nodiscard]] Result<int> present(Session& session, const TraceReport& report);
+    [[nodiscard]] Result<int> present(Session& session, const TraceReport& report, const ProblemReport& further);
     void offerLocks(Session& session, const TraceReport& report);
 
     TraceRequest m_request;
+    TraceReport m_latest; // of the running trace
     std::optional<Milliseconds> m_duration;
     qint64 m_maxMebibytes = 0;
     std::optional<QString> m_input;
@@ -183,7 +156,7 @@ Result<int> TraceCommand::run(Session& session)
         = analyseCapture(*m_input, m_request.scope, [&session] { return session.hearsSignal(); });
     if (report && m_showsCommands)
         CommandFollower(session, invocation().key()).finish(*report);
-    return report ? present(session, *report) : fail(report.error());
+    return report ? present(session, *report, problemsBeyondFindings(*report)) : fail(report.error());
 }
 
 Status TraceCommand::connectAndScan(Session& session)
@@ -203,10 +176,26 @@ Status TraceCommand::connectAndScan(Session& session)
     return fail(scan.error());
 }
 
-Result<TraceReport> TraceCommand::traceWithProgress(Session& session)
+Result<TraceReport> TraceCommand::traceUntilEnter(Session& session, LiveView& view)
 {
-    const TraceProgress progress(session, m_request.duration);
-    return runTrace(session, m_request);
+    // Enter may come before MONITOR has started, so the next report of the trace ends it.
+    const QObject scope;
+    const auto isFinished = std::make_shared<bool>(false);
+    Deployment* deployment = &session.deployment();
+    QObject::connect(
+        deployment, &Deployment::traceProgressed, &scope, [this, deployment, isFinished](const TraceReport& report) {
+            m_latest = report;
+            if (*isFinished)
+                deployment->stopTrace(TraceStop::None);
+        });
+    view.finishOnEnter([isFinished] { *isFinished = true; });
+
+    // The commands scroll through the terminal, and leave no place for the view.
+    if (!m_showsCommands)
+        view.show(Cli::tr("Tracing"), m_request.duration);
+    Result<TraceReport> report = m_showsCommands ? followCommands(session) : runTrace(session, m_request);
+    view.stop();
+    return report;
 }
 
 Result<TraceReport> TraceCommand::followCommands(Session& session)
@@ -226,29 +215,34 @@ Result<int> TraceCommand::traceServer(Session& session)
             "MONITOR slows the server down and requires confirmation, but no terminal is available; add --yes"));
     if (const Status connected = connectAndScan(session); !connected)
         return fail(connected.error());
-    const Result<bool> hasConsent = askForTrace(session, m_request);
+
+    LiveView view(session, [this](int) { return liveTraceLines(m_latest); });
+    const Result<bool> hasConsent = askForTrace(session, m_request, view);
     if (hasConsent && !*hasConsent) {
         session.note(Cli::tr("the trace was not started"));
         return session.exitStatus(exitStatus(ErrorKind::Usage));
     }
-    const Result<TraceReport> report = hasConsent.and_then([&](bool) {
-        Result<TraceReport> traced = m_showsCommands ? followCommands(session) : traceWithProgress(session);
-        if (traced)
-            keepAgeOfTracedKey(session, m_request);
-        return traced;
-    });
-    if (!report && isUnsafeTrace(report.error()))
-        return refuseTrace(session, report.error().detail);
-    if (report && m_request.scope.key && std::ranges::none_of(report->locks, &TracedLock::hasActivity))
+
+    const Result<TraceReport> report = hasConsent.and_then([&](bool) { return traceUntilEnter(session, view); });
+    if (!report)
+        return isUnsafeTrace(report.error()) ? Result<int>(refuseTrace(session, report.error().detail))
+                                             : fail(report.error());
+
+    const EvidenceMoment end = EvidenceMoment::of(SystemClock::instance());
+    const ProblemReport further = problemsBeyondFindings(*report, locksBesideTrace(session, m_request), end);
+    if (m_request.scope.key && further.problems.empty()
+        && std::ranges::none_of(report->locks, &TracedLock::hasActivity))
         noteIfKeyIsMissing(session);
-    return report ? present(session, *report) : fail(report.error());
+    return present(session, *report, further);
 }
 
 void TraceCommand::offerLocks(Session& session, const TraceReport& report)
 {
     int offered = 0;
     for (const TracedLock& lock : report.locks) {
-        if (lock.isRecognised || !lock.hasActivity() || ++offered > 3)
+        // A mark would offer application data for release.
+        const bool isUsable = !lock.holdsData && lock.wrongTypeCalls == 0;
+        if (lock.isRecognised || !isUsable || !lock.hasActivity() || ++offered > 3)
             continue;
         const QString command = SuggestedCommand("families")
                                     .option("mark", lock.key)
@@ -261,20 +255,21 @@ void TraceCommand::offerLocks(Session& session, const TraceReport& report)
     }
 }
 
-Result<int> TraceCommand::present(Session& session, const TraceReport& report)
+Result<int> TraceCommand::present(Session& session, const TraceReport& report, const ProblemReport& further)
 {
     Status saved;
     if (!m_output.isEmpty()) {
         const bool isHtml
             = m_output.endsWith(u".html", Qt::CaseInsensitive) || m_output.endsWith(u".htm", Qt::CaseInsensitive);
-        saved = saveFile(m_output, isHtml ? traceToHtml(report) : QByteArray(traceToJson(report) + '\n'));
+        saved = saveFile(
+            m_output, isHtml ? traceToHtml(report, further) : QByteArray(traceToJson(report, further) + '\n'));
     }
     if (!invocation().json) {
-        session.write(traceToText(report).toUtf8());
+        session.write(traceToText(report, further).toUtf8());
         if (!m_input)
             offerLocks(session, report);
     } else if (!m_showsCommands) { // or else each line is a command
-        session.write(traceToJson(report) + '\n');
+        session.write(traceToJson(report, further) + '\n');
     }
     if (!saved)
         return fail(saved.error());
@@ -289,7 +284,8 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report)
     // The text report has a line for this.
     if (invocation().json || invocation().quiet || invocation().verbose)
         session.noteCoverage(report.coverage);
-    return session.exitStatus(m_failsOnFindings && report.hasWarnings() ? traceFindingsStatus : 0);
+    const bool hasWarnings = report.hasWarnings() || further.hasWarnings();
+    return session.exitStatus(m_failsOnFindings && hasWarnings ? traceFindingsStatus : 0);
 }
 
 } // namespace

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/session/diagnosissearch.h"
 
-#include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
-#include "cli/output/terminalstyle.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
 #include "deployment/diagnosisfeed.h"
@@ -16,7 +14,6 @@ namespace lockscope::cli {
 
 namespace {
 
-constexpr Milliseconds matchCheckInterval { 100 };
 /// A recorder that has written within this time before the diagnosis leaves no gap worth showing.
 constexpr qint64 recorderLagMs = 5000;
 
@@ -75,9 +72,6 @@ DiagnosisSearch::DiagnosisSearch(Session& session, DiagnosisFeed& feed, const QS
     }
     m_lookup.emplace(session.deployment(), matcher->query(),
         path.isEmpty() ? existingRecording(session.invocation().deployment.specs) : path, limit);
-    m_timer.callOnTimeout(&m_timer, [this] { showFirstMatches(); });
-    if (matcher->query().mayBeName() && TerminalStyle::of(session.streams().err).canRewriteLine)
-        m_timer.start(matchCheckInterval);
 }
 
 void DiagnosisSearch::collect()
@@ -89,31 +83,8 @@ void DiagnosisSearch::collect()
         m_feed.period().matcher()->add(match);
 }
 
-void DiagnosisSearch::stopShowing()
-{
-    if (m_timer.isActive())
-        showFirstMatches();
-    m_timer.stop();
-    collect();
-}
-
-void DiagnosisSearch::showFirstMatches()
-{
-    constexpr qsizetype mostNamed = 3;
-    collect();
-    QStringList keys;
-    for (const QList<LockMatch> first = m_feed.period().matcher()->matches().mid(0, mostNamed);
-         const LockMatch& match : first)
-        keys += displayText(match.key);
-    if (keys.isEmpty())
-        return;
-    m_timer.stop();
-    m_session.note(Cli::tr("matching so far: %1").arg(keys.join(u", ")));
-}
-
 ProblemReport DiagnosisSearch::report(std::shared_ptr<const QueryAnswer>& answer)
 {
-    m_timer.stop();
     collect();
     std::optional<QueryAnswer> found;
     ProblemReport report = m_feed.period().report(&found);

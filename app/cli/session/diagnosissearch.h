@@ -15,8 +15,8 @@ namespace lockscope::cli {
 /// May open the session to find out.
 [[nodiscard]] LockQuery narrowedQuery(Session& session, const LockQuery& query);
 
-/// Searches the key names and the recording for the argument of `diagnose`, while the diagnosis observes. On a
-/// terminal, it prints the first matches as soon as they are known. Without an argument, it does nothing.
+/// Searches the key names and the recording for the argument of `diagnose`, while the diagnosis observes. Without
+/// an argument, it does nothing.
 class DiagnosisSearch {
 public:
     /// `session`, which is open, and `feed` outlive this object. `recording` is what memory has read. The servers are
@@ -26,19 +26,15 @@ public:
     ~DiagnosisSearch() = default;
 
     [[nodiscard]] bool isScanning() const { return m_lookup && m_lookup->isSearchingServers(); }
-    /// Call this when the scan is over. Keeps the terminal free for a question from now on.
-    void stopShowing();
+    /// Passes the matches so far to the diagnosis.
+    void collect();
     /// The report of the diagnosis. Sets `answer` if there is an argument.
     [[nodiscard]] ProblemReport report(std::shared_ptr<const QueryAnswer>& answer);
 
 private:
-    void collect();
-    void showFirstMatches();
-
     Session& m_session;
     DiagnosisFeed& m_feed;
     std::optional<NameLookup> m_lookup;
-    QTimer m_timer;
 };
 
 } // namespace lockscope::cli

@@ -11,6 +11,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/output/locktext.h"
 #include "cli/output/queuedoutput.h"
+#include "cli/output/statusarea.h"
 #include "cli/output/terminalstyle.h"
 #include "cli/session/progress.h"
 #include "cli/session/remoterecorder.h"
@@ -295,12 +296,11 @@ void Session::showStatus(const QString& text)
 {
     if (text.isEmpty() && !m_showsStatus)
         return;
-    const TerminalStyle style = TerminalStyle::of(m_streams.err);
-    m_showsStatus = !text.isEmpty() && style.canRewriteLine && !m_invocation.quiet;
-    // A line that wraps could not be erased.
-    const QString line = style.width > 1 ? fitted(text, style.width - 1).trimmed() : text;
-    if (m_showsStatus || text.isEmpty())
-        m_streams.err->write("\r\x1b[K" + line.toUtf8());
+
+    const bool canDraw = TerminalStyle::of(m_streams.err).canRewriteLine && !m_invocation.quiet;
+    m_showsStatus = canDraw && !text.isEmpty();
+    if (canDraw)
+        m_streams.err->write(statusAreaBytes(text.split(u'\n'), terminalSizeOf(m_streams.err)));
 }
 
 void Session::complain(const QString& text)

@@ -100,8 +100,8 @@ public:
     /// Prints the blind spots of a result on standard error: one line, or one line each with --verbose. --quiet hides
     /// only those that cannot change the answer.
     void noteCoverage(const Coverage& coverage);
-    /// Replaces the status line on standard error, if that is a terminal and --quiet is not given. Empty text erases
-    /// the line, and so does any other output.
+    /// Replaces the status lines on standard error, if that is a terminal and --quiet is not given; see statusarea.h.
+    /// Empty text erases the lines, and so does any other output.
     void showStatus(const QString& text);
     /// The error in the contract's form; answers its exit status. An interruption is said by its status alone.
     [[nodiscard]] int report(const Error& error);

@@ -2,8 +2,8 @@
 #include "cli/session/tracesteps.h"
 
 #include "cli/output/clitext.h"
+#include "cli/session/liveview.h"
 #include "cli/session/session.h"
-#include "cli/session/terminalprompt.h"
 #include "families/familyregistry.h"
 #include "reports/tracetext.h"
 
@@ -15,6 +15,29 @@ namespace {
 
 /// With --yes the trace's own check is enough, unless somebody can read the measurements.
 bool skipsTracePreflight(const Invocation& given) { return given.yes && (given.quiet || given.json); }
+
+void announceTrace(
+    Session& session, const TracePreflight& preflight, const TraceRequest& request, LiveView& view, bool isBrief)
+{
+    const bool isLive = LiveView::isPossible(session);
+    if (!isLive && !isBrief) {
+        const QStringList lines
+            = QStringList(tracePreflightText(preflight, request)) + preflight.risks + preflight.warnings;
+        session.streams().err->write(lines.join(u'\n').toUtf8() + '\n');
+        return;
+    }
+
+    QStringList sentences = preflight.risks;
+    if (isLive)
+        view.setRemark(traceNoticeText(preflight, request));
+    else
+        sentences.prepend(traceNoticeText(preflight, request));
+
+    if (!sentences.isEmpty())
+        session.note(sentences.join(u' '));
+    for (const QString& warning : preflight.warnings)
+        session.complain(warning);
+}
 
 } // namespace
 
@@ -42,7 +65,7 @@ Status prepareTrace(const Session& session, TraceRequest& request, std::optional
     return {};
 }
 
-Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isBrief)
+Result<bool> askForTrace(Session& session, const TraceRequest& request, LiveView& view, bool isBrief)
 {
     const Invocation& given = session.invocation();
     if (skipsTracePreflight(given))
@@ -52,21 +75,21 @@ Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isB
         return fail(preflight.error());
     if (!preflight->risks.isEmpty() && !request.force)
         return fail(ErrorKind::Busy, preflight->risks.join(u' '));
-    if (given.yes && isBrief) {
-        session.note((QStringList(traceNoticeText(*preflight, request)) + preflight->risks).join(u' '));
-        for (const QString& warning : preflight->warnings)
-            session.complain(warning);
+    if (given.yes) {
+        announceTrace(session, *preflight, request, view, isBrief);
         return true;
     }
+
     const QStringList lines
-        = QStringList(tracePreflightText(*preflight, request)) + preflight->risks + preflight->warnings;
-    session.streams().err->write(lines.join(u'\n').toUtf8() + '\n');
-    if (given.yes)
-        return true;
+        = tracePreflightText(*preflight, request).split(u'\n') + preflight->risks + preflight->warnings;
     const QString question = session.environmentPrefix() + Cli::tr("Start the trace? [y/N] ");
-    const QByteArray answer
-        = TerminalPrompt().ask(session, question, TerminalPrompt::Echo::On).value_or(QByteArray()).trimmed().toLower();
-    return answer == "y" || answer == "yes";
+    const QByteArray answer = view.ask(lines, question).value_or(QByteArray()).trimmed().toLower();
+    const bool hasConsent = answer == "y" || answer == "yes";
+
+    // The view has erased the warnings with its question.
+    for (qsizetype i = 0; hasConsent && LiveView::isPossible(session) && i < preflight->warnings.size(); ++i)
+        session.complain(preflight->warnings.at(i));
+    return hasConsent;
 }
 
 bool isUnsafeTrace(const Error& error) { return error.kind == ErrorKind::Busy && error.serverCode.isEmpty(); }
@@ -102,8 +125,10 @@ Result<TraceReport> runTrace(Session& session, const TraceRequest& request)
         warnOnce(*report);
     // MONITOR is disconnected, so the process may stop now.
     std::signal(SIGTSTP, SIG_DFL);
-    if (isSuspending)
+    if (isSuspending) {
+        session.showStatus({});
         ::raise(SIGSTOP);
+    }
     return report;
 }
 

@@ -8,6 +8,7 @@
 
 namespace lockscope::cli {
 
+class LiveView;
 class Session;
 
 /// Sets the scope and the reason of `request` from the command line, and reads the names file, if any, which it then
@@ -17,8 +18,10 @@ class Session;
 
 /// Shows the cost of MONITOR and, without --yes, asks for consent. Returns whether the operator consented. Errors: Busy
 /// without a server code if the safety check refuses the trace, with the risks as its detail; connection errors.
-/// `isBrief`: with --yes, the cost is one line.
-[[nodiscard]] Result<bool> askForTrace(Session& session, const TraceRequest& request, bool isBrief = false);
+/// `isBrief`: with --yes, the cost is one line. A terminal shows the cost and the question in `view`, and so only for a
+/// time; risks and warnings stay.
+[[nodiscard]] Result<bool> askForTrace(
+    Session& session, const TraceRequest& request, LiveView& view, bool isBrief = false);
 /// Whether askForTrace() or runTrace() failed because of the safety check.
 [[nodiscard]] bool isUnsafeTrace(const Error& error);
 

@@ -192,12 +192,12 @@ void CliDiagnoseTest::showsAFindingBeforeTheObservationEnds()
     PseudoTerminal terminal(200, 40);
     const auto process = terminal.start(program, words("diagnose --duration 3s --force"), fixture.cli.environment());
     // The diagnosis cannot end before its question is answered.
-    QVERIFY(terminal.waitFor("found so far: Abandoned  lock:import"));
+    QVERIFY(terminal.waitFor("Abandoned  lock:import"));
     QVERIFY(terminal.waitFor("[y/N]"));
     terminal.type("\n");
     QVERIFY(terminal.waitFor("1 problem found."));
     QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
-    QVERIFY(!fixture.cli.run(words("diagnose --no-trace --duration 1s")).err.contains("found so far"));
+    QVERIFY(!fixture.cli.run(words("diagnose --no-trace --duration 1s")).err.contains("Abandoned"));
 }
 
 void CliDiagnoseTest::guessesNoHolderWithoutKnowingTheOtherLocks()
@@ -239,8 +239,7 @@ void CliDiagnoseTest::enterFinishesWithAReport()
         fixture.client.run({ "RESTORE", "lock:export", "64800000", dump, "REPLACE", "IDLETIME", "7200" });
         PseudoTerminal terminal(100, 60);
         const auto process = terminal.start(program, words(command), fixture.cli.environment());
-        QVERIFY(terminal.waitFor("unverified so far: lock:export"));
-        QVERIFY(terminal.waitFor("\n               ")); // the note continues below its prefix
+        QVERIFY(terminal.waitFor("Unverified  lock:export"));
         QVERIFY(terminal.waitFor(" / 1 m ")); // the time that remains of 70 s
         QVERIFY(terminal.waitFor("Press Enter to finish."));
         terminal.type("\n");

@@ -3,7 +3,6 @@
 #include "support/alertfixture.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
-#include "support/pseudoterminal.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -37,8 +36,6 @@ private Q_SLOTS:
     void showHasThePastThatARecorderSaw();
     void aLostServerIsNotDescribedAsPresent();
     void aFairLockShowsItsQueue();
-    void aTerminalGetsTheFactsWhileTheDiagnosisRuns_data();
-    void aTerminalGetsTheFactsWhileTheDiagnosisRuns();
 };
 
 void CliFactsTest::diagnoseShowAndThePreviewAgree()
@@ -50,7 +47,7 @@ void CliFactsTest::diagnoseShowAndThePreviewAgree()
 
     const CliResult diagnosis = runForFacts(fixture, "diagnose lock:export --no-trace --duration 1s");
     QVERIFY2(diagnosis.out.contains(QByteArray("   Stored    " + stored)), diagnosis.out.constData());
-    QVERIFY(!diagnosis.out.contains(ContendedLock::token) && !diagnosis.err.contains("facts so far"));
+    QVERIFY(!diagnosis.out.contains(ContendedLock::token) && !diagnosis.err.contains("Holder"));
     const CliResult shown = runForFacts(fixture, "show lock:export");
     QVERIFY2(shown.out.contains(QByteArray("stored       " + stored)), shown.out.constData());
     QVERIFY(shown.out.contains(QByteArray(QByteArray("token        ") + ContendedLock::token)));
@@ -158,37 +155,6 @@ void CliFactsTest::aFairLockShowsItsQueue()
     const QJsonObject sheet = diagnosedSheet(fixture, "payout");
     QCOMPARE(sheet[u"related_keys"][0][u"key"].toString(), u"redisson_lock_queue:{payout}");
     QCOMPARE(sheet[u"related_keys"][0][u"type"].toString(), u"list");
-}
-
-void CliFactsTest::aTerminalGetsTheFactsWhileTheDiagnosisRuns_data()
-{
-    QTest::addColumn<QString>("arguments");
-    QTest::addColumn<QByteArray>("key");
-    QTest::addColumn<QByteArray>("line");
-    QTest::newRow("named") << u"lock:export --no-trace"_s << QByteArray("lock:export")
-                           << QByteArray("Stored    string");
-    QTest::newRow("free") << u"lock:free --no-trace"_s << QByteArray("lock:free")
-                          << QByteArray("Stored    no such key");
-    QTest::newRow("contended") << u"--yes --force"_s << QByteArray("lock:export") << QByteArray("Holder    ");
-}
-
-void CliFactsTest::aTerminalGetsTheFactsWhileTheDiagnosisRuns()
-{
-    QFETCH(QString, arguments);
-    QFETCH(QByteArray, key);
-    QFETCH(QByteArray, line);
-    TraceFixture fixture(cliPath());
-    const ContendedLock lock(fixture.server->port(), "lock:export", "export-1");
-
-    PseudoTerminal terminal(200, 40);
-    const auto process = terminal.start(
-        cliPath(), QString(u"diagnose --duration 5m " + arguments).split(u' '), fixture.cli.environment());
-    QVERIFY2(terminal.waitFor(QByteArray("facts so far: " + key)), terminal.output().constData());
-    QVERIFY2(terminal.waitFor(line), terminal.output().constData());
-    QVERIFY(!terminal.output().contains(ContendedLock::token));
-
-    process->kill();
-    QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
 }
 
 QTEST_GUILESS_MAIN(CliFactsTest)

@@ -34,6 +34,9 @@ private Q_SLOTS:
     void followsTheCommandsOfOneKey();
     void needsConsent();
     void asksOnATerminal();
+    void countsAStalledQueueAsAProblem();
+    void countsFailingScriptsAsAProblem();
+    void foldsTheFreeLocksOfAGroup();
     void fallsBackWithoutPermission();
     void fallsBackWhereMonitorIsDisabled();
     void findsTheSandboxDeadlock();
@@ -132,6 +135,56 @@ void CliTraceTest::asksOnATerminal()
         QCOMPARE(process->exitCode(), agrees ? 0 : 2);
         QCOMPARE(fixture.monitorCalls(), agrees ? 1 : 0);
     }
+}
+
+void CliTraceTest::countsAStalledQueueAsAProblem()
+{
+    TraceFixture fixture(program);
+    const QByteArray queue = "redisson_lock_queue:{payouts}";
+    fixture.client.run({ "RPUSH", queue, "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:41" });
+    const QByteArray dump = fixture.client.run({ "DUMP", queue }).text;
+
+    for (const QString& key : { QString(), QStringLiteral("payouts") }) {
+        fixture.client.run({ "RESTORE", queue, "0", dump, "REPLACE", "IDLETIME", "7200" });
+        const CliResult result = fixture.trace(key + u" --force --duration 1s --fail-on-findings");
+        QVERIFY2(
+            result.json()[u"further_problems"][0][u"keys"][0].toString().toUtf8() == queue, result.out.constData());
+        QCOMPARE(result.status, 5);
+    }
+}
+
+void CliTraceTest::countsFailingScriptsAsAProblem()
+{
+    TraceFixture fixture(program);
+    fixture.client.run({ "RPUSH", "price-feed", "eur", "usd" });
+    const QByteArray script = "if redis.call('EXISTS', KEYS[1]) == 0 or redis.call('HEXISTS', KEYS[1], ARGV[2]) == 1 "
+                              "then redis.call('HINCRBY', KEYS[1], ARGV[2], 1) end return redis.call('PTTL', KEYS[1])";
+    TracedApplication worker(fixture.server->port());
+    const auto process = fixture.cli.start(words("trace --yes --force --duration 4s"));
+    const CliResult result = finishWhile(*process, [&] {
+        worker.run({ "EVAL", script, "1", "price-feed", "30000", "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:2" });
+    });
+
+    QVERIFY2(result.out.contains("Problems: 1.") && result.out.contains("\nFailing (warning"), result.out.constData());
+    for (const char* claim : { "holder", "waiter", "held for", "Contention" })
+        QVERIFY2(!result.out.contains(claim), result.out.constData());
+    QVERIFY2(!result.err.contains("--mark"), result.err.constData());
+}
+
+void CliTraceTest::foldsTheFreeLocksOfAGroup()
+{
+    TraceFixture fixture(program);
+    TracedApplication worker(fixture.server->port());
+    const auto process = fixture.cli.start(words("trace --yes --force --duration 2s"));
+    int order = 0;
+    const CliResult result = finishWhile(*process, [&] {
+        const QByteArray key = "lock:order:" + QByteArray::number(++order);
+        worker.tryLock(key, "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d");
+        worker.run({ "DEL", key });
+    });
+
+    // The trace can end during a hold.
+    QVERIFY2(result.out.contains(" free locks") && result.out.count("lock:order:") <= 2, result.out.constData());
 }
 
 void CliTraceTest::fallsBackWithoutPermission()
