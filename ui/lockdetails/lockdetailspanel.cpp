@@ -167,8 +167,11 @@ QWidget* LockDetailsPanel::buildPage(const Actions& actions)
     copy->setMenu(actions.copyMenu);
     addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
     m_summary->setSheet(m_sheet);
+    m_ownControls = new QWidget(content);
+    flushLayout<QVBoxLayout>(m_ownControls);
+    m_ownControls->hide();
     addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
-        { top, m_key, m_database, buildToken(actions), m_summary,
+        { top, m_key, m_database, buildToken(actions), m_ownControls, m_summary,
             makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more, buildRest(actions),
             boxStretch() });
     auto* area = new QScrollArea;
@@ -320,6 +323,10 @@ void LockDetailsPanel::showNothing()
     m_pages->setCurrentIndex(m_hasFinding ? 2 : 0);
     Q_EMIT lockChanged();
 }
+
+void LockDetailsPanel::setOwnControls(QWidget* controls) { m_ownControls->layout()->addWidget(controls); }
+
+void LockDetailsPanel::showOwnControls(bool isShown) { m_ownControls->setVisible(isShown); }
 
 void LockDetailsPanel::setFinding(const QString& text)
 {

@@ -49,6 +49,10 @@ public:
     /// The shown lock as it is now; null: it is gone.
     void updateLock(const LockRecord* record);
     void showNothing();
+    /// Takes ownership of the controls of the user's own lock. They stay hidden until showOwnControls(true).
+    void setOwnControls(QWidget* controls);
+    /// Whether the shown lock is the user's own. Its controls then replace the next step.
+    void showOwnControls(bool isShown);
     /// The evidence and advice of a problem or lead, which are shown while there is no lock; empty: none.
     void setFinding(const QString& text);
     /// The key whose fact sheet stands below the finding; null: none.
@@ -88,6 +92,7 @@ private:
     bool m_hasFinding = false;
     bool m_isRecorded = false; // m_record comes from a recording, and its times are on the recording's clock
     QWidget* m_rest = nullptr;
+    QWidget* m_ownControls = nullptr; // contains the widget of setOwnControls()
     QWidget* m_tokenRow = nullptr;
     QLabel* m_database = nullptr;
     QLabel* m_finding = nullptr;
