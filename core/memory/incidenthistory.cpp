@@ -107,6 +107,23 @@ void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entr
     }
 }
 
+/// An incident keeps the entries of only some of its locks, so each entry gets the totals of its batch.
+void addBatchOutcomes(QList<AuditEntry>& entries)
+{
+    QHash<qint64, QMap<QString, qint64>> batches;
+    for (const AuditEntry& entry : std::as_const(entries)) {
+        if (entry.batch != 0)
+            ++batches[entry.batch][entry.outcome];
+    }
+
+    for (AuditEntry& entry : entries) {
+        const QMap<QString, qint64> counts = batches.value(entry.batch);
+        for (auto count = counts.begin(); count != counts.end(); ++count)
+            entry.batchOutcomes.append({ count.key(), count.value() });
+        std::ranges::stable_sort(entry.batchOutcomes, std::greater(), &std::pair<QString, qint64>::second);
+    }
+}
+
 QList<AuditEntry> actionsDuring(const QList<RecordedIncident>& incidents, const QString& auditFile)
 {
     if (incidents.isEmpty())
@@ -115,7 +132,9 @@ QList<AuditEntry> actionsDuring(const QList<RecordedIncident>& incidents, const 
     actions.sinceMs = incidents.constFirst().startedMs;
     for (const RecordedIncident& incident : incidents)
         actions.sinceMs = std::min(actions.sinceMs.value_or(0), incident.startedMs - incident.clockSetByMs);
-    return AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
+    QList<AuditEntry> entries = AuditBook(auditFile).entriesNow(actions).value_or(QList<AuditEntry>());
+    addBatchOutcomes(entries);
+    return entries;
 }
 
 Status addPastIncidents(

@@ -49,6 +49,8 @@ public:
         Release,
         Acquire, ///< proposes the key and the database of the first lock
         Test, ///< opens the stress lab with the behavior of the first lock, or of the group
+        Trace, ///< opens the page of the locks, and asks for consent to trace them
+        CheckServer, ///< opens the checks of the server
         NoteSelection, ///< without a subject: what the window's shortcuts would act on has changed
     };
     static constexpr auto eventType = QEvent::Type(QEvent::User + 1);

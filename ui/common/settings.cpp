@@ -51,6 +51,7 @@ constexpr SettingEntry settingTable[settingCount] = {
     { Setting::Panels, "window/panels", QMetaType::QByteArray },
     { Setting::OpenTabs, "window/tabs", QMetaType::QByteArray },
     { Setting::Language, "ui/language", QMetaType::QString },
+    { Setting::OpenFolds, "window/folds", QMetaType::QStringList },
     { Setting::SafetyLimit, "safety/maximum-locks-per-act", QMetaType::Int },
 };
 

@@ -35,6 +35,7 @@ enum class Setting : quint8 {
     Panels, ///< the visible panels of the Locks page, as JSON
     OpenTabs, ///< JSON; see shell/storedtabs.h
     Language, ///< a locale name; empty: the system language
+    OpenFolds, ///< the names of the card's open folds
     SafetyLimit, ///< only for writing; SafetySettings reads the limit that is in effect
 };
 inline constexpr int settingCount = int(Setting::SafetyLimit) + 1;

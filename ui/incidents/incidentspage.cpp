@@ -3,23 +3,26 @@
 
 #include "alerts/alertbar.h"
 #include "alerts/alertcontrol.h"
-#include "alerts/alertdetails.h"
 #include "alerts/presentablenotice.h"
 #include "assessment/results/sameproblem.h"
 #include "base/async/workerpool.h"
-#include "common/factsheetview.h"
+#include "card/cardview.h"
+#include "card/livecard.h"
+#include "card/stepbox.h"
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
+#include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
+#include "common/widgets/wraplayout.h"
 #include "deployment/alertwatch.h"
 #include "families/separatelocks.h"
 #include "incidents/incidentitem.h"
-#include "incidents/incidentstory.h"
+#include "incidents/timelineview.h"
 #include "memory/incidenthistory.h"
 #include "memory/othernames.h"
 #include "problems/problemsubject.h"
@@ -28,7 +31,6 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QSplitter>
 #include <QTreeWidget>
 
@@ -37,6 +39,7 @@ namespace lockscope {
 namespace {
 
 constexpr Milliseconds incidentReloadPause { 2000 };
+constexpr int narrowestSideBySideIncidents = 900;
 constexpr int measuredIncidentRows = 50;
 constexpr int restAfterIncidentRead = 20; // times as long as the read took
 
@@ -62,15 +65,53 @@ void readIncidentList(IncidentRead& job)
 /// Without a selection, the page shows clients that are blocked now, or else an incident that an operator acted on.
 std::tuple<bool, bool, Urgency> weightOfEntry(const ProblemListEntry& entry)
 {
-    const Urgency urgency = urgencyOfEntry(entry);
+    const Urgency urgency = entry.problem ? urgencyOf(*entry.problem)
+        : entry.incident                  ? urgencyOf(*entry.incident)
+                                          : Urgency::WorthChecking;
     return { entry.endedMs == 0 && urgency == Urgency::Blocking, entry.incident && !entry.incident->actions.isEmpty(),
         urgency };
+}
+
+LockSubject subjectOfAlert(const Notice& alert)
+{
+    LockSubject subject { .locks = {}, .mostReleased = 0 };
+    if (alert.state == NoticeState::Resolved || alert.held.isEmpty()) {
+        for (const NoticedLock& lock : alert.locks)
+            subject.locks.append({ lock.key, lock.database });
+        return subject;
+    }
+
+    for (const SharedLock& hold : alert.held)
+        subject.locks.append({ hold->key, hold->database, hold });
+    subject.mostReleased = alert.isDeadlock ? 1 : -1;
+    return subject;
+}
+
+/// One alert can cover several incidents, and each of them gets only the holds of its own locks.
+ProblemListEntry withOwnAlertedHolds(ProblemListEntry entry)
+{
+    if (!entry.incident || entry.alerts.isEmpty())
+        return entry;
+
+    const RecordedIncident& incident = *entry.incident;
+    const bool namesAllKeys = incident.keyCount <= incident.keys.size();
+    entry.alerts.first().held.removeIf([&](const SharedLock& hold) {
+        const bool isOwn = incident.keys.contains(hold->key) || (incident.isAlertOnly && !namesAllKeys);
+        return entry.endedMs != 0 || hold->database != incident.database || !isOwn;
+    });
+    return entry;
 }
 
 LockSubject subjectOfEntry(const ProblemListEntry& entry)
 {
     if (entry.problem && !entry.problem->hasEnded())
         return subjectOfProblem(*entry.problem);
+
+    const bool isOnlyAlert = !entry.problem && !entry.incident && !entry.lead;
+    const bool hasAlertedHolds = !entry.problem && !entry.alerts.isEmpty() && !entry.alerts.first().held.isEmpty();
+    if (isOnlyAlert || hasAlertedHolds)
+        return subjectOfAlert(entry.alerts.value(0));
+
     // A stored incident has no tokens, so a release from here could hit a later holder.
     LockSubject subject {
         .locks = {}, .mostReleased = 0, .atMs = entry.incident ? entry.incident->lastSeenMs : entry.endedMs
@@ -103,58 +144,82 @@ bool isSameEntry(const ProblemListEntry& one, const ProblemListEntry& other)
 
 } // namespace
 
-IncidentsPage::IncidentsPage(QString auditFile, const SessionTrace& trace, AlertControl& alerts, QWidget* parent)
+IncidentsPage::IncidentsPage(
+    QString auditFile, const Session& session, Settings& settings, AlertControl& alerts, QWidget* parent)
     : QWidget(parent)
     , m_auditFile(std::move(auditFile))
-    , m_problems(trace.problems())
+    , m_problems(session.trace().problems())
     , m_alerts(alerts.watch())
     , m_message(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
     , m_list(new QTreeWidget(this))
-    , m_story(new IncidentStory(trace.nextHolders(), this))
-    , m_facts(new FactSheetView(trace, this))
-    , m_alert(new AlertDetails(this))
+    , m_timeline(new TimelineView(session.trace().nextHolders(), this))
+    , m_card(new CardView(settings, this))
+    , m_live(new LiveCard(session, m_card))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("incidentsPage"));
     m_empty->setText(tr("Reading…"));
     makePlaceholder(m_empty);
-    m_list->setObjectName(QStringLiteral("incidents"));
-    setUpList(m_list, tr("Incidents"),
-        { tr("Started"), tr("Problem"), tr("Duration"), tr("State"), tr("Alerts"), tr("Actions") });
-    m_list->header()->setStretchLastSection(false);
-    m_list->header()->setResizeContentsPrecision(measuredIncidentRows);
-    m_list->header()->setSectionResizeMode(IncidentTitle, QHeaderView::Stretch);
-    m_actions->takeKeysOf(m_list);
+    buildList();
+    buildCard(alerts);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->addWidget(m_list);
-    m_splitter->addWidget(buildStory());
-    m_splitter->setSizes({ 1000, 1200 });
+    m_splitter->addWidget(buildListPane());
+    m_splitter->addWidget(m_card);
+    m_splitter->setStretchFactor(0, 1);
     m_splitter->hide();
-    auto* layout = new QVBoxLayout(this);
+
     auto* alerting = new AlertBar(m_alerts, this);
+    auto* layout = addParts(new QVBoxLayout(this), { alerting, m_message, { m_empty, 1 }, { m_splitter, 1 } });
+    orderTabs(layout);
+
     connect(alerting, &AlertBar::rulesWanted, &alerts, [&alerts] { alerts.openRules({}); });
     connect(alerting, &AlertBar::silencesWanted, &alerts, [&alerts] { alerts.openSilences({}); });
-    connect(m_alert, &AlertDetails::silenceWanted, &alerts, &AlertControl::openSilences);
     connect(&m_alerts, &AlertWatch::changed, this, &IncidentsPage::showList);
     connect(&m_problems, &ProblemWatch::changed, this, &IncidentsPage::showList);
     connect(&Presentation::instance(), &Presentation::changed, this, &IncidentsPage::showList);
-    addParts(layout, { alerting, m_message, { m_empty, 1 }, { m_splitter, 1 } });
-    orderTabs(layout);
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &IncidentsPage::reload);
-    connect(m_list, &QTreeWidget::currentItemChanged, this, &IncidentsPage::showStory);
+}
+
+void IncidentsPage::buildList()
+{
+    m_list->setObjectName(QStringLiteral("incidents"));
+    setUpList(m_list, tr("Incidents"), { tr("Problem"), tr("Locks"), tr("Started"), tr("Duration"), tr("State") });
+    m_list->setItemDelegateForColumn(IncidentVerdict, new IncidentVerdictDelegate(m_list));
+    m_list->setTextElideMode(Qt::ElideMiddle);
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setResizeContentsPrecision(measuredIncidentRows);
+    m_list->header()->setSectionResizeMode(IncidentLocks, QHeaderView::Stretch);
+    m_actions->takeKeysOf(m_list);
+
+    connect(m_list, &QTreeWidget::currentItemChanged, this, &IncidentsPage::showSelected);
     connect(m_list, &QTreeWidget::itemActivated, this, [this] { m_actions->request(LockRequest::Action::History); });
 }
 
-QWidget* IncidentsPage::buildStory()
+void IncidentsPage::buildCard(AlertControl& alerts)
+{
+    m_silence = m_card->stepBox()->addButton(tr("&Silence…"));
+    m_silence->setObjectName(QStringLiteral("silenceNotice"));
+    connect(m_silence, &QPushButton::clicked, &alerts,
+        [this, &alerts] { alerts.openSilences(m_shown.alerts.value(0).id); });
+
+    // An operator may also release a lock whose card does not advise that.
+    connect(m_card, &CardView::cardShown, this, [this] {
+        m_actions->setOffersRelease(m_actions->subject().mostReleased != 0 && !m_card->stepBox()->offersRelease());
+    });
+    m_actions->setCommands([this] {
+        const Notice alert = m_shown.alerts.value(0);
+        return QList<LockActionBar::Command> { { tr("Command to inspect"), alert.look },
+            { tr("Command to diagnose"), alert.diagnose }, { tr("Command to trace"), alert.trace },
+            { tr("Command to fix"), alert.state == NoticeState::Resolved ? QString() : alert.mend } };
+    });
+}
+
+QWidget* IncidentsPage::buildListPane()
 {
     auto* pane = new QWidget(this);
-    auto* area = new QScrollArea(pane);
-    setUpScrolling(area, tr("Selected incident"));
-    area->setWidget(new QWidget);
-    addParts(flushLayout<QVBoxLayout>(area->widget()), { m_story, m_facts, m_alert, boxStretch(1) });
     auto* visit = new QPushButton(tr("Go to that time"), pane);
     visit->setObjectName(QStringLiteral("visitIncident"));
     visit->setToolTip(tr("Show the locks as they were when the problem was last seen"));
@@ -169,8 +234,12 @@ QWidget* IncidentsPage::buildStory()
             Q_EMIT exportRequested(*incident);
     });
     m_incidentButtons = { visit, save };
-    auto* buttons = addParts(new QHBoxLayout, { m_actions, m_alert->actionBar(), boxStretch(), visit, save });
-    addParts(flushLayout<QVBoxLayout>(pane), { { area, 1 }, buttons });
+
+    auto* buttons = new QWidget(pane);
+    auto* row = new WrapLayout(buttons, { 4, 4 });
+    for (QWidget* part : std::initializer_list<QWidget*> { m_actions, visit, save })
+        row->addWidget(part);
+    addParts(flushLayout<QVBoxLayout>(pane), { { m_list, 3 }, { m_timeline, 2 }, buttons });
     return pane;
 }
 
@@ -190,6 +259,19 @@ void IncidentsPage::setPeriod(const SelectedPeriod& period)
 }
 
 void IncidentsPage::showEvent(QShowEvent*) { reload(); }
+
+// In a narrow window, the card moves below the list.
+void IncidentsPage::resizeEvent(QResizeEvent*)
+{
+    const bool isNarrow = width() < narrowestSideBySideIncidents;
+    const Qt::Orientation orientation = isNarrow ? Qt::Vertical : Qt::Horizontal;
+    if (orientation == m_splitter->orientation())
+        return;
+
+    const int cardSize = isNarrow ? height() / 3 : m_card->sizeHint().width();
+    m_splitter->setOrientation(orientation);
+    m_splitter->setSizes({ (isNarrow ? height() : width()) - cardSize, cardSize });
+}
 
 void IncidentsPage::reload()
 {
@@ -246,18 +328,18 @@ void IncidentsPage::showList()
     }
     if (m_list->currentItem() != m_list->topLevelItem(current))
         m_list->setCurrentItem(m_list->topLevelItem(current));
-    for (const int column : { IncidentStart, IncidentLength, IncidentEnding, IncidentAlerts, IncidentActions })
+    for (const int column : { IncidentVerdict, IncidentStart, IncidentDuration, IncidentState })
         m_list->setColumnWidth(column,
             std::max(m_list->header()->sectionSizeHint(column),
                 static_cast<QAbstractItemView*>(m_list)->sizeHintForColumn(column))
                 + 16);
-    // A short list leaves its room to the story.
+    // A short list leaves its room to the timeline.
     m_list->setMaximumHeight(m_list->header()->sizeHint().height()
         + (std::max(m_list->topLevelItemCount(), 2) + 1) * m_list->sizeHintForRow(0));
     m_list->viewport()->update();
     m_empty->setVisible(m_entries.isEmpty());
     m_splitter->setVisible(!m_entries.isEmpty());
-    showStory();
+    showSelected();
 }
 
 ProblemListEntry IncidentsPage::selected() const { return m_entries.value(m_list->currentIndex().row()); }
@@ -271,31 +353,28 @@ void IncidentsPage::selectAlert(const QString& noticeId)
         m_list->setCurrentItem(m_list->topLevelItem(int(found - m_entries.cbegin())));
 }
 
-void IncidentsPage::showStory()
+void IncidentsPage::showSelected()
 {
-    const ProblemListEntry entry = selected();
-    const bool hasStory = entry.problem || entry.incident || entry.lead;
-    const bool hasAlert = !entry.alerts.isEmpty() && (!hasStory || entry.alerts.first().state != NoticeState::Resolved);
-    if (hasStory)
-        m_story->showEntry(entry, m_problems.diagnosis());
-    // The sheet describes the key as it is now, which says nothing about a problem that is over.
-    const Problem* current = entry.problem && entry.problem->isCurrent() ? &*entry.problem : nullptr;
-    m_facts->follow(factSubjectOfFinding(current, entry.lead ? &*entry.lead : nullptr));
-
-    // One alert can cover several incidents, and the buttons act only on the selected one.
-    if (!isSameEntry(std::exchange(m_shown, entry), entry)) {
-        m_alert->clearSelection();
+    const ProblemListEntry entry = withOwnAlertedHolds(selected());
+    if (!isSameEntry(std::exchange(m_shown, entry), entry))
         m_actions->setSubject({});
-    }
-    const LockSubject own = withSelectedHolds(subjectOfEntry(entry), m_actions->subject());
-    if (hasAlert)
-        m_alert->showNotice(entry.alerts.first(), hasStory ? std::optional(own) : std::nullopt);
-    m_actions->setSubject(hasAlert && !hasStory ? m_alert->actionBar()->subject() : own);
+    if (m_entries.isEmpty())
+        return m_live->follow({});
 
-    m_story->setVisible(hasStory);
-    m_alert->setVisible(hasAlert);
-    m_actions->setVisible(!hasAlert); // the alert has the same buttons
-    m_alert->actionBar()->setVisible(hasAlert);
+    m_actions->setSubject(withSelectedHolds(subjectOfEntry(entry), m_actions->subject()));
+    m_timeline->showEntry(entry);
+
+    const Notice alert = entry.alerts.value(0);
+    m_silence->setVisible(!entry.alerts.isEmpty() && !Presentation::isOn() && alert.state != NoticeState::Resolved
+        && alert.rule != QLatin1StringView("blind"));
+
+    // The facts of a key describe it as it is now, which says nothing about a problem that is over.
+    const Problem* current = entry.problem && entry.problem->isCurrent() ? &*entry.problem : nullptr;
+    const auto make = [entry](const CardContext& context) {
+        return incidentCard(entry, context, QDateTime::currentMSecsSinceEpoch());
+    };
+    m_live->follow({ make, m_actions->subject(), factSubjectOfFinding(current, entry.lead ? &*entry.lead : nullptr) });
+
     for (QWidget* button : std::as_const(m_incidentButtons))
         button->setVisible(entry.incident.has_value());
     m_incidentButtons.constLast()->setEnabled(!Presentation::isOn()); // an export names clients

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "activity/activitymodel.h"
+#include "common/lockrequest.h"
 #include "common/session.h"
+#include "operations/model/lockoperation.h"
 
 #include <QWidget>
 
@@ -11,22 +13,22 @@
 class QAction;
 class QLabel;
 class QMenu;
+class QPushButton;
 class QStackedWidget;
 class QTimer;
-class QToolButton;
 
 namespace lockscope {
 
-class Badge;
-class BytesView;
-class FactSheetView;
-class LockFacts;
-class LockSummary;
+class CardView;
+class LiveCard;
 class RhythmStrip;
-struct FactSubject;
+class Settings;
+struct CardSource;
+struct GroupSummary;
+struct Problem;
 
-/// The selected lock: the answers in large, everything else below them, folded away at first. Stays with the lock when
-/// it goes, and says so, until another is selected.
+/// The card of what is selected on the Locks page: several locks, else one lock, else a problem or a lead. It stays
+/// with a lock that has ended, and says so, until another is selected. GUI thread.
 class LockDetailsPanel final : public QWidget {
     Q_OBJECT
 public:
@@ -37,10 +39,9 @@ public:
         QAction* showValue = nullptr;
         QAction* showHolder = nullptr;
         QMenu* copyMenu = nullptr;
-        QAction* history = nullptr;
     };
-    /// The session outlives it.
-    LockDetailsPanel(const Session& session, const Actions& actions, QWidget* parent = nullptr);
+    /// `session` and `settings` outlive it.
+    LockDetailsPanel(const Session& session, Settings& settings, const Actions& actions, QWidget* parent = nullptr);
 
     void appendEvents(const EventBatch& events);
     void showEventsUntil(qint64 ms); ///< by the wall clock; 0: all
@@ -49,15 +50,19 @@ public:
     /// The shown lock as it is now; null: it is gone.
     void updateLock(const LockRecord* record);
     void showNothing();
+    /// The list's selection. Several locks replace the card of lock(). One lock supplies the hold that was selected,
+    /// so that the card's button never passes to the next holder.
+    void setSelection(const LockSubject& selection);
     /// Takes ownership of the controls of the user's own lock. They stay hidden until showOwnControls(true).
     void setOwnControls(QWidget* controls);
     /// Whether the shown lock is the user's own. Its controls then replace the next step.
     void showOwnControls(bool isShown);
-    /// The evidence and advice of a problem or lead, which are shown while there is no lock; empty: none.
+    /// The selected problem or lead, which is shown while there is no lock. Both are null if there is none.
+    void setProblem(std::shared_ptr<const Problem> problem, std::shared_ptr<const GroupSummary> lead);
+    /// The description of a row that is neither a lock nor a problem, such as a group; empty: none.
     void setFinding(const QString& text);
-    /// The key whose fact sheet stands below the finding; null: none.
-    void setFindingKey(const FactSubject* subject);
-    [[nodiscard]] bool hasFinding() const { return m_hasFinding; }
+    /// Whether there is something to show without a lock.
+    [[nodiscard]] bool hasFinding() const;
     void look(); ///< asks the server again, at once
     [[nodiscard]] const std::optional<LockRecord>& lock() const { return m_record; }
     [[nodiscard]] bool isGone() const { return m_gone; }
@@ -68,54 +73,39 @@ Q_SIGNALS:
     void lockChanged(); ///< lock() is another one, has changed or is gone, or hasFinding() has changed
 
 private:
-    QWidget* buildPage(const Actions& actions);
-    QWidget* buildRest(const Actions& actions);
-    QWidget* buildToken(const Actions& actions);
-    QWidget* buildHolder();
-    QWidget* buildRhythm();
-    QWidget* buildSuspicions();
+    void buildCard(const Actions& actions);
+    QWidget* buildValueButtons(const Actions& actions);
     QWidget* buildHistory();
-    QWidget* buildEmptyPage();
     QWidget* buildFindingPage();
     void refresh();
-    void refreshHabits(const LockRecord& lock, SteadyTime now);
-    void forgetSelections();
-    void showOwner(const QList<OwnerHint>& hints);
-    void showInspection(const Result<LockInspection>& inspection);
-    [[nodiscard]] QString tokenNote() const;
-    [[nodiscard]] QString reasonText(SteadyTime now) const;
+    void refreshExtras();
+    [[nodiscard]] bool showsSelection() const;
+    [[nodiscard]] bool isOfShownTime() const;
+    [[nodiscard]] CardSource selectionSource() const;
+    [[nodiscard]] CardSource problemSource() const;
+    [[nodiscard]] CardSource lockSource() const;
+    [[nodiscard]] LockSubject lockTarget() const;
     [[nodiscard]] QString goneText() const;
 
     const Session& m_session;
     std::optional<LockRecord> m_record;
+    SharedLock m_chosen; // the hold that m_record had when it was selected
+    std::optional<Result<LockInspection>> m_look; // the latest one of m_record
+    LockSubject m_selection;
+    std::shared_ptr<const Problem> m_problem;
+    std::shared_ptr<const GroupSummary> m_lead;
     bool m_gone = false;
-    bool m_hasFinding = false;
+    bool m_isOwn = false;
     bool m_isRecorded = false; // m_record comes from a recording, and its times are on the recording's clock
-    QWidget* m_rest = nullptr;
-    QWidget* m_ownControls = nullptr; // contains the widget of setOwnControls()
-    QWidget* m_tokenRow = nullptr;
-    QLabel* m_database = nullptr;
-    QLabel* m_finding = nullptr;
     ActivityModel* m_history;
     QStackedWidget* m_pages;
-    Badge* m_state;
-    LockSummary* m_summary;
-    FactSheetView* m_sheet;
-    FactSheetView* m_findingSheet;
-    QToolButton* m_more; // shows the rest
-    QLabel* m_reason;
-    BytesView* m_key;
-    BytesView* m_token;
-    QLabel* m_fingerprint;
-    QLabel* m_owner;
-    QLabel* m_holders;
-    QLabel* m_noHistory = nullptr;
-    LockFacts* m_facts;
+    CardView* m_card;
+    LiveCard* m_live;
     RhythmStrip* m_rhythm;
-    QLabel* m_rhythmWords;
-    QLabel* m_suspicions;
-    QWidget* m_suspicionBox = nullptr;
-    QTimer* m_tick;
+    QLabel* m_finding = nullptr;
+    QWidget* m_events = nullptr;
+    QWidget* m_valueButtons = nullptr;
+    QPushButton* m_historyButton = nullptr;
     QTimer* m_lookDelay;
 };
 

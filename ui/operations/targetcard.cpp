@@ -5,7 +5,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
-#include "common/factsheetview.h"
+#include "common/keyfacts.h"
 #include "common/locktext.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
@@ -16,6 +16,7 @@
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
+#include "reports/facts/facttext.h"
 
 #include <QFormLayout>
 #include <QLabel>

@@ -1,25 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/currenthold.h"
 
-#include "assessment/assessmenttext.h"
 #include "base/async/workerpool.h"
-#include "base/text/bytetext.h"
-#include "common/factsheetview.h"
-#include "common/livetext.h"
+#include "card/cardview.h"
+#include "card/livecard.h"
+#include "card/stepbox.h"
 #include "common/lockactionbar.h"
-#include "common/locktext.h"
-#include "common/presentation.h"
 #include "common/session.h"
 #include "common/widgets/boxlayouts.h"
-#include "common/widgets/bytesview.h"
-#include "common/widgets/elidedlabel.h"
-#include "common/widgets/labels.h"
 #include "families/model/lockholders.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
 #include "table/lockrows.h"
-
-#include <QLabel>
 
 namespace lockscope {
 
@@ -28,7 +20,6 @@ namespace {
 constexpr Milliseconds currentHoldTick { 250 };
 /// A search reads every row, so a long list is searched less often.
 constexpr qsizetype rowsPerMsOfSearchPause = 500;
-constexpr int longestCurrentToken = 200;
 
 struct ListedLockJob {
     std::shared_ptr<const LockRows> rows;
@@ -68,38 +59,17 @@ bool isAnotherHold(const LockSubject::Lock& target, const LockRecord& shown, boo
 
 } // namespace
 
-CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, QWidget* parent)
+CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Settings& settings, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_model(model)
-    , m_values(new QWidget(this))
-    , m_token(new ElidedLabel(m_values))
-    , m_ttl(textLabel({}, m_values))
-    , m_holder(new ElidedLabel(m_values))
-    , m_note(textLabel({}, this))
-    , m_facts(new FactSheetView(session.trace(), this))
+    , m_card(new CardView(settings, this))
+    , m_live(new LiveCard(session, m_card))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("currentHold"));
-    m_token->setObjectName(QStringLiteral("currentToken"));
-    m_token->setFont(fixedFont());
-    m_token->setElideMode(Qt::ElideMiddle); // tokens differ at both ends
-    m_ttl->setObjectName(QStringLiteral("currentTtl"));
-    m_ttl->setWordWrap(false);
-    m_ttl->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("00 m 00 s0"))); // the row must not jitter
     m_actions->setOffersHistory(false);
-
-    auto* values = flushLayout<QHBoxLayout>(m_values, 6);
-    const auto addValue = [this, values](const QString& title, QWidget* value) {
-        addParts(values, { mutedLabel(title, m_values), value });
-        values->addSpacing(12);
-    };
-    addValue(tr("Token"), m_token);
-    addValue(tr("TTL"), m_ttl);
-    addParts(values, { { m_holder, 1 } });
-    auto* texts = addParts(new QVBoxLayout, { m_values, m_note });
-    auto* top = addParts(new QHBoxLayout, { { texts, 1 }, m_actions });
-    addParts(flushLayout<QVBoxLayout>(this, 4), { top, m_facts });
+    addParts(flushLayout<QVBoxLayout>(this, 4), { { m_card, 1 }, { m_actions, 0, Qt::AlignRight } });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -108,7 +78,10 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, QW
         // The hold belongs to the previous server.
         setLock(m_target ? std::optional<LockSubject::Lock>({ m_target->key, m_target->database }) : std::nullopt);
     });
-    connect(&Presentation::instance(), &Presentation::changed, this, &CurrentHold::refresh);
+    connect(m_card, &CardView::cardShown, this, [this] {
+        const bool isHeld = !m_card->card().fact(CardFact::Holder).text.isEmpty();
+        m_actions->setOffersRelease(isHeld && !m_card->stepBox()->offersRelease());
+    });
     m_tick.start(currentHoldTick);
     hide();
 }
@@ -121,7 +94,6 @@ void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
     m_nextSearch.stop();
 
     m_target = lock;
-    m_facts->follow({});
     const SharedLock hold = lock ? lock->hold : SharedLock();
     const LockRecord* row = hold && hold->id.isValid() ? m_model.record(hold->id) : nullptr;
     m_listed = row && row->key == lock->key && row->database == lock->database ? row->id : LockId();
@@ -189,42 +161,35 @@ void CurrentHold::refresh()
     setVisible(m_target && isLive);
     if (!m_target || !isLive) {
         m_listed = {}; // the rows of the past have other IDs
+        m_live->follow({});
         return;
     }
 
-    const LockRecord* shown = m_listed.isValid() ? m_model.record(m_listed) : nullptr;
+    const LockRecord* row = m_listed.isValid() ? m_model.record(m_listed) : nullptr;
     const bool isUnlisted = m_target->hold && !m_target->hold->id.isValid();
-    if (!shown && isUnlisted)
-        shown = &*m_target->hold;
-    if (shown)
-        showValues(presentable(*shown));
-    m_values->setVisible(shown != nullptr);
-    m_facts->follow(FactSubject { m_target->database, m_target->key, shown ? SharedLock(*shown) : SharedLock(), true });
-    m_actions->setOffersRelease(shown != nullptr);
+    const SharedLock shown = row ? SharedLock(*row) : isUnlisted ? m_target->hold : SharedLock();
 
-    const QString note = noteText(shown);
-    setLiveText(m_note, note);
-    m_note->setHidden(note.isEmpty());
+    const FactSubject key { m_target->database, m_target->key, shown, true };
+    const auto make = [key, warning = warningText(shown)](const CardContext& context) {
+        LockCard card = key.lock ? lockCard(key.lock, context) : keyCard(key.database, key.key, context);
+        if (!warning.isEmpty())
+            card.warnings.prepend(warning);
+        return card;
+    };
+    m_live->follow({ make, m_actions->subject(), key });
 }
 
-void CurrentHold::showValues(const LockRecord& hold)
+bool CurrentHold::advisesOnProblem() const
 {
-    const QString token = hold.hasToken ? displayText(hold.token, longestCurrentToken) : tr("not readable");
-    const auto holders = qint64(holderCountOf(hold));
-    m_token->setText(holders > 1 ? tr("%1 and %2 more").arg(token, locale().toString(holders - 1)) : token);
-    setLiveText(m_ttl, remainingText(hold, m_session.clock().now()));
-
-    // The sheet names the holder, but not its job.
-    const bool addsToSheet = !hold.extras->owner.isEmpty() && hold.extras->owner != holderName(hold);
-    m_holder->setText(addsToSheet ? hold.extras->owner : QString());
+    return isVisible() && m_card->card().tone >= CardTone::Warning && !m_card->card().next.text.isEmpty();
 }
 
-QString CurrentHold::noteText(const LockRecord* shown) const
+QString CurrentHold::warningText(const SharedLock& shown) const
 {
     if (!isCurrent(healthOf(m_session.status())))
         return tr("The server is not responding, so the current holder is unknown.");
     if (!shown)
-        return m_wasSearched ? tr("The lock list has no holder for this lock now.") : tr("Reading…");
+        return {};
     if (!shown->id.isValid())
         return tr("This lock is not watched, so these values are not updated.");
 

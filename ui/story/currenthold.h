@@ -8,27 +8,28 @@
 
 #include <optional>
 
-class QLabel;
-
 namespace lockscope {
 
-class ElidedLabel;
-class FactSheetView;
+class CardView;
+class LiveCard;
 class LockActionBar;
 class LockTableModel;
 class Session;
+class Settings;
 
-/// The top of a lock's page: its token, TTL and fact sheet now, and the buttons that act on it. The buttons keep the
+/// The card on a lock's page, and the buttons that act on it. The buttons keep the
 /// hold with which the page was opened, so a release never passes to the next holder unnoticed. GUI thread.
 class CurrentHold final : public QWidget {
     Q_OBJECT
 public:
-    /// `session` and `model` outlive it.
-    CurrentHold(const Session& session, const LockTableModel& model, QWidget* parent);
+    /// `session`, `model` and `settings` outlive it.
+    CurrentHold(const Session& session, const LockTableModel& model, Settings& settings, QWidget* parent);
 
     /// The widget is hidden without a lock, and while the window shows the past. If the lock comes without a hold, the
     /// first one that is shown becomes the target.
     void setLock(const std::optional<LockSubject::Lock>& lock);
+    /// Whether the card is visible and advises what to do about a problem.
+    [[nodiscard]] bool advisesOnProblem() const;
 
 private:
     void follow();
@@ -36,17 +37,12 @@ private:
     void takeMatch(const SharedLock& found);
     void setTarget(const SharedLock& hold);
     void refresh();
-    void showValues(const LockRecord& hold);
-    [[nodiscard]] QString noteText(const LockRecord* shown) const;
+    [[nodiscard]] QString warningText(const SharedLock& shown) const;
 
     const Session& m_session;
     const LockTableModel& m_model;
-    QWidget* m_values;
-    ElidedLabel* m_token;
-    QLabel* m_ttl;
-    ElidedLabel* m_holder;
-    QLabel* m_note;
-    FactSheetView* m_facts;
+    CardView* m_card;
+    LiveCard* m_live;
     LockActionBar* m_actions;
     QTimer m_tick;
     QTimer m_nextSearch;

@@ -3,6 +3,7 @@
 
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
+#include "card/cardview.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
@@ -50,7 +51,8 @@ QBrush storyEventBrush(const StoryEvent& event)
 
 } // namespace
 
-StoryPage::StoryPage(const Session& session, const LockTableModel& model, const QString& auditFile, QWidget* parent)
+StoryPage::StoryPage(
+    const Session& session, const LockTableModel& model, Settings& settings, const QString& auditFile, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_reader(new HistoryReader(auditFile, this))
@@ -71,7 +73,7 @@ StoryPage::StoryPage(const Session& session, const LockTableModel& model, const 
           })
     , m_title(new ElidedLabel(this))
     , m_since(new QComboBox(this))
-    , m_current(new CurrentHold(session, model, this))
+    , m_current(new CurrentHold(session, model, settings, this))
     , m_message(new MessageStrip(this))
     , m_sentence(new MessageStrip(this))
     , m_lanes(new StoryView(this))
@@ -94,7 +96,9 @@ StoryPage::StoryPage(const Session& session, const LockTableModel& model, const 
     m_tabs->addTab(m_trace, tr("Trace"));
     m_tabs->addTab(m_commands, tr("Commands"));
     auto* layout = new QVBoxLayout(this);
-    addParts(layout, { buildHeader(), m_current, m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
+    auto* history = addParts(new QVBoxLayout, { m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
+    m_body = addParts(new QBoxLayout(QBoxLayout::BottomToTop), { { history, 1 }, m_current });
+    addParts(layout, { buildHeader(), { m_body, 1 } });
     orderTabs(layout);
     wireSources();
 }
@@ -163,6 +167,11 @@ void StoryPage::wireSources()
         m_holds->message()->clear();
         m_holds->setHolder({});
         restart();
+    });
+    connect(m_current->findChild<CardView*>(), &CardView::cardShown, this, [this, advised = false]() mutable {
+        const bool advises = m_current->advisesOnProblem();
+        if (std::exchange(advised, advises) != advises)
+            refresh();
     });
     connect(m_lanes, &StoryView::storyLeft, this, &StoryPage::focusOn, Qt::QueuedConnection);
     connect(m_holds, &HoldsPanel::momentWanted, this, &StoryPage::momentWanted);
@@ -297,10 +306,18 @@ void StoryPage::refresh()
         limits = tr("This connection has no recording. To start one, click the recording indicator in the status bar.");
     else if (m_history && chronicle.story.isEmpty())
         limits = coverageSentences(*m_history, query().sinceMs);
-    m_sentence->showMessage(chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Info,
-        chronicle.sentence, limits);
+
+    const bool repeatsCard = chronicle.isAboutCurrentHolds && m_current->advisesOnProblem();
+    const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Info;
+    if (!repeatsCard)
+        m_sentence->showMessage(tone, chronicle.sentence, limits);
+    else if (!limits.isEmpty())
+        m_sentence->showMessage(Tone::Info, limits);
+    else
+        m_sentence->clear();
     m_fix->setText(tr("What to do: %1").arg(chronicle.fix));
-    m_fix->setHidden(chronicle.fix.isEmpty());
+    m_fix->setHidden(chronicle.fix.isEmpty() || repeatsCard);
+
     showEvents(chronicle.story);
     m_lanes->setChronicle(chronicle);
     m_lanes->setHidden(chronicle.lanes.isEmpty());
@@ -351,6 +368,13 @@ void StoryPage::showEvent(QShowEvent*)
 {
     refresh(); // presentation mode may have been turned on meanwhile
     read();
+}
+
+// In a narrow window, the card moves above the history.
+void StoryPage::resizeEvent(QResizeEvent*)
+{
+    constexpr int narrowestSideBySidePage = 900;
+    m_body->setDirection(width() < narrowestSideBySidePage ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
 }
 
 void StoryPage::changeEvent(QEvent* event)

@@ -421,7 +421,7 @@ void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
 
 QWidget* DeploymentTab::makeIncidentsPage()
 {
-    auto* page = new IncidentsPage(m_options.auditFile, m_session->trace(), *m_alerts, this);
+    auto* page = new IncidentsPage(m_options.auditFile, *m_session, m_settings, *m_alerts, this);
     const auto follow = [this, page] {
         const RecordingKeeper& keeper = m_past->keeper();
         page->setRecording(m_past->file(),

@@ -26,6 +26,14 @@
 
 namespace lockscope {
 
+namespace {
+
+constexpr qsizetype mostPromptlyShownLocks = 20;
+constexpr Milliseconds largeSelectionRest { 250 };
+constexpr Milliseconds selectionRefreshInterval { 1000 };
+
+} // namespace
+
 DetailsControl::DetailsControl(
     const WindowContext& context, const Connector& connector, TableControl& table, const RecordingKeeper& recordings)
     : QObject(context.window)
@@ -38,6 +46,7 @@ DetailsControl::DetailsControl(
 {
     wireActions();
     wireCopying();
+    wireSelection();
     connect(m_panel, &LockDetailsPanel::lockChanged, this, &DetailsControl::updateActions);
     connect(&context.session, &Session::statusChanged, this, &DetailsControl::updateActions);
     // Beside a search, the details would be mistaken for its result.
@@ -54,9 +63,9 @@ LockDetailsPanel* DetailsControl::makePanel()
     for (const ActionId id : { ActionId::CopyKey, ActionId::CopyToken, ActionId::CopyJson, ActionId::CopyRedisCli,
              ActionId::CopyLink, ActionId::CopyNote })
         m_copyMenu->addAction(action(id));
-    return new LockDetailsPanel(m_context.session,
+    return new LockDetailsPanel(m_context.session, m_context.settings,
         { action(ActionId::Look), action(ActionId::CopyToken), action(ActionId::ShowValue),
-            action(ActionId::ShowHolder), m_copyMenu, action(ActionId::ShowLockHistory) },
+            action(ActionId::ShowHolder), m_copyMenu },
         m_context.window);
 }
 
@@ -104,6 +113,39 @@ void DetailsControl::wireCopying()
         [this](const LockRecord& lock) { copyText(lockRedisCliText(lock, m_context.session.status())); });
     copyWhole(ActionId::CopyLink, [this](const LockRecord& lock) { m_share->copyLink(lock); });
     copyWhole(ActionId::CopyNote, [this](const LockRecord& lock) { m_share->copyNote(lock, m_recordings.file()); });
+}
+
+// The list can report a change on every frame, and reading 10,000 selected rows takes milliseconds.
+void DetailsControl::wireSelection()
+{
+    m_nextSelection.setSingleShot(true);
+    connect(&m_nextSelection, &QTimer::timeout, this, &DetailsControl::showSelection);
+    const auto schedule = [this] {
+        const auto rested = std::chrono::duration_cast<Milliseconds>(steadyNow() - m_selectionShownAt);
+        const Milliseconds rest = m_selectedCount > mostPromptlyShownLocks ? largeSelectionRest : Milliseconds(0);
+        m_nextSelection.start(std::max(rest - rested, Milliseconds(0)));
+    };
+    connect(&m_table, &TableControl::selectionChanged, this, schedule);
+    connect(m_table.view(), &LockTableView::currentLockChanged, this, schedule);
+}
+
+void DetailsControl::showSelection()
+{
+    const LockSubject selection = m_table.selection();
+    m_selectedCount = selection.locks.size();
+    m_selectionShownAt = steadyNow();
+
+    // The current row stays where the user has deselected it, but the card describes what is still selected.
+    const SharedLock only = m_selectedCount == 1 ? selection.locks.constFirst().hold : SharedLock();
+    const std::optional<LockRecord>& shown = m_panel->lock();
+    const bool isOtherLock = only && shown && (shown->key != only->key || shown->database != only->database);
+    if (isOtherLock && m_table.model()->record(only->id))
+        m_panel->showLock(*m_table.model()->record(only->id));
+    m_panel->setSelection(selection);
+
+    // The evidence of the selected holds changes without a signal.
+    if (m_selectedCount > 0)
+        m_nextSelection.start(selectionRefreshInterval);
 }
 
 void DetailsControl::updateActions()

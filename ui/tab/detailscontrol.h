@@ -4,6 +4,8 @@
 #include "locks/lockrecord.h"
 #include "tab/windowcontext.h"
 
+#include <QTimer>
+
 class QMenu;
 
 namespace lockscope {
@@ -14,8 +16,8 @@ class LockShare;
 class RecordingKeeper;
 class TableControl;
 
-/// The lock that the details show: looks it up, leads to its value and its holder, and copies what is asked for.
-/// GUI thread.
+/// Gives the details the list's selection. Looks their lock up, leads to its value and its holder, and copies what is
+/// asked for. GUI thread.
 class DetailsControl final : public QObject {
     Q_OBJECT
 public:
@@ -31,6 +33,8 @@ private:
     [[nodiscard]] LockDetailsPanel* makePanel();
     void wireActions();
     void wireCopying();
+    void wireSelection();
+    void showSelection();
     void updateActions();
     void explain(const LockRecord& record);
     void openValue();
@@ -43,6 +47,9 @@ private:
     LockShare* m_share;
     QMenu* m_copyMenu;
     LockDetailsPanel* m_panel;
+    QTimer m_nextSelection;
+    SteadyTime m_selectionShownAt {};
+    qsizetype m_selectedCount = 0; // at that time
 };
 
 } // namespace lockscope

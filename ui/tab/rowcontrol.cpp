@@ -2,7 +2,6 @@
 #include "tab/rowcontrol.h"
 
 #include "common/clipboard.h"
-#include "common/factsheetview.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/traceadvice.h"
@@ -111,18 +110,14 @@ void RowControl::refreshDetails()
     const ExtraRow* extra = model->recordAt(row) ? nullptr : model->rows().extraAt(row);
 
     QString text;
-    if (const ProblemLine* line = m_parts.problems.selectedLine())
-        text = line->details(adviceTarget(m_context.session.trace()));
-    else if (const ListSection* section = currentGroup())
+    if (const ListSection* section = currentGroup())
         text = model->groupRows().details(*section);
     else if (extra && extra->kind == ExtraRow::Kind::Match)
         text = extra->text + u"\n\n" + tr("Press Enter or double-click the row to see what happened to this key.");
     m_parts.details.setFinding(text);
 
     const ProblemLine* selected = m_parts.problems.selectedLine();
-    const std::optional<FactSubject> key
-        = selected ? factSubjectOfFinding(selected->row.problem.get(), selected->row.lead.get()) : std::nullopt;
-    m_parts.details.setFindingKey(key ? &*key : nullptr);
+    m_parts.details.setProblem(selected ? selected->row.problem : nullptr, selected ? selected->row.lead : nullptr);
     m_normal->setVisible(normalRole().has_value());
 }
 

@@ -414,6 +414,7 @@ bool ChronicleWriter::tellMistake()
         return tellIncidentOrLead();
     m_toldUntilMs = isStuck ? 0 : lastEvidenceMs(*m_problem, m_sources.trace);
     m_result.urgency = urgencyOf(*m_problem);
+    m_result.isAboutCurrentHolds = isStuck;
     if (m_sources.hidesClients) {
         m_result.sentence = problemTitle(m_problem->kind, m_result.urgency);
         return true;

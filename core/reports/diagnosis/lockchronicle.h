@@ -32,6 +32,7 @@ struct LockChronicle {
     qint64 untilMs = 0;
     qint64 focusMs = 0; ///< the moment that the sentence is about
     bool isExcerpt = false; ///< the history has holds that the story omits
+    bool isAboutCurrentHolds = false; ///< the sentence and the fix describe a problem of the holds that last now
 };
 
 [[nodiscard]] LockChronicle lockChronicle(const ChronicleSources& sources);

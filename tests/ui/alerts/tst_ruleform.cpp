@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcontrol.h"
-#include "alerts/alertdetails.h"
 #include "alerts/rulestext.h"
+#include "card/cardview.h"
 #include "common/lockactionbar.h"
 #include "common/presentation.h"
 #include "locktable/filterbar.h"
@@ -207,15 +207,17 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     const AlertControl& control = *live.part<AlertControl>();
     QTRY_COMPARE_WITH_TIMEOUT(control.watch().firingCount(), 1, patienceMs);
     live.action(ActionId::ShowAlerts)->trigger();
-    const AlertDetails& details = *live.part<AlertDetails>();
+    const auto* page = live.part<QWidget>("incidentsPage");
+    const CardView& details = *page->findChild<CardView*>();
+    const auto* bar = page->findChild<LockActionBar*>();
     const QString server = live.cli.server().socketPath();
     QTRY_VERIFY_WITH_TIMEOUT(textsOf(details).contains(u"secret-host"), patienceMs);
     details.window()->resize(1280, 480);
-    QTRY_COMPARE_WITH_TIMEOUT(details.actionBar()->visibleRegion(), QRegion(details.actionBar()->rect()), patienceMs);
-    QVERIFY(!details.isAncestorOf(details.actionBar())); // the details scroll
+    QTRY_COMPARE_WITH_TIMEOUT(bar->visibleRegion(), QRegion(bar->rect()), patienceMs);
+    QVERIFY(!details.isAncestorOf(bar)); // the details scroll
     // The commands under "Copy as" name the server.
-    const auto copiedTexts = [&details] {
-        QMenu* menu = details.actionBar()->findChild<QToolButton*>(u"copyLocks"_s)->menu();
+    const auto copiedTexts = [bar] {
+        QMenu* menu = bar->findChild<QToolButton*>(u"copyLocks"_s)->menu();
         Q_EMIT menu->aboutToShow();
         QString texts;
         for (const QList<QAction*> actions = menu->actions(); QAction * action : actions) {
@@ -227,7 +229,7 @@ void RuleFormTest::presentationModeHidesHoldersAndServers()
     QVERIFY(copiedTexts().contains(server));
     Presentation::instance().setOn(true);
     QVERIFY(details.isVisible() && live.action(ActionId::ShowAlerts)->isEnabled());
-    const QString shown = textsOf(*details.window()->findChild<QWidget*>(u"incidentsPage"_s)) + copiedTexts();
+    const QString shown = textsOf(*page) + copiedTexts();
     QVERIFY2(shown.contains(u"lock:payments") && !shown.contains(u"secret-host") && !shown.contains(server),
         qPrintable(shown));
     QVERIFY(!live.part<QWidget>("alertRules")->isVisible() && !live.part<QWidget>("silenceNotice")->isVisible());

@@ -2,6 +2,7 @@
 #include "audit/auditmodel.h"
 #include "audit/auditwindow.h"
 #include "audit/batchrestoredialog.h"
+#include "card/cardview.h"
 #include "common/lockactionbar.h"
 #include "incidents/incidentspage.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -127,21 +128,16 @@ void ActionTargetsTest::anIncidentDoesNotReleaseTheOtherLocksOfItsAlert()
 
     m_live->action(ActionId::ShowIncidents)->trigger();
     auto* page = m_live->part<IncidentsPage>();
-    auto* alerted = m_live->part<QListWidget>("noticedLocks");
-    QTRY_COMPARE_WITH_TIMEOUT(alerted->count(), 3, releasePatience);
+    const auto* card = page->findChild<CardView*>();
+    QTRY_COMPARE_WITH_TIMEOUT(card->card().count, u"3 locks"_s, releasePatience);
     page->setRecording(recording, true);
     const auto* incidents = m_live->part<QTreeWidget>("incidents");
-    QTRY_VERIFY_WITH_TIMEOUT(incidents->currentItem()->text(1).endsWith(u": lock:job:2"), releasePatience);
-    QVERIFY(alerted->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(incidents->currentItem()->text(1) == u"lock:job:2", releasePatience);
+    QVERIFY(incidents->currentItem()->text(4).contains(u"alert"));
     QVERIFY(!visibleText(*page).contains(u"command"));
 
-    const auto release
-        = [page] { LockActionBar::selectedIn(*page)->findChild<QToolButton*>(u"releaseLocks"_s)->click(); };
-    release();
+    LockActionBar::selectedIn(*page)->findChild<QToolButton*>(u"releaseLocks"_s)->click();
     QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:job:2" });
-    alerted->setCurrentItem(alerted->findItems(u"lock:job:3"_s, Qt::MatchStartsWith).constFirst());
-    release();
-    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:job:3" });
 }
 
 void ActionTargetsTest::acquireWritesToTheSelectedDatabase()

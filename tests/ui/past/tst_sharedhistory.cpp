@@ -3,7 +3,6 @@
 #include "base/files/savefile.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
-#include "incidents/incidentstory.h"
 #include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
@@ -129,9 +128,8 @@ void SharedHistoryTest::theWindowShowsWhatColleaguesDo()
     Q_EMIT host.window.findChild<AlertControl*>()->noticeWanted(first().id);
     keepPicture(host.shell, u"recorder-alerts"_s);
     const QWidget* page = host.window.pages().open(ActionId::ShowIncidents);
-    const auto story = [page] { return allText(*page->findChild<IncidentStory*>()); };
-    TRY_VERIFY_PATIENTLY(
-        story().contains(u"lock:billing") && story().contains(u"An alert fired. Its latest rule is “billing”."));
+    const auto story = [page] { return allText(*page); };
+    TRY_VERIFY_PATIENTLY(story().contains(u"lock:billing") && story().contains(u"The alert “billing” fired."));
 
     QCOMPARE(page->findChild<QTreeWidget*>(u"incidents"_s)->topLevelItemCount(), 1); // with all of its alerts
 

@@ -2,6 +2,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/thresholds.h"
 #include "base/text/translations.h"
+#include "card/cardview.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
@@ -285,8 +286,10 @@ void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
     select(ProblemKind::Blocking);
     QCOMPARE(m_tab->details()->lock()->key, "lock:billing:run");
-    QVERIFY(m_fixture->visible<QLabel>("problem")->text().startsWith(u"Blocking: 5 clients waiting"));
-    QVERIFY(m_fixture->visible<QLabel>("holder")->text().contains(u"is alive"));
+    const CardView* details = m_tab->details()->findChild<CardView*>();
+    QTRY_COMPARE(details->card().verdict, u"Blocking"_s);
+    QCOMPARE(details->card().fact(CardFact::Waiters).text, u"5"_s);
+    QVERIFY(details->card().fact(CardFact::Holder).note.startsWith(u"alive"));
     QTRY_COMPARE(m_tab->view()->selectedLocks().size(), 1);
     keepPicture(*m_fixture->shell, u"problems-diagnosed"_s);
 }
@@ -295,14 +298,16 @@ void ProblemPanelTest::detailsAndNoteAgreeWithThePanel()
 {
     QTest::failOnWarning(QRegularExpression(u"QPainter"_s));
     select(ProblemKind::Blocking);
-    actionIn(m_tab, "moreDetails")->setChecked(true);
+    actionIn(m_tab, "evidenceFold")->setChecked(true);
+    actionIn(m_tab, "valueFold")->setChecked(true);
     QString details;
     const auto isReadAndAlive = [this, &details] {
         details = visibleText(*m_tab->details());
-        return details.contains(u"32 bytes") && details.contains(u"is alive");
+        return details.contains(u"32 bytes") && details.contains(u"alive");
     };
     QTRY_VERIFY2_WITH_TIMEOUT(isReadAndAlive(), qPrintable(details), incidentPatience);
-    actionIn(m_tab, "moreDetails")->setChecked(false);
+    actionIn(m_tab, "evidenceFold")->setChecked(false);
+    actionIn(m_tab, "valueFold")->setChecked(false);
     QSet<QString> renewalAges;
     for (const auto& age :
         QRegularExpression(uR"(renewed[^.\n]*? ((?:less than )?[\d.]+ s) ago)"_s).globalMatch(details))
@@ -436,15 +441,14 @@ void ProblemPanelTest::otherPagesHaveTheSameActions()
     QVERIFY(!namesIn(*alerts).contains(u"lockscope-cli"));
     auto* notices = alerts->findChild<QTreeWidget*>(u"incidents"_s);
     const auto select = [notices](const QString& cause) {
-        notices->setCurrentItem(notices->findItems(cause, Qt::MatchContains, 1).value(0));
+        notices->setCurrentItem(notices->findItems(cause, Qt::MatchContains, 0).value(0));
         return notices->currentItem() != nullptr;
     };
     QTRY_VERIFY_WITH_TIMEOUT(select(u"Deadlock"_s), incidentPatience);
     QTest::keyClick(notices, Qt::Key_Delete);
     QVERIFY(dialog() && dialog()->review().count() == 1); // as in the panel
     QVERIFY(takeDialogKey().startsWith("lock:account:"));
-    QTRY_VERIFY_WITH_TIMEOUT(select(u"Abandoned: 30 locks"_s), incidentPatience);
-    QCOMPARE(m_fixture->visible<QToolButton>("releaseLocks")->text(), u"Release 30…"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(select(u"Abandoned"_s) && buttonIn(*alerts, u"Force-release 30…"_s), incidentPatience);
     QVERIFY(m_fixture->click("showLocks"));
     QVERIFY(m_tab->view()->isVisible());
     QCOMPARE(m_tab->view()->selectedLocks().size(), stagedChunks);
@@ -476,14 +480,14 @@ void ProblemPanelTest::commandsAreCopiedAndTheIncidentIsExported()
 void ProblemPanelTest::presentationModeHidesClients()
 {
     select(ProblemKind::Deadlock);
-    actionIn(m_tab, "moreDetails")->setChecked(true);
+    actionIn(m_tab, "evidenceFold")->setChecked(true);
     Presentation::instance().setOn(true);
     QVERIFY(row(ProblemKind::Deadlock));
     QString shown = namesIn(*m_tab);
     shown += spokenProblems(*m_tab);
     for (int i = 0; const ProblemLine* line = problemsOf(*m_tab)->line(i); ++i)
         shown += u'\n' + line->text() + u'\n' + line->toolTip();
-    actionIn(m_tab, "moreDetails")->setChecked(false);
+    actionIn(m_tab, "evidenceFold")->setChecked(false);
     const QStringList leaks
         = shown.split(u'\n').filter(QRegularExpression(uR"(transfer-|billing-worker|127\.0\.0\.1)"_s));
     QVERIFY2(leaks.isEmpty(), qPrintable(leaks.join(u'\n')));

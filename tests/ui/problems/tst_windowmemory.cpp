@@ -35,7 +35,7 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
     QVERIFY(live.settle());
     QVERIFY2(linesText().contains(lead), qPrintable(linesText()));
     live.action(ActionId::ShowIncidents)->trigger();
-    QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(3), u"unverified"_s);
+    QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(0), u"Unverified"_s);
 }
 
 void WindowMemoryTest::droppedLocksAreAProblem()
@@ -50,7 +50,8 @@ void WindowMemoryTest::droppedLocksAreAProblem()
     live.action(ActionId::ShowIncidents)->trigger();
     const auto* list = live.part<QTreeWidget>("incidents");
     QTRY_VERIFY_WITH_TIMEOUT(live.part<QWidget>("visitIncident")->isVisible(), LiveWindow::patienceMs);
-    QCOMPARE(list->findItems(u"Lost: lock:export"_s, Qt::MatchStartsWith, 1).size(), 1);
+    QCOMPARE(list->findItems(u"Lost"_s, Qt::MatchExactly, 0).size(), 1);
+    QCOMPARE(list->findItems(u"Lost"_s, Qt::MatchExactly, 0).constFirst()->text(1), u"lock:export"_s);
     keepPicture(live.host->shell, u"problems-lost"_s);
 }
 

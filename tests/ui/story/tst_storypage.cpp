@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/alertdetails.h"
 #include "audit/auditdetails.h"
 #include "base/text/bytetext.h"
 #include "common/lockactionbar.h"
@@ -7,7 +6,7 @@
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
-#include "incidents/incidentstory.h"
+#include "incidents/timelineview.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
@@ -48,7 +47,6 @@ private Q_SLOTS:
     void noLaneIsEmpty();
     void wrappedTextCoversNothingOnALowPage();
     void thePageOpensWithTheHoldAndKeepsItAsTheTarget();
-    void aPendingAlertHasNotFired();
     void detailsExplainAProblemWithoutALock();
     void thePageWorksByKeyboard();
     void presentationModeNumbersTheClients();
@@ -379,7 +377,7 @@ void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
     keepPictures(u"story-held"_s);
 
     m_server->client.run({ "DEL", key });
-    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*hold).contains(u"no holder"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(allText(*hold).contains(u"Free"), patience);
     QVERIFY(!allText(*hold).contains(u"Release") && !allText(*hold).contains(QLatin1StringView(first)));
     m_server->client.run({ "SET", key, second, "PX", "600000" });
     QTRY_VERIFY_WITH_TIMEOUT(allText(*hold).contains(QLatin1StringView(second)), patience);
@@ -396,23 +394,6 @@ void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
     QVERIFY(!hold->isVisible());
 }
 
-void StoryPageTest::aPendingAlertHasNotFired()
-{
-    RecordedIncident incident;
-    incident.keys = { key };
-    Notice alert;
-    alert.rule = u"stuck"_s;
-    IncidentStory story(m_tab->findChild<SessionTrace*>()->nextHolders(), nullptr);
-    for (const NoticeState state : { NoticeState::Pending, NoticeState::Firing, NoticeState::Resolved }) {
-        alert.state = state;
-        story.showEntry({ .incident = incident, .alerts = { alert } }, {});
-        const QString text = visibleText(story);
-        QCOMPARE(text.count(u"The alert rule “stuck” started to match."), state == NoticeState::Firing ? 0 : 1);
-        QCOMPARE(text.contains(u"An alert fired."), state == NoticeState::Firing);
-        QCOMPARE(noticeLook(alert).word == u"pending", state == NoticeState::Pending);
-    }
-}
-
 void StoryPageTest::detailsExplainAProblemWithoutALock()
 {
     m_server->client.run({ "SET", key, "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
@@ -422,10 +403,10 @@ void StoryPageTest::detailsExplainAProblemWithoutALock()
         return findLine(*m_tab, [](const ProblemLine& line) { return line.row.problem && line.row.locks.isEmpty(); });
     };
     QTRY_VERIFY_WITH_TIMEOUT(row() && problemsOf(*m_tab)->isVisible(), patience);
-    const QString headline = row()->findingText().headline;
     clickLine(row());
     QVERIFY(m_tab->details()->isVisible());
-    QVERIFY2(visibleText(*m_tab->details()).contains(headline), qPrintable(visibleText(*m_tab->details())));
+    QVERIFY2(allText(*m_tab->details()).contains(u"Lost: "_s + QLatin1StringView(key)),
+        qPrintable(visibleText(*m_tab->details())));
     keepPictures(u"finding"_s);
     QVERIFY(m_window->click("showDetailsClose"));
     QVERIFY(!m_tab->details()->isVisible());
@@ -513,16 +494,17 @@ void StoryPageTest::theNextHolderHasItsNameEverywhere()
         .endedMs = 2,
         .forcedBy = u"zebra@host"_s } };
     AuditEntry& action = incident.actions.emplace_back();
+    action.key = key;
     action.osUser = action.reason = u"zebra"_s;
     action.aftermath = AuditAftermath { 0, print, 40, 10'000 };
     AuditDetails audit;
     audit.showEntry(&action, names);
     QVERIFY(visibleText(audit).contains(u"zebra-b"));
-    IncidentStory story(names, nullptr);
-    story.showEntry({ .incident = incident }, {});
+    TimelineView story(names, nullptr);
+    story.showEntry({ .incident = incident });
     QVERIFY2(visibleText(story).contains(u"zebra-b acquired"), qPrintable(visibleText(story)));
     Presentation::instance().setOn(true);
-    story.showEntry({ .incident = incident }, {});
+    story.showEntry({ .incident = incident });
     QVERIFY2(visibleText(story).contains(QLatin1StringView(key)) && !allText(story).contains(u"zebra"),
         qPrintable(allText(story)));
 }
@@ -535,7 +517,6 @@ void StoryPageTest::theIncidentsPageHasNames()
     const QWidget* page = m_tab->pages().open(ActionId::ShowIncidents);
     QTRY_VERIFY_WITH_TIMEOUT(m_window->visible("visitIncident"), patience);
     QCOMPARE(unnamedIn(*page), QStringList());
-    QVERIFY(!m_window->visible<QTreeWidget>("incidents")->currentItem()->text(2).contains(u'≥'));
     keepPictures(u"incidents"_s);
 }
 

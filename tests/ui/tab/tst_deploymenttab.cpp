@@ -242,7 +242,7 @@ void DeploymentTabTest::detailsFollowTheSelection()
     QCOMPARE(fixture.window.details()->lock()->key, QByteArray("lock:mine"));
     QTRY_VERIFY(fixture.fake->inspections() > 0);
     QVERIFY(!allText(*fixture.window.details()).contains(QStringLiteral("SET NX PX"))); // folded away
-    fixture.window.findChild<QToolButton*>(QStringLiteral("moreDetails"))->click();
+    fixture.window.findChild<QToolButton*>(QStringLiteral("evidenceFold"))->click();
     QTRY_VERIFY(allText(*fixture.window.details()).contains(QStringLiteral("SET NX PX")));
     fixture.fake->put("lock:mine", "worker-2:78", 60s, LockEventKind::HolderChanged);
     QTRY_COMPARE(fixture.window.details()->lock()->token, QByteArray("worker-2:78"));

@@ -347,6 +347,7 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), tracePatience);
     QVERIFY2(visibleText(*dialog).contains(u"The holder is alive"), qPrintable(visibleText(*dialog)));
     dialog->findChild<QAbstractButton*>(QStringLiteral("moreOptions"))->click();
+    ui.window.details()->findChild<QAbstractButton*>(QStringLiteral("evidenceFold"))->click();
     for (const QString& text : { allText(*ui.window.details()), note, visibleText(*dialog) })
         QVERIFY2(text.contains(holder) && text.contains(lock.waiter.address()), qPrintable(text));
     QVERIFY(note.contains(u'`' + holder + u'`'));

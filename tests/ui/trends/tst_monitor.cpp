@@ -5,7 +5,7 @@
 #include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "families/familyfilewatcher.h"
-#include "incidents/incidentstory.h"
+#include "incidents/timelineview.h"
 #include "locktable/filterbar.h"
 #include "locktable/grouprows.h"
 #include "locktable/periodpicker.h"
@@ -245,17 +245,19 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
     QTRY_VERIFY_WITH_TIMEOUT(m_fixture->visible("incidents"), patience);
     auto* list = m_fixture->visible<QTreeWidget>("incidents");
-    // The watch reports the end of the incident before the page has read the action from the audit log.
-    const auto released = [list] { return list->findItems(u"force"_s, Qt::MatchContains, 3).value(0); };
-    QTRY_VERIFY_WITH_TIMEOUT(released() && released()->text(5) == u"1", patience);
-    QCOMPARE(list->topLevelItem(0)->text(3), u"ongoing"_s);
+    const auto released = [list] { return list->findItems(u"force"_s, Qt::MatchContains, 4).value(0); };
+    QTRY_VERIFY_WITH_TIMEOUT(released(), patience);
+    QCOMPARE(released()->foreground(1).color(), currentColors().muted);
+    QVERIFY(list->topLevelItem(0)->text(4).startsWith(u"Ongoing"));
     // The last lock of the stopped workers may be a current problem too.
-    const QTreeWidgetItem* current = list->findItems(u"Possibly blocking: lock:import"_s, Qt::MatchExactly, 1).value(0);
-    QVERIFY(current && current->text(3) == u"ongoing");
+    const QTreeWidgetItem* current = list->findItems(u"lock:import"_s, Qt::MatchExactly, 1).value(0);
+    QVERIFY(current && current->text(0) == u"Possibly blocking" && current->text(4).startsWith(u"Ongoing"));
+
+    // The watch reports the end of the incident before the page has read the action from the audit log.
     list->setCurrentItem(released());
-    QCoreApplication::processEvents(); // shows the new lines
-    const QString story = allText(*m_tab->findChild<IncidentStory*>());
-    QVERIFY2(story.contains(u"lock:poller") && story.contains(u"Reason: <b>poller</b> hung"), qPrintable(story));
+    const auto story = [this] { return allText(*m_tab->findChild<TimelineView*>()); };
+    QTRY_VERIFY2_WITH_TIMEOUT(story().contains(u"lock:poller") && story().contains(u"Reason: <b>poller</b> hung"),
+        qPrintable(story()), patience);
     keepPicture(*m_fixture->shell, u"incidents"_s);
 
     QFile file(m_fixture->folder.filePath(u"incident.json"_s));

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "common/factsheetview.h"
+#include "common/keyfacts.h"
 
-#include "common/livetext.h"
-#include "common/presentation.h"
 #include "common/sessiontrace.h"
-#include "common/widgets/labels.h"
 #include "deployment/factreader.h"
+#include "reports/facts/cardfacts.h"
 
-#include <QGridLayout>
-#include <QLabel>
+#include <QWidget>
 
 #include <algorithm>
 
@@ -48,72 +45,41 @@ std::optional<FactSubject> factSubjectOfFinding(const Problem* problem, const Gr
     return FactSubject { lead->database, lead->keys.first(), {}, !mayBePayload };
 }
 
-FactSheetView::FactSheetView(const SessionTrace& trace, QWidget* parent)
-    : QWidget(parent)
-    , m_trace(trace)
+KeyFacts::KeyFacts(const SessionTrace& trace, const QWidget& view)
+    : m_trace(trace)
+    , m_view(view)
 {
-    setObjectName(QStringLiteral("factSheet"));
-    auto* grid = new QGridLayout(this);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setHorizontalSpacing(12);
-    grid->setVerticalSpacing(4);
-    grid->setColumnStretch(1, 1);
-    for (size_t i = 0; i < m_rows.size(); ++i) {
-        const QString title = factLabel(FactPart(i));
-        const Row row = m_rows[i] = { mutedLabel(title, this), textLabel({}, this) };
-        row.value->setAccessibleName(title);
-        row.value->setAlignment(Qt::AlignLeading | Qt::AlignTop);
-        grid->addWidget(row.title, int(i), 0, Qt::AlignTop);
-        grid->addWidget(row.value, int(i), 1);
-    }
-
-    connect(&m_tick, &QTimer::timeout, this, &FactSheetView::tick);
-    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
-        for (const Row& row : m_rows)
-            clearSelection(row.value);
-        refresh();
-    });
-    hide();
+    connect(&m_tick, &QTimer::timeout, this, &KeyFacts::tick);
 }
 
-FactSheetView::~FactSheetView() = default;
+KeyFacts::~KeyFacts() = default;
 
-void FactSheetView::follow(const std::optional<FactSubject>& subject)
+void KeyFacts::follow(const std::optional<FactSubject>& subject)
 {
     const bool isSameKey
         = subject && m_subject && subject->key == m_subject->key && subject->database == m_subject->database;
     if (!isSameKey) {
         m_subject = subject;
         m_reader.reset();
+        m_sheet.reset();
         m_nextRead = steadyNow() + firstFactReadDelay;
-        for (const Row& row : m_rows)
-            clearSelection(row.value);
     } else {
         if (bool(subject->lock) != bool(m_subject->lock) || tokenOfSubject(*subject) != tokenOfSubject(*m_subject)) {
             // The reading is of the previous hold.
             m_subject->reading.reset();
+            m_sheet.reset();
             m_nextRead = std::min(m_nextRead, steadyNow() + 5 * firstFactReadDelay);
         }
         m_subject->lock = subject->lock;
     }
 
-    setVisible(subject.has_value());
-    if (!isSameKey)
-        refresh();
     if (!subject)
         m_tick.stop();
     else if (!m_tick.isActive())
         m_tick.start(factViewTick);
 }
 
-void FactSheetView::setDetail(FactDetail detail, const QList<FactPart>& omitted)
-{
-    m_detail = detail;
-    m_omitted = omitted;
-    refresh();
-}
-
-void FactSheetView::read()
+void KeyFacts::read()
 {
     Deployment* deployment = m_trace.flow().deployment();
     if (!m_subject || !deployment)
@@ -130,43 +96,25 @@ void FactSheetView::read()
         const bool isWatched = m_subject->lock && m_subject->lock->id.isValid();
         if (!isWatched || !result.reading || !result.reading->auxiliary.isEmpty())
             m_nextRead = std::min(m_nextRead, steadyNow() + factRereadInterval);
-        refresh();
+        m_sheet.reset();
+        Q_EMIT wasRead();
     });
 }
 
-void FactSheetView::showEvent(QShowEvent*) { refresh(); }
-
-void FactSheetView::tick()
+void KeyFacts::tick()
 {
-    if (!isVisible())
-        return;
-    if (steadyNow() >= m_nextRead)
+    m_sheet.reset();
+    if (m_view.isVisible() && steadyNow() >= m_nextRead)
         read();
-    refresh();
 }
 
-void FactSheetView::refresh()
+SuppliedFacts KeyFacts::supplied(Disclosure disclosure)
 {
-    QList<FactLine> lines;
-    if (m_subject) {
-        const FactSheet sheet = factSheetOf(*m_subject, presentFactSources(m_trace));
-        lines = factLines(Presentation::isOn() ? anonymousFacts(sheet) : sheet, m_detail);
-    }
-
-    // One read knows less about the holder than the watch does, and the two must not disagree.
-    const bool hidesHold = Presentation::isOn() || (m_subject && !m_subject->lock);
-    for (size_t i = 0; i < m_rows.size(); ++i) {
-        const auto part = FactPart(i);
-        const auto line = std::ranges::find(std::as_const(lines), part, &FactLine::part);
-        const bool isHidden = m_omitted.contains(part)
-            || (hidesHold && (part == FactPart::Holder || part == FactPart::Waiters))
-            || (Presentation::isOn() && part == FactPart::Clients);
-        const bool isShown = line != lines.cend() && !isHidden;
-
-        setLiveText(m_rows[i].value, isShown ? line->text : QString());
-        m_rows[i].title->setVisible(isShown);
-        m_rows[i].value->setVisible(isShown);
-    }
+    if (!m_subject)
+        return {};
+    if (!m_sheet)
+        m_sheet = factSheetOf(*m_subject, presentFactSources(m_trace));
+    return suppliedFactsOf(*m_sheet, disclosure);
 }
 
 } // namespace lockscope

@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditappender.h"
+#include "card/cardview.h"
+#include "common/presentation.h"
+#include "common/sessiontrace.h"
+#include "incidents/incidentspage.h"
+#include "incidents/timelineview.h"
+#include "lockdetails/lockdetailspanel.h"
+#include "operations/forcereleasecontroller.h"
+#include "operations/forcereleasedialog.h"
+#include "problems/incidentfile.h"
+#include "story/storypage.h"
+#include "support/buildpaths.h"
+#include "tab/pagelist.h"
+#include "ui/livewindow.h"
+#include "ui/onscreen.h"
+#include "ui/windowfixture.h"
+
+#include <QAccessible>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QToolButton>
+#include <QTreeWidget>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patience = LiveWindow::patienceMs;
+
+QByteArray stuckKey(int number) { return "lock:export:" + QByteArray::number(1000 + number); }
+
+QByteArray stuckToken(int number)
+{
+    return "zebra-7:4711:7f9c2ba4e88f827d61604550760585" + QByteArray::number(10 + number);
+}
+
+/// Locks without a TTL that nobody has accessed for two hours are a problem at once.
+std::unique_ptr<LiveWindow> windowWithStuckLocks(int count)
+{
+    auto live = std::make_unique<LiveWindow>(cliPath());
+    BlockingClient client(live->cli.server().socketPath());
+    for (int i = 0; i < count; ++i) {
+        client.run({ "SET", stuckKey(i), stuckToken(i) });
+        client.run(
+            { "RESTORE", stuckKey(i), "0", client.run({ "DUMP", stuckKey(i) }).text, "REPLACE", "IDLETIME", "7200" });
+    }
+    live->window->connectTo({ live->cli.server().spec(), false, {} });
+    live->host->shell.resize(1280, 720);
+    return live;
+}
+
+CardView* visibleCard(const QWidget& window)
+{
+    const QList<CardView*> cards = window.findChildren<CardView*>();
+    const auto found = std::ranges::find_if(cards, &QWidget::isVisible);
+    return found == cards.end() ? nullptr : *found;
+}
+
+bool offersRelease(const QWidget& window)
+{
+    const CardView* card = visibleCard(window);
+    return card && buttonIn(*card, u"Force-release"_s);
+}
+
+QByteArrayList takeReleasedKeys(const DeploymentTab& tab)
+{
+    const std::unique_ptr<ForceReleaseDialog> dialog(tab.forceRelease()->dialog());
+    QByteArrayList keys;
+    for (qsizetype i = 0; dialog && i < dialog->review().count(); ++i)
+        keys += dialog->review().at(i).seen.key;
+    std::ranges::sort(keys);
+    return keys;
+}
+
+void keepCardPictures(QWidget& shell, const QString& name)
+{
+    if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
+        return;
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        QTest::qWait(400);
+        keepPicture(shell, name + u'-' + themeModeName(mode));
+    }
+}
+
+} // namespace
+
+/// The card in Details, in Incidents and on the lock page. With $LOCKSCOPE_SCREENS_DIR, saves pictures.
+class WindowCardTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void cleanup() { Presentation::instance().setOn(false); }
+    void everyPageShowsTheSameShortCard();
+    void aScreenReaderReadsTheFactsOnTheWayToTheButton();
+    void theButtonTargetsWhatTheCardDescribes();
+    void aWarningIsNeverFolded();
+    void aFoldRemembersBeingOpened();
+    void ownControlsReplaceTheNextStep();
+    void aLargeSelectionIsNotDescribedOnEveryFrame();
+    void anIncidentsWidgetsDoNotGrowWithItsBatch();
+};
+
+void WindowCardTest::everyPageShowsTheSameShortCard()
+{
+    const auto live = windowWithStuckLocks(1);
+    DeploymentTab& tab = *live->window;
+    QTRY_COMPARE_WITH_TIMEOUT(tab.summary().tally.problems, 1, patience);
+    tab.view()->selectRow(0);
+
+    for (const ActionId page : { ActionId::FocusTable, ActionId::ShowIncidents, ActionId::ShowLockHistory }) {
+        live->action(page)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(offersRelease(tab), patience);
+        const CardView* view = visibleCard(tab);
+        QCOMPARE(view->card().verdict, u"Abandoned"_s);
+        QCOMPARE(view->card().fact(CardFact::Token).text, QString::fromLatin1(stuckToken(0)));
+        QTRY_COMPARE_WITH_TIMEOUT(view->verticalScrollBar()->maximum(), 0, patience);
+        const QString text = visibleText(*view);
+        QVERIFY2(text.simplified().count(u' ') < 60, qPrintable(text));
+        keepCardPictures(live->host->shell, u"card-%1"_s.arg(live->action(page)->objectName()));
+
+        buttonIn(*view, u"Force-release"_s)->click();
+        QCOMPARE(takeReleasedKeys(tab), QByteArrayList { stuckKey(0) });
+
+        view->findChild<QToolButton*>(u"evidenceFold"_s)->setChecked(true);
+        view->findChild<QToolButton*>(u"valueFold"_s)->setChecked(true);
+        view->findChild<QLabel*>(u"token"_s)->setSelection(0, 5);
+        keepCardPictures(live->host->shell, u"card-open-%1"_s.arg(live->action(page)->objectName()));
+        Presentation::instance().setOn(true);
+        QVERIFY2(!allText(*view).contains(u"zebra"), qPrintable(allText(*view)));
+        Presentation::instance().setOn(false);
+    }
+}
+
+void WindowCardTest::aScreenReaderReadsTheFactsOnTheWayToTheButton()
+{
+    const auto live = windowWithStuckLocks(1);
+    DeploymentTab& tab = *live->window;
+    QTRY_COMPARE_WITH_TIMEOUT(tab.summary().tally.problems, 1, patience);
+    tab.view()->selectRow(0);
+    QTRY_VERIFY_WITH_TIMEOUT(offersRelease(tab), patience);
+    QVERIFY(QTest::qWaitForWindowActive(&live->host->shell));
+
+    CardView* view = visibleCard(tab);
+    view->setFocus();
+    QStringList names;
+    QMap<QString, QString> values;
+    for (int stop = 0; stop < 20 && !names.contains(u"Force-release…"); ++stop) {
+        if (stop > 0)
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        const QAccessibleInterface* focused = QAccessible::queryAccessibleInterface(QApplication::focusWidget());
+        names += focused->text(QAccessible::Name);
+        values.insert(names.last(), focused->text(QAccessible::Value));
+    }
+
+    const QString key = QString::fromLatin1(stuckKey(0));
+    QCOMPARE(names.mid(0, 7),
+        QStringList({ u"Abandoned: "_s + key, key, u"Holder"_s, u"Waiters"_s, u"Held for"_s, u"TTL"_s, u"Token"_s }));
+    QVERIFY2(values[u"Holder"_s].contains(u"zebra-7"), qPrintable(values[u"Holder"_s]));
+    QCOMPARE(values[u"TTL"_s], view->card().fact(CardFact::Ttl).line());
+    QCOMPARE(values[u"Token"_s], QString::fromLatin1(stuckToken(0)));
+    QCOMPARE(QAccessible::queryAccessibleInterface(QApplication::focusWidget())->text(QAccessible::Description),
+        view->card().next.text);
+
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
+    QCOMPARE(takeReleasedKeys(tab), QByteArrayList { stuckKey(0) });
+}
+
+void WindowCardTest::theButtonTargetsWhatTheCardDescribes()
+{
+    const auto live = windowWithStuckLocks(30);
+    DeploymentTab& tab = *live->window;
+    const auto problems = [&tab] { return tab.findChild<SessionTrace*>()->problems().diagnosis().problems; };
+    QTRY_VERIFY_WITH_TIMEOUT(!problems().empty() && problems().front().locks.size() == 30, patience);
+    QVERIFY(live->settle());
+    const auto title = [&tab] { return visibleCard(tab) ? visibleCard(tab)->card().title() : QString(); };
+    const auto released = [&tab] {
+        if (offersRelease(tab))
+            buttonIn(*visibleCard(tab), u"Force-release"_s)->click();
+        return takeReleasedKeys(tab);
+    };
+    const auto click = [&tab](int row, Qt::KeyboardModifiers modifiers) {
+        const QRect cell = tab.view()->visualRect(tab.model()->index(row, int(LockColumn::Key)));
+        QTest::mouseClick(tab.view()->viewport(), Qt::LeftButton, modifiers, cell.center());
+        return tab.model()->recordAt(row)->key;
+    };
+
+    const QByteArray first = click(0, {});
+    const QByteArray second = click(2, Qt::ControlModifier);
+    QTRY_VERIFY2_WITH_TIMEOUT(title().startsWith(u"2 locks"), qPrintable(title()), patience);
+    QCOMPARE(released(), QByteArrayList({ std::min(first, second), std::max(first, second) }));
+
+    // The deselected row remains the current one.
+    click(2, Qt::ControlModifier);
+    QTRY_COMPARE_WITH_TIMEOUT(title(), QString::fromLatin1(first), patience);
+    QCOMPARE(released(), QByteArrayList { first });
+
+    tab.view()->selectAll();
+    QTRY_VERIFY2_WITH_TIMEOUT(title().startsWith(u"30 locks"), qPrintable(title()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        buttonIn(*visibleCard(tab), u"Force-release 30…"_s), qPrintable(allText(*visibleCard(tab))), patience);
+    keepCardPictures(live->host->shell, u"card-selection"_s);
+    QCOMPARE(released().size(), 30);
+
+    Presentation::instance().setOn(true);
+    QVERIFY(!allText(*visibleCard(tab)).contains(u"zebra"));
+}
+
+void WindowCardTest::aWarningIsNeverFolded()
+{
+    Settings settings = Settings::inMemory();
+    CardView view(settings, nullptr);
+    LockCard card {
+        .verdict = u"Held"_s, .warnings = { u"<b>taken over</b>"_s }, .evidence = { { u"Job"_s, u"export"_s } }
+    };
+    card.fact(CardFact::Holder).text = u"worker-7"_s;
+    view.showCard(card, {});
+    QVERIFY(visibleText(view).contains(card.warnings.first()));
+    QCOMPARE(view.findChild<QLabel*>(u"warnings"_s)->textFormat(), Qt::PlainText);
+    QVERIFY(!visibleText(view).contains(u"export"));
+}
+
+void WindowCardTest::aFoldRemembersBeingOpened()
+{
+    const QTemporaryDir folder;
+    const auto openFoldsAfterClicking = [&folder](const QString& name) {
+        Settings settings = Settings::inFile(folder.filePath(u"settings.conf"_s));
+        CardView view(settings, nullptr);
+        view.show();
+        QStringList open;
+        for (const QList<QToolButton*> folds = view.findChildren<QToolButton*>(); QToolButton * fold : folds) {
+            if (fold->objectName() == name)
+                fold->click();
+            if (fold->isChecked())
+                open += fold->objectName();
+        }
+        return open.join(u' ');
+    };
+    QCOMPARE(openFoldsAfterClicking({}), QString());
+    QCOMPARE(openFoldsAfterClicking(u"evidenceFold"_s), u"evidenceFold"_s);
+    QCOMPARE(openFoldsAfterClicking(u"valueFold"_s), u"evidenceFold valueFold"_s);
+    QCOMPARE(openFoldsAfterClicking(u"evidenceFold"_s), u"valueFold"_s);
+    QCOMPARE(openFoldsAfterClicking({}), u"valueFold"_s);
+}
+
+void WindowCardTest::ownControlsReplaceTheNextStep()
+{
+    WindowFixture fixture;
+    fixture.fake->put("lock:mine", "token", 600s);
+    QTRY_VERIFY(fixture.select("lock:mine"));
+    QVERIFY(fixture.settle());
+    LockDetailsPanel* details = fixture.window.details();
+    details->setOwnControls(new QPushButton(u"Control of the test"_s));
+    const CardView* view = details->findChild<CardView*>();
+
+    for (const bool isOwn : { true, false }) {
+        details->showOwnControls(isOwn);
+        QCOMPARE(view->card().verdict, isOwn ? u"Yours"_s : u"Held"_s);
+        QCOMPARE(view->card().fact(CardFact::Holder).text == u"you", isOwn);
+        QCOMPARE(buttonIn(*view, u"Control of the test"_s) != nullptr, isOwn);
+        QCOMPARE(buttonIn(*view, u"History"_s) != nullptr, !isOwn);
+    }
+}
+
+void WindowCardTest::aLargeSelectionIsNotDescribedOnEveryFrame()
+{
+    WindowFixture fixture({ .locks = 0 });
+    constexpr int locks = 500;
+    for (int i = 0; i < locks; ++i)
+        fixture.fake->put(stuckKey(i), stuckToken(i), 1h);
+    fixture.action(ActionId::FoldBrief)->setChecked(false);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.window.model()->liveRowCount() == locks && fixture.select(stuckKey(0)), patience);
+    fixture.window.view()->selectAll();
+    const CardView* view = fixture.window.details()->findChild<CardView*>();
+    QTRY_COMPARE_WITH_TIMEOUT(view->target().locks.size(), locks, patience);
+
+    const QSignalSpy cards(view, &CardView::cardShown);
+    QElapsedTimer timer;
+    timer.start();
+    for (int frame = 0; frame < 40; ++frame) {
+        QSignalSpy shown(&fixture.window, &DeploymentTab::statusShown);
+        fixture.fake->remove(stuckKey(locks - 1 - frame));
+        QVERIFY(shown.wait(patience));
+    }
+    QVERIFY2(cards.size() <= 2 + timer.elapsed() / 200, qPrintable(QString::number(cards.size())));
+    QTRY_COMPARE_WITH_TIMEOUT(view->card().count, u"460 locks"_s, patience);
+}
+
+void WindowCardTest::anIncidentsWidgetsDoNotGrowWithItsBatch()
+{
+    LiveWindow live(cliPath());
+    QVERIFY(live.waitForScan());
+    live.action(ActionId::ShowIncidents)->trigger();
+    auto* page = live.part<IncidentsPage>();
+
+    QList<qsizetype> widgets;
+    for (const int count : { 3, 300 }) {
+        RecordedIncident incident;
+        incident.kind = ProblemKind::Abandoned;
+        incident.keyCount = count;
+        incident.startedMs = QDateTime::currentMSecsSinceEpoch() - 60'000;
+        incident.lastSeenMs = incident.endedMs = incident.startedMs + 120'000;
+        QList<AuditIntent> intents(count);
+        for (int i = 0; i < count; ++i) {
+            intents[i].key = stuckKey(count + i);
+            incident.keys += intents[i].key;
+        }
+        for (const char* action : { auditaction::forceRelease, auditaction::restore }) {
+            const qint64 batch = newAuditBatch();
+            for (AuditIntent& intent : intents) {
+                intent.action = action;
+                intent.batch = batch;
+            }
+            QVERIFY(AuditAppender(live.cli.auditFile()).appendIntents(intents));
+        }
+
+        incident.keys = incident.keys.mid(0, RecordedIncident::mostNamed);
+        const QString recording = live.cli.path(u"%1.lockrec"_s.arg(count));
+        QVERIFY(saveIncidents(incidentFileOf(recording), { incident }, mostIncidentFileBytes));
+        page->setRecording(recording, true);
+        const auto timeline = [page] { return visibleText(*page->findChild<TimelineView*>()); };
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            timeline().contains(u"Restore of %1 locks"_s.arg(count)), qPrintable(timeline()), patience);
+        QCOMPARE(timeline().count(u"Force-release"), 1);
+        widgets += page->findChildren<QWidget*>().size();
+    }
+    QCOMPARE(widgets.last(), widgets.first());
+    keepCardPictures(live.host->shell, u"card-ended"_s);
+}
+
+QTEST_MAIN(WindowCardTest)
+#include "tst_windowcard.moc"

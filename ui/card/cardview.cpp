@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "card/cardview.h"
+
+#include "base/errortext.h"
+#include "card/factrows.h"
+#include "card/stepbox.h"
+#include "common/livetext.h"
+#include "common/locktext.h"
+#include "common/presentation.h"
+#include "common/settings.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/bytesview.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
+#include "common/widgets/separatorline.h"
+#include "common/widgets/taborder.h"
+#include "common/widgets/viewsetup.h"
+#include "reports/facts/facttext.h"
+
+#include <QToolButton>
+
+namespace lockscope {
+
+namespace {
+
+QList<FactRows::Row> factRowsOf(const LockCard& card)
+{
+    QList<FactRows::Row> rows;
+    for (const CardFact fact : cardFacts)
+        rows.append({ cardFactLabel(fact), card.fact(fact) });
+    return rows;
+}
+
+bool describesSameHold(const LockCard& one, const LockCard& other)
+{
+    const auto hasSame = [&](CardFact fact) { return one.fact(fact).text == other.fact(fact).text; };
+    return one.verdict == other.verdict && one.title() == other.title() && one.next.text == other.next.text
+        && one.warnings.size() == other.warnings.size() && hasSame(CardFact::Holder) && hasSame(CardFact::Token);
+}
+
+void makeCardTabStop(QLabel* label)
+{
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    label->setFocusPolicy(Qt::StrongFocus);
+}
+
+void showCardText(QLabel* label, const QString& text)
+{
+    setLiveText(label, text);
+    label->setHidden(text.isEmpty());
+}
+
+} // namespace
+
+CardView::CardView(Settings& settings, QWidget* parent)
+    : QScrollArea(parent)
+    , m_settings(settings)
+    , m_verdict(new Badge(this))
+    , m_subject(keyWrappingLabel(this))
+    , m_place(mutedLabel({}, this))
+    , m_reason(keyWrappingLabel(this))
+    , m_facts(new FactRows(this))
+    , m_decisive(new FactRows(this))
+    , m_warnings(keyWrappingLabel(this))
+    , m_step(new StepBox(this))
+    , m_ownControls(new QWidget(this))
+{
+    setObjectName(QStringLiteral("card"));
+    setUpScrolling(this, tr("Details"));
+    setMinimumWidth(280);
+    m_verdict->setObjectName(QStringLiteral("verdict"));
+    m_subject->setObjectName(QStringLiteral("subject"));
+    makeCardTabStop(m_subject);
+    makeBold(m_subject);
+    scaleFont(m_subject, 1.1);
+    m_reason->setObjectName(QStringLiteral("reason"));
+    m_warnings->setObjectName(QStringLiteral("warnings"));
+    m_place->hide();
+    buildFacts();
+    flushLayout<QVBoxLayout>(m_ownControls);
+    m_ownControls->hide();
+    m_folds = { buildFold(QStringLiteral("evidence"), tr("Evidence")),
+        buildFold(QStringLiteral("value"), tr("Value and related keys")) };
+
+    auto* content = new QWidget;
+    auto* heading = addParts(new QVBoxLayout, { m_subject, m_place, m_reason });
+    heading->setSpacing(2);
+    auto* folds = addParts(new QVBoxLayout, { m_folds[0].section, m_folds[1].section });
+    folds->setSpacing(2);
+    addParts(paddedLayout<QVBoxLayout>(content, { 10, 6, 10, 6 }, 8),
+        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_step, m_ownControls, folds, boxStretch(1) });
+    setWidget(content);
+    orderTabs(content->layout());
+
+    // A selected text is not updated, and must not keep a holder on the screen.
+    connect(&Presentation::instance(), &Presentation::changed, this, &CardView::forgetSelections);
+}
+
+/// The facts are tab stops, so that a screen reader reads them and the keyboard can select them.
+void CardView::buildFacts()
+{
+    constexpr std::array names { "holder", "waiters", "heldFor", "ttl", "token" };
+    m_facts->setRows(factRowsOf({}));
+    for (const CardFact fact : cardFacts) {
+        QLabel* value = m_facts->valueLabel(qsizetype(fact));
+        value->setObjectName(QString::fromLatin1(names.at(size_t(fact))));
+        makeCardTabStop(value);
+    }
+    m_facts->valueLabel(qsizetype(CardFact::Token))->setFont(fixedFont());
+}
+
+CardView::FoldParts CardView::buildFold(const QString& name, const QString& title)
+{
+    const FoldParts fold { new QWidget(this), new QToolButton(this), new QWidget(this), new FactRows(this) };
+    fold.button->setObjectName(name + u"Fold");
+    setUpFold(fold.button, title, fold.content);
+    paddedLayout<QVBoxLayout>(fold.content, { 0, 2, 0, 6 }, 6)->addWidget(fold.rows);
+    addParts(flushLayout<QVBoxLayout>(fold.section, 2), { separatorLine(this), fold.button, fold.content });
+
+    connect(fold.button, &QToolButton::toggled, this, [this, name](bool isOpen) { rememberFold(name, isOpen); });
+    return fold;
+}
+
+void CardView::rememberFold(const QString& name, bool isOpen)
+{
+    QStringList open = m_settings.value(Setting::OpenFolds).toStringList();
+    if (open.contains(name) == isOpen)
+        return;
+
+    open.removeAll(name);
+    if (isOpen)
+        open += name;
+    m_settings.setValue(Setting::OpenFolds, open);
+}
+
+// The card of another page or tab may have opened a fold meanwhile.
+void CardView::showEvent(QShowEvent* event)
+{
+    const QStringList open = m_settings.value(Setting::OpenFolds).toStringList();
+    for (const FoldParts& fold : m_folds)
+        fold.button->setChecked(open.contains(fold.button->objectName().remove(QStringLiteral("Fold"))));
+    QScrollArea::showEvent(event);
+}
+
+QSize CardView::sizeHint() const { return { 320, 320 }; }
+
+void CardView::setPlace(const QString& text) { showCardText(m_place, text); }
+
+void CardView::setOwnControls(QWidget* controls)
+{
+    m_ownControls->layout()->addWidget(controls);
+    orderTabs(widget()->layout());
+}
+
+void CardView::showOwnControls(bool isShown)
+{
+    m_ownControls->setVisible(isShown);
+    m_step->setHidden(isShown);
+}
+
+void CardView::addToFold(Fold fold, QWidget* widget)
+{
+    m_folds.at(size_t(fold)).content->layout()->addWidget(widget);
+    orderTabs(QScrollArea::widget()->layout());
+}
+
+void CardView::addTokenButton(QWidget* button)
+{
+    m_facts->addButton(qsizetype(CardFact::Token), button);
+    orderTabs(widget()->layout());
+}
+
+void CardView::showCard(const LockCard& card, const LockSubject& target)
+{
+    if (!describesSameHold(card, m_card))
+        forgetSelections();
+    m_card = card;
+    m_target = target;
+
+    showHeading();
+    m_facts->setRows(factRowsOf(card));
+    showCardText(m_warnings, card.warnings.join(u'\n'));
+    setTextTone(*m_warnings, CardTone::Warning);
+    m_step->showStep(card, target);
+    showEvidence();
+    Q_EMIT cardShown();
+}
+
+void CardView::showHeading()
+{
+    const Tone tone = toneOfCard(m_card.tone);
+    m_verdict->setState(tone, m_card.tone >= CardTone::Warning ? toneIcon(tone) : QString(), m_card.verdict);
+    showCardText(m_subject, m_card.title());
+    showCardText(m_reason, capitalized(m_card.reason));
+    if (const QString name = tr("%1: %2").arg(m_card.verdict, m_card.title()); name != accessibleName())
+        setAccessibleName(name);
+}
+
+void CardView::showEvidence()
+{
+    // A card without a holder has only its evidence to explain the verdict.
+    const bool showsDecisive = m_card.fact(CardFact::Holder).text.isEmpty();
+    const QStringList valueLabels { factLabel(FactPart::Stored), factLabel(FactPart::Related) };
+    QList<FactRows::Row> decisive;
+    std::array<QList<FactRows::Row>, 2> folded;
+    for (const CardEvidence& line : std::as_const(m_card.evidence)) {
+        const Fold fold = valueLabels.contains(line.label) ? Fold::Value : Fold::Evidence;
+        (showsDecisive && line.isDecisive ? decisive : folded.at(size_t(fold))).append({ line.label, { line.text } });
+    }
+    for (const CardStep& step : std::as_const(m_card.furtherSteps)) {
+        if (step.action != StepAction::ForceRelease && step.declaration.isEmpty())
+            folded.at(size_t(Fold::Evidence)).append({ tr("Advice"), { step.text } });
+    }
+
+    m_decisive->setRows(decisive);
+    m_decisive->setHidden(decisive.isEmpty());
+    for (size_t i = 0; i < m_folds.size(); ++i) {
+        const FoldParts& fold = m_folds.at(i);
+        fold.rows->setRows(folded.at(i));
+        fold.rows->setHidden(folded.at(i).isEmpty());
+        fold.section->setHidden(fold.content->layout()->isEmpty());
+    }
+
+    const QString traced = CardValue { .observedAgo = m_card.tracedAgo.value_or(Milliseconds(0)) }.remark();
+    m_folds[0].button->setText(traced.isEmpty() ? tr("Evidence") : tr("Evidence · traced %1").arg(traced));
+}
+
+void CardView::forgetSelections()
+{
+    for (const QList<QLabel*> labels = findChildren<QLabel*>(); QLabel * label : labels)
+        clearSelection(label);
+}
+
+} // namespace lockscope
