@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Releases and restores 200 and 2,000 locks through the window's dialogs, and opens the other lists with 2,000 rows.
+// Releases and restores 200 and 2,000 locks through the window's dialogs, and selects their incident. Then opens the
+// other lists with 2,000 rows.
 // LOCKSCOPE_BENCH_RTT_MS adds a round-trip time. The delay runs on the GUI thread, so ignore the waits of such a run.
 #include "audit/auditappender.h"
 #include "audit/auditmodel.h"
 #include "audit/auditwindow.h"
 #include "audit/batchrestoredialog.h"
+#include "base/text/bytetext.h"
 #include "bench/benchreport.h"
 #include "incidents/incidentspage.h"
 #include "locktable/locktablemodel.h"
@@ -113,6 +115,46 @@ bool undoAll(LiveWindow& live, int count)
         && live.cli.ask({ "DBSIZE" }) == QByteArray::number(count);
 }
 
+/// Long enough for a list's periodic refresh.
+bool stayAWhile()
+{
+    return runUntil([until = steadyNow() + std::chrono::seconds(3)] { return steadyNow() > until; });
+}
+
+/// Selects an incident of all locks of the batch, which has lasted through their release and their restoration.
+Cost costOfBatchIncident(LiveWindow& live, int count, qint64 startedMs)
+{
+    RecordedIncident batch;
+    batch.kind = ProblemKind::Abandoned;
+    batch.keyCount = count;
+    batch.startedMs = startedMs;
+    batch.lastSeenMs = QDateTime::currentMSecsSinceEpoch();
+    for (int i = 0; i < count; ++i) {
+        batch.keys += "lock:render:" + QByteArray::number(i);
+        batch.holds.append(
+            { .key = batch.keys.last(), .fingerprint = tokenFingerprint(processToken("render-3:4121", i)) });
+    }
+    RecordedIncident other;
+    other.keys = { "lock:other" };
+    other.startedMs = other.lastSeenMs = other.endedMs = startedMs;
+    const QString recording = live.cli.path(u"batch.lockrec"_s);
+    if (!saveIncidents(incidentFileOf(recording), { batch, other }, mostIncidentFileBytes))
+        return {};
+
+    live.action(ActionId::ShowIncidents)->trigger();
+    live.part<IncidentsPage>()->setRecording(recording, true);
+    auto* list = live.part<QTreeWidget>("incidents");
+    const auto rowOf = [list](const QString& locks) { return list->findItems(locks, Qt::MatchContains, 1).value(0); };
+    if (!runUntil([&] { return rowOf(u"lock:other"_s) && rowOf(u"lock:render"_s); }))
+        return {};
+    list->setCurrentItem(rowOf(u"lock:other"_s));
+
+    return costOf([&] {
+        QTimer::singleShot(5, list, [&] { list->setCurrentItem(rowOf(u"lock:render"_s)); });
+        return stayAWhile() && visibleText(*live.part<QWidget>("incidentTimeline")).contains(u"Restore of");
+    });
+}
+
 /// Answers the time for both, and sets `isMet` to false if the window was blocked or the undo was slow.
 double measureBatch(int count, bool& isMet)
 {
@@ -128,6 +170,7 @@ double measureBatch(int count, bool& isMet)
     if (!runUntil([&] { return live.window->model()->liveRowCount() == count; }))
         return bench::notMeasured;
 
+    const qint64 startedMs = QDateTime::currentMSecsSinceEpoch();
     const Cost release = costOf([&] { return releaseAll(live, count); });
     const Cost undo = costOf([&] { return undoAll(live, count); });
     isMet &= bench::report("batch release",
@@ -139,13 +182,11 @@ double measureBatch(int count, bool& isMet)
     if (count == manyRows)
         isMet &= bench::report(
             "batch undo", {}, { { "time of the undo by that of the release", undo.ms / release.ms, 2 } });
-    return release.ms + undo.ms;
-}
 
-/// Long enough for a list's periodic refresh.
-bool stayAWhile()
-{
-    return runUntil([until = steadyNow() + std::chrono::seconds(3)] { return steadyNow() > until; });
+    const Cost incident = costOfBatchIncident(live, count, startedMs);
+    isMet &= bench::report("batch incident", { { u"locks"_s, count }, { u"longest_cpu_ms"_s, incident.longestCpuMs } },
+        { { "longest wait while selecting ms", incident.longestWaitMs, longestWaitMs } });
+    return release.ms + undo.ms;
 }
 
 Cost costOfIncidents(LiveWindow& live)

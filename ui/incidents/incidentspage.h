@@ -10,28 +10,30 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 class QSplitter;
 class QTreeWidget;
 
 namespace lockscope {
 
 class AlertControl;
-class AlertDetails;
 class AlertWatch;
-class FactSheetView;
-class IncidentStory;
+class CardView;
+class LiveCard;
 class LockActionBar;
 class MessageStrip;
 class ProblemWatch;
-class SessionTrace;
+class Session;
+class Settings;
+class TimelineView;
 
-/// One list of the current problems, the leads and the past incidents, with their alerts and actions. It reads the
-/// incidents in a worker, and only while it is visible. GUI thread.
+/// One list of the current problems, the leads and the past incidents, with the card and the timeline of the
+/// selected one. It reads the incidents in a worker, and only while it is visible. GUI thread.
 class IncidentsPage final : public QWidget {
     Q_OBJECT
 public:
-    /// An empty `auditFile` is the default location. `trace` and `alerts` outlive the page.
-    IncidentsPage(QString auditFile, const SessionTrace& trace, AlertControl& alerts, QWidget* parent);
+    /// An empty `auditFile` is the default location. `session`, `settings` and `alerts` outlive the page.
+    IncidentsPage(QString auditFile, const Session& session, Settings& settings, AlertControl& alerts, QWidget* parent);
 
     /// Empty: there is no recording. `isRecorded`: new incidents are added to it. The page also lists what diagnoses
     /// have found for `specs`, if there are any.
@@ -47,12 +49,15 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    [[nodiscard]] QWidget* buildStory();
+    void buildList();
+    [[nodiscard]] QWidget* buildListPane();
+    void buildCard(AlertControl& alerts);
     void reload();
     void showList();
-    void showStory();
+    void showSelected();
     [[nodiscard]] ProblemListEntry selected() const; ///< empty if there is none
 
     const QString m_auditFile;
@@ -63,15 +68,16 @@ private:
     SelectedPeriod m_period;
     QList<RecordedIncident> m_incidents;
     QList<ProblemListEntry> m_entries; // in the order of the rows
-    ProblemListEntry m_shown; // whose story and buttons are shown
+    ProblemListEntry m_shown; // whose card and buttons are shown
     MessageStrip* m_message;
     QLabel* m_empty;
     QSplitter* m_splitter;
     QTreeWidget* m_list;
-    IncidentStory* m_story;
-    FactSheetView* m_facts;
-    AlertDetails* m_alert;
+    TimelineView* m_timeline;
+    CardView* m_card;
+    LiveCard* m_live;
     LockActionBar* m_actions;
+    QPushButton* m_silence = nullptr;
     QList<QWidget*> m_incidentButtons;
     QTimer m_next;
     quint64 m_latestRead = 0; // the result of an earlier one is outdated

@@ -1,41 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockdetailspanel.h"
 
-#include "activity/activitymodel.h"
-#include "assessment/assessmenttext.h"
-#include "base/durationtext.h"
 #include "base/text/bytetext.h"
-#include "common/factsheetview.h"
-#include "common/livetext.h"
+#include "card/cardview.h"
+#include "card/factrows.h"
+#include "card/livecard.h"
+#include "card/stepbox.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
-#include "common/sessiontrace.h"
 #include "common/style/icons.h"
-#include "common/traceadvice.h"
-#include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
-#include "lockdetails/holdertext.h"
+#include "common/widgets/wraplayout.h"
 #include "lockdetails/lockfacts.h"
-#include "lockdetails/locksummary.h"
 #include "lockdetails/rhythmstrip.h"
-#include "locks/status/listentext.h"
-#include "locks/verdict.h"
-#include "problemlines/decisionfacts.h"
+#include "problems/problemsubject.h"
 
-#include <QAbstractTextDocumentLayout>
 #include <QAction>
-#include <QCoreApplication>
 #include <QHeaderView>
-#include <QLabel>
-#include <QMenu>
-#include <QScrollArea>
+#include <QPushButton>
 #include <QStackedWidget>
 #include <QTableView>
-#include <QTextDocument>
-#include <QTimer>
 #include <QToolButton>
 
 namespace lockscope {
@@ -44,7 +31,6 @@ namespace {
 
 // Walking through the table with the arrow keys must not ask the server at every row.
 constexpr std::chrono::milliseconds lookDelay { 180 };
-constexpr std::chrono::milliseconds tickTime { 250 };
 constexpr int historyLines = 9;
 
 QToolButton* makeButton(QAction* action, Qt::ToolButtonStyle style, QWidget* parent)
@@ -55,184 +41,93 @@ QToolButton* makeButton(QAction* action, Qt::ToolButtonStyle style, QWidget* par
     return button;
 }
 
-/// Lets a selectable label break a word that is wider than the label, such as a key. Inserted break characters would
-/// be copied with the text. QLabel has no such option, and resets the wrap mode of its document with each layout.
-void breakLongWordsIn(QLabel& label)
+/// The present says nothing about the usual hold of that time, and no step can change the past.
+LockCard recordedLocksCard(std::span<const SharedLock> locks, CardContext context)
 {
-    // A label creates its document with its first text.
-    const QString text = label.text();
-    label.setText(text + u' ');
-    label.setText(text);
-    auto* document = label.findChild<QTextDocument*>();
-    if (!document)
-        return;
-
-    QObject::connect(document->documentLayout(), &QAbstractTextDocumentLayout::update, document, [document] {
-        QTextOption option = document->defaultTextOption();
-        if (option.wrapMode() != QTextOption::WordWrap)
-            return;
-        option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-        document->setDefaultTextOption(option);
-    });
+    context.report = nullptr;
+    LockCard card = selectionCard(locks, context);
+    card.next = {};
+    card.furtherSteps.clear();
+    card.releaseCount = 0;
+    return card;
 }
 
 } // namespace
 
-LockDetailsPanel::LockDetailsPanel(const Session& session, const Actions& actions, QWidget* parent)
+LockDetailsPanel::LockDetailsPanel(const Session& session, Settings& settings, const Actions& actions, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_history(new ActivityModel(ActivityModel::defaultCapacity, this))
     , m_pages(new QStackedWidget(this))
-    , m_state(new Badge(this))
-    , m_summary(new LockSummary(this))
-    , m_sheet(new FactSheetView(session.trace(), this))
-    , m_findingSheet(new FactSheetView(session.trace(), this))
-    , m_more(new QToolButton(this))
-    , m_reason(textLabel({}, this))
-    , m_key(new BytesView(this))
-    , m_token(new BytesView(this))
-    , m_fingerprint(textLabel({}, this))
-    , m_owner(textLabel({}, this))
-    , m_holders(textLabel({}, this))
-    , m_facts(new LockFacts(session.clock(), this))
+    , m_card(new CardView(settings, this))
+    , m_live(new LiveCard(session, m_card))
     , m_rhythm(new RhythmStrip(session.clock(), this))
-    , m_rhythmWords(textLabel({}, this))
-    , m_suspicions(textLabel({}, this))
-    , m_tick(new QTimer(this))
     , m_lookDelay(new QTimer(this))
 {
-    m_reason->setAccessibleName(tr("State explanation"));
-    m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_key->setAccessibleName(tr("Key"));
-    m_token->setAccessibleName(tr("Holder token"));
-    m_token->setMaximumLines(4);
-    m_pages->addWidget(buildEmptyPage());
-    m_pages->addWidget(buildPage(actions));
+    buildCard(actions);
     m_pages->addWidget(buildFindingPage());
+    m_pages->addWidget(m_card);
     flushLayout<QVBoxLayout>(this)->addWidget(m_pages);
-    setMinimumWidth(280);
-    for (const QList<QLabel*> labels = findChildren<QLabel*>(); QLabel * label : labels) {
-        if (label->wordWrap())
-            breakLongWordsIn(*label);
-    }
 
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_history->clear();
+        m_selection = {};
         showNothing();
     });
-    connect(&Presentation::instance(), &Presentation::changed, this, [this] {
-        if (m_record)
-            showLock(LockRecord(*m_record));
-    });
-    if (actions.look)
-        connect(actions.look, &QAction::triggered, m_sheet, &FactSheetView::read);
+    connect(&session, &Session::momentChanged, this, &LockDetailsPanel::refresh);
+    connect(&Presentation::instance(), &Presentation::changed, this, &LockDetailsPanel::refresh);
+    connect(actions.look, &QAction::triggered, m_live, &LiveCard::readKey);
     m_lookDelay->setSingleShot(true);
     connect(m_lookDelay, &QTimer::timeout, this, &LockDetailsPanel::look);
-    connect(m_tick, &QTimer::timeout, this, [this] {
-        if (m_record && isVisible())
-            refresh();
+}
+
+void LockDetailsPanel::buildCard(const Actions& actions)
+{
+    QToolButton* copy = makeButton(actions.copyToken, Qt::ToolButtonIconOnly, m_card);
+    copy->setAutoRaise(true);
+    m_card->addTokenButton(copy);
+
+    m_historyButton = m_card->stepBox()->addButton(tr("History"));
+    m_historyButton->setObjectName(QStringLiteral("cardHistory"));
+    connect(m_historyButton, &QPushButton::clicked, this,
+        [this] { sendLockRequest(*this, LockRequest::Action::History, m_card->target()); });
+
+    m_events = buildHistory();
+    m_valueButtons = buildValueButtons(actions);
+    m_card->addToFold(CardView::Fold::Evidence, m_rhythm);
+    m_card->addToFold(CardView::Fold::Evidence, m_events);
+    m_card->addToFold(CardView::Fold::Value, m_valueButtons);
+    connect(m_card, &CardView::cardShown, this, [this] {
+        if (m_record && !m_rhythm->isHidden())
+            m_rhythm->show(*m_record, m_gone, m_session.clock().now());
     });
-    m_tick->start(tickTime);
 }
 
-QWidget* LockDetailsPanel::buildEmptyPage()
+QWidget* LockDetailsPanel::buildValueButtons(const Actions& actions)
 {
-    auto* text = new QLabel(tr("Select a lock to see its holder, age and recent events."), m_pages);
-    makePlaceholder(text);
-    text->setMargin(24);
-    text->setMinimumWidth(1);
-    return text;
-}
+    auto* buttons = new QWidget;
+    auto* row = new WrapLayout(buttons, { 6, 6 });
+    for (QAction* action : { actions.showValue, actions.showHolder, actions.look })
+        row->addWidget(makeButton(action, Qt::ToolButtonTextBesideIcon, buttons));
 
-QWidget* LockDetailsPanel::buildFindingPage()
-{
-    auto* area = new QScrollArea;
-    setUpScrolling(area, tr("Details of the selected problem"));
-    area->setWidget(new QWidget);
-    m_finding = textLabel({}, area->widget());
-    addParts(paddedLayout<QVBoxLayout>(area->widget(), { 10, 8, 10, 8 }), { m_finding, m_findingSheet, boxStretch(1) });
-    return area;
-}
-
-QWidget* LockDetailsPanel::buildPage(const Actions& actions)
-{
-    auto* content = new QWidget;
-    m_database = mutedLabel({}, content);
-    auto* top = addParts(new QHBoxLayout, { m_state, boxStretch() });
-    auto* copy = new QToolButton(content);
+    auto* copy = new QToolButton(buttons);
     copy->setText(tr("Copy as"));
     copy->setIcon(themedIcon(QStringLiteral("copy")));
     copy->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     copy->setPopupMode(QToolButton::InstantPopup);
     copy->setMenu(actions.copyMenu);
-    addParts(top, { makeButton(actions.look, Qt::ToolButtonIconOnly, content), copy });
-    m_summary->setSheet(m_sheet);
-    addParts(paddedLayout<QVBoxLayout>(content, { 10, 8, 10, 8 }),
-        { top, m_key, m_database, buildToken(actions), m_summary,
-            makeButton(actions.history, Qt::ToolButtonTextBesideIcon, content), m_more, buildRest(actions),
-            boxStretch() });
+    row->addWidget(copy);
+    return buttons;
+}
+
+QWidget* LockDetailsPanel::buildFindingPage()
+{
     auto* area = new QScrollArea;
-    setUpScrolling(area, tr("Details of the selected lock"));
-    area->setWidget(content);
+    setUpScrolling(area, tr("Details of the selected row"));
+    area->setWidget(new QWidget);
+    m_finding = keyWrappingLabel(area->widget());
+    addParts(paddedLayout<QVBoxLayout>(area->widget(), { 10, 8, 10, 8 }), { m_finding, boxStretch(1) });
     return area;
-}
-
-QWidget* LockDetailsPanel::buildRest(const Actions& actions)
-{
-    QWidget* rest = m_rest = new QWidget;
-    m_more->setObjectName(QStringLiteral("moreDetails"));
-    setUpFold(m_more, tr("More details"), rest);
-    // The summary already has the sheet's lines about the holder and the waiters.
-    const auto showSheet = [this](bool isOpen) {
-        m_sheet->setDetail(isOpen ? FactDetail::Usual : FactDetail::Brief, { FactPart::Holder, FactPart::Waiters });
-    };
-    connect(m_more, &QToolButton::toggled, this, showSheet);
-    showSheet(m_more->isChecked());
-    auto* column = flushLayout<QVBoxLayout>(rest);
-    addParts(column,
-        { m_reason, buildSuspicions(), buildHolder(), buildRhythm(), headingLabel(tr("Lease"), rest), m_facts });
-    auto* value = new QHBoxLayout;
-    addParts(value, { makeButton(actions.showValue, Qt::ToolButtonTextBesideIcon, rest), boxStretch() });
-    addParts(column, { value, headingLabel(tr("Recent events for this lock"), rest), buildHistory() });
-    return rest;
-}
-
-QWidget* LockDetailsPanel::buildToken(const Actions& actions)
-{
-    m_tokenRow = new QWidget;
-    addParts(flushLayout<QHBoxLayout>(m_tokenRow, 4),
-        { mutedLabel(tr("Token"), m_tokenRow), { m_token, 1 },
-            makeButton(actions.showHolder, Qt::ToolButtonIconOnly, m_tokenRow),
-            makeButton(actions.copyToken, Qt::ToolButtonIconOnly, m_tokenRow) });
-    return m_tokenRow;
-}
-
-QWidget* LockDetailsPanel::buildHolder()
-{
-    auto* box = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(box, 4),
-        { headingLabel(tr("Token details"), box), m_fingerprint, m_owner, m_holders });
-    m_holders->setAccessibleName(tr("All holders"));
-    m_fingerprint->setForegroundRole(QPalette::PlaceholderText);
-    return box;
-}
-
-QWidget* LockDetailsPanel::buildRhythm()
-{
-    m_rhythmWords->setAccessibleName(tr("Renewal summary"));
-    auto* box = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(box, 4), { headingLabel(tr("Renewal interval"), box), m_rhythm, m_rhythmWords });
-    return box;
-}
-
-// Only there while something speaks against the lock.
-QWidget* LockDetailsPanel::buildSuspicions()
-{
-    m_suspicionBox = new QWidget;
-    m_suspicions->setAccessibleName(tr("Evidence that the lock may be stuck"));
-    addParts(
-        flushLayout<QVBoxLayout>(m_suspicionBox, 4), { headingLabel(tr("Evidence"), m_suspicionBox), m_suspicions });
-    return m_suspicionBox;
 }
 
 QWidget* LockDetailsPanel::buildHistory()
@@ -254,15 +149,15 @@ QWidget* LockDetailsPanel::buildHistory()
     view->horizontalHeader()->setSectionResizeMode(int(ActivityColumn::Event), QHeaderView::Stretch);
     view->setFixedHeight(line * historyLines);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_noHistory = textLabel({}, this);
-    m_noHistory->setForegroundRole(QPalette::PlaceholderText);
-    m_noHistory->setText(tr("No events since Lockscope started watching."));
+
+    QLabel* none = textLabel(tr("No events since Lockscope started watching."));
+    makeNote(none);
     auto* box = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(box), { m_noHistory, view });
-    const auto update = [this, view] {
+    addParts(flushLayout<QVBoxLayout>(box), { mutedLabel(tr("Recent events for this lock")), none, view });
+    const auto update = [this, view, none] {
         const bool empty = m_history->rowCount() == 0;
         view->setHidden(empty);
-        m_noHistory->setVisible(empty);
+        none->setVisible(empty);
     };
     connect(m_history, &QAbstractItemModel::rowsInserted, view, update);
     connect(m_history, &QAbstractItemModel::rowsRemoved, view, update);
@@ -277,15 +172,12 @@ void LockDetailsPanel::showEventsUntil(qint64 ms) { m_history->setUntil(ms); }
 
 void LockDetailsPanel::showLock(const LockRecord& record)
 {
-    if (!m_record || m_record->id != record.id)
-        forgetSelections();
     m_record = record;
+    m_chosen = record;
+    m_look.reset();
     m_isRecorded = m_session.past().has_value();
     m_gone = false;
     m_history->setFilter(ActivityFilter { record.key, record.database });
-    m_facts->showLook(std::nullopt);
-    showOwner({});
-    m_pages->setCurrentIndex(1);
     refresh();
     m_lookDelay->start(lookDelay);
     Q_EMIT lockChanged();
@@ -295,42 +187,76 @@ void LockDetailsPanel::updateLock(const LockRecord* record)
 {
     if (!m_record)
         return;
-    const bool newHolder = record && (record->token != m_record->token || m_gone);
-    // What is said is about something else now; it must not stand there as if it were still true.
-    if (newHolder || m_gone != !record || (record && record->state != m_record->state))
-        forgetSelections();
+
+    if (record && (record->token != m_record->token || m_gone)) {
+        m_look.reset(); // it was of the previous holder
+        m_lookDelay->start(lookDelay);
+    }
     m_gone = !record;
     if (record) {
         m_record = *record;
         m_isRecorded = m_session.past().has_value();
     }
-    if (newHolder) {
-        showOwner({});
-        m_lookDelay->start(lookDelay);
-    }
-    refresh();
+
+    // This is called for every frame, and the card of a selection has a pace of its own.
+    if (!showsSelection())
+        refresh();
     Q_EMIT lockChanged();
 }
 
 void LockDetailsPanel::showNothing()
 {
     m_record.reset();
-    m_sheet->follow({});
     m_lookDelay->stop();
-    m_pages->setCurrentIndex(m_hasFinding ? 2 : 0);
+    refresh();
     Q_EMIT lockChanged();
+}
+
+void LockDetailsPanel::setSelection(const LockSubject& selection)
+{
+    const bool hadFinding = hasFinding();
+    m_selection = selection;
+    refresh();
+    if (hadFinding != hasFinding())
+        Q_EMIT lockChanged();
+}
+
+void LockDetailsPanel::setOwnControls(QWidget* controls) { m_card->setOwnControls(controls); }
+
+void LockDetailsPanel::showOwnControls(bool isShown)
+{
+    if (std::exchange(m_isOwn, isShown) != isShown)
+        refresh();
+}
+
+void LockDetailsPanel::setProblem(std::shared_ptr<const Problem> problem, std::shared_ptr<const GroupSummary> lead)
+{
+    if (problem == m_problem && lead == m_lead)
+        return;
+
+    const bool hadFinding = hasFinding();
+    m_problem = std::move(problem);
+    m_lead = std::move(lead);
+    if (!showsSelection())
+        refresh();
+    if (hadFinding != hasFinding())
+        Q_EMIT lockChanged();
 }
 
 void LockDetailsPanel::setFinding(const QString& text)
 {
+    const bool hadFinding = hasFinding();
+    const bool showedSelection = showsSelection();
     m_finding->setText(text);
-    if (std::exchange(m_hasFinding, !text.isEmpty()) == text.isEmpty() && !m_record)
-        showNothing();
+    if (showedSelection != showsSelection())
+        refresh();
+    if (hadFinding != hasFinding())
+        Q_EMIT lockChanged();
 }
 
-void LockDetailsPanel::setFindingKey(const FactSubject* subject)
+bool LockDetailsPanel::hasFinding() const
 {
-    m_findingSheet->follow(subject && !m_session.past() ? std::optional(*subject) : std::nullopt);
+    return m_problem || m_lead || showsSelection() || !m_finding->text().isEmpty();
 }
 
 std::optional<LockRecord> LockDetailsPanel::unlisted() const
@@ -342,132 +268,119 @@ void LockDetailsPanel::look()
 {
     if (!m_session.deployment() || !m_record || m_session.past())
         return;
-    const QByteArray key = m_record->key;
-    onFinished(m_session.deployment()->inspect({ key, { m_record->database, {} } }), this,
-        [this, key](const Result<LockInspection>& inspection) {
-            if (m_record && m_record->key == key && !m_session.past())
-                showInspection(inspection);
+
+    onFinished(m_session.deployment()->inspect({ m_record->key, { m_record->database, {} } }), this,
+        [this, key = m_record->key, database = m_record->database](const Result<LockInspection>& inspection) {
+            if (!m_record || m_record->key != key || m_record->database != database || m_session.past())
+                return;
+            m_look = inspection;
+            refresh();
         });
 }
 
+// The row of a group has a description of its own, which includes its rates.
+bool LockDetailsPanel::showsSelection() const
+{
+    return m_selection.locks.size() > 1 && m_selection.locks.constFirst().hold && m_finding->text().isEmpty();
+}
+
+// A recorded lock has no meaningful times in the live view, nor has a live one in the past.
+bool LockDetailsPanel::isOfShownTime() const { return m_isRecorded == m_session.past().has_value(); }
+
 void LockDetailsPanel::refresh()
 {
-    const SteadyTime now = m_session.clock().now();
-    const LockRecord lock = presentable(*m_record);
-    const LockStanding standing
-        = m_gone ? LockStanding { tr("Gone"), QStringLiteral("state-gone"), Tone::Neutral } : lockStanding(lock);
-    m_state->setState(standing.tone, standing.icon, standing.word);
-    if (m_gone)
-        m_summary->showGone(goneText());
-    else
-        m_summary->show(lock, now,
-            m_isRecorded ? QString() : usualHoldText(lock, m_session.trace().problems().diagnosis()),
-            adviceTarget(m_session.trace()));
-    setLiveText(m_reason, reasonText(now));
-    m_key->setBytes(lock.key);
+    CardSource source = showsSelection() ? selectionSource() : m_record ? lockSource() : problemSource();
+    source.followsShownTime = showsSelection() || m_record;
+    refreshExtras();
+    m_historyButton->setVisible(!source.target.locks.isEmpty());
+    m_live->follow(source);
+    m_pages->setCurrentIndex(source.make ? 1 : 0);
+}
+
+/// The parts that only the card of one lock has.
+void LockDetailsPanel::refreshExtras()
+{
+    const bool isOneLock = m_record && !showsSelection();
+    const bool hasRhythm = isOneLock && (m_record->hasDeadline() || m_record->extras->rhythm);
+    m_rhythm->setVisible(hasRhythm && isOfShownTime());
+    m_events->setVisible(isOneLock && isOfShownTime());
+    m_valueButtons->setVisible(isOneLock);
+    m_card->showOwnControls(isOneLock && m_isOwn);
+
     const WatchStatus& status = m_session.shownStatus();
-    m_database->setText(tr("Database %1").arg(lock.database));
-    m_database->setVisible(status.databases.size() > 1 || lock.database != status.databases.value(0, status.database));
-    m_tokenRow->setVisible(lock.hasToken);
-    m_token->setBytes(lock.token);
-    // A recorded lock has no meaningful times in the live view, nor has a live one in the past.
-    const bool isOfShownTime = m_isRecorded == m_session.past().has_value();
-    const bool isHeldNow = !m_gone && !m_isRecorded && isOfShownTime;
-    m_sheet->follow(isHeldNow ? std::optional(FactSubject { lock.database, lock.key, *m_record, true }) : std::nullopt);
-    m_more->setVisible(isOfShownTime);
-    m_rest->setVisible(isOfShownTime && m_more->isChecked());
-    if (!isOfShownTime)
-        return;
-    setLiveText(m_fingerprint, tokenNote());
-    const QString holders = holdersText(lock, now);
-    m_holders->setHidden(holders.isEmpty());
-    setLiveText(m_holders, holders);
-    m_facts->show(lock, status, now, m_gone);
-    refreshHabits(lock, now);
+    const bool namesDatabase = isOneLock
+        && (status.databases.size() > 1 || m_record->database != status.databases.value(0, status.database));
+    m_card->setPlace(namesDatabase ? tr("Database %1").arg(m_record->database) : QString());
 }
 
-void LockDetailsPanel::refreshHabits(const LockRecord& lock, SteadyTime now)
+CardSource LockDetailsPanel::selectionSource() const
 {
-    m_rhythm->parentWidget()->setVisible(lock.hasDeadline() || lock.extras->rhythm);
-    m_rhythm->show(lock, m_gone, now);
-    // The summary has the time of the last renewal, which a trace may know better than the watch.
-    const Assessment verdict = assess(lock, now);
-    setLiveText(
-        m_rhythmWords, tr("The holder renews the lock about every %1.").arg(durationText(verdict.renewalInterval)));
-    m_rhythmWords->setVisible(verdict.renewalInterval.count() > 0);
-    QStringList evidence = evidenceTexts(lock, verdict, now);
-    if (!lock.hasDeadline()) // the state explanation covers it
-        evidence.removeAll(suspicionEvidence(lock, SuspicionKind::NoTtl, now));
-    evidence.removeAll(QString());
-    m_suspicionBox->setVisible(!m_gone && !evidence.isEmpty());
-    setLiveText(m_suspicions, evidence.join(QLatin1Char('\n')));
+    const auto make = [locks = m_selection.locks, isPast = m_session.past().has_value()](const CardContext& context) {
+        std::vector<SharedLock> holds;
+        for (const LockSubject::Lock& lock : locks) {
+            if (lock.hold)
+                holds.push_back(lock.hold);
+        }
+        return isPast ? recordedLocksCard(holds, context) : selectionCard(holds, context);
+    };
+    return { make, m_selection };
 }
 
-void LockDetailsPanel::forgetSelections()
+CardSource LockDetailsPanel::problemSource() const
 {
-    for (QLabel* label : { m_reason, m_holders, m_rhythmWords, m_suspicions, m_owner, m_fingerprint })
-        clearSelection(label);
-    m_summary->forgetSelections();
-    m_facts->forgetSelections();
-}
-
-QString LockDetailsPanel::tokenNote() const
-{
-    if (m_record->hasToken && Presentation::isOn())
-        return {};
-    if (m_record->hasToken && m_session.past())
-        return tr("This is a fingerprint. Recordings do not store full tokens.");
-    if (m_record->hasToken)
-        return tr("fingerprint %1").arg(tokenFingerprint(m_record->token));
-    return m_record->mode == LockMode::Semaphore
-        ? tr("This semaphore stores the number of holders, but not their identities.")
-        : tr("The value is too long to be a token and was not read.");
-}
-
-void LockDetailsPanel::showOwner(const QList<OwnerHint>& hints)
-{
-    if (Presentation::isOn()) {
-        m_owner->setText(Presentation::word());
-        return m_owner->show();
+    CardSource source;
+    if (m_problem) {
+        source.make = [problem = m_problem](const CardContext& context) { return problemCard(*problem, context); };
+        source.target = subjectOfProblem(*m_problem);
+    } else if (m_lead) {
+        source.make = [lead = m_lead](const CardContext& context) { return leadCard(*lead, {}, context); };
+        source.target = { .locks = { { m_lead->keys.value(0), m_lead->database } },
+            .pattern = m_lead->keys.size() == 1 ? QByteArray() : m_lead->glob };
     }
-    QStringList lines;
-    for (const OwnerHint& hint : hints)
-        lines += QStringLiteral("%1: %2  (%3)")
-                     .arg(QString::fromLatin1(hint.name), displayText(hint.value.toUtf8()),
-                         QCoreApplication::translate("lockscope::Rules", hint.rule));
-    // A holder that is known from elsewhere is in the summary.
-    if (lines.isEmpty() && m_record && m_record->extras->owner.isEmpty())
-        lines += tr("The token does not identify the holder.");
-    m_owner->setText(lines.join(QLatin1Char('\n')));
-    m_owner->setHidden(lines.isEmpty());
+    if (!m_session.past())
+        source.key = factSubjectOfFinding(m_problem.get(), m_lead.get());
+    return source;
 }
 
-void LockDetailsPanel::showInspection(const Result<LockInspection>& inspection)
+LockSubject LockDetailsPanel::lockTarget() const
 {
-    if (!inspection) {
-        m_facts->showLookError(inspection.error());
-        return;
+    const LockRecord& lock = *m_record;
+    if (m_gone || m_session.past())
+        return { .locks = { { lock.key, lock.database } }, .mostReleased = 0 };
+
+    // The list's selection also has the filter, which can narrow the holders of a shared lock.
+    const LockSubject::Lock selected = m_selection.locks.value(0);
+    if (selected.hold && selected.key == lock.key && selected.database == lock.database)
+        return m_selection;
+    return withSelectedHolds(selectionOf(*this, { SharedLock(lock) }), selectionOf(*this, { m_chosen }));
+}
+
+CardSource LockDetailsPanel::lockSource() const
+{
+    const SharedLock hold(*m_record);
+    if (m_gone) {
+        const LockCard card {
+            .verdict = tr("Gone"), .tone = CardTone::Muted, .subject = displayText(hold->key), .reason = goneText()
+        };
+        return { [card](const CardContext&) { return card; }, lockTarget() };
     }
-    m_facts->showLook(Presentation::isOn() ? std::nullopt : std::optional(*inspection));
-    // Hints of another holder than the shown one would lie.
-    if (inspection->exists && inspection->token == m_record->token)
-        showOwner(inspection->owner);
-    refresh();
-}
 
-/// Leaves out what the summary and the facts say.
-QString LockDetailsPanel::reasonText(SteadyTime now) const
-{
-    const LockRecord lock = presentable(*m_record);
-    const WatchStatus& status = m_session.shownStatus();
-    QStringList lines;
-    if (!m_gone && lock.state != LockState::Held)
-        lines += lockStateReason(lock, status.link, now);
-    if (!m_gone && (isLockDoubtful(lock) || isPossible(lock)))
-        lines += lockConfidenceText(lock);
-    if (const QString detection = listenText(status); !detection.isEmpty())
-        lines += tr("Change detection: %1.").arg(detection);
-    return lines.join(QLatin1Char('\n'));
+    // The card of one lock is made in the GUI thread, so it may use the panel.
+    const auto make = [this, hold](CardContext context) {
+        context.isOwn = m_isOwn;
+        const bool isOfLead = m_lead && !m_isOwn && m_lead->keys.value(0) == hold->key;
+        LockCard card = m_session.past() ? recordedLocksCard({ &hold, 1 }, context)
+            : isOfLead                   ? leadCard(*m_lead, hold, context)
+                                         : lockCard(hold, context);
+        if (isOfShownTime())
+            card.evidence += watchEvidence(presentable(*hold), m_session.shownStatus(), context.now);
+        if (m_look && !m_session.past() && !Presentation::isOn())
+            card.evidence += inspectionEvidence(*hold, *m_look, context.now);
+        return card;
+    };
+    const bool isHeldNow = !m_isRecorded && isOfShownTime();
+    return { make, lockTarget(),
+        isHeldNow ? std::optional(FactSubject { hold->database, hold->key, hold, true }) : std::nullopt };
 }
 
 /// From the newest event back to the end of this hold: what came after that end is the next holder's.

@@ -4,30 +4,24 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
-#include "common/figure.h"
-#include "common/livetext.h"
 #include "common/locktext.h"
-#include "common/widgets/formrow.h"
-#include "common/widgets/labels.h"
-#include "families/familyregistry.h"
-#include "lockdetails/holdertext.h"
-#include "lockdetails/leasebar.h"
+#include "families/model/lockholders.h"
 #include "locks/evidence/lockidle.h"
+#include "locks/status/listentext.h"
+#include "locks/verdict.h"
 
-#include <QFormLayout>
-#include <QLabel>
+#include <QCoreApplication>
 #include <QLocale>
 
 namespace lockscope {
 
 namespace {
 
-QString instantText(SteadyTime instant, const Clock& clock)
-{
-    const auto age = std::chrono::duration_cast<Milliseconds>(clock.now() - instant);
-    return LockFacts::tr("%1 (%2 ago)")
-        .arg(wallTimeText(wallTimeOf(instant, clock).toMSecsSinceEpoch()), durationText(age));
-}
+struct LockFacts {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::LockFacts)
+};
+
+constexpr int longestListedToken = 60;
 
 // What is known of the holder's connection, and why where that is nothing.
 QString connectionText(const LockRecord& record, const WatchStatus& status, SteadyTime now)
@@ -49,7 +43,7 @@ QString connectionText(const LockRecord& record, const WatchStatus& status, Stea
     case ClientEvidence::Unknown:
         break;
     }
-    return LockFacts::tr("not known");
+    return {};
 }
 
 QString voteText(const LockVote& vote, SteadyTime now)
@@ -66,16 +60,14 @@ QString voteText(const LockVote& vote, SteadyTime now)
 }
 
 /// One line a master: whom it names, and for how long.
-QString votesText(const LockRecord& record, const WatchStatus& status, SteadyTime now, bool gone)
+QString votesText(const LockRecord& record, const WatchStatus& status, SteadyTime now)
 {
     QStringList lines;
     for (size_t i = 0; i < record.extras->votes->byNode.size(); ++i) {
         const LockVote& vote = record.extras->votes->byNode[i];
         const NodeStatus node = status.nodes.value(qsizetype(i));
         QString line = node.name + QStringLiteral(": ");
-        if (gone)
-            line += unknownFigure();
-        else if (!node.isUp() && !vote.exists)
+        if (!node.isUp() && !vote.exists)
             line += LockFacts::tr("unreachable");
         else if (vote.isStale || !node.isUp())
             line += LockFacts::tr("last known: %1").arg(voteText(vote, now));
@@ -86,98 +78,133 @@ QString votesText(const LockRecord& record, const WatchStatus& status, SteadyTim
     return lines.join(QLatin1Char('\n'));
 }
 
+/// One line for each holder, with its own TTL. Empty if the card's token is the only holder.
+QString allHoldersText(const LockRecord& record, SteadyTime now)
+{
+    constexpr size_t mostLines = 50;
+    if (!record.extras->holders)
+        return {};
+
+    const auto passedMs = std::chrono::duration_cast<Milliseconds>(now - record.verifiedAt).count();
+    QStringList lines;
+    for (const LockHolder& holder : *record.extras->holders) {
+        if (size_t(lines.size()) == mostLines) {
+            lines
+                += LockFacts::tr("and %1 more").arg(QLocale().toString(qulonglong(holderCountOf(record) - mostLines)));
+            break;
+        }
+        QString line = tokenText(holder.token, longestListedToken);
+        if (holder.count != 1)
+            line += QStringLiteral("  \u00d7") + QLocale().toString(holder.count);
+        if (holder.ttlMs >= 0)
+            line += QStringLiteral("  ") + durationText(Milliseconds(qMax<qint64>(0, holder.ttlMs - passedMs)));
+        lines += line;
+    }
+    return lines.join(u'\n');
+}
+
+/// Empty for an exclusive lock, which nearly every lock is.
+QString lockModeText(LockMode mode)
+{
+    switch (mode) {
+    case LockMode::Read:
+        return LockFacts::tr("shared by readers");
+    case LockMode::Write:
+        return LockFacts::tr("exclusive, for writing");
+    case LockMode::Semaphore:
+        return LockFacts::tr("semaphore with permits");
+    case LockMode::Exclusive:
+        break;
+    }
+    return {};
+}
+
+/// Empty if the key is certainly a lock. Only a key that may be none needs the reasons.
+QString recognitionText(const LockRecord& record)
+{
+    if (isPossible(record) || record.family == FamilyId::None)
+        return lockConfidenceText(record);
+    return isLockDoubtful(record) ? QStringLiteral("%1%").arg(qRound(record.confidence * 100)) : QString();
+}
+
+QString lockLocationText(const LockRecord& record, const WatchStatus& status)
+{
+    if (record.extras->votes)
+        return LockFacts::tr("db %1 on %2 masters").arg(record.database).arg(record.extras->votes->byNode.size());
+
+    const QString node = status.nodeName(record.node);
+    return node.isEmpty() ? QString() : LockFacts::tr("db %1 on %2").arg(record.database).arg(node);
+}
+
+QString queuedWaitersText(const LockInspection& inspection)
+{
+    QStringList names;
+    for (const QByteArray& waiter : inspection.firstWaiters)
+        names += tokenText(waiter, longestListedToken);
+    if (!names.isEmpty() && inspection.waiters > names.size())
+        names += QStringLiteral("\u2026");
+    return names.join(u", ");
+}
+
+QString decodedTokenText(const QList<OwnerHint>& hints)
+{
+    QStringList lines;
+    for (const OwnerHint& hint : hints) {
+        lines += QStringLiteral("%1: %2  (%3)")
+                     .arg(QString::fromLatin1(hint.name), displayText(hint.value.toUtf8()),
+                         QCoreApplication::translate("lockscope::Rules", hint.rule));
+    }
+    return lines.join(u'\n');
+}
+
+QList<CardEvidence> withoutEmptyLines(QList<CardEvidence> lines)
+{
+    lines.removeIf([](const CardEvidence& line) { return line.text.isEmpty(); });
+    return lines;
+}
+
 } // namespace
 
-LockFacts::LockFacts(const Clock& clock, QWidget* parent)
-    : QWidget(parent)
-    , m_clock(clock)
-    , m_bar(new LeaseBar(this))
+QList<CardEvidence> watchEvidence(const LockRecord& record, const WatchStatus& status, SteadyTime now)
 {
-    const std::array<QString, rowCount> titles { tr("Votes:"), tr("Acquired:"), tr("First seen:"), tr("Renewals:"),
-        tr("Connection:"), tr("Confirmed:"), tr("Library:"), tr("Mode:"), tr("Location:"), tr("Key:"), tr("Idle:"),
-        tr("Waiters:"), tr("Fencing token:") };
-    auto* form = new QFormLayout(this);
-    m_form = form;
-    form->setContentsMargins(0, 0, 0, 0);
-    form->setVerticalSpacing(4);
-    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    for (int row = 0; row < rowCount; ++row) {
-        QLabel* value = textLabel({}, this);
-        value->setAccessibleName(titles[std::size_t(row)]);
-        m_values[std::size_t(row)] = value;
-        form->addRow(titles[std::size_t(row)], value);
-        if (row == Votes)
-            form->addRow(QString(), m_bar);
+    const bool isStateInDoubt
+        = record.state == LockState::Stale || record.state == LockState::Due || record.state == LockState::Minority;
+    const bool hasTracedHolder = record.extras->evidence && !record.extras->evidence->holders.isEmpty();
+    const auto unconfirmedFor = std::chrono::duration_cast<Milliseconds>(now - record.verifiedAt);
+
+    return withoutEmptyLines({
+        { LockFacts::tr("State"), isStateInDoubt ? lockStateReason(record, status.link, now) : QString() },
+        { LockFacts::tr("Votes"), record.extras->votes ? votesText(record, status, now) : QString() },
+        { LockFacts::tr("Mode"), lockModeText(record.mode) },
+        { LockFacts::tr("Holders"), allHoldersText(record, now) },
+        { LockFacts::tr("Connection"), hasTracedHolder ? QString() : connectionText(record, status, now) },
+        { LockFacts::tr("Confidence"), recognitionText(record) },
+        { LockFacts::tr("Location"), lockLocationText(record, status) },
+        { LockFacts::tr("Confirmed"), LockFacts::tr("%1 ago").arg(durationText(unconfirmedFor)) },
+        { LockFacts::tr("Detection"), listenText(status) },
+    });
+}
+
+QList<CardEvidence> inspectionEvidence(
+    const LockRecord& record, const Result<LockInspection>& inspection, SteadyTime now)
+{
+    if (!inspection) {
+        return { { LockFacts::tr("Key"),
+            LockFacts::tr("could not be read: %1").arg(errorMessage(inspection.error())) } };
     }
-    showFormRow(form, m_values[ReadError], false);
-}
+    if (!inspection->exists)
+        return { { LockFacts::tr("Key"), LockFacts::tr("the key does not exist") } };
 
-void LockFacts::show(const LockRecord& record, const WatchStatus& status, SteadyTime now, bool gone)
-{
-    m_bar->show(record, gone, now);
-    set(Acquired,
-        record.acquiredAt == unknownTime  ? tr("before watching started")
-            : record.isAcquiredAtEarliest ? tr("%1 or later").arg(instantText(record.acquiredAt, m_clock))
-                                          : instantText(record.acquiredAt, m_clock));
-    set(FirstSeen, instantText(record.firstSeen, m_clock));
-    set(Renewals, record.renewals == 0 ? tr("none observed") : QLocale().toString(record.renewals));
-    set(Connection, connectionText(record, status, now));
-    set(Confirmed, tr("%1 ago").arg(durationText(std::chrono::duration_cast<Milliseconds>(now - record.verifiedAt))));
-    QString family = record.family == FamilyId::None ? tr("not recognized")
-                                                     : QString(FamilyRegistry::instance().name(record.family));
-    if (record.confidence > 0)
-        family += QStringLiteral(", ") + tr("%1% confidence").arg(qRound(record.confidence * 100));
-    if (!m_rule.isEmpty())
-        family += QStringLiteral(": ") + m_rule;
-    set(Family, family);
-    set(Mode, lockModeTitle(record.mode));
-    if (gone)
-        set(Idle, unknownFigure());
-    else if (m_look && m_look->idleSeconds >= 0)
-        set(Idle, durationText(std::chrono::floor<std::chrono::seconds>(now - lastClientAccess(record))));
-    // The summary has the verdict on the waiters. This row adds only the names in the library's queue.
-    showFormRow(m_form, m_values[Waiters], !gone && m_look && m_look->waiters > 0);
-    showFormRow(m_form, m_values[Connection], !record.extras->evidence || record.extras->evidence->holders.isEmpty());
-    const QString node = status.nodeName(record.node);
-    set(Place,
-        record.extras->votes ? tr("db %1 on %2 masters").arg(record.database).arg(record.extras->votes->byNode.size())
-                             : tr("db %1 on %2").arg(record.database).arg(node.isEmpty() ? unknownFigure() : node));
-    showFormRow(m_form, m_values[Votes], record.extras->votes != nullptr);
-    set(Votes, record.extras->votes ? votesText(record, status, now, gone) : QString());
-}
-
-void LockFacts::showLook(const std::optional<LockInspection>& inspection)
-{
-    m_rule.clear();
-    for (const Row row : { Idle, Fence })
-        set(row, unknownFigure());
-    m_look = inspection;
-    showFormRow(m_form, m_values[ReadError], inspection && !inspection->exists);
-    if (!inspection)
-        return;
-    if (!inspection->exists) {
-        set(ReadError, tr("the key does not exist"));
-        return;
-    }
-    m_rule = inspection->rule;
-    if (inspection->fence)
-        set(Fence, QLocale().toString(*inspection->fence));
-    set(Waiters, waitersText(*inspection));
-}
-
-void LockFacts::showLookError(const Error& error)
-{
-    showLook(std::nullopt);
-    set(ReadError, tr("could not be read: %1").arg(errorMessage(error)));
-    showFormRow(m_form, m_values[ReadError], true);
-}
-
-void LockFacts::set(Row row, const QString& text) { setLiveText(m_values[row], text); }
-
-void LockFacts::forgetSelections()
-{
-    for (QLabel* value : m_values)
-        clearSelection(value);
+    // The server's idle time includes Lockscope's own reads.
+    const auto idle = std::chrono::floor<std::chrono::seconds>(now - lastClientAccess(record));
+    const bool isSameHolder = inspection->token == record.token;
+    return withoutEmptyLines({
+        { LockFacts::tr("Format"), inspection->rule },
+        { LockFacts::tr("Decoded"), isSameHolder ? decodedTokenText(inspection->owner) : QString() },
+        { LockFacts::tr("Queue"), queuedWaitersText(*inspection) },
+        { LockFacts::tr("Fencing"), inspection->fence ? QLocale().toString(*inspection->fence) : QString() },
+        { LockFacts::tr("Idle"), inspection->idleSeconds >= 0 ? durationText(idle) : QString() },
+    });
 }
 
 } // namespace lockscope

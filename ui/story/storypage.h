@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <QWidget>
 
+class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QTabWidget;
@@ -22,6 +23,7 @@ class HoldsPanel;
 class LockTableModel;
 class MessageStrip;
 class Session;
+class Settings;
 class StoryView;
 class TracePanel;
 
@@ -30,8 +32,9 @@ class TracePanel;
 class StoryPage final : public QWidget {
     Q_OBJECT
 public:
-    /// `session` and `model` outlive it. An empty `auditFile` is the default location.
-    StoryPage(const Session& session, const LockTableModel& model, const QString& auditFile, QWidget* parent);
+    /// `session`, `model` and `settings` outlive it. An empty `auditFile` is the default location.
+    StoryPage(const Session& session, const LockTableModel& model, Settings& settings, const QString& auditFile,
+        QWidget* parent);
 
     /// An empty `file` means that there is no recording. `isOpened`: the file is shown instead of a server.
     void setRecording(const QString& file, bool isOpened);
@@ -54,6 +57,7 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
@@ -90,6 +94,7 @@ private:
     HoldsPanel* m_holds;
     TracePanel* m_trace;
     CommandList* m_commands;
+    QBoxLayout* m_body = nullptr; // the history and the card
     QTimer m_next;
     LockSelection m_locks;
     SelectedPeriod m_period;

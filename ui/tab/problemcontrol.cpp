@@ -4,7 +4,7 @@
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
-#include "common/factsheetview.h"
+#include "common/keyfacts.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/traceadvice.h"

@@ -2,6 +2,8 @@
 #include "tab/requestcontrol.h"
 
 #include "assessment/holdidentity.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "families/model/lockholders.h"
 #include "locks/evidence/tracereport.h"
@@ -9,6 +11,7 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "recording/recordedlock.h"
+#include "story/storypage.h"
 #include "tab/guide.h"
 #include "tab/operationcontrol.h"
 #include "tab/pagelist.h"
@@ -79,6 +82,15 @@ bool RequestControl::eventFilter(QObject* watched, QEvent* event)
         break;
     case LockRequest::Action::Test:
         m_context.window->findChild<ServerWindows*>()->testLock(request->subject);
+        break;
+    case LockRequest::Action::Trace:
+        if (const QString refusal = m_context.session.trace().refusal(); refusal.isEmpty())
+            m_story.show(request->subject)->showTrace();
+        else
+            m_context.notice.showMessage(Tone::Info, tr("A trace is not available."), refusal);
+        break;
+    case LockRequest::Action::CheckServer:
+        m_context.pages.open(ActionId::ShowServer);
         break;
     case LockRequest::Action::NoteSelection:
         // Queued, because a page also reports this while the tab is being destroyed.

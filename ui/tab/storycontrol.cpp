@@ -94,7 +94,8 @@ void StoryControl::wireSearch()
 
 QWidget* StoryControl::makePage()
 {
-    m_page = new StoryPage(m_context.session, *m_table.model(), m_context.auditFile, m_context.window);
+    m_page
+        = new StoryPage(m_context.session, *m_table.model(), m_context.settings, m_context.auditFile, m_context.window);
     m_page->setRecording(m_past.file(), m_past.isFileOpened());
     m_page->setPeriod(m_period);
     m_page->showLocks({}, tr("All locks"), 0);

@@ -129,17 +129,16 @@ void WindowAlertsTest::aLockInTroubleIsToldQuietly()
     showAlerts();
     QTRY_VERIFY(notices()->isVisible());
     QCOMPARE(notices()->topLevelItemCount(), 1);
-    QCOMPARE(notices()->topLevelItem(0)->text(3), QStringLiteral("critical"));
-    auto* locks = part<QListWidget>("noticedLocks");
-    QVERIFY2(locks->item(0)->text().contains(QStringLiteral("lock:payments")), qPrintable(locks->item(0)->text()));
-    locks->setCurrentRow(0);
-    Q_EMIT locks->itemActivated(locks->item(0));
+    QCOMPARE(notices()->topLevelItem(0)->text(0), QStringLiteral("Critical alert"));
+    QCOMPARE(notices()->topLevelItem(0)->text(1), QStringLiteral("lock:payments"));
+    QCOMPARE(notices()->topLevelItem(0)->text(4), QStringLiteral("Ongoing · alert firing"));
+    part<QToolButton>("showLocks")->click();
     QCOMPARE(m_fixture->window.view()->currentLock(), id);
     QVERIFY(m_fixture->window.view()->isVisible());
     showAlerts();
     m_fixture->fake->remove("lock:payments");
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(3), QStringLiteral("resolved"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(4), QStringLiteral("Ended"), patience);
 
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     constexpr qint64 hourMs = 3'600'000;
@@ -218,7 +217,7 @@ void WindowAlertsTest::aSilenceHasAnEndAndAReason()
     QCOMPARE(list->topLevelItemCount(), 1);
     QCOMPARE(list->topLevelItem(0)->text(2), QStringLiteral("planned work"));
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
-    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(3), QStringLiteral("silenced"), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(4), QStringLiteral("Ongoing · silenced"), patience);
     list->setCurrentItem(list->topLevelItem(0));
     part<QPushButton>("endSilence")->click();
     QCOMPARE(list->topLevelItemCount(), 0);

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "lockdetails/locksummary.h"
-
-#include "assessment/assessment.h"
+#include "assessment/card/lockcard.h"
 #include "common/locktext.h"
 #include "families/familyregistry.h"
 #include "locktable/lockcolumns.h"
-#include "reports/facts/factsources.h"
-#include "reports/facts/facttext.h"
-#include "ui/onscreen.h"
 
-#include <QLabel>
 #include <QTest>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
+
+namespace {
+
+QString lockAdvice(const LockRecord& lock, SteadyTime now) { return lockCard(lock, { .now = now }).next.text; }
+
+} // namespace
 
 /// What the details answer first: is the holder alive, and what follows from that.
 class LockSummaryTest : public QObject {
@@ -24,7 +24,7 @@ private Q_SLOTS:
     void theTableHasTheAgeOfTheProblem();
     void theAdviceFits();
     void unknownNeverReadsAsHealthy();
-    void showsTheHolderAndTheUsualHold();
+    void showsTheHolder();
     void aLongHoldIsNoSecondVerdict();
 
 private:
@@ -67,15 +67,8 @@ void LockSummaryTest::showsTheVerdictOfTheCore()
     late.verifiedAt = m_now;
     QCOMPARE(lockTone(late), Tone::Info);
     QVERIFY(!lockAdvice(late, m_now).contains(u"stuck"));
-    LockSummary summary;
-    for (const LockRecord& record : { lock(), renewed(0), late, renewed(2) }) {
-        summary.show(record, m_now);
-        FactSheet sheet = factSheetOf({ .key = record.key, .now = { m_now, 1 }, .lock = &record });
-        QVERIFY(sheet.holder);
-        sheet.holder->heldMs = 0; // it has its own row
-        QCOMPARE(summary.findChild<QLabel*>(QStringLiteral("holder"))->text(), factText(sheet, FactPart::Holder));
-        QVERIFY(!visibleText(summary).contains(u"Signs of life"));
-    }
+    for (const LockRecord& record : { lock(), renewed(0), late, renewed(2) })
+        QCOMPARE(lockCard(record, { .now = m_now }).verdict.toLower(), lockStanding(record).word);
 }
 
 void LockSummaryTest::onlyBlockingLocksAreRed()
@@ -134,7 +127,7 @@ void LockSummaryTest::theAdviceFits()
 
 void LockSummaryTest::unknownNeverReadsAsHealthy()
 {
-    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Press F6"));
+    QVERIFY(lockAdvice(lock(), m_now).startsWith(u"Trace the lock"));
     LockRecord unconfirmed = renewed(0);
     unconfirmed.state = LockState::Stale;
     QVERIFY(lockAdvice(unconfirmed, m_now).startsWith(u"This is the last known state"));
@@ -144,21 +137,15 @@ void LockSummaryTest::unknownNeverReadsAsHealthy()
     LockRecord renewedOnce = lock();
     renewedOnce.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(once));
     QCOMPARE(lockAdvice(renewedOnce, m_now + 500ms), QString());
-    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Press F6"));
+    QVERIFY(lockAdvice(renewedOnce, m_now + 1h).startsWith(u"Trace the lock"));
 }
 
-void LockSummaryTest::showsTheHolderAndTheUsualHold()
+void LockSummaryTest::showsTheHolder()
 {
-    LockSummary summary;
-    summary.show(lock(), m_now, QStringLiteral("304 ms"));
-    QVERIFY2(summary.findChild<QLabel*>(QStringLiteral("holder"))->text().startsWith(u"unknown"),
-        qPrintable(visibleText(summary)));
-    QVERIFY(visibleText(summary).contains(u"Usual hold") && visibleText(summary).contains(u"304 ms"));
-    LockRecord named = lock();
-    named.extras.set(&LockExtras::owner, QStringLiteral("billing-1"));
-    summary.show(named, m_now);
-    QVERIFY(visibleText(summary).contains(u"billing-1"));
-    QVERIFY(!visibleText(summary).contains(u"Usual hold"));
+    LockRecord record = lock();
+    QCOMPARE(lockCard(record, { .now = m_now }).fact(CardFact::Holder).text, QStringLiteral("unknown"));
+    record.extras.set(&LockExtras::owner, QStringLiteral("billing-1"));
+    QCOMPARE(lockCard(record, { .now = m_now }).fact(CardFact::Holder).text, QStringLiteral("billing-1"));
 }
 
 void LockSummaryTest::aLongHoldIsNoSecondVerdict()

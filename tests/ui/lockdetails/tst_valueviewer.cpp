@@ -225,25 +225,20 @@ void TestValueViewer::aSelectionInTheDetailsStays()
     fixture.fake->put("lock:selected", "token", 600s);
     fixture.fake->put("lock:other", "token2", 0s);
     QTRY_VERIFY(fixture.select("lock:selected"));
-    fixture.window.findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->setChecked(true);
-    QLabel* reason = nullptr;
-    for (QLabel* label : fixture.window.details()->findChildren<QLabel*>()) {
-        if (label->accessibleName() == QStringLiteral("State explanation"))
-            reason = label;
-    }
-    QVERIFY(reason);
-    reason->setSelection(0, int(reason->text().size()));
-    const QString selected = reason->selectedText();
+    auto* ttl = fixture.window.details()->findChild<QLabel*>(QStringLiteral("ttl"));
+    QVERIFY(ttl);
+    ttl->setSelection(0, int(ttl->text().size()));
+    const QString selected = ttl->selectedText();
     // The panel refreshes four times a second; each delta refreshes it, too.
     for (int i = 0; i < 5; ++i) {
         QSignalSpy shown(&fixture.window, &DeploymentTab::statusShown);
         fixture.fake->changeStatus([](WatchStatus& status) { ++status.eventsTotal; });
         QVERIFY(shown.wait(10000));
-        QCOMPARE(reason->selectedText(), selected);
+        QCOMPARE(ttl->selectedText(), selected);
     }
     QVERIFY(fixture.select("lock:other"));
-    QVERIFY(!reason->hasSelectedText());
-    QVERIFY(reason->text() != selected);
+    QVERIFY(!ttl->hasSelectedText());
+    QVERIFY(ttl->text() != selected);
 }
 
 void TestValueViewer::allOfOneHolder()
@@ -266,16 +261,11 @@ void TestValueViewer::moreDetailsRepeatNothing()
     fixture.fake->put("lock:one", "7f9c2ba4e88f827d", 600s);
     QTRY_VERIFY(fixture.select("lock:one"));
     const LockDetailsPanel* details = fixture.window.details();
-    const auto tokensShown = [details] {
-        const QList<QPlainTextEdit*> views = details->findChildren<QPlainTextEdit*>();
-        return allText(*details).count(u"7f9c2ba4e88f827d")
-            + std::ranges::count_if(views, [details](const QPlainTextEdit* view) {
-                  return view->isVisibleTo(details) && view->toPlainText() == u"7f9c2ba4e88f827d";
-              });
-    };
+    const auto tokensShown = [details] { return allText(*details).count(u"7f9c2ba4e88f827d"); };
     QCOMPARE(tokensShown(), 1);
 
-    details->findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->click();
+    details->findChild<QAbstractButton*>(QStringLiteral("evidenceFold"))->click();
+    details->findChild<QAbstractButton*>(QStringLiteral("valueFold"))->click();
     QCOMPARE(tokensShown(), 1);
     const QString text = visibleText(*details);
     for (const QString& once : { QStringLiteral("Held for"), QStringLiteral("confirmed") })
@@ -291,13 +281,7 @@ void TestValueViewer::theIdleTimeLeavesOutOwnReads()
     LockInspection seen;
     seen.exists = true;
     seen.idleSeconds = 14; // since Lockscope's previous read
-    LockFacts facts(SystemClock::instance());
-    facts.showLook(seen);
-    facts.show(lock, {}, now, false);
-    const QList<QLabel*> labels = facts.findChildren<QLabel*>();
-    const auto idle = std::ranges::find(labels, QStringLiteral("Idle:"), &QLabel::accessibleName);
-    QVERIFY(idle != labels.end());
-    QCOMPARE((*idle)->text(), durationText(5min));
+    QVERIFY(inspectionEvidence(lock, seen, now).contains(CardEvidence { QStringLiteral("Idle"), durationText(5min) }));
 }
 
 void TestValueViewer::theSelectedLockIsToldAsVisible()

@@ -64,18 +64,19 @@ LockRecord VotesTest::record(SteadyTime now)
 void VotesTest::theDetailsNameEachMaster()
 {
     const SteadyTime now = SystemClock::instance().now();
-    LockFacts facts(SystemClock::instance());
-    facts.show(record(now), status(false), now, false);
-    const QString text = visibleText(facts);
+    const auto votesOf = [now](const LockRecord& lock, const WatchStatus& status) {
+        const QList<CardEvidence> lines = watchEvidence(lock, status, now);
+        const auto votes = std::ranges::find(lines, QStringLiteral("Votes"), &CardEvidence::label);
+        return votes == lines.end() ? QString() : votes->text;
+    };
+    const QString text = votesOf(record(now), status(false));
     QVERIFY2(text.contains(QStringLiteral("a:6379: tok-1, 30.0 s left")), qPrintable(text));
     QVERIFY2(text.contains(QStringLiteral("b:6379: tok-2, no TTL")), qPrintable(text));
     QVERIFY2(text.contains(QStringLiteral("c:6379: unreachable")), qPrintable(text));
-    facts.show(record(now), status(true), now, false);
-    QVERIFY(visibleText(facts).contains(QStringLiteral("c:6379: no such key")));
+    QVERIFY(votesOf(record(now), status(true)).contains(QStringLiteral("c:6379: no such key")));
     LockRecord plain = record(now);
     plain.extras.set(&LockExtras::votes, {});
-    facts.show(plain, status(true), now, false);
-    QVERIFY(!visibleText(facts).contains(QStringLiteral("Votes:")));
+    QCOMPARE(votesOf(plain, status(true)), QString());
 }
 
 void VotesTest::theTableHasTheVotesInWords()

@@ -169,7 +169,7 @@ void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
     dialog()->close();
     const QJsonObject entry = m_cli->run({ QStringLiteral("audit"), QStringLiteral("--json") }).lines().value(0);
     const QString host = QLatin1Char('@') + entry.value(QLatin1StringView("host")).toString();
-    QTRY_VERIFY2_WITH_TIMEOUT(detail("advice").contains(host), qPrintable(detail("advice")), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(detail("reason").contains(host), qPrintable(detail("reason")), patience);
     const auto* events = m_window->details()->findChild<ActivityModel*>();
     QVERIFY(events->index(0, int(ActivityColumn::Event)).data().toString().contains(host));
 
@@ -269,7 +269,7 @@ void ReleaseJourneyTest::detailsRepeatNothingAndFreezeWithoutTheServer()
 {
     putLocks(1);
     LockDetailsPanel* details = m_window->details();
-    details->findChild<QToolButton*>(QStringLiteral("moreDetails"))->setChecked(true);
+    details->findChild<QToolButton*>(QStringLiteral("evidenceFold"))->setChecked(true);
     QCOMPARE(visibleText(*details).count(QStringLiteral("never expires")), 1);
     m_cli->server().kill();
     QTRY_COMPARE_WITH_TIMEOUT(details->lock()->state, LockState::Stale, patience);

@@ -123,10 +123,10 @@ void TimeTravelTest::aRecordedLockHasNoTimesInTheLiveView()
     fixture.window.past()->go(between);
     QTRY_VERIFY(!fixture.row("lock:later") && fixture.row("lock:mine"));
     fixture.window.view()->selectLock(fixture.row("lock:mine")->id);
-    fixture.window.findChild<QToolButton*>(QStringLiteral("moreDetails"))->setChecked(true);
+    fixture.window.findChild<QToolButton*>(QStringLiteral("evidenceFold"))->setChecked(true);
     const auto showsFacts = [&fixture] {
         return std::ranges::any_of(fixture.window.details()->findChildren<QLabel*>(),
-            [](const QLabel* label) { return label->isVisible() && label->text() == u"Acquired:"; });
+            [](const QLabel* label) { return label->isVisible() && label->text() == u"Confirmed"; });
     };
     QVERIFY(showsFacts());
     fixture.action(ActionId::ShowPresent)->trigger();

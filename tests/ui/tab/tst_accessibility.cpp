@@ -409,26 +409,14 @@ void AccessibilityTest::copyTakesSelectedText()
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_C, Qt::ControlModifier);
         return QGuiApplication::clipboard()->text();
     };
-    fixture.window.findChild<QAbstractButton*>(QStringLiteral("moreDetails"))->setChecked(true);
-    const QList<QLabel*> labels = fixture.window.details()->findChildren<QLabel*>();
-    QLabel* reason = *std::ranges::find(labels, QStringLiteral("State explanation"), &QLabel::accessibleName);
-    reason->setFocus();
-    reason->setSelection(0, int(reason->text().size()));
-    QCOMPARE(copied(), reason->text());
+    auto* token = fixture.window.details()->findChild<QLabel*>(QStringLiteral("token"));
+    token->setFocus();
+    QCOMPARE(copied(), QStringLiteral("lock:mine"));
+    token->setSelection(0, 5);
+    QCOMPARE(copied(), QStringLiteral("token"));
     // What says that it copies the key does so.
     fixture.action(ActionId::CopyKey)->trigger();
     QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("lock:mine"));
-    for (QPlainTextEdit* edit : fixture.window.details()->findChildren<QPlainTextEdit*>()) {
-        if (edit->toPlainText() != QStringLiteral("token-1234"))
-            continue;
-        edit->setFocus();
-        QCOMPARE(copied(), QStringLiteral("lock:mine"));
-        edit->moveCursor(QTextCursor::Start);
-        edit->moveCursor(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
-        QCOMPARE(copied(), edit->textCursor().selectedText());
-        return;
-    }
-    QFAIL("no token");
 }
 
 // Copy and Delete act on the lock that is selected in the table; in another list they must not.

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "reports/facts/facttext.h"
+#include "assessment/card/cardparts.h"
 #include "reports/facts/reportfacts.h"
 
 #include <QTimer>
-#include <QWidget>
 
-#include <array>
 #include <memory>
 
-class QLabel;
+class QWidget;
 
 namespace lockscope {
 
@@ -22,41 +20,33 @@ class SessionTrace;
 /// The key that stands for a selected problem or lead; each may be null. Empty if it has no key.
 [[nodiscard]] std::optional<FactSubject> factSubjectOfFinding(const Problem* problem, const GroupSummary* lead);
 
-/// The fact sheet of one key, kept up to date. It reads the key only while it is visible, and starts no trace. GUI
-/// thread.
-class FactSheetView final : public QWidget {
+/// Reads one key for its card. It reads only while the card is visible, and starts no trace. GUI thread.
+class KeyFacts final : public QObject {
     Q_OBJECT
 public:
-    /// `trace` outlives it.
-    FactSheetView(const SessionTrace& trace, QWidget* parent);
-    ~FactSheetView() override;
+    /// `trace` and `view`, which shows the facts, outlive it.
+    KeyFacts(const SessionTrace& trace, const QWidget& view);
+    ~KeyFacts() override;
 
-    /// Call it again whenever the key's hold changes. Without a subject, the view is hidden.
+    /// Call it again whenever the key's hold changes. Without a subject, nothing is read.
     void follow(const std::optional<FactSubject>& subject);
-    /// `omitted` are the parts that stand elsewhere on the screen. The default is a brief sheet with all parts.
-    void setDetail(FactDetail detail, const QList<FactPart>& omitted = {});
     /// Reads the key again now.
     void read();
+    /// Empty without a subject. Cheap enough for every frame.
+    [[nodiscard]] SuppliedFacts supplied(Disclosure disclosure);
 
-protected:
-    void showEvent(QShowEvent* event) override;
+Q_SIGNALS:
+    void wasRead();
 
 private:
-    struct Row {
-        QLabel* title = nullptr;
-        QLabel* value = nullptr;
-    };
-
     void tick();
-    void refresh();
 
     const SessionTrace& m_trace;
+    const QWidget& m_view;
     std::optional<FactSubject> m_subject;
     std::unique_ptr<FactReader> m_reader; // of the latest read
+    std::optional<FactSheet> m_sheet; // valid until the next tick
     SteadyTime m_nextRead = SteadyTime::max();
-    FactDetail m_detail = FactDetail::Brief;
-    QList<FactPart> m_omitted;
-    std::array<Row, size_t(FactPart::Commands)> m_rows {};
     QTimer m_tick;
 };
 

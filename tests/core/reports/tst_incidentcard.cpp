@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/incidentcard.h"
+
+#include "reports/diagnosis/incidenttimeline.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 startMs = 1'800'000'000'000;
+
+/// An ended incident of `count` locks of one process, which names the first 20.
+RecordedIncident abandonedLocks(int count)
+{
+    RecordedIncident incident;
+    incident.kind = ProblemKind::Abandoned;
+    incident.keyCount = count;
+    incident.heldMs = 44'000;
+    incident.startedMs = startMs;
+    incident.lastSeenMs = incident.endedMs = startMs + 72'000;
+    incident.ending = HoldEnd::Forced;
+    for (int i = 0; i < std::min<int>(count, RecordedIncident::mostNamed); ++i) {
+        incident.keys += "lock:invoice:" + QByteArray::number(1000 + i);
+        incident.holds.append({ .key = incident.keys.last(),
+            .fingerprint = u"0badcafe"_s,
+            .owner = { { "host", u"zebra-7"_s, "" } },
+            .ending = HoldEnd::Forced,
+            .endedMs = incident.endedMs,
+            .forcedBy = u"zebra@desk"_s });
+    }
+    return incident;
+}
+
+void addAction(RecordedIncident& incident, const char* action, const QString& outcome, qint64 batch)
+{
+    for (const QByteArray& key : std::as_const(incident.keys)) {
+        AuditEntry& entry = incident.actions.emplace_back();
+        entry.atMs = startMs + incident.actions.size();
+        entry.action = QString::fromLatin1(action);
+        entry.key = key;
+        entry.osUser = entry.reason = u"zebra"_s;
+        entry.host = u"desk"_s;
+        entry.outcome = outcome;
+        entry.batch = batch;
+    }
+}
+
+ProblemListEntry entryOf(const RecordedIncident& incident)
+{
+    return { .incident = incident, .startedMs = incident.startedMs, .endedMs = incident.endedMs };
+}
+
+QStringList timelineOf(const ProblemListEntry& entry, bool namesClients = true)
+{
+    QStringList texts;
+    for (const QList<IncidentEvent> events = incidentTimeline(entry, { namesClients }); const auto& event : events)
+        texts += event.text;
+    return texts;
+}
+
+} // namespace
+
+/// A stored incident as a row, a card and a timeline.
+class IncidentCardTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aBatchIsOneEvent();
+    void aBatchStatesItsTotals();
+    void holdsThatEndAlikeAreOneEvent();
+    void aLongTimelineIsShortened();
+    void anAlertIsAStateOfItsIncident();
+    void anEndedIncidentIsGrayAndAdvisesNoRelease();
+    void presentationModeNamesNobody();
+
+private:
+    const ProblemReport m_report {};
+};
+
+void IncidentCardTest::aBatchIsOneEvent()
+{
+    RecordedIncident incident = abandonedLocks(20);
+    addAction(incident, auditaction::forceRelease, u"released"_s, -1);
+    addAction(incident, auditaction::restore, u"restored"_s, -2);
+    const QStringList events = timelineOf(entryOf(incident));
+    QCOMPARE(events,
+        QStringList({ u"The problem began at this time or earlier."_s,
+            u"Force-release of 20 locks by zebra@desk (released). Reason: zebra"_s,
+            u"Restore of 20 locks by zebra@desk (restored). Reason: zebra"_s, u"The incident ended."_s }));
+
+    // An announcement has no batch ID.
+    for (AuditEntry& entry : incident.actions) {
+        entry.batch = 0;
+        entry.isAnnounced = true;
+    }
+    QCOMPARE(timelineOf(entryOf(incident)).size(), events.size());
+}
+
+void IncidentCardTest::aBatchStatesItsTotals()
+{
+    RecordedIncident incident = abandonedLocks(200);
+    addAction(incident, auditaction::forceRelease, u"released"_s, -1);
+    QVERIFY(timelineOf(entryOf(incident)).at(1).startsWith(u"Force-release of at least 20 locks"));
+
+    for (AuditEntry& entry : incident.actions)
+        entry.batchOutcomes = { { u"released"_s, 198 }, { u"holder_changed"_s, 2 } };
+    QCOMPARE(timelineOf(entryOf(incident), false).at(1),
+        u"Force-release of 200 locks (holder changed: 2, released: 198)."_s);
+}
+
+void IncidentCardTest::holdsThatEndAlikeAreOneEvent()
+{
+    RecordedIncident incident = abandonedLocks(5);
+    for (IncidentHold& hold : incident.holds)
+        hold = { .key = hold.key, .ending = HoldEnd::Expired, .endedMs = hold.endedMs };
+    QCOMPARE(timelineOf(entryOf(incident)).filter(u"expired"), QStringList(u"5 locks: expired"_s));
+}
+
+void IncidentCardTest::aLongTimelineIsShortened()
+{
+    RecordedIncident incident = abandonedLocks(20);
+    addAction(incident, auditaction::forceRelease, u"released"_s, 0);
+    const QStringList events = timelineOf(entryOf(incident));
+    QCOMPARE(events.size(), mostIncidentEvents);
+    QCOMPARE(events.filter(u"Force-release").size(), 13);
+    QCOMPARE(events.filter(u"7 events are omitted").size(), 1);
+    QCOMPARE(events.last(), u"The incident ended."_s);
+}
+
+void IncidentCardTest::anAlertIsAStateOfItsIncident()
+{
+    RecordedIncident incident = abandonedLocks(1);
+    incident.endedMs = 0;
+    ProblemListEntry entry = entryOf(incident);
+    const auto state = [&] { return incidentRow(entry, m_report, incident.lastSeenMs).state; };
+    const auto card = [&] { return incidentCard(entry, { .report = &m_report }, incident.lastSeenMs); };
+    const LockCard withoutAlert = card();
+    QCOMPARE(state(), u"Ongoing"_s);
+
+    Notice& alert = entry.alerts.emplace_back();
+    alert.rule = u"stuck"_s;
+    alert.cause = alert.evidence = u"another description"_s;
+    QCOMPARE(state(), u"Ongoing · alert pending"_s);
+    QVERIFY(timelineOf(entry).contains(u"The alert rule “stuck” started to match."));
+    QVERIFY(timelineOf(entry).filter(u"fired").isEmpty());
+
+    alert.state = NoticeState::Firing;
+    QCOMPARE(state(), u"Ongoing · alert firing"_s);
+    QVERIFY(timelineOf(entry).contains(u"The alert “stuck” fired."));
+    QVERIFY(card() == withoutAlert);
+
+    alert.silenced.emplace();
+    QCOMPARE(state(), u"Ongoing · silenced"_s);
+    alert.state = NoticeState::Resolved;
+    QCOMPARE(state(), u"Ongoing"_s);
+    QVERIFY(timelineOf(entry).contains(u"The alert “stuck” was resolved."));
+}
+
+void IncidentCardTest::anEndedIncidentIsGrayAndAdvisesNoRelease()
+{
+    const ProblemListEntry entry = entryOf(abandonedLocks(200));
+    const IncidentRow row = incidentRow(entry, m_report, entry.endedMs);
+    QCOMPARE(row.tone, CardTone::Muted);
+    QCOMPARE(row.state, u"Ended: force-released"_s);
+    QCOMPARE(row.duration, u"≥ 1 m 12 s"_s);
+
+    const LockCard card = incidentCard(entry, { .report = &m_report }, entry.endedMs);
+    QCOMPARE(card.verdict, u"Abandoned"_s);
+    QCOMPARE(card.tone, CardTone::Muted);
+    QCOMPARE(card.count, u"200 locks"_s);
+    QCOMPARE(card.fact(CardFact::Holder).text, u"zebra-7"_s);
+    QCOMPARE(card.fact(CardFact::Waiters).certainty, ValueCertainty::Unknown);
+    QCOMPARE(card.fact(CardFact::HeldFor).text, u"≥ 44 s"_s);
+    QCOMPARE(card.releaseCount, 0);
+    QVERIFY(card.next.text.isEmpty());
+}
+
+void IncidentCardTest::presentationModeNamesNobody()
+{
+    RecordedIncident incident = abandonedLocks(1);
+    incident.aliveMs = startMs + 1;
+    incident.holds.first().client.emplace().name = "zebra-client";
+    incident.waiterClients = { *incident.holds.first().client };
+    addAction(incident, auditaction::forceRelease, u"released"_s, 0);
+    incident.actions.first().aftermath = AuditAftermath { 0, u"0badcafe"_s, 40, 10'000 };
+
+    const auto shown = [&](Disclosure disclosure) {
+        const ProblemListEntry entry = entryOf(incident);
+        const LockCard card = incidentCard(entry, { .disclosure = disclosure, .report = &m_report }, entry.endedMs);
+        QStringList texts = timelineOf(entry, disclosure != Disclosure::Nothing);
+        for (const CardValue& fact : card.facts)
+            texts += fact.line();
+        for (const CardEvidence& line : card.evidence)
+            texts += line.text;
+        return texts.filter(QRegularExpression(u"zebra|desk|0badcafe"_s));
+    };
+    QCOMPARE(shown(Disclosure::Tokens).size(), 7);
+    QCOMPARE(shown(Disclosure::Nothing), QStringList());
+}
+
+QTEST_GUILESS_MAIN(IncidentCardTest)
+#include "tst_incidentcard.moc"

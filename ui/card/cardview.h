@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/card/lockcard.h"
+#include "common/lockrequest.h"
+
+#include <QScrollArea>
+
+class QBoxLayout;
+class QLabel;
+class QToolButton;
+
+namespace lockscope {
+
+class Badge;
+class FactRows;
+class Settings;
+class StepBox;
+
+/// Lays a card out: the verdict, the facts, the warnings and the next step, above two folds. It decides nothing. GUI
+/// thread.
+class CardView final : public QScrollArea {
+    Q_OBJECT
+public:
+    enum class Fold : quint8 { Evidence, Value };
+
+    /// `settings` remembers the open folds, and outlives the view.
+    CardView(Settings& settings, QWidget* parent);
+
+    /// `target` are the locks that the card describes; the buttons act on nothing else.
+    void showCard(const LockCard& card, const LockSubject& target);
+    [[nodiscard]] const LockCard& card() const { return m_card; }
+    [[nodiscard]] const LockSubject& target() const { return m_target; }
+    [[nodiscard]] StepBox* stepBox() const { return m_step; }
+
+    /// A muted line below the subject, such as its database; empty: none.
+    void setPlace(const QString& text);
+    /// Takes ownership of a widget that stands in place of the next step during showOwnControls(true).
+    void setOwnControls(QWidget* controls);
+    void showOwnControls(bool isShown);
+    /// Takes ownership of a widget that follows the fold's rows. A fold is hidden while its rows and widgets are.
+    void addToFold(Fold fold, QWidget* widget);
+    /// Places `button` after the token, and takes ownership.
+    void addTokenButton(QWidget* button);
+
+    [[nodiscard]] QSize sizeHint() const override;
+
+Q_SIGNALS:
+    void cardShown();
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    struct FoldParts {
+        QWidget* section = nullptr;
+        QToolButton* button = nullptr;
+        QWidget* content = nullptr;
+        FactRows* rows = nullptr;
+    };
+
+    void buildFacts();
+    [[nodiscard]] FoldParts buildFold(const QString& name, const QString& title);
+    void rememberFold(const QString& name, bool isOpen);
+    void showHeading();
+    void showEvidence();
+    void forgetSelections();
+
+    Settings& m_settings;
+    LockCard m_card;
+    LockSubject m_target;
+    Badge* m_verdict;
+    QLabel* m_subject;
+    QLabel* m_place;
+    QLabel* m_reason;
+    FactRows* m_facts;
+    FactRows* m_decisive;
+    QLabel* m_warnings;
+    StepBox* m_step;
+    QWidget* m_ownControls;
+    std::array<FoldParts, 2> m_folds {};
+};
+
+} // namespace lockscope
