@@ -14,8 +14,11 @@ struct OutlineRow {
     std::shared_ptr<const GroupSummary> lead {}; ///< null for a problem
     QList<SharedLock> locks {}; ///< the holds that it is about, if they were still held at the latest update
 
-    /// Whether it counts as a problem. All other rows are folded into one line.
-    [[nodiscard]] bool isProblem() const { return problem && urgencyOf(*problem) > Urgency::WorthChecking; }
+    /// Whether ProblemTally counts it as a current problem. All other rows are folded into one line.
+    [[nodiscard]] bool isProblem() const
+    {
+        return problem && problem->isCurrent() && urgencyOf(*problem) > Urgency::WorthChecking;
+    }
     /// Null if the row has no trend, or `trends` has removed a group since the latest update.
     [[nodiscard]] const GroupTrend* groupIn(const LockTrends& trends) const;
 };
@@ -23,7 +26,7 @@ struct OutlineRow {
 /// How many of the problem's locks a suggested release takes; 0 if no release is suggested.
 [[nodiscard]] qsizetype suggestedReleaseCount(const Problem& problem);
 
-/// Lists the problems, followed by the findings that are only worth checking and by the leads. No I/O and no clock; one
+/// Lists the current problems, followed by the ended ones, the remarks and the leads. No I/O and no clock; one
 /// thread.
 class LockOutline {
 public:

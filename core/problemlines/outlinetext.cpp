@@ -4,11 +4,8 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
-#include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
-#include "locks/evidence/holdevidence.h"
-#include "problemlines/decisionfacts.h"
 #include "problemlines/rowfacts.h"
 
 #include <QCoreApplication>
@@ -25,14 +22,6 @@ QString joinedOutlineParts(QStringList parts, QStringView separator = u" \u00b7 
 {
     parts.removeAll(QString());
     return parts.join(separator);
-}
-
-/// Clients seem to wait for a lock whose holder and waiters no trace has looked for.
-bool lacksTracedClients(const Problem& problem)
-{
-    return problem.isContended && std::ranges::any_of(problem.locks, [](const SharedLock& lock) {
-        return !lock->extras->evidence || !lock->extras->evidence->isTraced();
-    });
 }
 
 /// Empty for a mutex, which nearly every group is.
@@ -58,52 +47,6 @@ QString outlineRoleText(const GroupTrend& group, std::optional<qint64> standbys)
 }
 
 } // namespace
-
-FindingRowText findingRowText(const OutlineRow& row, const ProblemReport& report, bool namesClients)
-{
-    if (!row.problem) {
-        const LeadText lead = leadText(*row.lead, report);
-        return { Urgency::None, OutlineText::tr("Unverified"), lead.subject, lead.facts, OutlineText::tr("History") };
-    }
-    constexpr qsizetype mostCountedOnButton = 999; // a longer number would be cut off
-    const Problem& problem = *row.problem;
-    const ProblemRowText text = problemRowText(problem, report.takenAt, namesClients);
-    const Urgency urgency = urgencyOf(problem);
-    const bool isRemark = urgency == Urgency::WorthChecking;
-    const bool hasHold = problem.isAboutCurrentHolds() && !problem.locks.empty();
-    const qsizetype released = isReleaseMainAction(problem) ? suggestedReleaseCount(problem) : 0;
-    return { urgency, isRemark ? urgencyText(urgency) : problemTitle(problem.kind, urgency), text.headline,
-        joinedOutlineParts({ isRemark ? QString() : text.blocked,
-            hasHold ? usualHoldComparison(*problem.locks.front(), report) : QString(), text.detail }),
-        released == 0                                         ? OutlineText::tr("History")
-            : released == 1 || released > mostCountedOnButton ? OutlineText::tr("Release…")
-                                                              : OutlineText::tr("Release %1…").arg(released) };
-}
-
-QString findingRowExplanation(const OutlineRow& row, const ProblemReport& report, bool namesClients)
-{
-    const FindingRowText text = findingRowText(row, report, namesClients);
-    QStringList lines { urgencyText(text.urgency), text.badge, text.headline, text.evidence };
-    if (!row.problem) {
-        const LeadText lead = leadText(*row.lead, report);
-        lines += { lead.innocent, lead.decision };
-    } else if (namesClients) {
-        lines += problemEvidence(*row.problem, report.takenAt);
-    }
-    lines.removeDuplicates();
-    return joinedOutlineParts(lines, u"\n");
-}
-
-QString findingRowDetails(
-    const OutlineRow& row, const ProblemReport& report, bool namesClients, const CommandTarget& target)
-{
-    QStringList parts = findingRowExplanation(row, report, namesClients).split(u'\n');
-    if (row.problem && namesClients) {
-        for (const QList<NextStep> steps = nextSteps(*row.problem, target, 1); const NextStep& step : steps)
-            parts += step.declaration.isEmpty() ? step.text : QString();
-    }
-    return joinedOutlineParts(parts, u"\n\n");
-}
 
 QString suggestedCommandsText(const Problem& problem, const CommandTarget& target, int mostReleased)
 {
@@ -156,21 +99,34 @@ QString laneSentence(const ActivityTrend& activity, qsizetype span)
         .arg(time(known), time(active), time(troubled), time(unobserved));
 }
 
-QString answerLine(const ProblemTally& tally, const ProblemReport& report, const AnswerSetting& setting)
+QString diagnosisLimitText(const Coverage& diagnosis, const Coverage& list)
+{
+    for (const QList<BlindSpot> spots = diagnosis.blindSpots(); const BlindSpot& spot : spots) {
+        const bool isUsual = spot.kind == BlindSpot::Kind::NotAssessed || spot.kind == BlindSpot::Kind::TraceNotRun;
+        if (spot.couldChangeAnswer && !isUsual && !list.has(spot.kind))
+            return spot.message;
+    }
+    return {};
+}
+
+QString answerLine(const ProblemTally& tally, const AnswerSetting& setting)
 {
     using State = ProblemTally::State;
-    QString answer = tallySentence(tally);
-    if (setting.isCountShown && tally.problems > 0)
-        answer = tally.quietSinceMs == 0
-            ? QString()
-            : tallySentence({ .state = State::Incomplete, .quietSinceMs = tally.quietSinceMs });
-    if (setting.canTrace && tally.problems > 0
-        && (!report.wasTraced || std::ranges::any_of(report.problems, lacksTracedClients)))
-        return joinedOutlineParts({ answer, OutlineText::tr("Click Diagnose to identify holders and waiters.") }, u" ");
-    if (tally.state != State::Incomplete || setting.limit.isEmpty() || tally.quietSinceMs != 0)
-        return answer;
-    return answer.isEmpty() ? setting.limit
-                            : OutlineText::tr("%1 (%2)", "result and its limit").arg(answer, setting.limit);
+    if (tally.state == State::Unknown)
+        return tallySentence(tally);
+
+    const bool isAllQuiet = tally.quietSinceMs != 0;
+    QStringList parts;
+    if (!setting.hasRows)
+        parts += tallySentence(tally);
+    else if (isAllQuiet)
+        parts += tallySentence({ .state = State::Incomplete, .quietSinceMs = tally.quietSinceMs });
+
+    if (!isAllQuiet && !setting.quietGroups.isEmpty())
+        parts += OutlineText::tr("%1.", "a sentence").arg(setting.quietGroups);
+    if (tally.state == State::Incomplete && tally.problems == 0 && !setting.limit.isEmpty())
+        parts += OutlineText::tr("Problems may be missed: %1.").arg(setting.limit);
+    return joinedOutlineParts(parts, u" ");
 }
 
 } // namespace lockscope

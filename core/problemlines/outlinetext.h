@@ -8,21 +8,6 @@
 // escaped. Any thread.
 namespace lockscope {
 
-/// A problem or a lead in words. It can contain the start of a token, so it is for the screen only.
-struct FindingRowText {
-    Urgency urgency = Urgency::None; ///< None for a lead
-    QString badge {};
-    QString headline {};
-    QString evidence {}; ///< `2 blocked · held ≥ 2 m 05 s; usually 300 ms`; may be empty
-    QString action {}; ///< the one main action: a release if one is suggested, and otherwise the history
-};
-/// Without `namesClients`, the texts contain no client names, addresses or tokens.
-[[nodiscard]] FindingRowText findingRowText(const OutlineRow& row, const ProblemReport& report, bool namesClients);
-/// The same with all evidence, in several lines.
-[[nodiscard]] QString findingRowExplanation(const OutlineRow& row, const ProblemReport& report, bool namesClients);
-/// The explanation followed by the advice, in paragraphs.
-[[nodiscard]] QString findingRowDetails(
-    const OutlineRow& row, const ProblemReport& report, bool namesClients, const CommandTarget& target);
 /// The next steps as a shell script, with their warnings as comments. `mostReleased` is the safety limit.
 [[nodiscard]] QString suggestedCommandsText(const Problem& problem, const CommandTarget& target, int mostReleased);
 
@@ -35,13 +20,16 @@ struct FindingRowText {
 /// What the last `span` seconds of a lane show, as a sentence.
 [[nodiscard]] QString laneSentence(const ActivityTrend& activity, qsizetype span);
 
+/// The first gap of a diagnosis that could hide a problem, except for the lack of a trace and the gaps of the lock
+/// list, which listStatusOf() names. Empty if there is none.
+[[nodiscard]] QString diagnosisLimitText(const Coverage& diagnosis, const Coverage& list);
+
 struct AnswerSetting {
-    QString limit {}; ///< the first blind spot of the observation; may be empty
-    bool isCountShown = false; ///< beside the answer, which then does not repeat it
-    bool canTrace = false;
+    QString limit {}; ///< from diagnosisLimitText()
+    QString quietGroups {}; ///< from quietGroupsText()
+    bool hasRows = false; ///< problems, leads or ended problems are listed, so the answer does not count them
 };
-/// The line above the problems: the result, and its limit or the next step. Empty if there is nothing to add to the
-/// count.
-[[nodiscard]] QString answerLine(const ProblemTally& tally, const ProblemReport& report, const AnswerSetting& setting);
+/// The line below the problems. Empty if it has nothing to add to their rows.
+[[nodiscard]] QString answerLine(const ProblemTally& tally, const AnswerSetting& setting);
 
 } // namespace lockscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/rowfacts.h"
 
-#include "assessment/nextsteps.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 
@@ -16,21 +15,6 @@ struct RowFactText {
 };
 
 } // namespace
-
-bool isReleaseMainAction(const Problem& problem)
-{
-    if (suggestedReleaseCount(problem) == 0)
-        return false;
-    if (problem.kind == ProblemKind::Deadlock || problem.locks.empty())
-        return problem.kind == ProblemKind::Deadlock;
-    // Each frame asks, and the locks of one problem have one cause, so the worst few stand for all.
-    constexpr size_t mostAdvisedLocks = 10;
-    Problem sample = problem;
-    sample.locks.resize(std::min(sample.locks.size(), mostAdvisedLocks));
-    sample.keys = problem.keys.mid(0, mostAdvisedLocks);
-    return std::ranges::any_of(nextSteps(sample, {}, mostAdvisedLocks),
-        [](const NextStep& step) { return step.command.section(u' ', 1, 1) == u"force-release"; });
-}
 
 QString quietSinceText(const GroupTrend& group)
 {

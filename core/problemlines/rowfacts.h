@@ -6,9 +6,6 @@
 // What the problem lines and the totals emphasize. Texts are translated plain text. Any thread.
 namespace lockscope {
 
-/// Whether a release is the problem's main action: for a deadlock, and otherwise only if nextSteps() suggests one.
-[[nodiscard]] bool isReleaseMainAction(const Problem& problem);
-
 /// `Quiet since 07:22:49`; empty unless the group's regular acquisitions have stopped.
 [[nodiscard]] QString quietSinceText(const GroupTrend& group);
 /// Adds that to the text of a problem or lead, because the list may not show the group. `group` may be null.

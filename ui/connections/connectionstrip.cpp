@@ -105,7 +105,7 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
     m_title->setElideMode(Qt::ElideMiddle);
     m_readOnly->setState(Tone::Warning, QStringLiteral("read-only"), tr("READ-ONLY"));
     m_readOnly->setToolTip(tr("All write commands are blocked before they are sent to the server."));
-    m_sandbox->setState(Tone::Info, QStringLiteral("sandbox"), tr("SANDBOX"));
+    m_sandbox->setState(Tone::Info, QStringLiteral("sandbox"), tr("DEMO"));
     m_sandbox->setToolTip(tr("A temporary local server with demo locks. The server stops when you close the tab."));
     m_insecure->setState(Tone::Danger, QStringLiteral("warning"), tr("INSECURE TLS"));
     m_insecure->setToolTip(tr("The certificate is not verified, so traffic can be intercepted and modified."));

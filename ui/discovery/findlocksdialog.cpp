@@ -62,7 +62,7 @@ FindLocksDialog::FindLocksDialog(Deployment* deployment, QWidget* parent)
 
 void FindLocksDialog::build()
 {
-    setWindowTitle(tr("Find my locks"));
+    setWindowTitle(tr("Discover key patterns"));
     resize(fitToScreen(*this, { 760, 460 }));
     auto* explanation = new QLabel(tr("This search samples the keyspace and suggests key patterns that look like "
                                       "locks. Nothing is changed on the server."),

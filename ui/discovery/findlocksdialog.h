@@ -17,8 +17,8 @@ namespace lockscope {
 class Deployment;
 class MessageStrip;
 
-/// "Find my locks": samples the key space, lists the patterns that seem to name locks, and offers to watch those that
-/// are checked. Reads only.
+/// "Discover key patterns": samples the key space, lists the patterns that seem to name locks, and offers to watch
+/// those that are checked. Reads only.
 class FindLocksDialog final : public QDialog {
     Q_OBJECT
 public:

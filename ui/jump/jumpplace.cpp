@@ -55,11 +55,14 @@ QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry&
     QSet<const QAction*> seen;
     for (QMenu* menu : menus)
         addPlacesIn(menu, actionTitle(menu->menuAction()), places, seen);
-    const QAction* preferences = registry.action(ActionId::Preferences);
-    for (const ActionId id :
-        { ActionId::ThemeSystem, ActionId::ThemeLight, ActionId::ThemeDark, ActionId::ReduceMotion })
-        places.append(placeOfAction(registry.action(id), actionTitle(preferences)));
+
+    for (int i = 0; i < actionCount; ++i) {
+        if (QAction* action = registry.action(ActionId(i)); !seen.contains(action))
+            places.append(placeOfAction(action, registry.group(ActionId(i))));
+    }
+
     // People look for the dialog by what is in it.
+    const QAction* preferences = registry.action(ActionId::Preferences);
     for (JumpPlace& place : places) {
         if (place.title == actionTitle(preferences))
             place.detail = preferences->statusTip();

@@ -12,7 +12,6 @@ namespace lockscope {
 namespace {
 
 constexpr int familyIconSize = 16;
-constexpr int markGap = 5;
 
 } // namespace
 
@@ -23,7 +22,7 @@ void FamilyDelegate::paintCell(
     const QPoint at(cell.rect.left(), cell.rect.top() + (cell.rect.height() - familyIconSize) / 2);
     painter.drawPixmap(at, tintedPixmap(familyIcon(cell.lock.family), cell.text, familyIconSize, ratio));
     drawCellText(painter, option,
-        { lockFamilyText(cell.lock.family), cell.rect.adjusted(familyIconSize + markGap, 0, 0, 0),
+        { lockFamilyText(cell.lock.family), cell.rect.adjusted(iconSpace, 0, 0, 0),
             Qt::AlignLeading | Qt::AlignVCenter });
 }
 

@@ -11,6 +11,9 @@ class FamilyDelegate final : public LockCellDelegate {
 public:
     using LockCellDelegate::LockCellDelegate;
 
+    /// The pixels that the icon takes before the name.
+    static constexpr int iconSpace = 21;
+
 protected:
     void paintCell(QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index,
         const Cell& cell) const override;

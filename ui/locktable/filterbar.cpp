@@ -77,7 +77,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
     addClearButton(m_edit);
     m_edit->setMinimumWidth(characterWidth(m_edit->fontMetrics()) * leastCharacters);
-    m_edit->setPlaceholderText(tr("Find a job, key or holder, or filter: orders:*, held>1m"));
+    m_edit->setPlaceholderText(tr("Find a job, key or holder"));
     m_edit->setAccessibleName(tr("Filter locks"));
     m_edit->setToolTip(
         tr("<p>All terms must match. Plain words are matched against the key, token and holder; patterns with <b>*</b> "

@@ -3,7 +3,9 @@
 
 #include "common/style/characterwidth.h"
 #include "common/style/themestyle.h"
+#include "locktable/columncontents.h"
 #include "locktable/countdowndelegate.h"
+#include "locktable/familydelegate.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/lockcolumns.h"
 
@@ -144,6 +146,7 @@ LockTableLayout::LockTableLayout(QTableView* view)
     : QObject(view)
     , m_view(view)
     , m_header(view->horizontalHeader())
+    , m_contents(new ColumnContents(view))
     , m_menu(new QMenu(view))
     , m_sortMenu(new QMenu(view))
 {
@@ -156,6 +159,8 @@ LockTableLayout::LockTableLayout(QTableView* view)
     connect(m_header, &QWidget::customContextMenuRequested, m_menu,
         [this](const QPoint& at) { m_menu->popup(m_header->mapToGlobal(at)); });
     connect(m_header, &QHeaderView::sectionResized, this, &LockTableLayout::sectionResized);
+    connect(m_contents, &ColumnContents::changed, this, &LockTableLayout::fit);
+    connect(m_header, &QHeaderView::geometriesChanged, m_contents, &ColumnContents::measureSoon);
     buildMenu();
     buildSortMenu();
     reset();
@@ -195,6 +200,7 @@ void LockTableLayout::setWanted(LockColumn column, bool wanted)
     } else {
         m_wanted.remove(section);
         if (m_shownByItself.remove(section)) {
+            m_dropped.remove(section);
             m_header->moveSection(m_header->visualIndex(section), int(defaultColumnOrder().indexOf(column)));
             m_header->setSectionHidden(section, true);
         }
@@ -293,8 +299,7 @@ void LockTableLayout::fit()
     int others = 0;
     for (int i = 0; i < lockColumnCount; ++i)
         others += i != key && isShown(i) ? wantedWidth(i) : 0;
-    const int keyWidth = charactersWide(lockColumnSpec(LockColumn::Key).window.usual);
-    const int spare = m_view->viewport()->width() - others - keyWidth;
+    const int spare = m_view->viewport()->width() - others - wantedKeyWidth();
     giveWay(std::max(0, -spare));
 
     // Many libraries append a thread or a counter to a UUID, so the token shares the spare room with the key.
@@ -332,6 +337,11 @@ void LockTableLayout::showDropped()
 void LockTableLayout::dropColumns()
 {
     showDropped();
+    if (constexpr int waiters = int(LockColumn::Waiters); m_shownByItself.contains(waiters) && isEmptyColumn(waiters)) {
+        m_dropped.insert(waiters);
+        m_header->setSectionHidden(waiters, true);
+    }
+
     for (const LockColumn column : dispensableColumns) {
         const int section = int(column);
         // The library matters less than a readable token and holder.
@@ -362,20 +372,22 @@ void LockTableLayout::squeeze()
     m_header->resizeSection(key, std::max(least, roomOfKey()));
 }
 
-/// Holder and token give way last, because they are unreadable when shortened. The key takes what the others leave.
+/// The columns with room to spare give way first, then the token, then the key, and the holder last.
 void LockTableLayout::giveWay(int missing)
 {
-    QList<int> first;
-    QList<int> last;
+    QList<int> others;
+    QList<int> token;
+    QList<int> holder;
     for (int i = 0; i < lockColumnCount; ++i) {
-        const bool givesWayLast = i == int(LockColumn::Token) || i == int(LockColumn::Owner);
-        if (i != int(LockColumn::Key) && isShown(i) && !m_sizedByHand.contains(i))
-            (givesWayLast ? last : first) += i;
+        if (i == int(LockColumn::Key) || !isShown(i) || m_sizedByHand.contains(i))
+            continue;
+        (i == int(LockColumn::Token) ? token : i == int(LockColumn::Owner) ? holder : others) += i;
     }
 
-    const int keyRoom = charactersWide(lockColumnSpec(LockColumn::Key).window.usual) - leastWidth(int(LockColumn::Key));
-    missing -= shrink(first, missing);
-    shrink(last, std::max(missing - keyRoom, 0));
+    missing -= shrink(others, missing);
+    missing -= shrink(token, missing);
+    const int keyRoom = wantedKeyWidth() - leastWidth(int(LockColumn::Key));
+    shrink(holder, std::max(missing - keyRoom, 0));
 }
 
 /// Takes up to `pixels` from the wanted widths, in proportion to what each section can spare. Returns how many.
@@ -399,6 +411,19 @@ bool LockTableLayout::isShown(int section) const
     return !m_header->isSectionHidden(section) && m_header->sectionSize(section) > 0;
 }
 
+bool LockTableLayout::isEmptyColumn(int section) const
+{
+    return section != int(LockColumn::Key) && m_contents->textWidth(LockColumn(section)) == 0;
+}
+
+int LockTableLayout::wantedKeyWidth() const
+{
+    const std::optional<int> longest = m_contents->textWidth(LockColumn::Key);
+    if (!longest)
+        return charactersWide(lockColumnSpec(LockColumn::Key).window.usual);
+    return std::max(leastWidth(int(LockColumn::Key)), *longest + 2 * LockCellDelegate::margin);
+}
+
 int LockTableLayout::charactersWide(int characters) const
 {
     return characterWidth(m_view->fontMetrics()) * characters + 2 * LockCellDelegate::margin;
@@ -410,10 +435,21 @@ int LockTableLayout::leastWidth(int section) const
     const QFontMetrics metrics = m_view->fontMetrics();
     const int duration = CountdownDelegate::labelWidth(metrics) + 2 * LockCellDelegate::margin;
     constexpr int shortestBar = 30; // with its gap
-    const int needed = column == LockColumn::Remaining ? duration + shortestBar
-        : column == LockColumn::Held                   ? duration + metrics.horizontalAdvance(QStringLiteral("≥ "))
-                                                       : 0;
-    return std::max(needed, charactersWide(lockColumnSpec(column).window.least));
+    const int label = m_contents->textWidth(column).value_or(0) + 2 * LockCellDelegate::margin;
+    const int usualLeast = charactersWide(lockColumnSpec(column).window.least);
+
+    switch (column) {
+    case LockColumn::Remaining:
+        return std::max(usualLeast, duration + shortestBar);
+    case LockColumn::Held:
+        return std::max(usualLeast, duration + metrics.horizontalAdvance(QStringLiteral("≥ ")));
+    case LockColumn::State:
+        return std::max(usualLeast, label + LockCellDelegate::glyphSpace);
+    case LockColumn::Family:
+        return std::max(usualLeast, label + FamilyDelegate::iconSpace);
+    default:
+        return isEmptyColumn(section) ? std::min(usualLeast, m_header->sectionSizeHint(section)) : usualLeast;
+    }
 }
 
 /// Layouts store default widths in pixels. Earlier versions derived them from the font's average character.
@@ -431,9 +467,11 @@ int LockTableLayout::wantedWidth(int section) const
         return metrics.horizontalAdvance(QStringLiteral("00000000-0000-0000-0000-0000000000000"))
             + 2 * LockCellDelegate::margin; // a UUID, and a little more
     }
-    return m_sizedByHand.contains(section)
-        ? m_header->sectionSize(section)
-        : std::max(leastWidth(section), charactersWide(lockColumnSpec(LockColumn(section)).window.usual));
+    if (m_sizedByHand.contains(section))
+        return m_header->sectionSize(section);
+    if (isEmptyColumn(section))
+        return leastWidth(section);
+    return std::max(leastWidth(section), charactersWide(lockColumnSpec(LockColumn(section)).window.usual));
 }
 
 void LockTableLayout::buildMenu()

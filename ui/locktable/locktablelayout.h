@@ -13,8 +13,11 @@ class QTableView;
 
 namespace lockscope {
 
+class ColumnContents;
+
 /// Widths, order and visibility of the table's columns, and the sort indicator. Until the operator gives the Key column
 /// a width, it takes what the others leave; where that is little, those without a width of the operator's give way.
+/// Empty columns give their space to the key, tokens are shortened before keys, and states and libraries never are.
 /// In a narrow table, Library, Held for and then Holder are left out and State shrinks to its symbol, so that key,
 /// token and TTL stay visible.
 class LockTableLayout final : public QObject {
@@ -45,6 +48,8 @@ private:
     void updateMenu();
     void sectionResized(int section, int before, int after);
     [[nodiscard]] bool isShown(int section) const;
+    [[nodiscard]] bool isEmptyColumn(int section) const;
+    [[nodiscard]] int wantedKeyWidth() const;
     [[nodiscard]] int charactersWide(int characters) const;
     /// The operator's width, or the default.
     [[nodiscard]] int wantedWidth(int section) const;
@@ -60,6 +65,7 @@ private:
 
     QTableView* m_view;
     QHeaderView* m_header;
+    ColumnContents* m_contents;
     QMenu* m_menu;
     QMenu* m_sortMenu;
     QSet<int> m_wanted;

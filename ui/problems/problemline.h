@@ -2,64 +2,57 @@
 #pragma once
 
 #include "common/lockrequest.h"
-#include "problemlines/outlinetext.h"
+#include "common/style/theme.h"
+#include "problemlines/problemcells.h"
 
 #include <QListWidgetItem>
 
-class QPainter;
-
 namespace lockscope {
 
-/// One line of a ProblemList: a problem, a lead, or the line into which the leads are folded. Its texts are made on
-/// demand, so a line that is not on screen costs nothing. GUI thread.
+/// What all lines of a ProblemList depend on besides their rows. The references outlive the list.
+struct ProblemLineSetting {
+    const ProblemReport& report;
+    const LockTrends& trends;
+    CommandTarget target {};
+    bool canTrace = false;
+    bool isConfirmed = true; ///< false: the server cannot be seen, so no problem is known to be current
+};
+
+/// One line of a ProblemList: a problem, a lead, or the line into which all but the current problems are folded. Its
+/// cells are made on demand, so a line that is not on screen costs nothing. GUI thread.
 class ProblemLine final : public QListWidgetItem {
-    Q_DECLARE_TR_FUNCTIONS(lockscope::ProblemLine)
-
 public:
-    struct Button {
-        QString text;
-        LockRequest::Action action;
-        QRect rect;
-    };
-
-    /// Both outlive it.
-    ProblemLine(const ProblemReport& report, const LockTrends& trends)
-        : m_report(report)
-        , m_trends(trends)
+    /// `setting` outlives it.
+    explicit ProblemLine(const ProblemLineSetting& setting)
+        : m_setting(setting)
     {
     }
 
     [[nodiscard]] bool isFold() const { return !row.problem && !row.lead; }
-    [[nodiscard]] const GroupTrend* group() const { return row.groupIn(m_trends); }
-    [[nodiscard]] FindingRowText findingText() const;
-    [[nodiscard]] QString details(const CommandTarget& target) const; ///< the evidence and the advice, in paragraphs
+    [[nodiscard]] const GroupTrend* group() const { return row.groupIn(m_setting.trends); }
     [[nodiscard]] LockSubject subject() const;
-    /// The main action comes first. `rect` is that of the line.
-    [[nodiscard]] QList<Button> buttons(const QRect& rect) const;
-    [[nodiscard]] static int heightFor(const QFontMetrics& metrics) { return metrics.height() + 11; }
-    [[nodiscard]] int height(const QFontMetrics& metrics) const
-    {
-        return heightFor(metrics) + (textLines - 1) * metrics.height();
-    }
-    /// The number of text lines that show the whole text in a line of this width, up to four.
-    [[nodiscard]] int wantedTextLines(const QRect& rect) const;
+    [[nodiscard]] const ProblemCells& cells() const; ///< valid until the line changes
+    [[nodiscard]] Tone tone() const; ///< Neutral unless the line is a current problem
+    [[nodiscard]] static int heightFor(const QFontMetrics& metrics) { return metrics.height() + 13; }
 
-    void paint(QPainter& painter, const QRect& rect) const;
+    /// Shows the latest state of a row. The cells of an unchanged problem with many locks are renewed less often.
+    void setRow(const OutlineRow& latest);
+    /// Of the fold line.
+    void setFolded(const QList<OutlineRow>& rows) { m_cells = foldedProblemCells(rows); }
+    /// The report no longer has the row, and the line stays only because lines must not move now.
+    void markOutdated();
+    /// Call it after the setting or presentation mode has changed.
+    void forgetCells();
+
     [[nodiscard]] QVariant data(int role) const override;
 
-    OutlineRow row;
-    int textLines = 1; ///< with more than one, the text wraps
-    bool isOutdated = false; ///< the line stays only because lines must not move now
-    QList<OutlineRow> folded; ///< of the fold line
-    bool isExpanded = false; ///< of the fold line
+    OutlineRow row; ///< change it with setRow()
+    bool isOutdated = false;
 
 private:
-    [[nodiscard]] QString explanation() const;
-    /// For a caller that has the findingText(), which takes time for each lock of a problem.
-    [[nodiscard]] QList<Button> buttons(const QRect& rect, const FindingRowText& text) const;
-
-    const ProblemReport& m_report;
-    const LockTrends& m_trends;
+    const ProblemLineSetting& m_setting;
+    mutable std::optional<ProblemCells> m_cells;
+    mutable SteadyTime m_keepCellsUntil {};
 };
 
 } // namespace lockscope

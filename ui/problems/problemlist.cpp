@@ -8,6 +8,7 @@
 #include <QMouseEvent>
 #include <QPainter>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <QStyledItemDelegate>
 
 namespace lockscope {
@@ -20,15 +21,28 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
+        const auto* list = static_cast<const ProblemList*>(parent());
+        const ProblemLine& line = *list->line(index.row());
+        const ThemeColors& colors = currentColors();
+        const QRect rect = option.rect;
         painter->save();
-        painter->setFont(option.font);
-        static_cast<const ProblemList*>(parent())->line(index.row())->paint(*painter, option.rect);
+        painter->fillRect(rect, line.isSelected() && !line.isFold() ? colors.infoGround : colors.base);
+        painter->fillRect(rect.left(), rect.bottom(), rect.width(), 1, colors.window);
+        list->columns().paint(
+            *painter, list->labelsOf(line, rect), line.tone(), line.cells().button == ProblemButton::ForceRelease);
+
+        const bool hasFocus = list->hasFocus() && list->currentItem() == &line;
+        if (hasFocus && list->window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+            painter->setPen(colors.accent);
+            painter->setBrush(Qt::NoBrush);
+            painter->drawRect(rect.adjusted(0, 0, -1, -1));
+        }
         painter->restore();
     }
 
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const override
     {
-        return { 0, static_cast<const ProblemList*>(parent())->line(index.row())->height(option.fontMetrics) };
+        return { 0, ProblemLine::heightFor(option.fontMetrics) };
     }
 };
 
@@ -37,13 +51,12 @@ public:
 ProblemList::ProblemList(
     const ProblemReport& report, const LockTableModel& table, const LockTrends& trends, QWidget* parent)
     : QListWidget(parent)
-    , m_report(report)
+    , m_setting { report, trends }
     , m_table(table)
-    , m_trends(trends)
     , m_freeze(new TableFreeze(this))
 {
     setObjectName(QStringLiteral("problemList"));
-    setAccessibleName(tr("Problems and leads"));
+    setAccessibleName(tr("Problems"));
     setItemDelegate(new ProblemLineDelegate(this));
     setFrameShape(NoFrame);
     setVerticalScrollMode(ScrollPerPixel);
@@ -52,6 +65,9 @@ ProblemList::ProblemList(
     setMouseTracking(true);
     hide();
 
+    // Scrolling brings other lines into view, and with them other column widths.
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
+    connect(&Presentation::instance(), &Presentation::changed, this, &ProblemList::forgetCells);
     connect(this, &QListWidget::itemSelectionChanged, this, [this] {
         if (!m_isArranging && selectedLine())
             Q_EMIT lineChosen();
@@ -63,17 +79,17 @@ QList<OutlineRow> ProblemList::wantedRows() const
 {
     QList<OutlineRow> rows = m_outline.rows();
     const qsizetype problems = std::ranges::count_if(m_outline.rows(), &OutlineRow::isProblem);
-    if (rows.size() > problems + 1)
+    if (rows.size() > problems)
         rows.insert(problems, OutlineRow { .id = "leads" });
     return rows;
 }
 
 void ProblemList::refresh()
 {
-    m_outline.update({ m_report, m_trends.groups(), *m_table.census().rows });
+    m_outline.update({ m_setting.report, m_setting.trends.groups(), *m_table.census().rows });
     {
         const QScopedValueRollback arranging(m_isArranging, true);
-        if (m_freeze->isStill() || m_table.isStill())
+        if (m_freeze->isStill() || isLockListStill())
             updateLinesInPlace(wantedRows());
         else
             placeLines(wantedRows());
@@ -95,11 +111,9 @@ void ProblemList::placeLines(const QList<OutlineRow>& rows)
     while (count() > rows.size())
         delete takeItem(count() - 1);
     while (count() < rows.size())
-        addItem(new ProblemLine(m_report, m_trends));
-    for (int i = 0; i < count(); ++i) {
-        line(i)->row = rows.at(i);
-        line(i)->isOutdated = false;
-    }
+        addItem(new ProblemLine(m_setting));
+    for (int i = 0; i < count(); ++i)
+        line(i)->setRow(rows.at(i));
     if (row != currentRow())
         setCurrentRow(row, wasSelected ? QItemSelectionModel::ClearAndSelect : QItemSelectionModel::NoUpdate);
 }
@@ -108,24 +122,23 @@ void ProblemList::updateLinesInPlace(QList<OutlineRow> rows)
 {
     for (int i = 0; i < count(); ++i) {
         const auto same = std::ranges::find(std::as_const(rows), line(i)->row.id, &OutlineRow::id);
-        line(i)->isOutdated = same == rows.cend();
-        if (same != rows.cend())
-            line(i)->row = rows.takeAt(same - rows.cbegin());
+        if (same == rows.cend())
+            line(i)->markOutdated();
+        else
+            line(i)->setRow(rows.takeAt(same - rows.cbegin()));
     }
 
     // A new problem takes the line of one that has ended, unless the user aims at that line.
     for (int i = 0; i < count() && !rows.isEmpty() && rows.constFirst().isProblem(); ++i) {
-        if (line(i)->isOutdated && !isRowHidden(i) && i != currentRow() && line(i) != itemAt(m_pointer)) {
-            line(i)->row = rows.takeFirst();
-            line(i)->isOutdated = false;
-        }
+        if (line(i)->isOutdated && !isRowHidden(i) && i != currentRow() && line(i) != itemAt(m_pointer))
+            line(i)->setRow(rows.takeFirst());
     }
 
     // A further line moves only the locks below, so it can come unless the user aims at those.
     const int room = mostLines() * ProblemLine::heightFor(fontMetrics());
-    while (!m_table.isStill() && !rows.isEmpty() && rows.constFirst().isProblem() && shownHeight() < room) {
-        auto* added = new ProblemLine(m_report, m_trends);
-        added->row = rows.takeFirst();
+    while (!isLockListStill() && !rows.isEmpty() && rows.constFirst().isProblem() && shownHeight() < room) {
+        auto* added = new ProblemLine(m_setting);
+        added->setRow(rows.takeFirst());
         addItem(added);
     }
 }
@@ -135,44 +148,68 @@ void ProblemList::foldLeads()
     QList<OutlineRow> leads = m_outline.rows();
     leads.removeIf([](const OutlineRow& row) { return row.isProblem(); });
 
-    const bool isStill = m_freeze->isStill() || m_table.isStill();
+    const bool isStill = m_freeze->isStill() || isLockListStill();
     bool isBelowFold = false;
     for (int i = 0; i < count(); ++i) {
         if (!isStill || !m_isArranging)
             setRowHidden(i, isBelowFold && !m_areLeadsExpanded && !line(i)->row.isProblem());
         isBelowFold = isBelowFold || line(i)->isFold();
-        line(i)->folded = line(i)->isFold() ? leads : QList<OutlineRow>();
-        line(i)->isExpanded = m_areLeadsExpanded;
+        if (line(i)->isFold())
+            line(i)->setFolded(leads);
     }
-    if (!isStill || !m_isArranging)
-        wrapLeads();
+    m_columns.reset();
     executeDelayedItemsLayout(); // until then, Qt paints no line at all after one was added or removed
     setVisible(count() > 0 && !m_showsPast);
     updateGeometry();
     viewport()->update();
 }
 
-void ProblemList::wrapLeads()
+bool ProblemList::isLockListStill() const { return m_isPaused || m_table.isStill(); }
+
+void ProblemList::setCircumstances(const CommandTarget& target, bool canTrace, bool isConfirmed)
 {
-    // The width allows for a scroll bar, because wrapping can make one appear.
-    const QRect rect(0, 0, width() - style()->pixelMetric(QStyle::PM_ScrollBarExtent), 0);
-    bool hasChanged = false;
-    for (int i = 0; i < count(); ++i) {
-        const bool isLead = !isRowHidden(i) && !line(i)->isFold() && !line(i)->row.isProblem();
-        const int lines = isLead && isVisible() ? line(i)->wantedTextLines(rect) : 1;
-        hasChanged = std::exchange(line(i)->textLines, lines) != lines || hasChanged;
-    }
-    if (hasChanged) {
-        scheduleDelayedItemsLayout();
-        updateGeometry();
-    }
+    const bool hasChanged = target.isTraceRefused != m_setting.target.isTraceRefused || canTrace != m_setting.canTrace
+        || isConfirmed != m_setting.isConfirmed;
+    m_setting.target = target;
+    m_setting.canTrace = canTrace;
+    m_setting.isConfirmed = isConfirmed;
+    if (hasChanged)
+        forgetCells();
 }
 
-void ProblemList::resizeEvent(QResizeEvent* event)
+void ProblemList::forgetCells()
 {
-    QListWidget::resizeEvent(event);
-    if (!m_freeze->isStill() && !m_table.isStill())
-        wrapLeads();
+    for (int i = 0; i < count(); ++i)
+        line(i)->forgetCells();
+    m_columns.reset();
+    viewport()->update();
+}
+
+// Only the lines on screen count, so that the others need no card.
+const ProblemColumns& ProblemList::columns() const
+{
+    if (m_columns)
+        return *m_columns;
+
+    QList<const ProblemCells*> shown;
+    const int first = std::max(indexAt(QPoint(0, 0)).row(), 0);
+    for (int i = first; i < count() && shown.size() <= mostLines(); ++i) {
+        if (!isRowHidden(i))
+            shown += &line(i)->cells();
+    }
+    return m_columns.emplace(shown, font(), viewport()->width());
+}
+
+QList<ProblemColumns::Label> ProblemList::labelsOf(const ProblemLine& line, const QRect& rect) const
+{
+    const QString link = m_areLeadsExpanded ? tr("Hide") : tr("Show");
+    return columns().labels(line.cells(), rect, line.isFold() ? link : QString());
+}
+
+void ProblemList::paintEvent(QPaintEvent* event)
+{
+    m_columns.reset();
+    QListWidget::paintEvent(event);
 }
 
 void ProblemList::setLeadsExpanded(bool isExpanded)
@@ -220,20 +257,18 @@ QByteArrayList ProblemList::withheldProblems() const
     return withheld;
 }
 
-std::optional<FindingRowText> ProblemList::problemText(const QByteArray& id) const
+const Problem* ProblemList::currentProblem(const QByteArray& id) const
 {
     const QList<OutlineRow>& rows = m_outline.rows();
     const auto row = std::ranges::find(rows, id, &OutlineRow::id);
-    if (m_showsPast || row == rows.end() || !row->isProblem())
-        return {};
-    return findingRowText(*row, m_report, !Presentation::isOn());
+    return m_showsPast || row == rows.end() || !row->isProblem() ? nullptr : row->problem.get();
 }
 
 int ProblemList::shownHeight() const
 {
     int height = 0;
     for (int i = 0; i < count(); ++i)
-        height += isRowHidden(i) ? 0 : line(i)->height(fontMetrics());
+        height += isRowHidden(i) ? 0 : ProblemLine::heightFor(fontMetrics());
     return height;
 }
 
@@ -252,15 +287,26 @@ void ProblemList::open(const ProblemLine& line)
         sendLockRequest(*this, LockRequest::Action::History, line.subject());
 }
 
-std::optional<LockRequest::Action> ProblemList::buttonAt(const QPoint& point) const
+void ProblemList::press(const ProblemLine& line, ProblemButton button)
+{
+    if (button == ProblemButton::ForceRelease)
+        sendLockRequest(*this, LockRequest::Action::Release, line.subject());
+    else if (button == ProblemButton::TestLock)
+        sendLockRequest(*this, LockRequest::Action::Test, line.subject());
+    else if (button == ProblemButton::Diagnose)
+        Q_EMIT diagnoseRequested();
+    else
+        open(line);
+}
+
+std::optional<ProblemButton> ProblemList::buttonAt(const QPoint& point) const
 {
     const auto* at = static_cast<const ProblemLine*>(itemAt(point));
-    const QList<ProblemLine::Button> buttons = at ? at->buttons(visualItemRect(at)) : QList<ProblemLine::Button>();
-    for (const ProblemLine::Button& button : buttons) {
-        if (button.rect.contains(point) || at->isFold())
-            return button.action;
-    }
-    return {};
+    if (!at || at->isOutdated)
+        return {};
+
+    const bool isOnButton = at->isFold() || columns().buttonRect(visualItemRect(at)).contains(point);
+    return isOnButton ? std::optional(at->cells().button) : std::nullopt;
 }
 
 void ProblemList::choose(const QByteArray& id)
@@ -292,8 +338,7 @@ void ProblemList::mousePressEvent(QMouseEvent* event)
 {
     const QPoint point = event->position().toPoint();
     m_freeze->hold();
-    if (const std::optional<LockRequest::Action> action = buttonAt(point);
-        action && event->button() == Qt::LeftButton) {
+    if (const std::optional<ProblemButton> action = buttonAt(point); action && event->button() == Qt::LeftButton) {
         m_pressedButton = { static_cast<const ProblemLine*>(itemAt(point))->row.id, *action };
         return;
     }
@@ -318,10 +363,7 @@ void ProblemList::mouseReleaseEvent(QMouseEvent* event)
     if (!at || at->row.id != pressed->first || buttonAt(point) != pressed->second)
         return;
 
-    if (at->isFold())
-        open(*at);
-    else
-        sendLockRequest(*this, pressed->second, at->subject());
+    press(*at, pressed->second);
 }
 
 void ProblemList::mouseDoubleClickEvent(QMouseEvent* event)

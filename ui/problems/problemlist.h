@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "problems/problemcolumns.h"
 #include "problems/problemline.h"
 
 namespace lockscope {
@@ -8,9 +9,9 @@ namespace lockscope {
 class LockTableModel;
 class TableFreeze;
 
-/// The problems above the lock list, one line each, followed by one line for all leads. It is hidden while it is empty.
-/// No line goes or moves while the user aims at a line or at a lock below, and none comes while the user aims at a
-/// lock. Its buttons send a LockRequest. GUI thread.
+/// The current problems above the lock list, one line each, followed by one gray line for the leads, the remarks and
+/// the ended problems. It is hidden while it is empty. No line goes or moves while the user aims at a line or at a lock
+/// below, and none comes while the user aims at a lock. Its buttons send a LockRequest. GUI thread.
 class ProblemList final : public QListWidget {
     Q_OBJECT
 
@@ -22,6 +23,10 @@ public:
     void refresh();
     void forget(); ///< for another deployment
     void setShowsPast(bool showsPast); ///< problems are those of the present, so the list is then hidden
+    /// While the lock list is paused, problems still end, but no line comes or moves.
+    void setPaused(bool isPaused) { m_isPaused = isPaused; }
+    /// See ProblemLineSetting.
+    void setCircumstances(const CommandTarget& target, bool canTrace, bool isConfirmed);
     void setLeadsExpanded(bool isExpanded);
     /// Gives each problem its line even while the rows hold still, takes the focus, and selects the line with this id.
     /// Without such a line, it selects the most severe problem.
@@ -32,7 +37,11 @@ public:
     [[nodiscard]] ProblemLine* selectedLine() const; ///< null unless a current problem or lead is selected
     /// The ids of the problems that have no line because the rows hold still, the worst first.
     [[nodiscard]] QByteArrayList withheldProblems() const;
-    [[nodiscard]] std::optional<FindingRowText> problemText(const QByteArray& id) const; ///< none unless it is current
+    /// Null unless the problem is current. Valid until the next refresh().
+    [[nodiscard]] const Problem* currentProblem(const QByteArray& id) const;
+    [[nodiscard]] const ProblemColumns& columns() const;
+    /// The texts of a line as they are painted in `rect`.
+    [[nodiscard]] QList<ProblemColumns::Label> labelsOf(const ProblemLine& line, const QRect& rect) const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -40,10 +49,11 @@ public:
 Q_SIGNALS:
     void refreshed();
     void lineChosen(); ///< by the user; see selectedLine()
+    void diagnoseRequested(); ///< by the button of a line
     void menuRequested(const QPoint& globalPosition); ///< for the selected line
 
 protected:
-    void resizeEvent(QResizeEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
@@ -57,20 +67,24 @@ private:
     void placeLines(const QList<OutlineRow>& rows);
     void updateLinesInPlace(QList<OutlineRow> rows);
     void foldLeads();
-    void wrapLeads();
-    [[nodiscard]] int mostLines() const { return m_areLeadsExpanded ? 10 : 5; } ///< further lines scroll
+    void forgetCells();
+    [[nodiscard]] bool isLockListStill() const;
+    [[nodiscard]] int mostLines() const { return m_areLeadsExpanded ? 10 : 6; } ///< further lines scroll
     [[nodiscard]] int shownHeight() const;
     void open(const ProblemLine& line);
-    [[nodiscard]] std::optional<LockRequest::Action> buttonAt(const QPoint& point) const;
+    void press(const ProblemLine& line, ProblemButton button);
+    /// The whole fold line is a button, for which this returns ProblemButton::None.
+    [[nodiscard]] std::optional<ProblemButton> buttonAt(const QPoint& point) const;
 
-    const ProblemReport& m_report;
+    ProblemLineSetting m_setting;
     const LockTableModel& m_table;
-    const LockTrends& m_trends;
     LockOutline m_outline;
+    mutable std::optional<ProblemColumns> m_columns; // as last painted
     TableFreeze* m_freeze;
     QPoint m_pointer { -1, -1 };
-    std::optional<std::pair<QByteArray, LockRequest::Action>> m_pressedButton; // with the id of its line
+    std::optional<std::pair<QByteArray, ProblemButton>> m_pressedButton; // with the id of its line
     bool m_areLeadsExpanded = false;
+    bool m_isPaused = false;
     bool m_showsPast = false;
     bool m_isArranging = false;
 };

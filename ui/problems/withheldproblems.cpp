@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/withheldproblems.h"
 
-#include "common/presentation.h"
+#include "assessment/problemtext.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
 #include "common/widgets/messagestrip.h"
@@ -40,7 +40,6 @@ WithheldProblems::WithheldProblems(ProblemList& problems, QWidget* parent)
             dismiss();
     });
     connect(&problems, &ProblemList::refreshed, this, &WithheldProblems::refresh);
-    connect(&Presentation::instance(), &Presentation::changed, this, &WithheldProblems::refresh);
     connect(this, &QAbstractButton::clicked, this, [this] {
         m_problems.choose(m_announced.value(0));
         dismiss();
@@ -53,7 +52,7 @@ void WithheldProblems::refresh()
         m_announced = std::move(withheld);
         m_linger.stop();
     } else {
-        m_announced.removeIf([this](const QByteArray& id) { return !m_problems.problemText(id); });
+        m_announced.removeIf([this](const QByteArray& id) { return !m_problems.currentProblem(id); });
         if (m_announced.isEmpty())
             return dismiss();
         if (!m_linger.isActive())
@@ -62,10 +61,10 @@ void WithheldProblems::refresh()
 
     QStringList lines;
     for (const QByteArray& id : m_announced.mid(0, mostNamedWithheldProblems)) {
-        const FindingRowText problem = m_problems.problemText(id).value_or(FindingRowText());
+        const Problem& problem = *m_problems.currentProblem(id);
         if (lines.isEmpty())
-            m_tone = urgencyTone(problem.urgency);
-        lines += tr("%1: %2").arg(problem.badge, problem.headline);
+            m_tone = urgencyTone(urgencyOf(problem));
+        lines += tr("%1: %2").arg(problemTitle(problem.kind, urgencyOf(problem)), problemSubject(problem));
     }
     if (m_announced.size() > lines.size())
         lines += tr("and %L1 more").arg(m_announced.size() - lines.size());
@@ -107,7 +106,7 @@ void WithheldProblems::paintEvent(QPaintEvent*)
 
     const QRect area = rect().adjusted(withheldProblemsTextLeft, 0, -withheldProblemsPadding, 0);
     painter.drawText(area, int(Qt::AlignVCenter) | Qt::TextHideMnemonic,
-        fontMetrics().elidedText(text(), Qt::ElideRight, area.width(), Qt::TextShowMnemonic));
+        fontMetrics().elidedText(text(), Qt::ElideMiddle, area.width(), Qt::TextShowMnemonic));
 }
 
 } // namespace lockscope

@@ -11,7 +11,7 @@ namespace lockscope {
 class ProblemList;
 
 /// Counts the problems that have no line because the rows must not move, and names the worst. A click selects that
-/// problem. The banner is as high as the line of totals, so it neither covers nor moves a row. GUI thread.
+/// problem. The banner stands in the toolbar, so it neither covers nor moves a row. GUI thread.
 class WithheldProblems final : public QAbstractButton {
     Q_OBJECT
 

@@ -8,20 +8,21 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/windowframe.h"
 #include "connections/armstrip.h"
-#include "connections/completenessstrip.h"
 #include "connections/connectionstrip.h"
-#include "connections/credentialsstrip.h"
 #include "connections/linkmessage.h"
 #include "connections/notificationquestion.h"
+#include "connections/passwordform.h"
 #include "connections/savedconnections.h"
 #include "doctor/rightsprobe.h"
 #include "operations/armdialog.h"
 #include "tab/bannerarea.h"
 #include "tab/framedwindows.h"
 #include "tab/pagelist.h"
+#include "tab/statusitem.h"
 
 #include <QFileInfo>
 #include <QPushButton>
+#include <QStackedWidget>
 
 #include <algorithm>
 
@@ -34,15 +35,14 @@ ConnectionControl::ConnectionControl(
     , m_connector(new Connector(
           std::move(factory), context.settings, context.session, held, context.notice, options, context.window))
     , m_server(new ConnectionStrip(context.session, context.window))
-    , m_completeness(new CompletenessStrip(
-          context.session, context.registry.action(ActionId::EnableNotifications), context.window))
+    , m_statusItem(new StatusItem(context.session, context.registry, context.window))
     , m_armStrip(new ArmStrip(context.registry.action(ActionId::ArmWrites), SystemClock::instance(), context.window))
     , m_windowFrame(new WindowFrame(context.window))
     , m_framedWindows(new FramedWindows(context.window))
     , m_trouble(new MessageStrip(context.window))
     , m_rights(new MessageStrip(context.window))
     , m_question(new NotificationQuestion(context.session, context.window))
-    , m_credentials(new CredentialsStrip(context.window))
+    , m_passwordForm(new PasswordForm(context.window))
 {
     m_rights->setClosable(true);
     m_rights->setObjectName(QStringLiteral("missingRights"));
@@ -58,7 +58,6 @@ ConnectionControl::~ConnectionControl() { delete m_connector; }
 
 void ConnectionControl::addBanners(BannerArea& area) const
 {
-    area.add(m_credentials, BannerArea::Kind::Question);
     area.add(m_question, BannerArea::Kind::Question);
     area.add(m_trouble, BannerArea::Kind::State);
     area.add(m_rights, BannerArea::Kind::Hint);
@@ -93,17 +92,19 @@ void ConnectionControl::wireSession()
         const QList<ConnectionSpec> masters = m_connector->choice().masters();
         m_server->setInsecure(
             std::any_of(masters.begin(), masters.end(), [](const ConnectionSpec& spec) { return spec.tls.insecure; }));
-        m_completeness->setUser(m_connector->choice().spec.user);
-        m_credentials->hide();
+        m_statusItem->setUser(m_connector->choice().spec.user);
+        m_needsPassword = false;
+        showTrouble();
     });
     connect(m_connector, &Connector::renamed, this, &ConnectionControl::showTitle);
     connect(m_connector, &Connector::failed, this, &ConnectionControl::showFailure);
-    connect(m_credentials, &CredentialsStrip::given, m_connector, &Connector::connectWithCredentials);
+    connect(m_passwordForm, &PasswordForm::given, m_connector, &Connector::connectWithCredentials);
+    connect(&m_context.pages, &PageList::currentChanged, this, &ConnectionControl::showTrouble);
     const Session* session = &m_context.session;
     connect(session, &Session::deploymentChanged, this, &ConnectionControl::followDeployment);
     connect(session, &Session::statusChanged, this, &ConnectionControl::refresh);
     connect(session, &Session::momentChanged, this,
-        [this] { m_completeness->setHidden(m_context.session.past().has_value()); });
+        [this] { m_statusItem->setHidden(m_context.session.past().has_value()); });
     connect(m_armStrip, &ArmStrip::disarmRequested, this, [this] {
         if (m_context.session.deployment())
             m_context.session.deployment()->disarm();
@@ -123,7 +124,8 @@ void ConnectionControl::showFailure(const Error& error)
         ConnectionSpec refused = m_connector->choice().spec;
         refused.settleLoneWord();
         const bool isOfSentinel = error.trouble == Trouble::SentinelCredentials;
-        m_credentials->ask(error, isOfSentinel ? refused.sentinelUser : refused.user);
+        m_passwordForm->ask(error, isOfSentinel ? refused.sentinelUser : refused.user);
+        m_needsPassword = true;
     }
     m_context.session.setFailed(error);
     Q_EMIT failed(error);
@@ -132,11 +134,7 @@ void ConnectionControl::showFailure(const Error& error)
 void ConnectionControl::refresh()
 {
     const WatchStatus& status = m_context.session.status();
-    // The question for the password says it already.
-    if (status.error && status.error->kind == ErrorKind::Authentication && !m_credentials->isHidden())
-        m_trouble->clear();
-    else
-        showLinkMessage(*m_trouble, status);
+    showTrouble();
     const Deployment* deployment = m_context.session.deployment();
     const auto enable = [this](ActionId id, bool enabled) { m_context.registry.action(id)->setEnabled(enabled); };
     enable(ActionId::DeepScan, status.link == LinkState::Ready && !m_context.session.past());
@@ -145,6 +143,28 @@ void ConnectionControl::refresh()
     enable(ActionId::EnableNotifications, status.canAskForNotifications());
     showWriteAccess();
     showTitle();
+}
+
+// The other pages and the recorded past need no connection, so they stay usable and show the error in a banner.
+void ConnectionControl::showTrouble()
+{
+    const bool showsForm
+        = m_needsPassword && m_context.pages.current() == ActionId::FocusTable && !m_context.session.past();
+    if (showsForm)
+        m_trouble->clear();
+    else
+        showLinkMessage(*m_trouble, m_context.session.status());
+    if (showsForm != m_passwordForm->isHidden())
+        return;
+
+    // The focus moves first, or Qt would pass it on like the Tab key, which selects a lock.
+    QWidget* pages = m_context.pages.stack();
+    QWidget* shown = showsForm ? m_passwordForm : pages;
+    QWidget* focus = showsForm ? m_passwordForm : pages->focusWidget();
+    shown->show();
+    if (focus && m_context.window->isVisible())
+        focus->setFocus(Qt::MouseFocusReason);
+    (showsForm ? pages : m_passwordForm)->hide();
 }
 
 void ConnectionControl::showWriteAccess()

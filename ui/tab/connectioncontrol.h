@@ -8,11 +8,11 @@ namespace lockscope {
 
 class ArmStrip;
 class BannerArea;
-class CompletenessStrip;
 class ConnectionStrip;
-class CredentialsStrip;
 class FramedWindows;
 class NotificationQuestion;
+class PasswordForm;
+class StatusItem;
 class WindowFrame;
 
 /// Which server the window is connected to, whether it may write there, and what is wrong: joins the connector to the
@@ -27,7 +27,8 @@ public:
 
     // Widgets for the window to place.
     [[nodiscard]] ConnectionStrip* server() const { return m_server; }
-    [[nodiscard]] CompletenessStrip* completeness() const { return m_completeness; }
+    [[nodiscard]] StatusItem* statusItem() const { return m_statusItem; }
+    [[nodiscard]] PasswordForm* passwordForm() const { return m_passwordForm; } ///< takes the place of the Locks page
     [[nodiscard]] ArmStrip* armStrip() const { return m_armStrip; }
     void addBanners(BannerArea& area) const;
 
@@ -44,6 +45,7 @@ private:
     void followDeployment();
     void showFailure(const Error& error);
     void refresh();
+    void showTrouble();
     void showWriteAccess();
     void showTitle();
     [[nodiscard]] QWidget* makeArmDialog();
@@ -52,14 +54,15 @@ private:
     QString m_recording;
     Connector* m_connector;
     ConnectionStrip* m_server;
-    CompletenessStrip* m_completeness;
+    StatusItem* m_statusItem;
     ArmStrip* m_armStrip;
     WindowFrame* m_windowFrame;
     FramedWindows* m_framedWindows;
     MessageStrip* m_trouble; // goes when it is over
     MessageStrip* m_rights; // what the server does not allow
     NotificationQuestion* m_question;
-    CredentialsStrip* m_credentials;
+    PasswordForm* m_passwordForm;
+    bool m_needsPassword = false;
 };
 
 } // namespace lockscope

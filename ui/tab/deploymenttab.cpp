@@ -12,8 +12,8 @@
 #include "common/widgets/taborder.h"
 #include "connections/armstrip.h"
 #include "connections/choicetarget.h"
-#include "connections/completenessstrip.h"
 #include "connections/connectionstrip.h"
+#include "connections/passwordform.h"
 #include "deployment/watchsession.h"
 #include "families/familiesdialog.h"
 #include "families/familyfaults.h"
@@ -30,6 +30,7 @@
 #include "operations/holdingspanel.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
+#include "problemlines/rowfacts.h"
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
 #include "problems/problempanel.h"
@@ -52,7 +53,7 @@
 #include "tab/requestcontrol.h"
 #include "tab/rowcontrol.h"
 #include "tab/serverwindows.h"
-#include "tab/statuspanel.h"
+#include "tab/statusitem.h"
 #include "tab/storycontrol.h"
 #include "tab/tablecontrol.h"
 #include "trends/trendstrip.h"
@@ -95,7 +96,6 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     , m_heldLocks(new HeldLocks(*m_session, this))
     , m_alerts(new AlertControl(this))
     , m_statusBar(new QStatusBar(this))
-    , m_statusPanel(new StatusPanel(*m_session, statusBar()))
     , m_families(new MessageStrip(this))
     , m_linkQuestion(new MessageStrip(this))
 {
@@ -205,20 +205,23 @@ void DeploymentTab::openGoTo(JumpScope scope)
 void DeploymentTab::buildLocksPage(const WindowContext& context)
 {
     m_monitor = new MonitorControl(context, *m_table);
-    m_problems = new ProblemControl(context, connector(), *m_table, m_monitor->strip());
+    m_problems = new ProblemControl(context, connector(), *m_table);
     ProblemList* problems = m_monitor->problems();
+    connect(problems, &ProblemList::refreshed, m_problems->panel(), [this, problems] {
+        m_problems->panel()->setBesideRows(problems->count() > 0, quietGroupsText(m_monitor->sampler().trends()));
+    });
     auto* rows = new RowControl(
         context, { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector() });
     auto* page = new LocksPage(context,
-        { m_problems->panel(), filterBar(), m_connection->completeness(), problems, view(), details(),
-            m_operations->holdings(), m_story->results(), rows->menu(), rows->normalAction() });
+        { m_problems->panel(), filterBar(), m_monitor->strip(), problems, view(), details(), m_operations->holdings(),
+            m_story->results(), rows->menu(), rows->normalAction() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);
     connect(page, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock() || details()->hasFinding()); });
-    m_problems->panel()->addBanner(new WithheldProblems(*problems, m_problems->panel()));
+    page->setNewProblemsBanner(new WithheldProblems(*problems, page));
     connect(page, &LocksPage::detailsClosed, this, [this, rows] {
         view()->setFocus(Qt::OtherFocusReason);
         rows->clear();
@@ -247,6 +250,7 @@ void DeploymentTab::buildCentre()
     m_pageBar = new PageBar(*m_registry, *m_pages, this);
     content->addWidget(m_pageBar->viewBar());
     content->addWidget(m_pages->stack(), 1);
+    content->addWidget(m_connection->passwordForm(), 1);
     auto* row = new QHBoxLayout;
     row->addWidget(m_pageBar);
     row->addLayout(content, 1);
@@ -265,6 +269,7 @@ void DeploymentTab::buildStatusBar()
     m_connection->server()->setMinimumWidth(1);
     m_connection->server()->setContentsMargins(4, 0, 0, 0);
     statusBar()->addWidget(m_connection->server());
+    statusBar()->addPermanentWidget(m_connection->statusItem());
     statusBar()->addPermanentWidget(m_past->sign());
     statusBar()->setSizeGripEnabled(false);
     connect(m_past->sign(), &RecordingSign::preferencesWanted, m_registry->action(ActionId::Preferences),
@@ -284,8 +289,10 @@ void DeploymentTab::orderFocus()
         QWidget* last = window()->previousInFocusChain();
         while (last != window() && !(page->isAncestorOf(last) && (last->focusPolicy() & Qt::TabFocus)))
             last = last->previousInFocusChain();
-        if (last != window())
-            setTabOrder(last, m_past->sign());
+        if (last != window()) {
+            setTabOrder(last, m_connection->statusItem());
+            setTabOrder(m_connection->statusItem(), m_past->sign());
+        }
     });
 }
 
@@ -324,7 +331,6 @@ void DeploymentTab::wireTable()
         details()->look();
     });
     connect(view(), &LockTableView::visibleLocksChanged, this, &DeploymentTab::tellVisibleLocks);
-    connect(view(), &LockTableView::pausedChanged, m_statusPanel, &StatusPanel::setPaused);
     connect(view(), &LockTableView::pausedChanged, this, &DeploymentTab::showPaused);
     connect(m_session, &Session::statusChanged, this, &DeploymentTab::showPaused);
 }
@@ -503,7 +509,7 @@ void DeploymentTab::showLocks(LockDelta&& delta)
 
 void DeploymentTab::showPaused()
 {
-    m_connection->completeness()->setPaused(
+    m_connection->statusItem()->setPaused(
         view()->isPaused() ? std::optional<qsizetype>(model()->heldBackCount()) : std::nullopt);
 }
 

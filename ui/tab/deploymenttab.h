@@ -37,7 +37,6 @@ class ServerWindows;
 class SavedConnectionsFile;
 class SecretStore;
 class Settings;
-class StatusPanel;
 class StoryControl;
 class TableControl;
 class WallBoard;
@@ -172,7 +171,6 @@ private:
     Guide* m_guide = nullptr;
 
     QStatusBar* m_statusBar;
-    StatusPanel* m_statusPanel;
     MessageStrip* m_families; // faults of the families file
     MessageStrip* m_linkQuestion; // before a link connects to a strange server
     MessageStrip* m_announcements = nullptr; // actions of other operators

@@ -74,9 +74,9 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(buildToolBar());
-    layout->addWidget(parts.totals);
     layout->addWidget(separatorLine(this));
     layout->addWidget(parts.problems);
+    layout->addWidget(parts.answer);
     buildSplitters();
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
@@ -120,25 +120,31 @@ void LocksPage::showGrouping()
 QLayout* LocksPage::buildToolBar()
 {
     buildAlertButton(*m_parts.filter);
-    auto* actions = new QHBoxLayout;
-    actions->setSpacing(6);
-    actions->addWidget(m_parts.completeness);
-    actions->addStretch();
-    actions->addWidget(buildGrouping());
-    for (const ActionId id : { ActionId::ShowHistory, ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
+    m_toolButtons = new QHBoxLayout;
+    m_toolButtons->setSpacing(6);
+    m_toolButtons->addWidget(m_parts.trends);
+    m_toolButtons->addStretch();
+    m_toolButtons->addWidget(buildGrouping());
+    for (const ActionId id : { ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
         button->setObjectName(button->defaultAction()->objectName() + QStringLiteral("Tool"));
-        button->setToolButtonStyle(id == ActionId::ShowHistory ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
-        actions->addWidget(button);
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        m_toolButtons->addWidget(button);
         m_releaseButton = button; // the last one
     }
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
     m_toolBar->setContentsMargins(8, 5, 8, 5);
     m_toolBar->setSpacing(8);
     m_toolBar->addWidget(m_parts.filter, 1);
-    m_toolBar->addLayout(actions);
+    m_toolBar->addLayout(m_toolButtons);
     return m_toolBar;
+}
+
+void LocksPage::setNewProblemsBanner(QWidget* banner)
+{
+    m_newProblems = banner;
+    m_toolButtons->insertWidget(0, banner);
 }
 
 void LocksPage::buildAlertButton(FilterBar& filter)
@@ -305,19 +311,39 @@ bool LocksPage::eventFilter(QObject* watched, QEvent* event)
     return watched->event(&quiet);
 }
 
+void LocksPage::adaptToolBar(bool isNarrow)
+{
+    // The decision must not depend on the parts that it shows or hides.
+    const int spacing = m_toolBar->spacing();
+    const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
+    const int filterRow = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 2 * spacing;
+    int buttons = 0;
+    for (int i = 0; i < m_toolButtons->count(); ++i) {
+        const QWidget* part = m_toolButtons->itemAt(i)->widget();
+        if (part && part != m_parts.trends && part != m_newProblems)
+            buttons += part->sizeHint().width() + spacing;
+    }
+
+    const bool wraps = isNarrow || filterRow + buttons > width();
+    m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+
+    const int trends = m_parts.trends->sizeHint().width() + spacing;
+    const bool hasNewProblems = m_newProblems && !m_newProblems->isHidden();
+    const bool trendsFit = (wraps ? 2 * spacing : filterRow) + buttons + trends <= width();
+    m_parts.trends->setVisible(trendsFit && !hasNewProblems);
+
+    const int used = filterRow + (wraps ? 0 : buttons + (trendsFit ? trends : 0));
+    const bool textFits = used + m_alertTextWidth <= width();
+    m_alertButton->setToolButtonStyle(textFits ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+}
+
 void LocksPage::adaptToWidth()
 {
     if (!m_tableAndSide)
         return;
     const bool isNarrow = width() < (height() < lowLocksPage ? narrowestSideBySide : narrowLocksPage);
-    const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
-    const int filterRow
-        = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 2 * m_toolBar->spacing();
-    const int oneRow = filterRow + m_toolBar->itemAt(1)->sizeHint().width() + m_toolBar->spacing();
-    const bool wraps = isNarrow || oneRow > width();
-    m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    const bool textFits = (wraps ? filterRow : oneRow) + m_alertTextWidth <= width();
-    m_alertButton->setToolButtonStyle(textFits ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    adaptToolBar(isNarrow);
+
     const Qt::Orientation orientation = isNarrow ? Qt::Vertical : Qt::Horizontal;
     if (orientation == m_tableAndSide->orientation())
         return;

@@ -16,16 +16,16 @@ namespace lockscope {
 
 class FilterBar;
 
-/// Lays out the Locks page: the toolbar, the totals, the problems, the list, and the panels beside them. In a narrow
-/// window, the toolbar wraps and the details move down, so that the locks keep their main columns.
+/// Lays out the Locks page: the toolbar, the problems, the list, and the panels beside them. In a narrow window, the
+/// toolbar omits the trends and then wraps, and the details move down, so that the locks keep their main columns.
 class LocksPage final : public QWidget {
     Q_OBJECT
 public:
     /// The page takes ownership of these widgets.
     struct Parts {
-        QWidget* totals;
+        QWidget* answer; ///< below the problems, so that it never moves their buttons
         FilterBar* filter;
-        QWidget* completeness;
+        QWidget* trends;
         QWidget* problems;
         QWidget* table;
         QWidget* details;
@@ -36,6 +36,8 @@ public:
     };
     LocksPage(const WindowContext& context, const Parts& parts);
 
+    /// While `banner` is not hidden, it takes the place of the trends, so that it moves no row. Takes ownership.
+    void setNewProblemsBanner(QWidget* banner);
     /// The details are visible only while there is a lock to show.
     void setHasLock(bool hasLock);
     [[nodiscard]] ListGrouping grouping() const;
@@ -60,12 +62,15 @@ private:
     void savePanels();
     void showPanels();
     void adaptToWidth();
+    void adaptToolBar(bool isNarrow);
     void showGrouping();
     void colorReleaseButton();
 
     const WindowContext m_context;
     const Parts m_parts;
     QBoxLayout* m_toolBar = nullptr;
+    QBoxLayout* m_toolButtons = nullptr;
+    QWidget* m_newProblems = nullptr;
     QToolButton* m_alertButton = nullptr;
     int m_alertTextWidth = 0; // what its text adds to its width
     QSplitter* m_tableAndSide = nullptr;

@@ -17,7 +17,8 @@ struct SharedMenus {
     QMenu* order = nullptr;
     QMenu* views = nullptr;
 };
-/// The menus that the menu bar shows while `owner` is the current tab. `owner` owns them.
+/// The menus that the menu bar shows while `owner` is the current tab. `owner` owns them. They have only the common
+/// actions; Go to finds all, and a shortcut needs no menu.
 [[nodiscard]] QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& shared, QWidget* owner);
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/traceadvice.h"
 #include "common/widgets/messagestrip.h"
 #include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
@@ -38,6 +39,10 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     connect(m_sampler, &TrendSampler::sampled, this,
         [this] { m_context.session.trace().setQuietSince(m_sampler->trends().activity().quietSinceMs()); });
     connect(&context.session.trace(), &SessionTrace::tallyChanged, this, &MonitorControl::refreshStrip);
+    connect(&context.session, &Session::statusChanged, this, &MonitorControl::followCircumstances);
+    connect(&context.session.trace().flow(), &TraceFlow::changed, this, &MonitorControl::followCircumstances);
+    connect(
+        m_problems, &ProblemList::diagnoseRequested, context.registry.action(ActionId::Diagnose), &QAction::trigger);
     connect(&context.session, &Session::momentChanged, this, &MonitorControl::refreshRows);
     connect(
         table.view()->findChild<PeriodPicker*>(), &PeriodPicker::periodSelected, this, &MonitorControl::selectPeriod);
@@ -58,14 +63,23 @@ void MonitorControl::refreshRows()
     // Problems and trends are those of the present.
     const bool showsPast = m_context.session.past().has_value();
     m_problems->setShowsPast(showsPast);
-    if (m_table.view()->isPaused() && !showsPast)
-        return;
+    const bool isPaused = m_table.view()->isPaused();
+    m_problems->setPaused(isPaused);
 
-    LockTableModel* model = m_table.model();
-    model->setKnownGroups(
-        model->groupRows().setTrends(showsPast ? nullptr : &m_sampler->trends(), m_problems->outline().standbys()));
+    if (LockTableModel* model = m_table.model(); showsPast || !isPaused) {
+        model->setKnownGroups(
+            model->groupRows().setTrends(showsPast ? nullptr : &m_sampler->trends(), m_problems->outline().standbys()));
+    }
     if (!showsPast)
         m_problems->refresh();
+}
+
+void MonitorControl::followCircumstances()
+{
+    const SessionTrace& trace = m_context.session.trace();
+    const bool canTrace
+        = trace.refusal().isEmpty() && !isTraceRefused(trace) && trace.flow().step() == TraceFlow::Step::Idle;
+    m_problems->setCircumstances(adviceTarget(trace), canTrace, isCurrent(healthOf(m_context.session.status())));
 }
 
 void MonitorControl::refreshStrip() { m_strip->refresh(m_context.session.trace().tally(), m_sampler->isRateExact()); }

@@ -36,6 +36,7 @@ Q_SIGNALS:
 private:
     void refreshStrip();
     void refreshRows();
+    void followCircumstances();
     void selectPeriod(const SelectedPeriod& period);
 
     const WindowContext m_context;

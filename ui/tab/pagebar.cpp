@@ -32,7 +32,7 @@ constexpr std::array pageBarEntries {
     PageBarEntry { ActionId::FocusTable, ActionId::FocusTable, QT_TRANSLATE_NOOP("lockscope::PageBar", "Locks"), "lock",
         "reference/window.md#locks" },
     PageBarEntry { ActionId::ShowIncidents, ActionId::ShowIncidents,
-        QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "history", "reference/window.md#incidents" },
+        QT_TRANSLATE_NOOP("lockscope::PageBar", "Incidents"), "warning", "reference/window.md#incidents" },
     PageBarEntry { ActionId::ShowAudit, ActionId::ShowIncidents, QT_TRANSLATE_NOOP("lockscope::PageBar", "Audit"), "",
         "reference/audit-log.md#audit-log" },
     PageBarEntry { ActionId::ShowServer, ActionId::ShowServer, QT_TRANSLATE_NOOP("lockscope::PageBar", "Server"),

@@ -92,14 +92,12 @@ void askForIncidentFile(const WindowContext& context, const IncidentExport& want
 
 } // namespace
 
-ProblemControl::ProblemControl(
-    const WindowContext& context, const Connector& connector, TableControl& table, QWidget* totals)
+ProblemControl::ProblemControl(const WindowContext& context, const Connector& connector, TableControl& table)
     : QObject(context.window)
     , m_context(context)
     , m_connector(connector)
     , m_table(table)
-    , m_panel(
-          new ProblemPanel(context.session, totals, context.registry.action(ActionId::ExportIncident), context.window))
+    , m_panel(new ProblemPanel(context.session, context.window))
 {
     const auto on
         = [this](ActionId id, auto slot) { connect(m_context.registry.action(id), &QAction::triggered, this, slot); };
@@ -122,7 +120,7 @@ void ProblemControl::followDeployment()
     m_isDemoPending = choice.spec.topology == Topology::Sandbox && choice.spec.sandbox.demoWorkload;
     if (m_isDemoPending && m_context.session.deployment())
         m_context.notice.showMessage(Tone::Info,
-            tr("This is a demo with simulated clients: click Release beside the deadlock, or search for "
+            tr("This is a demo with simulated clients: click Force-release beside the deadlock, or search for "
                "monthly-report."));
 }
 

@@ -14,8 +14,8 @@ struct RecordedIncident;
 class ProblemControl final : public QObject {
     Q_OBJECT
 public:
-    /// `connector` and `table` outlive it. The panel takes ownership of `totals`.
-    ProblemControl(const WindowContext& context, const Connector& connector, TableControl& table, QWidget* totals);
+    /// `connector` and `table` outlive it.
+    ProblemControl(const WindowContext& context, const Connector& connector, TableControl& table);
 
     [[nodiscard]] ProblemPanel* panel() const { return m_panel; } ///< for the tab to place
     /// Asks for a file, and saves this incident of `recording` with the recorded holds of its locks.

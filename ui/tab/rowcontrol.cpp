@@ -15,6 +15,7 @@
 #include "locktable/selectedholds.h"
 #include "operations/model/safetysettings.h"
 #include "problemlines/normalgroup.h"
+#include "problemlines/outlinetext.h"
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
 #include "tab/pagelist.h"
@@ -112,7 +113,7 @@ void RowControl::refreshDetails()
 
     QString text;
     if (const ProblemLine* line = m_parts.problems.selectedLine())
-        text = line->details(adviceTarget(m_context.session.trace()));
+        text = line->cells().explanation;
     else if (const ListSection* section = currentGroup())
         text = model->groupRows().details(*section);
     else if (extra && extra->kind == ExtraRow::Kind::Match)
@@ -175,7 +176,7 @@ void RowControl::addFindingActions(const ProblemLine& line)
     const LockSubject subject = line.subject();
     const std::shared_ptr<const Problem> problem = line.row.problem;
     if (problem && subject.mostReleased > 0)
-        addRequest(tr("Release…"), LockRequest::Action::Release, subject);
+        addRequest(tr("Force-release…"), LockRequest::Action::Release, subject);
     addRequest(tr("History"), LockRequest::Action::History, subject);
     if (problem && line.row.locks.isEmpty() && !subject.locks.isEmpty())
         addRequest(tr("Look up the key"), LockRequest::Action::Show, subject);

@@ -2,9 +2,7 @@
 #include "trends/trendstrip.h"
 
 #include "common/figure.h"
-#include "common/selectedperiod.h"
 #include "common/urgencytone.h"
-#include "problemlines/rowfacts.h"
 #include "trends/trendpaint.h"
 
 #include <QHBoxLayout>
@@ -12,7 +10,7 @@
 
 namespace lockscope {
 
-/// A title, a value, a note and a sparkline, in one line.
+/// A title, a sparkline and a value, in one line.
 class TrendFigure final : public QWidget {
 public:
     /// `member` selects the trend among the totals; null selects the acquisition rate.
@@ -24,16 +22,13 @@ public:
         , m_member(member)
     {
         setObjectName(QString::fromLatin1(name));
-        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     }
 
-    void setValue(const QString& value, Tone tone, const QString& note = {})
+    void setValue(const QString& value, Tone tone)
     {
-        const QString caption = note.isEmpty() ? m_title : QString(m_title + u" \u00b7 " + note);
-        if (value != m_value || note != m_note) {
-            setAccessibleName(TrendStrip::tr("%1: %2").arg(caption, value));
-            m_value = value;
-            m_note = note;
+        if (std::exchange(m_value, value) != value) {
+            setAccessibleName(TrendStrip::tr("%1: %2").arg(m_title, value));
             updateGeometry();
         }
         m_tone = tone;
@@ -42,7 +37,7 @@ public:
 
     [[nodiscard]] QSize sizeHint() const override
     {
-        return { fontMetrics().horizontalAdvance(m_title) + valueWidth() + noteWidth() + 2 * gap + chartWidth,
+        return { fontMetrics().horizontalAdvance(m_title) + valueWidth() + 2 * gap + chartWidth,
             fontMetrics().height() };
     }
 
@@ -51,15 +46,16 @@ protected:
     {
         const ThemeColors& colors = currentColors();
         QPainter painter(this);
-        const int valueLeft = fontMetrics().horizontalAdvance(m_title) + gap;
         painter.setPen(colors.muted);
         painter.drawText(rect(), Qt::AlignVCenter, m_title);
-        painter.drawText(rect().adjusted(valueLeft + valueWidth() + gap, 0, 0, 0), Qt::AlignVCenter, m_note);
+
+        const int chartLeft = fontMetrics().horizontalAdvance(m_title) + gap;
+        paintSparkline(painter, { chartLeft, 1, chartWidth, height() - 3 }, m_trends.totalsSpan(),
+            [this](qsizetype ago) { return secondAgo(ago); });
+
         painter.setFont(valueFont());
         painter.setPen(m_tone == Tone::Neutral ? colors.text : colors.tone(m_tone));
-        painter.drawText(rect().adjusted(valueLeft, 0, 0, 0), Qt::AlignVCenter, m_value);
-        paintSparkline(painter, { sizeHint().width() - chartWidth, 1, chartWidth, height() - 3 }, m_trends.totalsSpan(),
-            [this](qsizetype ago) { return secondAgo(ago); });
+        painter.drawText(rect().adjusted(chartLeft + chartWidth + gap, 0, 0, 0), Qt::AlignVCenter, m_value);
     }
 
 private:
@@ -86,14 +82,13 @@ private:
     [[nodiscard]] int valueWidth() const
     {
         const QFontMetrics metrics(valueFont());
-        return std::max(metrics.horizontalAdvance(m_value), m_note.isEmpty() ? 2 * metrics.horizontalAdvance(u'0') : 0);
+        // The least width keeps the toolbar still while small numbers change.
+        return std::max(metrics.horizontalAdvance(m_value), metrics.horizontalAdvance(QStringLiteral("00.0")));
     }
-    [[nodiscard]] int noteWidth() const { return m_note.isEmpty() ? 0 : fontMetrics().horizontalAdvance(m_note) + gap; }
 
     const QString m_title;
     const LockTrends& m_trends;
     float DeploymentSecond::*m_member;
-    QString m_note;
     QString m_value;
     Tone m_tone = Tone::Neutral;
 };
@@ -101,35 +96,27 @@ private:
 TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     : QWidget(parent)
     , m_trends(trends)
-    , m_problems(new TrendFigure("trendProblems", tr("Problems"), trends, &DeploymentSecond::problems, this))
-    , m_blocked(new TrendFigure("trendBlocked", tr("Blocked clients"), trends, &DeploymentSecond::blocked, this))
-    , m_rate(new TrendFigure("trendRate", tr("Acquisitions"), trends, nullptr, this))
+    , m_rate(new TrendFigure("trendRate", tr("Acquired"), trends, nullptr, this))
+    , m_blocked(new TrendFigure("trendBlocked", tr("Blocked"), trends, &DeploymentSecond::blocked, this))
 {
     setAccessibleName(tr("Trends"));
+    m_rate->setToolTip(tr("The rate at which clients acquire locks"));
+    m_blocked->setToolTip(tr("The number of clients that are known to be blocked by a problem"));
+
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 12, 0);
-    row->setSpacing(18);
-    for (QWidget* figure : { m_problems, m_blocked, m_rate })
-        row->addWidget(figure);
+    row->setContentsMargins(4, 0, 4, 0);
+    row->setSpacing(14);
+    row->addWidget(m_rate);
+    row->addWidget(m_blocked);
 }
 
 void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)
 {
-    const QString soFar = tally.state == ProblemTally::State::Incomplete ? tr("so far") : QString();
-    m_problems->setValue(problemCountText(tally), urgencyTone(tally.worst), soFar);
-    m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral,
-        tally.isBlockedExact ? soFar : QString());
-    showRate(isRateExact);
-}
-
-void TrendStrip::showRate(bool isExact)
-{
     const std::optional<double> rate = m_trends.activity().currentRate();
-    const qint64 stoppedMs = m_trends.activity().quietSinceMs();
-    const QString note
-        = stoppedMs != 0 ? tr("none since %1").arg(wallSecondText(stoppedMs)) : quietGroupsText(m_trends);
-    m_rate->setValue((rate && !isExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
-        note.isEmpty() ? Tone::Neutral : Tone::Warning, note);
+    const bool hasStopped = m_trends.activity().quietSinceMs() != 0;
+    m_rate->setValue((rate && !isRateExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
+        hasStopped ? Tone::Warning : Tone::Neutral);
+    m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral);
 }
 
 } // namespace lockscope

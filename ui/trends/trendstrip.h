@@ -9,7 +9,7 @@ namespace lockscope {
 
 class TrendFigure;
 
-/// The problems, the blocked clients and the acquisition rate, each with its trend. GUI thread.
+/// The acquisition rate and the blocked clients, each with its trend. GUI thread.
 class TrendStrip final : public QWidget {
     Q_OBJECT
 public:
@@ -20,12 +20,9 @@ public:
     void refresh(const ProblemTally& tally, bool isRateExact);
 
 private:
-    void showRate(bool isExact);
-
     const LockTrends& m_trends;
-    TrendFigure* m_problems;
-    TrendFigure* m_blocked;
     TrendFigure* m_rate;
+    TrendFigure* m_blocked;
 };
 
 } // namespace lockscope

@@ -15,7 +15,7 @@
 
 namespace lockscope {
 
-/// "Find my locks": from the empty table to a watch of what was found.
+/// "Discover key patterns": from the empty table to a watch of what was found.
 class FindLocksTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:

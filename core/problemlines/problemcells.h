@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/card/cardparts.h"
+#include "problemlines/lockoutline.h"
+
+// The rows above the lock list, in translated plain text. Pure functions, for any thread.
+namespace lockscope {
+
+/// The one button of a row.
+enum class ProblemButton : quint8 { None, ForceRelease, Diagnose, TestLock, History };
+
+/// One row. Each cell is a few words, and may be empty. A value.
+struct ProblemCells {
+    QString verdict {};
+    CardTone tone = CardTone::Muted; ///< Warning or Critical only for a current problem
+    QString subject {}; ///< the key or the pattern
+    QString count {}; ///< `200 locks`
+    CardRow row {};
+    ProblemButton button = ProblemButton::None;
+    QString buttonText {};
+    QString explanation {}; ///< the cells and the rest of the card, in several lines
+};
+
+/// The card of a problem or lead as a row. `context.report` must be set, and `group` may be null. `canTrace`: a trace
+/// could start now. Takes some microseconds for each lock of a problem.
+[[nodiscard]] ProblemCells problemCells(
+    const OutlineRow& row, const GroupTrend* group, const CardContext& context, bool canTrace);
+/// The gray row that stands for all rows that are not current problems: `2 groups · 1 ended problem`.
+[[nodiscard]] ProblemCells foldedProblemCells(const QList<OutlineRow>& folded);
+/// For a row that is still on screen although the report no longer has it.
+[[nodiscard]] ProblemCells outdatedProblemCells(const ProblemCells& last);
+
+} // namespace lockscope
