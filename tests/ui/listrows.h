@@ -71,8 +71,9 @@ inline void clickLine(const ProblemLine* line)
 
 inline void clickMainAction(const QWidget& tab, const ProblemLine* line)
 {
+    const QRect rect = lineRect(line);
     QTest::mouseClick(
-        problemsOf(tab)->viewport(), Qt::LeftButton, {}, line->buttons(lineRect(line)).constFirst().rect.center());
+        problemsOf(tab)->viewport(), Qt::LeftButton, {}, problemsOf(tab)->columns().buttonRect(rect).center());
 }
 
 /// The visible entries of the selected row's menu.

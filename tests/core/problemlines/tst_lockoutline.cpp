@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/problemtext.h"
 #include "problemlines/outlinetext.h"
+#include "problemlines/problemcells.h"
 #include "support/steppedclock.h"
 #include "trends/laneruns.h"
 
@@ -46,6 +47,10 @@ struct OutlinedWatch {
         outline.update({ report, trends.groups(), *locks });
         return outline.rows();
     }
+    [[nodiscard]] ProblemCells cellsOf(const OutlineRow& row) const
+    {
+        return problemCells(row, nullptr, { .now = clock.now(), .report = &report }, false);
+    }
 
     SteppedClock clock;
     LockAccount account;
@@ -70,6 +75,7 @@ class LockOutlineTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void problemsComeFirstAndAppearOnce();
+    void onlyCountedProblemsHaveAColor();
     void aLeaderIsAGroup();
     void anIdFollowsTheLocksOfItsProblem();
     void onlyAStuckLockSuggestsARelease();
@@ -99,6 +105,29 @@ void LockOutlineTest::problemsComeFirstAndAppearOnce()
     QCOMPARE(outlinedKeys(rows[1]), QByteArrayList { "lock:billing" });
     QVERIFY(rows[1].isProblem() && !rows[2].isProblem() && rows[3].lead);
     QCOMPARE(outlinedKeys(rows[3]), QByteArrayList { "lock:yak" });
+}
+
+void LockOutlineTest::onlyCountedProblemsHaveAColor()
+{
+    OutlinedWatch watch;
+    watch.addProblem(watch.hold("lock:billing")).resolve(Resolution::HoldEnded, 1000);
+    watch.addProblem(watch.hold("lock:billing"));
+    watch.addProblem(watch.hold("lock:export")).resolve(Resolution::NotSeen, 1000);
+    watch.addProblem(watch.hold("lock:remark"), TraceSeverity::Info);
+    const QList<OutlineRow> rows = watch.pass();
+
+    QStringList verdicts;
+    for (const OutlineRow& row : rows) {
+        const ProblemCells cells = watch.cellsOf(row);
+        QCOMPARE(cells.tone != CardTone::Muted, row.isProblem());
+        verdicts += cells.verdict;
+    }
+    QCOMPARE(verdicts.mid(1), (QStringList { u"Ended"_s, u"Not seen again"_s, u"Worth checking"_s }));
+
+    const ProblemTally tally = ProblemCounter().count(watch.report, Health::Live, false, {});
+    QCOMPARE(tally.problems, 1);
+    QCOMPARE(std::ranges::count_if(rows, &OutlineRow::isProblem), tally.problems);
+    QVERIFY(foldedProblemCells(rows.mid(1)).count.endsWith(u"2 ended problems"));
 }
 
 void LockOutlineTest::aLeaderIsAGroup()
@@ -134,20 +163,32 @@ void LockOutlineTest::onlyAStuckLockSuggestsARelease()
     watch.addProblem(watch.hold("lock:cycle")).kind = ProblemKind::Deadlock;
     QStringList actions;
     for (const OutlineRow& row : watch.pass())
-        actions += findingRowText(row, watch.report, true).action;
-    QCOMPARE(actions, (QStringList { u"Release…"_s, u"History"_s, u"History"_s, u"Release…"_s, u"History"_s }));
-    const QString remark = findingRowExplanation(watch.outline.rows().at(4), watch.report, true);
+        actions += watch.cellsOf(row).buttonText;
+    QCOMPARE(actions,
+        (QStringList { u"Force-release…"_s, u"Test this lock"_s, u"History"_s, u"Force-release…"_s, u"History"_s }));
+    const QString remark = watch.cellsOf(watch.outline.rows().at(4)).explanation;
     QVERIFY2(remark.startsWith(u"Worth checking") && remark.contains(u"lock:reindex"), qPrintable(remark));
 }
 
 void LockOutlineTest::theAnswerDoesNotRepeatTheCount()
 {
     ProblemTally tally { .state = ProblemTally::State::Complete, .groups = { .working = 1 } };
-    QCOMPARE(answerLine(tally, {}, { .isCountShown = true }), u"No problems found."_s);
+    QCOMPARE(answerLine(tally, {}), u"No problems found."_s);
     tally.problems = 2;
-    QCOMPARE(answerLine(tally, {}, { .isCountShown = true }), QString());
-    QCOMPARE(answerLine(tally, {}, {}), u"2 problems found."_s);
-    QVERIFY(answerLine(tally, {}, { .isCountShown = true, .canTrace = true }).startsWith(u"Click Diagnose"));
+    QCOMPARE(answerLine(tally, { .hasRows = true }), QString());
+    QCOMPARE(answerLine(tally, {}), u"2 problems found."_s);
+    QCOMPARE(
+        answerLine(tally, { .quietGroups = u"lock:mail:* is quiet"_s, .hasRows = true }), u"lock:mail:* is quiet."_s);
+
+    // The status item names the gaps of the list, and "so far" stands for the missing trace.
+    Coverage diagnosis(BlindSpot { BlindSpot::Kind::TraceNotRun, u"no trace"_s });
+    diagnosis.add(unreadableKeysSpot(3));
+    const Coverage list(unreadableKeysSpot(3));
+    QCOMPARE(diagnosisLimitText(diagnosis, list), QString());
+    diagnosis.add({ BlindSpot::Kind::WaitersUnseen, u"waiters cannot be seen"_s });
+    tally = { .state = ProblemTally::State::Incomplete };
+    QCOMPARE(answerLine(tally, { .limit = diagnosisLimitText(diagnosis, list), .hasRows = true }),
+        u"Problems may be missed: waiters cannot be seen."_s);
 }
 
 void LockOutlineTest::aLaneKeepsAShortProblem()

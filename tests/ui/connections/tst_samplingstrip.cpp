@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/messagestrip.h"
-#include "connections/completenessstrip.h"
 #include "locktable/filterbar.h"
+#include "tab/statusitem.h"
 #include "table/unknownage.h"
 #include "ui/windowfixture.h"
 
@@ -25,7 +25,7 @@ private Q_SLOTS:
 void SamplingStripTest::skippedKeysAreInTheToolTipAndNoBanner()
 {
     WindowFixture fixture;
-    const auto* strip = fixture.window.findChild<CompletenessStrip*>();
+    const auto* strip = fixture.window.findChild<StatusItem*>();
     fixture.fake->changeStatus([](WatchStatus& status) { status.sampledOut = 987; });
     QTRY_VERIFY_WITH_TIMEOUT(strip->toolTip().contains(u"987"), patienceMs);
     QVERIFY(std::ranges::none_of(fixture.window.findChildren<MessageStrip*>(), &QWidget::isVisible));

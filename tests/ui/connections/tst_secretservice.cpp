@@ -340,12 +340,8 @@ void SecretServiceTest::absentIsSaid()
     shell.show();
     DeploymentTab& window = *shell.openTab();
     window.connectSaved(guarded(server.uri("ops")), {});
-    QTRY_VERIFY_WITH_TIMEOUT(says(&window, QStringLiteral("The server requires a username and password")), longWait);
+    QTRY_VERIFY_WITH_TIMEOUT(says(&window, QStringLiteral("The server requires a password")), longWait);
     keepPicture(&window, "window-absent");
-    // The tab shows one banner at a time, and a question comes first.
-    auto* next = window.findChild<QAbstractButton*>(QStringLiteral("nextBanner"));
-    QVERIFY(next && next->isVisible());
-    next->click();
     QVERIFY(says(&window, absent));
 }
 

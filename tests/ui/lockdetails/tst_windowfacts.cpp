@@ -6,7 +6,6 @@
 #include "common/widgets/formarea.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasedialog.h"
-#include "problems/problempanel.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "ui/listrows.h"
@@ -187,15 +186,12 @@ void WindowFactsTest::aRefusedTraceIsNotAdvisedAgain()
     m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && problemsOf(*m_tab)->isVisible(), patience);
     clickLine(problemRowOf(*m_tab, key));
-    const auto advice = [this] {
-        QString text = visibleText(*m_tab->details());
-        for (const QList<QWidget*> parts = m_tab->findChild<ProblemPanel*>()->findChildren<QWidget*>();
-             const QWidget* part : parts)
-            text += part->isVisible() ? part->property("text").toString() + part->accessibleName() : QString();
-        return text;
+    const auto advice = [this] { return visibleText(*m_tab->details()); };
+    const auto offersDiagnose = [this] {
+        const ProblemLine* line = problemRowOf(*m_tab, key);
+        return line && line->cells().button == ProblemButton::Diagnose;
     };
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        advice().contains(u"Trace the lock") && advice().contains(u"Click Diagnose"), qPrintable(advice()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(advice().contains(u"Trace the lock") && offersDiagnose(), qPrintable(advice()), patience);
 
     TraceFlow& flow = m_tab->findChild<SessionTrace*>()->flow();
     flow.prepare(QByteArray(key), { 0 });
@@ -203,7 +199,7 @@ void WindowFactsTest::aRefusedTraceIsNotAdvisedAgain()
     flow.start(true);
     QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::Idle, patience);
     QTRY_VERIFY2_WITH_TIMEOUT(
-        !advice().contains(u"Trace the lock") && !advice().contains(u"Click Diagnose"), qPrintable(advice()), patience);
+        !advice().contains(u"Trace the lock") && !offersDiagnose(), qPrintable(advice()), patience);
     QVERIFY2(advice().contains(u"Check whether the holder is still running"), qPrintable(advice()));
 
     sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });

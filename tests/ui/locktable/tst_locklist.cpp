@@ -163,7 +163,6 @@ private Q_SLOTS:
     void newProblemsAreInSightUnderARestingPointer();
     void tooManyLocksAreRefusedWithAReason();
     void aNewLineLeavesNoBlankFrame();
-    void longLeadsWrap();
     void holdersAreReadableBesideTheDetails();
     void aHolderHasARateAndATimeline();
     void enterInAnEmptySearchFocusesTheList();
@@ -299,7 +298,7 @@ void LockListTest::leadsFoldIntoOneLine()
     const int line = ProblemLine::heightFor(list.fontMetrics());
     list.refresh();
     QCOMPARE(list.sizeHint().height(), line);
-    QVERIFY2(spokenText(list.line(0)).contains(u"16 leads"), qPrintable(spokenText(list.line(0))));
+    QVERIFY2(spokenText(list.line(0)).contains(u"16 unverified groups"), qPrintable(spokenText(list.line(0))));
 
     list.choose();
     QTest::keyClick(&list, Qt::Key_Return);
@@ -631,7 +630,7 @@ void LockListTest::linesHoldStillAndTheSelectionFollows()
     addFirst("lock:d");
     list.refresh();
     QCOMPARE(list.count(), 3);
-    QVERIFY(spokenText(list.line(0)).contains(u"lock:c") && list.line(0)->buttons({}).isEmpty());
+    QVERIFY(spokenText(list.line(0)).contains(u"lock:c") && list.line(0)->cells().button == ProblemButton::None);
     QVERIFY(spokenText(list.line(2)).contains(u"lock:d") && list.withheldProblems().isEmpty());
 
     pointAway(list);
@@ -670,7 +669,7 @@ void LockListTest::newProblemsAreInSightUnderARestingPointer()
     for (const auto* key : { u"mail:lock", u"report:lock", u"backup:lock" })
         QVERIFY2(banner->toolTip().contains(QStringView(key)), qPrintable(banner->toolTip()));
     const ProblemList* problems = problemsOf(ui.window);
-    QVERIFY(banner->isVisible() && banner->width() > 300);
+    QVERIFY(banner->isVisible() && banner->width() == banner->sizeHint().width());
     QVERIFY(banner->mapToGlobal(banner->rect().bottomLeft()).y() < problems->mapToGlobal(QPoint()).y());
     for (auto place = before.cbegin(); place != before.cend(); ++place)
         QCOMPARE(ui.places().value(place.key()), place.value());
@@ -728,25 +727,6 @@ void LockListTest::aNewLineLeavesNoBlankFrame()
     const QImage first = list.viewport()->grab().toImage();
     list.doItemsLayout();
     QCOMPARE(first, list.viewport()->grab().toImage());
-}
-
-void LockListTest::longLeadsWrap()
-{
-    ProblemReport report;
-    const QByteArray key = QByteArray("lock:tenant-with-a-long-name:").repeated(3);
-    report.groups.append({ .pattern = key, .glob = key, .result = GroupResult::Unverified });
-    const LockTableModel table;
-    const LockTrends trends;
-    ProblemList list(report, table, trends, nullptr);
-    const int line = ProblemLine::heightFor(list.fontMetrics());
-    list.resize(2000, 200);
-    list.refresh();
-    QCOMPARE(list.sizeHint().height(), line);
-
-    list.resize(600, 200);
-    QTRY_VERIFY(list.sizeHint().height() > line);
-    QTRY_COMPARE(lineRect(list.line(0)).height(), list.sizeHint().height());
-    keepPicture(list, u"list-long-lead"_s);
 }
 
 void LockListTest::holdersAreReadableBesideTheDetails()

@@ -150,7 +150,7 @@ private:
     void release(ProblemKind kind) const
     {
         if (kind == ProblemKind::Blocking)
-            QVERIFY(triggerRowAction(*m_tab, row(kind), u"Release…"_s));
+            QVERIFY(triggerRowAction(*m_tab, row(kind), u"Force-release…"_s));
         else
             clickMainAction(*m_tab, row(kind));
     }
@@ -210,8 +210,7 @@ QByteArray ProblemPanelTest::exportedIncident() const
 {
     QFile file(m_fixture->folder.filePath(u"incident.md"_s));
     file.remove();
-    if (!m_fixture->click("exportIncidentButton"))
-        return {};
+    m_fixture->action(ActionId::ExportIncident)->trigger();
     auto* chooser = m_fixture->shell->findChildren<QFileDialog*>().constLast();
     Q_EMIT chooser->fileSelected(file.fileName());
     chooser->close();
@@ -239,7 +238,8 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 
 void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(namesIn(*m_tab->findChild<ProblemPanel*>()).contains(u"Click Diagnose"), incidentPatience);
+    const auto offersDiagnose = [](const ProblemLine& line) { return line.cells().button == ProblemButton::Diagnose; };
+    QTRY_VERIFY_WITH_TIMEOUT(findLine(*m_tab, offersDiagnose), incidentPatience);
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
     const auto whileTracing = std::make_shared<QStringList>();
@@ -248,7 +248,7 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
         if (flow().step() == TraceFlow::Step::Running)
             *whileTracing += namesIn(*m_tab->findChild<ProblemPanel*>());
     });
-    QVERIFY(m_fixture->click("diagnoseTool"));
+    clickMainAction(*m_tab, findLine(*m_tab, offersDiagnose));
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QVERIFY(m_fixture->click("startTrace"));
     QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, incidentPatience);
@@ -258,15 +258,13 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
         row(ProblemKind::Deadlock) && row(ProblemKind::Blocking) && row(ProblemKind::Abandoned), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->summary().tally.problems, 3, incidentPatience); // for the Overview
     const QString deadlock = spokenText(row(ProblemKind::Deadlock));
-    QVERIFY2(deadlock.contains(QRegularExpression(u"transfer-[ab] and transfer-[ab] wait for each other"_s)),
-        qPrintable(deadlock));
-    QVERIFY2(deadlock.contains(u"2 blocked"), qPrintable(deadlock));
+    QVERIFY2(deadlock.contains(u"transfer-a") && deadlock.contains(u"transfer-b"), qPrintable(deadlock));
+    QVERIFY2(deadlock.contains(u"2 clients wait for each other"), qPrintable(deadlock));
     const QString blocking = spokenText(row(ProblemKind::Blocking));
-    QVERIFY2(blocking.contains(u"billing-worker-1 is alive, no handover") && blocking.contains(u"5 blocked"),
-        qPrintable(blocking));
+    QVERIFY2(blocking.contains(u"billing-worker-1") && blocking.contains(u"5 clients waiting"), qPrintable(blocking));
     QCOMPARE(problem(ProblemKind::Blocking).waiters, 5);
-    QVERIFY(blocking.startsWith(u"Blocks clients"));
-    QCOMPARE(row(ProblemKind::Blocking)->findingText().action, u"History"_s);
+    QCOMPARE(row(ProblemKind::Blocking)->tone(), Tone::Danger);
+    QCOMPARE(row(ProblemKind::Blocking)->cells().buttonText, u"History"_s);
     QCOMPARE(problem(ProblemKind::Abandoned).keys.size(), stagedChunks);
     QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->line(2), row(ProblemKind::Abandoned), incidentPatience);
     QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->count(), 3, incidentPatience); // no lead repeats a problem
@@ -514,7 +512,7 @@ void ProblemPanelTest::nothingOverlaps()
 
 void ProblemPanelTest::aBatchNeedsItsConfirmation()
 {
-    QCOMPARE(row(ProblemKind::Abandoned)->findingText().action, u"Release 30…"_s);
+    QCOMPARE(row(ProblemKind::Abandoned)->cells().buttonText, u"Force-release 30…"_s);
     release(ProblemKind::Abandoned);
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     QCOMPARE(dialog()->review().count(), stagedChunks);
@@ -616,7 +614,7 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(u"Unverified\nlock:cron:export\nThe lock has been held for at least 3 h"),
+        spokenProblems(*tab).contains(QRegularExpression(u"Unverified\nlock:cron:export\n.*\nheld ≥ 3 h"_s)),
         qPrintable(spokenProblems(*tab)), incidentPatience);
     QVERIFY(!namesIn(*tab).contains(u"No problems found"));
     keepPicture(*other.shell, u"problems-lead"_s);
@@ -644,7 +642,7 @@ void ProblemPanelTest::theWindowKnowsTheAgeThatACommandSaw()
     server.client.run({ "SET", "lock:cron:export", "another", "NX" }); // a refusal resets the idle time
     const DeploymentTab* tab = other.shell->openAddress({ server.server->tcpSpec() });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(u"held for at least 3 h"), qPrintable(spokenProblems(*tab)), incidentPatience);
+        spokenProblems(*tab).contains(u"held ≥ 3 h"), qPrintable(spokenProblems(*tab)), incidentPatience);
 }
 
 void ProblemPanelTest::onlyAStuckLockOffersARelease()
@@ -655,7 +653,7 @@ void ProblemPanelTest::onlyAStuckLockOffersARelease()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*tab, ProblemKind::Failing), incidentPatience);
     const ProblemLine* failing = problemRowOf(*tab, ProblemKind::Failing);
     QVERIFY(spokenText(failing).contains(u"refuses writes"));
-    QCOMPARE(failing->findingText().action, u"History"_s);
+    QCOMPARE(failing->cells().buttonText, u"History"_s);
 }
 
 void ProblemPanelTest::theDemoDiagnosesItself()

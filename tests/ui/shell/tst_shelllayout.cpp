@@ -2,7 +2,6 @@
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
-#include "problems/problempanel.h"
 #include "tab/bannerarea.h"
 #include "ui/onscreen.h"
 #include "ui/shell/overlaps.h"
@@ -94,7 +93,7 @@ void ShellLayoutTest::tabFollowsTheLayout()
     QTRY_VERIFY(ShellFixture::select(tab, "migrations:lock"));
     fixture.action(ActionId::CopyLink)->trigger();
     QVERIFY(QTest::qWaitForWindowActive(fixture.shell.get()));
-    QTRY_VERIFY(fixture.visible("exportIncidentButton"));
+    QTRY_VERIFY(fixture.visible("problemList"));
     QWidget* first = fixture.visible("newTabButton");
     first->setFocus();
     QList<QWidget*> stops;
@@ -110,7 +109,7 @@ void ShellLayoutTest::tabFollowsTheLayout()
     QCOMPARE(stops.first()->property("text").toString(), u"Enable writes"_s);
     const QList<qsizetype> places { placeOf(fixture.visible("focusTableButton")),
         placeOf(tab->findChild<BannerArea*>()), placeOf(fixture.visible("diagnoseTool")),
-        placeOf(tab->findChild<ProblemPanel*>()), placeOf(tab->filterBar()->searchBox()), placeOf(tab->view()),
+        placeOf(fixture.visible("problemList")), placeOf(tab->filterBar()->searchBox()), placeOf(tab->view()),
         placeOf(tab->details()), placeOf(tab->statusBar()), stops.size() - 1 };
     QVERIFY2(std::ranges::is_sorted(places), qPrintable(QDebug::toString(places) + QDebug::toString(stops)));
 }

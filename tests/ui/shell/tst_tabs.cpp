@@ -7,7 +7,6 @@
 #include "common/locktext.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
-#include "connections/completenessstrip.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connector.h"
@@ -27,6 +26,7 @@
 #include "support/blockingclient.h"
 #include "support/testsupport.h"
 #include "tab/pastcontrol.h"
+#include "tab/statusitem.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
 
@@ -500,9 +500,7 @@ void TabsTest::aDeadServerShowsNoCurrentFigures()
     openBoth();
     m_first->kill();
     QTRY_COMPARE_WITH_TIMEOUT(m_firstTab->summary().health, TabHealth::Unreachable, patience);
-    const QList<Badge*> badges = m_firstTab->findChild<CompletenessStrip*>()->findChildren<Badge*>();
-    const auto isOutdated = [](const Badge* badge) { return badge->isVisible() && badge->text() == u"Outdated"; };
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(badges, isOutdated), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(m_firstTab->findChild<StatusItem*>()->text().startsWith(u"Outdated"), patience);
 }
 
 } // namespace lockscope

@@ -422,7 +422,7 @@ void StoryPageTest::detailsExplainAProblemWithoutALock()
         return findLine(*m_tab, [](const ProblemLine& line) { return line.row.problem && line.row.locks.isEmpty(); });
     };
     QTRY_VERIFY_WITH_TIMEOUT(row() && problemsOf(*m_tab)->isVisible(), patience);
-    const QString headline = row()->findingText().headline;
+    const QString headline = row()->cells().subject;
     clickLine(row());
     QVERIFY(m_tab->details()->isVisible());
     QVERIFY2(visibleText(*m_tab->details()).contains(headline), qPrintable(visibleText(*m_tab->details())));

@@ -3,7 +3,7 @@
 #include "audit/restoredialog.h"
 #include "base/text/translations.h"
 #include "connections/connectioneditor.h"
-#include "connections/credentialsstrip.h"
+#include "connections/passwordform.h"
 #include "connections/savedconnections.h"
 #include "connections/secretstore.h"
 #include "doctor/doctorpage.h"

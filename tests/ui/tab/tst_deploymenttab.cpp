@@ -2,13 +2,11 @@
 #include "tab/deploymenttab.h"
 
 #include "activity/activitymodel.h"
-#include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
-#include "connections/completenessstrip.h"
 #include "connections/connectioneditor.h"
 #include "connections/connectionstrip.h"
-#include "connections/credentialsstrip.h"
 #include "connections/notificationquestion.h"
+#include "connections/passwordform.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "operations/acquiredialog.h"
@@ -19,6 +17,7 @@
 #include "problems/problempanel.h"
 #include "server/serverpage.h"
 #include "support/testsupport.h"
+#include "tab/statusitem.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
@@ -72,20 +71,6 @@ private Q_SLOTS:
     void stuckLocksAreOneClickAway();
     void pagesAreMadeOnceAndEndWithTheWindow();
 };
-
-namespace {
-
-QStringList badgeTexts(const QWidget* root)
-{
-    QStringList texts;
-    for (const Badge* badge : root->findChildren<Badge*>()) {
-        if (badge->isVisibleTo(root))
-            texts += badge->text();
-    }
-    return texts;
-}
-
-} // namespace
 
 void DeploymentTabTest::showsTheLocks()
 {
@@ -168,7 +153,7 @@ void DeploymentTabTest::asksBeforeEnablingNotifications()
         status.missingNotifyFlags = "K$xe";
     });
     QTRY_VERIFY(fixture.action(ActionId::EnableNotifications)->isEnabled());
-    QVERIFY(fixture.window.findChild<CompletenessStrip*>()->toolTip().contains(
+    QVERIFY(fixture.window.findChild<StatusItem*>()->toolTip().contains(
         QStringLiteral("briefly held locks may be missed")));
     QVERIFY(question->isHidden());
     fixture.action(ActionId::EnableNotifications)->trigger();
@@ -183,7 +168,7 @@ void DeploymentTabTest::asksBeforeEnablingNotifications()
 void DeploymentTabTest::asksForCredentials()
 {
     WindowFixture fixture;
-    auto* strip = fixture.window.findChild<CredentialsStrip*>();
+    auto* strip = fixture.window.findChild<PasswordForm*>();
     QVERIFY(strip->isHidden());
     fixture.fake->failWith(makeError(ErrorKind::Authentication, QStringLiteral("WRONGPASS")));
     QTRY_VERIFY(strip->isVisible());
@@ -208,7 +193,7 @@ void DeploymentTabTest::credentialsGoToTheMastersThatSharedThem()
         choice.furtherMasters += *parseConnectionUri(QString::fromLatin1(uri));
     fixture.window.connectTo(choice);
     fixture.fake->failWith(makeError(ErrorKind::Authentication, QStringLiteral("WRONGPASS")));
-    auto* strip = fixture.window.findChild<CredentialsStrip*>();
+    auto* strip = fixture.window.findChild<PasswordForm*>();
     QTRY_VERIFY(strip->isVisible());
     const auto edits = strip->findChildren<QLineEdit*>();
     edits[0]->setText(QStringLiteral("admin"));
@@ -391,7 +376,7 @@ void DeploymentTabTest::partialIsNeverShownAsComplete()
         status.completeness.passRunning = true;
         status.completeness.keysScanned = 1000;
     });
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Partial, scanning")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Incomplete: ")));
     QVERIFY(allText(fixture.window).contains(QStringLiteral("locks so far")));
 }
 
@@ -515,7 +500,7 @@ void DeploymentTabTest::connectingEndsThePause()
     WindowFixture fixture;
     QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
     fixture.window.view()->setPaused(true);
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Data age: paused")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Paused")));
     fixture.connectWindow();
     QVERIFY(!fixture.window.view()->isPaused());
     QTRY_VERIFY(fixture.window.model()->rowCount() > 0);
@@ -530,19 +515,19 @@ void DeploymentTabTest::pauseSaysHowMuchWaits()
     const LockId id = seen->id;
     QTest::keyClick(fixture.window.view(), Qt::Key_Space);
     QVERIFY(fixture.action(ActionId::PauseTable)->isChecked());
-    QVERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 0 changes pending")));
+    QVERIFY(allText(fixture.window).contains(QStringLiteral("Paused · 0 changes pending")));
     fixture.fake->put("lock:new", "t", 60s);
     fixture.fake->put("lock:new", "t", 61s, LockEventKind::Renewed);
-    QTRY_VERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 1 changes pending")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Paused · 1 changes pending")));
     fixture.fake->remove("lock:mine");
-    QTRY_VERIFY(badgeTexts(&fixture.window).contains(QStringLiteral("Paused · 2 changes pending")));
+    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Paused · 2 changes pending")));
     // It still stands there, marked, and cannot be aimed at any more.
     QVERIFY(fixture.window.model()->isGhost(fixture.window.model()->rowOf(id)));
     QVERIFY(fixture.window.view()->selectedLocks().isEmpty());
     QVERIFY(!fixture.action(ActionId::ForceRelease)->isEnabled());
     QTest::keyClick(fixture.window.view(), Qt::Key_Space);
     QVERIFY(fixture.window.model()->rowOf(fixture.fake->lock("lock:new")->id) >= 0);
-    QVERIFY(!badgeTexts(&fixture.window).join(QString()).contains(QStringLiteral("Paused")));
+    QVERIFY(!allText(fixture.window).contains(QStringLiteral("Paused")));
 }
 
 void DeploymentTabTest::endedLocksAreShownUnlessHidden()

@@ -28,7 +28,7 @@ class GuideTest final : public QObject {
 private Q_SLOTS:
     void aKeyIsTwoStrokesAway();
     void aFilteredLockIsShown();
-    void everyMenuEntryIsFoundWithItsKey();
+    void everyActionIsFoundWithItsKey();
     void aHolderIsFound();
     void aKeyInNoListIsAskedOfTheServer();
     void aRowThatComesLaterIsSelected();
@@ -91,18 +91,16 @@ void GuideTest::aFilteredLockIsShown()
     QTRY_COMPARE(fixture.window.view()->currentLock(), id);
 }
 
-void GuideTest::everyMenuEntryIsFoundWithItsKey()
+void GuideTest::everyActionIsFoundWithItsKey()
 {
     WindowFixture fixture;
     const JumpDialog* dialog = openJump(fixture);
     for (int id = 0; id < actionCount; ++id) {
         const QAction* action = fixture.action(ActionId(id));
         const QTreeWidgetItem* row = rowOf(dialog, actionTitle(action));
-        const bool isInMenu = ActionId(id) != ActionId::OpenViews && ActionId(id) != ActionId::ChooseColumns;
-        QVERIFY2(row || !isInMenu, qPrintable(action->text()));
-        if (row)
-            QVERIFY2(
-                row->text(2).contains(action->shortcut().toString(QKeySequence::NativeText)), qPrintable(row->text(2)));
+        QVERIFY2(row, qPrintable(action->text()));
+        QVERIFY2(
+            row->text(2).contains(action->shortcut().toString(QKeySequence::NativeText)), qPrintable(row->text(2)));
     }
 }
 

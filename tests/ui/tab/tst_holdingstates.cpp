@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "connections/credentialsstrip.h"
+#include "connections/passwordform.h"
 #include "locktable/filterbar.h"
 #include "operations/acquiredialog.h"
 #include "operations/durationedit.h"
@@ -146,7 +146,7 @@ void HoldingStatesTest::dialogs_data()
     QTest::newRow("new password") << 1 << -1 << Script([](WindowFixture& fixture) -> QDialog* {
         hold(fixture, "lock:maintenance", 30s, true, true);
         fixture.fake->failWith(makeError(ErrorKind::Authentication, QStringLiteral("WRONGPASS")));
-        auto* strip = fixture.window.findChild<CredentialsStrip*>();
+        auto* strip = fixture.window.findChild<PasswordForm*>();
         QTest::keyClick(strip->findChildren<QLineEdit*>().last(), Qt::Key_Return);
         return fixture.window.findChild<HeldLocksQuestion*>();
     });

@@ -2,10 +2,10 @@
 #include "board/wallboard.h"
 #include "common/locktext.h"
 #include "common/widgets/badge.h"
-#include "connections/completenessstrip.h"
 #include "connections/connectioneditor.h"
 #include "locktable/lockcolumns.h"
 #include "support/testsupport.h"
+#include "tab/statusitem.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -35,18 +35,15 @@ private Q_SLOTS:
 void ListeningTest::aSilentServerMakesTheDataOld()
 {
     WindowFixture fixture;
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Scan finished")));
+    const auto* item = fixture.window.findChild<StatusItem*>();
+    QTRY_COMPARE(item->text(), u"Live");
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince = SystemClock::instance().now() - 65s; });
-    QTRY_VERIFY2(
-        allText(fixture.window).contains(QStringLiteral("Data age: 1 m 0")), qPrintable(allText(fixture.window)));
-    QVERIFY(allText(fixture.window).contains(QStringLiteral("No reply for 1 m 0")));
-    QVERIFY(!allText(fixture.window).contains(QStringLiteral("Scan finished")));
+    QTRY_VERIFY2(item->text().startsWith(u"No reply for 1 m 0"), qPrintable(item->text()));
     fixture.action(ActionId::WallBoard)->trigger();
     const auto* board = fixture.window.findChild<WallBoard*>();
     QTRY_VERIFY(allText(*board).contains(QStringLiteral("the data is 1 m 0")));
     fixture.fake->changeStatus([](WatchStatus& status) { status.silentSince.reset(); });
-    QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
+    QTRY_COMPARE(item->text(), u"Live");
     QVERIFY(!allText(fixture.window).contains(QStringLiteral("No reply")));
 }
 
@@ -60,19 +57,16 @@ void ListeningTest::trackingSaysWhatItCannotSee()
         status.missingNotifyFlags = "Kg$hszlxe";
         status.eventsMerged = 12345;
     });
-    QTRY_VERIFY(fixture.window.findChild<CompletenessStrip*>()->toolTip().contains(u"are inferred"));
+    QTRY_VERIFY(fixture.window.findChild<StatusItem*>()->toolTip().contains(u"are inferred"));
     QVERIFY(!allText(fixture.window).contains(u"Tracking"));
-    const QString tip = fixture.window.findChild<CompletenessStrip*>()->toolTip();
+    const QString tip = fixture.window.findChild<StatusItem*>()->toolTip();
     for (const char* word :
         { "are inferred", "between two reads", "SWAPDB", "Keyspace notifications are off", "cannot be distinguished" })
         QVERIFY2(tip.contains(QLatin1StringView(word)), word);
-    QVERIFY(allText(fixture.window).contains(QStringLiteral("Data age: live")));
+    QCOMPARE(fixture.window.findChild<StatusItem*>()->text(), u"Live");
     // The question stays on offer.
     QVERIFY(fixture.action(ActionId::EnableNotifications)->isEnabled());
-    QStringList tips;
-    for (const QLabel* label : fixture.window.statusBar()->findChildren<QLabel*>())
-        tips += label->toolTip();
-    QVERIFY(tips.join(QLatin1Char(' ')).contains(QStringLiteral("Events merged")));
+    QVERIFY(tip.contains(u"Events merged"));
 
     // What ended without a word is shown with a question mark.
     const QByteArray key = "migrations:lock";
@@ -91,7 +85,7 @@ void ListeningTest::aReplicaThatIsScannedIsNamed()
 {
     WindowFixture fixture;
     QTRY_VERIFY(fixture.window.model()->totalCount() > 0);
-    const auto* strip = fixture.window.findChild<CompletenessStrip*>();
+    const auto* strip = fixture.window.findChild<StatusItem*>();
     QVERIFY(strip);
     QVERIFY(!strip->toolTip().contains(QStringLiteral("replica")));
     const auto change = [&fixture](const ScanSource& scan) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/diagnosis.h"
-#include "connections/completenessstrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "operations/acquiredialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "support/testsupport.h"
+#include "tab/statusitem.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -101,7 +101,7 @@ void StatesTest::windows_data()
                                     QStringLiteral("cache-1.example.net:6379"), QStringLiteral("10.0.3.7:6379")),
                 errorFromReply("MISCONF Redis is configured to save RDB snapshots") };
         });
-        QTRY_VERIFY(fixture.window.findChild<CompletenessStrip*>()->toolTip().contains(QStringLiteral("replica")));
+        QTRY_VERIFY(fixture.window.findChild<StatusItem*>()->toolTip().contains(QStringLiteral("replica")));
     });
     add("no locks", none, usual, [](WindowFixture&) {});
     add("connecting", connecting, usual, [](WindowFixture&) {});

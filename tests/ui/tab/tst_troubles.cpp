@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/diagnosis.h"
-#include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
-#include "connections/completenessstrip.h"
 #include "support/testsupport.h"
+#include "tab/statusitem.h"
 #include "ui/windowfixture.h"
 
 #include <algorithm>
@@ -44,9 +43,7 @@ void TroublesTest::anEmptyReplicaIsNotComplete()
     });
     QTRY_VERIFY(shown(fixture).contains(QStringLiteral("has not synchronized yet")));
     QVERIFY(shown(fixture).contains(QStringLiteral("b:2")));
-    const QList<Badge*> badges = fixture.window.findChild<CompletenessStrip*>()->findChildren<Badge*>();
-    QVERIFY(std::ranges::any_of(badges,
-        [](const Badge* badge) { return badge->isVisible() && badge->text() == QLatin1StringView("Partial"); }));
+    QCOMPARE(fixture.window.findChild<StatusItem*>()->text(), u"Incomplete: the replica is not synchronized");
 }
 
 void TroublesTest::refusedWritesAreToldBeforeTheAct()
@@ -90,7 +87,7 @@ void TroublesTest::aMissingRightIsThatOfThisUser()
         status.unreadableKeys = { "lock:import" };
     });
     const QString remedy = QStringLiteral("ACL SETUSER %1 '%R~lock:import'").arg(fixture.lastChoice.spec.user);
-    QTRY_VERIFY(fixture.window.findChild<CompletenessStrip*>()->toolTip().contains(remedy.toHtmlEscaped()));
+    QTRY_VERIFY(fixture.window.findChild<StatusItem*>()->toolTip().contains(remedy.toHtmlEscaped()));
 }
 
 } // namespace lockscope

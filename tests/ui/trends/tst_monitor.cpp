@@ -134,9 +134,9 @@ void MonitorTest::groupsShowTheirActivity()
 {
     groupList(*m_tab, ListGrouping::LockGroup);
     QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:order:*"_s).contains(u"/s \u00b7 usually "), patience);
-    const QString problems = figure("trendProblems");
+    const QString problems = figure("trendBlocked");
     const bool mayBeChecked = Milliseconds(m_sinceOpened.elapsed()) >= ProblemCounter::firstCheckTime;
-    QVERIFY2(problems == u"Problems: Checking…" || mayBeChecked, qPrintable(problems));
+    QVERIFY2(problems == u"Blocked: Checking…" || mayBeChecked, qPrintable(problems));
     QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).contains(u"1 held"), patience);
 }
 
@@ -191,7 +191,6 @@ void MonitorTest::everyViewHasTheSameCount()
     QCOMPARE(m_tab->summary().tally.worst, Urgency::Warning);
     QCOMPARE(m_tab->model()->index(0, int(LockColumn::State)).data().toString(), u"possibly blocking"_s);
     QCOMPARE(m_fixture->visible<Badge>("tabAlerts")->text(), u"2"_s);
-    QVERIFY(figure("trendProblems").endsWith(u": 2"));
     QVERIFY(rowOf("lock:poller") && rowOf("lock:import"));
     keepPicture(*board, u"monitor-board"_s);
     board->close();
@@ -209,7 +208,6 @@ void MonitorTest::stoppedWorkersAreObvious()
     };
     const LockTrends& trends = m_tab->findChild<TrendSampler*>()->trends();
     QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(trends.groups(), isQuiet), patience);
-    QVERIFY2(figure("trendRate").contains(u"none since "), qPrintable(figure("trendRate")));
     QVERIFY(allText(*m_tab->findChild<ProblemPanel*>()).contains(u"No lock has been acquired since "));
     ProblemTally calm = m_tab->summary().tally;
     calm.problems = 0;
@@ -233,7 +231,7 @@ void MonitorTest::stoppedWorkersAreObvious()
 
 void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
 {
-    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Release…"_s));
+    QVERIFY(triggerRowAction(*m_tab, rowOf("lock:poller"), u"Force-release…"_s));
     ForceReleaseDialog* dialog = m_tab->forceRelease()->dialog();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
     m_poller->stopWaiter();
