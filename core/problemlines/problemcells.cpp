@@ -33,7 +33,7 @@ void setProblemButton(ProblemCells& cells, const OutlineRow& row, const LockCard
     if (released > 0) {
         cells.button = ProblemButton::ForceRelease;
         cells.buttonText = released == 1 ? ProblemCellText::tr("Force-release…")
-                                         : ProblemCellText::tr("Force-release %L1…").arg(released);
+                                         : ProblemCellText::tr("Force-release %1…").arg(released);
     } else if (row.problem && row.problem->kind == ProblemKind::LeaseTooShort) {
         cells.button = ProblemButton::TestLock;
         cells.buttonText = ProblemCellText::tr("Test this lock");

@@ -307,6 +307,58 @@
     </message>
 </context>
 <context>
+    <name>lockscope::CardWords</name>
+    <message numerus="yes">
+        <source>%n clients refused</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting</source>
+        <translation type="unfinished">
+            <numerusform>%n client waiting</numerusform>
+            <numerusform>%n clients waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n holds expired</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n holders</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>≥ %n holders</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>≥ %n attempts refused</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks</source>
+        <translation type="unfinished">
+            <numerusform>%n lock</numerusform>
+            <numerusform>%n locks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Cli</name>
     <message numerus="yes">
         <source>%n locks</source>
@@ -608,37 +660,6 @@
         <translation>
             <numerusform>%Ln run</numerusform>
             <numerusform>%Ln runs</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::CompletenessStrip</name>
-    <message numerus="yes">
-        <source>Paused · %Ln changes pending</source>
-        <translation>
-            <numerusform>Paused · %Ln change pending</numerusform>
-            <numerusform>Paused · %Ln changes pending</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of about %2 keys scanned</source>
-        <translation>
-            <numerusform>%1 of about %2 key scanned</numerusform>
-            <numerusform>%1 of about %2 keys scanned</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 keys scanned</source>
-        <translation>
-            <numerusform>%1 key scanned</numerusform>
-            <numerusform>%1 keys scanned</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 databases skipped</source>
-        <translation>
-            <numerusform>%1 database skipped</numerusform>
-            <numerusform>%1 databases skipped</numerusform>
         </translation>
     </message>
 </context>
@@ -1071,6 +1092,23 @@
     </message>
 </context>
 <context>
+    <name>lockscope::ListStatus</name>
+    <message numerus="yes">
+        <source>Incomplete: %Ln keys are unreadable</source>
+        <translation>
+            <numerusform>Incomplete: %Ln key is unreadable</numerusform>
+            <numerusform>Incomplete: %Ln keys are unreadable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Incomplete: %Ln databases are not scanned</source>
+        <translation>
+            <numerusform>Incomplete: %Ln database is not scanned</numerusform>
+            <numerusform>Incomplete: %Ln databases are not scanned</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Monitor</name>
     <message numerus="yes">
         <source>leader, %n standbys</source>
@@ -1160,12 +1198,26 @@
     </message>
 </context>
 <context>
-    <name>lockscope::ProblemLine</name>
+    <name>lockscope::ProblemCells</name>
     <message numerus="yes">
-        <source>%Ln leads</source>
+        <source>%Ln unverified groups</source>
         <translation>
-            <numerusform>%Ln lead</numerusform>
-            <numerusform>%Ln leads</numerusform>
+            <numerusform>%Ln unverified group</numerusform>
+            <numerusform>%Ln unverified groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln remarks</source>
+        <translation>
+            <numerusform>%Ln remark</numerusform>
+            <numerusform>%Ln remarks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ended problems</source>
+        <translation>
+            <numerusform>%Ln ended problem</numerusform>
+            <numerusform>%Ln ended problems</numerusform>
         </translation>
     </message>
 </context>
@@ -1329,6 +1381,37 @@
         <translation>
             <numerusform>%Ln day</numerusform>
             <numerusform>%Ln days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::StatusItem</name>
+    <message numerus="yes">
+        <source>%1 of about %2 keys scanned</source>
+        <translation>
+            <numerusform>%1 of about %2 key scanned</numerusform>
+            <numerusform>%1 of about %2 keys scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 keys scanned</source>
+        <translation>
+            <numerusform>%1 key scanned</numerusform>
+            <numerusform>%1 keys scanned</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 databases skipped</source>
+        <translation>
+            <numerusform>%1 database skipped</numerusform>
+            <numerusform>%1 databases skipped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Paused · %Ln changes pending</source>
+        <translation>
+            <numerusform>Paused · %Ln change pending</numerusform>
+            <numerusform>Paused · %Ln changes pending</numerusform>
         </translation>
     </message>
 </context>

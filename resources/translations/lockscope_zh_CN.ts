@@ -821,10 +821,6 @@
         <translation>减少动画(&amp;M)</translation>
     </message>
     <message>
-        <source>&amp;Find my locks…</source>
-        <translation>查找我的锁(&amp;F)…</translation>
-    </message>
-    <message>
         <source>&amp;Audit log…</source>
         <translation>审计日志(&amp;A)…</translation>
     </message>
@@ -1093,10 +1089,6 @@
         <translation>显示当前告警、规则和静默</translation>
     </message>
     <message>
-        <source>&amp;Go to time…</source>
-        <translation>跳转到时间(&amp;G)…</translation>
-    </message>
-    <message>
         <source>Next tab</source>
         <translation>下一个标签页</translation>
     </message>
@@ -1255,6 +1247,14 @@
     <message>
         <source>Group the list by lock group or by holder</source>
         <translation>按锁组或持有者对列表分组</translation>
+    </message>
+    <message>
+        <source>&amp;Discover key patterns…</source>
+        <translation>发现键模式(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Go to &amp;time…</source>
+        <translation>跳转到时间(&amp;T)…</translation>
     </message>
 </context>
 <context>
@@ -4154,6 +4154,26 @@
         <comment>lock groups</comment>
         <translation>%1 个未观察到异常持有</translation>
     </message>
+    <message>
+        <source>the job that holds the lock was not found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a renewal is overdue</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the key may be a lock, and does not change</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the key is renewed, but never released</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no sign of the holder</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -4823,6 +4843,538 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Permissions on %1</source>
         <translation>%1 上的权限</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::CardWords</name>
+    <message>
+        <source>The first waiter is %1.</source>
+        <translation type="unfinished">队首的等待者是 %1。</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation type="unfinished">已被拒绝</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation type="unfinished">等待</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation type="unfinished">证据</translation>
+    </message>
+    <message>
+        <source>An operator has taken this lock over with Lockscope.</source>
+        <translation type="unfinished">一名运维人员已通过 Lockscope 接管此锁。</translation>
+    </message>
+    <message>
+        <source>The lock may have been acquired again with the same token since it was observed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The holder may be a client that the trace saw blocked in a command.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation type="unfinished">任务</translation>
+    </message>
+    <message>
+        <source>The waiters only read the key. None of them tried to acquire the lock.</source>
+        <translation type="unfinished">等待者只是读取该键，均未尝试获取锁。</translation>
+    </message>
+    <message>
+        <source>The age is unproven: %1.</source>
+        <translation type="unfinished">持有时长未经证实：%1。</translation>
+    </message>
+    <message>
+        <source>every %1, then none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <translation type="unfinished">每 %1</translation>
+    </message>
+    <message>
+        <source>Renewals</source>
+        <translation type="unfinished">续期次数</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation type="unfinished">锁组件</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation type="unfinished">持有者</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation type="unfinished">等待者</translation>
+    </message>
+    <message>
+        <source>Held for</source>
+        <translation type="unfinished">已持有</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation type="unfinished">TTL</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation type="unfinished">令牌</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation type="unfinished">%1前</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>two remarks</comment>
+        <translation type="unfinished">%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a value and a remark</comment>
+        <translation type="unfinished">%1（%2）</translation>
+    </message>
+    <message>
+        <source>clients probably waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients refused</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients waiting</source>
+        <translation type="unfinished">
+            <numerusform>%n 个客户端在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2 ago</source>
+        <translation type="unfinished">%1，%2前</translation>
+    </message>
+    <message>
+        <source>the key stores data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the job is gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the holder</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is gone</source>
+        <translation type="unfinished">%1 已消失</translation>
+    </message>
+    <message>
+        <source>%1 stopped renewing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is silent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>holder unknown</source>
+        <translation type="unfinished">持有者未知</translation>
+    </message>
+    <message>
+        <source>the server refuses writes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 errors</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the leader stopped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>holders overlapped</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>holds expire unreleased</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n holds expired</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation type="unfinished">到 %1 为止</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation type="unfinished">自 %1 起</translation>
+    </message>
+    <message>
+        <source>held %1</source>
+        <translation type="unfinished">已持有 %1</translation>
+    </message>
+    <message>
+        <source>%1 clients wait for each other</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>holders are waiting</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stopped together</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>last at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>commands failed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>clients were not served</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unexpected releases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a job stalled</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no longer acquired</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation type="unfinished">未知</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between remarks</comment>
+        <translation type="unfinished">；</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation type="unfinished">%1 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation type="unfinished">无</translation>
+    </message>
+    <message>
+        <source>the value is application data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>only the first waiter may acquire it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the key only counts free permits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gone: its pod no longer exists</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>gone: its connection closed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>renewed within %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>renewed %1 ago</source>
+        <translation type="unfinished">%1前续期</translation>
+    </message>
+    <message>
+        <source>last active %1 ago</source>
+        <translation type="unfinished">最后活动于 %1前</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation type="unfinished">连接已关闭</translation>
+    </message>
+    <message>
+        <source>probably connected</source>
+        <translation type="unfinished">可能已连接</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation type="unfinished">已连接</translation>
+    </message>
+    <message>
+        <source>alive</source>
+        <translation type="unfinished">存活</translation>
+    </message>
+    <message>
+        <source>its job is not queued, scheduled, retrying or running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>stopped renewing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>may still be working</source>
+        <translation type="unfinished">可能仍在工作</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n holders</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation type="unfinished">已隐藏</translation>
+    </message>
+    <message numerus="yes">
+        <source>≥ %n holders</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>about %1, estimated from the TTL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>over 99 years</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>of ≥ %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>its value has a deadline in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>never expires</source>
+        <translation type="unfinished">永不过期</translation>
+    </message>
+    <message>
+        <source>failed attempts appear to extend it, so it will not expire</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>check its unit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>usually %1</source>
+        <translation type="unfinished">通常 %1</translation>
+    </message>
+    <message>
+        <source>usually ≤ %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>you</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>none seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>≥ %n attempts refused</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>probably</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>clients keep accessing the key</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>never expire</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>some never expire</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation type="unfinished">服务器</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n locks</source>
+        <translation type="unfinished">
+            <numerusform>%n 个锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the lock is free, but its queue does not move</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the holder is waiting for its own lock</source>
+        <translation type="unfinished">持有者正在等待自己的锁</translation>
+    </message>
+    <message>
+        <source>the holders are waiting for each other</source>
+        <translation type="unfinished">持有者互相等待</translation>
+    </message>
+    <message>
+        <source>held much longer than similar locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the lock does not change hands</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check whether the application uses this key as a lock.</source>
+        <translation type="unfinished">请检查应用是否将此键用作锁。</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Wait until the connection is restored.</source>
+        <translation type="unfinished">这是最后已知的状态。请等待连接恢复。</translation>
+    </message>
+    <message>
+        <source>Too few masters report this holder, so the lock is not held.</source>
+        <translation type="unfinished">报告此持有者的主节点不足，因此该锁未被持有。</translation>
+    </message>
+    <message>
+        <source>Check whether the holder is still running before you force-release the lock.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trace the lock to see whether its holder is active and who is waiting.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation type="unfinished">%1：%2</translation>
+    </message>
+    <message>
+        <source>Yours</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>this verdict applies to %1 of the locks</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>one unknown process</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Unverified</source>
+        <translation type="unfinished">未验证</translation>
+    </message>
+    <message>
+        <source>However</source>
+        <translation type="unfinished">不过</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation type="unfinished">未知</translation>
+    </message>
+    <message>
+        <source>Not recognized as a lock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Free</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>possible lock</source>
+        <translation type="unfinished">疑似锁</translation>
+    </message>
+    <message>
+        <source>unconfirmed</source>
+        <translation type="unfinished">未确认</translation>
+    </message>
+    <message>
+        <source>split</source>
+        <translation type="unfinished">分裂</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation type="unfinished">未达到多数</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>possibly stuck</source>
+        <translation type="unfinished">可能卡住</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation type="unfinished">无 TTL</translation>
+    </message>
+    <message>
+        <source>renewed without holder</source>
+        <translation type="unfinished">无持有者却在续期</translation>
+    </message>
+    <message>
+        <source>connection gone</source>
+        <translation type="unfinished">连接已消失</translation>
+    </message>
+    <message>
+        <source>held very long</source>
+        <translation type="unfinished">持有过久</translation>
+    </message>
+    <message>
+        <source>renewals missing</source>
+        <translation type="unfinished">缺少续期</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation type="unfinished">警告</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation type="unfinished">下一步</translation>
     </message>
 </context>
 <context>
@@ -9309,113 +9861,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::CompletenessStrip</name>
-    <message numerus="yes">
-        <source>%1 of about %2 keys scanned</source>
-        <translation>
-            <numerusform>已扫描 %1 个键（共约 %2 个）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 keys scanned</source>
-        <translation>
-            <numerusform>已扫描 %1 个键</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 ago</source>
-        <translation>%1前</translation>
-    </message>
-    <message>
-        <source>Outdated</source>
-        <translation>已过时</translation>
-    </message>
-    <message>
-        <source>Partial</source>
-        <translation>不完整</translation>
-    </message>
-    <message>
-        <source>on replicas</source>
-        <translation>在副本上扫描</translation>
-    </message>
-    <message>
-        <source>on replica %1</source>
-        <translation>在副本 %1 上扫描</translation>
-    </message>
-    <message>
-        <source>Polling</source>
-        <translation>轮询</translation>
-    </message>
-    <message>
-        <source>no keys scanned yet</source>
-        <translation>尚未扫描任何键</translation>
-    </message>
-    <message>
-        <source>scan %1</source>
-        <translation>第 %1 轮扫描</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 databases skipped</source>
-        <translation>
-            <numerusform>已跳过 %1 个数据库</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Scan progress</source>
-        <translation>扫描进度</translation>
-    </message>
-    <message numerus="yes">
-        <source>Paused · %Ln changes pending</source>
-        <translation>
-            <numerusform>已暂停 · %Ln 项变更待显示</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No reply for %1</source>
-        <translation>已 %1没有响应</translation>
-    </message>
-    <message>
-        <source>Partial, scanning</source>
-        <translation>不完整，正在扫描</translation>
-    </message>
-    <message>
-        <source>The server is not responding. The data shown is %1 old.</source>
-        <translation>服务器没有响应。当前显示的是 %1前的数据。</translation>
-    </message>
-    <message>
-        <source>updated live since the last scan; released locks cannot be distinguished from expired ones</source>
-        <translation>自上次扫描起实时更新；无法区分锁是被释放还是过期</translation>
-    </message>
-    <message>
-        <source>last full scan %1 ago</source>
-        <translation>上次完整扫描于 %1前</translation>
-    </message>
-    <message>
-        <source>this user cannot read %1 of the keys</source>
-        <translation>此用户无法读取其中 %1 个键</translation>
-    </message>
-    <message>
-        <source>The number of locks that have changed since you paused the table. To resume, focus the table and press Space.</source>
-        <translation>暂停表格后发生变化的锁的数量。在表格中按空格键可恢复更新。</translation>
-    </message>
-    <message>
-        <source>scanned on the master, not on a replica</source>
-        <translation>在主节点而非副本上扫描</translation>
-    </message>
-    <message>
-        <source>changes made since %1 may be missing</source>
-        <translation>%1 以来的变化可能有遗漏</translation>
-    </message>
-    <message>
-        <source>Similar keys sampled</source>
-        <translation>已对相似键抽样</translation>
-    </message>
-    <message>
-        <source>Scan finished</source>
-        <translation>扫描已完成</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::ConnectionControl</name>
     <message>
         <source>Lockscope</source>
@@ -9827,10 +10272,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>单机</translation>
     </message>
     <message>
-        <source>Lockscope sandbox</source>
-        <translation>Lockscope 沙箱</translation>
-    </message>
-    <message>
         <source>paste an address: redis://user:password@host:port/db, host:port or a redis-cli command</source>
         <translation>粘贴地址：redis://user:password@host:port/db、host:port 或 redis-cli 命令</translation>
     </message>
@@ -9910,6 +10351,10 @@ To declare what is normal for some keys, add lines like these to
         <source>password stored; type here to replace it</source>
         <translation>密码已保存；在此输入可替换</translation>
     </message>
+    <message>
+        <source>Lockscope demo</source>
+        <translation>Lockscope 演示</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ConnectionStrip</name>
@@ -9936,10 +10381,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>READ-ONLY</source>
         <translation>只读</translation>
-    </message>
-    <message>
-        <source>SANDBOX</source>
-        <translation>沙箱</translation>
     </message>
     <message>
         <source>connecting</source>
@@ -9990,6 +10431,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>A temporary local server with demo locks. The server stops when you close the tab.</source>
         <translation>带有演示锁的临时本地服务器。关闭标签页后，该服务器即停止。</translation>
+    </message>
+    <message>
+        <source>DEMO</source>
+        <translation>演示</translation>
     </message>
 </context>
 <context>
@@ -10418,37 +10863,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::CredentialsStrip</name>
-    <message>
-        <source>default</source>
-        <translation>默认</translation>
-    </message>
-    <message>
-        <source>Password</source>
-        <translation>密码</translation>
-    </message>
-    <message>
-        <source>&amp;User:</source>
-        <translation>用户(&amp;U)：</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word:</source>
-        <translation>密码(&amp;W)：</translation>
-    </message>
-    <message>
-        <source>Co&amp;nnect</source>
-        <translation>连接(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Username</source>
-        <translation>用户名</translation>
-    </message>
-    <message>
-        <source>The server requires a username and password</source>
-        <translation>服务器要求用户名和密码</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::CurrentHold</name>
     <message>
         <source>Token</source>
@@ -10570,28 +10984,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
-        <source>&amp;Page</source>
-        <translation>页面(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Pa&amp;nels</source>
-        <translation>面板(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Ta&amp;ble</source>
-        <translation>表格(&amp;B)</translation>
-    </message>
-    <message>
         <source>&amp;Columns shown</source>
         <translation>显示的列(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Sort by</source>
         <translation>排序依据(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ti&amp;me</source>
-        <translation>时间(&amp;M)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -12504,10 +12902,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>尚无可显示的锁</translation>
     </message>
     <message>
-        <source>Connect to another server, or try the sandbox.</source>
-        <translation>连接到另一台服务器，或试用沙箱。</translation>
-    </message>
-    <message>
         <source>Connection lost. Reconnecting…</source>
         <translation>连接已断开，正在重新连接…</translation>
     </message>
@@ -12538,10 +12932,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>No locks were held at that time</source>
         <translation>当时没有任何锁被持有</translation>
-    </message>
-    <message>
-        <source>This sandbox is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
-        <translation>此沙箱仅在此窗口中可用。使用“获取”（Ctrl+N）可创建锁。</translation>
     </message>
     <message>
         <source>No matches yet; %1% of the keys have not been scanned</source>
@@ -12576,16 +12966,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>Lockscope 正在轮询，可能错过两次扫描之间短暂持有的锁。</translation>
     </message>
     <message>
-        <source>The scan is complete. To search for locks with unusual names, use “Find my locks”.</source>
-        <translation>扫描已完成。使用“查找我的锁”可搜索名称特殊的锁。</translation>
-    </message>
-    <message>
         <source>Press Enter to look up a key immediately.</source>
         <translation>按 Enter 可立即查询某个键。</translation>
     </message>
     <message>
         <source>Press Esc in the filter box to clear it, or Enter to look up a key on the server.</source>
         <translation>在筛选框中按 Esc 可清除筛选，按 Enter 可在服务器上查询某个键。</translation>
+    </message>
+    <message>
+        <source>Connect to another server, or try the demo.</source>
+        <translation>连接到另一台服务器，或试用演示。</translation>
+    </message>
+    <message>
+        <source>This demo is available only in this window. Use Acquire (Ctrl+N) to create a lock.</source>
+        <translation>此演示仅在此窗口中可用。使用“获取”（Ctrl+N）可创建锁。</translation>
+    </message>
+    <message>
+        <source>The scan is complete. To search for locks with unusual names, use “Discover key patterns”.</source>
+        <translation>扫描已完成。使用“发现键模式”可搜索名称特殊的锁。</translation>
     </message>
 </context>
 <context>
@@ -13893,8 +14291,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>已保存的视图：保存并复用筛选条件、排序方式和列设置（Ctrl+Shift+V）</translation>
     </message>
     <message>
-        <source>Find a job, key or holder, or filter: orders:*, held&gt;1m</source>
-        <translation>查找任务、键或持有者，或筛选：orders:*、held&gt;1m</translation>
+        <source>Find a job, key or holder</source>
+        <translation>查找任务、键或持有者</translation>
     </message>
 </context>
 <context>
@@ -13982,10 +14380,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>关闭(&amp;C)</translation>
     </message>
     <message>
-        <source>Find my locks</source>
-        <translation>查找我的锁</translation>
-    </message>
-    <message>
         <source>Patterns found</source>
         <translation>找到的模式</translation>
     </message>
@@ -14070,6 +14464,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This search samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
         <translation>此查找会对键空间抽样，并列出疑似锁的键模式。不会更改服务器上的任何内容。</translation>
+    </message>
+    <message>
+        <source>Discover key patterns</source>
+        <translation>发现键模式</translation>
     </message>
 </context>
 <context>
@@ -16614,6 +17012,85 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::ListStatus</name>
+    <message>
+        <source>No keys scanned</source>
+        <translation>尚未扫描任何键</translation>
+    </message>
+    <message>
+        <source>Outdated</source>
+        <translation>已过时</translation>
+    </message>
+    <message>
+        <source>Outdated since %1</source>
+        <translation>自 %1 起已过时</translation>
+    </message>
+    <message>
+        <source>Incomplete: scanning</source>
+        <translation>不完整：正在扫描</translation>
+    </message>
+    <message>
+        <source>Incomplete: %1% scanned</source>
+        <translation>不完整：已扫描 %1%</translation>
+    </message>
+    <message>
+        <source>Incomplete: a master is unreachable</source>
+        <translation>不完整：有主节点无法访问</translation>
+    </message>
+    <message>
+        <source>Incomplete: only part of the deployment is visible</source>
+        <translation>不完整：只能看到部署的一部分</translation>
+    </message>
+    <message>
+        <source>Incomplete: the replica is not synchronized</source>
+        <translation>不完整：副本未同步</translation>
+    </message>
+    <message numerus="yes">
+        <source>Incomplete: %Ln keys are unreadable</source>
+        <translation>
+            <numerusform>不完整：%Ln 个键无法读取</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Incomplete: %Ln databases are not scanned</source>
+        <translation>
+            <numerusform>不完整：%Ln 个数据库未扫描</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Incomplete: some waiters are not tracked</source>
+        <translation>不完整：部分等待者未被记录</translation>
+    </message>
+    <message>
+        <source>Incomplete: the scan has not finished</source>
+        <translation>不完整：扫描未完成</translation>
+    </message>
+    <message>
+        <source>Live · similar keys sampled</source>
+        <translation>实时 · 已对相似键抽样</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>Polling: short holds may be missed</source>
+        <translation>轮询：可能遗漏短暂的持有</translation>
+    </message>
+    <message>
+        <source>Polling every %1: shorter holds may be missed</source>
+        <translation>每 %1轮询一次：可能遗漏更短的持有</translation>
+    </message>
+    <message>
+        <source>Rescanning: changes may be missing</source>
+        <translation>正在重新扫描：变化可能有遗漏</translation>
+    </message>
+    <message>
+        <source>No reply for %1</source>
+        <translation>已 %1没有响应</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Listening</name>
     <message>
         <source>Polling every %1</source>
@@ -16757,10 +17234,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>剩余 %1</translation>
     </message>
     <message>
-        <source>held</source>
-        <translation>持有中</translation>
-    </message>
-    <message>
         <source>holder %1</source>
         <translation>持有者 %1</translation>
     </message>
@@ -16833,10 +17306,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>分裂</translation>
     </message>
     <message>
-        <source>no quorum</source>
-        <translation>未达到多数</translation>
-    </message>
-    <message>
         <source>Holder</source>
         <translation>持有者</translation>
     </message>
@@ -16851,14 +17320,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>short-lived</source>
         <translation>短暂</translation>
-    </message>
-    <message>
-        <source>possible lock</source>
-        <translation>疑似锁</translation>
-    </message>
-    <message>
-        <source>unconfirmed</source>
-        <translation>未确认</translation>
     </message>
     <message>
         <source>Library</source>
@@ -17265,16 +17726,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 的故障记录已复制到剪贴板。</translation>
     </message>
     <message>
-        <source>You cannot link to a sandbox, because the sandbox stops when its tab closes.</source>
-        <translation>无法链接到沙箱，因为沙箱会随标签页关闭而停止。</translation>
-    </message>
-    <message>
         <source>The audit log could not be read, so the note does not include manual actions.</source>
         <translation>无法读取审计日志，因此故障记录不包含人工操作。</translation>
     </message>
     <message>
         <source>The server did not reply, so the incident note shows the last known state.</source>
         <translation>服务器未响应，因此记录显示的是最后已知的状态。</translation>
+    </message>
+    <message>
+        <source>You cannot link to the demo, because its server stops when its tab closes.</source>
+        <translation>无法链接到演示，因为演示服务器会随标签页关闭而停止。</translation>
     </message>
 </context>
 <context>
@@ -17406,26 +17867,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>缺口</translation>
     </message>
     <message>
-        <source>no TTL</source>
-        <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>renewed without holder</source>
-        <translation>无持有者却在续期</translation>
-    </message>
-    <message>
-        <source>connection gone</source>
-        <translation>连接已消失</translation>
-    </message>
-    <message>
-        <source>held very long</source>
-        <translation>持有过久</translation>
-    </message>
-    <message>
-        <source>renewals missing</source>
-        <translation>缺少续期</translation>
-    </message>
-    <message>
         <source>Probably released</source>
         <translation>可能已释放</translation>
     </message>
@@ -17521,10 +17962,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This key may not be a lock: %1.</source>
         <translation>此键可能不是锁：%1。</translation>
-    </message>
-    <message>
-        <source>possibly stuck</source>
-        <translation>可能卡住</translation>
     </message>
 </context>
 <context>
@@ -17822,22 +18259,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>信号量</translation>
     </message>
     <message>
-        <source>Unverified</source>
-        <translation>未验证</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Release…</source>
-        <translation>释放…</translation>
-    </message>
-    <message>
-        <source>Release %1…</source>
-        <translation>释放 %1 个…</translation>
-    </message>
-    <message>
         <source>(other groups)</source>
         <translation>（其他锁组）</translation>
     </message>
@@ -17864,15 +18285,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>In the last %1: in use for %2, a problem for %3, not observed for %4.</source>
         <translation>最近 %1内：使用 %2，存在问题 %3，未观测 %4。</translation>
-    </message>
-    <message>
-        <source>Click Diagnose to identify holders and waiters.</source>
-        <translation>点击“诊断”可识别持有者和等待者。</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>result and its limit</comment>
-        <translation>%1（%2）</translation>
     </message>
     <message>
         <source>A leader renews its lock, but this lock is not being renewed. The group would remain unverified.</source>
@@ -17913,6 +18325,15 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recommendation: release only the locks whose holders have stopped.</source>
         <translation>建议：只释放持有者已停止的锁。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Problems may be missed: %1.</source>
+        <translation>可能遗漏问题：%1。</translation>
     </message>
 </context>
 <context>
@@ -18552,6 +18973,53 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::PasswordForm</name>
+    <message>
+        <source>Wrong password</source>
+        <translation>密码错误</translation>
+    </message>
+    <message>
+        <source>Wrong username or password, or the user is disabled</source>
+        <translation>用户名或密码错误，或该用户已被禁用</translation>
+    </message>
+    <message>
+        <source>Authentication failed</source>
+        <translation>身份验证失败</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>Username</source>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Co&amp;nnect</source>
+        <translation>连接(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Username:</source>
+        <translation>用户名(&amp;U)：</translation>
+    </message>
+    <message>
+        <source>Pass&amp;word:</source>
+        <translation>密码(&amp;W)：</translation>
+    </message>
+    <message>
+        <source>The Sentinel requires a password</source>
+        <translation>Sentinel 需要密码</translation>
+    </message>
+    <message>
+        <source>The server requires a password</source>
+        <translation>服务器需要密码</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::PasswordWait</name>
     <message>
         <source>Waiting for the password…</source>
@@ -18823,6 +19291,59 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::ProblemCells</name>
+    <message>
+        <source>Force-release…</source>
+        <translation>强制释放…</translation>
+    </message>
+    <message>
+        <source>Force-release %1…</source>
+        <translation>强制释放 %1 个…</translation>
+    </message>
+    <message>
+        <source>Test this lock</source>
+        <translation>测试此锁</translation>
+    </message>
+    <message>
+        <source>Diagnose…</source>
+        <translation>诊断…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>Not seen again</source>
+        <translation>未再出现</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unverified groups</source>
+        <translation>
+            <numerusform>%Ln 个未验证的锁组</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln remarks</source>
+        <translation>
+            <numerusform>%Ln 条提示</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln ended problems</source>
+        <translation>
+            <numerusform>%Ln 个已结束的问题</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ProblemControl</name>
     <message>
         <source>Export incident</source>
@@ -18841,36 +19362,23 @@ To declare what is normal for some keys, add lines like these to
         <translation>保存的文件不包含人工操作记录：%1</translation>
     </message>
     <message>
-        <source>This is a demo with simulated clients: click Release beside the deadlock, or search for monthly-report.</source>
-        <translation>这是使用模拟客户端的演示：可点击死锁旁的“释放”，或搜索 monthly-report。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ProblemLine</name>
-    <message numerus="yes">
-        <source>%Ln leads</source>
-        <translation>
-            <numerusform>%Ln 条线索</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Collapse</source>
-        <translation>折叠</translation>
-    </message>
-    <message>
-        <source>Expand</source>
-        <translation>展开</translation>
-    </message>
-    <message>
-        <source>Test this lock</source>
-        <translation>测试此锁</translation>
+        <source>This is a demo with simulated clients: click Force-release beside the deadlock, or search for monthly-report.</source>
+        <translation>这是使用模拟客户端的演示：可点击死锁旁的“强制释放”，或搜索 monthly-report。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ProblemList</name>
     <message>
-        <source>Problems and leads</source>
-        <translation>问题和线索</translation>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <translation>隐藏</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
     </message>
 </context>
 <context>
@@ -18878,10 +19386,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Problems</source>
         <translation>问题</translation>
-    </message>
-    <message>
-        <source>Some checks are missing; see the tooltip.</source>
-        <translation>部分检查未完成，详见工具提示。</translation>
     </message>
 </context>
 <context>
@@ -20726,10 +21230,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>按 Enter 或双击该行，查看此键的情况。</translation>
     </message>
     <message>
-        <source>Release…</source>
-        <translation>释放…</translation>
-    </message>
-    <message>
         <source>History</source>
         <translation>历史</translation>
     </message>
@@ -20744,6 +21244,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Copy suggested commands</source>
         <translation>复制建议的命令</translation>
+    </message>
+    <message>
+        <source>Force-release…</source>
+        <translation>强制释放…</translation>
     </message>
 </context>
 <context>
@@ -22709,38 +23213,82 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::StatusPanel</name>
-    <message>
-        <source>Events: %1/s</source>
-        <translation>事件：%1/秒</translation>
+    <name>lockscope::StatusItem</name>
+    <message numerus="yes">
+        <source>%1 of about %2 keys scanned</source>
+        <translation>
+            <numerusform>已扫描 %1 个键（共约 %2 个）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 keys scanned</source>
+        <translation>
+            <numerusform>已扫描 %1 个键</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Data age: %1</source>
-        <translation>数据时效：%1</translation>
+        <source>no keys scanned yet</source>
+        <translation>尚未扫描任何键</translation>
     </message>
     <message>
-        <source>live</source>
-        <translation>实时</translation>
+        <source>scan %1</source>
+        <translation>第 %1 轮扫描</translation>
     </message>
     <message>
-        <source>paused, %1</source>
-        <translation>已暂停，%1</translation>
+        <source>last full scan %1 ago</source>
+        <translation>上次完整扫描于 %1前</translation>
     </message>
     <message>
-        <source>Total: %1</source>
-        <translation>总计：%1</translation>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
     </message>
     <message>
-        <source>Time since the displayed data was last updated</source>
-        <translation>当前数据自上次更新以来经过的时间</translation>
+        <source>this user cannot read %1 of the keys</source>
+        <translation>此用户无法读取其中 %1 个键</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 databases skipped</source>
+        <translation>
+            <numerusform>已跳过 %1 个数据库</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>on replicas</source>
+        <translation>在副本上扫描</translation>
+    </message>
+    <message>
+        <source>on replica %1</source>
+        <translation>在副本 %1 上扫描</translation>
+    </message>
+    <message>
+        <source>scanned on the master, not on a replica</source>
+        <translation>在主节点而非副本上扫描</translation>
+    </message>
+    <message>
+        <source>updated live since the last scan; released locks cannot be distinguished from expired ones</source>
+        <translation>自上次扫描起实时更新；无法区分锁是被释放还是过期</translation>
+    </message>
+    <message>
+        <source>changes made since %1 may be missing</source>
+        <translation>%1 以来的变化可能有遗漏</translation>
+    </message>
+    <message>
+        <source>Events: %1/s, %2 in total</source>
+        <translation>事件：%1/秒，共 %2 个</translation>
+    </message>
+    <message>
+        <source>Events merged into a pending read: %1</source>
+        <translation>已合并到待处理读取中的事件：%1</translation>
     </message>
     <message>
         <source>Events deferred to the next scan because of high traffic: %1</source>
         <translation>因流量过大而推迟到下次扫描的事件：%1</translation>
     </message>
-    <message>
-        <source>Events merged into a pending read: %1</source>
-        <translation>已合并到待处理读取中的事件：%1</translation>
+    <message numerus="yes">
+        <source>Paused · %Ln changes pending</source>
+        <translation>
+            <numerusform>已暂停 · %Ln 项变更待显示</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -26955,28 +27503,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Problems</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Blocked clients</source>
-        <translation>被阻塞的客户端</translation>
-    </message>
-    <message>
-        <source>Acquisitions</source>
-        <translation>获取次数</translation>
-    </message>
-    <message>
         <source>Trends</source>
         <translation>趋势</translation>
     </message>
     <message>
-        <source>so far</source>
-        <translation>（暂计）</translation>
+        <source>Acquired</source>
+        <translation>获取</translation>
     </message>
     <message>
-        <source>none since %1</source>
-        <translation>自 %1 起没有获取</translation>
+        <source>Blocked</source>
+        <translation>被阻塞</translation>
+    </message>
+    <message>
+        <source>The rate at which clients acquire locks</source>
+        <translation>客户端获取锁的速率</translation>
+    </message>
+    <message>
+        <source>The number of clients that are known to be blocked by a problem</source>
+        <translation>已知被问题阻塞的客户端数量</translation>
     </message>
 </context>
 <context>

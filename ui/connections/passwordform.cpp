@@ -19,7 +19,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int passwordFormCharacters = 48;
+constexpr int passwordFormCharacters = 60;
 
 /// Empty if the server has only asked for a password.
 QString passwordRefusalText(const Error& error, bool isDefaultUser)
@@ -56,7 +56,7 @@ PasswordForm::PasswordForm(QWidget* parent)
     connectButton->setAutoDefault(true);
 
     auto* box = new QWidget(this);
-    box->setFixedWidth(passwordFormCharacters * characterWidth(fontMetrics()));
+    box->setMinimumWidth(passwordFormCharacters * characterWidth(fontMetrics()));
     auto* form = new QFormLayout(box);
     form->addRow(m_heading);
     form->addRow(m_server);

@@ -448,8 +448,12 @@ int LockTableLayout::leastWidth(int section) const
     case LockColumn::Family:
         return std::max(usualLeast, label + FamilyDelegate::iconSpace);
     default:
-        return isEmptyColumn(section) ? std::min(usualLeast, m_header->sectionSizeHint(section)) : usualLeast;
+        break;
     }
+
+    constexpr int sortArrowWidth = 12;
+    const int title = metrics.horizontalAdvance(lockColumnTitle(column)) + 2 * LockCellDelegate::margin;
+    return isEmptyColumn(section) ? std::min(usualLeast, title + sortArrowWidth) : usualLeast;
 }
 
 /// Layouts store default widths in pixels. Earlier versions derived them from the font's average character.

@@ -49,7 +49,9 @@ const ProblemCells& ProblemLine::cells() const
         .disclosure = Presentation::isOn() ? Disclosure::Nothing : Disclosure::Tokens,
         .report = &m_setting.report,
         .target = m_setting.target };
-    const ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
+    ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
+    if (!m_setting.isConfirmed && made.button == ProblemButton::ForceRelease)
+        made.button = ProblemButton::None;
     m_keepCellsUntil = start + (steadyNow() - start) * restAfterProblemCard;
     return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
 }

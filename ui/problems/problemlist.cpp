@@ -302,7 +302,7 @@ void ProblemList::press(const ProblemLine& line, ProblemButton button)
 std::optional<ProblemButton> ProblemList::buttonAt(const QPoint& point) const
 {
     const auto* at = static_cast<const ProblemLine*>(itemAt(point));
-    if (!at || at->isOutdated)
+    if (!at || (!at->isFold() && at->cells().button == ProblemButton::None))
         return {};
 
     const bool isOnButton = at->isFold() || columns().buttonRect(visualItemRect(at)).contains(point);

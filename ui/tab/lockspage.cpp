@@ -327,12 +327,12 @@ void LocksPage::adaptToolBar(bool isNarrow)
     const bool wraps = isNarrow || filterRow + buttons > width();
     m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 
-    const int trends = m_parts.trends->sizeHint().width() + spacing;
+    const int trends = m_parts.trends->minimumSizeHint().width() + spacing;
     const bool hasNewProblems = m_newProblems && !m_newProblems->isHidden();
     const bool trendsFit = (wraps ? 2 * spacing : filterRow) + buttons + trends <= width();
     m_parts.trends->setVisible(trendsFit && !hasNewProblems);
 
-    const int used = filterRow + (wraps ? 0 : buttons + (trendsFit ? trends : 0));
+    const int used = filterRow + (wraps ? 0 : buttons + (trendsFit ? m_parts.trends->sizeHint().width() + spacing : 0));
     const bool textFits = used + m_alertTextWidth <= width();
     m_alertButton->setToolButtonStyle(textFits ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
 }

@@ -22,7 +22,7 @@ public:
         , m_member(member)
     {
         setObjectName(QString::fromLatin1(name));
-        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
     void setValue(const QString& value, Tone tone)
@@ -41,6 +41,9 @@ public:
             fontMetrics().height() };
     }
 
+    /// Without the sparkline.
+    [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint() - QSize(chartWidth + gap, 0); }
+
 protected:
     void paintEvent(QPaintEvent*) override
     {
@@ -50,12 +53,16 @@ protected:
         painter.drawText(rect(), Qt::AlignVCenter, m_title);
 
         const int chartLeft = fontMetrics().horizontalAdvance(m_title) + gap;
-        paintSparkline(painter, { chartLeft, 1, chartWidth, height() - 3 }, m_trends.totalsSpan(),
-            [this](qsizetype ago) { return secondAgo(ago); });
+        const bool hasChart = width() >= sizeHint().width();
+        if (hasChart) {
+            paintSparkline(painter, { chartLeft, 1, chartWidth, height() - 3 }, m_trends.totalsSpan(),
+                [this](qsizetype ago) { return secondAgo(ago); });
+        }
 
         painter.setFont(valueFont());
         painter.setPen(m_tone == Tone::Neutral ? colors.text : colors.tone(m_tone));
-        painter.drawText(rect().adjusted(chartLeft + chartWidth + gap, 0, 0, 0), Qt::AlignVCenter, m_value);
+        painter.drawText(
+            rect().adjusted(chartLeft + (hasChart ? chartWidth + gap : 0), 0, 0, 0), Qt::AlignVCenter, m_value);
     }
 
 private:
@@ -104,7 +111,7 @@ TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     m_blocked->setToolTip(tr("The number of clients that are known to be blocked by a problem"));
 
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(4, 0, 4, 0);
+    row->setContentsMargins(8, 0, 4, 0);
     row->setSpacing(14);
     row->addWidget(m_rate);
     row->addWidget(m_blocked);

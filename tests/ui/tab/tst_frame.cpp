@@ -97,6 +97,13 @@ ProblemReport reportOfAllKinds()
     return report;
 }
 
+void keepLaidOutPicture(QWidget& window, const QString& name)
+{
+    for (int level = 0; level < 10; ++level)
+        QCoreApplication::processEvents(); // each nested layout posts its own request
+    keepPicture(window, name);
+}
+
 /// Installs a language until the returned guard is destroyed.
 auto speak(const QLocale& language)
 {
@@ -146,8 +153,8 @@ void FrameTest::theCountEqualsTheColoredRows()
     };
 
     // A running watch would take the locks for new ones, whatever their idle time.
-    const ConnectionChoice choice { live.cli.server().spec() };
-    live.window->connectTo({ *parseConnectionUri(u"unix://"_s + live.cli.path(u"none.sock"_s)) });
+    const ConnectionChoice choice { live.cli.server().spec(), false, {} };
+    live.window->connectTo({ *parseConnectionUri(u"unix://"_s + live.cli.path(u"none.sock"_s)), false, {} });
     abandon("billing:lock", "7f9c2ba4e88f827d616045507605853e", "7200");
     abandon("export:lock", "102cab08058211f28a596a5aa19bf6b0", "90000");
     live.window->connectTo(choice);
@@ -155,13 +162,13 @@ void FrameTest::theCountEqualsTheColoredRows()
 
     live.cli.ask({ "DEL", "billing:lock" });
     QTRY_VERIFY2_WITH_TIMEOUT(shows(1), qPrintable(spokenProblems(*live.window)), framePatience);
-    keepPicture(live.host->shell, u"frame-ended"_s);
+    keepLaidOutPicture(live.host->shell, u"frame-ended"_s);
 
     // Nothing is known to be current during an outage, and the server returns empty.
     live.cli.server().kill();
     QTRY_COMPARE_WITH_TIMEOUT(live.window->summary().health, TabHealth::Unreachable, framePatience);
     QVERIFY2(shows(0), qPrintable(spokenProblems(*live.window)));
-    keepPicture(live.host->shell, u"frame-outage"_s);
+    keepLaidOutPicture(live.host->shell, u"frame-outage"_s);
 
     QVERIFY(live.cli.server().restart());
     QTRY_COMPARE_WITH_TIMEOUT(live.window->summary().health, TabHealth::Live, framePatience);
@@ -171,7 +178,7 @@ void FrameTest::theCountEqualsTheColoredRows()
     QVERIFY(live.settle());
     QCOMPARE(coloredRowsOf(*live.window), live.window->summary().tally.problems);
     QVERIFY2(spokenProblems(*live.window).contains(u"ended problem"), qPrintable(spokenProblems(*live.window)));
-    keepPicture(live.host->shell, u"frame-restarted"_s);
+    keepLaidOutPicture(live.host->shell, u"frame-restarted"_s);
 }
 
 void FrameTest::anEndedProblemTurnsGrayUnderThePointer()
@@ -246,8 +253,8 @@ void FrameTest::theToolbarIsOneRow()
         parts += ui.window.findChild<QWidget*>(QString::fromLatin1(name));
     const auto middleOf = [&ui](const QWidget* part) { return part->mapTo(&ui.shell, part->rect().center()).y(); };
     for (const QWidget* part : std::as_const(parts)) {
-        const int needed = part == parts.constFirst() ? part->minimumSizeHint().width() : part->sizeHint().width();
-        QTRY_VERIFY2(part->isVisible() && part->width() >= needed, qPrintable(part->objectName()));
+        QTRY_VERIFY2(
+            part->isVisible() && part->width() >= part->minimumSizeHint().width(), qPrintable(part->objectName()));
         QVERIFY2(qAbs(middleOf(part) - middleOf(parts.constFirst())) <= 2, qPrintable(part->objectName()));
     }
 
@@ -257,7 +264,7 @@ void FrameTest::theToolbarIsOneRow()
     QVERIFY2(
         cutLabelsOf(*problemsOf(ui.window)).isEmpty(), qPrintable(cutLabelsOf(*problemsOf(ui.window)).join(u'\n')));
     QCOMPARE(ui.shell.size(), QSize(1280, 720));
-    keepPicture(ui.shell, u"frame-toolbar-"_s + language.name());
+    keepLaidOutPicture(ui.shell, u"frame-toolbar-"_s + language.name());
 }
 
 void FrameTest::columnsFitTheirContents()
@@ -365,7 +372,7 @@ void FrameTest::anEmptyServerPointsToNoTooltip()
     QTRY_COMPARE_WITH_TIMEOUT(
         live.part<QLabel>("problemSummary")->text(), u"No lock activity has been seen."_s, framePatience);
     QCOMPARE(live.part<StatusItem>()->text(), u"Live"_s);
-    keepPicture(live.host->shell, u"frame-empty"_s);
+    keepLaidOutPicture(live.host->shell, u"frame-empty"_s);
 }
 
 void FrameTest::aWrongPasswordIsSaid()
@@ -375,7 +382,7 @@ void FrameTest::aWrongPasswordIsSaid()
     live.hold("lock:export", "7f9c2ba4e88f827d616045507605853e");
     QVERIFY(live.settle() && QTest::qWaitForWindowActive(&live.host->shell));
     live.cli.ask({ "CONFIG", "SET", "requirepass", "right" });
-    live.window->connectTo({ live.cli.server().spec() });
+    live.window->connectTo({ live.cli.server().spec(), false, {} });
 
     const auto* form = live.part<PasswordForm>();
     const auto* error = live.part<QLabel>("passwordError");
@@ -388,7 +395,7 @@ void FrameTest::aWrongPasswordIsSaid()
 
     enter(u"wrong"_s);
     QTRY_VERIFY_WITH_TIMEOUT(form->isVisible() && error->text() == u"Wrong password", framePatience);
-    keepPicture(live.host->shell, u"frame-password"_s);
+    keepLaidOutPicture(live.host->shell, u"frame-password"_s);
     QVERIFY(!live.window->view()->isVisible() && !visibleText(*live.window).contains(u"WRONGPASS"));
     const auto isConnect = [](const QAbstractButton* button) {
         return button->isVisible() && button->text().remove(u'&').startsWith(u"Connect");
