@@ -13,7 +13,6 @@
 #include "common/widgets/viewsetup.h"
 #include "operations/grantpanel.h"
 
-#include <QApplication>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
@@ -78,10 +77,6 @@ HoldingsPanel::HoldingsPanel(HeldLocks* locks, QWidget* parent)
         m_grant->setLock(item ? item->data(KeyColumn, holdingIdRole).toULongLong() : 0);
         updateState();
     });
-    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget* before, const QWidget* now) {
-        if (isAncestorOf(before) != isAncestorOf(now))
-            Q_EMIT choiceChanged();
-    });
     connect(m_releaseAll, &QPushButton::clicked, m_locks, &HeldLocks::releaseAll);
     connect(m_forget, &QPushButton::clicked, this, [this] {
         setFocus(); // otherwise the focus moves on to "Release all" when this button is disabled
@@ -120,8 +115,6 @@ void HoldingsPanel::setShowsDetails(bool showsDetails)
     m_showsDetails = showsDetails;
     updateState();
 }
-
-bool HoldingsPanel::isFocused() const { return isVisible() && isAncestorOf(window()->focusWidget()); }
 
 const HeldLock* HoldingsPanel::chosenLock() const
 {
@@ -190,9 +183,6 @@ void HoldingsPanel::updateState()
         m_timer->stop();
     else if (!m_timer->isActive())
         m_timer->start(holdingsTick);
-
-    if (isFocused())
-        Q_EMIT choiceChanged();
 }
 
 } // namespace lockscope

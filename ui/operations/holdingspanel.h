@@ -23,13 +23,8 @@ public:
     void select(quint64 id);
     /// False hides the chosen lock's token and buttons, while the acquire dialog shows them.
     void setShowsDetails(bool showsDetails);
-    /// Whether this panel has its window's focus. The window's shortcuts then act on chosenLock().
-    [[nodiscard]] bool isFocused() const;
     /// Null if no lock is chosen. Valid until the held locks change.
     [[nodiscard]] const HeldLock* chosenLock() const;
-
-Q_SIGNALS:
-    void choiceChanged(); ///< also if the focus has entered or left the panel
 
 private:
     void build();

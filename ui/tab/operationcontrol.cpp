@@ -30,17 +30,6 @@ namespace {
 
 constexpr int longestLostKey = 120;
 
-/// The token makes any other holder of the key a new choice.
-LockSubject subjectOfOwnLock(const HeldLock* own, qint32 connectedDatabase)
-{
-    if (!own)
-        return {};
-    const AcquireGrant& grant = own->grant;
-    const qint32 database = grant.place.database < 0 ? connectedDatabase : grant.place.database;
-    return { .locks = { { .key = grant.key, .database = database, .recordedToken = tokenPrintOf(grant.token) } },
-        .mostReleased = own->state == HoldState::Held ? -1 : 0 };
-}
-
 } // namespace
 
 OperationControl::OperationControl(
@@ -82,7 +71,6 @@ void OperationControl::wireReleases()
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
     connect(&m_table, &TableControl::selectionChanged, this, &OperationControl::updateActions);
     connect(&m_details, &LockDetailsPanel::lockChanged, this, &OperationControl::updateActions);
-    connect(m_holdings, &HoldingsPanel::choiceChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
         [this](const QList<ForceReleaseResult>& results) {
             m_context.notice.showMessage(
@@ -182,7 +170,7 @@ bool OperationControl::showsList() const { return m_context.pages.current() == A
 
 bool OperationControl::hasSelection() const
 {
-    if (showsList() && !m_holdings->isFocused())
+    if (showsList())
         return m_table.hasLiveSelection() || m_details.unlisted();
     const LockSubject subject = selection();
     return !subject.locks.isEmpty() && subject.mostReleased != 0;
@@ -195,8 +183,6 @@ LockSubject OperationControl::selection() const
         return bar ? bar->subject() : LockSubject();
     }
 
-    if (m_holdings->isFocused())
-        return subjectOfOwnLock(m_holdings->chosenLock(), m_context.session.status().database);
     if (LockSubject subject = m_table.selection(); !subject.locks.isEmpty())
         return subject;
 

@@ -42,7 +42,7 @@ private Q_SLOTS:
     void aReleaseInAnotherDatabaseIsUndoneThere();
     void aRecordedHoldIsTheTarget();
     void aShortcutIgnoresTheSelectionOfAnotherPage();
-    void aShortcutInMyLocksActsOnMyLock();
+    void theFocusDoesNotChooseTheTarget();
     void aMatchInAnotherDatabaseIsReleasedByKeyboard();
     void theDetailsShowALockThatIsStillSelected();
     void anEndedMatchHasOneRow();
@@ -211,7 +211,7 @@ void ActionTargetsTest::aShortcutIgnoresTheSelectionOfAnotherPage()
     QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:b" });
 }
 
-void ActionTargetsTest::aShortcutInMyLocksActsOnMyLock()
+void ActionTargetsTest::theFocusDoesNotChooseTheTarget()
 {
     const SharedLock other = hold("lock:other", processToken("web-1:7", 1));
     request(LockRequest::Action::Acquire, { .locks = { { "lock:mine", 0 } } });
@@ -227,10 +227,6 @@ void ActionTargetsTest::aShortcutInMyLocksActsOnMyLock()
     release->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
     QCOMPARE(dialog()->review().targetCount(), 1);
-    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:mine" });
-
-    m_live->window->view()->setFocus();
-    release->trigger();
     QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:other" });
 }
 
