@@ -11,6 +11,12 @@ bool ExtraRow::isAboutSame(const ExtraRow& other) const
         && match.database == other.match.database && (kind != Kind::Newcomer || lock.last.id == other.lock.last.id);
 }
 
+void ListRows::placePinned()
+{
+    m_pinned.place();
+    m_sections.setFirstRow(m_pinned.count());
+}
+
 void ListRows::update()
 {
     m_sections.update();
@@ -54,6 +60,56 @@ QList<ExtraRow> ListRows::refreshExtras(ExtraRow::Kind kind, const QList<ExtraRo
     return missing;
 }
 
+bool ListRows::isMatch(qsizetype row) const
+{
+    const ExtraRow* extra = extraAt(row);
+    return extra && extra->kind == ExtraRow::Kind::Match;
+}
+
+// A search that lists more locks than these needs no further results.
+qsizetype ListRows::endOfFirstLocks() const
+{
+    constexpr qsizetype mostRows = 100;
+    return std::min(count(), m_pinned.count() + mostRows);
+}
+
+QList<ExtraRow> ListRows::withoutListedKeys(QList<ExtraRow> matches) const
+{
+    for (qsizetype row = 0; row < endOfFirstLocks() && !matches.isEmpty(); ++row) {
+        const LockRecord* lock = isMatch(row) ? nullptr : recordAt(row);
+        const bool hasEnded = isGhost(row);
+        // The row of an own hold never stands for the next holder.
+        if (!lock || (hasEnded && m_pinned.contains(row)))
+            continue;
+
+        matches.removeIf([&](const ExtraRow& result) {
+            const bool isOfKey = result.match.key == lock->key && result.match.database == lock->database;
+            return isOfKey && !(hasEnded && result.match.isHeld);
+        });
+    }
+    return matches;
+}
+
+QList<LockRecord> ListRows::firstListedLocks() const
+{
+    QList<LockRecord> locks;
+    for (qsizetype row = 0; row < endOfFirstLocks(); ++row) {
+        const bool passes = m_pinned.contains(row) ? m_pinned.matchesFilter(row) && m_pinned.watchedId(row).isValid()
+                                                   : !isGhost(row) && !isMatch(row);
+        if (const LockRecord* lock = recordAt(row); lock && passes)
+            locks += *lock;
+    }
+    return locks;
+}
+
+qsizetype ListRows::firstResultRow() const
+{
+    qsizetype row = 0;
+    while (m_pinned.contains(row) && !m_pinned.matchesFilter(row))
+        ++row;
+    return groupAt(row) ? row + 1 : row;
+}
+
 QList<ListSection> ListRows::countWaiting(SteadyTime now)
 {
     const auto refresh = [this, now](ExtraRow& row) {
@@ -90,7 +146,10 @@ QList<LockView::Pending::Lock> ListRows::waitingLocks() const
     return waiting;
 }
 
-qsizetype ListRows::waitingCount() const { return m_pending.entering.empty() ? 0 : waitingLocks().size(); }
+qsizetype ListRows::waitingCount() const
+{
+    return m_pinned.waitingCount() + (m_pending.entering.empty() ? 0 : waitingLocks().size());
+}
 
 QList<ExtraRow> ListRows::admitWaiting(const Vacancies& vacancies, bool mayAppend, SteadyTime now)
 {
@@ -99,7 +158,7 @@ QList<ExtraRow> ListRows::admitWaiting(const Vacancies& vacancies, bool mayAppen
         return ExtraRow { .lock = { *m_view.record(id), LockEnd::Unknown, now } };
     };
     const auto fill = [&](qsizetype row, bool isSameKeyOnly) {
-        const LockRecord* ended = isGhost(row) ? recordAt(row) : nullptr;
+        const LockRecord* ended = isGhost(row) && !m_pinned.contains(row) ? recordAt(row) : nullptr;
         const ListSection* section = m_sections.sectionAt(row);
         const auto fits = std::find_if(waiting.cbegin(), waiting.cend(), [&](const LockView::Pending::Lock& next) {
             const LockRecord* lock = m_view.record(next.id);
@@ -114,8 +173,21 @@ QList<ExtraRow> ListRows::admitWaiting(const Vacancies& vacancies, bool mayAppen
 
     for (const qsizetype row : vacancies.ended)
         fill(row, true);
+
+    // The key of a search result would otherwise get a second row.
+    for (ExtraRow& row : m_extras) {
+        const auto isOfResult = [this, &row](const LockView::Pending::Lock& next) {
+            const LockRecord* lock = m_view.record(next.id);
+            return lock->key == row.match.key && lock->database == row.match.database;
+        };
+        const auto next = row.kind == ExtraRow::Kind::Match ? std::find_if(waiting.cbegin(), waiting.cend(), isOfResult)
+                                                            : waiting.cend();
+        if (next != waiting.cend())
+            row = newcomer(waiting.takeAt(next - waiting.cbegin()).id);
+    }
     if (!mayAppend)
         return {};
+
     for (const qsizetype row : vacancies.ended) {
         if (vacancies.free.contains(row))
             fill(row, false);
@@ -136,7 +208,7 @@ bool ListRows::hasNewcomers() const
 
 qsizetype ListRows::heldCount() const
 {
-    return m_view.rowCount() - m_view.ghostCount() + qsizetype(m_pending.entering.size());
+    return m_view.rowCount() - m_view.ghostCount() + qsizetype(m_pending.entering.size()) + m_pinned.countedLocks();
 }
 
 const ExtraRow* ListRows::extraAt(qsizetype row) const
@@ -149,6 +221,8 @@ const ExtraRow* ListRows::extraAt(qsizetype row) const
 
 const LockRecord* ListRows::recordAt(qsizetype row) const
 {
+    if (m_pinned.contains(row))
+        return &m_pinned.recordAt(row);
     const ExtraRow* extra = extraAt(row);
     if (!extra)
         return m_view.recordAt(m_sections.lockAt(row));
@@ -160,6 +234,8 @@ const LockRecord* ListRows::recordAt(qsizetype row) const
 
 bool ListRows::isGhost(qsizetype row) const
 {
+    if (m_pinned.contains(row))
+        return m_pinned.ending(row) != nullptr;
     const ExtraRow* extra = extraAt(row);
     return extra ? extra->lock.last.id.isValid() && !m_view.record(extra->lock.last.id)
                  : m_view.isGhost(m_sections.lockAt(row));
@@ -167,6 +243,8 @@ bool ListRows::isGhost(qsizetype row) const
 
 const LockEnding* ListRows::ending(qsizetype row) const
 {
+    if (m_pinned.contains(row))
+        return m_pinned.ending(row);
     const ExtraRow* extra = extraAt(row);
     if (!extra)
         return m_view.ending(m_sections.lockAt(row));
@@ -231,6 +309,8 @@ qsizetype ListRows::rowOf(LockId id) const
 {
     if (!id.isValid())
         return -1;
+    if (ownHoldOf(id) != 0)
+        return m_pinned.rowOf(id);
     if (const qsizetype row = m_sections.rowOfLock(m_view.rowOf(id)); row >= 0)
         return m_tenants.contains(row) ? -1 : row;
 

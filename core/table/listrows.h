@@ -3,6 +3,7 @@
 
 #include "locks/names/lockquery.h"
 #include "table/listsections.h"
+#include "table/pinnedrows.h"
 
 #include <QSet>
 
@@ -25,8 +26,8 @@ struct ExtraRow {
     [[nodiscard]] bool isAboutSame(const ExtraRow& other) const;
 };
 
-/// All rows of the lock list: the groups and locks of a LockView, followed by the extra rows. While no row may move,
-/// new locks take the rows of ended locks or are appended. One thread.
+/// All rows of the lock list: the pinned rows, the groups and locks of a LockView, and the extra rows. While no row may
+/// move, new locks take the rows of ended locks or are appended. One thread.
 class ListRows {
 public:
     static constexpr qsizetype mostNewcomers = 500;
@@ -44,12 +45,17 @@ public:
     };
 
     /// `view` outlives it.
-    explicit ListRows(const LockView& view)
+    explicit ListRows(LockView& view)
         : m_view(view)
+        , m_pinned(view)
         , m_sections(view)
     {
     }
 
+    [[nodiscard]] PinnedRows& pinned() { return m_pinned; }
+    [[nodiscard]] const PinnedRows& pinned() const { return m_pinned; }
+    /// Lets pinned rows come and go, which moves all others. Call update() afterwards.
+    void placePinned();
     [[nodiscard]] ListSections& sections() { return m_sections; }
     [[nodiscard]] const ListSections& sections() const { return m_sections; }
     /// Call it after every plan that the view has carried out. The newcomers now have rows of their own.
@@ -61,6 +67,8 @@ public:
     void setExtras(ExtraRow::Kind kind, const QList<ExtraRow>& rows);
     /// Updates the extra rows in their places, and returns those of `rows` that have no place yet.
     [[nodiscard]] QList<ExtraRow> refreshExtras(ExtraRow::Kind kind, const QList<ExtraRow>& rows);
+    /// Leaves out the results of a search whose keys have a row among the first locks.
+    [[nodiscard]] QList<ExtraRow> withoutListedKeys(QList<ExtraRow> matches) const;
     void append(const QList<ExtraRow>& rows) { m_extras += rows; }
 
     /// Finds the locks that have no row yet, and returns the groups that have none.
@@ -70,10 +78,17 @@ public:
     [[nodiscard]] qsizetype waitingCount() const; ///< without the locks of collapsed groups
     [[nodiscard]] bool isWaitingCountExact() const { return m_pending.isComplete; }
     [[nodiscard]] bool hasNewcomers() const;
+    /// Whether holding the rows still has left some of them out of the sort order.
+    [[nodiscard]] bool isOutOfOrder() const { return m_view.hasPendingMoves() || hasNewcomers(); }
 
     [[nodiscard]] qsizetype count() const { return m_sections.rowCount() + m_extras.size(); }
     /// The held locks that pass the filter, whether their rows are shown or not.
     [[nodiscard]] qsizetype heldCount() const;
+    /// The first held locks that have a row and pass the filter, which leaves out the results of a search.
+    [[nodiscard]] QList<LockRecord> firstListedLocks() const;
+    /// The row that a new filter leads to: the first one that it matches, and that is not a group.
+    [[nodiscard]] qsizetype firstResultRow() const;
+    [[nodiscard]] bool hasLockRows() const { return m_view.rowCount() > 0; } ///< held or ended, and not pinned
     // The pointers are valid until the view or this object changes. They are null if the row is of another kind.
     [[nodiscard]] const LockRecord* recordAt(qsizetype row) const;
     [[nodiscard]] const LockEnding* ending(qsizetype row) const;
@@ -85,12 +100,16 @@ public:
 
     [[nodiscard]] Identity identityAt(qsizetype row) const;
     [[nodiscard]] qsizetype rowOf(const Identity& identity) const; ///< -1: it has no row
-    [[nodiscard]] qsizetype rowOf(LockId id) const; ///< -1: it has no row
+    /// -1: it has no row. A pinned row is found only by its own id.
+    [[nodiscard]] qsizetype rowOf(LockId id) const;
 
 private:
     [[nodiscard]] QList<LockView::Pending::Lock> waitingLocks() const;
+    [[nodiscard]] bool isMatch(qsizetype row) const;
+    [[nodiscard]] qsizetype endOfFirstLocks() const;
 
     const LockView& m_view;
+    PinnedRows m_pinned;
     ListSections m_sections;
     QList<ExtraRow> m_extras;
     QHash<qsizetype, ExtraRow> m_tenants; // newcomers in the rows of ended locks, by row

@@ -21,13 +21,43 @@ qsizetype ListSections::endOfGroup(qsizetype first) const
     return last + 1;
 }
 
+int ListSections::problemRankOf(const ListSection& section) const
+{
+    if (section.group.kind == ListGroup::Kind::Pattern)
+        return m_problemRanks.value(section.group);
+
+    // Problems are not reported by holder, but in the order of states a holder's worst lock is its first.
+    const bool isWorstFirst = m_view.sort() == LockSort { LockColumn::State, Qt::AscendingOrder };
+    const LockRecord* first = isWorstFirst && section.lockRows > 0 ? m_view.recordAt(section.firstLock) : nullptr;
+    return first && isProbablyStuck(*first) ? 1 : 0;
+}
+
+void ListSections::sort(QList<ListSection>& sections) const
+{
+    std::ranges::sort(sections, isListedBefore, &ListSection::group);
+
+    const LockColumn nameColumn
+        = m_view.grouper()->grouping() == ListGrouping::Holder ? LockColumn::Owner : LockColumn::Key;
+    if (m_view.sort().column == nameColumn) {
+        if (m_view.sort().order == Qt::DescendingOrder)
+            std::ranges::reverse(sections);
+        return;
+    }
+
+    const auto rankOf = [this](const ListSection& section) { return problemRankOf(section); };
+    const auto healthy = std::stable_partition(
+        sections.begin(), sections.end(), [&rankOf](const ListSection& section) { return rankOf(section) > 0; });
+    std::stable_sort(sections.begin(), healthy,
+        [&rankOf](const ListSection& one, const ListSection& other) { return rankOf(one) > rankOf(other); });
+}
+
 void ListSections::update()
 {
     const LockGrouper* grouper = m_view.grouper();
     m_isGrouped = grouper != nullptr;
     m_sections.clear();
     m_indexByNumber.clear();
-    m_rowCount = 0;
+    m_rowCount = m_firstRow;
     if (!grouper)
         return;
 
@@ -44,7 +74,7 @@ void ListSections::update()
     for (const ListGroup& group : std::as_const(idle))
         sections.append({ group });
 
-    std::ranges::sort(sections, isListedBefore, &ListSection::group);
+    sort(sections);
     for (ListSection& section : sections)
         append(std::move(section));
 }
@@ -87,7 +117,7 @@ QList<ListSection> ListSections::recount(const LockView::Pending& pending)
 
 const ListSection* ListSections::sectionAt(qsizetype row) const
 {
-    if (!m_isGrouped || row < 0 || row >= m_rowCount)
+    if (!m_isGrouped || row < m_firstRow || row >= m_rowCount)
         return nullptr;
     return &*std::prev(std::ranges::upper_bound(m_sections, row, {}, &ListSection::row));
 }
@@ -101,15 +131,17 @@ const ListSection* ListSections::sectionOf(const ListGroup& group) const
 qsizetype ListSections::lockAt(qsizetype row) const
 {
     if (!m_isGrouped)
-        return row >= 0 && row < m_view.rowCount() ? row : -1;
+        return row >= m_firstRow && row < rowCount() ? row - m_firstRow : -1;
     const ListSection* section = sectionAt(row);
     return section && row > section->row ? section->firstLock + row - section->row - 1 : -1;
 }
 
 qsizetype ListSections::rowOfLock(qsizetype lockRow) const
 {
-    if (!m_isGrouped || lockRow < 0)
-        return lockRow;
+    if (lockRow < 0)
+        return -1;
+    if (!m_isGrouped)
+        return m_firstRow + lockRow;
     const ListSection& section = m_sections.at(m_indexByNumber.value(m_view.groupAt(lockRow)));
     return section.isExpanded ? section.row + 1 + lockRow - section.firstLock : -1;
 }

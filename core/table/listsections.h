@@ -16,7 +16,7 @@ struct ListSection {
     qsizetype row = 0; ///< of the list
 };
 
-/// Maps the rows of the list to the groups and the rows of a LockView. Without groups, both have the same rows. The
+/// Maps the rows of the list to the groups and the rows of a LockView. Without groups, they differ by firstRow(). The
 /// cost of an update depends on the number of groups, and not on the number of locks. One thread.
 class ListSections {
 public:
@@ -28,9 +28,14 @@ public:
 
     /// Call it after every plan that the view has carried out.
     void update();
+    /// The rows above it are pinned. Call update() afterwards.
+    void setFirstRow(qsizetype row) { m_firstRow = row; }
     /// Lock groups that get a row even while none of their locks is held, with the next update. Returns whether they
     /// have changed.
     bool setKnownGroups(const QList<ListGroup>& groups) { return std::exchange(m_known, groups) != groups; }
+    /// The lock groups that have a problem, each with a rank above 0; the highest is listed first. Takes effect with
+    /// the next update. Returns whether they have changed.
+    bool setProblemRanks(const QHash<ListGroup, int>& ranks) { return std::exchange(m_problemRanks, ranks) != ranks; }
     /// Brings the counts up to date between two plans. Returns the groups that have locks, but no row.
     [[nodiscard]] QList<ListSection> recount(const LockView::Pending& pending);
     void append(ListSection section); ///< moves no other row
@@ -40,7 +45,9 @@ public:
 
     [[nodiscard]] bool isGrouped() const { return m_isGrouped; }
     [[nodiscard]] const QList<ListSection>& sections() const { return m_sections; }
-    [[nodiscard]] qsizetype rowCount() const { return m_isGrouped ? m_rowCount : m_view.rowCount(); }
+    [[nodiscard]] qsizetype firstRow() const { return m_firstRow; }
+    /// Includes the rows above firstRow(), so it is also the first extra row.
+    [[nodiscard]] qsizetype rowCount() const { return m_isGrouped ? m_rowCount : m_firstRow + m_view.rowCount(); }
     [[nodiscard]] qsizetype mostIdleRows() const { return m_known.size(); }
     /// The section that contains the row; null without groups, and beyond the end.
     [[nodiscard]] const ListSection* sectionAt(qsizetype row) const;
@@ -50,12 +57,16 @@ public:
 
 private:
     [[nodiscard]] qsizetype endOfGroup(qsizetype first) const;
+    [[nodiscard]] int problemRankOf(const ListSection& section) const;
+    void sort(QList<ListSection>& sections) const;
 
     const LockView& m_view;
     QList<ListSection> m_sections;
     QHash<int, qsizetype> m_indexByNumber;
     QList<ListGroup> m_known;
+    QHash<ListGroup, int> m_problemRanks;
     QHash<ListGroup, bool> m_expanded; // as the user has chosen
+    qsizetype m_firstRow = 0;
     qsizetype m_rowCount = 0;
     bool m_isGrouped = false;
 };

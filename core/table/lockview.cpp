@@ -21,8 +21,17 @@ constexpr auto shortestGhostHold = std::chrono::seconds(2);
 constexpr size_t ghostLimit = 1000;
 // In this order, expired locks gather at one end, where they would hide the locks that expire next.
 constexpr size_t ghostLimitByTtl = 5;
+// A search that matches many busy keys must not bury the held locks below ghosts. This is about one screen.
+constexpr qsizetype shortHoldGhostLimit = 20;
+// Longer than the search needs to add a row for a key that is no longer held.
+constexpr Milliseconds searchGhostTime { 3000 };
 // Placing more than these would keep the thread too long.
 constexpr size_t touchedLimit = 10'000;
+
+bool isHold(const LockRecord& lock, const HoldName& hold)
+{
+    return lock.key == hold.key && lock.database == hold.database && lock.hasToken && lock.token == hold.token;
+}
 
 [[gnu::always_inline]] inline void prefetchRemoved(const LockRows& rows, std::span<const LockId> removed)
 {
@@ -94,8 +103,42 @@ void LockView::clear()
     m_touched.clear();
     m_traces.clear();
     m_resting.clear();
+    m_betweenHolds.clear();
+    m_hasPendingMoves = false;
     m_brief.clear();
     useBriefNames(m_filter);
+}
+
+void LockView::pin(const HoldName& hold)
+{
+    LockId& id = m_pins[hold];
+    for (quint32 slot = 0; slot < m_rows->slotEnd(); ++slot) {
+        if (const LockRecord* lock = m_rows->at(slot); lock && isHold(*lock, hold)) {
+            id = lock->id;
+            markDirty(slot);
+            return;
+        }
+    }
+}
+
+void LockView::unpin(const HoldName& hold)
+{
+    if (const SharedLock lock = pinnedLock(hold))
+        markDirty(lock->id.slot);
+    m_pins.remove(hold);
+}
+
+SharedLock LockView::pinnedLock(const HoldName& hold) const
+{
+    const LockRecord* lock = m_rows->find(m_pins.value(hold));
+    return lock && isHold(*lock, hold) ? m_rows->shared(lock->id.slot) : SharedLock();
+}
+
+bool LockView::isListed(const LockRecord& record, SteadyTime now) const
+{
+    if (!m_filter.accepts(record, now))
+        return false;
+    return m_pins.isEmpty() || !record.hasToken || !m_pins.contains({ record.key, record.database, record.token });
 }
 
 bool LockView::takeRemoved(LockId id, SteadyTime now)
@@ -108,7 +151,7 @@ bool LockView::takeRemoved(LockId id, SteadyTime now)
         shadow(id.slot);
         if (placed(id.slot).id == id) {
             m_traces.ended(*record, now);
-            if (m_ghostTime > Milliseconds(0) && !m_isFrozen && isWorthAGhost(*record, now))
+            if (ghostTime() > Milliseconds(0) && !m_isFrozen && isWorthAGhost(*record, now))
                 rest(id);
         }
     }
@@ -123,12 +166,24 @@ bool LockView::takeRemoved(LockId id, SteadyTime now)
 // Where locks come and go several times a second, their ghosts would bury those that are held.
 bool LockView::isWorthAGhost(const LockRecord& record, SteadyTime now) const
 {
+    if (m_isSearching && m_betweenHolds.size() < shortHoldGhostLimit)
+        return true;
+
     const LockEnding* ending = m_traces.ending(record.id.slot);
     return now - record.firstSeen >= shortestGhostHold || (ending && ending->how == LockEnd::Forced);
 }
 
+Milliseconds LockView::ghostTime() const
+{
+    return m_isSearching ? std::max(m_ghostTime, searchGhostTime) : m_ghostTime;
+}
+
 void LockView::rest(LockId id)
 {
+    if (m_isSearching) {
+        const KeyInDatabase key { placed(id.slot).database, placed(id.slot).key };
+        m_betweenHolds.insert(key, id);
+    }
     m_flags[id.slot] |= Resting;
     m_resting.push_back(id);
     const bool isSortedByTtl = m_order.order().sort().column == LockColumn::Remaining;
@@ -142,8 +197,21 @@ void LockView::letGo(LockId id)
 {
     if (!(m_flags[id.slot] & Resting) || placed(id.slot).id != id)
         return;
+    m_betweenHolds.remove({ placed(id.slot).database, placed(id.slot).key });
     m_flags[id.slot] &= quint8(~Resting);
     markDirty(id.slot);
+}
+
+// Only a plan knows which holds get a row. Some end before that.
+void LockView::replaceGhostsBySuccessors(SteadyTime now)
+{
+    const size_t dirtyCount = m_dirty.size(); // letGo() appends
+    for (size_t i = 0; i < dirtyCount && !m_betweenHolds.isEmpty(); ++i) {
+        const LockRecord* next = m_rows->at(m_dirty[i]);
+        const LockId ghost = next ? m_betweenHolds.value({ next->database, next->key }) : LockId();
+        if (ghost.isValid() && m_filter.accepts(*next, now))
+            letGo(ghost);
+    }
 }
 
 bool LockView::expireGhosts(SteadyTime now)
@@ -151,7 +219,7 @@ bool LockView::expireGhosts(SteadyTime now)
     while (!m_resting.empty() && !m_isFrozen) {
         const LockId id = m_resting.front();
         const LockEnding* ending = m_traces.ending(id.slot);
-        if (ending && ending->last.id == id && now - ending->at < m_ghostTime)
+        if (ending && ending->last.id == id && now - ending->at < ghostTime())
             break;
         letGo(id);
         m_resting.pop_front();
@@ -179,6 +247,7 @@ void LockView::takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint3
         const bool moves = !m_isFrozen && !(m_flags[slot] & Shadowed) && !m_order.keepsPlace(*old, record);
         if (moves)
             m_flags[slot] |= Leaving;
+        m_hasPendingMoves |= moves;
         if (moves || m_isFrozen)
             shadow(slot);
     }
@@ -188,7 +257,11 @@ void LockView::takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint3
         m_traces.changed(old, record, now);
     if (m_isBriefFolded)
         m_brief.changed(old, record, now);
-    if (m_filter.accepts(record, now) != isShown)
+    if (!m_pins.isEmpty() && record.hasToken) {
+        if (const auto pin = m_pins.find({ record.key, record.database, record.token }); pin != m_pins.end())
+            *pin = record.id;
+    }
+    if (isListed(record, now) != isShown)
         markDirty(slot);
     touch(slot);
     m_rows->store(std::move(lock));
@@ -312,7 +385,7 @@ LockView::Pending LockView::pending(SteadyTime now) const
         const quint32 slot = m_dirty[--unread];
         const LockRecord* current = m_rows->at(slot);
         const bool isShown = m_flags[slot] & InOrder;
-        const bool passes = current && m_filter.accepts(*current, now);
+        const bool passes = current && isListed(*current, now);
         if (isShown && passes && placed(slot).id == current->id)
             continue;
 
@@ -339,6 +412,7 @@ QHash<quint16, qsizetype> LockView::ghostsByGroup() const
 
 LockViewPlan LockView::plan(SteadyTime now)
 {
+    replaceGhostsBySuccessors(now);
     LockRowOrder::Changes changes = classifyDirty(now);
     if (!changes.leaving.empty() || !changes.entering.empty())
         return m_order.plan(std::move(changes), *m_rows, placedRecords());
@@ -363,7 +437,7 @@ LockRowOrder::Changes LockView::classifyDirty(SteadyTime now)
             continue;
         const bool isShown = m_flags[slot] & InOrder;
         const LockRecord* current = m_rows->at(slot);
-        const bool passes = current && m_filter.accepts(*current, now);
+        const bool passes = current && isListed(*current, now);
         const bool isSame = isShown && current && placed(slot).id == current->id;
         const bool stays = isSame && passes && !(m_flags[slot] & Leaving) && m_order.keepsPlace(placed(slot), *current);
         if (isShown && !stays) {
@@ -382,6 +456,11 @@ LockViewPlan LockView::adopt(LockArrangement&& arrangement, SteadyTime now)
 {
     m_filter = arrangement.filter;
     useBriefNames(m_filter); // some may have been found meanwhile
+    // The arrangement knows no pins, so their locks are decided again, like those that have changed meanwhile.
+    for (const LockId& id : std::as_const(m_pins)) {
+        if (m_rows->find(id))
+            touch(id.slot);
+    }
     m_arrangementCancelled.reset();
     std::erase_if(arrangement.result, [this](quint32 slot) {
         m_flags[slot] |= Arranged;
@@ -393,7 +472,7 @@ LockViewPlan LockView::adopt(LockArrangement&& arrangement, SteadyTime now)
     std::vector<quint32> postponed;
     for (const quint32 slot : m_touched) {
         const LockRecord* record = m_rows->at(slot);
-        if (!record || !m_filter.accepts(*record, now))
+        if (!record || !isListed(*record, now))
             continue;
         const bool isNew = !(m_flags[slot] & (InOrder | Arranged));
         (isTooMuch && isNew ? postponed : entering).push_back(slot);
@@ -413,6 +492,7 @@ void LockView::carryOut(LockViewPlan plan, RowObserver* observer)
         clearFully(m_touched);
         m_shadows.clear();
         m_resting.clear();
+        m_betweenHolds.clear();
         m_traces.forgetEndings();
     } else {
         for (const quint32 slot : m_dirty) {
@@ -431,6 +511,7 @@ void LockView::carryOut(LockViewPlan plan, RowObserver* observer)
             m_flags[slot] |= InOrder;
     }
     clearFully(m_dirty);
+    m_hasPendingMoves = false;
     for (const quint32 slot : plan.postponed)
         markDirty(slot);
 }
@@ -440,7 +521,7 @@ quint32 LockView::review(quint32 fromSlot, quint32 count, SteadyTime now)
     const quint32 end = std::min(m_rows->slotEnd(), fromSlot + count);
     for (quint32 slot = fromSlot; slot < end; ++slot) {
         const LockRecord* record = m_rows->at(slot);
-        if (record && m_filter.accepts(*record, now) != bool(m_flags[slot] & InOrder))
+        if (record && isListed(*record, now) != bool(m_flags[slot] & InOrder))
             markDirty(slot);
     }
     return end < m_rows->slotEnd() ? end : 0;

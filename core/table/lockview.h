@@ -11,6 +11,16 @@
 
 namespace lockscope {
 
+/// Names one hold without the help of a watch. A value.
+struct HoldName {
+    QByteArray key {};
+    qint32 database = 0;
+    QByteArray token {};
+
+    friend bool operator==(const HoldName&, const HoldName&) = default;
+    friend size_t qHash(const HoldName& name, size_t seed = 0) { return qHash(name.key, seed); }
+};
+
 /// The sorted, filtered view of all locks, without widgets. Values are taken in at once; rows come, go and move only
 /// when a plan is carried out. Between the two the order stays as it is on screen: a lock that ended keeps its row as a
 /// ghost, one whose sort key changed stays where it was. Ghosts may be kept for a while longer. One thread; only the
@@ -38,6 +48,15 @@ public:
     bool expireGhosts(SteadyTime now);
     void noteForced(qint32 database, const QByteArray& key, SteadyTime now) { m_traces.noteForced(database, key, now); }
 
+    /// While the user searches for a name, a key keeps one row from hold to hold: even a short hold leaves a ghost,
+    /// which gives way to the next hold.
+    void setSearching(bool isSearching) { m_isSearching = isSearching; }
+
+    /// The lock of a pinned hold is left out from the next plan on, because it has a row elsewhere. Costs O(locks).
+    void pin(const HoldName& hold);
+    void unpin(const HoldName& hold);
+    [[nodiscard]] SharedLock pinnedLock(const HoldName& hold) const; ///< null while the watch does not list the hold
+
     /// Whether locks that come and go within seconds go without rows where no filter is in force; brief() tells of
     /// them. In force with the next arrangement.
     void foldBrief(bool fold);
@@ -47,6 +66,8 @@ public:
 
     // Structure.
     [[nodiscard]] bool hasPendingStructure() const { return !m_dirty.empty(); }
+    /// Whether a row is out of order until the next plan.
+    [[nodiscard]] bool hasPendingMoves() const { return m_hasPendingMoves; }
     /// Locks whose change is not shown, or not in its place, yet.
     [[nodiscard]] qsizetype pendingCount() const { return qsizetype(m_dirty.size()); }
     /// What the next plan will do to the locks that changed last. Its cost is bounded.
@@ -66,6 +87,7 @@ public:
 
     // Filter and sort.
     [[nodiscard]] const LockFilter& filter() const { return m_filter; } ///< in force
+    [[nodiscard]] LockSort sort() const { return m_order.order().sort(); } ///< in force
     /// A job to be given to arrange() and then to adopt(); a later one makes it void.
     [[nodiscard]] LockArrangement beginArrangement(
         const LockFilter& filter, LockSort sort, SteadyTime now, ListGrouping grouping = ListGrouping::None);
@@ -99,9 +121,14 @@ public:
 private:
     enum Flag : quint8 { InOrder = 1, Dirty = 2, Shadowed = 4, Leaving = 8, Touched = 16, Arranged = 32, Resting = 64 };
 
+    using KeyInDatabase = std::pair<qint32, QByteArray>;
+
+    [[nodiscard]] bool isListed(const LockRecord& record, SteadyTime now) const; ///< by the filter and the pins
     bool takeRemoved(LockId id, SteadyTime now); ///< whether a row on screen became a ghost
     [[nodiscard]] bool isWorthAGhost(const LockRecord& record, SteadyTime now) const;
+    [[nodiscard]] Milliseconds ghostTime() const;
     void rest(LockId id);
+    void replaceGhostsBySuccessors(SteadyTime now);
     void letGo(LockId id);
     void takeChanged(SharedLock&& lock, SteadyTime now, std::vector<quint32>& values);
     void markDirty(quint32 slot);
@@ -129,10 +156,14 @@ private:
     BriefLocks m_brief;
     bool m_isBriefFolded = false;
     std::deque<LockId> m_resting; // ghosts that are kept, oldest first; some have gone already
+    QHash<KeyInDatabase, LockId> m_betweenHolds; // the ghosts that a search keeps
+    QHash<HoldName, LockId> m_pins; // with the lock that had the hold last
     Milliseconds m_ghostTime { 0 };
     std::shared_ptr<std::atomic_bool> m_arrangementCancelled;
     LockFilter m_filter;
     bool m_isFrozen = false;
+    bool m_isSearching = false;
+    bool m_hasPendingMoves = false;
 };
 
 } // namespace lockscope

@@ -10,7 +10,6 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "operations/heldlocks.h"
-#include "operations/holdingspanel.h"
 #include "problems/incidentfile.h"
 #include "support/buildpaths.h"
 #include "support/tcpproxy.h"
@@ -168,12 +167,10 @@ Cost costOfIncidents(LiveWindow& live)
     });
 }
 
-Cost costOfOwnLocks()
+Cost costOfOwnLocks(const LiveWindow& live)
 {
-    const Session session;
-    HeldLocks locks(session);
-    HoldingsPanel panel(&locks);
-    panel.show();
+    live.action(ActionId::FocusTable)->trigger();
+    HeldLocks& locks = *live.window->heldLocks();
     int added = 0;
     return costOf([&] {
         const auto addSome = [&] {
@@ -223,7 +220,7 @@ int main(int argc, char** argv)
     LiveWindow live(cliPath());
     isMet &= live.waitForScan();
     for (const auto& [name, cost] : { std::pair("audit page", costOfAuditEntries(live)),
-             std::pair("incidents page", costOfIncidents(live)), std::pair("my locks", costOfOwnLocks()) }) {
+             std::pair("incidents page", costOfIncidents(live)), std::pair("my locks", costOfOwnLocks(live)) }) {
         isMet &= bench::report(name, { { u"rows"_s, manyRows }, { u"longest_cpu_ms"_s, cost.longestCpuMs } },
             { { "longest wait ms", cost.longestWaitMs, longestWaitMs } });
     }

@@ -176,7 +176,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Test the safety and performance of a locking strategy") },
     { ActionId::ShowHoldings, Group::View, "showHoldings", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "M&y locks"),
         "acquire", "Ctrl+Shift+H",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show or hide the locks that you hold"), true },
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Select the next lock that you hold") },
     { ActionId::ShowAlerts, Group::View, "showAlerts", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Al&erts"),
         "notifications", "Ctrl+Shift+M",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Show current alerts, rules and silences") },

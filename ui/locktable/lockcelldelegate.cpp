@@ -29,6 +29,17 @@ QColor hairLine(const QPalette& palette)
     return color;
 }
 
+Tone toneOfListRow(const ListRows& rows, int row)
+{
+    const LockRecord* lock = rows.recordAt(row);
+    const bool isOwn = rows.pinned().contains(row);
+    if (const LockEnding* ending = rows.ending(row))
+        return isOwn && ending->how == LockEnd::Lost ? Tone::Danger : Tone::Neutral;
+    if (isOwn && rows.pinned().isAtRisk(row))
+        return Tone::Warning;
+    return lock ? lockTone(*lock) : Tone::Neutral;
+}
+
 // The row of the keyboard's cursor is framed above and below, selected or not.
 void paintCurrentRow(QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index)
 {
@@ -59,7 +70,8 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     const bool isSelected = option.state & QStyle::State_Selected;
     const QPalette::ColorGroup group = colorGroup(option);
     const LockEnding* ending = model->ending(index.row());
-    const Tone tone = !lock || ending ? Tone::Neutral : lockTone(*lock);
+    const bool isOwn = model->rows().pinned().contains(index.row());
+    const Tone tone = toneOfListRow(model->rows(), index.row());
     if (isSelected)
         painter->fillRect(option.rect, option.palette.brush(group, QPalette::Highlight));
     else if (model->rows().groupAt(index.row()))
@@ -79,11 +91,11 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     QColor text = option.palette.color(group, isSelected ? QPalette::HighlightedText : QPalette::Text);
     if (!isSelected && lock->state == LockState::Stale)
         text = currentColors().muted;
-    if (ending)
+    if (ending && !isOwn)
         painter->setOpacity(endedRowOpacity(std::chrono::duration_cast<Milliseconds>(model->now() - ending->at)));
     // A lock that ended is not held any longer.
     const Cell cell { *lock, ending ? ending->at : model->now(), option.rect.adjusted(margin, 0, -margin, 0), text,
-        tone, isSelected, ending, !ending && model->isOwn(*lock) };
+        tone, isSelected, ending, isOwn };
     painter->setPen(text);
     paintCell(*painter, option, index, cell);
     painter->restore();
@@ -115,7 +127,7 @@ void LockCellDelegate::paintCell(
     const QString node = column == LockColumn::Node
         ? static_cast<const LockTableModel*>(index.model())->nodeName(cell.lock)
         : QString();
-    const QString text = isHolder && cell.isOwn ? ownHolderText() : listCellText(cell.lock, column, cell.now, node);
+    const QString text = listCellText(cell.lock, column, cell.now, node);
     const bool isName = isToken || isHolder || column == LockColumn::Key;
     drawCellText(
         painter, option, { text, cell.rect, lockColumnAlignment(column), isToken, isName ? index : QModelIndex() });

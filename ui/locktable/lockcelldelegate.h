@@ -41,7 +41,7 @@ protected:
         Tone tone; ///< of the lock
         bool isSelected;
         const LockEnding* ending; ///< of a lock that has ended; else null
-        bool isOwn; ///< this window holds it
+        bool isOwn; ///< the row is pinned, because this window holds or held the lock
 
         /// The tone's colour, or the text's where the row is selected.
         [[nodiscard]] QColor toned() const { return isSelected ? text : currentColors().tone(tone); }

@@ -26,13 +26,6 @@ void LockCells::update(const LockDelta& delta)
         = std::ranges::any_of(delta.changed, [this](const SharedLock& lock) { return lock->family != m_firstFamily; });
 }
 
-bool LockCells::setOwnTokens(const OwnTokens& tokens) { return std::exchange(m_ownTokens, tokens) != tokens; }
-
-bool LockCells::isOwn(const LockRecord& lock) const
-{
-    return !m_ownTokens.isEmpty() && lock.hasToken && m_ownTokens.contains({ lock.key, lock.token });
-}
-
 QString LockCells::nodeName(const LockRecord& lock) const
 {
     return lock.node < m_nodes.size() ? m_nodes.at(lock.node).name : QString();
@@ -40,8 +33,9 @@ QString LockCells::nodeName(const LockRecord& lock) const
 
 QVariant LockCells::ofLock(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const
 {
-    if (role == Qt::DisplayRole && column == LockColumn::Owner && isOwn(lock))
-        return ownHolderText();
+    const bool standsForRow = column == LockColumn::State || column == LockColumn::Key;
+    if (role == Qt::AccessibleTextRole && standsForRow && ownHoldOf(lock.id) != 0)
+        return QString(ownStateText() + u", " + lockSentence(lock, now));
     return ofRecord(lock, column, role, now);
 }
 

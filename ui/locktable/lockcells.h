@@ -6,25 +6,18 @@
 #include "table/lockcolumn.h"
 #include "table/recentchanges.h"
 
-#include <QSet>
 #include <QVariant>
 
 #include <optional>
-#include <utility>
 
 namespace lockscope {
 
 /// The item data of the lock table's cells, by Qt role. Keeps what cells show beyond their own record: the server
-/// names, the connection state, the libraries seen and this window's own locks. GUI thread.
+/// names, the connection state and the libraries seen. GUI thread.
 class LockCells {
 public:
-    using OwnTokens = QSet<std::pair<QByteArray, QByteArray>>; ///< key and token
-
     void update(const LockDelta& delta);
-    /// Returns whether the tokens changed.
-    bool setOwnTokens(const OwnTokens& tokens);
 
-    [[nodiscard]] bool isOwn(const LockRecord& lock) const;
     [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< empty if the node is unknown
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const { return m_hasSeveralFamilies; }
@@ -39,7 +32,6 @@ public:
 private:
     [[nodiscard]] QVariant ofRecord(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const;
 
-    OwnTokens m_ownTokens;
     QList<NodeStatus> m_nodes;
     LinkState m_link = LinkState::Connecting;
     std::optional<FamilyId> m_firstFamily;

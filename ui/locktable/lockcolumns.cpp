@@ -11,6 +11,7 @@
 #include "common/widgets/plaintip.h"
 #include "families/familyregistry.h"
 #include "table/lockorder.h"
+#include "table/pinnedrows.h"
 
 #include <QCoreApplication>
 
@@ -100,7 +101,7 @@ QString lockColumnTitle(LockColumn column) { return translated(lockColumnSpec(co
 
 QString lockColumnTip(LockColumn column) { return translated(lockColumnSpec(column).tip); }
 
-QString ownHolderText() { return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "you, in this window")); }
+QString ownStateText() { return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "yours")); }
 
 QString lockEndSentence(const LockEnding& ending, SteadyTime now)
 {
@@ -141,6 +142,10 @@ QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now
 
 QString listCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node)
 {
+    if (column == LockColumn::State && ownHoldOf(lock.id) != 0)
+        return ownStateText();
+    if (column == LockColumn::Owner && ownHoldOf(lock.id) != 0)
+        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "you"));
     return column == LockColumn::Owner && lock.extras->owner.isEmpty() ? unknownFigure()
                                                                        : lockCellText(lock, column, now, node);
 }

@@ -25,7 +25,7 @@ inline constexpr int paintedTextLimit = 512;
 [[nodiscard]] QString lockCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node = {});
 /// The same in the list, where the token has its own column and does not stand in for an unknown holder.
 [[nodiscard]] QString listCellText(const LockRecord& lock, LockColumn column, SteadyTime now, const QString& node = {});
-[[nodiscard]] QString ownHolderText(); ///< instead of the holder, where this window holds the lock
+[[nodiscard]] QString ownStateText(); ///< the state of a lock that this window holds
 /// "lock orders:1, expired 1.2 s ago, last holder abc".
 [[nodiscard]] QString lockEndSentence(const LockEnding& ending, SteadyTime now);
 [[nodiscard]] QString lockFamilyText(FamilyId family);

@@ -45,14 +45,22 @@ public:
     void structureSoon();
     void changeStructure(bool evenIfHeld = false);
     void announce(LockViewPlan plan);
+    void carryOut(LockViewPlan plan);
+    void refreshPinned();
+    void showPinnedChange();
     void relayOut(qsizetype mostNewRows, const std::function<void()>& change);
     void setRowCount(qsizetype count);
     void appendRows(qsizetype count, const std::function<void()>& append);
     void expandGroupsOf(const QList<LockId>& ids);
-    void beforeRemoval(const RowRun& run) override { q->beginRemoveRows({}, int(run.first), int(run.last())); }
+    // The runs of a plan are rows of the LockView, which begin below the pinned rows.
+    void beforeRemoval(const RowRun& run) override { q->beginRemoveRows({}, listRow(run.first), listRow(run.last())); }
     void afterRemoval() override { q->endRemoveRows(); }
-    void beforeInsertion(const RowRun& run) override { q->beginInsertRows({}, int(run.first), int(run.last())); }
+    void beforeInsertion(const RowRun& run) override
+    {
+        q->beginInsertRows({}, listRow(run.first), listRow(run.last()));
+    }
     void afterInsertion() override { q->endInsertRows(); }
+    [[nodiscard]] int listRow(qsizetype viewRow) const { return int(rows.sections().firstRow() + viewRow); }
     void beforePermutation(const LockViewPlan& plan) override;
     void afterPermutation() override;
     void announceValues(int first, int last);
@@ -66,6 +74,7 @@ public:
     void reviewBrief();
     void showExtras(ExtraRow::Kind kind, const QList<ExtraRow>& extras);
     [[nodiscard]] bool changesLockOfRow(const QList<ExtraRow>& extras) const;
+    void showMatches() { showExtras(ExtraRow::Kind::Match, rows.withoutListedKeys(matches)); }
     void removeExtras(ExtraRow::Kind kind);
     void recount();
     void scheduleRecounts();
@@ -78,6 +87,7 @@ public:
     GroupRows groupRows;
     LockFilter filter; // as asked for; the view's may lag behind
     LockSort sort;
+    QList<ExtraRow> matches; // of the search, including those whose keys have a lock row now
     ListGrouping grouping = ListGrouping::None;
     std::function<QList<LockId>()> keptVisible;
     QTimer structureTimer;
@@ -119,7 +129,8 @@ LockTableModel::Private::Private(LockTableModel* model, const Clock& clock_)
 
 void LockTableModel::Private::structureSoon()
 {
-    if (isStill || isFrozen || !(view.hasPendingStructure() || hasNewGroups || hasNewValues))
+    if (isStill || isFrozen
+        || !(view.hasPendingStructure() || hasNewGroups || hasNewValues || rows.pinned().hasPendingRows()))
         return;
     const bool isLarge = view.totalCount() > largeTable;
     const auto interval = isLarge ? largeStructureInterval : structureInterval;
@@ -136,7 +147,7 @@ void LockTableModel::Private::changeStructure(bool evenIfHeld)
     if (std::exchange(hasNewValues, false))
         announceValues(0, q->rowCount() - 1);
 
-    const bool hasUnplacedRows = hasNewGroups || rows.hasNewcomers();
+    const bool hasUnplacedRows = hasNewGroups || rows.hasNewcomers() || rows.pinned().hasPendingRows();
     if (((isStill || isFrozen) && !evenIfHeld) || !(view.hasPendingStructure() || hasUnplacedRows))
         return;
     if (view.pendingCount() > pendingLimit) {
@@ -152,12 +163,21 @@ void LockTableModel::Private::changeStructure(bool evenIfHeld)
 
 void LockTableModel::Private::announce(LockViewPlan plan)
 {
+    carryOut(std::move(plan));
+    if (!matches.isEmpty())
+        showMatches();
+}
+
+void LockTableModel::Private::carryOut(LockViewPlan plan)
+{
     hasNewGroups = false;
-    const bool isFlat = !view.grouper() && !rows.sections().isGrouped() && !rows.hasNewcomers();
+    const bool isFlat
+        = !view.grouper() && !rows.sections().isGrouped() && !rows.hasNewcomers() && !rows.pinned().hasPendingRows();
     if (isFlat) {
         Q_EMIT q->structureAboutToChange();
         view.carryOut(std::move(plan), this);
         rows.update();
+        refreshPinned();
         Q_EMIT q->structureChanged();
         Q_EMIT q->countsChanged();
         return;
@@ -165,13 +185,32 @@ void LockTableModel::Private::announce(LockViewPlan plan)
 
     const bool isRearrangement = plan.isRearrangement;
     const auto locks = qsizetype(isRearrangement ? plan.next.size() : plan.entering.size());
-    const qsizetype mostLockRows = isRearrangement ? std::max<qsizetype>(locks - rows.sections().rowCount(), 0) : locks;
+    const qsizetype unpinnedRows = rows.sections().rowCount() - rows.sections().firstRow();
+    const qsizetype mostLockRows
+        = (isRearrangement ? std::max<qsizetype>(locks - unpinnedRows, 0) : locks) + rows.pinned().waitingCount();
     const QList<LockId> kept = isRearrangement && keptVisible ? keptVisible() : QList<LockId>();
     relayOut(mostLockRows + std::min(locks, LockGrouper::mostGroups + 1) + rows.sections().mostIdleRows(), [&] {
         view.carryOut(std::move(plan));
         expandGroupsOf(kept);
+        rows.placePinned();
         rows.update();
+        refreshPinned();
     });
+}
+
+void LockTableModel::Private::refreshPinned()
+{
+    for (const QList<quint64> missing = rows.pinned().refresh(clock.now()); const quint64 id : missing)
+        QMetaObject::invokeMethod(
+            q, [this, id] { Q_EMIT q->ownHoldMissing(id); }, Qt::QueuedConnection);
+}
+
+void LockTableModel::Private::showPinnedChange()
+{
+    refreshPinned();
+    announceValues(0, listRow(0) - 1);
+    structureSoon();
+    Q_EMIT q->countsChanged();
 }
 
 // The new rows are known only after the change, but Qt must hear of them before it. So blank rows are appended first,
@@ -204,11 +243,11 @@ void LockTableModel::Private::setRowCount(qsizetype count)
 {
     const qsizetype before = paddedCount.value_or(count);
     if (count > before) {
-        beforeInsertion({ before, count - before });
+        q->beginInsertRows({}, int(before), int(count) - 1);
         paddedCount = count;
         afterInsertion();
     } else if (count < before) {
-        beforeRemoval({ count, before - count });
+        q->beginRemoveRows({}, int(count), int(before) - 1);
         paddedCount = count;
         afterRemoval();
     }
@@ -218,7 +257,7 @@ void LockTableModel::Private::appendRows(qsizetype count, const std::function<vo
 {
     if (count == 0)
         return;
-    beforeInsertion({ rows.count(), count });
+    q->beginInsertRows({}, int(rows.count()), int(rows.count() + count) - 1);
     append();
     afterInsertion();
 }
@@ -278,13 +317,14 @@ void LockTableModel::Private::beforePermutation(const LockViewPlan& plan)
     movedFrom = q->persistentIndexList();
     movedTo.reserve(movedFrom.size());
     for (const QModelIndex& index : std::as_const(movedFrom)) {
-        if (index.row() >= view.rowCount()) { // behind the locks
+        const qsizetype viewRow = rows.sections().lockAt(index.row());
+        if (viewRow < 0) { // above or below the locks
             movedTo.append(index);
             continue;
         }
-        const LockRecord* record = view.recordAt(index.row());
+        const LockRecord* record = view.recordAt(viewRow);
         const qsizetype row = record ? view.rowOf(record->id, plan) : -1;
-        movedTo.append(row < 0 ? QModelIndex() : q->createIndex(int(row), index.column()));
+        movedTo.append(row < 0 ? QModelIndex() : q->createIndex(listRow(row), index.column()));
     }
 }
 
@@ -303,7 +343,7 @@ void LockTableModel::Private::announceValues(int first, int last)
 // In a large table, nearly all changes are off screen. They share one repaint with the next change of structure.
 void LockTableModel::Private::announceChangedValues(int first, int last)
 {
-    const bool isAnyRow = first == 0 && last >= rows.sections().rowCount() - 1;
+    const bool isAnyRow = first <= listRow(0) && last >= rows.sections().rowCount() - 1;
     if (isAnyRow && view.totalCount() > largeTable && !isStill && !isFrozen)
         hasNewValues = true;
     else
@@ -354,6 +394,10 @@ void LockTableModel::Private::reviewNext()
         reviewSlot = view.review(reviewSlot, reviewSlice, clock.now());
     if (reviewSlot == 0)
         structureSoon();
+    if (reviewSlot == 0 && rows.pinned().count() > 0) {
+        refreshPinned();
+        Q_EMIT q->countsChanged();
+    }
     reviewTimer.start(reviewSlot == 0 ? Milliseconds(reviewInterval) : Milliseconds(reviewPause));
 }
 
@@ -437,6 +481,7 @@ void LockTableModel::apply(LockDelta&& delta)
         d->structureTimer.stop();
         d->view.clear();
         d->rows.clear();
+        d->matches.clear();
         ++d->generation;
         d->setArranging(false);
         endResetModel();
@@ -445,9 +490,12 @@ void LockTableModel::apply(LockDelta&& delta)
     const LockView::ChangedRows changed = d->view.absorb(std::move(delta), d->clock.now());
     const ListSections& sections = d->rows.sections();
     if (changed && !sections.isGrouped())
-        d->announceChangedValues(changed->first, changed->second);
-    else if (changed && sections.rowCount() > sections.sections().size()) // a group is expanded
+        d->announceChangedValues(d->listRow(changed->first), d->listRow(changed->second));
+    else if (changed && sections.rowCount() > d->listRow(sections.sections().size())) // a group is expanded
         d->announceChangedValues(0, rowCount() - 1);
+    const qsizetype countedOwnLocks = d->rows.pinned().countedLocks();
+    d->refreshPinned();
+    d->announceValues(0, d->listRow(0) - 1);
     if (d->view.ghostCount() > 0 && !d->ghostTimer.isActive())
         d->ghostTimer.start();
     if (mustArrange)
@@ -456,7 +504,7 @@ void LockTableModel::apply(LockDelta&& delta)
         d->changeStructure(true);
     else
         d->structureSoon();
-    if (total != totalCount())
+    if (total != totalCount() || countedOwnLocks != d->rows.pinned().countedLocks())
         Q_EMIT countsChanged();
 }
 
@@ -511,6 +559,7 @@ void LockTableModel::setFilter(const LockFilter& filter)
 {
     if (std::exchange(d->filter, filter).isEmpty() != filter.isEmpty())
         d->rows.sections().forgetExpansions();
+    d->matches.clear();
     d->removeExtras(ExtraRow::Kind::Match);
     if (!filter.isEmpty())
         d->removeExtras(ExtraRow::Kind::Brief);
@@ -565,13 +614,27 @@ void LockTableModel::setKeptVisible(std::function<QList<LockId>()> ids) { d->kep
 
 void LockTableModel::setKnownGroups(const QList<ListGroup>& groups)
 {
-    if (!d->rows.sections().setKnownGroups(groups) || d->grouping != ListGrouping::LockGroup)
+    QHash<ListGroup, int> ranks;
+    for (const ListGroup& group : groups) {
+        if (const GroupTrend* trend = d->groupRows.trendOf(group); trend && trend->urgency > Urgency::WorthChecking)
+            ranks.insert(group, int(trend->urgency));
+    }
+
+    const bool hasOtherGroups = d->rows.sections().setKnownGroups(groups);
+    const bool hasOtherOrder = d->rows.sections().setProblemRanks(ranks);
+    if ((!hasOtherGroups && !hasOtherOrder) || d->grouping != ListGrouping::LockGroup)
         return;
     d->hasNewGroups = true;
     d->structureSoon();
 }
 
-void LockTableModel::setMatches(const QList<ExtraRow>& matches) { d->showExtras(ExtraRow::Kind::Match, matches); }
+void LockTableModel::setMatches(const QList<ExtraRow>& matches)
+{
+    d->matches = matches;
+    d->showMatches();
+}
+
+void LockTableModel::setSearching(bool isSearching) { d->view.setSearching(isSearching); }
 
 const ListRows& LockTableModel::rows() const { return d->rows; }
 
@@ -600,9 +663,16 @@ void LockTableModel::sort(int column, Qt::SortOrder order)
 
 const LockRecord* LockTableModel::recordAt(int row) const { return d->rows.recordAt(row); }
 
-const LockRecord* LockTableModel::record(LockId id) const { return d->view.record(id); }
+const LockRecord* LockTableModel::record(LockId id) const
+{
+    return ownHoldOf(id) != 0 ? d->rows.pinned().record(id) : d->view.record(id);
+}
 
-int LockTableModel::rowOf(LockId id) const { return int(d->rows.rowOf(id)); }
+int LockTableModel::rowOf(LockId id) const
+{
+    const qsizetype row = d->rows.rowOf(id);
+    return int(row >= 0 ? row : d->rows.pinned().rowOfWatched(id));
+}
 
 qsizetype LockTableModel::totalCount() const { return d->view.totalCount(); }
 
@@ -635,13 +705,17 @@ LockSearch LockTableModel::search(const QString& typed) const
 
 LockCensus LockTableModel::census() const { return { d->view.rows(), now(), {} }; }
 
-void LockTableModel::setOwnTokens(const QSet<std::pair<QByteArray, QByteArray>>& tokens)
+void LockTableModel::setOwnHold(const OwnHold& hold)
 {
-    if (d->cells.setOwnTokens(tokens) && rowCount() > 0)
-        Q_EMIT dataChanged(index(0, int(LockColumn::State)), index(rowCount() - 1, int(LockColumn::State)));
+    d->rows.pinned().set(hold, now());
+    d->showPinnedChange();
 }
 
-bool LockTableModel::isOwn(const LockRecord& lock) const { return d->cells.isOwn(lock); }
+void LockTableModel::removeOwnHold(quint64 id)
+{
+    d->rows.pinned().remove(id, now());
+    d->showPinnedChange();
+}
 
 QString LockTableModel::nodeName(const LockRecord& lock) const { return d->cells.nodeName(lock); }
 
@@ -680,6 +754,10 @@ Qt::ItemFlags LockTableModel::flags(const QModelIndex& index) const
 {
     const Qt::ItemFlags flags = QAbstractTableModel::flags(index);
     const int row = index.row();
+    // The row of a lost own lock stays highlighted, so that the details can say what has happened.
+    if (d->rows.pinned().contains(row))
+        return flags;
+
     const bool isSelectable
         = (recordAt(row) || d->rows.groupAt(row) || d->rows.extraAt(row)) && !isGhost(row) && !briefAt(row);
     return isSelectable ? flags : flags & ~Qt::ItemIsSelectable;

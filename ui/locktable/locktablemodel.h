@@ -9,12 +9,10 @@
 #include "table/recentchanges.h"
 
 #include <QAbstractTableModel>
-#include <QSet>
 
 #include <functional>
 #include <memory>
 #include <optional>
-#include <utility>
 
 namespace lockscope {
 
@@ -59,9 +57,11 @@ public:
     void reveal(const QList<LockId>& ids);
     /// A new filter or grouping expands the groups of the locks that this function returns.
     void setKeptVisible(std::function<QList<LockId>()> ids);
-    /// Lock groups that have a row even while none of their locks is held.
+    /// Lock groups that have a row even while none of their locks is held. Those with a problem in groupRows() come
+    /// first.
     void setKnownGroups(const QList<ListGroup>& groups);
-    /// Results of the search that the filter does not list, as rows below the locks.
+    void setSearching(bool isSearching); ///< see LockView::setSearching()
+    /// Results of the search, as rows below the locks. A result has a row only while its key has no other.
     void setMatches(const QList<ExtraRow>& matches);
     [[nodiscard]] const ListRows& rows() const;
     [[nodiscard]] GroupRows& groupRows() const;
@@ -69,13 +69,14 @@ public:
     /// Valid until the next apply(); null beyond the end, and for a row that is not a lock.
     [[nodiscard]] const LockRecord* recordAt(int row) const;
     [[nodiscard]] const LockRecord* record(LockId id) const; ///< null when it is gone; also of filtered rows
-    [[nodiscard]] int rowOf(LockId id) const; ///< -1 when gone, filtered or in a collapsed group
+    /// -1 when gone, filtered or in a collapsed group. The watch's id of an own hold leads to its pinned row.
+    [[nodiscard]] int rowOf(LockId id) const;
     [[nodiscard]] qsizetype totalCount() const; ///< before the filter
     [[nodiscard]] qsizetype stuckCount() const; ///< that may be stuck, before the filter
     /// Whether brief locks share rows, while there is no filter. Off at first.
     void foldBrief(bool fold);
     [[nodiscard]] const BriefLocks::Group* briefAt(int row) const; ///< null for any other row
-    /// It ended, and its row is still there; it can't be selected.
+    /// It ended, and its row is still there; it can't be selected unless it is pinned.
     [[nodiscard]] bool isGhost(int row) const;
     [[nodiscard]] const LockEnding* ending(int row) const; ///< of a ghost; else null. Valid until the next apply()
     [[nodiscard]] RecentChange cue(int row) const; ///< what has happened to it last
@@ -84,9 +85,9 @@ public:
     void setGhostTime(Milliseconds time);
     /// The lock of this key was or is being released by us with force.
     void noteForced(qint32 database, const QByteArray& key);
-    /// Key and token of each lock that this window holds itself.
-    void setOwnTokens(const QSet<std::pair<QByteArray, QByteArray>>& tokens);
-    [[nodiscard]] bool isOwn(const LockRecord& lock) const;
+    /// Adds or updates a pinned row. Like any other row, it comes and goes only while the rows are not still.
+    void setOwnHold(const OwnHold& hold);
+    void removeOwnHold(quint64 id);
     [[nodiscard]] QString nodeName(const LockRecord& lock) const; ///< by the last delta
     /// Whether locks of more than one library have been listed since the last reset.
     [[nodiscard]] bool hasSeveralFamilies() const;
@@ -108,6 +109,7 @@ Q_SIGNALS:
     void structureAboutToChange(); ///< rows will come, go or move in the next few signals
     void structureChanged(); ///< they have
     void arrangingChanged(bool arranging);
+    void ownHoldMissing(quint64 id); ///< the watch has stopped listing an own hold that has not ended
 
 private:
     class Private;

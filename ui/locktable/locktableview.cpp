@@ -68,6 +68,9 @@ public:
     void paintEmptyText();
     [[nodiscard]] std::pair<int, int> visibleRows() const; // empty: second < first
     [[nodiscard]] int firstColumn() const;
+    [[nodiscard]] int pinnedCount() const { return int(model->rows().pinned().count()); }
+    [[nodiscard]] bool hasOtherRows() const { return model->rowCount() > pinnedCount(); } // than pinned ones
+    [[nodiscard]] QModelIndex nextCursor(CursorAction action, Qt::KeyboardModifiers modifiers) const;
     [[nodiscard]] Milliseconds cueFrameTime() const
     {
         return isMotionReduced() || movingCues > mostSmoothCues ? stillCueFrame : cueInterval;
@@ -211,8 +214,10 @@ void LockTableView::Private::paintWideRows()
         if (model->recordAt(row))
             continue;
         const bool isSelected = q->selectionModel()->isSelected(model->index(row, firstColumn()));
-        paintWideRow(painter, { 0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row) }, *model,
-            row, isSelected ? q->palette().color(QPalette::HighlightedText) : QColor());
+        const WideRow area { .rect = { 0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row) },
+            .keyCell = q->visualRect(model->index(row, int(LockColumn::Key))),
+            .selectedText = isSelected ? q->palette().color(QPalette::HighlightedText) : QColor() };
+        paintWideRow(painter, area, *model, row);
     }
 }
 
@@ -255,7 +260,7 @@ void LockTableView::Private::tick()
         if (const LockRecord* lock = model->recordAt(row))
             period = std::min(period, nextCountdownStep(*lock, track, now));
         const LockEnding* ending = model->ending(row);
-        if (!ending && !isCueMoving(model->cue(row)))
+        if (row < pinnedCount() || (!ending && !isCueMoving(model->cue(row))))
             continue;
         ++movingCues;
         q->viewport()->update(0, q->rowViewportPosition(row), q->viewport()->width(), q->rowHeight(row));
@@ -329,8 +334,7 @@ void LockTableView::Private::deselectAcquiredMatches()
 {
     const QScopedValueRollback changing(isChanging, true);
     for (auto row = int(model->rows().sections().rowCount()); row < model->rowCount(); ++row) {
-        const LockRecord* lock
-            = model->rows().extraAt(row)->kind == ExtraRow::Kind::Match ? model->recordAt(row) : nullptr;
+        const LockRecord* lock = model->recordAt(row);
         const QModelIndex index = model->index(row, 0);
         if (!lock || holds->hasLockRow(lock->id) || !q->selectionModel()->selection().contains(index))
             continue;
@@ -383,7 +387,7 @@ void LockTableView::Private::selectionMayHaveChanged()
 void LockTableView::Private::paintEmptyText()
 {
     QPainter painter(q->viewport());
-    const QRect area = q->viewport()->rect().adjusted(24, 24, -24, -24);
+    const QRect area = q->viewport()->rect().adjusted(24, 24 + q->verticalHeader()->length(), -24, -24);
     QFont titleFont = q->font();
     titleFont.setPointSizeF(titleFont.pointSizeF() * 1.35);
     titleFont.setWeight(QFont::DemiBold);
@@ -470,12 +474,29 @@ void LockTableView::selectHolds(const QList<SharedLock>& holds)
     Q_EMIT rowChosen();
 }
 
+void LockTableView::deselectRow(int row)
+{
+    if (currentIndex().row() == row)
+        selectionModel()->clearCurrentIndex();
+    if (!d->holds->rows().contains(row))
+        return;
+
+    selectionModel()->select(d->model->index(row, 0), QItemSelectionModel::Deselect | QItemSelectionModel::Rows);
+    // Commits the change, which the next Shift+click would otherwise undo.
+    selectionModel()->select(QItemSelection(), QItemSelectionModel::Select);
+    d->keepCurrentInSelection();
+    d->currentMayHaveChanged();
+}
+
 void LockTableView::followLock(LockId id)
 {
     const QModelIndex index = d->model->index(d->model->rowOf(id), d->firstColumn());
     const LockRecord* lock = d->model->record(id);
     const SharedLock selected = lock && index.isValid() ? d->holds->holdOfKey(*lock) : SharedLock();
     if (!selected)
+        return;
+    const bool involvesOwnHold = ownHoldOf(selected->id) != 0 || index.row() < d->pinnedCount();
+    if (involvesOwnHold && selected->id != id)
         return;
 
     // Scrolling would move the rows under the pointer.
@@ -499,8 +520,11 @@ std::vector<LockId> LockTableView::visibleLocks() const
     const auto [first, last] = d->visibleRows();
     for (int row = first; row <= last; ++row) {
         const LockRecord* lock = d->model->recordAt(row);
-        if (lock && !d->model->isGhost(row))
-            ids.push_back(lock->id);
+        if (!lock || d->model->isGhost(row))
+            continue;
+        const LockId id = row < d->pinnedCount() ? d->model->rows().pinned().watchedId(row) : lock->id;
+        if (id.isValid())
+            ids.push_back(id);
     }
     return ids;
 }
@@ -521,8 +545,8 @@ void LockTableView::setEmptyText(const QString& title, const QString& detail)
 {
     d->emptyTitle = title;
     d->emptyDetail = detail;
-    setAccessibleDescription(d->model->rowCount() == 0 ? title : QString());
-    if (d->model->rowCount() == 0)
+    setAccessibleDescription(d->hasOtherRows() ? QString() : title);
+    if (!d->hasOtherRows())
         viewport()->update();
 }
 
@@ -559,8 +583,15 @@ void LockTableView::selectAll()
         Q_EMIT selectionRefused(selectionLimit);
         return;
     }
+    if (!d->hasOtherRows())
+        return;
+
     d->holds->forgetAll(); // a new choice, of the current holders
-    QTableView::selectAll();
+    const QModelIndex first = d->model->index(d->pinnedCount(), 0);
+    const QModelIndex last = d->model->index(d->model->rowCount() - 1, lockColumnCount - 1);
+    selectionModel()->select(QItemSelection(first, last), QItemSelectionModel::ClearAndSelect);
+    if (d->model->rows().pinned().contains(currentIndex().row()))
+        selectionModel()->setCurrentIndex(first.siblingAtColumn(d->firstColumn()), QItemSelectionModel::NoUpdate);
     d->takeUserChoice();
     Q_EMIT rowChosen();
 }
@@ -569,10 +600,18 @@ void LockTableView::setSelection(const QRect& rect, QItemSelectionModel::Selecti
 {
     const int first = rowAt(std::min(rect.top(), rect.bottom()));
     const int last = rowAt(std::max(rect.top(), rect.bottom()));
-    if ((last < 0 ? d->model->rowCount() : last) - std::max(first, 0) > selectionLimit)
+    if ((last < 0 ? d->model->rowCount() : last) - std::max(first, 0) > selectionLimit) {
         Q_EMIT selectionRefused(selectionLimit);
-    else
-        QTableView::setSelection(rect, command);
+        return;
+    }
+
+    const bool isRangeWithPinnedRows = first != last && d->model->rows().pinned().contains(first);
+    if (!isRangeWithPinnedRows)
+        return QTableView::setSelection(rect, command);
+    if (last >= d->pinnedCount()) {
+        const QItemSelection range(d->model->index(d->pinnedCount(), 0), d->model->index(last, lockColumnCount - 1));
+        selectionModel()->select(range, command);
+    }
 }
 
 void LockTableView::keyboardSearch(const QString& search)
@@ -604,6 +643,9 @@ void LockTableView::mousePressEvent(QMouseEvent* event)
 {
     const QPoint point = event->position().toPoint();
     const int row = rowAt(point.y());
+    // No range ends at a pinned row, so the click selects that row alone.
+    if (d->model->rows().pinned().contains(row))
+        event->setModifiers(event->modifiers() & ~Qt::ShiftModifier);
     const bool isPlainClick = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
     d->guard->freeze().hold();
     QTableView::mousePressEvent(event);
@@ -615,6 +657,14 @@ void LockTableView::mousePressEvent(QMouseEvent* event)
     if (!groupArrowRect(viewport()->rect()).contains(point) || !d->toggleGroup(row))
         d->takeUserChoice();
     Q_EMIT rowChosen();
+}
+
+// A drag must not make a row current that its range skips, or the details would show a lock that is not selected.
+void LockTableView::mouseMoveEvent(QMouseEvent* event)
+{
+    const bool isOverPinnedRow = d->model->rows().pinned().contains(rowAt(event->position().toPoint().y()));
+    if (event->buttons() == Qt::NoButton || !isOverPinnedRow)
+        QTableView::mouseMoveEvent(event);
 }
 
 void LockTableView::mouseReleaseEvent(QMouseEvent* event)
@@ -641,7 +691,7 @@ void LockTableView::paintEvent(QPaintEvent* event)
     QTableView::paintEvent(event);
     if (d->model->rows().sections().isGrouped() || d->model->rowCount() > d->model->rows().sections().rowCount())
         d->paintWideRows();
-    if (d->model->rowCount() == 0) {
+    if (!d->hasOtherRows()) {
         if (!d->emptyTitle.isEmpty())
             d->paintEmptyText();
     } else if (!std::exchange(d->rowsPainted, true)) {
@@ -698,17 +748,27 @@ void LockTableView::currentChanged(const QModelIndex& current, const QModelIndex
         Q_EMIT rowChosen();
 }
 
-QModelIndex LockTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
+QModelIndex LockTableView::Private::nextCursor(CursorAction action, Qt::KeyboardModifiers modifiers) const
 {
-    const int rows = d->model->rowCount();
-    if (!currentIndex().isValid() && d->lastCurrentRow >= 0 && rows > 0 && action != MoveHome && action != MoveEnd)
-        return d->model->index(std::min(d->lastCurrentRow, rows - 1), d->firstColumn());
+    const int rows = model->rowCount();
+    if (!q->currentIndex().isValid() && lastCurrentRow >= 0 && rows > 0 && action != MoveHome && action != MoveEnd)
+        return model->index(std::min(lastCurrentRow, rows - 1), firstColumn());
     // Home and End: of the table, not of the row, whose cells cannot be chosen one by one.
     if (action == MoveHome && rows > 0)
-        return d->model->index(0, d->firstColumn());
+        return model->index(0, firstColumn());
     if (action == MoveEnd && rows > 0)
-        return d->model->index(rows - 1, d->firstColumn());
-    return QTableView::moveCursor(action, modifiers);
+        return model->index(rows - 1, firstColumn());
+    return q->QTableView::moveCursor(action, modifiers);
+}
+
+QModelIndex LockTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
+{
+    const QModelIndex next = d->nextCursor(action, modifiers);
+    const bool extendsToPinnedRow
+        = modifiers.testFlag(Qt::ShiftModifier) && d->model->rows().pinned().contains(next.row());
+    if (!extendsToPinnedRow)
+        return next;
+    return d->hasOtherRows() ? next.siblingAtRow(d->pinnedCount()) : currentIndex();
 }
 
 } // namespace lockscope

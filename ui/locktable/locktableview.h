@@ -30,7 +30,9 @@ public:
     void selectLock(LockId id);
     /// Selects the rows of these locks, and remembers these very holds. The first one becomes current.
     void selectHolds(const QList<SharedLock>& holds);
-    /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected.
+    void deselectRow(int row); ///< the row does not remain current either
+    /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected. The selection
+    /// never passes between an own hold and another one.
     void followLock(LockId id);
     /// Lets the rows move although the pointer is over them, because the user has asked for other rows.
     void releasePointer();
@@ -73,6 +75,7 @@ public Q_SLOTS:
     /// The selected keys as text, one a line.
     void copyKeys() const;
     /// Not above some ten thousand rows: nobody can look through them before acting on them. Nor by mouse or Shift.
+    /// Skips the pinned rows, as every range does.
     void selectAll() override;
 
 protected:
@@ -80,6 +83,7 @@ protected:
     void setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
     void paintEvent(QPaintEvent* event) override;

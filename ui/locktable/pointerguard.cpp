@@ -224,14 +224,19 @@ void PointerGuard::admit()
 
 void PointerGuard::showWaiting()
 {
-    const qsizetype count = m_model.isStill() ? m_model.rows().waitingCount() : 0;
-    m_waiting->setVisible(count > 0);
-    if (count == 0)
+    const ListRows& rows = m_model.rows();
+    QStringList parts;
+    if (const auto count = int(m_model.isStill() ? rows.waitingCount() : 0); count > 0) {
+        parts += rows.isWaitingCountExact() ? tr("%Ln new locks are not shown yet", nullptr, count)
+                                            : tr("At least %Ln new locks are not shown yet", nullptr, count);
+    }
+    if (m_model.isStill() && rows.isOutOfOrder())
+        parts += tr("Order paused");
+    m_waiting->setVisible(!parts.isEmpty());
+    if (parts.isEmpty())
         return;
 
-    m_waiting->setText(m_model.rows().isWaitingCountExact()
-            ? tr("%Ln new locks are not shown yet", nullptr, int(count))
-            : tr("At least %Ln new locks are not shown yet", nullptr, int(count)));
+    m_waiting->setText(parts.join(u" \u00b7 "));
     m_waiting->adjustSize();
     const QRect area = m_view.viewport()->geometry();
     m_waiting->move(area.center().x() - m_waiting->width() / 2, area.bottom() - m_waiting->height() - 4);

@@ -109,6 +109,8 @@ SharedLock SelectedHolds::latestOf(LockId id, const SharedLock& hold) const
     const LockRecord* now = m_model.record(id);
     if (!now)
         return {};
+    if (ownHoldOf(id) != 0) // a pinned row never shows another hold
+        return *now;
 
     const auto tokensOf = [](const LockRecord& lock) {
         QByteArrayList tokens { lock.token };

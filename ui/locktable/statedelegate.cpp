@@ -34,11 +34,33 @@ void paintGlyph(QPainter& painter, const QRectF& square, Tone tone, const QColor
     painter.restore();
 }
 
+/// Returns the room for the word, and leaves the word's color in the pen.
+QRect paintOwnBadge(QPainter& painter, const QRect& cell, Tone tone)
+{
+    constexpr int padding = 6;
+    constexpr int radius = 3;
+    const QFontMetrics metrics = painter.fontMetrics();
+    const int width = std::min(cell.width(), metrics.horizontalAdvance(ownStateText()) + 2 * padding);
+    const QRect badge(cell.left(), cell.top() + (cell.height() - metrics.height()) / 2, width, metrics.height());
+
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(currentColors().ground(tone));
+    painter.drawRoundedRect(badge, radius, radius);
+    painter.setPen(currentColors().tone(tone));
+    return cell.adjusted(padding, 0, 0, 0);
+}
+
 } // namespace
 
 void StateDelegate::paintCell(
     QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& /*index*/, const Cell& cell) const
 {
+    if (cell.isOwn && !cell.ending) {
+        const QRect badge = paintOwnBadge(painter, cell.rect, cell.tone);
+        return drawCellText(painter, option, { ownStateText(), badge, Qt::AlignLeading | Qt::AlignVCenter });
+    }
+
     const QRect glyph(cell.rect.left(), cell.rect.top() + (cell.rect.height() - glyphSide) / 2, glyphSide, glyphSide);
     paintGlyph(painter, glyph, cell.tone, cell.toned());
     if (cell.tone == Tone::Danger || cell.tone == Tone::Warning)

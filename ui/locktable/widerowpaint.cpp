@@ -7,6 +7,7 @@
 #include "locktable/grouprows.h"
 #include "locktable/lockcelldelegate.h"
 #include "locktable/locktablemodel.h"
+#include "problems/problemtally.h"
 #include "trends/trendpaint.h"
 
 #include <QPainter>
@@ -80,16 +81,29 @@ void paintGroupLane(
         trends.span(), activity, showsVerdicts);
 }
 
-void paintGroupRow(QPainter& painter, const QRect& rect, const LockTableModel& model, const ListSection& section,
-    const QColor& selectedText)
+/// The name begins at the Key column and the status at the next one, as far as the timeline leaves them room.
+QRect groupNameRect(const WideRow& row)
 {
+    const QRect& rect = row.rect;
+    const int afterArrow = groupArrowRect(rect).right();
+    const auto atPercent = [&rect](int percent) { return rect.left() + rect.width() * percent / 100; };
+    const int left = std::max(afterArrow, std::min(row.keyCell.left() + wideRowMargin, atPercent(26)));
+    const int right = std::clamp(row.keyCell.right(), atPercent(36), atPercent(44));
+    return { QPoint(left, rect.top()), QPoint(right, rect.bottom()) };
+}
+
+void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& model, const ListSection& section)
+{
+    const QRect& rect = row.rect;
+    const QColor& selectedText = row.selectedText;
     const GroupRows& groups = model.groupRows();
     const ThemeColors& colors = currentColors();
     const auto color = [&selectedText](const QColor& usual) { return selectedText.isValid() ? selectedText : usual; };
     const GroupTrend* trend = groups.trendOf(section.group);
     const QRect arrow = groupArrowRect(rect);
     const QRect lane = groupLaneRect(rect);
-    const int statusLeft = rect.left() + rect.width() * 36 / 100;
+    const QRect name = groupNameRect(row);
+    const int statusLeft = name.right() + wideRowMargin;
     int statusRight = (lane.isEmpty() ? rect.right() : lane.left()) - wideRowMargin;
 
     if (const ActivityTrend* activity = groups.activityOf(section.group); activity && !lane.isEmpty()) {
@@ -99,14 +113,17 @@ void paintGroupRow(QPainter& painter, const QRect& rect, const LockTableModel& m
     }
 
     paintGroupArrow(painter, arrow, section.isExpanded, color(colors.muted));
-    paintWideRowText(painter, { arrow.topRight(), QPoint(statusLeft - wideRowMargin, rect.bottom()) },
-        groups.name(section), color(colors.text), Qt::ElideMiddle);
+    paintWideRowText(painter, name, groups.name(section), color(colors.text), Qt::ElideMiddle);
 
     const bool isQuiet = trend && trend->activity.quietSinceMs() != 0;
     const bool hasProblem = trend && trend->urgency > Urgency::WorthChecking;
     const QColor tone = hasProblem ? colors.tone(urgencyTone(trend->urgency)) : isQuiet ? colors.warning : colors.muted;
     paintWideRowText(painter, { QPoint(statusLeft, rect.top()), QPoint(statusRight, rect.bottom()) },
         groups.status(section), color(tone), Qt::ElideRight);
+    if (hasProblem && trend->problem) {
+        paintWideRowText(painter, { arrow.topRight(), QPoint(name.left() - wideRowMargin, rect.bottom()) },
+            problemTitle(*trend->problem, trend->urgency).toLower(), color(tone), Qt::ElideRight);
+    }
 }
 
 void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)
@@ -144,14 +161,13 @@ qint64 groupLaneTimeAt(const LockTableModel& model, const QRect& row, int x)
     return trends->endMs() - std::clamp(lane.right() + 1 - x, 0, lane.width()) * trends->span() * 1000 / lane.width();
 }
 
-void paintWideRow(
-    QPainter& painter, const QRect& rect, const LockTableModel& model, int row, const QColor& selectedText)
+void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row)
 {
     const ExtraRow* extra = model.rows().extraAt(row);
     if (const ListSection* section = model.rows().groupAt(row))
-        paintGroupRow(painter, rect, model, *section, selectedText);
+        paintGroupRow(painter, area, model, *section);
     else if (extra && extra->kind == ExtraRow::Kind::Match && !model.recordAt(row))
-        paintMatchRow(painter, rect, *extra, selectedText);
+        paintMatchRow(painter, area.rect, *extra, area.selectedText);
 }
 
 } // namespace lockscope

@@ -19,9 +19,14 @@ class LockTableModel;
 /// The wall time at `x`, limited to the timeline; 0 without trends.
 [[nodiscard]] qint64 groupLaneTimeAt(const LockTableModel& model, const QRect& row, int x);
 
-/// Paints over the row's background, and paints nothing for the row of a lock. `selectedText` is the text color of a
-/// selected row, and invalid otherwise.
-void paintWideRow(
-    QPainter& painter, const QRect& rect, const LockTableModel& model, int row, const QColor& selectedText);
+/// Where and how one row is painted, in the coordinates of the viewport.
+struct WideRow {
+    QRect rect {};
+    QRect keyCell {}; ///< the row's part of the Key column
+    QColor selectedText {}; ///< the text color of a selected row; invalid for any other
+};
+
+/// Paints over the row's background, and paints nothing for the row of a lock.
+void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row);
 
 } // namespace lockscope

@@ -9,14 +9,12 @@
 #include "common/widgets/messagestrip.h"
 #include "families/model/ownlocks.h"
 #include "operations/durationedit.h"
-#include "operations/grantpanel.h"
 #include "operations/keyfield.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QGroupBox>
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
@@ -51,8 +49,6 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_waited(new QLabel(m_waiting))
     , m_stop(new QPushButton(tr("&Stop waiting"), m_waiting))
     , m_message(new MessageStrip(this))
-    , m_grantBox(new QGroupBox(this))
-    , m_grant(new GrantPanel(locks, m_grantBox))
     , m_acquire(new QPushButton(themedIcon(QStringLiteral("acquire")), tr("&Acquire"), this))
     , m_close(new QPushButton(tr("&Close"), this))
     , m_tick(new QTimer(this))
@@ -81,9 +77,6 @@ void AcquireDialog::build(const Start& start)
     auto* progress = addParts(new QVBoxLayout, { m_waited, m_progress });
     addParts(waiting, { { progress, 1 }, m_stop });
     m_waiting->hide();
-    m_grantBox->setTitle(tr("Acquired lock"));
-    (new QVBoxLayout(m_grantBox))->addWidget(m_grant);
-    m_grantBox->hide();
     buildForm(start);
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(m_acquire, QDialogButtonBox::AcceptRole);
@@ -91,7 +84,7 @@ void AcquireDialog::build(const Start& start)
     m_acquire->setDefault(true);
     m_close->setAutoDefault(false);
     auto* box = static_cast<QVBoxLayout*>(layout());
-    for (QWidget* widget : std::initializer_list<QWidget*> { m_waiting, m_message, m_grantBox })
+    for (QWidget* widget : std::initializer_list<QWidget*> { m_waiting, m_message })
         box->addWidget(widget);
     box->addStretch();
     box->addWidget(buttons);
@@ -215,10 +208,11 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
     if (m_isAbandoned)
         return giveBack(grant);
     if (grant) {
-        m_grant->setLock(m_locks->add(*grant, m_renew->isChecked()));
-        m_grantBox->show();
-        Q_EMIT resultShown();
-    } else if (grant.error().kind == ErrorKind::Cancelled) {
+        Q_EMIT acquired(m_locks->add(*grant, m_renew->isChecked()));
+        return accept();
+    }
+
+    if (grant.error().kind == ErrorKind::Cancelled) {
         m_message->showMessage(Tone::Info, tr("The wait was canceled. The lock was not acquired."));
     } else {
         m_message->showError(grant.error());

@@ -9,7 +9,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QGroupBox;
 class QLabel;
 class QProgressBar;
 class QPushButton;
@@ -17,12 +16,11 @@ class QPushButton;
 namespace lockscope {
 
 class DurationEdit;
-class GrantPanel;
 class KeyField;
 class MessageStrip;
 
 /// Takes locks: on one server by SET NX PX, on several independent ones as a Redlock; with or without a fencing token;
-/// waiting for the holder where wanted. What it takes belongs to HeldLocks and survives the dialog.
+/// waiting for the holder where wanted. Closes on success; the lock then belongs to HeldLocks.
 class AcquireDialog final : public QDialog {
     Q_OBJECT
 public:
@@ -40,7 +38,7 @@ public:
     void reject() override;
 
 Q_SIGNALS:
-    void resultShown(); ///< the dialog shows a lock that it has acquired, until it is closed
+    void acquired(quint64 heldLock); ///< just before the dialog closes
 
 private:
     void build(const Start& start);
@@ -73,8 +71,6 @@ private:
     QLabel* m_waited;
     QPushButton* m_stop;
     MessageStrip* m_message;
-    QGroupBox* m_grantBox;
-    GrantPanel* m_grant;
     QPushButton* m_acquire;
     QPushButton* m_close;
     QTimer* m_tick;

@@ -5,6 +5,7 @@
 
 #include <QComboBox>
 #include <QDoubleSpinBox>
+#include <QKeyEvent>
 
 #include <cmath>
 
@@ -31,6 +32,13 @@ DurationEdit::DurationEdit(const QString& name, Milliseconds minimum, Millisecon
     setDuration(value);
     connect(m_number, &QDoubleSpinBox::valueChanged, this, &DurationEdit::durationChanged);
     connect(m_unit, &QComboBox::currentIndexChanged, this, &DurationEdit::durationChanged);
+}
+
+void DurationEdit::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+        Q_EMIT returnPressed();
+    QWidget::keyPressEvent(event);
 }
 
 Milliseconds DurationEdit::duration() const

@@ -21,6 +21,10 @@ public:
 
 Q_SIGNALS:
     void durationChanged();
+    void returnPressed();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     [[nodiscard]] qint64 unit() const; // in milliseconds

@@ -37,6 +37,7 @@ quint64 HeldLocks::add(const AcquireGrant& grant, bool renews)
     lock.id = m_nextId++;
     lock.grant = grant;
     lock.renews = renews;
+    lock.acquiredAt = m_clock.now();
     m_locks.push_back(lock);
     const auto extend = [this](const ExtendRequest& request) {
         Deployment* deployment = m_session.deployment();
@@ -76,16 +77,6 @@ qsizetype HeldLocks::heldCount() const
         m_locks.begin(), m_locks.end(), [](const HeldLock& lock) { return lock.state == HoldState::Held; });
 }
 
-QSet<std::pair<QByteArray, QByteArray>> HeldLocks::heldTokens() const
-{
-    QSet<std::pair<QByteArray, QByteArray>> tokens;
-    for (const HeldLock& lock : m_locks) {
-        if (lock.state == HoldState::Held)
-            tokens.insert({ lock.grant.key, lock.grant.token });
-    }
-    return tokens;
-}
-
 void HeldLocks::setRenews(quint64 id, bool renews)
 {
     HeldLock* lock = entry(id);
@@ -97,10 +88,26 @@ void HeldLocks::setRenews(quint64 id, bool renews)
     Q_EMIT changed(id);
 }
 
-void HeldLocks::extend(quint64 id)
+void HeldLocks::extend(quint64 id, std::optional<Milliseconds> ttl)
 {
-    if (OwnLease* lease = m_leases.value(id); lease && !find(id)->isBusy)
-        lease->extend();
+    OwnLease* lease = m_leases.value(id);
+    if (lease && !find(id)->isReleasing)
+        lease->extendTo(ttl.value_or(lease->grant().ttl));
+}
+
+void HeldLocks::verify(quint64 id)
+{
+    const HeldLock* lock = find(id);
+    if (!lock || lock->state != HoldState::Held || !m_session.deployment())
+        return;
+
+    const auto conclude = [this, id](const Result<LockInspection>& seen) {
+        const HeldLock* current = find(id);
+        const bool isStillOurs = current && current->state == HoldState::Held && !current->isReleasing;
+        if (isStillOurs && seen && (!seen->exists || seen->token != current->grant.token))
+            onLost(id, makeError(ErrorKind::NotHeld));
+    };
+    onFinished(m_session.deployment()->inspect({ lock->grant.key, lock->grant.place }), this, conclude);
 }
 
 void HeldLocks::onLeaseChanged(quint64 id)
@@ -128,6 +135,7 @@ void HeldLocks::release(quint64 id)
     if (!lock || !m_session.deployment() || lock->state != HoldState::Held)
         return;
     lock->isBusy = true;
+    lock->isReleasing = true;
     lock->renews = false;
     m_leases.value(id)->setRenews(false);
     const AcquireGrant& grant = lock->grant;
@@ -143,6 +151,7 @@ void HeldLocks::onReleased(quint64 id, const Result<void>& result)
     if (!lock)
         return;
     lock->isBusy = false;
+    lock->isReleasing = false;
     const bool isGone = result || isLoss(result.error().kind);
     if (lock->state == HoldState::Held && result)
         end(*lock, HoldState::Released, {});
@@ -188,6 +197,7 @@ void HeldLocks::releaseAll()
 void HeldLocks::end(HeldLock& lock, HoldState state, const std::optional<Error>& error)
 {
     lock.state = state;
+    lock.endedAt = m_clock.now();
     lock.error = error;
     lock.renews = false;
     OwnLease* lease = m_leases.take(lock.id);
@@ -205,17 +215,6 @@ void HeldLocks::forget(quint64 id)
         return;
     std::erase_if(m_locks, [id](const HeldLock& candidate) { return candidate.id == id; });
     Q_EMIT changed(id);
-}
-
-void HeldLocks::forgetEnded()
-{
-    std::vector<quint64> ended;
-    for (const HeldLock& lock : m_locks) {
-        if (lock.state != HoldState::Held)
-            ended.push_back(lock.id);
-    }
-    for (const quint64 id : ended)
-        forget(id);
 }
 
 } // namespace lockscope

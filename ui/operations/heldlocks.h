@@ -4,9 +4,6 @@
 #include "common/session.h"
 #include "operations/lease/ownlease.h"
 
-#include <QSet>
-
-#include <utility>
 #include <vector>
 
 namespace lockscope {
@@ -23,7 +20,10 @@ struct HeldLock {
     AcquireGrant grant; ///< as it was prolonged last; its nodes with the last lease that each of them gave
     bool renews = false; ///< at a third of the TTL
     bool isBusy = false; ///< an extension or a release is under way
+    bool isReleasing = false;
     HoldState state = HoldState::Held;
+    SteadyTime acquiredAt {};
+    SteadyTime endedAt {}; ///< meaningless while it is held
     std::optional<Error> error; ///< why the last extension or release failed, or why it was lost
 };
 
@@ -46,20 +46,20 @@ public:
     [[nodiscard]] const std::vector<HeldLock>& locks() const { return m_locks; } ///< the newest last, ended ones too
     [[nodiscard]] const HeldLock* find(quint64 id) const; ///< null: not listed; valid until the next change
     [[nodiscard]] qsizetype heldCount() const;
-    /// Key and token of each lock that is held.
-    [[nodiscard]] QSet<std::pair<QByteArray, QByteArray>> heldTokens() const;
 
     void setRenews(quint64 id, bool renews);
-    void extend(quint64 id);
+    /// Sets the lock's TTL, starting now. Without `ttl`, the lock gets its last TTL again.
+    void extend(quint64 id, std::optional<Milliseconds> ttl = {});
+    /// Reads the lock from the server, and reports its loss if the hold is gone. Writes nothing.
+    void verify(quint64 id);
     void release(quint64 id);
     /// Also what is just being taken; what only waits for a lock stops. allReleased() follows.
     void releaseAll();
     void forget(quint64 id); ///< one that has ended
-    void forgetEnded();
 
 Q_SIGNALS:
     void changed(quint64 id); ///< this one is another, new or gone
-    void heldChanged(); ///< heldTokens() are others
+    void heldChanged(); ///< a hold has begun or ended
     void lost(quint64 id); ///< without our doing; find() says why
     void allReleased(bool isDone); ///< false: at least one release failed, and the lock is still listed as held
 

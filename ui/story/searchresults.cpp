@@ -13,25 +13,6 @@
 
 namespace lockscope {
 
-namespace {
-
-constexpr int mostListedRows = 100;
-
-/// A lock that has ended keeps its row for a while, and for as long as the pointer rests on the list.
-bool hasEndedRow(const LockTableModel& table, const LockMatch& match)
-{
-    for (int row = 0; row < std::min(table.rowCount(), mostListedRows); ++row) {
-        const ExtraRow* extra = table.rows().extraAt(row);
-        const bool isMatch = extra && extra->kind == ExtraRow::Kind::Match;
-        const LockRecord* ended = table.isGhost(row) && !isMatch ? table.recordAt(row) : nullptr;
-        if (ended && ended->key == match.key && ended->database == match.database)
-            return true;
-    }
-    return false;
-}
-
-} // namespace
-
 SearchResults::SearchResults(const Session& session, LockTableModel& table, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
@@ -95,13 +76,7 @@ void SearchResults::readTable()
         return;
     if (m_table.isArranging())
         return m_next.start();
-    QList<LockRecord> listed;
-    for (int row = 0; row < std::min(m_table.rowCount(), mostListedRows); ++row) {
-        const ExtraRow* extra = m_table.rows().extraAt(row);
-        const bool isMatch = extra && extra->kind == ExtraRow::Kind::Match;
-        if (const LockRecord* lock = m_table.recordAt(row); lock && !m_table.isGhost(row) && !isMatch)
-            listed += *lock;
-    }
+    const QList<LockRecord> listed = m_table.rows().firstListedLocks();
     m_choosesFirst = m_choosesFirst && listed.isEmpty();
     runInPool<ExcludedLockSearch>(this, { m_table.census(), LockFilter::parse(m_text), *m_query }, &findExcludedLocks,
         [this, listed, number = ++m_latestRead](const ExcludedLockSearch& job) {
@@ -128,8 +103,6 @@ void SearchResults::refresh()
     QList<ExtraRow> rows;
     for (qsizetype i = 0; i < answer.matches.size(); ++i) {
         const LockMatch& match = answer.matches.at(i);
-        if (!match.isHeld && hasEndedRow(m_table, match))
-            continue;
         const auto held = std::find_if(m_excluded.cbegin(), m_excluded.cend(),
             [&match](const LockRecord& lock) { return lock.key == match.key && lock.database == match.database; });
         rows.append({ .kind = ExtraRow::Kind::Match, .match = match, .text = answer.lines.at(i) });
@@ -141,7 +114,7 @@ void SearchResults::refresh()
 
     m_places->setText(answer.places);
     m_holders->setVisible(isFinal && answer.matches.isEmpty() && !m_recording.isEmpty() && m_query->mayBeName());
-    setHidden(m_table.liveRowCount() > 0);
+    setHidden(m_table.liveRowCount() > 0 || m_table.rows().hasLockRows());
     if (!isFinal)
         return;
     m_progress.stop();

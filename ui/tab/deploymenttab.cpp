@@ -26,8 +26,8 @@
 #include "locktable/pointerguard.h"
 #include "locktable/trendsampler.h"
 #include "locktable/viewsmenu.h"
+#include "operations/heldlocks.h"
 #include "operations/heldlocksquestion.h"
-#include "operations/holdingspanel.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "problems/groupdeclarer.h"
@@ -207,11 +207,12 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     m_monitor = new MonitorControl(context, *m_table);
     m_problems = new ProblemControl(context, connector(), *m_table, m_monitor->strip());
     ProblemList* problems = m_monitor->problems();
-    auto* rows = new RowControl(
-        context, { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector() });
+    auto* rows = new RowControl(context,
+        { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector(),
+            m_operations->ownLocks() });
     auto* page = new LocksPage(context,
         { m_problems->panel(), filterBar(), m_connection->completeness(), problems, view(), details(),
-            m_operations->holdings(), m_story->results(), rows->menu(), rows->normalAction() });
+            m_story->results(), rows->menu(), rows->normalAction() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);
@@ -492,6 +493,11 @@ void DeploymentTab::showLocks(LockDelta&& delta)
             details()->updateLock(model()->record(shown->id));
         return;
     }
+    // An own hold keeps its id.
+    if (const LockId own = shown->id; ownHoldOf(own) != 0) {
+        m_table->apply(std::move(delta));
+        return view()->followLock(own);
+    }
     const auto same = std::find_if(delta.changed.begin(), delta.changed.end(),
         [&shown](const SharedLock& lock) { return lock->key == shown->key && lock->database == shown->database; });
     const SharedLock found = same == delta.changed.end() ? SharedLock() : *same;
@@ -538,7 +544,7 @@ void DeploymentTab::tellVisibleLocks()
         return;
     std::vector<LockId> ids = view()->visibleLocks();
     const std::optional<LockRecord>& shown = details()->lock();
-    if (shown && shown->id.isValid() && !details()->isGone()
+    if (shown && shown->id.isValid() && ownHoldOf(shown->id) == 0 && !details()->isGone()
         && std::find(ids.begin(), ids.end(), shown->id) == ids.end())
         ids.insert(ids.begin(), shown->id);
     deployment()->setVisibleLocks(ids);

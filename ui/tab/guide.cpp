@@ -105,7 +105,7 @@ void Guide::showTyped()
 {
     const LockTableModel* model = m_table.model();
     const QString typed = m_table.filterBar()->text().trimmed();
-    const int firstRow = model->rows().groupAt(0) ? 1 : 0;
+    const auto firstRow = int(model->rows().firstResultRow());
     if (typed.isEmpty())
         return m_table.view()->setFocus(Qt::OtherFocusReason);
     if (const LockRecord* first = model->recordAt(firstRow);

@@ -81,8 +81,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
     restorePanels();
-    for (const ActionId id : { ActionId::ShowDetails, ActionId::ShowHoldings })
-        connect(context.registry.action(id), &QAction::toggled, this, &LocksPage::showPanels);
+    connect(context.registry.action(ActionId::ShowDetails), &QAction::toggled, this, &LocksPage::showPanels);
     connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::showGrouping);
     showGrouping();
     showPanels();
@@ -160,7 +159,6 @@ void LocksPage::buildAlertButton(FilterBar& filter)
 void LocksPage::buildSplitters()
 {
     m_details = buildPanel(ActionId::ShowDetails, m_parts.details);
-    m_holdings = buildPanel(ActionId::ShowHoldings, m_parts.holdings);
 
     auto* locks = new QWidget;
     auto* column = new QVBoxLayout(locks);
@@ -171,10 +169,7 @@ void LocksPage::buildSplitters()
     column->addWidget(m_parts.matches);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 
-    // My locks goes below the list, so that the details keep their height.
-    QSplitter* locksAndHoldings = splitterOf(Qt::Vertical, { locks, m_holdings }, 0);
-    locksAndHoldings->setSizes({ sidePanelWidth, 1 });
-    m_tableAndSide = splitterOf(Qt::Horizontal, { locksAndHoldings, m_details }, 0);
+    m_tableAndSide = splitterOf(Qt::Horizontal, { locks, m_details }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
@@ -271,7 +266,6 @@ void LocksPage::showPanels()
 {
     const auto isChecked = [this](ActionId id) { return m_context.registry.action(id)->isChecked(); };
     m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
-    m_holdings->setVisible(isChecked(ActionId::ShowHoldings));
 }
 
 void LocksPage::colorReleaseButton()

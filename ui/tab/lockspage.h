@@ -29,7 +29,6 @@ public:
         QWidget* problems;
         QWidget* table;
         QWidget* details;
-        QWidget* holdings;
         QWidget* matches; ///< where the search has looked
         QMenu* rowMenu; ///< of the selected row; not owned
         QAction* normalAction; ///< not owned
@@ -72,7 +71,6 @@ private:
     QComboBox* m_grouping = nullptr;
     ListGrouping m_lastGrouping = ListGrouping::LockGroup; // what the shortcut turns on
     QWidget* m_details = nullptr;
-    QWidget* m_holdings = nullptr;
     QToolButton* m_releaseButton = nullptr;
     bool m_hasLock = false;
 };

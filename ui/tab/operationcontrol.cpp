@@ -4,7 +4,6 @@
 #include "audit/auditwindow.h"
 #include "audit/undooffer.h"
 #include "base/errortext.h"
-#include "base/text/bytetext.h"
 #include "common/lockactionbar.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -15,52 +14,33 @@
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
-#include "operations/holdingspanel.h"
 #include "operations/releasetext.h"
 #include "recording/recordedlock.h"
+#include "tab/ownlockcontrol.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 
+#include <QApplication>
 #include <QStackedWidget>
 #include <QTimer>
 
 namespace lockscope {
 
-namespace {
-
-constexpr int longestLostKey = 120;
-
-} // namespace
-
 OperationControl::OperationControl(
-    const WindowContext& context, HeldLocks& held, const TableControl& table, const LockDetailsPanel& details)
+    const WindowContext& context, HeldLocks& held, const TableControl& table, LockDetailsPanel& details)
     : QObject(context.window)
     , m_context(context)
     , m_held(held)
     , m_table(table)
     , m_details(details)
     , m_forceRelease(new ForceReleaseController(context.session, context.window))
-    , m_holdings(new HoldingsPanel(&held, context.window))
+    , m_ownLocks(new OwnLockControl(context, held, table, details))
     , m_undo(new MessageStrip(context.window))
 {
     context.pages.addWindow(ActionId::Acquire, [this] { return makeAcquireDialog(); });
-    wireHoldings();
     wireReleases();
     wireUndo();
     updateActions();
-}
-
-void OperationControl::wireHoldings()
-{
-    connect(&m_held, &HeldLocks::heldChanged, this, [this] { m_table.model()->setOwnTokens(m_held.heldTokens()); });
-    connect(&m_held, &HeldLocks::lost, this, &OperationControl::showLoss);
-    connect(&m_held, &HeldLocks::changed, this, [this, last = quint64(0)](quint64 id) mutable {
-        // Once for each that was taken: what is held must not be out of sight.
-        if (id <= last)
-            return;
-        last = id;
-        m_context.pages.open(ActionId::ShowHoldings);
-    });
 }
 
 void OperationControl::wireReleases()
@@ -191,19 +171,6 @@ LockSubject OperationControl::selection() const
     return shown ? LockSubject { .locks = { { shown->key, shown->database } } } : LockSubject();
 }
 
-void OperationControl::showLoss(quint64 heldLock)
-{
-    const HeldLock* lock = m_held.find(heldLock);
-    if (!lock)
-        return;
-    const Error why = lock->error.value_or(makeError(ErrorKind::Expired));
-    m_context.notice.showMessage(Tone::Danger,
-        tr("You have lost the lock %1: %2").arg(displayText(lock->grant.key, longestLostKey), errorMessage(why)),
-        tr("Another client may now hold the lock. Stop any work that depends on it."));
-    m_context.pages.open(ActionId::ShowHoldings);
-    m_holdings->select(heldLock);
-}
-
 QWidget* OperationControl::makeAcquireDialog()
 {
     Deployment* deployment = m_context.session.deployment();
@@ -215,9 +182,11 @@ QWidget* OperationControl::makeAcquireDialog()
     auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);
-    connect(dialog, &AcquireDialog::resultShown, m_holdings, [this] { m_holdings->setShowsDetails(false); });
-    connect(dialog, &QDialog::finished, m_holdings, [this] { m_holdings->setShowsDetails(true); });
-    connect(&m_context.session, &Session::deploymentChanged, dialog, [this] { m_holdings->setShowsDetails(true); });
+    connect(dialog, &AcquireDialog::acquired, this, [this, dialog](quint64 id) {
+        // During a long wait, the user may have returned to the window and selected something else.
+        if (dialog->isVisible() && QApplication::activeWindow() != m_context.window->window())
+            m_ownLocks->select(id);
+    });
     return dialog;
 }
 

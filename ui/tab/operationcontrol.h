@@ -9,8 +9,8 @@ namespace lockscope {
 class ForceReleaseController;
 struct ForceReleaseResult;
 class HeldLocks;
-class HoldingsPanel;
 class LockDetailsPanel;
+class OwnLockControl;
 class TableControl;
 
 /// What the operator does to locks: takes and holds them, ends those of others, puts them back. Leads there from the
@@ -20,13 +20,13 @@ class OperationControl final : public QObject {
 public:
     /// All outlive it.
     OperationControl(
-        const WindowContext& context, HeldLocks& held, const TableControl& table, const LockDetailsPanel& details);
+        const WindowContext& context, HeldLocks& held, const TableControl& table, LockDetailsPanel& details);
 
     // Widgets for the window to place.
-    [[nodiscard]] HoldingsPanel* holdings() const { return m_holdings; }
     [[nodiscard]] MessageStrip* undoStrip() const { return m_undo; } ///< offers to put back what was force-released
 
     [[nodiscard]] ForceReleaseController* forceRelease() const { return m_forceRelease; }
+    [[nodiscard]] const OwnLockControl& ownLocks() const { return *m_ownLocks; }
     /// Opens the force-release dialog. On production, asks to enable writes first; any other refusal is explained.
     void release(const LockSubject& subject);
     /// Opens the acquire dialog with the key and the database of the subject's first lock, if it has one.
@@ -36,11 +36,9 @@ public:
     void updateActions();
 
 private:
-    void wireHoldings();
     void wireReleases();
     void wireUndo();
     void noteForced(const QList<ForceReleaseResult>& results, qsizetype first);
-    void showLoss(quint64 heldLock);
     [[nodiscard]] QWidget* makeAcquireDialog();
     [[nodiscard]] bool hasSelection() const;
     [[nodiscard]] bool showsList() const;
@@ -50,7 +48,7 @@ private:
     const TableControl& m_table;
     const LockDetailsPanel& m_details;
     ForceReleaseController* m_forceRelease;
-    HoldingsPanel* m_holdings;
+    OwnLockControl* m_ownLocks;
     MessageStrip* m_undo;
     QMetaObject::Connection m_afterArming;
     std::optional<LockSubject> m_toAcquire; ///< during acquire(); otherwise the dialog starts from selection()

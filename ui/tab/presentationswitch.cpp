@@ -19,7 +19,7 @@ namespace {
 constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, ActionId::FindLocks,
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
     ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab,
-    ActionId::ShowHoldings, ActionId::AlertOnFilter, ActionId::ExportIncident };
+    ActionId::AlertOnFilter, ActionId::ExportIncident };
 
 } // namespace
 
@@ -47,19 +47,13 @@ PresentationSwitch::PresentationSwitch(const WindowContext& context, BannerArea&
 void PresentationSwitch::follow()
 {
     const bool isOn = Presentation::isOn();
-    QAction* holdings = m_context.registry.action(ActionId::ShowHoldings);
     m_notice->clear();
     if (isOn) {
         m_page = m_context.pages.current();
-        m_hadHoldings = holdings->isChecked();
         closeWindows();
-        for (QAction* action : m_resting->actions())
-            action->setChecked(false); // a panel
         showNotice();
     }
     m_resting->setEnabled(!isOn);
-    if (!isOn && m_hadHoldings)
-        holdings->setChecked(true);
     if (!isOn && m_context.pages.current() == ActionId::FocusTable && std::ranges::count(resting, m_page) > 0)
         m_context.pages.open(m_page);
     for (QWidget* widget : m_context.window->findChildren<QWidget*>())

@@ -26,7 +26,6 @@ private:
     MessageStrip* m_notice;
     // The state before the mode was turned on.
     ActionId m_page = ActionId::FocusTable;
-    bool m_hadHoldings = false;
     bool m_wasTracing = false;
 };
 

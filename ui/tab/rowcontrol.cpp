@@ -17,6 +17,7 @@
 #include "problemlines/normalgroup.h"
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
+#include "tab/ownlockcontrol.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 
@@ -200,6 +201,7 @@ void RowControl::addLockActions(bool hasRelease, bool hasHistory)
         for (const ActionId id : ids)
             m_menu->addAction(m_context.registry.action(id));
     };
+    m_parts.ownLocks.addMenuActions(*m_menu);
     if (hasRelease)
         add({ ActionId::ForceRelease });
     add({ ActionId::Acquire, ActionId::Trace, ActionId::Look, ActionId::Why, ActionId::ShowValue,

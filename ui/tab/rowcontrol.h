@@ -12,6 +12,7 @@ namespace lockscope {
 class Connector;
 class GroupDeclarer;
 class LockDetailsPanel;
+class OwnLockControl;
 class ProblemLine;
 class ProblemList;
 class TableControl;
@@ -31,6 +32,7 @@ public:
         QMenu& copyMenu;
         GroupDeclarer& declarer;
         const Connector& connector;
+        const OwnLockControl& ownLocks;
     };
 
     RowControl(const WindowContext& context, const Parts& parts);

@@ -7,6 +7,7 @@
 #include "common/settings.h"
 #include "common/style/motion.h"
 #include "common/widgets/messagestrip.h"
+#include "deployment/search/filtersearch.h"
 #include "locks/status/health.h"
 #include "locktable/emptytext.h"
 #include "locktable/filterbar.h"
@@ -105,6 +106,8 @@ void TableControl::wireFilter()
     connect(m_filterBar, &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
         if (m_session.deployment())
             m_session.deployment()->lookFor(filter.soughtKeys());
+        m_model->setSearching(queryOfFilter(m_filterBar->text()).has_value());
+        deselectOwnLocksOutside(filter);
         m_isNewFilter = !filter.isEmpty();
         selectFirstMatch(); // unless a worker has to arrange the rows first
         refresh();
@@ -130,12 +133,22 @@ void TableControl::wireFilter()
         [this] { m_view->setFocus(Qt::ShortcutFocusReason); });
 }
 
+/// A filter deselects the rows that it hides. Pinned rows stay visible, but must not pass for its result either.
+void TableControl::deselectOwnLocksOutside(const LockFilter& filter)
+{
+    const PinnedRows& pinned = m_model->rows().pinned();
+    for (int row = 0; row < pinned.count() && filter.errors().isEmpty(); ++row) {
+        if (!filter.accepts(pinned.recordAt(row), m_model->now()))
+            m_view->deselectRow(row);
+    }
+}
+
 /// The details must not show a lock that the filter has just hidden: whoever types one key wants to read of that.
 void TableControl::selectFirstMatch()
 {
     if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->searchBox()->hasFocus())
         return;
-    const int row = m_model->rows().groupAt(0) ? 1 : 0;
+    const auto row = int(m_model->rows().firstResultRow());
     const LockRecord* first = m_model->recordAt(row);
     if (first && !m_model->isGhost(row) && m_model->rowOf(m_view->currentLock()) < 0)
         m_view->selectLock(first->id);
@@ -250,9 +263,12 @@ LockSubject TableControl::selection() const
     LockSubject subject = selectionOf(*this, holds);
     subject.mostReleased = m_mostReleased;
 
-    // The filter narrows the holders of a shared lock, but it says nothing about a match that it excludes.
+    // The filter narrows the holders of a shared lock, but it says nothing about a pinned row or a match that it
+    // excludes.
     bool isFiltered = !selected.rowless();
     for (const QList<int> rows = selected.rows(); const int row : rows) {
+        if (m_model->rows().pinned().contains(row))
+            isFiltered = false;
         const ExtraRow* extra = m_model->rows().extraAt(row);
         if (!extra || extra->kind != ExtraRow::Kind::Match)
             continue;
@@ -341,6 +357,10 @@ void TableControl::showEmptyText()
     const bool isSandbox = m_session.deployment() && m_session.deployment()->isSandbox();
     const bool isPast = m_session.past() && reason == EmptyReason::NoLocks;
     EmptyText text = isPast ? emptyPastText(*m_session.past()) : emptyText(status, reason, isSandbox, m_user);
+    // Below pinned rows, the only thing to say is that a filter matches nothing.
+    const PinnedRows& pinned = m_model->rows().pinned();
+    if (pinned.count() > 0 && (reason != EmptyReason::Filtered || pinned.contains(m_model->rows().firstResultRow())))
+        text = {};
 
     m_view->setEmptyText(text.title, text.detail);
     const bool isEmpty = m_model->totalCount() == 0 && m_model->rowCount() == 0 && !m_session.past();

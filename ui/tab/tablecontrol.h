@@ -13,6 +13,7 @@ class QToolButton;
 namespace lockscope {
 
 class FilterBar;
+class LockFilter;
 class LockTableModel;
 class LockTableView;
 struct LockDelta;
@@ -59,6 +60,7 @@ private:
     void fillMarkMenu();
     void markSelected(std::optional<KeyMark> mark) const;
     void applyView(const SavedView& view);
+    void deselectOwnLocksOutside(const LockFilter& filter);
     void selectFirstMatch();
     void refresh();
     void showCounts();

@@ -55,6 +55,14 @@ void OwnLease::extend()
 {
     if (m_isStopped || std::exchange(m_isExtending, true))
         return;
+
+    // The server may apply a shorter TTL even if its reply is lost.
+    if (const std::optional<Milliseconds> ttl = std::exchange(m_nextTtl, {})) {
+        m_grant.ttl = *ttl;
+        m_grant.validUntil = std::min(m_grant.validUntil, m_clock.now() + *ttl);
+        schedule();
+    }
+
     auto* watcher = new QFutureWatcher<Result<AcquireGrant>>(this);
     connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher] {
         watcher->deleteLater();
@@ -62,6 +70,12 @@ void OwnLease::extend()
     });
     watcher->setFuture(m_extend({ m_grant.key, m_grant.token, m_grant.ttl, m_grant.place }));
     Q_EMIT changed();
+}
+
+void OwnLease::extendTo(Milliseconds ttl)
+{
+    m_nextTtl = ttl;
+    extend();
 }
 
 void OwnLease::onExtended(const Result<AcquireGrant>& grant)
@@ -85,6 +99,8 @@ void OwnLease::onExtended(const Result<AcquireGrant>& grant)
     }
     schedule();
     Q_EMIT changed();
+    if (m_nextTtl)
+        extend();
 }
 
 void OwnLease::checkValidity()

@@ -29,6 +29,8 @@ public:
 
     void setRenews(bool renews); ///< turning renewal on also renews the lock at once
     void extend(); ///< resets the TTL now, unless an extension is in progress
+    /// Sets another TTL, which later renewals use too. It is sent as soon as no other extension is in progress.
+    void extendTo(Milliseconds ttl);
     /// Compares the validity with the clock now. Call it when the process continues after it was stopped.
     void checkValidity();
     void stop(); ///< no signal is emitted afterwards
@@ -48,6 +50,7 @@ private:
     const Clock& m_clock;
     QTimer m_timer;
     SteadyTime m_renewAt;
+    std::optional<Milliseconds> m_nextTtl; // not sent yet
     std::optional<Error> m_renewalError;
     bool m_renews;
     bool m_isExtending = false;

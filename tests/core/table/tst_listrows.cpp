@@ -14,12 +14,35 @@ namespace lockscope {
 
 constexpr auto plainFamily = FamilyId(1);
 
+namespace {
+
+LockRecord lockInSlot(quint32 slot, const QByteArray& key)
+{
+    LockRecord lock;
+    lock.id = { slot, 1 };
+    lock.key = key;
+    lock.token = "token-" + QByteArray::number(slot);
+    return lock;
+}
+
+void change(LockView& view, std::vector<SharedLock> changed, std::vector<LockId> removed = {})
+{
+    LockDelta delta;
+    delta.changed = std::move(changed);
+    delta.removed = std::move(removed);
+    (void)view.absorb(std::move(delta), {});
+}
+
+} // namespace
+
 class ListRowsTest final : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void groupsFollowRandomChanges_data();
     void groupsFollowRandomChanges();
+    void groupsWithProblemsComeFirst();
+    void aSearchedKeyKeepsOneRow();
     void aHolderIsAProcess();
     void groupsAreBounded();
     void shortenedTextsStayDistinct_data();
@@ -70,8 +93,13 @@ void ListRowsTest::groupsFollowRandomChanges()
             continue;
 
         QCOMPARE(rows.count() - rows.sections().sections().size(), qsizetype(traffic.all().size()));
-        QVERIFY(std::ranges::adjacent_find(rows.sections().sections(), std::not_fn(isListedBefore), &ListSection::group)
-            == rows.sections().sections().end());
+        QList<ListSection> sections = rows.sections().sections();
+        if (sort == LockSort { isByHolder ? LockColumn::Owner : LockColumn::Key, Qt::DescendingOrder })
+            std::ranges::reverse(sections);
+        const bool hasProblemsFirst = isByHolder && sort == LockSort { LockColumn::State, Qt::AscendingOrder };
+        QVERIFY(hasProblemsFirst
+            || std::ranges::adjacent_find(sections, std::not_fn(isListedBefore), &ListSection::group)
+                == sections.end());
         for (qsizetype row = 0; row < rows.count(); ++row) {
             const LockRecord* lock = rows.recordAt(row);
             QVERIFY(lock ? rows.rowOf(lock->id) == row : rows.groupAt(row)->held > 0);
@@ -79,6 +107,60 @@ void ListRowsTest::groupsFollowRandomChanges()
             QVERIFY(!lock || rows.groupAt(row - 1) || LockOrder(sort).less(*rows.recordAt(row - 1), *lock));
         }
     }
+}
+
+void ListRowsTest::groupsWithProblemsComeFirst()
+{
+    LockView view;
+    ListRows rows(view);
+    change(view, { lockInSlot(0, "a:1"), lockInSlot(1, "b:1"), lockInSlot(2, "c:1"), lockInSlot(3, "d:1") });
+    const auto groupOf = [](const QByteArray& key) { return listGroupOf(lockInSlot(0, key), ListGrouping::LockGroup); };
+    rows.sections().setProblemRanks({ { groupOf("b:1"), 1 }, { groupOf("d:1"), 2 } });
+
+    const auto initialsBy = [&](LockSort sort) {
+        LockArrangement job = view.beginArrangement({}, sort, {}, ListGrouping::LockGroup);
+        arrange(job);
+        view.carryOut(view.adopt(std::move(job), {}));
+        rows.update();
+        QByteArray initials;
+        for (const ListSection& section : rows.sections().sections())
+            initials += section.group.name.front();
+        return initials;
+    };
+    QCOMPARE(initialsBy({ LockColumn::State, Qt::AscendingOrder }), "dbac");
+    QCOMPARE(initialsBy({ LockColumn::Key, Qt::AscendingOrder }), "abcd");
+    QCOMPARE(initialsBy({ LockColumn::Key, Qt::DescendingOrder }), "dcba");
+}
+
+void ListRowsTest::aSearchedKeyKeepsOneRow()
+{
+    LockView view;
+    ListRows rows(view);
+    view.setSearching(true);
+    ExtraRow result { .kind = ExtraRow::Kind::Match };
+    result.match.key = "lock:shipment";
+    const auto rowsAt = [&](SteadyTime now) {
+        view.expireGhosts(now);
+        view.carryOut(view.plan(now));
+        rows.update();
+        rows.setExtras(ExtraRow::Kind::Match, rows.withoutListedKeys({ result }));
+        return rows.count();
+    };
+
+    for (quint32 slot = 0; slot < 100; slot += 2) {
+        change(view, { lockInSlot(slot, result.match.key) });
+        QCOMPARE(rowsAt({}), 1);
+        QVERIFY(rows.recordAt(0) && !rows.isGhost(0));
+
+        // The second of these holds ends before it gets a row.
+        change(view, { lockInSlot(slot + 1, result.match.key) }, { { slot, 1 } });
+        change(view, {}, { { slot + 1, 1 } });
+        QCOMPARE(rowsAt({}), 1);
+        QVERIFY(rows.isGhost(0));
+    }
+
+    QCOMPARE(rowsAt(SteadyTime() + std::chrono::minutes(1)), 1);
+    QVERIFY(rows.extraAt(0));
 }
 
 void ListRowsTest::aHolderIsAProcess()

@@ -3,6 +3,7 @@
 #include "locktable/selectedholds.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
+#include "operations/heldlocks.h"
 #include "support/testseed.h"
 #include "ui/listrows.h"
 #include "ui/windowfixture.h"
@@ -21,10 +22,17 @@ namespace {
 
 constexpr int patience = 60'000;
 
-using Holds = QMap<QByteArray, QByteArray>; ///< the token by key
+using Holds = QMap<QByteArray, QByteArray>; ///< the token by nameOf()
 
-/// A user who clicks, types, sorts and groups at random while the locks change hands. The user remembers which token
-/// each row showed when it became highlighted, and reads nothing but the screen.
+/// An own hold and the next holder of its key are different rows, so they get different names.
+QByteArray nameOf(const LockRecord& lock)
+{
+    return ownHoldOf(lock.id) != 0 ? QByteArray(lock.key + '#' + QByteArray::number(ownHoldOf(lock.id))) : lock.key;
+}
+
+/// A user who clicks, types, sorts and groups at random while the locks change hands, and who acquires, loses and
+/// releases own locks. The user remembers which token each row showed when it became highlighted, and reads nothing but
+/// the screen.
 class RandomUser {
 public:
     explicit RandomUser(quint32 seed)
@@ -45,6 +53,7 @@ public:
     [[nodiscard]] Holds expected() const;
     /// What the release dialog is about after Del.
     [[nodiscard]] Holds released();
+    [[nodiscard]] bool hasPinnedSelection() const { return !highlightedPinned().isEmpty(); }
 
 private:
     static constexpr int keyCount = 14;
@@ -64,6 +73,9 @@ private:
     void press();
     void changeView();
     void changeLocks();
+    void changeOwnLocks();
+    void waitForKey(const QByteArray& key);
+    [[nodiscard]] QSet<LockId> highlightedPinned() const;
 
     WindowFixture m_ui { { .locks = 0 } };
     LockTableModel* m_model = m_ui.window.model();
@@ -83,11 +95,21 @@ Holds RandomUser::highlighted(bool includesEnded) const
         for (int row = range.top(); row <= range.bottom(); ++row) {
             // An ended hold and its successor can both have a row.
             const LockRecord* lock = m_model->recordAt(row);
-            if (lock && (!m_model->isGhost(row) || (includesEnded && !holds.contains(lock->key))))
-                holds.insert(lock->key, lock->token);
+            if (lock && (!m_model->isGhost(row) || (includesEnded && !holds.contains(nameOf(*lock)))))
+                holds.insert(nameOf(*lock), lock->token);
         }
     }
     return holds;
+}
+
+QSet<LockId> RandomUser::highlightedPinned() const
+{
+    QSet<LockId> ids;
+    for (int row = 0; row < m_model->rows().pinned().count(); ++row) {
+        if (m_view->selectionModel()->isRowSelected(row))
+            ids += m_model->recordAt(row)->id;
+    }
+    return ids;
 }
 
 void RandomUser::choose(bool isNewChoice, const std::function<void()>& input)
@@ -116,9 +138,12 @@ void RandomUser::click()
         Qt::ControlModifier, Qt::ShiftModifier }[size_t(below(4))];
     m_log += u"click %1 %2"_s.arg(row).arg(modifiers.toInt(), 0, 16);
 
-    choose(modifiers == Qt::NoModifier, [&] {
+    const bool isPinned = m_model->rows().pinned().contains(row);
+    const QSet<LockId> pinned = highlightedPinned();
+    choose(modifiers == Qt::NoModifier || (isPinned && modifiers == Qt::ShiftModifier), [&] {
         QTest::mouseClick(m_view->viewport(), Qt::LeftButton, modifiers, cellCenter(*m_view, row, LockColumn(column)));
     });
+    QVERIFY2(isPinned || pinned.contains(highlightedPinned()), qPrintable(log()));
 }
 
 void RandomUser::press()
@@ -128,7 +153,10 @@ void RandomUser::press()
         : below(2)                                           ? Qt::ShiftModifier
                                                              : Qt::NoModifier;
     m_log += QKeySequence(QKeyCombination(modifiers, key)).toString();
+    const QSet<LockId> pinned = highlightedPinned();
     choose(key == Qt::Key_A, [&] { QTest::keyClick(m_view, key, modifiers); });
+    QVERIFY2(modifiers == Qt::NoModifier || pinned.contains(highlightedPinned()), qPrintable(log()));
+    QVERIFY2(key != Qt::Key_A || !hasPinnedSelection(), qPrintable(log()));
 }
 
 void RandomUser::changeView()
@@ -151,14 +179,47 @@ void RandomUser::changeView()
 void RandomUser::changeLocks()
 {
     // The selected locks are the interesting ones.
-    const QByteArray key = below(2) && !m_chosen.isEmpty() ? m_chosen.firstKey() : keyOf(below(keyCount));
+    const QByteArray key
+        = below(2) && !m_chosen.isEmpty() ? m_chosen.firstKey().split('#').constFirst() : keyOf(below(keyCount));
     const int choice = below(4);
     m_log += u"change %1 %2"_s.arg(QLatin1StringView(key)).arg(choice);
+    const QSet<LockId> pinned = highlightedPinned();
     if (choice < 2 && m_ui.fake->lock(key))
         m_ui.fake->remove(key);
     if (choice > 0)
         acquire(key);
+    waitForKey(key);
+    QVERIFY2(highlightedPinned() == pinned, qPrintable(log()));
+}
 
+void RandomUser::changeOwnLocks()
+{
+    HeldLocks* own = m_ui.window.heldLocks();
+    const auto held = std::ranges::find(own->locks(), HoldState::Held, &HeldLock::state);
+    if (own->heldCount() > below(4)) {
+        const quint64 id = held->id;
+        const QByteArray key = held->grant.key;
+        m_log += u"release "_s + QLatin1StringView(key);
+        own->release(id);
+        QVERIFY(QTest::qWaitFor([own, id] { return own->find(id)->state != HoldState::Held; }, patience));
+        return waitForKey(key);
+    }
+
+    const QByteArray key = keyOf(below(keyCount));
+    const QByteArray token = "me:1:" + QByteArray::number(++m_tokens);
+    m_log += u"acquire "_s + QLatin1StringView(key);
+    if (m_ui.fake->lock(key))
+        m_ui.fake->remove(key);
+    m_ui.fake->put(key, token, 1h);
+    // Either the watch or the reply comes first.
+    if (below(2))
+        waitForKey(key);
+    own->add({ .key = key, .token = token, .ttl = 1h, .validUntil = steadyNow() + 1h }, false);
+    waitForKey(key);
+}
+
+void RandomUser::waitForKey(const QByteArray& key)
+{
     const auto hasArrived = [this, &key] {
         const LockRecord* held = m_ui.fake->lock(key);
         const LockRecord* listed = held ? m_model->record(held->id) : nullptr;
@@ -172,7 +233,7 @@ void RandomUser::changeLocks()
 void RandomUser::step()
 {
     constexpr std::array steps { &RandomUser::click, &RandomUser::press, &RandomUser::changeView,
-        &RandomUser::changeLocks };
+        &RandomUser::changeLocks, &RandomUser::changeOwnLocks };
     (this->*steps[size_t(below(int(steps.size())))])();
 
     // A collapsed group stands for locks that have no rows, so this user opens every group.
@@ -180,6 +241,18 @@ void RandomUser::step()
          const ListSection& section : sections) {
         if (!section.isExpanded)
             m_model->setExpanded(section.group, true);
+    }
+
+    // Unless the rows are held still, each own hold has exactly one row, which is pinned.
+    for (const HeldLock& own : m_ui.window.heldLocks()->locks()) {
+        if (own.state != HoldState::Held || m_model->isStill())
+            continue;
+        m_model->settle();
+        QVERIFY2(m_model->rows().pinned().contains(m_model->rowOf(pinnedIdOf(own.id))), qPrintable(log()));
+        for (auto row = int(m_model->rows().pinned().count()); row < m_model->rowCount(); ++row) {
+            const LockRecord* lock = m_model->isGhost(row) ? nullptr : m_model->recordAt(row);
+            QVERIFY2(!lock || lock->token != own.grant.token, qPrintable(log()));
+        }
     }
 }
 
@@ -197,7 +270,7 @@ Holds RandomUser::released()
     ForceReleaseDialog* dialog = m_ui.window.forceRelease()->dialog();
     Holds holds;
     for (qsizetype i = 0; dialog && dialog->isVisible() && i < dialog->review().count(); ++i)
-        holds.insert(dialog->review().at(i).seen.key, dialog->review().at(i).seen.token);
+        holds.insert(nameOf(dialog->review().at(i).seen), dialog->review().at(i).seen.token);
     if (dialog)
         dialog->reject();
     return holds;
@@ -229,15 +302,18 @@ void ListSelectionTest::anActionTakesExactlyTheSelectedHolds()
     RandomUser user(testSeed());
     QVERIFY(user.waitForRows());
     int releases = 0;
-    for (int step = 0; step < 300; ++step) {
+    int ownSelections = 0;
+    for (int step = 0; step < 400 && !QTest::currentTestFailed(); ++step) {
         user.step();
         const Holds expected = user.expected();
         const Holds released = user.released();
         QVERIFY2(released == expected,
             qPrintable(u"%1\nreleased: %2\nselected: %3"_s.arg(user.log(), holdsText(released), holdsText(expected))));
         releases += released.isEmpty() ? 0 : 1;
+        ownSelections += user.hasPinnedSelection() ? 1 : 0;
     }
     QVERIFY(releases > 50);
+    QVERIFY(ownSelections > 0);
 }
 
 void ListSelectionTest::theSuccessorNeedsANewClick()

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locktable/lockcells.h"
-#include "locktable/lockcolumns.h"
 
 #include <QTest>
 
@@ -9,11 +8,11 @@ using namespace lockscope;
 class LockCellsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void cellsUseTheLastDeltaAndOwnTokens();
+    void cellsUseTheLastDeltaAndNameOwnHolds();
     void severalLibrariesAreRememberedUntilAReset();
 };
 
-void LockCellsTest::cellsUseTheLastDeltaAndOwnTokens()
+void LockCellsTest::cellsUseTheLastDeltaAndNameOwnHolds()
 {
     LockRecord lock;
     lock.key = "lock:a";
@@ -26,11 +25,11 @@ void LockCellsTest::cellsUseTheLastDeltaAndOwnTokens()
     cells.update(delta);
     QCOMPARE(shown(LockColumn::Node), QStringLiteral("redis-1:6379"));
 
-    QVERIFY(cells.setOwnTokens({ { "lock:b", "secret" } }));
     QCOMPARE(shown(LockColumn::Owner), QStringLiteral("–"));
-    QVERIFY(cells.setOwnTokens({ { "lock:a", "secret" } }));
-    QVERIFY(!cells.setOwnTokens({ { "lock:a", "secret" } }));
-    QCOMPARE(shown(LockColumn::Owner), ownHolderText());
+    lock.id = pinnedIdOf(1);
+    QCOMPARE(shown(LockColumn::Owner), QStringLiteral("you"));
+    QCOMPARE(shown(LockColumn::State), QStringLiteral("yours"));
+    QVERIFY(cells.ofLock(lock, LockColumn::Key, Qt::AccessibleTextRole, {}).toString().startsWith(u"yours, "));
 
     const LockEnding ending { lock, LockEnd::Expired, {}, true };
     QCOMPARE(cells.ofEnded(ending, LockColumn::State, Qt::DisplayRole, {}).toString(), QStringLiteral("expired"));

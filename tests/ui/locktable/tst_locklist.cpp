@@ -168,7 +168,6 @@ private Q_SLOTS:
     void aHolderHasARateAndATimeline();
     void enterInAnEmptySearchFocusesTheList();
     void theMenuHasEachActionOnce();
-    void myLocksLeaveTheDetailsTheirHeight();
     void groupingAndColumnsAreRemembered();
 };
 
@@ -826,20 +825,6 @@ void LockListTest::theMenuHasEachActionOnce()
     QVERIFY(countOf(u"release"_s) == 1 && countOf(u"history"_s) == 1);
     QVERIFY(triggerRowAction(ui.window, nullptr, u"Test this lock"_s));
     QTRY_COMPARE_WITH_TIMEOUT(ui.window.pages().current(), ActionId::ShowStressLab, listPatience);
-}
-
-void LockListTest::myLocksLeaveTheDetailsTheirHeight()
-{
-    const ListWindow ui;
-    QVERIFY(ui.waitForRows());
-    ui.click(u"lock:order:10"_s);
-    QCoreApplication::processEvents();
-    const int height = ui.window.details()->height();
-    const int listHeight = ui.view->height();
-    ui.action(ActionId::ShowHoldings)->setChecked(true);
-    QTRY_VERIFY(ui.view->height() < listHeight);
-    QCOMPARE(ui.window.details()->height(), height);
-    keepPicture(ui.shell, u"list-my-locks"_s);
 }
 
 void LockListTest::groupingAndColumnsAreRemembered()

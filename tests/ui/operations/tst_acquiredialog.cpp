@@ -2,16 +2,13 @@
 #include "operations/acquiredialog.h"
 
 #include "base/text/bytetext.h"
-#include "common/widgets/bytesview.h"
 #include "operations/durationedit.h"
 #include "support/fakedeployment.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
 
 #include <QCheckBox>
-#include <QClipboard>
 #include <QComboBox>
-#include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
@@ -32,18 +29,13 @@ private Q_SLOTS:
     void whatIsShownCanBeTyped();
     void severalThatAreShownSoAreNotGuessed();
     void aKeyThatIsNoTextIsTakenOver();
-    void takesAndShowsTheToken();
+    void closesOnSuccess();
     void theDatabaseIsChosen();
     void theFormatIsChosen();
     void showsWhyNot();
-    void releasesWhatWasTaken();
-    void extends();
-    void losesItWhenSomebodyElseHasIt();
-    void theLockSurvivesTheDialog();
-    void severalLocksOneAfterTheOther();
     void takesAFencingToken();
     void renewsWhereWanted();
-    void showsWhatEachMasterSays();
+    void acquiresARedlock();
     void showsTheWaitAndStopsIt();
     void closesAtOnceWithoutALock();
     void closedWhileWaitingGivesTheLockBack();
@@ -96,7 +88,7 @@ void AcquireDialogTest::take()
 {
     QTest::keyClicks(m_dialog->findChild<QLineEdit*>(), QStringLiteral("lock:mine"));
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
-    QTRY_VERIFY(buttonIn(*m_dialog, QStringLiteral("Release")));
+    QTRY_COMPARE(m_locks->heldCount(), 1);
 }
 
 void AcquireDialogTest::needsAKey()
@@ -180,18 +172,16 @@ void AcquireDialogTest::aKeyThatIsNoTextIsTakenOver()
     QCOMPARE(m_fake->acquires().first().key, QByteArray("lock:\xff"));
 }
 
-void AcquireDialogTest::takesAndShowsTheToken()
+void AcquireDialogTest::closesOnSuccess()
 {
     take();
     QCOMPARE(m_fake->acquires().size(), 1);
     QCOMPARE(m_fake->acquires().first().key, QByteArray("lock:mine"));
     QCOMPARE(m_fake->acquires().first().ttl, 30s);
     QVERIFY(m_fake->acquires().first().token.isEmpty());
-    const QByteArray token = m_fake->lock("lock:mine")->token;
-    QCOMPARE(m_dialog->findChild<BytesView*>()->toPlainText().toUtf8(), token);
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Copy token")), Qt::LeftButton);
-    QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), token);
-    QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("lock:mine")));
+    QVERIFY(!m_dialog->isVisible());
+    QCOMPARE(m_locks->locks().front().grant.token, m_fake->lock("lock:mine")->token);
+    QCOMPARE(m_fake->releases().size(), 0);
 }
 
 void AcquireDialogTest::showsWhyNot()
@@ -200,55 +190,8 @@ void AcquireDialogTest::showsWhyNot()
     QTest::keyClicks(m_dialog->findChild<QLineEdit*>(), QStringLiteral("lock:mine"));
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
     QTRY_VERIFY(visibleText(*m_dialog).contains(QStringLiteral("held by worker-7")));
-    QVERIFY(!buttonIn(*m_dialog, QStringLiteral("Release")));
+    QVERIFY(m_dialog->isVisible());
     QVERIFY(buttonIn(*m_dialog, QStringLiteral("Acquire"))->isEnabled());
-}
-
-void AcquireDialogTest::releasesWhatWasTaken()
-{
-    take();
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Release")), Qt::LeftButton);
-    QTRY_COMPARE(m_fake->releases().size(), 1);
-    QTRY_VERIFY(visibleText(*m_dialog).contains(QStringLiteral("Other clients can now acquire")));
-    QVERIFY(!m_fake->lock("lock:mine"));
-    QVERIFY(buttonIn(*m_dialog, QStringLiteral("Acquire"))->isEnabled());
-}
-
-void AcquireDialogTest::extends()
-{
-    take();
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Reset TTL")), Qt::LeftButton);
-    QTRY_COMPARE(m_fake->extensions().size(), 1);
-    QCOMPARE(m_fake->extensions().first().ttl, 30s);
-    QTRY_VERIFY(buttonIn(*m_dialog, QStringLiteral("Reset TTL"))->isEnabled());
-}
-
-void AcquireDialogTest::losesItWhenSomebodyElseHasIt()
-{
-    take();
-    m_fake->put("lock:mine", "thief", 10s, LockEventKind::HolderChanged);
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Reset TTL")), Qt::LeftButton);
-    QTRY_VERIFY(visibleText(*m_dialog).contains(errorTitle(ErrorKind::NotHeld), Qt::CaseInsensitive));
-    QVERIFY(!buttonIn(*m_dialog, QStringLiteral("Release"))->isEnabled());
-}
-
-void AcquireDialogTest::theLockSurvivesTheDialog()
-{
-    take();
-    m_dialog->reject();
-    QVERIFY(!m_dialog->isVisible());
-    QVERIFY(m_fake->lock("lock:mine"));
-    QCOMPARE(m_locks->heldCount(), 1);
-    QCOMPARE(m_fake->releases().size(), 0);
-}
-
-void AcquireDialogTest::severalLocksOneAfterTheOther()
-{
-    take();
-    m_dialog->findChild<QLineEdit*>()->setText(QStringLiteral("lock:other"));
-    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
-    QTRY_COMPARE(m_locks->heldCount(), 2);
-    QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("lock:other")));
 }
 
 void AcquireDialogTest::takesAFencingToken()
@@ -258,8 +201,7 @@ void AcquireDialogTest::takesAFencingToken()
     fence->click();
     take();
     QVERIFY(m_fake->acquires().first().fence);
-    QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("Fencing token:")));
-    QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("42")));
+    QCOMPARE(m_locks->locks().front().grant.fence, 42);
 }
 
 void AcquireDialogTest::renewsWhereWanted()
@@ -272,22 +214,16 @@ void AcquireDialogTest::renewsWhereWanted()
         take();
         QCOMPARE(m_locks->locks().front().renews, renew);
     }
-    // It can still be switched on afterwards.
-    box(QStringLiteral("Renew automatically every"))->click();
-    QVERIFY(m_locks->locks().front().renews);
 }
 
-void AcquireDialogTest::showsWhatEachMasterSays()
+void AcquireDialogTest::acquiresARedlock()
 {
     open(3);
     QVERIFY(visibleText(*m_dialog).contains(QStringLiteral("3 independent masters")));
     m_fake->setDownMaster(2);
     take();
     QCOMPARE(m_fake->acquires().first().ttl, 8s);
-    const QString text = visibleText(*m_dialog);
-    QCOMPARE(text.count(QStringLiteral("held, ")), 2);
-    QVERIFY2(text.contains(QStringLiteral("10.20.4.19:6379")), qPrintable(text));
-    QVERIFY2(text.contains(errorTitle(ErrorKind::Timeout)), qPrintable(text));
+    QCOMPARE(m_locks->locks().front().grant.nodes.size(), 3);
 }
 
 void AcquireDialogTest::showsTheWaitAndStopsIt()

@@ -9,8 +9,9 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "operations/acquiredialog.h"
+#include "operations/durationedit.h"
 #include "operations/holderpicker.h"
-#include "operations/holdingspanel.h"
+#include "operations/ownlockbox.h"
 #include "problems/incidentfile.h"
 #include "recording/recordedlock.h"
 #include "story/searchresults.h"
@@ -43,6 +44,7 @@ private Q_SLOTS:
     void aRecordedHoldIsTheTarget();
     void aShortcutIgnoresTheSelectionOfAnotherPage();
     void theFocusDoesNotChooseTheTarget();
+    void aLostLockKeepsTheSelection();
     void aMatchInAnotherDatabaseIsReleasedByKeyboard();
     void theDetailsShowALockThatIsStillSelected();
     void anEndedMatchHasOneRow();
@@ -64,6 +66,7 @@ private:
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_live->window->forceRelease()->dialog(); }
     [[nodiscard]] QByteArrayList takeDialogKeys() const;
     void search(const QString& text) const;
+    [[nodiscard]] bool acquire(const QByteArray& key, qint32 database) const;
 
     QTemporaryDir m_folder;
     std::unique_ptr<LiveWindow> m_live;
@@ -144,26 +147,40 @@ void ActionTargetsTest::anIncidentDoesNotReleaseTheOtherLocksOfItsAlert()
     QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:job:3" });
 }
 
+bool ActionTargetsTest::acquire(const QByteArray& key, qint32 database) const
+{
+    request(LockRequest::Action::Acquire, { .locks = { { key, database } } });
+    const QPointer<AcquireDialog> form = m_live->part<AcquireDialog>();
+    if (!QTest::qWaitForWindowActive(form.data()))
+        return false;
+    buttonIn(*form, u"Acquire"_s)->click();
+    return QTest::qWaitFor([&form] { return form.isNull(); }, releasePatience) && m_live->settle();
+}
+
 void ActionTargetsTest::acquireWritesToTheSelectedDatabase()
 {
-    request(LockRequest::Action::Acquire, { .locks = { { "lock:daily-export", 2 } } });
-    auto* acquire = m_live->part<AcquireDialog>();
-    QVERIFY(visibleText(*acquire).contains(u"atabase:"));
-    buttonIn(*acquire, u"Acquire"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*acquire, u"Copy token"_s), releasePatience);
+    QVERIFY(acquire("lock:daily-export", 2));
     QCOMPARE(m_live->cli.ask({ "DBSIZE" }), "0");
     m_live->cli.ask({ "SELECT", "2" });
     QCOMPARE(m_live->cli.ask({ "EXISTS", "lock:daily-export" }), "1");
 
-    // The result is shown in one place at a time.
-    const auto shownResults = [this] {
-        return std::ranges::count_if(m_live->window->findChildren<QPushButton*>(), [](const QPushButton* button) {
-            return button->isVisible() && button->text().remove(u'&') == u"Copy token";
-        });
-    };
-    QCOMPARE(shownResults(), 1);
-    acquire->close();
-    QCOMPARE(shownResults(), 1);
+    // The database is not watched, so the lock has a row but is not counted.
+    QCOMPARE(m_live->window->model()->rowCount(), 1);
+    QCOMPARE(m_live->window->model()->liveRowCount(), 0);
+    QVERIFY(m_live->part<OwnLockBox>()->isVisible());
+    m_live->part<OwnLockBox>()->findChild<DurationEdit*>()->setDuration(std::chrono::minutes(10));
+    m_live->part<QPushButton>("extendOwnLock")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(m_live->cli.ask({ "TTL", "lock:daily-export" }).toInt() > 500, releasePatience);
+    keepPicture(m_live->host->shell, u"own-lock-elsewhere"_s);
+
+    m_live->action(ActionId::ForceRelease)->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
+    QCOMPARE(dialog()->review().targetCount(), 1);
+    QCOMPARE(dialog()->review().at(0).seen.database, 2);
+    dialog()->reject();
+
+    m_live->part<QPushButton>("releaseOwnLock")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "0", releasePatience);
 }
 
 void ActionTargetsTest::aReleaseInAnotherDatabaseIsUndoneThere()
@@ -214,20 +231,47 @@ void ActionTargetsTest::aShortcutIgnoresTheSelectionOfAnotherPage()
 void ActionTargetsTest::theFocusDoesNotChooseTheTarget()
 {
     const SharedLock other = hold("lock:other", processToken("web-1:7", 1));
-    request(LockRequest::Action::Acquire, { .locks = { { "lock:mine", 0 } } });
-    auto* acquire = m_live->part<AcquireDialog>();
-    buttonIn(*acquire, u"Acquire"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*acquire, u"Copy token"_s), releasePatience);
-    acquire->close();
-    QTRY_COMPARE_WITH_TIMEOUT(m_live->window->model()->totalCount(), 2, releasePatience);
-    m_live->window->view()->selectLock(other->id);
+    QVERIFY(acquire("lock:mine", 0));
+    QCOMPARE(m_live->window->model()->rowCount(), 2);
+    QCOMPARE(m_live->window->model()->liveRowCount(), 2);
+    keepPicture(m_live->host->shell, u"own-lock"_s);
 
     QAction* release = m_live->action(ActionId::ForceRelease);
-    m_live->part<HoldingsPanel>()->findChild<QTreeWidget*>()->setFocus();
     release->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), releasePatience);
     QCOMPARE(dialog()->review().targetCount(), 1);
+    QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:mine" });
+
+    m_live->part<QPushButton>("extendOwnLock")->setFocus();
+    m_live->window->view()->selectLock(other->id);
+    QVERIFY(!m_live->part<OwnLockBox>()->isVisible());
+    release->trigger();
     QCOMPARE(takeDialogKeys(), QByteArrayList { "lock:other" });
+}
+
+void ActionTargetsTest::aLostLockKeepsTheSelection()
+{
+    QVERIFY(acquire("lock:mine", 0));
+    const LockTableModel* model = m_live->window->model();
+    const QByteArray token = model->recordAt(0)->token;
+
+    // Without renewal, only the watch can notice the loss.
+    m_live->window->heldLocks()->setRenews(ownHoldOf(model->recordAt(0)->id), false);
+    QVERIFY(hold("lock:mine", processToken("web-2:8", 2)));
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*m_live->window).contains(u"You have lost the lock"), releasePatience);
+    QVERIFY(model->now() < model->recordAt(0)->deadline);
+
+    QCOMPARE(model->rowCount(), 2);
+    QCOMPARE(model->index(0, int(LockColumn::State)).data().toString(), u"lost"_s);
+    QVERIFY(m_live->window->view()->selectionModel()->isRowSelected(0));
+    QVERIFY(!m_live->window->view()->selectionModel()->isRowSelected(1));
+    QCOMPARE(m_live->window->details()->lock()->token, token);
+    QVERIFY(!m_live->action(ActionId::ForceRelease)->isEnabled());
+    keepPicture(m_live->host->shell, u"own-lock-lost"_s);
+
+    m_live->window->view()->selectRow(1);
+    QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, releasePatience);
+    QCOMPARE(m_live->window->view()->selectedLocks().value(0).token, processToken("web-2:8", 2));
 }
 
 void ActionTargetsTest::aMatchInAnotherDatabaseIsReleasedByKeyboard()
@@ -276,9 +320,9 @@ void ActionTargetsTest::anEndedMatchHasOneRow()
         return count;
     };
 
-    // The search has answered once it names the places that it has read, and it repeats its answer regularly.
+    // The search repeats its answer regularly.
     m_live->cli.ask({ "DEL", "lock:tax-sync" });
-    QTRY_VERIFY_WITH_TIMEOUT(model->liveRowCount() == 0 && results->isVisible(), releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(model->liveRowCount() == 0, releasePatience);
     QSignalSpy answers(results, &SearchResults::heldMatchesChanged);
     QTRY_VERIFY_WITH_TIMEOUT(answers.size() >= 3, releasePatience);
     QCOMPARE(rowsOfKey(), 1);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "operations/grantpanel.h"
+#include "operations/durationedit.h"
 #include "operations/heldlocks.h"
-#include "operations/holdingspanel.h"
+#include "operations/ownlockbox.h"
 
+#include "base/errortext.h"
 #include "support/fakedeployment.h"
 #include "support/steppedclock.h"
 #include "support/testsupport.h"
@@ -11,13 +12,12 @@
 #include <QCheckBox>
 #include <QPushButton>
 #include <QSignalSpy>
-#include <QTreeWidget>
 
 namespace lockscope {
 
 using namespace std::chrono_literals;
 
-/// The locks that a window holds, and the panel that shows them.
+/// The locks that a window holds, and the controls of one of them.
 class HeldLocksTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -32,7 +32,11 @@ private Q_SLOTS:
     void releasesAll();
     void whatIsJustBeingTakenIsGivenBack();
     void aFailedReleaseIsStillHeld();
-    void thePanelListsThemAll();
+    void aNewTtlWaitsForARunningExtension();
+    void aShorterTtlCountsWithoutAReply();
+    void verifyingFindsOnlyARealLoss();
+    void theBoxExtendsRenewsAndReleases();
+    void theBoxShowsEachMaster();
     void aRepeatedKeyPressReleasesNothingElse_data();
     void aRepeatedKeyPressReleasesNothingElse();
 
@@ -84,12 +88,12 @@ void HeldLocksTest::withoutRenewalItIsLostWithItsTtl()
 {
     QSignalSpy lost(m_locks.get(), &HeldLocks::lost);
     const quint64 id = take("a", 300ms, false);
-    QCOMPARE(m_locks->heldTokens(), (QSet<std::pair<QByteArray, QByteArray>> { { "a", "token of a" } }));
+    QCOMPARE(m_locks->heldCount(), 1);
     QTRY_COMPARE_WITH_TIMEOUT(lost.size(), 1, 20000);
     QCOMPARE(m_fake->extensions().size(), 0);
     QCOMPARE(m_locks->find(id)->state, HoldState::Lost);
     QCOMPARE(m_locks->find(id)->error->kind, ErrorKind::Expired);
-    QVERIFY(m_locks->heldTokens().isEmpty());
+    QCOMPARE(m_locks->heldCount(), 0);
 }
 
 // Timers stood still meanwhile.
@@ -166,8 +170,6 @@ void HeldLocksTest::releasesAll()
     QVERIFY(all.first().first().toBool());
     QCOMPARE(m_fake->releases().size(), 2);
     QCOMPARE(m_locks->heldCount(), 0);
-    m_locks->forgetEnded();
-    QVERIFY(m_locks->locks().empty());
     m_locks->releaseAll();
     QTRY_COMPARE(all.size(), 2);
 }
@@ -197,47 +199,93 @@ void HeldLocksTest::aFailedReleaseIsStillHeld()
     QCOMPARE(m_locks->find(id)->error->kind, ErrorKind::ConnectionLost);
 }
 
-void HeldLocksTest::thePanelListsThemAll()
+void HeldLocksTest::aNewTtlWaitsForARunningExtension()
 {
-    HoldingsPanel panel(m_locks.get());
-    panel.show();
-    auto* list = panel.findChild<QTreeWidget*>();
-    take("a", 60s, true);
-    const quint64 second = take("b", 60s, false);
-    QCOMPARE(list->topLevelItemCount(), 2);
-    QCOMPARE(list->currentItem()->text(0), QStringLiteral("b"));
-    QTRY_VERIFY(panel.findChild<GrantPanel*>()->x() > list->geometry().right()); // the lock list keeps its height
-    QVERIFY(list->topLevelItem(1)->text(1).contains(QStringLiteral("renewed")));
-    QCOMPARE(list->topLevelItem(0)->text(2), QStringLiteral("43"));
-    m_locks->release(second);
-    QTRY_COMPARE(list->topLevelItem(0)->text(1), QStringLiteral("released"));
-    for (QPushButton* button : panel.findChildren<QPushButton*>()) {
-        if (button->text() == QStringLiteral("Clear inac&tive"))
-            button->click();
-    }
-    QCOMPARE(list->topLevelItemCount(), 1);
+    const quint64 id = take("a", 60s, false);
+    m_locks->extend(id);
+    m_locks->extend(id, 10min);
+    QTRY_VERIFY(m_fake->extensions().size() == 2 && !m_locks->find(id)->isBusy);
+    QCOMPARE(m_fake->extensions().last().ttl, 10min);
+    QCOMPARE(m_locks->find(id)->grant.ttl, 10min);
+}
+
+void HeldLocksTest::aShorterTtlCountsWithoutAReply()
+{
+    const quint64 id = take("a", 1h, false);
+    m_fake->setExtendError(makeError(ErrorKind::ConnectionLost));
+    m_locks->extend(id, 1min);
+    QTRY_VERIFY(m_locks->find(id)->error);
+    QVERIFY(m_locks->find(id)->grant.validUntil <= SystemClock::instance().now() + 1min);
+}
+
+void HeldLocksTest::verifyingFindsOnlyARealLoss()
+{
+    const quint64 kept = take("kept", 1h, false);
+    const quint64 stolen = take("stolen", 1h, false);
+    m_fake->put("stolen", "thief", 1h);
+    m_locks->verify(kept);
+    m_locks->verify(stolen);
+    QTRY_COMPARE(m_locks->find(stolen)->state, HoldState::Lost);
+    QCOMPARE(m_locks->find(kept)->state, HoldState::Held);
+    QVERIFY(m_fake->extensions().isEmpty());
+}
+
+void HeldLocksTest::theBoxExtendsRenewsAndReleases()
+{
+    const quint64 id = take("a", 30s, false);
+    OwnLockBox box(*m_locks);
+    box.setLock(id);
+    box.show();
+    QVERIFY(visibleText(box).contains(u"Fencing token: 42"));
+    QVERIFY(!buttonIn(box, QStringLiteral("Release all")));
+
+    auto* ttl = box.findChild<DurationEdit*>();
+    QCOMPARE(ttl->duration(), 30s);
+    ttl->setDuration(15min);
+    QTest::keyClick(ttl->focusProxy(), Qt::Key_Return);
+    QTRY_VERIFY(visibleText(box).contains(u"every 5 m"));
+    QCOMPARE(m_fake->extensions().size(), 1);
+    QCOMPARE(m_fake->extensions().first().ttl, 15min);
+
+    box.findChild<QCheckBox*>()->click();
+    QVERIFY(m_locks->find(id)->renews);
+
+    take("b", 30s, false);
+    QVERIFY(buttonIn(box, QStringLiteral("Release all")));
+    box.findChild<QPushButton*>(QStringLiteral("releaseOwnLock"))->click();
+    QTRY_VERIFY(visibleText(box).contains(u"Other clients can now acquire"));
+    QVERIFY(!m_fake->lock("a") && m_fake->lock("b"));
+}
+
+void HeldLocksTest::theBoxShowsEachMaster()
+{
+    m_fake->setDownMaster(2);
+    OwnLockBox box(*m_locks);
+    box.setLock(take("a", 60s, false));
+    box.show();
+    const QString text = visibleText(box);
+    QCOMPARE(text.count(QStringLiteral("held, ")), 2);
+    QVERIFY2(text.contains(u"10.20.4.19:6379") && text.contains(errorTitle(ErrorKind::Timeout)), qPrintable(text));
 }
 
 void HeldLocksTest::aRepeatedKeyPressReleasesNothingElse_data()
 {
     QTest::addColumn<int>("stillHeld");
-    QTest::newRow("Reset TTL") << 2;
-    QTest::newRow("Release now") << 1;
-    QTest::newRow("Clear inactive") << 2;
+    QTest::newRow("extendOwnLock") << 3;
+    QTest::newRow("releaseOwnLock") << 2;
 }
 
 void HeldLocksTest::aRepeatedKeyPressReleasesNothingElse()
 {
     QFETCH(const int, stillHeld);
-    HoldingsPanel panel(m_locks.get());
-    m_locks->release(take("lock:ended", 30s, false));
+    OwnLockBox panel(*m_locks);
+    take("lock:first", 30s, false);
     take("lock:other", 30s, false);
-    panel.select(take("lock:shown", 30s, false));
-    QTRY_COMPARE(m_locks->heldCount(), 2);
+    panel.setLock(take("lock:shown", 30s, false));
     panel.show();
     panel.activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&panel));
-    buttonIn(panel, QString::fromLatin1(QTest::currentDataTag()))->setFocus();
+    panel.findChild<QPushButton*>(QString::fromLatin1(QTest::currentDataTag()))->setFocus();
     const auto isIdle = [this] { return std::ranges::none_of(m_locks->locks(), &HeldLock::isBusy); };
     for (int press = 0; press < 4; ++press) {
         QTest::keyClick(panel.focusWidget(), Qt::Key_Space);

@@ -13,7 +13,6 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "operations/heldlocks.h"
-#include "operations/holdingspanel.h"
 #include "server/serverpage.h"
 #include "stresslab/stresslabwindow.h"
 #include "support/testsupport.h"
@@ -61,7 +60,7 @@ private Q_SLOTS:
     void shortcutListNamesEveryAction();
     void tabReachesTheTable();
     void copyTakesSelectedText();
-    void listsHaveKeysOfTheirOwn();
+    void keysActOnTheHighlightedOwnLock();
     void windowsFitTheScreen();
     void badNewsDoesNotWidenTheWindow();
     void noLabelIsClipped_data() { mnemonicsAreUnique_data(); }
@@ -431,8 +430,7 @@ void AccessibilityTest::copyTakesSelectedText()
     QFAIL("no token");
 }
 
-// Copy and Delete act on the lock that is selected in the table; in another list they must not.
-void AccessibilityTest::listsHaveKeysOfTheirOwn()
+void AccessibilityTest::keysActOnTheHighlightedOwnLock()
 {
     WindowFixture fixture;
     fixture.fake->put("lock:table", "token", 60s);
@@ -443,17 +441,11 @@ void AccessibilityTest::listsHaveKeysOfTheirOwn()
     grant.ttl = grant.validity = 60s;
     grant.validUntil = SystemClock::instance().now() + 60s;
     fixture.window.heldLocks()->add(grant, false);
-    const QList<std::pair<QWidget*, QString>> lists {
-        { fixture.window.findChild<HoldingsPanel*>()->findChild<QTreeWidget*>(), QStringLiteral("held:mine") }
-    };
-    for (const auto& [list, text] : lists) {
-        list->setFocus();
-        QVERIFY(list->hasFocus());
-        QTest::keyClick(list, Qt::Key_C, Qt::ControlModifier);
-        QCOMPARE(QGuiApplication::clipboard()->text(), text);
-        QTest::keyClick(list, Qt::Key_Delete);
-        QVERIFY(!fixture.window.forceRelease()->dialog());
-    }
+
+    QTest::keyClick(fixture.window.view(), Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
+    QVERIFY(fixture.window.view()->hasFocus());
+    QTest::keyClick(fixture.window.view(), Qt::Key_C, Qt::ControlModifier);
+    QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("held:mine"));
 }
 
 void AccessibilityTest::windowsFitTheScreen()

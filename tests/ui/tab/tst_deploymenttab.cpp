@@ -15,7 +15,6 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "operations/heldlocksquestion.h"
-#include "operations/holdingspanel.h"
 #include "problems/problempanel.h"
 #include "server/serverpage.h"
 #include "support/testsupport.h"
@@ -425,7 +424,6 @@ void DeploymentTabTest::asksBeforeAHeldLockIsLost()
     QTest::keyClick(dialog, Qt::Key_Return);
     HeldLocks* held = fixture.window.heldLocks();
     QTRY_COMPARE(held->heldCount(), 1);
-    dialog->close();
     const auto answer = [&fixture](const QString& start) {
         auto* question = fixture.window.findChild<HeldLocksQuestion*>();
         if (!question)
@@ -471,13 +469,12 @@ void DeploymentTabTest::marksWhatIsHeldAndSaysWhatIsLost()
     const auto holderOfMine = [&fixture] {
         const LockTableModel* model = fixture.window.model();
         for (int row = 0; const LockRecord* record = model->recordAt(row); ++row) {
-            if (record->key == "lock:mine")
+            if (record->key == "lock:mine" && !model->isGhost(row))
                 return model->index(row, int(LockColumn::Owner)).data().toString();
         }
         return QString();
     };
-    QTRY_COMPARE(holderOfMine(), QStringLiteral("you, in this window"));
-    QVERIFY(!fixture.window.findChild<HoldingsPanel*>()->isHidden());
+    QTRY_COMPARE(holderOfMine(), QStringLiteral("you"));
     fixture.fake->put("lock:mine", "thief", std::chrono::seconds(20), LockEventKind::HolderChanged);
     held->extend(held->locks().front().id);
     QTRY_VERIFY(allText(fixture.window).contains(QStringLiteral("You have lost the lock lock:mine")));

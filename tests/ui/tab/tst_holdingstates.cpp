@@ -66,8 +66,7 @@ QStringList ownRows(const LockTableModel& model)
 {
     QStringList keys;
     for (int row = 0; row < model.rowCount(); ++row) {
-        const QModelIndex holder = model.index(row, int(LockColumn::Owner));
-        if (holder.data().toString() == QStringLiteral("you, in this window"))
+        if (model.index(row, int(LockColumn::State)).data().toString() == u"yours")
             keys += model.index(row, int(LockColumn::Key)).data().toString();
     }
     keys.sort();
@@ -104,10 +103,13 @@ void HoldingStatesTest::windows()
         QTRY_COMPARE(fixture.window.heldLocks()->heldCount(), 2);
         fixture.window.filterBar()->setText(QStringLiteral("lock:"));
         // All three have the same token; only the two that are held say so.
+        fixture.fake->remove("lock:gone");
         fixture.fake->put("lock:gone", "5f0c1d2e3b4a59687786a5b4c3d2e1f00f1e2d3c", 60s);
         QTRY_VERIFY(fixture.window.model()->rowOf(fixture.fake->lock("lock:gone")->id) >= 0);
         QCOMPARE(ownRows(*fixture.window.model()),
             QStringList({ QStringLiteral("lock:batch:2026-11"), QStringLiteral("lock:maintenance") }));
+        fixture.action(ActionId::ShowHoldings)->trigger();
+        QTRY_VERIFY(visibleText(fixture.window).contains(u"Fencing token"));
         QCOMPARE(fixture.shell.size(), QSize(1280, 800));
         keepPicture(fixture.window,
             QString::fromLatin1(QTest::currentDataTag()).replace(QLatin1Char(' '), QLatin1Char('-')) + QLatin1Char('-')
@@ -120,10 +122,6 @@ void HoldingStatesTest::dialogs_data()
     QTest::addColumn<int>("masters");
     QTest::addColumn<int>("down");
     QTest::addColumn<Script>("script");
-    const Script taken = [](WindowFixture& fixture) { return acquire(fixture, QStringLiteral("lock:maintenance")); };
-    QTest::newRow("acquired one master") << 1 << -1 << taken;
-    QTest::newRow("acquired three masters") << 3 << -1 << taken;
-    QTest::newRow("acquired one of three down") << 3 << 1 << taken;
     QTest::newRow("no quorum") << 3 << 1 << Script([](WindowFixture& fixture) {
         fixture.fake->setAcquireError(makeError(ErrorKind::NoQuorum,
             QStringLiteral("1 of 3 masters agreed, but 2 are required; these failed: 10.20.4.18:6379: no answer in "

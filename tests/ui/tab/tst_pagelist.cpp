@@ -2,7 +2,6 @@
 #include "tab/pagelist.h"
 
 #include "alerts/alertbar.h"
-#include "operations/holdingspanel.h"
 #include "ui/windowfixture.h"
 
 namespace lockscope {
@@ -21,9 +20,9 @@ void PageListTest::aPanelComesBeforeAnotherPage()
     const auto* alerts = fixture.window.findChild<AlertBar*>();
     QTRY_VERIFY(!alerts->visibleRegion().isEmpty());
     QVERIFY(!fixture.window.view()->isVisible());
-    fixture.action(ActionId::ShowHoldings)->trigger();
+    fixture.action(ActionId::ShowDetails)->trigger();
     QTRY_VERIFY(alerts->visibleRegion().isEmpty());
-    QVERIFY(fixture.window.findChild<HoldingsPanel*>()->isVisible());
+    QVERIFY(fixture.window.view()->isVisible() && fixture.action(ActionId::ShowDetails)->isChecked());
 }
 
 } // namespace lockscope

@@ -142,17 +142,14 @@ void PresentationTest::hiddenStateComesBack()
     released.canRestore = true;
     fixture.window.findChild<UndoOffer*>()->offer({ released }, 0);
     fixture.window.filterBar()->setText(QStringLiteral("holder:zebra"));
-    fixture.window.pages().open(ActionId::ShowHoldings);
     fixture.window.pages().open(ActionId::ShowServer);
     const auto* banners = fixture.window.findChild<BannerArea*>();
     fixture.action(ActionId::Presentation)->trigger();
     QVERIFY(visibleText(*banners).contains(u"F8") && !buttonIn(*banners, QStringLiteral("Restore")));
-    QVERIFY(!fixture.action(ActionId::ShowHoldings)->isChecked());
     fixture.action(ActionId::Presentation)->trigger();
     QVERIFY(buttonIn(*banners, QStringLiteral("Restore")));
     banners->findChild<QAbstractButton*>(QStringLiteral("nextBanner"))->click();
     QVERIFY(visibleText(*banners).contains(u"Link copied."));
-    QVERIFY(fixture.action(ActionId::ShowHoldings)->isChecked());
     QCOMPARE(fixture.window.pages().current(), ActionId::ShowServer);
     QCOMPARE(fixture.window.filterBar()->text(), QStringLiteral("holder:zebra"));
 }
