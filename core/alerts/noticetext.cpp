@@ -3,15 +3,13 @@
 
 #include "alerts/alertcondition.h"
 #include "alerts/alerttext.h"
-#include "assessment/assessmenttext.h"
+#include "assessment/card/cardsentences.h"
+#include "assessment/holdage.h"
 #include "assessment/nextsteps.h"
 #include "assessment/rules/rules.h"
-#include "assessment/suspiciontext.h"
 #include "base/config/typedbytes.h"
-#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/secretvalue.h"
-#include "locks/lockage.h"
 #include "recording/recordedlock.h"
 #include "table/filterterms.h"
 
@@ -79,18 +77,29 @@ bool needsTrace(AlertCondition condition)
         || condition == AlertCondition::Blocking;
 }
 
-QStringList verdictSentences(const LockRecord& record, SteadyTime now)
+/// The card as sentences, without its steps. `namesHolder` is false if the alert's cause has the holder's name.
+QString alertCardText(const LockCard& card, bool namesHolder, bool statesProblem)
 {
-    const Assessment verdict = assess(record, now);
     QStringList sentences;
-    if (verdict.problem)
-        sentences += AlertText::tr("%1: %2.").arg(problemKindTitle(*verdict.problem), problemPhrase(verdict));
-    if (const QString name = holderName(record); !name.isEmpty())
-        sentences += AlertText::tr("Holder: %1.").arg(name);
-    sentences += livenessText(record, verdict, now);
-    if (verdict.waiters > 0)
-        sentences += AlertText::tr("Waiters: %1.").arg(waitersText(record, verdict, now));
-    return sentences;
+    if (statesProblem && !cardProblemText(card).isEmpty())
+        sentences += AlertText::tr("%1.", "a phrase as a sentence").arg(cardProblemText(card));
+
+    const auto addFact = [&sentences](CardFact fact, const QString& text) {
+        if (!text.isEmpty())
+            sentences += labeledSentence(cardFactLabel(fact), text);
+    };
+    const CardValue& holder = card.fact(CardFact::Holder);
+    addFact(CardFact::Holder, namesHolder ? holder.line() : holder.remark());
+    addFact(CardFact::Waiters, cardWaitersText(card));
+    addFact(CardFact::HeldFor, card.fact(CardFact::HeldFor).line());
+    addFact(CardFact::Ttl, card.fact(CardFact::Ttl).line());
+
+    sentences += card.warnings;
+    for (const CardEvidence& evidence : card.evidence) {
+        if (evidence.isDecisive)
+            sentences += evidenceSentence(evidence);
+    }
+    return sentences.join(u' ');
 }
 
 /// False if the lock is free, or has passed to a holder that the alert is not about.
@@ -121,7 +130,7 @@ private:
     void writeCommands();
     void writeRelease();
     [[nodiscard]] NoticedLock lockOf(const NoticedTrouble& trouble) const;
-    [[nodiscard]] QString evidenceOf(const AlertFinding& finding) const;
+    [[nodiscard]] QString evidenceOf(const AlertFinding& finding, bool namesHolder) const;
     [[nodiscard]] QString holderOf(const LockRecord& record) const;
     /// The words of a filter that let through what he holds, and nobody else's; empty: there are none.
     [[nodiscard]] QString holderFilter() const;
@@ -220,13 +229,14 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
     lock.database = record.database;
     lock.node = m_status.nodeName(record.node);
     lock.holder = holderOf(record);
-    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, shownAgeOf(record, m_moment.now).count()));
-    lock.heldBound = record.heldBound(m_moment.now);
+    const HoldAge age = holdAgeOf(record, m_moment.now);
+    lock.heldMs = trouble.finding->endedHoldMs.value_or(std::max<qint64>(0, age.length.count()));
+    lock.heldBound = age.bound;
     lock.waiters = record.extras->waiters;
     lock.isWaiterCountExact = isWaiterCountExact(record);
     if (isStillHeld(trouble))
         lock.id = trouble.subject->lock->id;
-    lock.evidence = evidenceOf(*trouble.finding);
+    lock.evidence = evidenceOf(*trouble.finding, true);
     return lock;
 }
 
@@ -238,32 +248,16 @@ QString NoticeWriter::holderOf(const LockRecord& record) const
         m_setting.isPast || isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token)));
 }
 
-QString NoticeWriter::evidenceOf(const AlertFinding& finding) const
+QString NoticeWriter::evidenceOf(const AlertFinding& finding, bool namesHolder) const
 {
     if (!finding.evidence.isEmpty() || !finding.lock)
         return finding.evidence;
-    const LockRecord& record = *finding.lock;
-    QString text;
-    if (const std::optional<SuspicionKind> kind = suspicionOf(m_rules[finding.rule].condition))
-        text = suspicionEvidence(record, *kind, m_moment.now);
-    if (text.isEmpty() && finding.endedHoldMs)
-        text = AlertText::tr("The holder no longer has the lock.");
-    else if (text.isEmpty())
-        text = AlertText::tr("Held for %1.")
-                   .arg(heldSign(record.heldBound(m_moment.now)) + durationText(shownAgeOf(record, m_moment.now))
-                       + heldMark(record));
-    if (const LockDoubts* doubts = record.extras->doubts.get(); doubts && doubts->isPolled() && !finding.endedHoldMs)
-        text += QLatin1Char(' ')
-            + AlertText::tr("Other clients have been polling the key for at least %1.")
-                  .arg(
-                      durationText(std::chrono::duration_cast<Milliseconds>(doubts->lastPolled - doubts->polledSince)));
-    const HoldEvidence* evidence = record.extras->evidence.get();
-    const bool isByVerdict = m_rules[finding.rule].condition == AlertCondition::Blocking;
-    if ((isByVerdict || (evidence && evidence->isTraced())) && !finding.endedHoldMs)
-        return text + u' ' + verdictSentences(record, m_moment.now).join(u' ');
-    if (record.extras->waiters > 0)
-        text += QLatin1Char(' ') + AlertText::tr("Waiters: %1.").arg(record.extras->waiters);
-    return text;
+    if (finding.endedHoldMs)
+        return AlertText::tr("The holder no longer has the lock.");
+
+    // Without a problem, the card's verdict only repeats the alert's cause.
+    const bool hasProblem = assess(*finding.lock, m_moment.now).problem.has_value();
+    return alertCardText(lockCard(finding.lock, { .now = m_moment.now }), namesHolder, hasProblem);
 }
 
 /// Whom the locks have in common now: what one holder has begun may go on with the next.
@@ -311,6 +305,8 @@ void NoticeWriter::writeCause()
         cause = leading().name;
     m_notice.cause = cause.isEmpty() ? what : cause + QStringLiteral(": ") + what;
     m_notice.evidence = m_notice.locks.isEmpty() ? leading().about : m_notice.locks.first().evidence;
+    if (!m_notice.holder.isEmpty())
+        m_notice.evidence = evidenceOf(*m_troubles.front().finding, false);
     if (m_notice.keyCount > 1 && !m_notice.locks.isEmpty())
         m_notice.evidence
             = displayText(m_notice.locks.first().key, longestNoticedKey) + QStringLiteral(": ") + m_notice.evidence;
@@ -365,8 +361,7 @@ void NoticeWriter::writeCommands()
     if (m_rules[finding.rule].condition == AlertCondition::TraceFinding)
         return;
     if (rules::isTakenOver(*finding.lock)) {
-        m_notice.evidence
-            += u' ' + AlertText::tr("An operator has taken this lock over. Ask that operator before you change it.");
+        m_notice.evidence += u' ' + AlertText::tr("Ask the operator who took this lock over before you change it.");
         return;
     }
     const AlertCondition condition = m_rules[finding.rule].condition;

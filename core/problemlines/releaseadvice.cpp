@@ -48,7 +48,7 @@ QList<DeadlockExit> exitsOfDeadlock(const Problem& problem)
     return exits;
 }
 
-QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool isBatch)
+QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool isBatch, bool isWarned)
 {
     if (verdict.holdsData) {
         return isBatch ? ReleaseAdviceText::tr("Recommendation: uncheck the keys that contain data.")
@@ -69,7 +69,7 @@ QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool i
         return isBatch ? ReleaseAdviceText::tr("Recommendation: wait for the live holders to finish.")
                        : ReleaseAdviceText::tr("Recommendation: wait for the holder to finish.");
     }
-    if (verdict.liveness == Liveness::Gone && verdict.isWarning() && !verdict.isPresumed)
+    if (verdict.liveness == Liveness::Gone && verdict.isWarning() && !verdict.isPresumed && !isWarned)
         return ReleaseAdviceText::tr("Recommendation: proceed.");
     return isBatch ? ReleaseAdviceText::tr("Recommendation: release only the locks whose holders have stopped.")
                    : ReleaseAdviceText::tr("Recommendation: release only if the holder has stopped.");
@@ -77,19 +77,14 @@ QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool i
 
 } // namespace
 
-QString releaseAdvice(const LockRecord& hold, const Assessment& verdict)
-{
-    return adviceSentence(hold, verdict, false);
-}
-
-QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch)
+QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch, bool isWarned)
 {
     const AdvisedHold& riskiest = *std::ranges::max_element(holds, {}, [](const AdvisedHold& one) {
         const Assessment& verdict = one.verdict;
         return std::tuple(verdict.holdsData, rules::isTakenOver(*one.hold), verdict.liveness == Liveness::Alive,
             verdict.liveness != Liveness::Gone || !verdict.isWarning() || verdict.isPresumed);
     });
-    return adviceSentence(*riskiest.hold, riskiest.verdict, isBatch);
+    return adviceSentence(*riskiest.hold, riskiest.verdict, isBatch, isWarned);
 }
 
 QList<DeadlockExit> deadlockExits(const ProblemReport& report, const LockRecord& hold)

@@ -6,17 +6,15 @@
 // What the release dialog recommends. Translated plain text; any thread.
 namespace lockscope {
 
-/// One sentence: whether to release `hold`, which has this verdict.
-[[nodiscard]] QString releaseAdvice(const LockRecord& hold, const Assessment& verdict);
-
 struct AdvisedHold {
     const LockRecord* hold = nullptr; ///< owned by the caller
     Assessment verdict;
 };
 
-/// The most cautious recommendation among those of the holds, of which there is at least one. `isBatch`: the sentence
-/// is about several locks, of which `holds` may be a sample.
-[[nodiscard]] QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch);
+/// One sentence: the most cautious recommendation among those of the holds, of which there is at least one. `isBatch`:
+/// the sentence is about several locks, of which `holds` may be a sample. `isWarned`: a warning about the release is
+/// shown beside it, so it is never a plain "proceed".
+[[nodiscard]] QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch = false, bool isWarned = false);
 
 /// One way to break a deadlock.
 struct DeadlockExit {

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/incidentnote.h"
 
-#include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "audit/auditplace.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
 #include "families/secretvalue.h"
-#include "operations/release/acttext.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/facts/rememberedfacts.h"
+#include "reports/impactcard.h"
 #include "reports/tracetext.h"
 #include "watch/discovery/keytemplate.h"
 
@@ -77,17 +78,18 @@ QString holderLine(const QString& fingerprint, const QList<OwnerHint>& owner)
     return NoteText::tr("%1, token %2").arg(markdownCode(hints.join(QStringLiteral(", "))), print);
 }
 
-QStringList holderLines(const ReleaseImpact& impact)
+QStringList holderLines(const LockInspection& seen, const LockCard& card)
 {
-    const LockInspection& seen = impact.seen;
     if (!seen.exists || !seen.held)
         return { NoteText::tr("no current holder") };
     if (seen.hasToken && isGuessableSecret(seen.family, seen.key, seen.token))
         return { NoteText::tr("the value is omitted, because it may be a secret") };
-    // A sole holder has the name that the table and the details show, which may come from a trace.
-    const bool isSole = impact.known && seen.hasToken && seen.holders.size() <= 1;
-    if (const QString name = isSole ? holderName(*impact.known) : QString(); !name.isEmpty())
-        return { NoteText::tr("%1, token %2").arg(codeSpan(name), fingerprintText(tokenFingerprint(seen.token))) };
+
+    const CardValue& name = card.fact(CardFact::Holder);
+    const bool isNamed = !name.text.isEmpty() && name.certainty != ValueCertainty::Unknown;
+    if (isNamed && seen.hasToken && seen.holders.size() <= 1)
+        return { NoteText::tr("%1, token %2").arg(codeSpan(name.text), fingerprintText(tokenFingerprint(seen.token))) };
+
     QStringList lines;
     for (const LockHolder& holder : seen.holders)
         lines += holderLine(
@@ -102,24 +104,71 @@ QStringList holderLines(const ReleaseImpact& impact)
     return lines;
 }
 
-QString sinceLine(const IncidentFacts& facts)
+QString sinceLine(const IncidentFacts& facts, const ImpactCard& described)
 {
-    const LockInspection& seen = facts.impact.seen;
-    if (seen.heldMs >= 0 && seen.heldBound != HeldBound::AtLeast)
-        return (seen.heldBound == HeldBound::Exact ? NoteText::tr("%1, for %2")
-                                                   : NoteText::tr("%1 or later (held for at most %2)"))
-            .arg(instantText(facts.nowMs - seen.heldMs), durationText(Milliseconds(seen.heldMs)));
-    const qint64 leastMs = std::max(seen.heldMs, facts.sinceMs > 0 ? facts.nowMs - facts.sinceMs : -1);
-    if (leastMs >= 0)
-        return NoteText::tr("%1 or earlier (held for at least %2)")
-            .arg(instantText(facts.nowMs - leastMs), durationText(Milliseconds(leastMs)));
-    return NoteText::tr("not known");
+    const SharedLock& hold = described.sheet.hold;
+    const HoldAge age = holdAgeOf(hold ? *hold : assessedRecordOf(facts.impact), described.sheet.takenAt);
+    const QString since = instantText(facts.nowMs - age.length.count());
+    const QString held = hold ? described.card.fact(CardFact::HeldFor).line() : holdAgeText(age);
+
+    if (!age.isProven)
+        return NoteText::tr("about %1, for %2").arg(since, held);
+    if (age.bound == HeldBound::Exact)
+        return NoteText::tr("%1, for %2").arg(since, held);
+    return (
+        age.bound == HeldBound::AtMost ? NoteText::tr("%1 or later, for %2") : NoteText::tr("%1 or earlier, for %2"))
+        .arg(since, held);
 }
 
-QString holdLine(const NotedHold& hold)
+QString noteLine(const QString& subject, const QString& text)
 {
+    return QStringLiteral("- **%1** %2\n").arg(subject, text);
+}
+
+/// The lock's card, under the labels that notes have always had, and what a release would do.
+QString cardNoteLines(const IncidentFacts& facts)
+{
+    const LockInspection& seen = facts.impact.seen;
+    const ImpactCard described = impactCard(facts.impact, {});
+    QString text;
+    for (const QStringList holders = holderLines(seen, described.card); const QString& holder : holders)
+        text += noteLine(NoteText::tr("Held by:"), holder);
+    if (!seen.exists)
+        return text;
+
+    if (seen.held) {
+        text += noteLine(NoteText::tr("Since:"), sinceLine(facts, described));
+        text += noteLine(NoteText::tr("Ends by itself:"),
+            seen.ttlMs < 0 ? NoteText::tr("never (the lock has no TTL)")
+                           : NoteText::tr("in %1, unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
+    }
+
+    QList<ImpactLine> lines { described.problem, described.client, described.alive, described.waiting };
+    if (!described.client.text.isEmpty())
+        lines[1].text = NoteText::tr("A trace has identified the holder.");
+    for (const CardEvidence& evidence : described.card.evidence) {
+        if (evidence.isDecisive)
+            lines.append({ evidence.label, evidence.text });
+    }
+    lines.append({ NoteText::tr("Next"), described.card.next.text });
+    lines += impactLines(facts.impact).all();
+
+    for (const ImpactLine& line : std::as_const(lines)) {
+        if (!line.text.isEmpty())
+            text += noteLine(line.subject.endsWith(u'?') ? line.subject : line.subject + u':', markdownText(line.text));
+    }
+    return text;
+}
+
+QString holdLine(const NotedHold& hold, const LockInspection& seen)
+{
+    const QString from = (hold.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + instantText(hold.fromMs);
+    const bool hasCurrentToken = seen.exists && seen.hasToken && hold.fingerprint == tokenFingerprint(seen.token);
+    if (hold.ended == HoldEnd::StillHeld && hasCurrentToken && seen.holders.size() <= 1)
+        return NoteText::tr("From %1, the current holder has had the lock.").arg(from);
+
     return NoteText::tr("From %1, for %2, the holder was: %3 (%4)")
-        .arg((hold.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + instantText(hold.fromMs),
+        .arg(from,
             (hold.isFromKnown ? QString() : QStringLiteral("\u2265 "))
                 + durationText(Milliseconds(hold.untilMs - hold.fromMs)),
             hold.fingerprint.isEmpty() ? NoteText::tr("the holder information could not be read")
@@ -187,7 +236,7 @@ QString markdownCode(const QString& text) { return codeSpan(displayText(text.toU
 
 QString markdownText(const QString& text, bool isCode)
 {
-    static const QRegularExpression harmless(QStringLiteral(R"(\A(?:[\p{L}\p{N} .,;'()%?…–“”‘’-]|:(?= |\z))*\z)"),
+    static const QRegularExpression harmless(QStringLiteral(R"(\A(?:[\p{L}\p{N} .,;'()%?≥≤…–“”‘’-]|:(?= |\z))*\z)"),
         QRegularExpression::UseUnicodePropertiesOption);
     if (!isCode && harmless.match(text).hasMatch() && !text.contains(QLatin1StringView("www."), Qt::CaseInsensitive))
         return text;
@@ -238,9 +287,7 @@ QString incidentNote(const IncidentFacts& facts)
 {
     const LockInspection& seen = facts.impact.seen;
     QString note = QStringLiteral("## ") + NoteText::tr("Lock %1").arg(markdownCode(displayText(seen.key))) + u"\n\n";
-    const auto line = [&note](const QString& subject, const QString& text) {
-        note += QStringLiteral("- **%1** %2\n").arg(subject, text);
-    };
+    const auto line = [&note](const QString& subject, const QString& text) { note += noteLine(subject, text); };
     line(NoteText::tr("Seen:"), instantText(facts.nowMs));
     if (facts.unansweredMs > 0)
         line(NoteText::tr("No answer:"),
@@ -251,17 +298,7 @@ QString incidentNote(const IncidentFacts& facts)
     if (facts.environment != Environment::Unspecified)
         line(NoteText::tr("Environment:"), QString(environmentName(facts.environment)));
     line(NoteText::tr("Server:"), NoteText::tr("%1, database %2").arg(markdownCode(seen.node)).arg(seen.database));
-    for (const QString& holder : holderLines(facts.impact))
-        line(NoteText::tr("Held by:"), holder);
-    if (seen.exists && seen.held) {
-        line(NoteText::tr("Since:"), sinceLine(facts));
-        line(NoteText::tr("Ends by itself:"),
-            seen.ttlMs < 0 ? NoteText::tr("never (the lock has no TTL)")
-                           : NoteText::tr("in %1, unless it is renewed").arg(durationText(Milliseconds(seen.ttlMs))));
-    }
-    for (const ImpactLine& impact : impactLines(facts.impact).all())
-        line(impact.subject.endsWith(QLatin1Char('?')) ? impact.subject : impact.subject + QLatin1Char(':'),
-            markdownText(impact.text));
+    note += cardNoteLines(facts);
     for (const NodeLook& node : seen.nodes)
         line(NoteText::tr("Master:"),
             markdownCode(node.node + QStringLiteral(": ")
@@ -276,7 +313,7 @@ QString incidentNote(const IncidentFacts& facts)
     if (!facts.holds.isEmpty())
         note += QStringLiteral("\n### ") + NoteText::tr("Who had it") + u"\n\n";
     for (const NotedHold& hold : facts.holds)
-        note += QStringLiteral("- ") + holdLine(hold) + u'\n';
+        note += QStringLiteral("- ") + holdLine(hold, seen) + u'\n';
     note += QStringLiteral("\n### ") + NoteText::tr("What was done") + u"\n\n";
     return note + actLines(facts);
 }

@@ -24,7 +24,6 @@ struct NotedHold {
 struct IncidentFacts {
     ReleaseImpact impact; ///< read at nowMs
     QString link; ///< lockscope://…; may be empty
-    qint64 sinceMs = 0; ///< wall clock: since when somebody saw this holder have it; 0: nobody did
     QList<AuditEntry> acts; ///< the result of incidentActs(); the note lists only those on this lock
     qint64 nowMs = 0; ///< wall clock; while the server does not answer, when all this was true last
     qint64 unansweredMs = 0; ///< wall clock: the server was asked then, and did not answer; 0: it did

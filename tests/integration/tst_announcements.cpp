@@ -489,9 +489,9 @@ void AnnouncementsTest::theReleaseDialogRespectsATakeOver()
     hold.hasToken = true;
     hold.token = token;
     hold.deadline = steadyNow() + std::chrono::hours(1);
-    QVERIFY(releaseAdvice(hold, {}).contains(u"release only if"));
+    QVERIFY(releaseAdvice({ { &hold, {} } }).contains(u"release only if"));
     hold.token = markedOperatorUuid() + ":1";
-    QVERIFY(releaseAdvice(hold, {}).contains(u"ask the operator"));
+    QVERIFY(releaseAdvice({ { &hold, {} } }).contains(u"ask the operator"));
 }
 
 void AnnouncementsTest::everyTopologyDeliversOnce_data()

@@ -17,7 +17,7 @@ namespace lockscope {
 namespace {
 
 /// Blank until a lock has been read, so that the rows below stay in place.
-QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally)
+QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, bool isWarned)
 {
     std::vector<AdvisedHold> holds;
     for (qsizetype i = 0; i < review.count(); ++i) {
@@ -26,7 +26,7 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally)
         if (isChecked && (lock.impact || i == tally.riskiest))
             holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
     }
-    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds, review.count() > 1);
+    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds, review.count() > 1, isWarned);
 }
 
 QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
@@ -109,7 +109,7 @@ void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& ta
         return;
 
     refreshWarning(review, tally);
-    m_advice->setText(adviceOfReview(review, tally));
+    m_advice->setText(adviceOfReview(review, tally, m_warning->tone() != Tone::Info));
     if (review.count() > 1)
         m_holders->setText(batchSummaryText(review, tally));
 }

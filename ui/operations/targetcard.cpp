@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/targetcard.h"
 
-#include "assessment/rules/rules.h"
+#include "assessment/card/cardsentences.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -16,6 +16,7 @@
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
+#include "reports/impactcard.h"
 
 #include <QFormLayout>
 #include <QLabel>
@@ -51,6 +52,14 @@ void forgetPositionsOfHiddenRows(QFormLayout& form)
     }
 }
 
+QList<bool> shownFormRows(const QFormLayout& form)
+{
+    QList<bool> rows;
+    for (int row = 0; row < form.rowCount(); ++row)
+        rows += !form.itemAt(row, QFormLayout::FieldRole)->widget()->isHidden();
+    return rows;
+}
+
 QString withColon(const QString& subject)
 {
     return subject.endsWith(u'?') || subject.endsWith(u'\uff1f') ? subject : TargetCard::tr("%1:").arg(subject);
@@ -65,50 +74,28 @@ ImpactLine mastersLine(const ReleaseCandidate& candidate)
     return { TargetCard::tr("Masters"), looks.join(QLatin1Char('\n')) };
 }
 
-/// The preview as of the latest read of the lock. The candidate has an impact.
-ReleaseImpact currentImpact(const ReleaseCandidate& candidate)
-{
-    ReleaseImpact impact = *candidate.impact;
-    impact.seen.at = std::max(impact.seen.at, candidate.found.at);
-    if (!impact.known && candidate.look == ReleaseCandidate::Look::Same)
-        impact.known = candidate.seen;
-    return impact;
-}
-
-/// The card has rows of its own for the holder and the waiters.
-QList<ImpactLine> cardFactLines(const FactSheet& sheet)
+/// The rows below the card's facts. A brief card has every warning, but no evidence.
+QList<ImpactLine> linesBelowFacts(const ReleaseCandidate& candidate, const LockCard& card, bool isBrief)
 {
     QList<ImpactLine> lines;
-    for (const QList<FactLine> facts = factLines(sheet, FactDetail::Brief); const FactLine& fact : facts) {
-        if (fact.part != FactPart::Holder && fact.part != FactPart::Waiters)
-            lines.append({ fact.label, fact.text });
+    for (const QString& warning : card.warnings)
+        lines.append({ TargetCard::tr("Warning"), warning, true });
+    if (!isBrief) {
+        for (const CardEvidence& evidence : card.evidence)
+            lines.append({ evidence.label, evidence.text });
     }
-    return lines;
-}
 
-ImpactLines currentImpactLines(const ReleaseCandidate& candidate, bool isBrief)
-{
-    const ReleaseImpact impact = currentImpact(candidate);
-    ImpactLines lines = impactLines(impact);
-    if (isRenewedSinceSelection(candidate) && !lines.alive.worrying) {
-        lines.alive.text = TargetCard::tr("The holder is alive: it renewed the lock after you selected it.");
-        lines.alive.worrying = true;
-    }
-    if (!isBrief)
-        return lines;
-    const Assessment verdict = verdictOfCandidate(candidate);
-    lines.fencing = lines.afterwards = {};
-    if (!candidate.seen.extras->owner.isEmpty())
-        lines.client = {};
-    // One read finds no clients that poll, so the verdict counts too. A problem already states its waiters.
-    if (verdict.problem || (impact.seen.waiters <= 0 && !verdict.isContended))
-        lines.waiting = {};
-    // The dialog's warning states whether the holder is alive.
-    if (!rules::isTakenOver(candidate.seen))
-        lines.alive = {};
-    if (!lines.sharedToken.text.isEmpty())
-        lines.sharedToken.text
+    const bool wasWeighed = candidate.impact && !candidate.result;
+    ImpactLines effects = wasWeighed ? impactLines(*candidate.impact) : ImpactLines();
+    if (isBrief)
+        effects.fencing = effects.afterwards = {};
+    if (isBrief && !effects.sharedToken.text.isEmpty())
+        effects.sharedToken.text
             = TargetCard::tr("Every holder writes the same token, so make sure that the holder has not changed.");
+    lines += effects.all();
+
+    if (!candidate.found.nodes.isEmpty() && !candidate.result)
+        lines.append(mastersLine(candidate));
     return lines;
 }
 
@@ -153,9 +140,11 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     , m_token(new BytesView(this))
     , m_database(cardLine(this))
     , m_fingerprint(cardLine(this))
-    , m_owner(cardLine(this))
-    , m_held(cardLine(this))
-    , m_remaining(cardLine(this))
+    , m_verdict(textLabel({}, this))
+    , m_owner(textLabel({}, this))
+    , m_waiters(textLabel({}, this))
+    , m_held(textLabel({}, this))
+    , m_remaining(textLabel({}, this))
     , m_adopt(new QPushButton(tr("Release the new holder's lock"), this))
     , m_lookAgain(new QPushButton(tr("Check now"), this))
     , m_difference(textLabel({}, this))
@@ -169,6 +158,9 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
 
 void TargetCard::build()
 {
+    m_verdict->setObjectName(QStringLiteral("verdict"));
+    m_owner->setObjectName(QStringLiteral("holder"));
+    m_waiters->setObjectName(QStringLiteral("waiters"));
     m_held->setObjectName(QStringLiteral("heldFor"));
     m_key->setMaximumLines(4);
     m_key->setAccessibleName(tr("Key"));
@@ -180,12 +172,14 @@ void TargetCard::build()
     }
     m_form->addRow(tr("Key:"), m_key);
     m_form->addRow(tr("Database:"), m_database);
+    m_form->addRow(tr("Verdict:"), m_verdict);
     m_form->addRow(tr("Holders:"), m_holders);
-    m_form->addRow(tr("Holder:"), m_owner);
-    m_form->addRow(tr("Token:"), m_token);
+    m_form->addRow(withColon(cardFactLabel(CardFact::Holder)), m_owner);
+    m_form->addRow(withColon(cardFactLabel(CardFact::Token)), m_token);
     addBareRow(m_form, m_fingerprint);
-    m_form->addRow(tr("Held for:"), m_held);
-    m_form->addRow(tr("Remaining:"), m_remaining);
+    m_form->addRow(withColon(cardFactLabel(CardFact::Waiters)), m_waiters);
+    m_form->addRow(withColon(cardFactLabel(CardFact::HeldFor)), m_held);
+    m_form->addRow(withColon(cardFactLabel(CardFact::Ttl)), m_remaining);
     m_difference->setAccessibleName(tr("Changes"));
     m_difference->hide();
 
@@ -204,18 +198,11 @@ void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
     m_anyToken = anyToken && !candidate.chosen;
     m_isUnconfirmed = isUnconfirmed(candidate, SystemClock::instance().now(), m_validity);
     showSeen(currentRecord(candidate, SystemClock::instance().now(), m_validity), candidate.namesDatabase);
-    // Nobody follows the lock after the act: what became of it stands below.
-    const bool hasProblem = verdictOfCandidate(candidate).problem.has_value();
-    const bool showsTimes = !candidate.result && !(m_isBrief && hasProblem) && !isWithoutHold(candidate.seen);
-    showFormRow(m_form, m_held, showsTimes && !isOver(candidate)); // nobody knows when that hold ended
-    showFormRow(m_form, m_remaining, showsTimes);
     if (candidate.result)
         showResult(*candidate.result);
     else
         showLook();
     showHolders(candidate);
-    showImpact(candidate);
-    showDifference(candidate);
     tick();
 }
 
@@ -250,39 +237,58 @@ void TargetCard::showHolders(const ReleaseCandidate& candidate)
     m_holders->setHolders(candidate.found, candidate.chosen.value_or(implied));
 }
 
-/// Empty unless the shown hold is known to continue.
-FactSheet TargetCard::factSheet(const ReleaseCandidate& candidate) const
+ImpactCard TargetCard::currentCard() const
 {
-    if (!candidate.impact || candidate.result || candidate.look != ReleaseCandidate::Look::Same || m_isUnconfirmed)
-        return {};
+    const LockRecord hold = currentRecord(m_candidate, SystemClock::instance().now(), m_validity);
+    const bool isStillHeld = m_candidate.look == ReleaseCandidate::Look::Same && !m_candidate.result;
+    const ReleaseImpact* impact = isStillHeld && m_candidate.impact ? &*m_candidate.impact : nullptr;
+    const FactSources sources { .now = EvidenceMoment::of(SystemClock::instance()) };
+    ImpactCard described = watchedHoldCard(
+        hold, impact, m_trace ? presentFactSources(*m_trace, sources) : sources, { .disclosure = Disclosure::Tokens });
 
-    const ReleaseImpact impact = currentImpact(candidate);
-    const LockRecord hold = currentRecord(candidate, SystemClock::instance().now(), m_validity);
-    FactSources sources = factSourcesOf(impact);
-    sources.lock = &hold;
-    sources.reading = &candidate.found;
-    sources.now = EvidenceMoment::of(SystemClock::instance());
-    return factSheetOf(m_trace ? presentFactSources(*m_trace, sources) : sources);
-}
-
-void TargetCard::showImpact(const ReleaseCandidate& candidate)
-{
-    ImpactLines facts;
-    if (candidate.impact && candidate.impact->seen.exists && !candidate.result) {
-        facts = currentImpactLines(candidate, m_isBrief);
-        if (m_isUnconfirmed)
-            facts.alive = { tr("Alive?"), tr("Unknown: this lock's state could not be confirmed with the server.") };
+    // The dialog's own reads can show a renewal before the list has it.
+    if (isRenewedSinceSelection(m_candidate) && !m_isUnconfirmed && !described.isHolderAlive) {
+        described.card.fact(CardFact::Holder).note = tr("alive; renewed after you selected the lock");
+        described.isHolderAlive = true;
     }
 
-    const FactSheet sheet = factSheet(candidate);
-    HolderFacts holder = sheet.holder.value_or(HolderFacts());
-    holder.name = currentRecord(candidate, SystemClock::instance().now(), m_validity).extras->owner;
-    m_owner->setText(holder.name.isEmpty() ? QString() : holderIdentityText(holder));
-    showFormRow(m_form, m_owner, concernsOneHolder(candidate) && !holder.name.isEmpty());
+    // Nobody follows a hold after the action, and nothing is known about one that has ended or was never seen.
+    if (m_candidate.result || isOver(m_candidate) || isWithoutHold(m_candidate.seen)) {
+        const CardValue& holder = described.card.fact(CardFact::Holder);
+        LockCard ended;
+        if (holder.certainty != ValueCertainty::Unknown)
+            ended.fact(CardFact::Holder).text = holder.text;
+        if (!m_candidate.result && !isWithoutHold(m_candidate.seen))
+            ended.fact(CardFact::Ttl).text = tr("no longer held by this holder");
+        return { ended };
+    }
+    return described;
+}
 
-    QList<ImpactLine> lines = (m_isBrief ? QList<ImpactLine>() : cardFactLines(sheet)) + facts.all();
-    if (!candidate.found.nodes.isEmpty() && !candidate.result)
-        lines.append(mastersLine(candidate));
+void TargetCard::showFacts(const ImpactCard& described)
+{
+    const LockCard& card = described.card;
+    const auto showRow = [this](QLabel* row, const QString& text, bool isWorthARow = true) {
+        row->setText(text);
+        showFormRow(m_form, row, isWorthARow && !text.isEmpty());
+    };
+
+    // A brief card omits the rows that would only say that nothing is wrong, or that nothing is known.
+    const CardValue& holder = card.fact(CardFact::Holder);
+    const CardValue& waiters = card.fact(CardFact::Waiters);
+    const bool isHolderKnown = holder.certainty != ValueCertainty::Unknown || !holder.note.isEmpty();
+    const bool isNotable = card.tone == CardTone::Warning || card.tone == CardTone::Critical || !card.reason.isEmpty();
+    const bool givesReason = !card.reason.isEmpty() && (!m_isBrief || card.tone == CardTone::Plain);
+
+    showRow(m_verdict, givesReason ? cardVerdictText(card) : card.verdict, !m_isBrief || isNotable);
+    showRow(m_owner, holder.line(), concernsOneHolder(m_candidate) && (!m_isBrief || isHolderKnown));
+    showRow(m_waiters, waiters.line(), !m_isBrief || described.isContended);
+    showRow(m_held, card.fact(CardFact::HeldFor).line());
+    showRow(m_remaining, card.fact(CardFact::Ttl).line());
+}
+
+void TargetCard::showLines(const QList<ImpactLine>& lines)
+{
     while (m_impact.size() < lines.size()) {
         m_impact.append(textLabel({}, this));
         auto* subject = new QLabel(this);
@@ -304,10 +310,6 @@ void TargetCard::showImpact(const ReleaseCandidate& candidate)
         font.setBold(lines.at(i).worrying);
         m_impact.at(i)->setFont(font);
     }
-
-    // The dialog derives its tab order from the order of the rows before it appears.
-    if (isVisible())
-        forgetPositionsOfHiddenRows(*m_form);
 }
 
 void TargetCard::showDifference(const ReleaseCandidate& candidate)
@@ -318,24 +320,24 @@ void TargetCard::showDifference(const ReleaseCandidate& candidate)
         changes.append(tr("The TTL was removed after you selected the lock, so the lock will never expire."));
     if (same && !candidate.seen.hasDeadline() && candidate.found.ttlMs >= 0)
         changes.append(tr("A TTL was set after you selected the lock, so the lock will expire automatically."));
-    if (same && isRenewedSinceSelection(candidate) && !m_isUnconfirmed && !m_isBrief)
-        changes.append(tr("The lock was renewed after you selected it, so the holder or its watchdog is alive."));
     m_difference->setText(changes.join(QLatin1Char('\n')));
     m_difference->setVisible(!changes.isEmpty());
 }
 
 void TargetCard::tick()
 {
-    const SteadyTime now = SystemClock::instance().now();
-    const LockRecord current = currentRecord(m_candidate, now, m_validity);
-    const QString held = heldText(current, now);
-    m_held->setText(m_isBrief ? held : tr("%1; renewals seen: %2").arg(held).arg(current.renewals));
-    m_remaining->setText(isOver(m_candidate) ? tr("no longer held by this holder") : remainingText(current, now));
-    const bool isUnconfirmedNow = isUnconfirmed(m_candidate, now, m_validity);
-    if (std::exchange(m_isUnconfirmed, isUnconfirmedNow) != isUnconfirmedNow) {
-        showImpact(m_candidate);
-        showDifference(m_candidate);
+    m_isUnconfirmed = isUnconfirmed(m_candidate, SystemClock::instance().now(), m_validity);
+    const ImpactCard described = currentCard();
+    showFacts(described);
+    showLines(linesBelowFacts(m_candidate, described.card, m_isBrief));
+    showDifference(m_candidate);
+
+    // The dialog derives its tab order from the order of the rows before it appears.
+    if (const QList<bool> rows = shownFormRows(*m_form); isVisible() && rows != m_shownRows) {
+        m_shownRows = rows;
+        forgetPositionsOfHiddenRows(*m_form);
     }
+
     if (!m_candidate.result && m_candidate.look == ReleaseCandidate::Look::Same)
         showLook();
 }

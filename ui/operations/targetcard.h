@@ -15,7 +15,8 @@ class Badge;
 class BytesView;
 class HolderPicker;
 class SessionTrace;
-struct FactSheet;
+struct ImpactCard;
+struct ImpactLine;
 
 /// One target of the force-release dialog: who holds it, since when, what is left, whether that is still true, and
 /// later what became of it.
@@ -30,7 +31,7 @@ public:
     void setReadValidity(Milliseconds validity) { m_validity = validity; }
     /// The trace and the journal for the fact sheet, from the next show() on. `trace` is null or outlives the card.
     void setFactSources(const SessionTrace* trace) { m_trace = trace; }
-    /// Time has passed: ages and remaining times only.
+    /// Updates what changes with time.
     void tick();
     /// While it is being released nothing may be adopted.
     void setBusy(bool busy);
@@ -43,8 +44,9 @@ Q_SIGNALS:
 private:
     void build();
     void showSeen(const LockRecord& seen, bool namesDatabase);
-    [[nodiscard]] FactSheet factSheet(const ReleaseCandidate& candidate) const;
-    void showImpact(const ReleaseCandidate& candidate);
+    [[nodiscard]] ImpactCard currentCard() const;
+    void showFacts(const ImpactCard& described);
+    void showLines(const QList<ImpactLine>& lines);
     void showDifference(const ReleaseCandidate& candidate);
     void showHolders(const ReleaseCandidate& candidate);
     void showLook();
@@ -63,7 +65,9 @@ private:
     BytesView* m_token;
     QLabel* m_database;
     QLabel* m_fingerprint;
+    QLabel* m_verdict;
     QLabel* m_owner;
+    QLabel* m_waiters;
     QLabel* m_held;
     QLabel* m_remaining;
     QPushButton* m_adopt;
@@ -71,6 +75,7 @@ private:
     QLabel* m_difference;
     HolderPicker* m_holders;
     QFormLayout* m_form;
+    QList<bool> m_shownRows; ///< of the form, when its hidden rows last lost their positions
     QList<QLabel*> m_impact; ///< values of the form's last rows, one an ImpactLine; hidden where there are fewer
 };
 

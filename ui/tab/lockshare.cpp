@@ -84,7 +84,6 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
     facts.connectionName = m_connector.choice().savedName;
     facts.environment = m_connector.choice().environment;
     facts.impact.known = lock;
-    facts.sinceMs = wallTimeOf(lock.surelyHeldSince());
     facts.impact.seen = inspectionOf(lock, m_session.status(), SystemClock::instance().now());
     const auto write = [this, recording](IncidentFacts known, bool isFresh) {
         NoteJob job { recording, std::move(known) };
@@ -92,6 +91,8 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
             this, std::move(job), &readHolds, [this, isFresh](const NoteJob& done) { writeNote(done.facts, isFresh); });
     };
     facts.nowMs = lastTrueMs(m_session.status());
+    facts.impact.seen.at
+        = SystemClock::instance().now() - Milliseconds(QDateTime::currentMSecsSinceEpoch() - facts.nowMs);
     if (!m_session.deployment()) {
         facts.unansweredMs = QDateTime::currentMSecsSinceEpoch();
         return write(facts, false);
@@ -101,13 +102,15 @@ void LockShare::copyNote(const LockRecord& lock, const QString& recording)
     onFinished(m_session.deployment()->assess({ lock.key, { lock.database, {} } }), this,
         [write, facts](const Result<ReleaseImpact>& impact) {
             IncidentFacts known = facts;
-            // Of another holder nobody knows since when.
-            if (impact && impact->seen.token != facts.impact.seen.token)
-                known.sinceMs = 0;
             if (impact)
                 known.impact = *impact;
             else
                 known.unansweredMs = QDateTime::currentMSecsSinceEpoch();
+
+            // The list has followed this hold for longer than one read has.
+            const bool isListedHold = known.impact.seen.exists && known.impact.seen.token == facts.impact.seen.token;
+            if (isListedHold && facts.impact.known->state != LockState::Stale)
+                known.impact.known = facts.impact.known;
             write(known, impact.has_value());
         });
 }

@@ -575,7 +575,8 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
     if (invocation().json) {
         session.write(planJson(review, selection.holds));
     } else {
-        session.writeReport(planText(review, invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole));
+        session.writeReport(planText(review, invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole,
+            TerminalStyle::of(session.streams().out)));
         for (const QString& line : cautionLines(review) + warningLines(review, PlanDetail::Whole))
             session.writeLine(line);
         if (!counters.text.isEmpty())
@@ -616,7 +617,8 @@ Result<int> ForceReleaseCommand::run(Session& session)
         session.writePlan(planText(release.review(),
             invocation().verbose ? PlanDetail::Commands
                 : isAsked        ? PlanDetail::Whole
-                                 : PlanDetail::Brief));
+                                 : PlanDetail::Brief,
+            TerminalStyle::of(session.streams().err)));
     if (release.review().targetCount() == 0)
         return conclude(session, *selection);
     for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/advice/applicationdata.h"
 #include "assessment/advice/earliertraces.h"
-#include "assessment/assessment.h"
+#include "assessment/holdage.h"
 #include "base/durationtext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
+#include "cli/output/cardblock.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
@@ -20,11 +21,10 @@
 #include "memory/markfile.h"
 #include "memory/recall.h"
 #include "operations/inspect/inspectionrecord.h"
-#include "operations/release/acttext.h"
 #include "reports/facts/factjson.h"
-#include "reports/facts/factsources.h"
 #include "reports/facts/facttext.h"
 #include "reports/facts/rememberedfacts.h"
+#include "reports/impactcard.h"
 #include "reports/incidentnote.h"
 #include "reports/lockjson.h"
 
@@ -46,21 +46,6 @@ QString holderText(const LockHolder& holder, const std::optional<HolderAge>& age
     return text;
 }
 
-QString waitersText(const LockInspection& seen)
-{
-    if (seen.waiters < 0)
-        return Cli::tr("unknown: %1").arg(seen.waitersReason);
-    QStringList names;
-    for (const QByteArray& waiter : seen.firstWaiters)
-        names += displayText(waiter);
-    if (seen.waiters > seen.firstWaiters.size() && !names.isEmpty())
-        names += QStringLiteral("\u2026");
-    QString text = QString::number(seen.waiters);
-    if (!names.isEmpty())
-        text += QStringLiteral(": ") + names.join(QStringLiteral(", "));
-    return text;
-}
-
 QString auxiliaryText(const AuxiliaryFound& found)
 {
     const QString ttl = found.ttlMs >= 0 ? QStringLiteral(", ") + durationText(Milliseconds(found.ttlMs)) : QString();
@@ -79,162 +64,241 @@ QString looksStateText(const LockInspection& seen)
     return text;
 }
 
-/// One read shows neither the client that holds a lock nor the clients that poll it.
-QString nextStepText(const ReleaseImpact& impact, std::optional<KeyMark> mark, const Invocation& invocation)
-{
-    const LockInspection& seen = impact.seen;
-    const bool isLock = mark ? mark == KeyMark::Lock : verdictAt(seen.confidence) == Verdict::Lock;
-    // The diagnosis that doubted that the value is a lock has sent the operator here.
-    const LockRecord record = assessedRecordOf(impact);
-    if (!seen.held || !isLock || holdsApplicationData(record) || mayHoldApplicationData(record))
-        return {};
+/// One line of the output. Its name is a stable interface.
+struct ShownField {
+    const char* name = nullptr;
+    QString value {}; ///< empty: the line is omitted
+    bool isOnCard = false; ///< the card states it too, or it says nothing, so a terminal omits it
+};
+using ShownFields = QList<ShownField>;
 
-    const Result<QList<AuditEntry>> traces
-        = AuditBook(invocation.deployment.auditFile).entriesNow(recentTracesQuery(seen.node.split(u','), seen.atMs));
-    if (!isWorthTracing(record, traces.value_or(QList<AuditEntry>()), { seen.at, seen.atMs }))
-        return {};
-
-    const CommandTarget target = commandTarget(invocation);
-    return Cli::tr("to identify the holder and the waiters, run: %1")
-        .arg(SuggestedCommand("diagnose").key(seen.key).database(seen.database).text(target.orNode(seen.node)));
-}
-
-/// Empty without a value.
-QString lookLine(const char* name, const QString& value)
-{
-    return value.isEmpty() ? QString() : QString(Cli::tr(name).leftJustified(12) + u' ' + value + u'\n');
-}
-
-/// The only lines that have whole tokens.
-QString holdersLookText(const LockInspection& seen)
-{
-    QString text;
-    const auto line = [&text](const char* name, const QString& value) { text += lookLine(name, value); };
-    if (seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1)) {
-        const LockRecord record = recordOf(seen);
-        for (const LockHolder& holder : seen.holders) {
-            // The age of a single holder has a line of its own.
-            const std::optional<HolderAge> age
-                = seen.holders.size() > 1 ? holderAgeOf(record, holder, seen.at) : std::nullopt;
-            line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder, age));
-            line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
-        }
-        if (seen.holderCount > seen.holders.size())
-            line(QT_TRANSLATE_NOOP("lockscope::Cli", "holders"), QString::number(seen.holderCount));
-    } else if (seen.hasToken) {
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "token"), displayText(seen.token));
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(seen.token));
-    } else if (!seen.held) {
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"));
-    } else if (seen.type == "string") {
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
-            Cli::tr("no token (%1 bytes)", nullptr, pluralCount(seen.valueBytes)).arg(seen.valueBytes));
-    } else if (seen.elements > 0) { // 0: of a type that is not known here, or too long to be read
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
-            Cli::tr("no token (%1 elements)", nullptr, pluralCount(seen.elements)).arg(seen.elements));
-    }
-    return text;
-}
-
-/// The key's sheet, with the past that one read cannot see.
-struct ShownFacts {
-    FactSheet sheet {};
+/// The key's card, with the past that one read cannot see.
+struct ShownKey {
+    ImpactCard described {};
     QString earlierClients {};
+    std::optional<KeyMark> mark {};
 };
 
-ShownFacts shownFactsOf(Session& session, const ReleaseImpact& impact)
+/// No trace is suggested if one has just covered the lock, or was refused.
+CardContext showContextOf(const ReleaseImpact& impact, const Invocation& invocation)
 {
+    const LockInspection& seen = impact.seen;
+    const Result<QList<AuditEntry>> traces
+        = AuditBook(invocation.deployment.auditFile).entriesNow(recentTracesQuery(seen.node.split(u','), seen.atMs));
+
+    CardContext context { .disclosure = Disclosure::Tokens, .target = commandTarget(invocation).orNode(seen.node) };
+    context.target.isTraceRefused
+        = !isWorthTracing(assessedRecordOf(impact), traces.value_or(QList<AuditEntry>()), { seen.at, seen.atMs });
+    return context;
+}
+
+ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
+{
+    const Invocation& invocation = session.invocation();
     const LockPlace place(impact.seen.database, impact.seen.key);
     const std::shared_ptr<const Recall> recall
         = session.recall({ .extent = RecallQuery::Extent::Everything }, defaultRecallPeriod);
     const LockHistory history = recordedHistoryOf(
         recall->recording, place, QDateTime::currentMSecsSinceEpoch() - notedPeriod.count(), recall->lineage);
 
-    FactSheet sheet = factSheetOf(factSourcesOf(impact));
-    const RememberedFacts past = rememberedFactsOf(sheet, history, recall->problems);
-    sheet.lastHolds = past.lastHolds;
-    return { sheet, rememberedClientsText(past) };
+    ShownKey shown { impactCard(impact, showContextOf(impact, invocation)) };
+    const RememberedFacts past = rememberedFactsOf(shown.described.sheet, history, recall->problems);
+    shown.described.sheet.lastHolds = past.lastHolds;
+    shown.earlierClients = rememberedClientsText(past);
+
+    if (impact.seen.exists)
+        shown.mark = MarkFile().markOf(MarkFile::serverName(invocation.deployment.specs), impact.seen);
+    if (shown.mark && shown.mark != KeyMark::Lock)
+        shown.described.card.next = {};
+    return shown;
 }
 
-QString placeLookText(const LockInspection& seen)
+ShownFields placeFields(const LockInspection& seen)
 {
-    return lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key))
-        + lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
-            seen.node + QStringLiteral(" db ") + QString::number(seen.database));
+    return { { QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key), true },
+        { QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
+            seen.node + QStringLiteral(" db ") + QString::number(seen.database) } };
 }
 
-QString pastLookText(const ShownFacts& facts)
+QString recognitionText(const LockInspection& seen, std::optional<KeyMark> mark)
 {
-    const QString endings = factText(facts.sheet, FactPart::Endings);
-    return lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "clients"), facts.earlierClients)
-        + lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "endings"),
-            endings.isEmpty() ? Cli::tr("unknown: none was recorded") : endings);
-}
-
-QString freeKeyText(const LockInspection& seen, const ShownFacts& facts)
-{
-    return placeLookText(seen)
-        + lookLine(QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(facts.sheet, FactPart::Stored))
-        + pastLookText(facts);
-}
-
-QString lookText(
-    const ReleaseImpact& impact, const ShownFacts& facts, std::optional<KeyMark> mark, const Invocation& invocation)
-{
-    const LockInspection& seen = impact.seen;
-    QString text = placeLookText(seen);
-    const auto line = [&text](const char* name, const QString& value) { text += lookLine(name, value); };
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "state"), seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock);
-    for (const NodeLook& node : seen.nodes)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(facts.sheet, FactPart::Stored));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family));
-    if (seen.family != FamilyId::None)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
-            QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule);
     if (mark)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually"));
-    else if (verdictAt(seen.confidence) != Verdict::Lock)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
-            seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
-                                          : Cli::tr("possible lock: listed only with --possible"));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt);
-    if (seen.mode != LockMode::Exclusive)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "mode"), lockModeName(seen.mode));
-    text += holdersLookText(seen);
+        return mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually");
+    if (verdictAt(seen.confidence) == Verdict::Lock)
+        return {};
+    return seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
+                                         : Cli::tr("possible lock: listed only with --possible");
+}
+
+/// What the key is.
+ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
+{
+    const bool isCardOfHold = bool(shown.described.sheet.hold);
+    const bool hasPlainState = seen.noLock.isEmpty() && seen.nodes.isEmpty();
+    ShownFields fields { { QT_TRANSLATE_NOOP("lockscope::Cli", "state"),
+        seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock, hasPlainState } };
+    for (const NodeLook& node : seen.nodes)
+        fields.append({ QT_TRANSLATE_NOOP("lockscope::Cli", "vote"), nodeLookText(node) });
+
+    const QString confidence = QString::number(double(seen.confidence), 'f', 2) + QStringLiteral(": ") + seen.rule;
+    return fields
+        + ShownFields { { QT_TRANSLATE_NOOP("lockscope::Cli", "type"), QString::fromUtf8(seen.type), true },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "stored"), factText(shown.described.sheet, FactPart::Stored),
+                  true },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "family"), FamilyRegistry::instance().name(seen.family),
+                  isCardOfHold || seen.family == FamilyId::None },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
+                  seen.family == FamilyId::None ? QString() : confidence },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"), recognitionText(seen, shown.mark), !shown.mark },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "mode"),
+                  seen.mode == LockMode::Exclusive ? QString() : QString(lockModeName(seen.mode)) } };
+}
+
+bool listsHolders(const LockInspection& seen)
+{
+    return seen.holders.size() > 1 || (!seen.holders.empty() && seen.holders.front().count != 1);
+}
+
+ShownFields tokenFields(const LockInspection& seen)
+{
+    ShownFields fields;
+    const auto add = [&fields](const char* name, const QString& value, bool isOnCard = false) {
+        fields.append({ name, value, isOnCard });
+    };
+    if (listsHolders(seen)) {
+        const LockRecord record = recordOf(seen);
+        for (const LockHolder& holder : seen.holders) {
+            // The age of a single holder has a line of its own.
+            const std::optional<HolderAge> age
+                = seen.holders.size() > 1 ? holderAgeOf(record, holder, seen.at) : std::nullopt;
+            add(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), holderText(holder, age), seen.holders.size() == 1);
+            add(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(holder.token));
+        }
+        if (seen.holderCount > seen.holders.size())
+            add(QT_TRANSLATE_NOOP("lockscope::Cli", "holders"), QString::number(seen.holderCount), true);
+    } else if (seen.hasToken) {
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "token"), displayText(seen.token), true);
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "fingerprint"), u'#' + tokenFingerprint(seen.token));
+    } else if (!seen.held) {
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "holder"), Cli::tr("the lock is not held at this time"), true);
+    } else if (seen.type == "string") {
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
+            Cli::tr("no token (%1 bytes)", nullptr, pluralCount(seen.valueBytes)).arg(seen.valueBytes), true);
+    } else if (seen.elements > 0) { // 0: of a type that is not known here, or too long to be read
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "value"),
+            Cli::tr("no token (%1 elements)", nullptr, pluralCount(seen.elements)).arg(seen.elements), true);
+    }
+
     if (seen.freePermits)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));
-    for (const OwnerHint& hint : seen.owner)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "owner"),
-            QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()));
-    if (seen.held && seen.heldMs >= 0)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
-            heldSign(seen.heldBound) + durationText(Milliseconds(seen.heldMs)));
-    const ImpactLines verdict = impactLines(impact);
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), verdict.problem.text);
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), verdict.client.text);
-    if (seen.held && (seen.family != FamilyId::None || !verdict.client.text.isEmpty()))
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), verdict.alive.text);
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));
+    for (const OwnerHint& hint : seen.owner) {
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "owner"),
+            QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()), true);
+    }
+    return fields;
+}
+
+/// The card's values, and what the read has found beside the lock.
+ShownFields holdFields(const LockInspection& seen, const ImpactCard& described)
+{
+    ShownFields fields;
+    const auto add = [&fields](const char* name, const QString& value, bool isOnCard = true) {
+        fields.append({ name, value, isOnCard });
+    };
+    const bool isKnownKind = seen.family != FamilyId::None || described.sheet.hold;
+
+    // A key that is not recognized has an age too, but its card has none.
+    if (described.sheet.hold)
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), described.card.fact(CardFact::HeldFor).line());
+    else if (const HoldAge age = holdAgeOf(recordOf(seen), seen.at); seen.held && age.length.count() > 0)
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), holdAgeText(age));
+
+    add(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), described.problem.text);
+    add(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), described.client.text);
+    if (seen.held && isKnownKind)
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), described.alive.text);
+    add(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
         seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(facts.sheet, FactPart::Lease));
+    add(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(described.sheet, FactPart::Lease));
+
+    // Any read resets the idle time, so on a terminal it would contradict the card's age.
     if (seen.idleSeconds >= 0)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "idle"), durationText(std::chrono::seconds(seen.idleSeconds)));
     if (seen.fence)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "fence"), QString::number(*seen.fence));
-    if (seen.waiters <= 0 && assess(assessedRecordOf(impact)).isContended)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), verdict.waiting.text);
-    else if (seen.family != FamilyId::None)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), waitersText(seen));
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "fence"), QString::number(*seen.fence), false);
+    if (isKnownKind)
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "waiters"), described.waiting.text);
+
     for (const QByteArray& key : seen.together)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key));
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "together"), displayText(key), false);
     for (const AuxiliaryFound& found : seen.auxiliary)
-        line(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
-    text += pastLookText(facts);
-    line(QT_TRANSLATE_NOOP("lockscope::Cli", "next"), nextStepText(impact, mark, invocation));
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "beside"), auxiliaryText(found));
+    return fields;
+}
+
+ShownFields pastFields(const ShownKey& shown)
+{
+    const QString endings = factText(shown.described.sheet, FactPart::Endings);
+    return { { QT_TRANSLATE_NOOP("lockscope::Cli", "clients"), shown.earlierClients },
+        { QT_TRANSLATE_NOOP("lockscope::Cli", "endings"),
+            endings.isEmpty() ? Cli::tr("unknown: none was recorded") : endings, endings.isEmpty() } };
+}
+
+ShownFields shownFieldsOf(const LockInspection& seen, const ShownKey& shown)
+{
+    if (!seen.exists) {
+        const ShownField stored { QT_TRANSLATE_NOOP("lockscope::Cli", "stored"),
+            factText(shown.described.sheet, FactPart::Stored), true };
+        return placeFields(seen) + ShownFields { stored } + pastFields(shown);
+    }
+
+    // The command ends the line, so that it can be copied whole.
+    const CardStep& step = shown.described.card.next;
+    const QString advice = QString(step.text + u' ' + step.commandWarning).trimmed();
+    const ShownField next { QT_TRANSLATE_NOOP("lockscope::Cli", "next"),
+        step.command.isEmpty() ? advice : Cli::tr("%1 Run: %2").arg(advice, step.command), true };
+    return placeFields(seen) + recognitionFields(seen, shown) + tokenFields(seen) + holdFields(seen, shown.described)
+        + pastFields(shown) + ShownFields { next };
+}
+
+QString fieldListText(const ShownFields& fields)
+{
+    QString text;
+    for (const ShownField& field : fields) {
+        if (!field.value.isEmpty())
+            text += Cli::tr(field.name).leftJustified(12) + u' ' + field.value + u'\n';
+    }
     return text;
+}
+
+/// The card, followed by the fields that it does not have.
+QString shownCardText(const LockInspection& seen, LockCard card, const ShownFields& fields, const TerminalStyle& style)
+{
+    // The operator copies the token into a command, so it is whole, even that of a key which is not recognized.
+    if (seen.hasToken && seen.holders.size() <= 1) {
+        card.fact(CardFact::Token)
+            = { seen.holders.empty() ? displayText(seen.token) : holderText(seen.holders.front(), {}) };
+    }
+
+    QList<CardLine> details = cardEvidenceLines(card, CardDetail::Full);
+    for (const ShownField& field : fields) {
+        if (!field.isOnCard && !field.value.isEmpty())
+            details.append({ capitalized(Cli::tr(field.name)), field.value });
+    }
+    return paintedInTone(cardHeadline(card), card.tone, style) + u'\n'
+        + cardBlockText(cardFactLines(card) + cardStepLines(card, CardDetail::Brief), style) + u'\n'
+        + cardBlockText(details, style);
+}
+
+void writeShownKey(Session& session, const LockInspection& seen, const ShownKey& shown)
+{
+    const ShownFields fields = shownFieldsOf(seen, shown);
+    const TerminalStyle style = TerminalStyle::of(session.streams().out);
+    if (style.width > 0 && !session.invocation().verbose)
+        session.write(shownCardText(seen, shown.described.card, fields, style).toUtf8());
+    else
+        session.writeReport(fieldListText(fields).toUtf8());
 }
 
 class ShowCommand final : public Command {
@@ -272,7 +336,7 @@ Result<int> ShowCommand::writeNote(Session& session, const ReleaseImpact& impact
     if (!acts)
         return fail(acts.error());
     const LockLink link = lockLink(deployment.specs, impact.seen.database, impact.seen.key, deployment.environment);
-    IncidentFacts facts { impact, link.servers.isEmpty() ? QString() : link.text(), 0, *acts,
+    IncidentFacts facts { impact, link.servers.isEmpty() ? QString() : link.text(), *acts,
         QDateTime::currentMSecsSinceEpoch() };
     facts.connectionName = commandTarget(invocation()).savedName;
     facts.environment = deployment.environment;
@@ -289,11 +353,11 @@ Result<int> ShowCommand::writeFreeKey(Session& session, const ReleaseImpact& imp
         !again)
         return fail(again.error());
 
-    const ShownFacts facts = shownFactsOf(session, impact);
+    const ShownKey shown = shownKeyOf(session, impact);
     if (invocation().json)
-        session.write(freeKeyToJson(facts.sheet) + '\n');
+        session.write(freeKeyToJson(shown.described.sheet) + '\n');
     else
-        session.writeReport(freeKeyText(impact.seen, facts).toUtf8());
+        writeShownKey(session, impact.seen, shown);
 
     if (!invocation().isKeyExact)
         noteNameMatches(session, impact.seen.key);
@@ -318,14 +382,11 @@ Result<int> ShowCommand::run(Session& session)
     if (!impact->seen.exists)
         return writeFreeKey(session, *impact);
 
-    const ShownFacts facts = shownFactsOf(session, *impact);
-    if (invocation().json) {
-        session.write(inspectionToJson(impact->seen, impact->known, &facts.sheet) + '\n');
-        return 0;
-    }
-    const QString server = MarkFile::serverName(invocation().deployment.specs);
-    const std::optional<KeyMark> mark = MarkFile().markOf(server, impact->seen);
-    session.writeReport(lookText(*impact, facts, mark, invocation()).toUtf8());
+    const ShownKey shown = shownKeyOf(session, *impact);
+    if (invocation().json)
+        session.write(inspectionToJson(impact->seen, impact->known, &shown.described.sheet) + '\n');
+    else
+        writeShownKey(session, impact->seen, shown);
     return 0;
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/output/releaseimpact.h"
 
+#include "assessment/card/cardsentences.h"
 #include "base/text/bytetext.h"
-#include "families/familyregistry.h"
+#include "cli/output/cardblock.h"
+#include "cli/output/clitext.h"
 #include "operations/release/acttext.h"
-#include "reports/actshell.h"
-#include "reports/facts/factsources.h"
+#include "operations/release/batchholders.h"
+#include "problemlines/releaseadvice.h"
 #include "reports/facts/facttext.h"
 
 namespace lockscope::cli {
@@ -51,37 +53,56 @@ void writeClients(JsonWriter& json, const HolderEvidence& evidence)
     json.endArray();
 }
 
-/// The lines of the fact sheet that the impact statement does not have.
-QString previewFactsText(const ReleaseImpact& impact)
+QString holderAndAgeText(const LockCard& card)
 {
-    FactSheet sheet = factSheetOf(factSourcesOf(impact));
-    sheet.waiters.reset();
-    // The sheet describes the first holder of a shared lock, and the release may concern another.
-    if (sheet.holder && sheet.holder->count > 1)
-        sheet.holder.reset();
-    if (sheet.holder)
-        sheet.holder->status.clear();
-
-    QString text;
-    for (const QList<FactLine> lines = factLines(sheet, FactDetail::Brief); const FactLine& line : lines)
-        text += QStringLiteral("  %1: %2\n").arg(line.label, line.text);
-    return text;
+    const CardValue& holder = card.fact(CardFact::Holder);
+    if (holder.text.isEmpty())
+        return {};
+    return Cli::tr("%1; held for %2").arg(holder.line(), card.fact(CardFact::HeldFor).line());
 }
 
 } // namespace
 
-QByteArray impactText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail)
+QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described)
 {
-    QString text = detail == PlanDetail::Brief ? QString() : previewFactsText(impact);
-    for (const ImpactLine& line : detail == PlanDetail::Brief ? QList<ImpactLine>() : impactLines(impact).all())
-        text += QStringLiteral("  %1: %2\n").arg(line.subject, line.text);
-    if (const QString missing = missingRightsText(impact, target.act); !missing.isEmpty())
-        text += QStringLiteral("  %1\n").arg(missing);
-    if (detail != PlanDetail::Brief)
-        text += QStringLiteral("  %1\n").arg(actExplanation(target.family, target.act));
-    if (detail == PlanDetail::Commands)
-        text += actShellCommand(target, impact.seen.node) + QLatin1Char('\n');
-    return text.toUtf8();
+    QList<ImpactLine> lines;
+    for (const FactPart part : { FactPart::Stored, FactPart::Related, FactPart::Lease })
+        lines.append({ factLabel(part), factText(described.sheet, part) });
+
+    ImpactLines effects = impactLines(impact);
+    lines += { { cardFactLabel(CardFact::Holder), holderAndAgeText(described.card) },
+        std::exchange(effects.together, {}), described.problem, described.client, described.alive, described.waiting };
+    lines += effects.all();
+
+    QString text;
+    for (const ImpactLine& line : std::as_const(lines)) {
+        if (!line.text.isEmpty())
+            text += QStringLiteral("  %1: %2\n").arg(line.subject, line.text);
+    }
+    return text;
+}
+
+QString terminalImpactText(
+    const ReleaseCandidate& candidate, const ImpactCard& described, LockAct act, const TerminalStyle& style)
+{
+    // Without a token on the card, the lock's first line names the selected holder and that holder's TTL.
+    LockCard card = described.card;
+    if (card.fact(CardFact::Token).text.isEmpty())
+        card.fact(CardFact::Ttl) = {};
+
+    QList<CardLine> lines { { Cli::tr("Verdict"), cardVerdictText(card), false, card.tone } };
+    lines += cardFactLines(card) + cardEvidenceLines(card, CardDetail::Full);
+
+    bool isWarned = described.alive.worrying;
+    for (const QList<ImpactLine> effects = impactLines(*candidate.impact).all(); const ImpactLine& effect : effects) {
+        lines.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
+        isWarned = isWarned || effect.worrying;
+    }
+
+    QString text = cardBlockText(lines, style);
+    if (const SharedLock& hold = described.sheet.hold; hold && act == LockAct::Release)
+        text += u"  " + releaseAdvice({ { &*hold, verdictOfCandidate(candidate) } }, false, isWarned) + u'\n';
+    return text;
 }
 
 void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceReleaseTarget& target)

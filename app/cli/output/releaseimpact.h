@@ -2,7 +2,9 @@
 #pragma once
 
 #include "base/text/jsonwriter.h"
-#include "operations/model/lockoperation.h"
+#include "cli/output/terminalstyle.h"
+#include "operations/release/releasecandidate.h"
+#include "reports/impactcard.h"
 
 namespace lockscope::cli {
 
@@ -12,8 +14,11 @@ enum class PlanDetail : quint8 {
     Whole,
     Commands, ///< also the exact commands
 };
-/// The impact statement for people, a line a fact.
-[[nodiscard]] QByteArray impactText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail);
+/// What is known of the lock and what its release would do, under the labels that scripts may rely on.
+[[nodiscard]] QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described);
+/// The same for a terminal, with each fact once. `candidate` has an impact, from which `described` was made.
+[[nodiscard]] QString terminalImpactText(
+    const ReleaseCandidate& candidate, const ImpactCard& described, LockAct act, const TerminalStyle& style);
 /// The member `impact` of a plan: `{"alive":…,"connections":…,"clients":[{id, address, name, why}…],"waiters":…,
 /// "fence":…,"afterwards":…,"danger":…,"gentler":ACT,"missing_rights":[…] or null,"other_slots":[…],"command":…}`.
 void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceReleaseTarget& target);

@@ -137,6 +137,30 @@ QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& ex
         + QLatin1Char('\n');
 }
 
+/// `described` is empty if the plan shows no card of this lock.
+QString plannedLockText(const ReleaseCandidate& candidate, const std::optional<ImpactCard>& described,
+    const ForceReleaseResult& expected, const TerminalStyle& style)
+{
+    const bool doesCardNameHolder
+        = described && style.width > 0 && !described->card.fact(CardFact::Token).text.isEmpty();
+    if (!doesCardNameHolder)
+        return lockLine(candidate, expected);
+    return Cli::tr("%1: %2").arg(displayText(candidate.seen.key), plannedText(expected)) + u'\n';
+}
+
+/// What stands in the way of the action, and how it is done.
+QString plannedActText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail)
+{
+    QString text;
+    if (const QString missing = missingRightsText(impact, target.act); !missing.isEmpty())
+        text += QStringLiteral("  %1\n").arg(missing);
+    if (detail != PlanDetail::Brief)
+        text += QStringLiteral("  %1\n").arg(actExplanation(target.family, target.act));
+    if (detail == PlanDetail::Commands)
+        text += actShellCommand(target, impact.seen.node) + QLatin1Char('\n');
+    return text;
+}
+
 QString afterwardsText(const LockInspection& seen)
 {
     if (!seen.exists)
@@ -228,7 +252,7 @@ QString restoreOutcomeText(const RestoreResult& result)
 
 } // namespace
 
-QByteArray planText(const ReleaseReview& review, PlanDetail detail)
+QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style)
 {
     if (review.count() == 0)
         return Cli::tr("no lock matches").toUtf8() + '\n';
@@ -238,11 +262,20 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail)
         const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
         const ForceReleaseTarget& target = expected.first().target;
         const qsizetype kept = review.forecast(i).isSent() ? review.keptHoldersAt(i) : 0;
-        text += lockLine(candidate, expected.first()) + otherHoldersText(expected, kept);
+        const bool wasWeighed = candidate.found.exists && candidate.impact;
+        std::optional<ImpactCard> described;
+        if (wasWeighed && detail != PlanDetail::Brief)
+            described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
+
+        text += plannedLockText(candidate, described, expected.first(), style) + otherHoldersText(expected, kept);
         for (const NodeForecast& node : forecastNodes(candidate.found.nodes, target))
             text += QStringLiteral("  ") + nodeForecastText(node) + QLatin1Char('\n');
-        if (candidate.found.exists && candidate.impact)
-            text += QString::fromUtf8(impactText(*candidate.impact, target, detail));
+        if (described) {
+            text += style.width > 0 ? terminalImpactText(candidate, *described, target.act, style)
+                                    : pipedImpactText(*candidate.impact, *described);
+        }
+        if (wasWeighed)
+            text += plannedActText(*candidate.impact, target, detail);
         for (const ForceReleaseResult& other : expected.mid(1, detail == PlanDetail::Commands ? -1 : 0))
             text += actShellCommand(other.target, candidate.found.node) + QLatin1Char('\n');
     }
@@ -268,8 +301,11 @@ QByteArray batchPlanText(const ReleaseReview& review)
             parts += QStringLiteral("db %1").arg(candidate.seen.database);
         text += displayText(candidate.seen.key) + QStringLiteral(": ") + parts.join(QStringLiteral("; "))
             + QLatin1Char('\n') + otherHoldersText(expected, isSent ? review.keptHoldersAt(i) : 0);
+        if (!isSent || !candidate.impact || !candidate.impact->seen.exists)
+            continue;
+
         const QList<ImpactLine> facts
-            = isSent && candidate.impact ? impactLines(*candidate.impact).all() : QList<ImpactLine>();
+            = QList { impactCard(*candidate.impact, {}).alive } + impactLines(*candidate.impact).all();
         for (const ImpactLine& fact : facts) {
             if (fact.worrying)
                 text += QStringLiteral("  ! ") + fact.text + QLatin1Char('\n');

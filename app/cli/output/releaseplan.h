@@ -12,7 +12,8 @@ namespace lockscope::cli {
 // A force-release in words, before it and after it. What is decided, ReleaseReview decides.
 
 /// What is going to happen to each lock, and what is known of it: a line a lock, and more where there are few.
-[[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail);
+/// `style` is that of the stream which receives the text.
+[[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style);
 /// A line for each lock, with its holders and any sign that one is alive, for a screen that cannot hold planText().
 [[nodiscard]] QByteArray batchPlanText(const ReleaseReview& review);
 /// `{"dry_run":true,"targets":[…],"possible":…}`

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/card/cardparts.h"
 #include "cli/tui/terminal.h"
 #include "operations/model/lockoperation.h"
 
@@ -13,9 +14,11 @@ struct LockAnswer {
     TextStyle style = TextStyle::Plain;
 };
 
-/// What somebody wants to know before he ends a lock, in this order: who holds it, since when, whether that one is
-/// alive, when it ends by itself, who waits, and what happens if it is ended. `watched` is what the watch believes,
-/// `impact` what was just read; either may be missing. `nowMs` is the wall clock at `now`.
+/// `plain` stands for the tones that are no warning.
+[[nodiscard]] TextStyle styleOfTone(CardTone tone, TextStyle plain = TextStyle::Plain);
+
+/// The lock's card, and what a release would do. `watched` is the watch's record, and `impact` is what was just read;
+/// either may be null. `nowMs` is the wall clock at `now`.
 [[nodiscard]] QList<LockAnswer> lockAnswers(
     const LockRecord* watched, const ReleaseImpact* impact, SteadyTime now, qint64 nowMs);
 

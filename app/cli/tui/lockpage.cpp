@@ -9,7 +9,6 @@
 #include "cli/output/releaseplan.h"
 #include "cli/tui/boardcolumns.h"
 #include "deployment/search/similarnames.h"
-#include "families/familyregistry.h"
 #include "operations/release/acttext.h"
 #include "reports/cautiontext.h"
 #include "reports/countertext.h"
@@ -473,10 +472,7 @@ int LockPage::drawBottom(Terminal& terminal)
 void LockPage::draw(Terminal& terminal, SteadyTime now, qint64 nowMs)
 {
     const int width = terminal.size().width();
-    const FamilyId family = m_lock ? m_lock->family : m_release->review().at(0).family();
-    const QString title = m_batches
-        ? Cli::tr("Force-release on %1").arg(m_deployment->title())
-        : QString(displayText(m_key) + QStringLiteral("  ") + FamilyRegistry::instance().name(family));
+    const QString title = m_batches ? Cli::tr("Force-release on %1").arg(m_deployment->title()) : displayText(m_key);
     terminal.write(0, 0, width, title, TextStyle::Bar);
     const int room = terminal.size().height() - 2 - drawBottom(terminal);
     m_holders.setHasFocus(m_question == Question::None);

@@ -1,16 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/acttext.h"
 
-#include "assessment/advice/blockedholder.h"
-#include "assessment/assessmenttext.h"
-#include "assessment/rules/rules.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
-#include "base/text/plural.h"
 #include "families/familyregistry.h"
 #include "operations/execute/transactionrelease.h"
-#include "operations/inspect/inspectionrecord.h"
 #include "operations/model/actanswer.h"
 
 #include <QCoreApplication>
@@ -63,94 +58,6 @@ QString actCommand(const ForceReleaseTarget& target)
         words += isToken ? shortened(argument) : isNumber ? QString::fromLatin1(argument) : redisCliQuoted(argument);
     }
     return words.join(QLatin1Char(' '));
-}
-
-ImpactLine evidenceLine(const HolderEvidence& evidence)
-{
-    const QString subject = ImpactText::tr("Alive?");
-    switch (evidence.verdict) {
-    case HolderEvidence::Verdict::Connected: {
-        QStringList clients;
-        for (const ClientSeen& client : evidence.clients.mid(0, 3))
-            clients.append(ImpactText::tr("%1 %2 (%3), idle for %4")
-                               .arg(displayText(client.address), displayText(client.name, 60), client.why,
-                                   durationText(std::chrono::seconds(client.idleSeconds))));
-        if (evidence.clients.size() > clients.size())
-            clients.append(QStringLiteral("…"));
-        return { subject,
-            ImpactText::tr("The holder is probably still connected: %1.").arg(clients.join(QStringLiteral("; "))),
-            true };
-    }
-    case HolderEvidence::Verdict::NotSeen:
-        return { subject,
-            ImpactText::tr("None of the %1 open connections appears to belong to this holder. This does not prove that "
-                           "the holder is gone.",
-                nullptr, pluralCount(evidence.connections))
-                .arg(evidence.connections) };
-    case HolderEvidence::Verdict::Undecidable:
-        return { subject, ImpactText::tr("Unknown: the token does not identify a client.") };
-    case HolderEvidence::Verdict::NotPermitted:
-        return { subject, ImpactText::tr("Unknown: this user lacks permission to list clients (+client|list).") };
-    case HolderEvidence::Verdict::Unasked:
-        break;
-    }
-    return { subject, ImpactText::tr("Unknown: the client list was not read.") };
-}
-
-ImpactLine waitersLine(const LockInspection& seen)
-{
-    const QString subject = ImpactText::tr("Waiting");
-    if (seen.waiters < 0 && seen.waitersReason.isEmpty())
-        return { subject,
-            ImpactText::tr("Unknown: the lock library was not recognized, so waiters cannot be detected.") };
-    if (seen.waiters < 0)
-        return { subject, ImpactText::tr("Unknown: %1").arg(seen.waitersReason) };
-    if (seen.waiters == 0)
-        return { subject, ImpactText::tr("No waiters detected.") };
-    QStringList first;
-    for (const QByteArray& waiter : seen.firstWaiters.mid(0, 3))
-        first.append(displayText(waiter, 60));
-    const QString count = ImpactText::tr("%1 waiting").arg(seen.waiters);
-    return { subject, first.isEmpty() ? count : count + QStringLiteral(": ") + first.join(QStringLiteral(", ")) };
-}
-
-/// Replaces what one read could tell with the verdict, wherever the verdict knows more.
-void addVerdictLines(ImpactLines& lines, const LockRecord& record, const LockInspection& seen)
-{
-    const SteadyTime now = std::max(seen.at, record.extras->evidence ? record.extras->evidence->reviewedAt : seen.at);
-    const Assessment verdict = assess(record, now);
-    if (verdict.problem) {
-        lines.problem = { ImpactText::tr("Problem"),
-            ImpactText::tr("%1: %2").arg(problemKindTitle(*verdict.problem), problemPhrase(verdict)) };
-    }
-    if (verdict.isContended && (verdict.waiters > seen.waiters || seen.waiters <= 0))
-        lines.waiting.text = waitersText(record, verdict, now);
-    if (rules::isTakenOver(record)) {
-        lines.alive.text
-            = ImpactText::tr("An operator has taken this lock over. Ask that operator before you change it.");
-        lines.alive.worrying = true;
-        return;
-    }
-    // A renewal of a shared lock does not show that each of its holders is alive.
-    if (record.extras->holders && record.extras->holders->size() > 1)
-        return;
-    if (record.extras->evidence && !record.extras->evidence->holders.isEmpty())
-        lines.client = { ImpactText::tr("Client"), tracedOwnerText(record.extras->evidence->holders.first(), {}) };
-    if (verdict.holdsData || verdict.liveness != Liveness::Unknown || verdict.lastSign != unknownTime) {
-        const bool isConnected = std::exchange(lines.alive.worrying, verdict.liveness == Liveness::Alive);
-        const QString connections = std::exchange(lines.alive.text, livenessText(record, verdict, now));
-        if (isConnected) {
-            lines.alive.text += u' ' + connections;
-            lines.alive.worrying = true;
-        }
-    }
-    if (const QString activity = ownerActivityText(record, now); !activity.isEmpty() && !verdict.mayStillRenew()) {
-        const bool hasOtherEvidence = lines.alive.worrying || verdict.liveness != Liveness::Unknown;
-        lines.alive.text = hasOtherEvidence ? activity + u' ' + lines.alive.text : activity;
-        lines.alive.worrying = lines.alive.worrying || isOwnerActive(record, now);
-    }
-    if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty())
-        lines.alive.text = QString(lines.alive.text + u' ' + blocked).trimmed();
 }
 
 ImpactLine fencingLine(const LockInspection& seen)
@@ -235,8 +142,7 @@ QString actCommands(const QList<ForceReleaseTarget>& targets)
 
 QList<ImpactLine> ImpactLines::all() const
 {
-    QList<ImpactLine> lines { together, problem, client, alive, waiting, fencing, afterwards, sharedToken, danger,
-        cluster };
+    QList<ImpactLine> lines { together, fencing, afterwards, sharedToken, danger, cluster };
     lines.removeIf([](const ImpactLine& line) { return line.text.isEmpty(); });
     return lines;
 }
@@ -255,10 +161,6 @@ ImpactLines impactLines(const ReleaseImpact& impact)
     if (!seen.exists)
         return {};
     ImpactLines lines;
-    lines.alive = evidenceLine(impact.evidence);
-    lines.waiting = waitersLine(seen);
-    if (seen.held)
-        addVerdictLines(lines, assessedRecordOf(impact), seen);
     lines.fencing = fencingLine(seen);
     lines.afterwards = { ImpactText::tr("Afterwards"),
         QCoreApplication::translate("lockscope::Afterwards", familyOf(seen.family).facts().afterwards)

@@ -30,13 +30,9 @@ struct ImpactLine {
     QString text;
     bool worrying = false; ///< the operator should stop at it
 };
-/// The preview of a release. A line that does not apply has an empty text; what is unknown is stated as such.
+/// What a release would do beyond removing the lock, which its card describes. A line that does not apply has no text.
 struct ImpactLines {
     ImpactLine together; ///< other keys with the same token
-    ImpactLine problem; ///< the verdict of core/assessment, like `client`, `alive` and `waiting`
-    ImpactLine client; ///< the holder, if a trace has identified it
-    ImpactLine alive;
-    ImpactLine waiting;
     ImpactLine fencing;
     ImpactLine afterwards; ///< how a holder of this library reacts
     ImpactLine sharedToken; ///< the token does not identify one holder

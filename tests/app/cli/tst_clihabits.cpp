@@ -495,7 +495,7 @@ void CliHabitsTest::aProductionConnectionCanBeWritable()
 void CliHabitsTest::showAndTheQuickStartPointToDiagnose()
 {
     QVERIFY(m_cli->run({}).err.contains("lockscope-cli diagnose"));
-    QVERIFY(run(QStringLiteral("show lock:a")).out.contains("run: lockscope-cli diagnose lock:a --uri "));
+    QVERIFY(run(QStringLiteral("show lock:a")).out.contains("Run: lockscope-cli diagnose lock:a --uri "));
     PseudoTerminal terminal(70, 24);
     const auto process = terminal.start(cliPath(), words(QStringLiteral("show lock:a")), m_cli->environment());
     QVERIFY(terminal.waitFor("\nlockscope-cli diagnose lock:a --uri "));

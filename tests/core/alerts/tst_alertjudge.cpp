@@ -3,6 +3,7 @@
 #include "alerts/alertstate.h"
 #include "alerts/criticalproblems.h"
 #include "alerts/noticejson.h"
+#include "base/durationtext.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "locks/holdend.h"
@@ -563,7 +564,7 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QCOMPARE(notice.holder, QStringLiteral("worker-7"));
     QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "5000", "no TTL" }), qPrintable(notice.cause));
     QCOMPARE(notice.locks.first().key, QByteArray("orders:4711")); // the one most waited for
-    QVERIFY(statesFacts(notice.evidence, { "connection", "no longer exists" }));
+    QVERIFY(statesFacts(notice.evidence, { "connection closed" }));
     // The release touches only the locks that the notice names.
     QVERIFY2(notice.mend.startsWith(u"lockscope-cli force-release orders:4711 "), qPrintable(notice.mend));
     QCOMPARE(notice.mend.count(u"orders:"), notice.locks.size());
@@ -886,6 +887,12 @@ void TestAlertJudge::ownSuspicionsAreJudged()
     QCOMPARE(told[1].rule, QStringLiteral("held-long"));
     QVERIFY2(statesFacts(told[1].cause, { "worker-7:", "orders:1", "longer" }), qPrintable(told[1].cause));
     QVERIFY(statesFacts(told[1].evidence, { "usually", "4.0 s" }));
+
+    for (const Notice& notice : told) {
+        const QString text = notice.cause + u' ' + notice.evidence;
+        const QString age = wholeSecondsText(Milliseconds(notice.locks.first().heldMs));
+        QVERIFY2(text.count(age) == 1 && text.count(notice.holder) == 1, qPrintable(text));
+    }
 }
 
 void TestAlertJudge::rulesThatChangeAreUsedAtOnce()
@@ -1006,7 +1013,7 @@ void TestAlertJudge::severalRulesMakeOneTrueSentence()
     QCOMPARE(notice.keyCount, quint64(43));
     QVERIFY2(statesFacts(notice.cause, { "worker-7", "gone:", "3", "no TTL", "40" }), qPrintable(notice.cause));
     QVERIFY2(notice.evidence.startsWith(QStringLiteral("orders:0: "))
-            && statesFacts(notice.evidence, { "connection", "no longer exists" }),
+            && statesFacts(notice.evidence, { "connection closed" }),
         qPrintable(notice.evidence));
 }
 

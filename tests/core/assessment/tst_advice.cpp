@@ -211,7 +211,7 @@ void AdviceTest::dataIsNeverReleased()
     QVERIFY(adviceFor(report).startsWith(u"Give the lock a key of its own"));
     QVERIFY(!advisesRelease(adviceFor(report)) && !adviceFor(report).contains(u"[group") && !normalRoleOf(problem));
     for (const SharedLock& lock : problem.locks)
-        QVERIFY(releaseAdvice(*lock, problem.verdict).contains(u"keep this data"));
+        QVERIFY(releaseAdvice({ { &*lock, problem.verdict } }).contains(u"keep this data"));
     replay.watchFor(3min);
     for (const Notice& alert : replay.alerts())
         QVERIFY2(alert.mend.isEmpty(), qPrintable(alert.mend));

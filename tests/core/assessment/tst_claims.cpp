@@ -5,8 +5,8 @@
 #include "assessment/results/groupresults.h"
 #include "families/declared/familyfile.h"
 #include "operations/inspect/inspectionrecord.h"
-#include "operations/release/acttext.h"
 #include "reports/diagnosisreport.h"
+#include "reports/impactcard.h"
 #include "support/assessedlocks.h"
 #include "support/replay/replay.h"
 
@@ -162,7 +162,7 @@ void ClaimsTest::aBlockedClientMayHold()
     preview.known = next.list().at(0);
     preview.seen = inspectionOf(*preview.known, {}, preview.known->verifiedAt);
     QCOMPARE(evidenceIn(*preview.known).blockedClients.size(), isClaimed ? 1 : 0);
-    QCOMPARE(impactLines(preview).alive.text.contains(u"such as 10.7.7.7:7"), isClaimed);
+    QCOMPARE(impactCard(preview, {}).alive.text.contains(u"such as 10.7.7.7:7"), isClaimed);
 }
 
 void ClaimsTest::theReleaseIsSuspectedFirst_data()

@@ -11,10 +11,10 @@
 #include "locks/jobstate.h"
 #include "locks/names/keypattern.h"
 #include "operations/inspect/inspectionrecord.h"
-#include "operations/release/acttext.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosisreport.h"
+#include "reports/impactcard.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
@@ -509,9 +509,9 @@ void VerdictInvariantsTest::anotherLockShowsThatTheOwnerRuns()
     ReleaseImpact impact;
     impact.known = next.shown("lock:report");
     impact.seen = inspectionOf(*impact.known, next.status, next.clock.now());
-    const ImpactLine alive = impactLines(impact).alive;
+    const ImpactLine alive = impactCard(impact, {}).alive;
     QVERIFY(alive.worrying);
-    QVERIFY2(alive.text.startsWith(u"The holder's process was still running 5 s ago"), qPrintable(alive.text));
+    QVERIFY2(alive.text.contains(u"The holder's process was still running 5 s ago"), qPrintable(alive.text));
 }
 
 QTEST_GUILESS_MAIN(VerdictInvariantsTest)

@@ -13,6 +13,7 @@ class IncidentNoteTest final : public QObject {
 private Q_SLOTS:
     void saysWhoHasItAndWhatWasDone();
     void hasNoToken();
+    void statesTheAgeAndTheHolderOnce();
     void whatIsOldSaysSo();
     void holdWithAnUnknownStartIsALowerBound();
     void foreignTextStaysText_data();
@@ -34,6 +35,7 @@ IncidentFacts heldFacts()
     seen.token = "worker-7:4242:very-secret";
     seen.hasToken = true;
     seen.family = FamilyRegistry::instance().byName("plain");
+    seen.at = SystemClock::instance().now();
     seen.ttlMs = 25'000;
     seen.heldMs = 60'000;
     seen.owner = { { "host", QStringLiteral("worker-7"), "" } };
@@ -62,9 +64,9 @@ void IncidentNoteTest::saysWhoHasItAndWhatWasDone()
     facts.acts = { forcedRelease() };
     facts.link = QStringLiteral("lockscope://open?uri=redis%3A%2F%2Fshop&db=0&key=orders%3A42");
     const QString note = incidentNote(facts);
-    for (const char* part : { "## Lock `orders:42`", "`shop:6379`, database 0", "`host worker-7`", "for 1 m 00 s",
-             "in 25.0 s", "`anna@ops-1`", "`worker-3 was killed`", "(token `#a1b2c3d4`) acquired the lock 5.4 s later",
-             "`lockscope://open" })
+    for (const char* part : { "## Lock `orders:42`", "`shop:6379`, database 0", "**Held by:** `worker-7",
+             "for 1 m 00 s", "in 25.0 s", "`anna@ops-1`", "`worker-3 was killed`",
+             "(token `#a1b2c3d4`) acquired the lock 5.4 s later", "`lockscope://open" })
         QVERIFY2(note.contains(QString::fromLatin1(part)), qPrintable(QString::fromLatin1(part) + u'\n' + note));
 }
 
@@ -73,6 +75,23 @@ void IncidentNoteTest::hasNoToken()
     const QString note = incidentNote(heldFacts());
     QVERIFY(!note.contains(QStringLiteral("very-secret")));
     QVERIFY(note.contains(tokenFingerprint("worker-7:4242:very-secret")));
+}
+
+void IncidentNoteTest::statesTheAgeAndTheHolderOnce()
+{
+    IncidentFacts facts = heldFacts();
+    LockInspection& seen = facts.impact.seen;
+    seen.confidence = 1;
+    seen.ttlMs = -1;
+    seen.heldMs = 7'200'000;
+    seen.waiters = 3;
+    facts.holds = { { tokenFingerprint(seen.token), seen.owner, noteTime - seen.heldMs, noteTime } };
+
+    const QString note = incidentNote(facts);
+    QVERIFY2(note.count(u"2 h") == 1 && note.count(u"worker-7") == 1, qPrintable(note));
+    for (const char* label : { "**Held by:**", "**Since:**", "**Ends by itself:**", "**Problem:**", "**Alive?**",
+             "**Waiting:** 3", "**Fencing:**", "**Afterwards:**", "### Who had it" })
+        QVERIFY2(note.contains(QLatin1StringView(label)), qPrintable(QLatin1StringView(label) + u'\n' + note));
 }
 
 void IncidentNoteTest::whatIsOldSaysSo()

@@ -114,14 +114,15 @@ void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
     QTRY_VERIFY_WITH_TIMEOUT(m_tab->findChild<ForceReleaseDialog*>(), patience);
     auto* dialog = m_tab->findChild<ForceReleaseDialog*>();
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), patience);
-    QVERIFY(!visibleText(*dialog).contains(stored));
+    QVERIFY(!visibleText(*dialog).contains(u"string, 32 bytes"));
     auto* more = dialog->findChild<QAbstractButton*>(u"moreOptions"_s);
     QCoreApplication::processEvents(); // the dialog makes room for what it has read
     const QSize folded = dialog->size();
     const QRect screen = dialog->screen()->availableGeometry();
     dialog->move(screen.left(), screen.bottom() - dialog->frameGeometry().height());
     more->click();
-    QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*dialog).contains(stored), qPrintable(visibleText(*dialog)), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        visibleText(*dialog).contains(u"string, 32 bytes"), qPrintable(visibleText(*dialog)), patience);
 
     // The opened facts need no scrolling on a screen of 720 lines, and the buttons stay on the screen.
     const auto* area = dialog->findChild<FormArea*>();

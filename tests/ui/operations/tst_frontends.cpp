@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/randomtoken.h"
+#include "common/widgets/formarea.h"
 #include "common/widgets/messagestrip.h"
 #include "connections/locklink.h"
 #include "deployment/livedeployment.h"
@@ -16,8 +17,11 @@
 #include "ui/windowfixture.h"
 
 #include <QCheckBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QRandomGenerator>
+#include <QRegularExpression>
+#include <QToolButton>
 
 #include <atomic>
 #include <set>
@@ -31,6 +35,8 @@ class FrontEndsTest final : public QObject {
 private Q_SLOTS:
     void allReleaseTheSameHolds_data();
     void allReleaseTheSameHolds();
+    void allDescribeALockAlike();
+    void pipedOutputKeepsItsLabels();
     void windowExplainsAnUnprovenAge();
     void windowKeepsANewHoldWithTheSameToken_data();
     void windowKeepsANewHoldWithTheSameToken();
@@ -54,6 +60,8 @@ private:
 
     static QList<Hold> randomHolds(QRandomGenerator& random);
     static void create(CliFixture& cli, const QList<Hold>& holds);
+    static void createBlockingLock(CliFixture& cli);
+    static QString terminalText(CliFixture& cli, const QString& line, const char* last);
     static Holds holdsOn(CliFixture& cli);
     static void releaseByCli(CliFixture& cli, const QString& filter);
     static void releaseByTerminal(CliFixture& cli, const QString& filter);
@@ -300,6 +308,95 @@ void FrontEndsTest::allReleaseTheSameHolds()
         QCOMPARE(QByteArrayList(left.begin(), left.end()).join('\n'),
             QByteArrayList(expected.begin(), expected.end()).join('\n'));
     }
+}
+
+/// A fair lock without a TTL, which has been held for two and a half hours while two clients are in its queue.
+void FrontEndsTest::createBlockingLock(CliFixture& cli)
+{
+    const QByteArray waiter = "3f2b8c1e-5d4a-4e6f-9a7b-1c2d3e4f5a6b";
+    BlockingClient client(cli.server().socketPath());
+    client.run({ "HSET", "lock:payout", "8743c9c0-0795-4907-87fd-6c719a6b4586:57", "1" });
+    client.run(
+        { "RESTORE", "lock:payout", "0", client.run({ "DUMP", "lock:payout" }).text, "REPLACE", "IDLETIME", "9000" });
+    client.run({ "RPUSH", "redisson_lock_queue:{lock:payout}", waiter + ":2", waiter + ":3" });
+}
+
+/// The screen once it shows `last`. The terminal UI is asked for the page of its first lock.
+QString FrontEndsTest::terminalText(CliFixture& cli, const QString& line, const char* last)
+{
+    cli.setEnvironment(QStringLiteral("TERM"), QStringLiteral("xterm-256color"));
+    PseudoTerminal terminal(160, 60);
+    const auto process = terminal.start(cliPath(), line.split(u' '), cli.environment());
+    if (line == u"watch" && terminal.waitForScreen(QStringLiteral(", complete")))
+        terminal.type("\r");
+
+    const bool isShown = terminal.waitForScreen(QString::fromLatin1(last));
+    const QString screen = terminal.picture().text();
+    if (line == u"watch")
+        terminal.type("\x03");
+    (void)CliFixture::finish(*process);
+    return isShown ? screen : QString(u"incomplete: " + screen.simplified());
+}
+
+void FrontEndsTest::allDescribeALockAlike()
+{
+    CliFixture cli(cliPath());
+    createBlockingLock(cli);
+
+    // The window reads the lock first, and stores its age for the others.
+    QStringList facts;
+    {
+        LiveWindow window(cli);
+        ForceReleaseDialog* dialog = window.open({}, "lock:payout");
+        QVERIFY(dialog);
+        keepPicture(*dialog, QStringLiteral("release-card"));
+        dialog->findChild<QToolButton*>(QStringLiteral("moreOptions"))->click();
+        for (const char* row : { "verdict", "holder", "waiters", "heldFor" })
+            facts += dialog->findChild<QLabel*>(QLatin1StringView(row))->text();
+
+        const auto* area = dialog->findChild<FormArea*>();
+        const auto fits = [area] { return area->widget()->heightForWidth(area->width()) <= area->height(); };
+        const bool needsNoScrolling = QTest::qWaitFor(fits, 5000);
+        keepPicture(*dialog, QStringLiteral("release-card-open"));
+        QVERIFY2(needsNoScrolling && dialog->height() <= 680, qPrintable(QString::number(dialog->height())));
+    }
+    const QString verdict = facts.takeFirst();
+    QVERIFY2(verdict.startsWith(u"Blocking") && facts.at(1) == u"2" && facts.at(2).contains(u"2 h 30 m"),
+        qPrintable(verdict + u'|' + facts.join(u'|')));
+
+    for (const auto& [line, last] : { std::pair("show lock:payout", "Fingerprint"),
+             std::pair("force-release lock:payout --any-token --dry-run", "Recommendation"),
+             std::pair("watch", "Afterwards") }) {
+        const QString screen = terminalText(cli, QString::fromLatin1(line), last);
+        const auto valueOf = [&screen](const char* label) {
+            const QString pattern = QStringLiteral(R"((?m)^ *%1  +(.*?) *$)").arg(QLatin1StringView(label));
+            return QRegularExpression(pattern).match(screen).captured(1);
+        };
+        const QStringList shown { valueOf("Holder"), valueOf("Waiters"), valueOf("Held for") };
+        QVERIFY2(shown == facts, qPrintable(facts.join(u'|') + u'\n' + screen));
+        QVERIFY2(screen.count(verdict.section(u':', 0, 0)) == 1 && screen.count(u"2 h 30 m") == 1, qPrintable(screen));
+    }
+}
+
+void FrontEndsTest::pipedOutputKeepsItsLabels()
+{
+    CliFixture cli(cliPath());
+    createBlockingLock(cli);
+    const auto labelsOf = [&cli](const QString& line, const QString& pattern) {
+        const QString text = QString::fromUtf8(cli.run(line.split(u' ')).out);
+        QStringList labels;
+        for (auto matches = QRegularExpression(pattern).globalMatch(text); matches.hasNext();)
+            labels += matches.next().captured(1);
+        labels.removeDuplicates();
+        return labels.join(u',');
+    };
+
+    QCOMPARE(labelsOf(QStringLiteral("show lock:payout"), QStringLiteral(R"((?m)^(\S+(?: for)?)  )")),
+        u"key,node,state,type,stored,family,confidence,token,fingerprint,owner,held for,problem,alive?,remaining,idle,"
+        u"waiters,beside,endings,next");
+    QCOMPARE(labelsOf(QStringLiteral("force-release lock:payout --any-token --dry-run"),
+                 QStringLiteral(R"((?m)^  (\S+): )")),
+        u"Stored,Related,Holder,Problem,Alive?,Waiting,Fencing,Afterwards");
 }
 
 void FrontEndsTest::windowExplainsAnUnprovenAge()

@@ -239,14 +239,14 @@ void ReleaseJourneyTest::nothingIsConfirmedWithoutTheServer()
             [list](int lock) { return list->locks().indexOfLock(lock, ReleaseListModel::State).data().toString(); });
     };
     const auto* age = dialog()->findChild<QLabel*>(QStringLiteral("heldFor"));
-    QTRY_VERIFY_WITH_TIMEOUT(countOf("still held") == 3 && age->text().contains(QStringLiteral("at most")), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(countOf("still held") == 3 && age->text().contains(u'≤'), patience);
     m_cli->server().kill();
     QTRY_VERIFY_WITH_TIMEOUT(m_window->status().link != LinkState::Ready, patience);
     QCOMPARE(countOf("unconfirmed") + countOf("not read"), 3);
-    QVERIFY2(age->text().contains(QStringLiteral("at least")), qPrintable(age->text()));
+    QVERIFY2(age->text().contains(u'≥'), qPrintable(age->text()));
     QTRY_COMPARE_WITH_TIMEOUT(countOf("not read"), 3, patience);
     const QString frozen = age->text();
-    QVERIFY2(frozen.contains(QStringLiteral("at least")), qPrintable(frozen));
+    QVERIFY2(frozen.contains(u'≥'), qPrintable(frozen));
     QTest::qWait(1100);
     QCOMPARE(age->text(), frozen);
 }

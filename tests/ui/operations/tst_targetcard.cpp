@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "assessment/assessmenttext.h"
+#include "assessment/card/lockcard.h"
 #include "base/text/bytetext.h"
 #include "common/widgets/bytesview.h"
+#include "common/widgets/messagestrip.h"
 #include "families/familyregistry.h"
+#include "operations/releaseheading.h"
 #include "operations/targetcard.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
@@ -25,6 +27,9 @@ private Q_SLOTS:
     void anotherLockIsShownWhole();
     void dangerAndTheWayRoundItAreSaid();
     void whatIsOverCountsNoMore();
+    void aBriefCardKeepsEveryWarning();
+    void unconfirmedWaitersAreOnlyPossiblyBlocked();
+    void nobodyIsToldToProceedUnderAWarning();
 
 private:
     static ReleaseCandidate candidate(const QByteArray& family);
@@ -74,55 +79,49 @@ void TargetCardTest::factsStandInColumns()
         left += label->mapTo(&card, QPoint()).x();
         subjects += label->accessibleName();
     }
-    QVERIFY2(subjects.contains(QStringLiteral("Waiting")), qPrintable(subjects.join(QLatin1Char(','))));
-    QVERIFY(subjects.size() >= 4);
+    QVERIFY2(subjects.contains(QStringLiteral("Fencing")), qPrintable(subjects.join(QLatin1Char(','))));
+    QVERIFY(subjects.size() >= 3);
+    for (const char* row : { "verdict", "holder", "waiters", "heldFor" })
+        left += card.findChild<QLabel*>(QLatin1StringView(row))->mapTo(&card, QPoint()).x();
     QCOMPARE(left.size(), 1);
 }
 
 void TargetCardTest::waitersOfAnUnknownFamilyAreSaid()
 {
     const TargetCard card(candidate({}));
-    const QString text = visibleText(card);
-    QVERIFY2(text.contains(QStringLiteral("Unknown: the lock library was not recognized")), qPrintable(text));
-    QVERIFY2(!text.contains(QStringLiteral("Unknown: \n")), qPrintable(text));
+    QCOMPARE(valueOf(card, QStringLiteral("Waiters:")), QStringLiteral("unknown"));
 }
 
 void TargetCardTest::theHolderLivesAsTheTableSays()
 {
-    const auto lifeOf = [](const ReleaseCandidate& seen) {
-        const TargetCard card(seen);
-        for (const QLabel* label : card.findChildren<QLabel*>()) {
-            if (label->accessibleName() == QStringLiteral("Alive?"))
-                return label->text();
-        }
-        return QString();
-    };
+    const auto lifeOf
+        = [](const ReleaseCandidate& seen) { return valueOf(TargetCard(seen), QStringLiteral("Holder:")); };
     ReleaseCandidate seen = candidate("plain");
-    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("Unknown")), qPrintable(lifeOf(seen)));
+    QCOMPARE(lifeOf(seen), QStringLiteral("unknown"));
     RenewalRhythm rhythm;
     rhythm.periodMs = 10'000;
     rhythm.overdue = 2;
     rhythm.lastBeat = SystemClock::instance().now() - 30s;
     seen.seen.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
     const SteadyTime now = seen.seen.verifiedAt = seen.found.at = SystemClock::instance().now();
-    QCOMPARE(lifeOf(seen), livenessText(seen.seen, assess(seen.seen, now), now));
-    QVERIFY2(lifeOf(seen).contains(QStringLiteral("30 s ago")), qPrintable(lifeOf(seen)));
+    QCOMPARE(lifeOf(seen), lockCard(seen.seen, { .now = now }).fact(CardFact::Holder).line());
+    QVERIFY2(lifeOf(seen).contains(QStringLiteral("stopped renewing")), qPrintable(lifeOf(seen)));
     // Renewed while somebody looks: that counts more than what was missed before.
     seen.seen.deadline = SystemClock::instance().now() + 5s;
-    QVERIFY2(lifeOf(seen).startsWith(QStringLiteral("The holder is alive: it renewed")), qPrintable(lifeOf(seen)));
+    QVERIFY2(lifeOf(seen).contains(QStringLiteral("(alive; renewed")), qPrintable(lifeOf(seen)));
 }
 
 void TargetCardTest::whatWasShownBeforeIsGone()
 {
     TargetCard card(candidate("plain"));
-    QVERIFY(visibleText(card).contains(QStringLiteral("Waiting:")));
+    QVERIFY(visibleText(card).contains(QStringLiteral("Fencing:")));
     ReleaseCandidate pending = candidate("plain");
     pending.impact.reset();
     pending.look = ReleaseCandidate::Look::Pending;
     card.show(pending, false);
-    QVERIFY(!visibleText(card).contains(QStringLiteral("Waiting:")));
+    QVERIFY(!visibleText(card).contains(QStringLiteral("Fencing:")));
     card.show(candidate("plain"), false);
-    QVERIFY(visibleText(card).contains(QStringLiteral("Waiting:")));
+    QVERIFY(visibleText(card).contains(QStringLiteral("Fencing:")));
 }
 
 void TargetCardTest::dangerAndTheWayRoundItAreSaid()
@@ -161,7 +160,8 @@ void TargetCardTest::everyMasterIsTold()
 void TargetCardTest::anotherLockIsShownWhole()
 {
     TargetCard card(candidate("plain"));
-    QVERIFY(visibleText(card).contains(u"Token:") && !visibleText(card).contains(u"Holder:"));
+    QVERIFY(visibleText(card).contains(u"Token:"));
+    QCOMPARE(valueOf(card, QStringLiteral("Holder:")), QStringLiteral("unknown"));
     QVERIFY(!visibleText(card).contains(QStringLiteral("Database:")));
     ReleaseCandidate other = candidate("plain");
     other.seen.key = "lock:b";
@@ -185,21 +185,74 @@ void TargetCardTest::whatIsOverCountsNoMore()
 {
     ReleaseCandidate lock = candidate("plain");
     TargetCard card(lock);
-    QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("no longer held by this holder"));
+    QVERIFY(valueOf(card, QStringLiteral("TTL:")) != QStringLiteral("no longer held by this holder"));
     for (const auto look : { ReleaseCandidate::Look::Gone, ReleaseCandidate::Look::HolderChanged }) {
         lock.look = look;
         card.show(lock, false);
-        QCOMPARE(valueOf(card, QStringLiteral("Remaining:")), QStringLiteral("no longer held by this holder"));
+        QCOMPARE(valueOf(card, QStringLiteral("TTL:")), QStringLiteral("no longer held by this holder"));
         lock.look = ReleaseCandidate::Look::Same; // taken again with the same token
         card.show(lock, false);
-        QVERIFY(valueOf(card, QStringLiteral("Remaining:")) != QStringLiteral("no longer held by this holder"));
+        QVERIFY(valueOf(card, QStringLiteral("TTL:")) != QStringLiteral("no longer held by this holder"));
     }
     // After the act nobody follows it.
     lock.result = ForceReleaseResult();
     for (const auto outcome : { ReleaseOutcome::Released, ReleaseOutcome::Refused, ReleaseOutcome::OutcomeUnknown }) {
         lock.result->outcome = outcome;
         card.show(lock, false);
-        QCOMPARE(valueOf(card, QStringLiteral("Remaining:")), QString());
+        QCOMPARE(valueOf(card, QStringLiteral("TTL:")), QString());
+    }
+}
+
+void TargetCardTest::aBriefCardKeepsEveryWarning()
+{
+    ReleaseCandidate lock = candidate("bull");
+    lock.impact->evidence = { HolderEvidence::Verdict::Connected, 4, { { 7, "10.0.0.7:4000", "web-7" } } };
+    TargetCard card(lock);
+    card.setBrief(true);
+
+    const QString text = visibleText(card);
+    QVERIFY2(text.contains(u"10.0.0.7:4000") && text.contains(u"fails permanently"), qPrintable(text));
+    QVERIFY2(!text.contains(u"Fencing"), qPrintable(text));
+}
+
+void TargetCardTest::unconfirmedWaitersAreOnlyPossiblyBlocked()
+{
+    const SteadyTime now = SystemClock::instance().now();
+    ReleaseCandidate lock = candidate("plain");
+    lock.seen.family = lock.found.family;
+    lock.seen.confidence = 1;
+    lock.seen.acquiredAt = lock.seen.firstSeen = now - 20min;
+    lock.seen.verifiedAt = now;
+    LockDoubts doubts;
+    doubts.polledSince = now - 10min;
+    doubts.lastPolled = now;
+    lock.seen.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+
+    TargetCard card(lock);
+    card.setBrief(true);
+    QCOMPARE(valueOf(card, QStringLiteral("Verdict:")), QStringLiteral("Possibly blocking"));
+}
+
+void TargetCardTest::nobodyIsToldToProceedUnderAWarning()
+{
+    const SteadyTime now = SystemClock::instance().now();
+    ReleaseCandidate dead = candidate("plain");
+    dead.seen.family = dead.found.family;
+    dead.seen.confidence = 1;
+    dead.seen.hasToken = true;
+    dead.seen.acquiredAt = dead.seen.firstSeen = now - 20min;
+    dead.seen.verifiedAt = now;
+    HoldEvidence evidence;
+    evidence.isHolderGone = true;
+    dead.seen.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+    ReleaseReview review({ dead.seen });
+    review.setImpact(0, *dead.impact);
+
+    for (const bool isProduction : { false, true }) {
+        ReleaseHeading heading({ QStringLiteral("db-1"), isProduction, {}, {} }, review, nullptr);
+        heading.refresh(review, ReleaseTally::of(review));
+        QCOMPARE(heading.strip()->tone(), isProduction ? Tone::Danger : Tone::Info);
+        QCOMPARE(visibleText(heading).contains(u"proceed"), !isProduction);
     }
 }
 

@@ -51,7 +51,7 @@ void CliAlertTraceTest::theAlertNamesHolderAndWaiters()
     QTRY_VERIFY_WITH_TIMEOUT(!m_alerts->firingKeys("billing").isEmpty(), 60'000);
     const QByteArray message = told().split('\n').first();
     for (const QByteArray& expected :
-        QByteArrayList { "billing-worker-1", "The holder is alive", "Blocking", lock.waiter.address().toLatin1() })
+        QByteArrayList { "billing-worker-1", "alive", "Blocking", lock.waiter.address().toLatin1() })
         QVERIFY2(message.contains(expected), message.constData());
     QVERIFY(m_alerts->cli().run({ QStringLiteral("audit") }).out.contains("alert rule billing"));
     // The rate limit sends the next alert without a trace.

@@ -86,7 +86,7 @@ void BoardTraceTest::showsResultsWhileTheTokenHolds()
     QVERIFY(board.press("\x1b", "r release"));
     QVERIFY(board.terminal.waitForScreen(holder));
     board.terminal.type("\r");
-    QVERIFY(board.terminal.waitForScreen(u"billing (" + holder + u')') && board.shows("The holder is alive"));
+    QVERIFY(board.terminal.waitForScreen(u"billing (" + holder + u')') && board.shows("(alive"));
     board.lock.stop();
     board.fixture.client.run({ "SET", "lock:invoices", "successor", "PX", "300000" });
     QVERIFY(board.terminal.waitUntilGone(holder));
@@ -101,10 +101,10 @@ void BoardTraceTest::diagnosesAndListsProblems()
     QVERIFY(board.shows("lock:invoices") && board.press("d", "y start"));
     QCOMPARE(board.fixture.monitorCalls(), 0);
     QVERIFY(board.press("y", "DIAGNOSING"));
-    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("billing is alive, no handover"); }, 60'000),
+    QVERIFY2(QTest::qWaitFor([&board] { return board.shows("Blocking    lock:invoices"); }, 60'000),
         qPrintable(board.terminal.picture().text()));
-    QVERIFY(board.shows("blocking") && board.shows("1 blocked"));
-    QVERIFY(board.press("p", "1 problem found") && board.press("\r", "The holder is alive"));
+    QVERIFY(board.shows("blocking") && board.shows("1 client waiting"));
+    QVERIFY(board.press("p", "1 problem found") && board.press("\r", "(alive"));
     QCOMPARE(board.quit(), 0);
 }
 

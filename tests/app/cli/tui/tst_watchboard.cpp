@@ -217,7 +217,7 @@ void WatchBoardTest::theMouseChoosesAndOpens()
     const QString third = picture.line(6);
     board->terminal.type("\x1b[<0;40;7M\x1b[<0;40;7m");
     board->terminal.type("\x1b[<0;40;7M\x1b[<0;40;7m");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Held since")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Held for")));
     QVERIFY2(third.contains(picture.line(0).section(QLatin1Char(' '), 0, 0)), qPrintable(picture.text()));
     leave(*board);
 }
@@ -241,8 +241,8 @@ void WatchBoardTest::oneLockAnswersTheFourQuestions()
     const auto board = open();
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     board->terminal.type("\r");
-    for (const char* answer : { "Holder       host web-7, pid 99", "Held since", "Alive?",
-             "Expires      never: the lock has no TTL", "Afterwards" })
+    for (const char* answer :
+        { "Verdict", "Holder       web-7", "Waiters", "Held for", "TTL          none (never expires)", "Afterwards" })
         QVERIFY2(board->terminal.waitForScreen(QLatin1StringView(answer)), answer);
     m_cli->ask({ "DEL", "lock:forever" });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("the lock is not held")));
@@ -548,7 +548,7 @@ void WatchBoardTest::thePastIsToldAgain()
     }
     QVERIFY2(board->terminal.waitForScreen(QStringLiteral("lock:late")), qPrintable(board->terminal.picture().text()));
     board->terminal.type("\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Held since")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Held for")));
     board->terminal.type("r");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("History is read-only: locks cannot be released here.")));
     leave(*board);

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/output/terminalstyle.h"
+#include "reports/cardlines.h"
+
+namespace lockscope::cli {
+
+/// The lines in two columns, for a terminal. Commands and single words, such as tokens, are not broken.
+[[nodiscard]] QString cardBlockText(const QList<CardLine>& lines, const TerminalStyle& style);
+/// `text` in the color of a card's tone.
+[[nodiscard]] QString paintedInTone(const QString& text, CardTone tone, const TerminalStyle& style);
+
+} // namespace lockscope::cli

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/cardsentences.h"
+
+#include "assessment/card/cardevidence.h"
+#include "assessment/card/cardwords.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+QString cardVerdictText(const LockCard& card)
+{
+    return card.reason.isEmpty() ? card.verdict : CardWords::tr("%1: %2").arg(card.verdict, card.reason);
+}
+
+QString cardProblemText(const LockCard& card)
+{
+    return card.tone == CardTone::Warning || card.tone == CardTone::Critical ? cardVerdictText(card) : card.reason;
+}
+
+QString cardWaitersText(const LockCard& card)
+{
+    const auto names = std::ranges::find_if(card.evidence, [](const CardEvidence& line) {
+        return line.label == CardWords::tr("Waiting") || line.label == CardWords::tr("Refused");
+    });
+    const QString waiters = card.fact(CardFact::Waiters).line();
+    return names == card.evidence.end() ? waiters : CardWords::tr("%1: %2").arg(waiters, names->text);
+}
+
+CardEvidence waiterNamesEvidence(const QString& names) { return { CardWords::tr("Waiting"), names }; }
+
+QString evidenceSentence(const CardEvidence& evidence)
+{
+    const bool isSentence = evidence.label == sentenceEvidence({}, false).label;
+    return isSentence ? evidence.text : labeledSentence(evidence.label, evidence.text);
+}
+
+QString labeledSentence(const QString& label, const QString& text)
+{
+    return QCoreApplication::translate("lockscope::Alerts", "%1: %2.").arg(label, text);
+}
+
+} // namespace lockscope

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/card/lockcard.h"
+
+// Parts of a card as running text, for alerts and for output with fixed labels. Pure functions, for any thread.
+
+namespace lockscope {
+
+/// `Blocking: the lock does not change hands`
+[[nodiscard]] QString cardVerdictText(const LockCard& card);
+/// The same, but only the reason if the verdict is no warning; then it may be empty.
+[[nodiscard]] QString cardProblemText(const LockCard& card);
+/// The waiters, followed by the names that the evidence has. Empty if the card has no such fact.
+[[nodiscard]] QString cardWaitersText(const LockCard& card);
+/// The evidence that names the waiters, as cardWaitersText() finds it.
+[[nodiscard]] CardEvidence waiterNamesEvidence(const QString& names);
+/// `Renewals: every 10 s.`; a sentence stays as it is.
+[[nodiscard]] QString evidenceSentence(const CardEvidence& evidence);
+/// `Held for: 34 s.`
+[[nodiscard]] QString labeledSentence(const QString& label, const QString& text);
+
+} // namespace lockscope

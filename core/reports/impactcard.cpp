@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/impactcard.h"
+
+#include "assessment/advice/blockedholder.h"
+#include "assessment/card/cardevidence.h"
+#include "assessment/card/cardsentences.h"
+#include "assessment/card/cardwords.h"
+#include "base/durationtext.h"
+#include "base/errortext.h"
+#include "base/text/bytetext.h"
+#include "base/text/plural.h"
+#include "families/model/lockholders.h"
+#include "reports/facts/cardfacts.h"
+
+#include <limits>
+
+namespace lockscope {
+
+namespace {
+
+struct ImpactCardWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Impact)
+};
+
+constexpr qsizetype mostNamedByRead = 3;
+constexpr int widestNameByRead = 60;
+
+/// Empty unless the list of clients has a connection that may be the holder's.
+QString openConnectionsWarning(const HolderEvidence& evidence)
+{
+    if (evidence.verdict != HolderEvidence::Verdict::Connected)
+        return {};
+
+    QStringList clients;
+    for (const QList<ClientSeen> named = evidence.clients.mid(0, mostNamedByRead); const ClientSeen& client : named) {
+        clients += ImpactCardWords::tr("%1 %2 (%3), idle for %4")
+                       .arg(displayText(client.address), displayText(client.name, widestNameByRead), client.why,
+                           durationText(std::chrono::seconds(client.idleSeconds)));
+    }
+    if (evidence.clients.size() > clients.size())
+        clients += QStringLiteral("…");
+    return ImpactCardWords::tr("The holder is probably still connected: %1.").arg(clients.join(QStringLiteral("; ")));
+}
+
+/// Why the list of clients says nothing about the holder; empty if it does, or if it was not read.
+QString missingConnectionText(const HolderEvidence& evidence)
+{
+    switch (evidence.verdict) {
+    case HolderEvidence::Verdict::NotSeen:
+        return ImpactCardWords::tr("None of the %1 open connections appears to belong to this holder. This does not "
+                                   "prove that the holder is gone.",
+            nullptr, pluralCount(evidence.connections))
+            .arg(evidence.connections);
+    case HolderEvidence::Verdict::Undecidable:
+        return ImpactCardWords::tr("The token does not identify a connection.");
+    case HolderEvidence::Verdict::NotPermitted:
+        return ImpactCardWords::tr("This user lacks permission to list clients (+client|list).");
+    case HolderEvidence::Verdict::Connected:
+    case HolderEvidence::Verdict::Unasked:
+        break;
+    }
+    return {};
+}
+
+/// A watch does not ask for the queue or the subscribers of every lock, but a read of one lock does.
+void addWaitersOfRead(LockCard& card, const Assessment& verdict, const LockInspection& seen)
+{
+    CardValue& waiters = card.fact(CardFact::Waiters);
+    if (seen.waiters > verdict.waiters && (seen.waiters > 0 || !verdict.isContended)) {
+        HoldFacts counted;
+        counted.waiters = qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max()));
+        waiters = waitersValue(counted);
+    }
+    if (waiters.certainty == ValueCertainty::Unknown)
+        waiters.note = seen.waitersReason;
+
+    QStringList names;
+    for (const QByteArray& waiter : seen.firstWaiters)
+        names += displayText(waiter, widestNameByRead);
+    if (names.isEmpty() || cardWaitersText(card) != waiters.line())
+        return;
+    if (seen.waiters > names.size())
+        names += QStringLiteral("…");
+    card.evidence.prepend(waiterNamesEvidence(names.join(QStringLiteral(", "))));
+}
+
+QString aliveAnswer(const LockCard& card, const QString& missingConnection)
+{
+    const QString status = card.fact(CardFact::Holder).remark();
+    const bool isUnknown = status.isEmpty() && card.warnings.isEmpty();
+
+    QStringList sentences { isUnknown ? ImpactCardWords::tr("Unknown.") : QString() };
+    if (!status.isEmpty())
+        sentences += ImpactCardWords::tr("%1.", "a phrase as a sentence").arg(capitalized(status));
+    sentences += card.warnings;
+    sentences += missingConnection;
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+/// `impact` is the read of the sheet's key, and may be null.
+ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impact, const CardContext& context)
+{
+    ImpactCard result { sheetCard(sheet, context), sheet };
+    LockCard& card = result.card;
+    const Assessment verdict = sheet.hold ? assess(*sheet.hold, sheet.takenAt) : Assessment();
+    const bool wasTraced = sheet.hold && !evidenceIn(*sheet.hold).holders.isEmpty();
+    result.isHolderAlive = verdict.liveness == Liveness::Alive;
+    result.isContended = verdict.isContended || (impact && impact->seen.waiters > 0);
+
+    // A release can hit a blocked holder even if the lock has no problem.
+    if (sheet.hold)
+        card.warnings += blockedHolderEvidence(*sheet.hold, verdict);
+
+    QString missingConnection;
+    if (impact && impact->seen.exists) {
+        if (!sheet.hold && !impact->seen.held)
+            card.verdict = CardWords::tr("Free");
+        if (!sheet.hold && impact->seen.family != FamilyId::None)
+            card.fact(CardFact::Waiters) = waitersValue({});
+        addWaitersOfRead(card, verdict, impact->seen);
+
+        card.warnings += openConnectionsWarning(impact->evidence);
+        if (verdict.liveness == Liveness::Unknown && verdict.lastSign == unknownTime && !wasTraced)
+            missingConnection = missingConnectionText(impact->evidence);
+    }
+    card.warnings.removeAll(QString());
+    card.warnings.removeDuplicates();
+    if (sheet.hold && !missingConnection.isEmpty())
+        card.evidence += sentenceEvidence(missingConnection, false);
+
+    const bool hasProblem = verdict.problem || card.tone != CardTone::Muted;
+    const bool namesClient = wasTraced && holderCountOf(*sheet.hold) <= 1;
+    const QString waiters = cardWaitersText(card);
+    result.problem = { ImpactCardWords::tr("Problem"), hasProblem ? cardProblemText(card) : QString() };
+    result.client = { ImpactCardWords::tr("Client"), namesClient ? card.fact(CardFact::Holder).text : QString() };
+    result.alive = { ImpactCardWords::tr("Alive?"), aliveAnswer(card, missingConnection),
+        result.isHolderAlive || !card.warnings.isEmpty() };
+    result.waiting = { ImpactCardWords::tr("Waiting"), waiters.isEmpty() ? waitersValue({}).line() : waiters };
+    return result;
+}
+
+} // namespace
+
+ImpactCard impactCard(const ReleaseImpact& impact, const CardContext& context)
+{
+    FactSheet sheet = factSheetOf(factSourcesOf(impact));
+
+    // The operator may have marked a key as a lock although it does not look like one.
+    const bool isListed = impact.known && impact.known->id.isValid();
+    if (isListed && impact.seen.exists && impact.seen.held)
+        sheet.hold = impact.known;
+    return cardOfSheetAndRead(sheet, &impact, context);
+}
+
+ImpactCard watchedHoldCard(
+    const LockRecord& hold, const ReleaseImpact* impact, FactSources sources, const CardContext& context)
+{
+    // What an earlier read found must not appear as the present state of an unconfirmed lock.
+    const ReleaseImpact* read = hold.state == LockState::Stale ? nullptr : impact;
+    sources.key = hold.key;
+    sources.database = hold.database;
+    sources.lock = &hold;
+    sources.reading = read ? &read->seen : nullptr;
+    sources.connections = read ? &read->evidence : nullptr;
+
+    FactSheet sheet = factSheetOf(sources);
+    sheet.hold = hold;
+    return cardOfSheetAndRead(sheet, read, context);
+}
+
+} // namespace lockscope
