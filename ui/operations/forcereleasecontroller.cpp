@@ -8,7 +8,6 @@
 #include "common/presentation.h"
 #include "common/sentacts.h"
 #include "common/sessiontrace.h"
-#include "problemlines/decisionfacts.h"
 
 #include <QSet>
 #include <QTimer>
@@ -142,9 +141,6 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
     const QList<DeadlockExit> exits = m_selection.count() == 1
         ? deadlockExits(m_session.trace().problems().diagnosis(), review.at(0).seen)
         : QList<DeadlockExit>();
-    const QString usualHold = m_selection.count() == 1
-        ? usualHoldComparison(review.at(0).seen, m_session.trace().problems().diagnosis())
-        : QString();
     auto* release
         = new LockRelease(*m_session.deployment(), std::move(review), { .isWatched = true, .isBulk = true }, this);
     const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count(),
@@ -154,7 +150,7 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
             return deployment ? deployment->askHolder(request)
                               : readyFuture(Result<AskReport>(fail(ErrorKind::Cancelled)));
         },
-        &m_session.trace(), m_selection.batchCount(), m_selection.coverage(), exits, usualHold };
+        &m_session.trace(), m_selection.batchCount(), m_selection.coverage(), exits };
     m_dialog = new ForceReleaseDialog(*release, options, m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     m_dialog->setModal(true);

@@ -81,8 +81,8 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_isSelectionComplete(options.coverage.isComplete())
     , m_keepsSize(release.review().count() > 1 || options.selectedCount > 1)
     , m_form(new ReleaseForm(options.entries.order, release.review().count() > 1, options.isProduction(), this))
-    , m_heading(new ReleaseHeading(
-          { options.server, options.isProduction(), options.usualHold, options.deadlockExits }, release.review(), this))
+    , m_heading(
+          new ReleaseHeading({ options.server, options.isProduction(), options.deadlockExits }, release.review(), this))
     , m_limit(new MessageStrip(this))
     , m_anyWarning(new MessageStrip(this))
     , m_counters(new MessageStrip(this))
@@ -398,7 +398,6 @@ void ForceReleaseDialog::refreshOptions()
     const bool isOpen = m_more->isChecked() && !isFinished;
     m_more->setVisible(!isFinished);
     m_card->setBrief(!isOpen);
-    m_heading->setExpanded(isOpen);
     m_act->setVisible(isOpen || (!isRelease && !isFinished));
     m_commandBox->setVisible(isOpen);
     m_anyToken->setVisible(

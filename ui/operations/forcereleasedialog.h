@@ -53,7 +53,6 @@ public:
         qsizetype batch = 1; ///< the number of this batch, from 1
         Coverage coverage = Coverage::complete(); ///< of the selection
         QList<DeadlockExit> deadlockExits {}; ///< if the one lock is part of a deadlock
-        QString usualHold {}; ///< the one lock's hold beside those of its group; may be empty
 
         [[nodiscard]] bool isProduction() const { return environment == Environment::Production; }
     };

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaseheading.h"
 
-#include "base/errortext.h"
-#include "common/locktext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -46,7 +44,6 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     , m_isProduction(facts.isProduction)
     , m_warning(new MessageStrip(this))
     , m_advice(textLabel({}, this))
-    , m_usualHold(textLabel(capitalized(boundsInWords(facts.usualHold)), this))
     , m_holders(textLabel({}, this))
     , m_exits(new QWidget(this))
 {
@@ -58,7 +55,7 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     makeBold(server);
     makeBold(m_advice);
     buildExits(facts.exits, review);
-    addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_usualHold, m_holders, m_exits });
+    addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_holders, m_exits });
 }
 
 void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseReview& review)
@@ -92,11 +89,6 @@ void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview&
     if (coverage.has(BlindSpot::Kind::UnknownAges))
         lines += tr("To release the skipped locks anyway, remove the age condition from the filter.");
     strip->showMessage(Tone::Warning, tr("Some matching locks may not be selected."), lines.join(QLatin1Char('\n')));
-}
-
-void ReleaseHeading::setExpanded(bool isExpanded)
-{
-    m_usualHold->setVisible(isExpanded && !m_usualHold->text().isEmpty());
 }
 
 void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& tally)

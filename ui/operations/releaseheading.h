@@ -21,7 +21,6 @@ public:
     struct Facts {
         QString server; ///< without secrets
         bool isProduction = false;
-        QString usualHold; ///< may be empty
         QList<DeadlockExit> exits;
     };
 
@@ -32,7 +31,6 @@ public:
     /// Says which matching locks the selection may have missed.
     void addOmissions(const Coverage& coverage, const ReleaseReview& review);
     void refresh(const ReleaseReview& review, const ReleaseTally& tally);
-    void setExpanded(bool isExpanded);
     void setExitsEnabled(bool isEnabled) { m_exits->setEnabled(isEnabled); }
 
 Q_SIGNALS:
@@ -45,7 +43,6 @@ private:
     const bool m_isProduction;
     MessageStrip* m_warning;
     QLabel* m_advice;
-    QLabel* m_usualHold;
     QLabel* m_holders;
     QWidget* m_exits;
 };

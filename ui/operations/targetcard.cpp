@@ -7,11 +7,13 @@
 #include "base/text/bytetext.h"
 #include "common/factsheetview.h"
 #include "common/locktext.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
+#include "deployment/problemwatch.h"
 #include "families/model/ownerhints.h"
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
@@ -29,6 +31,8 @@ namespace lockscope {
 namespace {
 
 constexpr int maximumCardToken = 80;
+/// In pixels. With all its rows, the dialog must still fit a screen of 720 lines.
+constexpr int denseRowSpacing = 2;
 
 QLabel* cardLine(QWidget* parent)
 {
@@ -195,6 +199,7 @@ void TargetCard::build()
 void TargetCard::show(const ReleaseCandidate& candidate, bool anyToken)
 {
     m_candidate = candidate;
+    m_form->setVerticalSpacing(m_isBrief ? -1 : denseRowSpacing);
     m_anyToken = anyToken && !candidate.chosen;
     m_isUnconfirmed = isUnconfirmed(candidate, SystemClock::instance().now(), m_validity);
     showSeen(currentRecord(candidate, SystemClock::instance().now(), m_validity), candidate.namesDatabase);
@@ -243,8 +248,10 @@ ImpactCard TargetCard::currentCard() const
     const bool isStillHeld = m_candidate.look == ReleaseCandidate::Look::Same && !m_candidate.result;
     const ReleaseImpact* impact = isStillHeld && m_candidate.impact ? &*m_candidate.impact : nullptr;
     const FactSources sources { .now = EvidenceMoment::of(SystemClock::instance()) };
-    ImpactCard described = watchedHoldCard(
-        hold, impact, m_trace ? presentFactSources(*m_trace, sources) : sources, { .disclosure = Disclosure::Tokens });
+    const CardContext context { .disclosure = Disclosure::Tokens,
+        .report = m_trace ? &m_trace->problems().diagnosis() : nullptr };
+    ImpactCard described
+        = watchedHoldCard(hold, impact, m_trace ? presentFactSources(*m_trace, sources) : sources, context);
 
     // The dialog's own reads can show a renewal before the list has it.
     if (isRenewedSinceSelection(m_candidate) && !m_isUnconfirmed && !described.isHolderAlive) {

@@ -8,7 +8,7 @@ namespace lockscope::cli {
 
 QString cardBlockText(const QList<CardLine>& lines, const TerminalStyle& style)
 {
-    constexpr int valueColumn = 14;
+    constexpr int valueColumn = 15;
     QString text;
     for (const CardLine& line : lines) {
         const QString label = line.label.isEmpty() ? QString() : QString(u"  " + line.label);

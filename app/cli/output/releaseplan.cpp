@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/output/releaseimpact.h"
+#include "cli/output/texttable.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "operations/release/acttext.h"
@@ -149,13 +150,15 @@ QString plannedLockText(const ReleaseCandidate& candidate, const std::optional<I
 }
 
 /// What stands in the way of the action, and how it is done.
-QString plannedActText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail)
+QString plannedActText(const ReleaseImpact& impact, const ForceReleaseTarget& target, PlanDetail detail, int width)
 {
     QString text;
     if (const QString missing = missingRightsText(impact, target.act); !missing.isEmpty())
         text += QStringLiteral("  %1\n").arg(missing);
-    if (detail != PlanDetail::Brief)
-        text += QStringLiteral("  %1\n").arg(actExplanation(target.family, target.act));
+    if (detail != PlanDetail::Brief) {
+        const QString explanation = actExplanation(target.family, target.act);
+        text += width > 0 ? hangingLines({}, explanation, 2, width) : QStringLiteral("  %1\n").arg(explanation);
+    }
     if (detail == PlanDetail::Commands)
         text += actShellCommand(target, impact.seen.node) + QLatin1Char('\n');
     return text;
@@ -275,7 +278,7 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
                                     : pipedImpactText(*candidate.impact, *described);
         }
         if (wasWeighed)
-            text += plannedActText(*candidate.impact, target, detail);
+            text += plannedActText(*candidate.impact, target, detail, style.width);
         for (const ForceReleaseResult& other : expected.mid(1, detail == PlanDetail::Commands ? -1 : 0))
             text += actShellCommand(other.target, candidate.found.node) + QLatin1Char('\n');
     }

@@ -64,9 +64,9 @@ void IncidentNoteTest::saysWhoHasItAndWhatWasDone()
     facts.acts = { forcedRelease() };
     facts.link = QStringLiteral("lockscope://open?uri=redis%3A%2F%2Fshop&db=0&key=orders%3A42");
     const QString note = incidentNote(facts);
-    for (const char* part : { "## Lock `orders:42`", "`shop:6379`, database 0", "**Held by:** `worker-7",
-             "for 1 m 00 s", "in 25.0 s", "`anna@ops-1`", "`worker-3 was killed`",
-             "(token `#a1b2c3d4`) acquired the lock 5.4 s later", "`lockscope://open" })
+    for (const char* part : { "## Lock `orders:42`", "`shop:6379`, database 0", "`host worker-7`", "for 1 m 00 s",
+             "in 25.0 s", "`anna@ops-1`", "`worker-3 was killed`", "(token `#a1b2c3d4`) acquired the lock 5.4 s later",
+             "`lockscope://open" })
         QVERIFY2(note.contains(QString::fromLatin1(part)), qPrintable(QString::fromLatin1(part) + u'\n' + note));
 }
 

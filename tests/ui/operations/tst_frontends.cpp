@@ -35,6 +35,7 @@ class FrontEndsTest final : public QObject {
 private Q_SLOTS:
     void allReleaseTheSameHolds_data();
     void allReleaseTheSameHolds();
+    void allDescribeALockAlike_data();
     void allDescribeALockAlike();
     void pipedOutputKeepsItsLabels();
     void windowExplainsAnUnprovenAge();
@@ -338,12 +339,32 @@ QString FrontEndsTest::terminalText(CliFixture& cli, const QString& line, const 
     return isShown ? screen : QString(u"incomplete: " + screen.simplified());
 }
 
+void FrontEndsTest::allDescribeALockAlike_data()
+{
+    QTest::addColumn<bool>("hasTimeInToken");
+    QTest::addColumn<QString>("expected");
+    QTest::newRow("idle fair lock") << false << QStringLiteral(R"(^Blocking.*\|8743c9c0.*\|2\|2 h 30 m$)");
+    QTest::newRow("time in the token") << true << QStringLiteral(R"(\|web-3.*\|unknown.*\|≤ 2 h 30 m$)");
+}
+
 void FrontEndsTest::allDescribeALockAlike()
 {
+    QFETCH(const bool, hasTimeInToken);
+    QFETCH(const QString, expected);
     CliFixture cli(cliPath());
-    createBlockingLock(cli);
+    const QByteArray token = "web-3:2231:" + QByteArray::number(QDateTime::currentMSecsSinceEpoch() - 9'000'000);
 
-    // The window reads the lock first, and stores its age for the others.
+    // A read of a hash resets its idle time, so each view gets the lock anew. Only a watch can verify an idle time.
+    const auto createLock = [&] {
+        cli.ask({ "FLUSHALL" });
+        if (hasTimeInToken)
+            cli.ask({ "SET", "lock:payout", token, "EX", "600" });
+        else
+            createBlockingLock(cli);
+    };
+    const auto comparableAge = [hasTimeInToken](const QString& age) { return hasTimeInToken ? age : age.mid(2); };
+
+    createLock();
     QStringList facts;
     {
         LiveWindow window(cli);
@@ -360,21 +381,23 @@ void FrontEndsTest::allDescribeALockAlike()
         keepPicture(*dialog, QStringLiteral("release-card-open"));
         QVERIFY2(needsNoScrolling && dialog->height() <= 680, qPrintable(QString::number(dialog->height())));
     }
-    const QString verdict = facts.takeFirst();
-    QVERIFY2(verdict.startsWith(u"Blocking") && facts.at(1) == u"2" && facts.at(2).contains(u"2 h 30 m"),
-        qPrintable(verdict + u'|' + facts.join(u'|')));
+    facts.last() = comparableAge(facts.last());
+    QVERIFY2(facts.join(u'|').contains(QRegularExpression(expected)), qPrintable(facts.join(u'|')));
+    const QString verdict = facts.takeFirst().section(u':', 0, 0);
 
     for (const auto& [line, last] : { std::pair("show lock:payout", "Fingerprint"),
              std::pair("force-release lock:payout --any-token --dry-run", "Recommendation"),
              std::pair("watch", "Afterwards") }) {
+        createLock();
         const QString screen = terminalText(cli, QString::fromLatin1(line), last);
         const auto valueOf = [&screen](const char* label) {
             const QString pattern = QStringLiteral(R"((?m)^ *%1  +(.*?) *$)").arg(QLatin1StringView(label));
             return QRegularExpression(pattern).match(screen).captured(1);
         };
-        const QStringList shown { valueOf("Holder"), valueOf("Waiters"), valueOf("Held for") };
+        const QStringList shown { valueOf("Holder"), valueOf("Waiters"), comparableAge(valueOf("Held for")) };
         QVERIFY2(shown == facts, qPrintable(facts.join(u'|') + u'\n' + screen));
-        QVERIFY2(screen.count(verdict.section(u':', 0, 0)) == 1 && screen.count(u"2 h 30 m") == 1, qPrintable(screen));
+        QVERIFY2(screen.count(QRegularExpression(verdict + u"(?! for)")) == 1 && screen.count(u"2 h 30 m") == 1,
+            qPrintable(screen));
     }
 }
 
@@ -394,6 +417,8 @@ void FrontEndsTest::pipedOutputKeepsItsLabels()
     QCOMPARE(labelsOf(QStringLiteral("show lock:payout"), QStringLiteral(R"((?m)^(\S+(?: for)?)  )")),
         u"key,node,state,type,stored,family,confidence,token,fingerprint,owner,held for,problem,alive?,remaining,idle,"
         u"waiters,beside,endings,next");
+    cli.ask({ "FLUSHALL" });
+    createBlockingLock(cli);
     QCOMPARE(labelsOf(QStringLiteral("force-release lock:payout --any-token --dry-run"),
                  QStringLiteral(R"((?m)^  (\S+): )")),
         u"Stored,Related,Holder,Problem,Alive?,Waiting,Fencing,Afterwards");

@@ -206,7 +206,9 @@ void TargetCardTest::whatIsOverCountsNoMore()
 void TargetCardTest::aBriefCardKeepsEveryWarning()
 {
     ReleaseCandidate lock = candidate("bull");
-    lock.impact->evidence = { HolderEvidence::Verdict::Connected, 4, { { 7, "10.0.0.7:4000", "web-7" } } };
+    ClientSeen client;
+    client.address = "10.0.0.7:4000";
+    lock.impact->evidence = { HolderEvidence::Verdict::Connected, 4, { client } };
     TargetCard card(lock);
     card.setBrief(true);
 
@@ -223,6 +225,10 @@ void TargetCardTest::unconfirmedWaitersAreOnlyPossiblyBlocked()
     lock.seen.confidence = 1;
     lock.seen.acquiredAt = lock.seen.firstSeen = now - 20min;
     lock.seen.verifiedAt = now;
+    RenewalRhythm rhythm;
+    rhythm.periodMs = 10'000;
+    rhythm.lastBeat = now;
+    lock.seen.extras.set(&LockExtras::rhythm, std::make_shared<const RenewalRhythm>(rhythm));
     LockDoubts doubts;
     doubts.polledSince = now - 10min;
     doubts.lastPolled = now;
@@ -249,7 +255,7 @@ void TargetCardTest::nobodyIsToldToProceedUnderAWarning()
     review.setImpact(0, *dead.impact);
 
     for (const bool isProduction : { false, true }) {
-        ReleaseHeading heading({ QStringLiteral("db-1"), isProduction, {}, {} }, review, nullptr);
+        ReleaseHeading heading({ QStringLiteral("db-1"), isProduction, {} }, review, nullptr);
         heading.refresh(review, ReleaseTally::of(review));
         QCOMPARE(heading.strip()->tone(), isProduction ? Tone::Danger : Tone::Info);
         QCOMPARE(visibleText(heading).contains(u"proceed"), !isProduction);
