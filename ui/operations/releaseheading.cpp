@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaseheading.h"
 
-#include "base/errortext.h"
-#include "common/locktext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -17,7 +15,7 @@ namespace lockscope {
 namespace {
 
 /// Blank until a lock has been read, so that the rows below stay in place.
-QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally)
+QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, bool isWarned)
 {
     std::vector<AdvisedHold> holds;
     for (qsizetype i = 0; i < review.count(); ++i) {
@@ -26,7 +24,7 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally)
         if (isChecked && (lock.impact || i == tally.riskiest))
             holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
     }
-    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds, review.count() > 1);
+    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds, review.count() > 1, isWarned);
 }
 
 QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
@@ -46,7 +44,6 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     , m_isProduction(facts.isProduction)
     , m_warning(new MessageStrip(this))
     , m_advice(textLabel({}, this))
-    , m_usualHold(textLabel(capitalized(boundsInWords(facts.usualHold)), this))
     , m_holders(textLabel({}, this))
     , m_exits(new QWidget(this))
 {
@@ -58,7 +55,7 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     makeBold(server);
     makeBold(m_advice);
     buildExits(facts.exits, review);
-    addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_usualHold, m_holders, m_exits });
+    addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_holders, m_exits });
 }
 
 void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseReview& review)
@@ -94,11 +91,6 @@ void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview&
     strip->showMessage(Tone::Warning, tr("Some matching locks may not be selected."), lines.join(QLatin1Char('\n')));
 }
 
-void ReleaseHeading::setExpanded(bool isExpanded)
-{
-    m_usualHold->setVisible(isExpanded && !m_usualHold->text().isEmpty());
-}
-
 void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& tally)
 {
     const bool isOpen = !review.finished();
@@ -109,7 +101,7 @@ void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& ta
         return;
 
     refreshWarning(review, tally);
-    m_advice->setText(adviceOfReview(review, tally));
+    m_advice->setText(adviceOfReview(review, tally, m_warning->tone() != Tone::Info));
     if (review.count() > 1)
         m_holders->setText(batchSummaryText(review, tally));
 }
