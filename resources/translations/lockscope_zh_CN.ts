@@ -1928,10 +1928,6 @@
         <translation>崩溃了</translation>
     </message>
     <message>
-        <source>Held for %1.</source>
-        <translation>已持有 %1。</translation>
-    </message>
-    <message>
         <source>%1 is gone</source>
         <translation>%1 已消失</translation>
     </message>
@@ -2136,10 +2132,6 @@
         <translation>%1 个锁没有 TTL，且已持有很长时间</translation>
     </message>
     <message>
-        <source>Waiters: %1.</source>
-        <translation>等待者：%1。</translation>
-    </message>
-    <message>
         <source>repeatedly expires without being released</source>
         <translation>多次未经释放即过期</translation>
     </message>
@@ -2198,14 +2190,6 @@
     <message>
         <source>%1: %2.</source>
         <translation>%1：%2。</translation>
-    </message>
-    <message>
-        <source>Holder: %1.</source>
-        <translation>持有者：%1。</translation>
-    </message>
-    <message>
-        <source>Other clients have been polling the key for at least %1.</source>
-        <translation>其他客户端已持续轮询该键至少 %1。</translation>
     </message>
     <message>
         <source>The rule triggered a trace, but the trace did not complete: %1</source>
@@ -2330,10 +2314,6 @@
         <translation>此操作通过 Redis 通告，Redis 不会验证发送者的名称。</translation>
     </message>
     <message>
-        <source>An operator has taken this lock over. Ask that operator before you change it.</source>
-        <translation>一位运维人员已接管此锁。更改前请先询问该运维人员。</translation>
-    </message>
-    <message>
         <source>The leader&apos;s lock has expired, and no successor has acquired it.</source>
         <translation>领导者的锁已过期，尚无继任者获取该锁。</translation>
     </message>
@@ -2396,6 +2376,15 @@
     <message>
         <source>earlier alerts could not be loaded because %1 is corrupt; the file was saved as %2</source>
         <translation>%1 已损坏，无法加载此前的告警；该文件已另存为 %2</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a phrase as a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Ask the operator who took this lock over before you change it.</source>
+        <translation>更改此锁之前，请先询问接管它的操作员。</translation>
     </message>
 </context>
 <context>
@@ -5925,28 +5914,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>卡住？</translation>
     </message>
     <message>
-        <source>token %1</source>
-        <translation>令牌 %1</translation>
-    </message>
-    <message>
         <source>and %1 more</source>
         <translation>还有 %1 个</translation>
-    </message>
-    <message>
-        <source>%1, for %2</source>
-        <translation>%1，持续 %2</translation>
-    </message>
-    <message>
-        <source>Alive?</source>
-        <translation>存活？</translation>
-    </message>
-    <message>
-        <source>in %1, unless it is renewed</source>
-        <translation>%1后（除非续期）</translation>
-    </message>
-    <message>
-        <source>Held since</source>
-        <translation>开始持有</translation>
     </message>
     <message>
         <source>Master</source>
@@ -6301,14 +6270,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>the lock is not held at this time</source>
         <translation>该锁当前未被持有</translation>
-    </message>
-    <message>
-        <source>at most %1, based on the timestamp in the token</source>
-        <translation>最多 %1（根据令牌中的时间戳推算）</translation>
-    </message>
-    <message>
-        <source>never: the lock has no TTL</source>
-        <translation>永不过期：该锁没有 TTL</translation>
     </message>
     <message>
         <source>Release it anyway? Type yes: </source>
@@ -6757,10 +6718,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>do not ask for confirmation</source>
         <translation>跳过确认</translation>
-    </message>
-    <message>
-        <source>unknown: %1</source>
-        <translation>未知：%1</translation>
     </message>
     <message>
         <source>not a lock: marked manually</source>
@@ -7273,18 +7230,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>已选 %1 个持有者，共 %2 个（Tab 下一个，空格选择，a 全选或全不选）</translation>
     </message>
     <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>more than %1 (the lock was already held when Lockscope started watching)</source>
-        <translation>超过 %1（Lockscope 开始监视时该锁已被持有）</translation>
-    </message>
-    <message>
-        <source>Expires</source>
-        <translation>过期时间</translation>
-    </message>
-    <message>
         <source>Permissions</source>
         <translation>权限</translation>
     </message>
@@ -7699,10 +7644,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>按当前规则，显示昨晚本会触发哪些告警</translation>
     </message>
     <message>
-        <source>the holder information could not be read</source>
-        <translation>无法读取持有者信息</translation>
-    </message>
-    <message>
         <source>Enter open   Tab group by holder or name   Esc back</source>
         <translation>Enter 打开   Tab 按持有者或名称分组   Esc 返回</translation>
     </message>
@@ -7777,10 +7718,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>filter as you type, for example orders, holder:web-3 or held&gt;10m</source>
         <translation>边输入边筛选，例如 orders、holder:web-3 或 held&gt;10m</translation>
-    </message>
-    <message>
-        <source>unknown: neither the key nor the token contains an acquisition time</source>
-        <translation>未知：键和令牌中都不含锁的获取时间</translation>
     </message>
     <message>
         <source>Enter open   Esc back</source>
@@ -8808,10 +8745,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>所示的值是该锁持有时长的下限（&gt;）或上限（&lt;）</translation>
     </message>
     <message>
-        <source>the lock is not held: only %1 of %2 masters agree on the holder, so there is no quorum</source>
-        <translation>该锁未被持有：%2 个主节点中只有 %1 个记录的持有者一致，未达到法定多数</translation>
-    </message>
-    <message>
         <source>show who held each lock, when, and how each hold ended</source>
         <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
     </message>
@@ -9049,10 +8982,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>数字形式的 AUDIT_ID</translation>
     </message>
     <message>
-        <source>to identify the holder and the waiters, run: %1</source>
-        <translation>要确定持有者和等待者，请运行：%1</translation>
-    </message>
-    <message>
         <source>next</source>
         <translation>下一步</translation>
     </message>
@@ -9199,10 +9128,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>The shared recorder is unavailable</source>
         <translation>共享录制器不可用</translation>
-    </message>
-    <message>
-        <source>Unverified</source>
-        <translation>未验证</translation>
     </message>
     <message>
         <source>
@@ -9569,6 +9494,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>restored on too few masters</source>
         <translation>恢复成功的主节点数量不足</translation>
+    </message>
+    <message>
+        <source>%1 Run: %2</source>
+        <translation>%1请运行：%2</translation>
+    </message>
+    <message>
+        <source>%1; held for %2</source>
+        <translation>%1；已持有 %2</translation>
+    </message>
+    <message>
+        <source>Verdict</source>
+        <translation>结论</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -15559,10 +15500,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>等待</translation>
     </message>
     <message>
-        <source>%1 waiting</source>
-        <translation>%1 个等待</translation>
-    </message>
-    <message>
         <source>Fencing</source>
         <translation>防护</translation>
     </message>
@@ -15649,30 +15586,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>Unknown: the token does not identify a client.</source>
-        <translation>未知：无法根据令牌确定客户端。</translation>
-    </message>
-    <message>
-        <source>Unknown: this user lacks permission to list clients (+client|list).</source>
-        <translation>未知：此用户没有列出客户端的权限（+client|list）。</translation>
-    </message>
-    <message>
-        <source>Unknown: the client list was not read.</source>
-        <translation>未知：未读取客户端列表。</translation>
-    </message>
-    <message>
-        <source>Unknown: the lock library was not recognized, so waiters cannot be detected.</source>
-        <translation>未知：未识别出锁组件，因此无法检测等待者。</translation>
-    </message>
-    <message>
-        <source>Unknown: %1</source>
-        <translation>未知：%1</translation>
-    </message>
-    <message>
-        <source>No waiters detected.</source>
-        <translation>未检测到等待者。</translation>
-    </message>
-    <message>
         <source>No protection: if the old holder is still running, two clients could write at once.</source>
         <translation>没有保护：如果原持有者仍在运行，两个客户端可能同时写入。</translation>
     </message>
@@ -15715,10 +15628,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Problem</source>
         <translation>问题</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Client</source>
@@ -15777,10 +15686,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>该锁在 %1后被 %2 获取</translation>
     </message>
     <message>
-        <source>An operator has taken this lock over. Ask that operator before you change it.</source>
-        <translation>一位运维人员已接管此锁。更改前请先询问该运维人员。</translation>
-    </message>
-    <message>
         <source>The holder&apos;s thread also holds these locks, which are not selected: %1. If they are parts of the same multi-lock, select them too, or the waiters stay blocked.</source>
         <translation>持有者的线程还持有以下未被选中的锁：%1。如果它们属于同一个联锁，请一并选中，否则等待者会一直阻塞。</translation>
     </message>
@@ -15795,6 +15700,23 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The search for other keys of this lock was cut short.</source>
         <translation>对此锁其他键的搜索提前结束。</translation>
+    </message>
+    <message>
+        <source>The token does not identify a connection.</source>
+        <translation>令牌无法标识连接。</translation>
+    </message>
+    <message>
+        <source>This user lacks permission to list clients (+client|list).</source>
+        <translation>此用户没有列出客户端的权限（+client|list）。</translation>
+    </message>
+    <message>
+        <source>Unknown.</source>
+        <translation>未知。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a phrase as a sentence</comment>
+        <translation>%1。</translation>
     </message>
 </context>
 <context>
@@ -15903,10 +15825,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1，持续 %2</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>Reason: %1.</source>
         <translation>原因：%1。</translation>
     </message>
@@ -15983,14 +15901,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>本机的审计日志中没有此锁的条目。</translation>
     </message>
     <message>
-        <source>%1 or later (held for at most %2)</source>
-        <translation>%1 或之后（最多持有 %2）</translation>
-    </message>
-    <message>
-        <source>%1 or earlier (held for at least %2)</source>
-        <translation>%1 或更早（至少持有 %2）</translation>
-    </message>
-    <message>
         <source>Another holder (token %2) acquired the lock %1 later.</source>
         <translation>%1后，另一个持有者（令牌 %2）获取了该锁。</translation>
     </message>
@@ -16041,6 +15951,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>An unidentified client acquired the lock %1 later.</source>
         <translation>%1后，一个身份不明的客户端获取了该锁。</translation>
+    </message>
+    <message>
+        <source>about %1, for %2</source>
+        <translation>约 %1，已持有 %2</translation>
+    </message>
+    <message>
+        <source>%1 or later, for %2</source>
+        <translation>%1 或之后，已持有 %2</translation>
+    </message>
+    <message>
+        <source>%1 or earlier, for %2</source>
+        <translation>%1 或之前，已持有 %2</translation>
+    </message>
+    <message>
+        <source>A trace has identified the holder.</source>
+        <translation>跟踪已识别出持有者。</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>From %1, the current holder has had the lock.</source>
+        <translation>自 %1 起，锁由当前持有者持有。</translation>
     </message>
 </context>
 <context>
@@ -26262,18 +26196,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>键：</translation>
     </message>
     <message>
-        <source>Held for:</source>
-        <translation>已持有：</translation>
-    </message>
-    <message>
-        <source>Remaining:</source>
-        <translation>剩余时间：</translation>
-    </message>
-    <message>
-        <source>%1; renewals seen: %2</source>
-        <translation>%1；观察到的续期次数：%2</translation>
-    </message>
-    <message>
         <source>Still held with this token.</source>
         <translation>该锁仍以此令牌持有。</translation>
     </message>
@@ -26318,10 +26240,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>新持有者</translation>
     </message>
     <message>
-        <source>The holder is alive: it renewed the lock after you selected it.</source>
-        <translation>持有者仍在运行：它在您选择该锁之后进行了续期。</translation>
-    </message>
-    <message>
         <source>Check now</source>
         <translation>立即检查</translation>
     </message>
@@ -26358,14 +26276,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法读取该锁，因此不会释放：%1</translation>
     </message>
     <message>
-        <source>Holder:</source>
-        <translation>持有者：</translation>
-    </message>
-    <message>
-        <source>Token:</source>
-        <translation>令牌：</translation>
-    </message>
-    <message>
         <source>The TTL was removed after you selected the lock, so the lock will never expire.</source>
         <translation>您选择该锁之后，其 TTL 被移除，因此锁永远不会过期。</translation>
     </message>
@@ -26386,16 +26296,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>该值不是令牌，因此释放该锁时必须跳过令牌校验。</translation>
     </message>
     <message>
-        <source>Unknown: this lock&apos;s state could not be confirmed with the server.</source>
-        <translation>未知：无法向服务器确认此锁的状态。</translation>
-    </message>
-    <message>
         <source>The command was sent, but the reply was lost. The command is not retried. Lockscope checks the lock as soon as the server responds again.</source>
         <translation>命令已发送，但响应丢失。命令不会重试。服务器恢复响应后，Lockscope 会立即检查该锁。</translation>
-    </message>
-    <message>
-        <source>The lock was renewed after you selected it, so the holder or its watchdog is alive.</source>
-        <translation>您选择该锁之后，锁已被续期，说明持有者或其看门狗仍在运行。</translation>
     </message>
     <message>
         <source>The lock changed holders after you selected it. If you continue, the new holder&apos;s lock will be released.</source>
@@ -26414,12 +26316,20 @@ To declare what is normal for some keys, add lines like these to
         <translation>所有持有者写入的令牌都相同，请确认持有者没有变更。</translation>
     </message>
     <message>
-        <source>Alive?</source>
-        <translation>存活？</translation>
-    </message>
-    <message>
         <source>Your selection did not include a holder, and the lock is now held by %1. To release the lock, select that holder.</source>
         <translation>你的选择未包含持有者，该锁现在由 %1 持有。要释放该锁，请选择该持有者。</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Verdict:</source>
+        <translation>结论：</translation>
+    </message>
+    <message>
+        <source>alive; renewed after you selected the lock</source>
+        <translation>存活；在你选中此锁后续期过</translation>
     </message>
 </context>
 <context>
