@@ -130,8 +130,12 @@ void OwnLockBox::showLock()
         setFocus();
     m_controls->setVisible(isHeld);
     m_tick.stop();
-    if (!lock)
+    if (!lock) {
+        m_fence->hide();
+        m_masters->hide();
+        m_message->clear();
         return;
+    }
 
     m_fence->setVisible(lock->grant.fence.has_value());
     m_fence->setText(tr("Fencing token: %1").arg(lock->grant.fence.value_or(0)));

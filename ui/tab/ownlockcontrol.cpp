@@ -122,7 +122,7 @@ void OwnLockControl::forgetEnded()
 quint64 OwnLockControl::controlledLock() const
 {
     const LockId shown = m_details.lock() ? m_details.lock()->id : LockId();
-    if (ownHoldOf(shown) == 0 || Presentation::isOn())
+    if (ownHoldOf(shown) == 0)
         return 0;
 
     const QList<int> selected = m_table.view()->selectedHolds().rows();
@@ -132,14 +132,14 @@ quint64 OwnLockControl::controlledLock() const
 void OwnLockControl::showControls()
 {
     const quint64 id = controlledLock();
-    m_box->setLock(id);
+    m_box->setLock(Presentation::isOn() ? 0 : id); // the card still describes the lock as an own one
     m_details.showOwnControls(id != 0);
 }
 
 void OwnLockControl::addMenuActions(QMenu& menu) const
 {
     const HeldLock* lock = m_held.find(controlledLock());
-    if (!lock || lock->state != HoldState::Held)
+    if (!lock || lock->state != HoldState::Held || Presentation::isOn())
         return;
 
     menu.addAction(tr("Extend…"), this, [this] {

@@ -193,11 +193,11 @@ void PinnedLocksTest::presentationHidesTokensAndButtons()
 {
     acquire("job:2");
     m_ui->action(ActionId::ShowHoldings)->trigger();
-    const auto* box = m_ui->window.findChild<OwnLockBox*>();
-    QVERIFY(box->isVisible());
+    const auto* release = m_ui->window.findChild<QWidget*>(u"releaseOwnLock"_s);
+    QVERIFY(release->isVisible());
 
     m_ui->action(ActionId::Presentation)->trigger();
-    QVERIFY(!box->isVisible());
+    QVERIFY(!release->isVisible());
     QVERIFY(!triggerRowAction(m_ui->window, nullptr, u"Release"_s));
     QVERIFY(!visibleText(m_ui->window).contains(u"secret-of"));
     for (const int role : { Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole }) {
@@ -206,7 +206,7 @@ void PinnedLocksTest::presentationHidesTokensAndButtons()
     }
 
     m_ui->action(ActionId::Presentation)->trigger();
-    QVERIFY(box->isVisible());
+    QVERIFY(release->isVisible());
 }
 
 void PinnedLocksTest::aPausedOrderIsNamed()
