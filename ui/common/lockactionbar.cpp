@@ -26,7 +26,7 @@ LockActionBar::LockActionBar(QWidget* parent)
     m_show->setToolTip(tr("Show in the lock table"));
     m_history = addButton("historyOfLocks", tr("History"), QStringLiteral("history"));
     m_history->setToolTip(tr("Show what happened, with the holders and waiters (F6)"));
-    m_release = addButton("releaseLocks", tr("Release…"), QStringLiteral("force-release"));
+    m_release = addButton("releaseLocks", tr("Force-release…"), QStringLiteral("force-release"));
     m_release->setToolTip(tr("Review and force-release (Del)"));
     m_copy = addButton("copyLocks", tr("Copy as"), QStringLiteral("copy"));
     m_copy->setToolTip(tr("Copy as"));
@@ -60,7 +60,7 @@ void LockActionBar::setSubject(const LockSubject& subject)
 
     const qsizetype released
         = subject.mostReleased < 0 ? subject.locks.size() : std::min(subject.locks.size(), subject.mostReleased);
-    m_release->setText(released > 1 ? tr("Release %1…").arg(released) : tr("Release…"));
+    m_release->setText(released > 1 ? tr("Force-release %1…").arg(released) : tr("Force-release…"));
     m_release->setEnabled(!subject.isEmpty() && subject.mostReleased != 0);
     // Several rows have these buttons, so a screen reader needs the key to tell them apart.
     const QString key = subject.locks.isEmpty() ? QString() : displayText(subject.locks.constFirst().key, 80);

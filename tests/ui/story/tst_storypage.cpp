@@ -378,7 +378,7 @@ void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
 
     m_server->client.run({ "DEL", key });
     QTRY_VERIFY_WITH_TIMEOUT(allText(*hold).contains(u"Free"), patience);
-    QVERIFY(!allText(*hold).contains(u"Release") && !allText(*hold).contains(QLatin1StringView(first)));
+    QVERIFY(!allText(*hold).contains(u"Force-release") && !allText(*hold).contains(QLatin1StringView(first)));
     m_server->client.run({ "SET", key, second, "PX", "600000" });
     QTRY_VERIFY_WITH_TIMEOUT(allText(*hold).contains(QLatin1StringView(second)), patience);
     QVERIFY(visibleText(*hold).contains(u"changed hands"));

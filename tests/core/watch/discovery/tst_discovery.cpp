@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// "Find my locks": on a real server, by the facade, over a connection that may only read.
+// "Discover key patterns": on a real server, by the facade, over a connection that may only read.
 #include "base/text/globpattern.h"
 #include "deployment/livedeployment.h"
 #include "families/familyregistry.h"
