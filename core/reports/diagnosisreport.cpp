@@ -103,9 +103,14 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull, bo
         lines += counts;
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
         lines += nothingSeenAdvice(diagnosis);
-    if (!isFull && !diagnosis.coverage.blindSpots().isEmpty())
+
+    // Nearly every large server has skipped keys, and they matter only if nothing else explains the symptom.
+    const auto isSample = [](const BlindSpot& spot) { return spot.kind == BlindSpot::Kind::SampledKeys; };
+    const QList<BlindSpot> spots = diagnosis.coverage.blindSpots();
+    const bool isRoutine = !statesTotals && diagnosis.counts().current > 0 && std::ranges::all_of(spots, isSample);
+    if (!isFull && !spots.isEmpty() && !isRoutine)
         lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
-    for (const BlindSpot& spot : isFull ? diagnosis.coverage.blindSpots() : QList<BlindSpot>())
+    for (const BlindSpot& spot : isFull ? spots : QList<BlindSpot>())
         lines += IncidentText::tr("Not seen: %1").arg(spot.message);
     return lines;
 }

@@ -36,7 +36,7 @@ replay::Scenario exampleScenario(const QString& name)
     qFatal("tests/docs/examples.scenarios has no scenario %s", qPrintable(name));
 }
 
-/// What `diagnose [ARGUMENT]` prints for a scenario.
+/// What `diagnose [ARGUMENT]` prints on a terminal for a scenario.
 QString exampleDiagnosis(const QString& name, const QString& command, const QString& uri)
 {
     const replay::Scenario scenario = exampleScenario(name);
@@ -51,7 +51,7 @@ QString exampleDiagnosis(const QString& name, const QString& command, const QStr
     if (const std::optional<QueryAnswer>& answer = observer.answer())
         incident.answer = std::make_shared<const QueryAnswer>(*answer);
     incident.facts = observer.facts(incident.diagnosis);
-    return incidentToText(incident, false, exampleWidth);
+    return incidentToText(incident, false, exampleWidth, TextReader::Person);
 }
 
 /// Output without what differs between two runs against a real server.
