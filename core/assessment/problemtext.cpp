@@ -2,10 +2,8 @@
 #include "assessment/problemtext.h"
 
 #include "assessment/assessmenttext.h"
-#include "assessment/results/blockedclients.h"
 #include "assessment/results/rememberedproblems.h"
 #include "assessment/rules/periodrules.h"
-#include "assessment/unconfirmedblocking.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -28,7 +26,6 @@ struct ProblemText {
 
 /// A reader must be able to copy a key, so only one that would fill the screen is shortened.
 constexpr int widestProblemKey = 1000;
-constexpr int widestProblemToken = 16;
 constexpr qsizetype mostSubjectKeys = 2;
 
 /// The time belongs to the lock group, so the expiry may be that of a key which the problem does not name.
@@ -187,93 +184,6 @@ QString periodEvidence(const Problem& problem)
         .arg(waitCycleText(problem.possibleCycle));
 }
 
-QString problemHolder(const Problem& problem, SteadyTime now, bool showsToken)
-{
-    const LockRecord* lock = problem.representative();
-    if (!lock)
-        return {};
-    const QString name = holderName(*lock);
-    if (!problem.isAboutCurrentHolds())
-        return problem.hasEnded() && problem.keys.size() == 1 ? name : QString();
-    if (evidenceIn(*lock).isExhaustedCounter)
-        return ProblemText::tr("The key counts the free permits of a semaphore, and names no holders.");
-    const QString liveness = livenessText(*lock, problem.verdict, now);
-    if (problem.verdict.holdsData || problem.verdict.isQueue)
-        return liveness;
-    if (problem.isOneProcess) {
-        return name.isEmpty() ? ProblemText::tr("One process, identified only by its tokens. %1").arg(liveness)
-                              : ProblemText::tr("One process (%1). %2").arg(name, liveness);
-    }
-    if (!name.isEmpty())
-        return ProblemText::tr("%1. %2").arg(name, liveness);
-    if (!hasPublicToken(*lock))
-        return ProblemText::tr("Not identified. %1").arg(liveness);
-    const QString token
-        = showsToken ? displayText(lock->token, widestProblemToken) : QString(u'#' + tokenFingerprint(lock->token));
-    return ProblemText::tr("Token %1 belongs to an unknown client. %2").arg(token, liveness);
-}
-
-/// Empty unless two clients form the cycle.
-QString deadlockHeadline(const Problem& problem)
-{
-    if (!problem.finding || problem.finding->clients.size() != 2 || problem.verdict.isPresumed || problem.hasEnded())
-        return {};
-    const QString first = shortClientName(problem.finding->clients[0]);
-    const QString second = shortClientName(problem.finding->clients[1]);
-    return first == second ? problemSummary(problem)
-                           : ProblemText::tr("%1 and %2 wait for each other").arg(first, second);
-}
-
-/// Empty unless one process or one observed client stands for the problem.
-QString holderHeadline(const Problem& problem)
-{
-    if (problem.verdict.isPresumed || problem.verdict.holdsData || problem.remembered || problem.hasEnded())
-        return {};
-    if (problem.kind == ProblemKind::Abandoned && problem.isOneProcess) {
-        return ProblemText::tr("%n locks held by one process: %1", nullptr, pluralCount(problem.locks.size()))
-            .arg(phraseOfProblem(problem));
-    }
-    const LockRecord* lock = problem.representative();
-    const HoldEvidence* evidence = lock ? lock->extras->evidence.get() : nullptr;
-    if (problem.kind != ProblemKind::Blocking || !evidence || evidence->holders.size() != 1
-        || evidence->holders.first().certainty != TraceCertainty::Observed)
-        return {};
-    const Assessment& verdict = problem.verdict;
-    const QString text = verdict.liveness == Liveness::Alive ? ProblemText::tr("%1 is alive, no handover for %2")
-        : verdict.liveness == Liveness::Silent               ? ProblemText::tr("%1 is silent, no handover for %2")
-                                                             : ProblemText::tr("%1 holds the lock, no handover for %2");
-    return text.arg(
-        shortClientName(evidence->holders.first().client), QString(u"\u2265 " + evidenceAgeText(verdict.heldFor)));
-}
-
-QString blockedRowText(const Problem& problem)
-{
-    if (problem.waiters <= 0)
-        return {};
-    const bool blocks = isKnownToBlock(problem);
-    const bool onlyWaits = !blocks && (isBlockingUnconfirmed(problem) || problem.kind == ProblemKind::Misuse);
-    QString counted = (problem.isWaiterCountExact ? u"" : u"\u2265")
-        + (areClientsOnlyRefused(problem) ? ProblemText::tr("%1 refused", "clients").arg(problem.waiters)
-                : onlyWaits               ? ProblemText::tr("%1 waiting").arg(problem.waiters)
-                                          : ProblemText::tr("%n blocked", "clients", problem.waiters));
-    if (!isWaiterCountOld(problem) || problem.hasEnded())
-        return counted;
-    const QString age = evidenceAgeText(problem.verdict.evidenceAge);
-    const qint32 current = blocks ? currentlyBlocked(problem) : 0;
-    return current > 0
-        ? ProblemText::tr("≥%1 blocked now (%2 ago: %3)")
-              .arg(QString::number(current), age, waiterCountNumber(problem.waiters, problem.isWaiterCountExact))
-        : ProblemText::tr("%1 ago: %2", "an old count of clients").arg(age, counted);
-}
-
-/// An address tells an operator less than the key, and leaves little room for it in a narrow row.
-bool doesKeyLeadRow(const Problem& problem)
-{
-    const auto isUnnamed = [](const TracedClient& client) { return client.name.isEmpty() && client.host.isEmpty(); };
-    return problem.kind == ProblemKind::Blocking
-        || (problem.finding && std::ranges::any_of(problem.finding->clients, isUnnamed));
-}
-
 } // namespace
 
 QString problemSubject(const Problem& problem)
@@ -312,29 +222,29 @@ QString problemSummary(const Problem& problem)
 
 QString problemPhraseOf(const Problem& problem) { return phraseOfProblem(problem); }
 
-QString problemHolderText(const Problem& problem, SteadyTime now) { return problemHolder(problem, now, false); }
-
-ProblemRowText problemRowText(const Problem& problem, SteadyTime now, bool namesClients)
+QString problemHolderText(const Problem& problem, SteadyTime now)
 {
-    ProblemRowText row;
-    row.blocked = blockedRowText(problem);
-    const QString subject = problemSubject(problem);
-    const QString holder = namesClients ? problemHolder(problem, now, true) : QString();
-    const bool isDeadlock = problem.kind == ProblemKind::Deadlock;
-    row.headline = !namesClients ? QString() : isDeadlock ? deadlockHeadline(problem) : holderHeadline(problem);
-    if (row.headline.isEmpty()) {
-        // A row stays for minutes, so a loss needs its time.
-        const bool isLoss = problem.rule == Rule::DroppedByServer;
-        row.headline = ProblemText::tr("%1: %2", "locks and their problem")
-                           .arg(subject, isLoss ? rememberedPhrase(problem) : phraseOfProblem(problem));
-        row.detail = holder.isEmpty() && namesClients ? periodEvidence(problem) : holder;
-    } else if (doesKeyLeadRow(problem)) {
-        row.headline = ProblemText::tr("%1: %2", "locks and their problem").arg(subject, row.headline);
-        row.detail = isDeadlock ? QString() : holder;
-    } else {
-        row.detail = isDeadlock ? subject : QString(subject + u" \u00b7 " + holder);
+    const LockRecord* lock = problem.representative();
+    if (!lock)
+        return {};
+    const QString name = holderName(*lock);
+    if (!problem.isAboutCurrentHolds())
+        return problem.hasEnded() && problem.keys.size() == 1 ? name : QString();
+    if (evidenceIn(*lock).isExhaustedCounter)
+        return ProblemText::tr("The key counts the free permits of a semaphore, and names no holders.");
+    const QString liveness = livenessText(*lock, problem.verdict, now);
+    if (problem.verdict.holdsData || problem.verdict.isQueue)
+        return liveness;
+    if (problem.isOneProcess) {
+        return name.isEmpty() ? ProblemText::tr("One process, identified only by its tokens. %1").arg(liveness)
+                              : ProblemText::tr("One process (%1). %2").arg(name, liveness);
     }
-    return row;
+    if (!name.isEmpty())
+        return ProblemText::tr("%1. %2").arg(name, liveness);
+    if (!hasPublicToken(*lock))
+        return ProblemText::tr("Not identified. %1").arg(liveness);
+    const QString token = u'#' + tokenFingerprint(lock->token);
+    return ProblemText::tr("Token %1 belongs to an unknown client. %2").arg(token, liveness);
 }
 
 QString decidingEvidence(const Problem& problem, SteadyTime now)

@@ -33,28 +33,6 @@ QString openHoldContradiction(const Lead& lead, LockRole role)
 
 } // namespace
 
-QString usualHoldText(const LockRecord& lock, const ProblemReport& report)
-{
-    const QByteArray pattern = groupPatternOf(lock.key);
-    for (const GroupSummary& group : report.groups) {
-        if (group.database == lock.database && group.glob == pattern && group.holdP50Ms >= 0)
-            return usualLengthText(group.holdP50Ms);
-    }
-    // Earlier sessions have left only a percentile.
-    const LockDoubts* doubts = lock.extras->doubts.get();
-    if (doubts && doubts->holdLength() == HoldLength::LongerThanPeers)
-        return DecisionText::tr("at most %1").arg(usualLengthText(doubts->usualHoldMs));
-    return {};
-}
-
-QString usualHoldComparison(const LockRecord& lock, const ProblemReport& report)
-{
-    const QString usual = usualHoldText(lock, report);
-    return usual.isEmpty()
-        ? usual
-        : DecisionText::tr("held ≥ %1; usually %2").arg(evidenceAgeText(assess(lock, report.takenAt).heldFor), usual);
-}
-
 QString roleContradiction(const QByteArray& key, LockRole role, const ProblemReport& report)
 {
     const QByteArray pattern = groupPatternOf(key);

@@ -59,9 +59,4 @@ QList<CardLine> cardStepLines(const LockCard& card, CardDetail detail)
     return lines;
 }
 
-QList<CardLine> cardLines(const LockCard& card, CardDetail detail)
-{
-    return cardFactLines(card) + cardEvidenceLines(card, detail) + cardStepLines(card, detail);
-}
-
 } // namespace lockscope

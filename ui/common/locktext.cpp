@@ -177,26 +177,12 @@ QString calmDurationText(Milliseconds duration)
     return duration < 10s ? durationText(duration) : wholeSecondsText(duration);
 }
 
-QString remainingText(const LockRecord& record, SteadyTime now)
-{
-    if (!record.hasDeadline())
-        return LockWords::tr("never expires");
-    if (record.hasUnknownEnd(now))
-        return unknownFigure();
-    return durationText(record.remaining(now));
-}
-
 QString heldText(const LockRecord& record, SteadyTime now)
 {
     return holdAgeInWords(holdAgeOf(record, now), calmDurationText);
 }
 
 QString heldText(Milliseconds held, HeldBound bound) { return holdAgeInWords({ held, bound }, calmDurationText); }
-
-QString boundsInWords(QString text)
-{
-    return text.replace(QStringLiteral("≥ "), LockWords::tr("at least %1").arg(QString()));
-}
 
 QString tokenText(const QByteArray& token, int maxCharacters)
 {

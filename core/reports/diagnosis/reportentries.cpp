@@ -2,6 +2,7 @@
 #include "reports/diagnosis/reportentries.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/card/cardwords.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/search/queryanswer.h"
 #include "base/errortext.h"
@@ -93,8 +94,7 @@ CardContext DiagnosisEntryWriter::contextOf(const FactSheet* sheet, FactDetail d
     if (m_isForScript) {
         evidence.clear();
         for (const QList<FactLine> lines = factLines(*sheet, detail); const FactLine& line : lines) {
-            if (line.part != FactPart::Holder && line.part != FactPart::Waiters)
-                evidence.append({ line.label, line.text, true, line.part == FactPart::Commands });
+            evidence.append({ line.label, line.text, true, line.part == FactPart::Commands });
         }
     }
 
@@ -111,7 +111,15 @@ QList<CardLine> DiagnosisEntryWriter::descriptionOf(const LockCard& card) const
         const auto line = std::ranges::find(lines, cardFactLabel(CardFact::Ttl), &CardLine::label);
         *line = { EntryText::tr("Expiry"), EntryText::tr("%1: %2").arg(line->label, ttl) };
     }
-    return lines + cardEvidenceLines(card, m_isFull ? CardDetail::Full : CardDetail::Brief);
+
+    // The commands of the clients name the waiters too, but only a trace of this diagnosis has them.
+    LockCard shown = card;
+    const bool hasCommands = std::ranges::count(card.evidence, factLabel(FactPart::Clients), &CardEvidence::label) > 0;
+    for (CardEvidence& line : shown.evidence) {
+        if (!hasCommands && (line.label == CardWords::tr("Waiting") || line.label == CardWords::tr("Refused")))
+            line.isDecisive = true;
+    }
+    return lines + cardEvidenceLines(shown, m_isFull ? CardDetail::Full : CardDetail::Brief);
 }
 
 QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card)

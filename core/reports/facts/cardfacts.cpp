@@ -32,9 +32,6 @@ QList<CardEvidence> evidenceOfSheet(const FactSheet& sheet, bool isFull)
     QList<CardEvidence> evidence;
     for (const QList<FactLine> lines = factLines(sheet, isFull ? FactDetail::Full : FactDetail::Brief);
          const FactLine& line : lines) {
-        if (line.part == FactPart::Holder || line.part == FactPart::Waiters)
-            continue;
-
         // The card's TTL has the length of a current lease.
         QString text = line.text;
         if (line.part == FactPart::Stored && sheet.stored)

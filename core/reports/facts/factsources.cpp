@@ -9,7 +9,6 @@
 #include "families/model/lockholders.h"
 #include "families/model/valuekind.h"
 #include "families/secretvalue.h"
-#include "locks/jobstate.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "reports/facts/keyjournal.h"
 
@@ -160,45 +159,21 @@ HolderFacts holderFactsOf(const LockRecord& lock, const Assessment& verdict, con
         .name = holderName(lock),
         .liveness = verdict.liveness,
         .heldMs = verdict.heldFor.count(),
-        .isAgeProven = verdict.isAgeProven,
-        .isPresumed = verdict.isPresumed,
-        .quietMs = verdict.quietFor.count(),
-        .formerRenewalIntervalMs = verdict.haveRenewalsStopped ? verdict.renewalInterval.count() : 0,
         .lastSignAtMs = wallTime(verdict.isLastSignEstimated ? unknownTime : verdict.lastSign),
         .processSeenAtMs = wallTime(evidenceIn(lock).ownerSeenAt) };
-    // After a renewal, the TTL dates only that renewal.
-    if (verdict.lastSign == unknownTime
-        && verdict.estimatedAge > std::max(threshold::oldHold, threshold::unusualHoldFactor * verdict.heldFor))
-        holder.estimatedAgeMs = verdict.estimatedAge.count();
 
     addHolderConnection(holder, lock, sources);
     // The server that showed an open connection may be gone.
     if (lock.state == LockState::Stale && holder.isConnected.value_or(false))
         holder.isConnected.reset();
-
-    const bool isDecided = verdict.liveness == Liveness::Alive || verdict.liveness == Liveness::Gone;
-    if (isDecided || verdict.isLastSignEstimated || lock.state == LockState::Stale
-        || jobStateOf(lock) == JobState::Missing)
-        holder.status = livenessText(lock, verdict, sources.now.steady);
     return holder;
 }
 
-std::optional<WaiterFacts> waiterFactsOf(
-    const LockRecord& lock, const Assessment& verdict, SteadyTime now, const std::optional<KeyActivity>& activity)
+std::optional<WaiterFacts> waiterFactsOf(const LockRecord& lock, const Assessment& verdict)
 {
-    const QString text = lock.state == LockState::Stale ? QString() : waitersText(lock, verdict, now);
-    if (text.isEmpty())
+    if (lock.state == LockState::Stale || (verdict.waiters < 0 && !verdict.isContended))
         return {};
-
-    const QList<TracedClient>& named = evidenceIn(lock).waiters;
-    const auto hasCommands = [&activity](const TracedClient& waiter) {
-        return std::ranges::any_of(activity->accesses, [&waiter](const KeyAccess& access) {
-            return access.isSeveralConnections ? waiter.address.startsWith(QByteArray(access.client.address + ':'))
-                                               : waiter.address == access.client.address;
-        });
-    };
-    return WaiterFacts { verdict.waiters < 0 ? std::nullopt : std::optional<qint64>(verdict.waiters),
-        verdict.isContended, activity && !named.isEmpty() && std::ranges::all_of(named, hasCommands), text };
+    return WaiterFacts { verdict.waiters < 0 ? std::nullopt : std::optional<qint64>(verdict.waiters) };
 }
 
 /// `activity` is only that of a trace that still describes the present.
@@ -289,7 +264,7 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
     if (isLock || verdict.isContended || verdict.holdsData)
         sheet.hold = lock;
     if (isLock || verdict.isContended)
-        sheet.waiters = waiterFactsOf(lock, verdict, now, sheet.activity);
+        sheet.waiters = waiterFactsOf(lock, verdict);
     if (isLock && !evidenceIn(lock).isExhaustedCounter && !verdict.isQueue)
         sheet.holder = holderFactsOf(lock, verdict, sources);
     if (!sheet.stored)

@@ -100,54 +100,6 @@ QString leaseFactsText(const LeaseFacts& lease)
     return lease.command.isEmpty() ? length : FactWords::tr("%1, granted by %2").arg(length, lease.command);
 }
 
-/// What the holder has shown of itself, unless HolderFacts::status tells that.
-QString signOfLifeText(const HolderFacts& holder, qint64 nowMs)
-{
-    if (!holder.status.isEmpty())
-        return {};
-    if (holder.liveness != Liveness::Silent) {
-        return holder.lastSignAtMs ? FactWords::tr("last active %1 ago").arg(factAge(nowMs - *holder.lastSignAtMs))
-                                   : QString();
-    }
-    if (holder.formerRenewalIntervalMs > 0) {
-        return FactWords::tr("renewed every %1 until %2 ago, and may still be working")
-            .arg(factLength(holder.formerRenewalIntervalMs), factAge(holder.quietMs));
-    }
-    return FactWords::tr("silent for at least %1, but may still be working").arg(factAge(holder.quietMs));
-}
-
-QString holderFactsText(const HolderFacts& holder, qint64 nowMs)
-{
-    QString identity = holderIdentityText(holder);
-    // Before a status, "unknown" would read as a second verdict on the holder.
-    if (holder.name.isEmpty() && (holder.status.isEmpty() || holder.count > 1))
-        identity = factsWithCommas({ FactWords::tr("unknown"), identity });
-    if (holder.count > 1)
-        identity = FactWords::tr("%1 holders; the first: %2").arg(QString::number(holder.count), identity);
-    QStringList facts { identity };
-
-    const QString sign = signOfLifeText(holder, nowMs);
-    const bool isAgeTold = holder.liveness == Liveness::Silent && holder.heldMs - holder.quietMs < 1000;
-    if (sign.isEmpty() ? holder.status.isEmpty() && holder.heldMs >= 1000 : !isAgeTold && holder.heldMs >= 1000) {
-        facts += (holder.isAgeProven ? FactWords::tr("held for at least %1")
-                                     : FactWords::tr("held for at least %1 (unproven)"))
-                     .arg(factAge(holder.heldMs));
-    }
-    if (holder.estimatedAgeMs > 0)
-        facts += FactWords::tr("held for about %1 (estimated from the TTL)").arg(factAge(holder.estimatedAgeMs));
-    facts += sign;
-    if (holder.processSeenAtMs && holder.liveness != Liveness::Alive)
-        facts
-            += FactWords::tr("its process acquired another lock %1 ago").arg(factAge(nowMs - *holder.processSeenAtMs));
-    if (holder.isPresumed)
-        facts += FactWords::tr("presumed from an earlier observation");
-
-    const QString text = factsWithSemicolons(facts);
-    if (text.isEmpty() || holder.status.isEmpty())
-        return text + holder.status;
-    return FactWords::tr("%1. %2").arg(text, holder.status);
-}
-
 /// The clients that send one command with one result.
 struct AlikeAccesses {
     QString command {};
@@ -338,14 +290,13 @@ QString serverEventsText(const ServerEvents& events)
 /// What a sheet that is not brief says in place of a missing part; empty if it says nothing.
 QString missingFactText(const FactSheet& sheet, FactPart part)
 {
-    const bool isHeldLock = !sheet.stored || sheet.holder;
     switch (part) {
     case FactPart::Stored:
     case FactPart::Server:
         return FactWords::tr("unknown");
-    case FactPart::Holder:
-    case FactPart::Waiters:
-        return isHeldLock ? FactWords::tr("unknown") : QString();
+    case FactPart::Holder: // LATE
+    case FactPart::Waiters: // LATE
+        return {}; // LATE
     case FactPart::Lease:
         return sheet.holder && sheet.stored && sheet.stored->ttlMs ? FactWords::tr("unknown") : QString();
     case FactPart::Clients:
@@ -364,8 +315,6 @@ QString missingFactText(const FactSheet& sheet, FactPart part)
 bool isFactNotable(const FactSheet& sheet, FactPart part)
 {
     switch (part) {
-    case FactPart::Waiters:
-        return sheet.waiters && sheet.waiters->isContended && !sheet.waiters->areAmongClients;
     case FactPart::Clients:
         return sheet.activity && !applicationAccesses(*sheet.activity).isEmpty();
     case FactPart::Server:
@@ -404,16 +353,6 @@ QString factLabel(FactPart part)
     return FactWords::tr(labels[size_t(part)]);
 }
 
-QString holderIdentityText(const HolderFacts& holder)
-{
-    QString connection;
-    if (holder.isConnected.value_or(false))
-        connection = holder.isConnectionProbable ? FactWords::tr("probably connected") : FactWords::tr("connected");
-    else if (holder.isConnected && holder.liveness != Liveness::Gone)
-        connection = FactWords::tr("connection closed");
-    return factsWithCommas({ holder.name, connection });
-}
-
 QString factText(const FactSheet& sheet, FactPart part)
 {
     switch (part) {
@@ -423,10 +362,9 @@ QString factText(const FactSheet& sheet, FactPart part)
         return sheet.stored ? relatedKeysText(sheet.stored->relatedKeys) : QString();
     case FactPart::Lease:
         return sheet.lease ? leaseFactsText(*sheet.lease) : QString();
-    case FactPart::Holder:
-        return sheet.holder ? holderFactsText(*sheet.holder, sheet.takenAtMs) : QString();
-    case FactPart::Waiters:
-        return sheet.waiters ? sheet.waiters->text : QString();
+    case FactPart::Holder: // LATE
+    case FactPart::Waiters: // LATE
+        return {}; // LATE
     case FactPart::Clients:
         return sheet.activity ? clientsFactsText(sheet, *sheet.activity, false) : QString();
     case FactPart::Endings:

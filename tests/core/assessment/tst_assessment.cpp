@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/card/lockcard.h"
 #include "assessment/holdage.h"
 #include "assessment/nextsteps.h"
 #include "assessment/observation.h"
@@ -192,8 +193,11 @@ void AssessmentTest::anUnnamedHolderIsShownByItsToken()
     locks.publish();
     const Problem problem = locks.finder.diagnose(nullptr, locks.now()).problems.at(0);
     const SteadyTime now = locks.clock.now();
-    QVERIFY(problemRowText(problem, now).detail.startsWith(u"Token 3f6c1b0e"));
-    QCOMPARE(problemRowText(problem, now, false).detail, QString());
+    const auto tokenOnCard = [&](Disclosure disclosure) {
+        return problemCard(problem, { .now = now, .disclosure = disclosure }).fact(CardFact::Token).text;
+    };
+    QVERIFY(tokenOnCard(Disclosure::Tokens).startsWith(u"3f6c1b0e"));
+    QCOMPARE(tokenOnCard(Disclosure::Nothing), u"hidden");
     // Reports leave the machine, so they have only the fingerprint.
     QVERIFY(problemHolderText(problem, now).startsWith(QString(u"Token #" + tokenFingerprint(randomToken))));
 }

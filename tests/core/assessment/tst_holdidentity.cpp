@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/card/lockcard.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "reports/diagnosisreport.h"
@@ -349,10 +350,10 @@ void HoldIdentityTest::aCappedCountKeepsItsBound()
     AssessedLocks next;
     next.continueFrom(locks, 1s);
     next.put("lock:a", identityToken, 599'000);
-    QVERIFY(reportOf(next).contains(u"at least 2000 clients waiting") && reportOf(next).contains(u"≥2000 waiting"));
+    QVERIFY(reportOf(next).contains(u"at least 2000 clients waiting") && reportOf(next).contains(u"Waiters   ≥ 2000"));
     QVERIFY(reportOf(next, true).contains(u"\"waiters\":2000,\"waiters_bound\":\"at_least\""));
     const Problem problem = next.finder.diagnose(nullptr, next.now()).problems.at(0);
-    QCOMPARE(problemRowText(problem, next.clock.now()).blocked, u"≥2000 blocked");
+    QCOMPARE(problemCard(problem, { .now = next.clock.now() }).row.who, u"≥ 2000 clients waiting");
     LockCellStyle style;
     style.atLeast = QStringLiteral(">");
     QCOMPARE(lockCell(next.shown("lock:a"), LockColumn::Waiters, style, next.clock.now(), {}), u">2000");

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/lockcard.h"
 #include "problemlines/decisionfacts.h"
 #include "problems/problemtally.h"
 
@@ -33,10 +34,11 @@ void DecisionFactsTest::aHoldIsComparedWithItsGroup()
     lock.key = "claim:lock:64262";
     lock.firstSeen = report.takenAt - 2min;
     lock.verifiedAt = report.takenAt;
-    const QString text = usualHoldComparison(lock, report);
-    QVERIFY2(text.contains(u"2 m") && text.endsWith(u"usually 304 ms"), qPrintable(text));
+    const auto heldFor
+        = [&] { return lockCard(lock, { .now = report.takenAt, .report = &report }).fact(CardFact::HeldFor); };
+    QCOMPARE(heldFor().line(), QStringLiteral("≥ 2 m 00 s · usually 304 ms"));
     lock.key = "lock:other";
-    QCOMPARE(usualHoldComparison(lock, report), QString());
+    QCOMPARE(heldFor().note, QString());
 }
 
 void DecisionFactsTest::briefHoldsContradictALeader()

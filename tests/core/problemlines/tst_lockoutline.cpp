@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/lockcard.h"
 #include "assessment/problemtext.h"
 #include "problemlines/outlinetext.h"
 #include "problemlines/problemcells.h"
@@ -82,7 +83,6 @@ private Q_SLOTS:
     void theAnswerDoesNotRepeatTheCount();
     void aLaneKeepsAShortProblem();
     void anOldCountIsMarkedAndTheRowsMatchTheTotal();
-    void theKeyComesBeforeAnAddress();
 };
 
 void LockOutlineTest::problemsComeFirstAndAppearOnce()
@@ -218,34 +218,19 @@ void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()
     const auto counts = [&watch] {
         QStringList texts { blockedCountText(ProblemCounter().count(watch.report, Health::Live, false, {})) };
         for (const Problem& problem : watch.report.problems)
-            texts += problemRowText(problem, watch.clock.now()).blocked;
+            texts += problemCard(problem, { .now = watch.clock.now() }).row.who;
         return texts.join(u" | ");
     };
-    QCOMPARE(counts(), u"6 | 3 blocked | 3 blocked"_s);
+    QCOMPARE(counts(), u"6 | 3 clients waiting | 3 clients waiting"_s);
 
     // Clients that gave up after one attempt are not blocked now.
     watch.report.problems.back().waiting = 0;
-    QCOMPARE(counts(), u"≥ 3 | 3 blocked | 3 refused"_s);
+    QCOMPARE(counts(), u"≥ 3 | 3 clients waiting | 3 clients refused"_s);
     watch.report.problems.back().waiting = -1;
 
     for (Problem& problem : watch.report.problems)
         problem.verdict.evidenceAge = 87s;
-    QCOMPARE(counts(), u"≥ 1 | ≥1 blocked now (1 m 27 s ago: 3) | 1 m 27 s ago: 3 blocked"_s);
-}
-
-void LockOutlineTest::theKeyComesBeforeAnAddress()
-{
-    OutlinedWatch watch;
-    LockRecord lock = *watch.hold("lock:billing");
-    HoldEvidence evidence;
-    evidence.holders.emplace_back().client.address = "10.0.0.7:53535";
-    lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
-    Problem& problem = watch.addProblem(lock);
-    const auto headline = [&] { return problemRowText(problem, watch.clock.now()).headline; };
-    QVERIFY2(headline().startsWith(u"lock:billing: 10.0.0.7:53535 is alive"), qPrintable(headline()));
-    problem.kind = ProblemKind::Deadlock;
-    problem.finding.emplace().clients = { evidence.holders.first().client, evidence.holders.first().client };
-    QVERIFY2(headline().startsWith(u"lock:billing: "), qPrintable(headline()));
+    QCOMPARE(counts(), u"≥ 1 | 3 clients waiting, 1 m 27 s ago | 3 clients waiting, 1 m 27 s ago"_s);
 }
 
 } // namespace lockscope

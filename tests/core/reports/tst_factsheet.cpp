@@ -3,6 +3,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyfilewatcher.h"
 #include "reports/diagnosisreport.h"
+#include "reports/facts/cardfacts.h"
 #include "reports/facts/facttext.h"
 #include "reports/facts/rememberedfacts.h"
 #include "reports/facts/reportfacts.h"
@@ -324,8 +325,8 @@ void FactSheetTest::aClosedConnectionIsStated()
     const Incident incident = diagnosedWithFacts(
         "worker key=lock:export ttl=10m start=1s dies=5s name=export-1 host=10.0.1.5\n", true, "lock:export");
     QCOMPARE(firstSheetInJson(incident)[u"holder"][u"connected"], QJsonValue(false));
-    const QString holder = firstSheetText(incident, FactPart::Holder);
-    QVERIFY2(holder.startsWith(u"export-1 (10.0.1.5:30001), connection closed; "), qPrintable(holder));
+    const QString holder = sheetCard(incident.facts.value(0), {}).fact(CardFact::Holder).line();
+    QVERIFY2(holder.startsWith(u"export-1 (10.0.1.5:30001) · connection closed; "), qPrintable(holder));
 }
 
 void FactSheetTest::relatedKeysHaveTheirDeadlines()
