@@ -105,7 +105,7 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
     LockCard& card = result.card;
     const Assessment verdict = sheet.hold ? assess(*sheet.hold, sheet.takenAt) : Assessment();
     const bool wasTraced = sheet.hold && !evidenceIn(*sheet.hold).holders.isEmpty();
-    result.isHolderAlive = verdict.liveness == Liveness::Alive;
+    result.isHolderAlive = verdict.liveness == Liveness::Alive && holderCountOf(*sheet.hold) <= 1;
     result.isContended = verdict.isContended || (impact && impact->seen.waiters > 0);
 
     // A release can hit a blocked holder even if the lock has no problem.

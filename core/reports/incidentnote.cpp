@@ -109,7 +109,8 @@ QString sinceLine(const IncidentFacts& facts, const ImpactCard& described)
     const SharedLock& hold = described.sheet.hold;
     const HoldAge age = holdAgeOf(hold ? *hold : assessedRecordOf(facts.impact), described.sheet.takenAt);
     const QString since = instantText(facts.nowMs - age.length.count());
-    const QString held = hold ? described.card.fact(CardFact::HeldFor).line() : holdAgeText(age);
+    const CardValue& onCard = described.card.fact(CardFact::HeldFor);
+    const QString held = onCard.text.isEmpty() ? holdAgeText(age) : onCard.line();
 
     if (!age.isProven)
         return NoteText::tr("about %1, for %2").arg(since, held);

@@ -92,6 +92,16 @@ CardContext showContextOf(const ReleaseImpact& impact, const Invocation& invocat
     return context;
 }
 
+QString recognitionText(const LockInspection& seen, std::optional<KeyMark> mark)
+{
+    if (mark)
+        return mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually");
+    if (verdictAt(seen.confidence) == Verdict::Lock)
+        return {};
+    return seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
+                                         : Cli::tr("possible lock: listed only with --possible");
+}
+
 ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
 {
     const Invocation& invocation = session.invocation();
@@ -108,8 +118,15 @@ ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
 
     if (impact.seen.exists)
         shown.mark = MarkFile().markOf(MarkFile::serverName(invocation.deployment.specs), impact.seen);
-    if (shown.mark && shown.mark != KeyMark::Lock)
-        shown.described.card.next = {};
+
+    // One read does not know the operator's marks, which settle whether the key is a lock.
+    LockCard& card = shown.described.card;
+    if (shown.mark && (shown.mark != KeyMark::Lock || card.tone == CardTone::Muted)) {
+        card.verdict = capitalized(recognitionText(impact.seen, shown.mark));
+        card.tone = CardTone::Muted;
+        card.reason.clear();
+        card.next = {};
+    }
     return shown;
 }
 
@@ -118,16 +135,6 @@ ShownFields placeFields(const LockInspection& seen)
     return { { QT_TRANSLATE_NOOP("lockscope::Cli", "key"), displayText(seen.key), true },
         { QT_TRANSLATE_NOOP("lockscope::Cli", "node"),
             seen.node + QStringLiteral(" db ") + QString::number(seen.database) } };
-}
-
-QString recognitionText(const LockInspection& seen, std::optional<KeyMark> mark)
-{
-    if (mark)
-        return mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually");
-    if (verdictAt(seen.confidence) == Verdict::Lock)
-        return {};
-    return seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
-                                         : Cli::tr("possible lock: listed only with --possible");
 }
 
 /// What the key is.
@@ -149,7 +156,8 @@ ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
                   isCardOfHold || seen.family == FamilyId::None },
               { QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
                   seen.family == FamilyId::None ? QString() : confidence },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"), recognitionText(seen, shown.mark), !shown.mark },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"), recognitionText(seen, shown.mark),
+                  !shown.mark || shown.described.card.tone == CardTone::Muted },
               { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt },
               { QT_TRANSLATE_NOOP("lockscope::Cli", "mode"),
                   seen.mode == LockMode::Exclusive ? QString() : QString(lockModeName(seen.mode)) } };
@@ -208,9 +216,9 @@ ShownFields holdFields(const LockInspection& seen, const ImpactCard& described)
     };
     const bool isKnownKind = seen.family != FamilyId::None || described.sheet.hold;
 
-    // A key that is not recognized has an age too, but its card has none.
-    if (described.sheet.hold)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), described.card.fact(CardFact::HeldFor).line());
+    // A key without a holder has an age too, but its card has none.
+    if (const CardValue& held = described.card.fact(CardFact::HeldFor); !held.text.isEmpty())
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), held.line());
     else if (const HoldAge age = holdAgeOf(recordOf(seen), seen.at); seen.held && age.length.count() > 0)
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), holdAgeText(age));
 

@@ -56,9 +56,8 @@ void writeClients(JsonWriter& json, const HolderEvidence& evidence)
 QString holderAndAgeText(const LockCard& card)
 {
     const CardValue& holder = card.fact(CardFact::Holder);
-    if (holder.text.isEmpty())
-        return {};
-    return Cli::tr("%1; held for %2").arg(holder.line(), card.fact(CardFact::HeldFor).line());
+    const CardValue& held = card.fact(CardFact::HeldFor);
+    return held.text.isEmpty() ? holder.line() : Cli::tr("%1; held for %2").arg(holder.line(), held.line());
 }
 
 } // namespace
