@@ -259,7 +259,9 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     bool isPresumed = false;
     for (const LockRecord& hold : holdsOfLock(lock)) {
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
-        const ProvenAges range = provenAgeRange(hold, m_now, m_isPolled);
+        ProvenAges range = provenAgeRange(hold, m_now, m_isPolled);
+        if (m_rules.acceptsUnprovenAges)
+            range.least = range.greatest = hold.heldFor(m_now);
         const bool isMatch = matchesAt(range.least) && matchesAt(range.greatest);
         if (isMatch && !filter.accepts(withExactAge(provenRecord(hold), range.least, m_now), m_now)) {
             isPresumed = true;

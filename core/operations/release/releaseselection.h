@@ -18,6 +18,7 @@ public:
     struct Rules {
         LockFilter filter {};
         bool includesPossible = false; ///< ofListing(): also select possible locks
+        bool acceptsUnprovenAges = false; ///< an age condition matches the age that a list shows
     };
 
     ReleaseSelection() = default; ///< selects nothing
