@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdage.h"
+#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "locks/lockage.h"
 #include "memory/presumedages.h"
 #include "operations/release/releaseselection.h"
+#include "reports/lockjson.h"
+#include "reports/lockmeter.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/testfiles.h"
+#include "table/lockorder.h"
 #include "watch/holds/earlierholds.h"
 
+#include <QJsonObject>
 #include <QTest>
 
 #include <array>
@@ -188,6 +193,9 @@ class HoldAgeTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void agesMatchTheTable();
+    void everyViewHasTheAgeThatATraceProves();
+    void evidenceRemovesNoDoubt();
+    void eachCertaintyHasOneSign();
 };
 
 void HoldAgeTest::agesMatchTheTable()
@@ -200,12 +208,63 @@ void HoldAgeTest::agesMatchTheTable()
         for (const TtlUse ttl : { TtlUse::None, TtlUse::Fixed, TtlUse::Renewed })
             rows += rowsOfTwoReads(Recaller(recaller), ttl);
     }
-    std::ignore = writeFile(u"/tmp/age_table.txt"_s, rows.join(u'\n').toUtf8() + '\n'); // DUMP
 
     QStringList expected = QString::fromUtf8(fileContents(sourceDir("/tests/core/assessment/holdages.txt")))
                                .split(u'\n', Qt::SkipEmptyParts);
     expected.removeIf([](const QString& line) { return line.startsWith(u'#'); });
     QCOMPARE(rows, expected);
+}
+
+void HoldAgeTest::everyViewHasTheAgeThatATraceProves()
+{
+    AssessedLocks locks;
+    locks.put("lock:watched", tokenOfScope[2], 3'600'000).firstSeen -= 5min;
+    locks.put("lock:traced", tokenOfScope[2], 3'600'000);
+    locks.publish();
+    locks.ledger.add(locks.report({ locks.traced("lock:traced", 600'000, 1) }));
+    const LockRecord watched = locks.shown("lock:watched");
+    const LockRecord traced = locks.shown("lock:traced");
+    const SteadyTime now = locks.clock.now();
+
+    QCOMPARE(holdAgeOf(traced, now).source, AgeSource::Evidence);
+    QCOMPARE(holdAgeText(holdAgeOf(traced, now)), u"≥ 10 m 00 s");
+    QCOMPARE(holdStartOf(traced), now - 10min);
+    QVERIFY(LockOrder({ LockColumn::Held }).less(watched, traced));
+    QVERIFY(LockFilter::parse(u"held>9m"_s).accepts(traced, now));
+    QCOMPARE(lockToJson(traced, locks.status, locks.clock)[u"held_ms"].toInteger(), 600'000);
+
+    LockMeter meter(locks.clock);
+    LockDelta delta;
+    delta.changed = { watched, traced };
+    meter.take(delta);
+    QVERIFY(meter.text(MetricsForm::Prometheus, {}).contains("lockscope_oldest_hold_seconds{family=\"plain\"} 600"));
+
+    // A release counts only what the watch has seen.
+    QCOMPARE(releasableSeconds(traced, now, ListenMode::Notifications), 0);
+}
+
+void HoldAgeTest::evidenceRemovesNoDoubt()
+{
+    AssessedLocks locks;
+    LockRecord lock = locks.put(agedKey, tokenOfScope[2], -1);
+    lock.firstSeen -= 10min;
+    const SteadyTime now = locks.clock.now();
+
+    const HoldAge age = holdAgeOf(*withPresumedAge(lock, now - 1h, now), now);
+    QCOMPARE(age.source, AgeSource::Evidence);
+    QCOMPARE(holdAgeText(age), u"~ 1 h 00 m");
+}
+
+void HoldAgeTest::eachCertaintyHasOneSign()
+{
+    const auto texts = [](HeldBound bound, bool isProven) {
+        const HoldAge age { .length = 34s, .bound = bound, .isProven = isProven };
+        return QStringList { holdAgeText(age), holdAgeInWords(age, wholeSecondsText) }.join(u'|');
+    };
+    QCOMPARE(texts(HeldBound::Exact, true), u"34 s|34 s");
+    QCOMPARE(texts(HeldBound::AtLeast, true), u"≥ 34 s|at least 34 s");
+    QCOMPARE(texts(HeldBound::AtMost, true), u"≤ 34 s|at most 34 s");
+    QCOMPARE(texts(HeldBound::AtLeast, false), u"~ 34 s|about 34 s");
 }
 
 QTEST_GUILESS_MAIN(HoldAgeTest)
