@@ -5,6 +5,8 @@
 #include "assessment/card/cardevidence.h"
 #include "assessment/card/cardsentences.h"
 #include "assessment/card/cardwords.h"
+#include "assessment/holdage.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -62,15 +64,33 @@ QString missingConnectionText(const HolderEvidence& evidence)
     return {};
 }
 
-/// A watch does not ask for the queue or the subscribers of every lock, but a read of one lock does.
-void addWaitersOfRead(LockCard& card, const Assessment& verdict, const LockInspection& seen)
+qint32 waiterCountOfRead(const LockInspection& seen)
+{
+    return qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max()));
+}
+
+/// A watch does not ask for the queue or the subscribers of every lock, but a read of one lock does. The verdict must
+/// follow from the waiters that the card shows.
+LockRecord withWaitersOfRead(LockRecord hold, const LockInspection& seen)
+{
+    const qint32 count = waiterCountOfRead(seen);
+    if (count < 0)
+        return hold;
+
+    if (hold.extras->evidence) {
+        HoldEvidence evidence = *hold.extras->evidence;
+        evidence.queuedWaiters = count;
+        hold.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
+    } else {
+        hold.extras.set(&LockExtras::waiters, count);
+    }
+    return hold;
+}
+
+/// The names of the first waiters, or why their number is unknown.
+void addWaitersOfRead(LockCard& card, const LockInspection& seen)
 {
     CardValue& waiters = card.fact(CardFact::Waiters);
-    if (seen.waiters > verdict.waiters && (seen.waiters > 0 || !verdict.isContended)) {
-        HoldFacts counted;
-        counted.waiters = qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max()));
-        waiters = waitersValue(counted);
-    }
     if (waiters.certainty == ValueCertainty::Unknown)
         waiters.note = seen.waitersReason;
 
@@ -82,6 +102,20 @@ void addWaitersOfRead(LockCard& card, const Assessment& verdict, const LockInspe
     if (seen.waiters > names.size())
         names += QStringLiteral("…");
     card.evidence.prepend(waiterNamesEvidence(names.join(QStringLiteral(", "))));
+}
+
+/// Memory adds the age that it only presumes to the read, and not to the record that the rules judge.
+void addPresumedAgeOfRead(LockCard& card, const LockRecord& hold, const LockInspection& seen, SteadyTime now)
+{
+    const HoldAge known = holdAgeOf(hold, now);
+    const HoldAge presumed { Milliseconds(seen.heldMs), seen.heldBound, AgeSource::Evidence, false };
+    const bool areLowerBounds = known.bound == HeldBound::AtLeast && presumed.bound == HeldBound::AtLeast;
+    CardValue& held = card.fact(CardFact::HeldFor);
+    if (held.text.isEmpty() || !areLowerBounds || presumed.length <= known.length + threshold::slack)
+        return;
+
+    held.text = holdAgeText(presumed);
+    held.certainty = ValueCertainty::Estimated;
 }
 
 QString aliveAnswer(const LockCard& card, const QString& missingConnection)
@@ -116,9 +150,12 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
     if (impact && impact->seen.exists) {
         if (!sheet.hold && !impact->seen.held)
             card.verdict = CardWords::tr("Free");
-        if (!sheet.hold && impact->seen.family != FamilyId::None)
-            card.fact(CardFact::Waiters) = waitersValue({});
-        addWaitersOfRead(card, verdict, impact->seen);
+        if (!sheet.hold && impact->seen.family != FamilyId::None) {
+            HoldFacts counted;
+            counted.waiters = waiterCountOfRead(impact->seen);
+            card.fact(CardFact::Waiters) = waitersValue(counted);
+        }
+        addWaitersOfRead(card, impact->seen);
 
         card.warnings += openConnectionsWarning(impact->evidence);
         if (verdict.liveness == Liveness::Unknown && verdict.lastSign == unknownTime && !wasTraced)
@@ -149,8 +186,12 @@ ImpactCard impactCard(const ReleaseImpact& impact, const CardContext& context)
     // The operator may have marked a key as a lock although it does not look like one.
     const bool isListed = impact.known && impact.known->id.isValid();
     if (isListed && impact.seen.exists && impact.seen.held)
-        sheet.hold = impact.known;
-    return cardOfSheetAndRead(sheet, &impact, context);
+        sheet.hold = withWaitersOfRead(*impact.known, impact.seen);
+
+    ImpactCard result = cardOfSheetAndRead(sheet, &impact, context);
+    if (sheet.hold && !isListed)
+        addPresumedAgeOfRead(result.card, *sheet.hold, impact.seen, sheet.takenAt);
+    return result;
 }
 
 ImpactCard watchedHoldCard(
@@ -165,7 +206,7 @@ ImpactCard watchedHoldCard(
     sources.connections = read ? &read->evidence : nullptr;
 
     FactSheet sheet = factSheetOf(sources);
-    sheet.hold = hold;
+    sheet.hold = read ? withWaitersOfRead(hold, read->seen) : hold;
     return cardOfSheetAndRead(sheet, read, context);
 }
 

@@ -219,8 +219,9 @@ ShownFields holdFields(const LockInspection& seen, const ImpactCard& described)
     // A key without a holder has an age too, but its card has none.
     if (const CardValue& held = described.card.fact(CardFact::HeldFor); !held.text.isEmpty())
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), held.line());
-    else if (const HoldAge age = holdAgeOf(recordOf(seen), seen.at); seen.held && age.length.count() > 0)
-        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"), holdAgeText(age));
+    else if (seen.held && seen.heldMs > 0)
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "held for"),
+            holdAgeText({ Milliseconds(seen.heldMs), seen.heldBound }));
 
     add(QT_TRANSLATE_NOOP("lockscope::Cli", "problem"), described.problem.text);
     add(QT_TRANSLATE_NOOP("lockscope::Cli", "client"), described.client.text);

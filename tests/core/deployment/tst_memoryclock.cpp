@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdage.h"
 #include "assessment/thresholds.h"
 #include "deployment/livedeployment.h"
 #include "deployment/memory/lockmemory.h"
 #include "deployment/problemkeeper.h"
 #include "families/familyregistry.h"
 #include "operations/inspect/inspectionrecord.h"
+#include "reports/impactcard.h"
 #include "support/sharedsteppedclock.h"
 #include "support/testsupport.h"
 
@@ -19,13 +21,15 @@ class MemoryClockTest : public QObject {
 private Q_SLOTS:
     void anAgeOutlastsItsCommand_data();
     void anAgeOutlastsItsCommand();
+    void aReadHasTheAgeThatATraceProves();
     void aLockWithoutTtlBecomesAProblem();
 
 private:
     /// A read of the lock at this moment. `ttl` is negative for none.
     [[nodiscard]] LockInspection inspection(Milliseconds ttl, std::chrono::seconds idle) const;
-    /// The age that a new command shows for this read, in whole minutes; -1 if its memory does not load.
-    [[nodiscard]] qint64 minutesShown(const LockInspection& seen) const;
+    /// The age that a new command shows for this read, in whole minutes; -1 if its memory does not load, and -2 if its
+    /// card and its JSON disagree. The command has just run `trace`, unless that is null.
+    [[nodiscard]] qint64 minutesShown(const LockInspection& seen, TraceReport* trace = nullptr) const;
 
     SharedSteppedClock m_clock;
 };
@@ -49,7 +53,7 @@ LockInspection MemoryClockTest::inspection(Milliseconds ttl, std::chrono::second
     return seen;
 }
 
-qint64 MemoryClockTest::minutesShown(const LockInspection& seen) const
+qint64 MemoryClockTest::minutesShown(const LockInspection& seen, TraceReport* trace) const
 {
     // The address only names the files, because memory without a watch opens no connection.
     DeploymentOptions options;
@@ -63,8 +67,15 @@ qint64 MemoryClockTest::minutesShown(const LockInspection& seen) const
     ReleaseImpact impact;
     impact.seen = seen;
     impact.server = { .node = QStringLiteral("orders.invalid:6379"), .runId = QByteArray(40, 'a') };
+    if (trace) {
+        trace->servers = { impact.server };
+        memory.evidence().add(*trace);
+    }
     memory.apply(impact);
-    return impact.seen.heldMs / 60'000;
+
+    const Milliseconds held(impact.seen.heldMs);
+    const QString onCard = impactCard(impact, {}).card.fact(CardFact::HeldFor).text;
+    return onCard.endsWith(holdAgeText({ held, HeldBound::Exact })) ? held / 1min : -2;
 }
 
 void MemoryClockTest::anAgeOutlastsItsCommand_data()
@@ -91,6 +102,26 @@ void MemoryClockTest::anAgeOutlastsItsCommand()
     const std::chrono::minutes pause(pauseMinutes);
     m_clock.advance(pause);
     QCOMPARE(minutesShown(inspection(isRenewed ? ttl : ttl - pause, 0s)), expectedMinutes);
+}
+
+void MemoryClockTest::aReadHasTheAgeThatATraceProves()
+{
+    const QTemporaryDir folder;
+    qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
+    const LockInspection seen = inspection(10h, 0s);
+
+    TraceReport trace;
+    trace.isFinal = true;
+    trace.durationMs = Milliseconds(5min).count();
+    trace.startedMs = m_clock.wallNow().toMSecsSinceEpoch() - trace.durationMs;
+    TracedLock& traced = trace.locks.emplace_back();
+    traced.key = seen.key;
+    traced.database = seen.database;
+    traced.state = TracedLock::State::Held;
+    traced.heldMs = traced.observedMs = trace.durationMs;
+    traced.tokenIds = { traceTokenId(seen.token) };
+    traced.ttlMs = seen.ttlMs;
+    QCOMPARE(minutesShown(seen, &trace), 5);
 }
 
 void MemoryClockTest::aLockWithoutTtlBecomesAProblem()
