@@ -108,7 +108,7 @@ void TargetCardTest::theHolderLivesAsTheTableSays()
     QVERIFY2(lifeOf(seen).contains(QStringLiteral("stopped renewing")), qPrintable(lifeOf(seen)));
     // Renewed while somebody looks: that counts more than what was missed before.
     seen.seen.deadline = SystemClock::instance().now() + 5s;
-    QVERIFY2(lifeOf(seen).contains(QStringLiteral("(alive; renewed")), qPrintable(lifeOf(seen)));
+    QVERIFY2(lifeOf(seen).contains(QStringLiteral("alive; renewed")), qPrintable(lifeOf(seen)));
 }
 
 void TargetCardTest::whatWasShownBeforeIsGone()

@@ -86,7 +86,7 @@ void BoardTraceTest::showsResultsWhileTheTokenHolds()
     QVERIFY(board.press("\x1b", "r release"));
     QVERIFY(board.terminal.waitForScreen(holder));
     board.terminal.type("\r");
-    QVERIFY(board.terminal.waitForScreen(u"billing (" + holder + u')') && board.shows("(alive"));
+    QVERIFY(board.terminal.waitForScreen(u"billing (" + holder + u')') && board.shows("alive; renewed"));
     board.lock.stop();
     board.fixture.client.run({ "SET", "lock:invoices", "successor", "PX", "300000" });
     QVERIFY(board.terminal.waitUntilGone(holder));
@@ -104,7 +104,7 @@ void BoardTraceTest::diagnosesAndListsProblems()
     QVERIFY2(QTest::qWaitFor([&board] { return board.shows("Blocking    lock:invoices"); }, 60'000),
         qPrintable(board.terminal.picture().text()));
     QVERIFY(board.shows("blocking") && board.shows("1 client waiting"));
-    QVERIFY(board.press("p", "1 problem found") && board.press("\r", "(alive"));
+    QVERIFY(board.press("p", "1 problem found") && board.press("\r", "alive; renewed"));
     QCOMPARE(board.quit(), 0);
 }
 

@@ -242,7 +242,7 @@ void WatchBoardTest::oneLockAnswersTheFourQuestions()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("lock:forever")));
     board->terminal.type("\r");
     for (const char* answer :
-        { "Verdict", "Holder       web-7", "Waiters", "Held for", "TTL          none (never expires)", "Afterwards" })
+        { "Verdict", "Holder       web-7", "Waiters", "Held for", "TTL          none", "never expires", "Afterwards" })
         QVERIFY2(board->terminal.waitForScreen(QLatin1StringView(answer)), answer);
     m_cli->ask({ "DEL", "lock:forever" });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("the lock is not held")));
