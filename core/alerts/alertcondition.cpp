@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcondition.h"
 
+#include "assessment/earlierage.h"
 #include "assessment/holdidentity.h"
 #include "base/config/typedbytes.h"
 #include "recording/recordedlock.h"
@@ -157,11 +158,9 @@ SharedLock withEarlierKnowledge(const SharedLock& record, const LockRecord& befo
         known.extras.set(&LockExtras::waiters, before.extras->waiters);
     if (isOlder) { // a lower bound: the acquisition itself was not seen by this watch
         known.acquiredAt = unknownTime;
-        known.isAcquiredAtEarliest = false;
-        known.firstSeen = before.surelyHeldSince();
-        known.setIdleSeconds(-1);
-        if (isPresumed || before.ageDoubt == AgeDoubt::Rewritten)
-            known.ageDoubt = AgeDoubt::Rewritten;
+        const bool isDoubted = isPresumed || before.ageDoubt == AgeDoubt::Rewritten;
+        adoptEarlierAge(known, observationSince(before.surelyHeldSince(), known.ageDoubt),
+            isDoubted ? AgeTrust::Presumed : AgeTrust::Proven);
     }
     if (before.extras->doubts)
         known.extras.set(&LockExtras::doubts,

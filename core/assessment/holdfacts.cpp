@@ -3,6 +3,7 @@
 
 #include "assessment/advice/applicationdata.h"
 #include "assessment/deadlinereading.h"
+#include "assessment/holdage.h"
 #include "assessment/holdidentity.h"
 #include "assessment/rules/signs.h"
 #include "assessment/thresholds.h"
@@ -254,24 +255,14 @@ void countWaiters(HoldFacts& facts, const LockRecord& record, SteadyTime now)
 void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
 {
     const HoldEvidence& evidence = evidenceIn(record);
-    facts.heldFor = elapsedSince(evidence.heldSince, now);
-    // The key of a shared lock outlives its holders, so only a trace can tell that they did not change.
-    if (record.mode != LockMode::Exclusive && record.mode != LockMode::Write && evidence.isTraced())
+    facts.heldFor = timeWithoutHandover(record, now);
+    if (isAgedOnlyByTrace(record))
         return;
-    // The same token has been written again, and only a trace can tell whether that was a new hold.
-    if (record.ageDoubt == AgeDoubt::Rewritten && !record.hasDeadline()) {
-        facts.heldFor = evidence.isTraced() ? std::min(facts.heldFor, elapsedSince(evidence.quietSince, now)) : 0ms;
+    if (isRewrittenWithoutTtl(record)) {
         facts.quietFor = std::min(facts.quietFor, facts.heldFor);
         return;
     }
-    facts.heldFor = std::max(facts.heldFor, record.surelyHeldFor(now));
-    // Each new permit of a semaphore is a handover.
-    if (const auto& holders = record.extras->holders; record.mode == LockMode::Semaphore && holders) {
-        for (const LockHolder& holder : *holders) {
-            if (holder.since != unknownTime)
-                facts.heldFor = std::min(facts.heldFor, elapsedSince(holder.since, now));
-        }
-    }
+
     // Memory moves `firstSeen` of a renewed lock to a time at which this watch did not see it.
     const bool isRemembered = record.ageDoubt == AgeDoubt::Rewritten && record.renewals > 0;
     facts.isAgeProven = record.ageDoubt == AgeDoubt::None || record.heldBound(now) == HeldBound::Exact

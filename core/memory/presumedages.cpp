@@ -2,6 +2,7 @@
 #include "memory/presumedages.h"
 
 #include "assessment/assessment.h"
+#include "assessment/earlierage.h"
 #include "assessment/thresholds.h"
 
 #include <algorithm>
@@ -11,7 +12,7 @@ namespace lockscope {
 /// A diagnosis presumes an age through the hold's evidence, so that its advice asks for a check first.
 SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince, SteadyTime now)
 {
-    HoldEvidence evidence = evidenceIn(*lock);
+    const HoldEvidence& evidence = evidenceIn(*lock);
     const bool isAgeKnown = evidence.isStartKnown
         || (evidence.heldSince != unknownTime && evidence.heldSince <= heldSince + threshold::slack);
     const bool wasAcquiredAgain = !lock->hasDeadline() && lock->ageDoubt == AgeDoubt::Rewritten;
@@ -27,17 +28,9 @@ SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince, SteadyT
     if (!mayPresume)
         return lock;
 
-    if (!lock->extras->evidence) {
-        evidence.observedUntil = lock->verifiedAt;
-        evidence.queuedWaiters = lock->extras->waiters;
-    }
-    evidence.heldSince = heldSince;
     LockRecord aged = *lock;
-    if (isWarned)
-        aged.ageDoubt = lock->hasDeadline() ? AgeDoubt::Rewritten : AgeDoubt::Unchecked;
-    else if (!evidence.isPresumed())
-        evidence.presumedFrom = lock->firstSeen;
-    aged.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
+    const AgeTrust trust = isWarned ? AgeTrust::SameToken : AgeTrust::Presumed;
+    adoptEarlierAge(aged, observationSince(heldSince), trust, AgeCarrier::Evidence);
 
     // What an earlier command presumed must neither make a healthy lock look less certain, nor change a problem.
     const Assessment verdict = assess(aged, now);
@@ -48,9 +41,10 @@ SharedLock withPresumedAge(const SharedLock& lock, SteadyTime heldSince, SteadyT
 LockRecord withTracedAge(LockRecord lock, const HoldEvidence& evidence)
 {
     const bool wasJustTraced = lock.verifiedAt - threshold::currentEvidence <= evidence.observedUntil;
-    if (wasJustTraced && evidence.heldSince != unknownTime && evidence.heldSince < lock.surelyHeldSince()) {
-        lock.setIdleSeconds(std::chrono::floor<std::chrono::seconds>(lock.firstSeen - evidence.heldSince).count());
-        lock.ageDoubt = evidence.isPresumed() ? AgeDoubt::Rewritten : AgeDoubt::Unchecked;
+    const bool isOlder = evidence.heldSince != unknownTime && evidence.heldSince < lock.surelyHeldSince();
+    if (wasJustTraced && isOlder && lock.heldBound(lock.verifiedAt) != HeldBound::Exact) {
+        const AgeTrust trust = evidence.isPresumed() ? AgeTrust::Presumed : AgeTrust::Unchecked;
+        adoptEarlierAge(lock, observationSince(evidence.heldSince), trust);
     }
     return lock;
 }

@@ -6,7 +6,6 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
-#include "families/model/ownerhints.h"
 #include "locks/lockage.h"
 #include "operations/release/holdcondition.h"
 #include "table/holdermatch.h"
@@ -32,30 +31,6 @@ QList<LockRecord> holdsOfLock(const LockRecord& lock)
     for (const LockHolder& holder : listedHolders(lock))
         holds.append(withOnlyHolder(lock, holder));
     return holds.isEmpty() ? QList<LockRecord> { lock } : holds;
-}
-
-AgeDoubt selectedAgeDoubt(const LockRecord& hold, bool isPolled)
-{
-    const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
-    // With a reused token, a new acquisition looks like a renewal. Without a TTL, polling does not notice it at all.
-    const bool mayHideAcquisition = hold.renewals > 0 || (isPolled && !hold.hasDeadline());
-    if (!isStored && mayHideAcquisition && !hasOwnToken(hold))
-        return AgeDoubt::Rewritten;
-    return hold.ageDoubt;
-}
-
-ProvenAges provenAgeRange(const LockRecord& hold, SteadyTime now, bool isPolled)
-{
-    const Milliseconds greatest = hold.mayBeHeldLonger(now) || hasGuessedAge(hold)
-        ? Milliseconds(maximumTtlMs)
-        : std::chrono::duration_cast<Milliseconds>(now - hold.heldSince());
-    const AgeDoubt doubt = selectedAgeDoubt(hold, isPolled);
-    if (doubt == AgeDoubt::Rewritten)
-        return { Milliseconds(0), greatest, doubt };
-    LockRecord proven = hold;
-    if (doubt != AgeDoubt::None)
-        setAge(proven, {});
-    return { proven.surelyHeldFor(now), greatest, doubt };
 }
 
 QString firstKeysText(const QByteArrayList& keys)
@@ -259,7 +234,7 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     bool isPresumed = false;
     for (const LockRecord& hold : holdsOfLock(lock)) {
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
-        ProvenAges range = provenAgeRange(hold, m_now, m_isPolled);
+        ProvenAges range = provenAgesOf(hold, m_now, m_isPolled);
         if (m_rules.acceptsUnprovenAges)
             range.least = range.greatest = hold.heldFor(m_now);
         const bool isMatch = matchesAt(range.least) && matchesAt(range.greatest);

@@ -2,6 +2,7 @@
 #include "watch/holds/earlierholds.h"
 
 #include "assessment/deadlinereading.h"
+#include "assessment/earlierage.h"
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
@@ -83,33 +84,6 @@ bool provesEarlierAge(const LockRecord& lock, const LockRecord& earlier, const H
     return identifiesHold(current.scope) && lock.hasDeadline() && lock.renewals == 0 && earlier.renewals == 0;
 }
 
-/// A selection takes `firstSeen` as proven unless the doubt is AgeDoubt::Rewritten. Without a TTL, that doubt tells
-/// the rules that a new write was seen, so the age becomes an unchecked idle time.
-void markAgeUnproven(LockRecord& lock, SteadyTime ownFirstSeen, bool isPresumed)
-{
-    const SteadyTime since = lock.surelyHeldSince();
-    const bool isIdleTime = !isPresumed && !lock.hasDeadline();
-    lock.acquiredAt = unknownTime;
-    lock.firstSeen = isIdleTime ? ownFirstSeen : since;
-    lock.setIdleSeconds(isIdleTime ? std::chrono::ceil<std::chrono::seconds>(ownFirstSeen - since).count() : -1);
-    lock.ageDoubt = isIdleTime ? AgeDoubt::Unchecked : AgeDoubt::Rewritten;
-}
-
-void takeEarlierAge(LockRecord& lock, const LockRecord& earlier)
-{
-    // A recording does not say whether an idle time was reliable, but the server is the same.
-    if (earlier.ageDoubt != AgeDoubt::Unchecked || lock.idleSeconds() <= 1)
-        lock.ageDoubt = earlier.ageDoubt;
-    lock.firstSeen = earlier.firstSeen;
-    lock.packedIdle = earlier.packedIdle;
-    if (earlier.acquiredAt != unknownTime) {
-        lock.acquiredAt = earlier.acquiredAt;
-        lock.isAcquiredAtEarliest = earlier.isAcquiredAtEarliest;
-    }
-    lock.lease = std::max<Milliseconds>(lock.lease, earlier.lease);
-    takeEarlierRenewals(lock, earlier);
-}
-
 bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges accepted)
 {
     if (!lock.hasToken || !knowsMoreOfAge(earlier, lock) || !hasFingerprint(lock.token, earlier.token))
@@ -126,10 +100,11 @@ bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges
     const bool isProven = !isPresumed && !isDoubted && provesEarlierAge(lock, earlier, current);
     if (isPresumed ? accepted != RememberedAges::Presumed : !isProven && accepted == RememberedAges::Proven)
         return false;
-    const SteadyTime ownFirstSeen = lock.firstSeen;
-    takeEarlierAge(lock, earlier);
-    if (!isProven)
-        markAgeUnproven(lock, ownFirstSeen, isPresumed);
+
+    const AgeTrust unprovenTrust = isPresumed ? AgeTrust::Presumed : AgeTrust::SameToken;
+    adoptEarlierAge(lock, earlier, isProven ? AgeTrust::Proven : unprovenTrust);
+    lock.lease = std::max<Milliseconds>(lock.lease, earlier.lease);
+    takeEarlierRenewals(lock, earlier);
     return true;
 }
 

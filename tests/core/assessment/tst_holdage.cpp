@@ -71,22 +71,14 @@ qint64 releasableSeconds(const LockRecord& lock, SteadyTime now, ListenMode mode
     return selected;
 }
 
-/// The age that version 0.6.0 shows, from which the table is recorded.
-Milliseconds shownAgeOf(const LockRecord& record, SteadyTime now)
-{
-    if (!record.extras->evidence || record.heldBound(now) != HeldBound::AtLeast)
-        return record.heldFor(now);
-    const HoldFacts facts = holdFactsOf(record, record.isAgeFrozen() ? std::min(now, record.verifiedAt) : now);
-    return facts.isPresumed ? record.heldFor(now) : std::max(facts.heldFor, record.heldFor(now));
-}
-
 QString ageCell(const LockRecord& lock, SteadyTime now)
 {
     static constexpr std::array signs { "=", ">", "<" }; // in the order of HeldBound
     const qint64 notified = releasableSeconds(lock, now, ListenMode::Notifications);
     const qint64 polled = releasableSeconds(lock, now, ListenMode::Polling);
-    const QString shown = QString::fromLatin1(signs[size_t(lock.heldBound(now))])
-        + QString::number(shownAgeOf(lock, now) / 1s) + (lock.isAgeProven() ? u"" : u"?");
+    const HoldAge age = holdAgeOf(lock, now);
+    const QString shown = QString::fromLatin1(signs[size_t(age.bound)]) + QString::number(age.length / 1s)
+        + (age.isProven ? u"" : u"?");
     return u"%1/%2%3"_s.arg(shown, QString::number(notified), polled == notified ? QString() : u"/%1"_s.arg(polled));
 }
 
@@ -195,6 +187,7 @@ private Q_SLOTS:
     void agesMatchTheTable();
     void everyViewHasTheAgeThatATraceProves();
     void evidenceRemovesNoDoubt();
+    void onlyTheOptionAcceptsAnUnprovenAge();
     void eachCertaintyHasOneSign();
 };
 
@@ -253,6 +246,18 @@ void HoldAgeTest::evidenceRemovesNoDoubt()
     const HoldAge age = holdAgeOf(*withPresumedAge(lock, now - 1h, now), now);
     QCOMPARE(age.source, AgeSource::Evidence);
     QCOMPARE(holdAgeText(age), u"~ 1 h 00 m");
+}
+
+void HoldAgeTest::onlyTheOptionAcceptsAnUnprovenAge()
+{
+    AssessedLocks locks;
+    LockRecord lock = locks.put(agedKey, tokenOfScope[2], -1);
+    setAge(lock, { .idleSeconds = 600, .idleDoubt = AgeDoubt::Save });
+
+    ReleaseSelection::Rules rules { .filter = LockFilter::parse(u"held>5m"_s) };
+    QCOMPARE(ReleaseSelection::ofListing({ lock }, locks.status, rules, locks.clock.now()).count(), 0);
+    rules.acceptsUnprovenAges = true;
+    QCOMPARE(ReleaseSelection::ofListing({ lock }, locks.status, rules, locks.clock.now()).count(), 1);
 }
 
 void HoldAgeTest::eachCertaintyHasOneSign()
