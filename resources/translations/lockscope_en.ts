@@ -29,16 +29,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::AlertDetails</name>
-    <message numerus="yes">
-        <source>%Ln waiting</source>
-        <translation>
-            <numerusform>%Ln waiting</numerusform>
-            <numerusform>%Ln waiting</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::AlertRulesDialog</name>
     <message numerus="yes">
         <source>%Ln alerts would fire if these conditions persist:</source>
@@ -103,21 +93,6 @@
         <translation>
             <numerusform>%n more problem is not shown. Use --verbose to show all.</numerusform>
             <numerusform>%n more problems are not shown. Use --verbose to show all.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n blocked</source>
-        <comment>clients</comment>
-        <translation>
-            <numerusform>%n blocked</numerusform>
-            <numerusform>%n blocked</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n locks held by one process: %1</source>
-        <translation>
-            <numerusform>%n lock held by one process: %1</numerusform>
-            <numerusform>%n locks held by one process: %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -310,49 +285,49 @@
     <name>lockscope::CardWords</name>
     <message numerus="yes">
         <source>%n clients refused</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n client refused</numerusform>
+            <numerusform>%n clients refused</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n clients waiting</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n client waiting</numerusform>
             <numerusform>%n clients waiting</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n holds expired</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 of %n hold expired</numerusform>
+            <numerusform>%1 of %n holds expired</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n holders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n holder</numerusform>
+            <numerusform>%n holders</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>≥ %n holders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>≥ %n holder</numerusform>
+            <numerusform>≥ %n holders</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>≥ %n attempts refused</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>≥ %n attempt refused</numerusform>
+            <numerusform>≥ %n attempts refused</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n locks</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n lock</numerusform>
             <numerusform>%n locks</numerusform>
         </translation>
@@ -1048,6 +1023,61 @@
     </message>
 </context>
 <context>
+    <name>lockscope::IncidentCard</name>
+    <message numerus="yes">
+        <source>%n holders</source>
+        <translation>
+            <numerusform>%n holder</numerusform>
+            <numerusform>%n holders</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::IncidentTimeline</name>
+    <message numerus="yes">
+        <source>at least %Ln locks</source>
+        <translation>
+            <numerusform>at least %Ln lock</numerusform>
+            <numerusform>at least %Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln lock</numerusform>
+            <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Other clients acquired at least %Ln of these locks.</source>
+        <translation>
+            <numerusform>Another client acquired at least %Ln of these locks.</numerusform>
+            <numerusform>Other clients acquired at least %Ln of these locks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln locks</source>
+        <translation>
+            <numerusform>At least %Ln lock</numerusform>
+            <numerusform>At least %Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The alert “%1” fired for %Ln locks.</source>
+        <translation>
+            <numerusform>The alert “%1” fired for %Ln lock.</numerusform>
+            <numerusform>The alert “%1” fired for %Ln locks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln events are omitted. The Audit page lists every action.</source>
+        <translation>
+            <numerusform>%Ln event is omitted. The Audit page lists every action.</numerusform>
+            <numerusform>%Ln events are omitted. The Audit page lists every action.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::KeyField</name>
     <message numerus="yes">
         <source>%Ln locks match this truncated name. Type the full key.</source>
@@ -1550,6 +1580,27 @@
         <translation>
             <numerusform>%n line was skipped because it is not MONITOR output</numerusform>
             <numerusform>%n lines were skipped because they are not MONITOR output</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n held locks without activity</source>
+        <translation>
+            <numerusform>%n held lock without activity</numerusform>
+            <numerusform>%n held locks without activity</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n free locks</source>
+        <translation>
+            <numerusform>%n free lock</numerusform>
+            <numerusform>%n free locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more problems are in the JSON output.</source>
+        <translation>
+            <numerusform>%n more problem is in the JSON output.</numerusform>
+            <numerusform>%n more problems are in the JSON output.</numerusform>
         </translation>
     </message>
 </context>

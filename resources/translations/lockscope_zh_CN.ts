@@ -583,10 +583,6 @@
         <translation>自动续期直至释放(&amp;W)</translation>
     </message>
     <message>
-        <source>Acquired lock</source>
-        <translation>已获取的锁</translation>
-    </message>
-    <message>
         <source>&amp;Maximum wait:</source>
         <translation>最长等待时间(&amp;M)：</translation>
     </message>
@@ -937,10 +933,6 @@
         <translation>检查此部署用作锁服务是否安全，并查看权限</translation>
     </message>
     <message>
-        <source>Show or hide the locks that you hold</source>
-        <translation>显示或隐藏您持有的锁</translation>
-    </message>
-    <message>
         <source>Highlight changes without animation</source>
         <translation>高亮显示变更，但不使用动画</translation>
     </message>
@@ -1255,6 +1247,10 @@
     <message>
         <source>Go to &amp;time…</source>
         <translation>跳转到时间(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Select the next lock that you hold</source>
+        <translation>选择您持有的下一个锁</translation>
     </message>
 </context>
 <context>
@@ -1702,75 +1698,6 @@
     <message>
         <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
         <translation>告警规则或静默规则有误。将继续使用最近一次有效的配置。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::AlertDetails</name>
-    <message>
-        <source>Silenced until %1 (reason: %2)</source>
-        <translation>静默至 %1（原因：%2）</translation>
-    </message>
-    <message>
-        <source>held %1</source>
-        <translation>已持有 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln waiting</source>
-        <translation>
-            <numerusform>%Ln 个等待者</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>resolved</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>silenced</source>
-        <translation>已静默</translation>
-    </message>
-    <message>
-        <source>pending</source>
-        <translation>待定</translation>
-    </message>
-    <message>
-        <source>critical</source>
-        <translation>严重</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>info</source>
-        <translation>提示</translation>
-    </message>
-    <message>
-        <source>&amp;Silence this…</source>
-        <translation>静默此项(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>Command to inspect</source>
-        <translation>查看命令</translation>
-    </message>
-    <message>
-        <source>Command to diagnose</source>
-        <translation>诊断命令</translation>
-    </message>
-    <message>
-        <source>Command to trace</source>
-        <translation>追踪命令</translation>
-    </message>
-    <message>
-        <source>Command to fix</source>
-        <translation>修复命令</translation>
     </message>
 </context>
 <context>
@@ -2384,7 +2311,7 @@
     </message>
     <message>
         <source>Ask the operator who took this lock over before you change it.</source>
-        <translation>更改此锁之前，请先询问接管它的操作员。</translation>
+        <translation>更改此锁之前，请先询问接管它的运维人员。</translation>
     </message>
 </context>
 <context>
@@ -2704,18 +2631,6 @@
         </translation>
     </message>
     <message>
-        <source>Job</source>
-        <translation>任务</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>证据</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
         <source>Not seen: %1</source>
         <translation>未观察到：%1</translation>
     </message>
@@ -2764,18 +2679,6 @@
         <translation>
             <numerusform>另有 %n 个问题未显示。使用 --verbose 可显示全部。</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n blocked</source>
-        <comment>clients</comment>
-        <translation>
-            <numerusform>%n 个被阻塞</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>locks and their problem</comment>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Clients are probably waiting: they keep accessing the key, but the lock has not changed.</source>
@@ -2848,28 +2751,6 @@
     <message>
         <source>Token %1 belongs to an unknown client. %2</source>
         <translation>由未知客户端持有，令牌为 %1。%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n locks held by one process: %1</source>
-        <translation>
-            <numerusform>同一进程持有的 %n 个锁：%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is alive, no handover for %2</source>
-        <translation>%1 仍存活，持有者已 %2未变</translation>
-    </message>
-    <message>
-        <source>%1 is silent, no handover for %2</source>
-        <translation>%1 无活动，持有者已 %2未变</translation>
-    </message>
-    <message>
-        <source>%1 holds the lock, no handover for %2</source>
-        <translation>%1 持有该锁，持有者已 %2未变</translation>
-    </message>
-    <message>
-        <source>The observation was too short to tell whether a lock is stuck. Clients waited for that lock, and it was not released</source>
-        <translation>有客户端在等待一个始终未释放的锁，但观察时间太短，无法判断该锁是否卡住</translation>
     </message>
     <message>
         <source>The command omits the password, so add a password option such as --askpass.</source>
@@ -3128,14 +3009,6 @@
         <translation>前 %1 个之外的分组合并计入“其他”。</translation>
     </message>
     <message>
-        <source>Without a TTL, the problem will not clear by itself.</source>
-        <translation>没有 TTL，此问题不会自行消除。</translation>
-    </message>
-    <message>
-        <source>Without a renewal, the TTL clears the problem in %1.</source>
-        <translation>如果不再续期，此问题将在 %1后随 TTL 到期而消除。</translation>
-    </message>
-    <message>
         <source>Latest holds:</source>
         <translation>最近的持有：</translation>
     </message>
@@ -3168,10 +3041,6 @@
         <translation>持有者及其等待者都从 %1 连接。如果这是代理或边车，它会隐藏持有者的主机，重新连接的多个等待者也可能被计为一个。</translation>
     </message>
     <message>
-        <source>%1. %2 (reported by the recorder)</source>
-        <translation>%1. %2（由录制器报告）</translation>
-    </message>
-    <message>
         <source>the scheduled job may have run more than once</source>
         <translation>定时作业可能运行了不止一次</translation>
     </message>
@@ -3202,10 +3071,6 @@
     <message>
         <source>The key counts the free permits of a semaphore, and names no holders.</source>
         <translation>该键记录信号量的空闲许可数，不包含持有者信息。</translation>
-    </message>
-    <message>
-        <source>The TTL exceeds 99 years, so the problem will not clear by itself. Check its unit.</source>
-        <translation>TTL 超过 99 年，因此问题不会自行消失。请检查其单位。</translation>
     </message>
     <message>
         <source>%1 (worth checking)</source>
@@ -3246,10 +3111,6 @@
     <message>
         <source>The lock was held for at least %1% of the trace. Acquisitions: %2. Refused attempts: %3.</source>
         <translation>锁在追踪期间至少有 %1% 的时间被持有。获取次数：%2。被拒绝的尝试：%3。</translation>
-    </message>
-    <message>
-        <source>The lock has no TTL, but its value contains a deadline in %1. A waiter may take the lock over then.</source>
-        <translation>该锁没有 TTL，但其值包含一个 %1后的截止时间。届时等待者可能接管该锁。</translation>
     </message>
     <message>
         <source>An operator has taken this lock over. Ask that operator before you change it. If a recorder was running, history --actions names the operator.</source>
@@ -3650,24 +3511,12 @@
         <translation>这可能是使用相同令牌的新一次持有</translation>
     </message>
     <message>
-        <source>%1. %2 (seen by an earlier diagnosis)</source>
-        <translation>%1. %2（由之前的诊断发现）</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>状态</translation>
     </message>
     <message>
-        <source>Unverified</source>
-        <translation>未验证</translation>
-    </message>
-    <message>
         <source>Seen</source>
         <translation>现象</translation>
-    </message>
-    <message>
-        <source>However</source>
-        <translation>不过</translation>
     </message>
     <message>
         <source>To decide</source>
@@ -3800,10 +3649,6 @@
         <translation>请检查工作进程是否被终止，或任务阻塞工作进程的时间是否超过了 TTL。</translation>
     </message>
     <message>
-        <source>The TTL clears the problem in %1.</source>
-        <translation>TTL 将在 %1后消除此问题。</translation>
-    </message>
-    <message>
         <source>One thread holds these locks. If they form a multi-lock, its waiters stay blocked until all of them are free.</source>
         <translation>这些锁由同一个线程持有。如果它们组成一个联锁，其等待者会一直阻塞，直到所有这些锁都空闲。</translation>
     </message>
@@ -3814,15 +3659,6 @@
     <message>
         <source>%1; latest expiry at %2</source>
         <translation>%1；最近一次过期发生在 %2</translation>
-    </message>
-    <message>
-        <source>≥%1 blocked now (%2 ago: %3)</source>
-        <translation>当前 ≥%1 个被阻塞（%2前：%3 个）</translation>
-    </message>
-    <message>
-        <source>%1 ago: %2</source>
-        <comment>an old count of clients</comment>
-        <translation>%1前：%2</translation>
     </message>
     <message numerus="yes">
         <source>%n holds expired instead of being released.</source>
@@ -4072,11 +3908,6 @@
         <translation>%1；所在锁组最近一次过期于 %2</translation>
     </message>
     <message>
-        <source>%1 refused</source>
-        <comment>clients</comment>
-        <translation>%1 个被拒绝</translation>
-    </message>
-    <message>
         <source>The holder may be a client that the trace saw blocked in a command, such as %1.</source>
         <translation>持有者可能是跟踪期间阻塞在某条命令上的客户端，例如 %1。</translation>
     </message>
@@ -4145,23 +3976,51 @@
     </message>
     <message>
         <source>the job that holds the lock was not found</source>
-        <translation type="unfinished"></translation>
+        <translation>未找到持有该锁的任务</translation>
     </message>
     <message>
         <source>a renewal is overdue</source>
-        <translation type="unfinished"></translation>
+        <translation>续期已逾期</translation>
     </message>
     <message>
         <source>the key may be a lock, and does not change</source>
-        <translation type="unfinished"></translation>
+        <translation>该键可能是锁，且一直没有变化</translation>
     </message>
     <message>
         <source>the key is renewed, but never released</source>
-        <translation type="unfinished"></translation>
+        <translation>该键一直在续期，但从未释放</translation>
     </message>
     <message>
         <source>no sign of the holder</source>
-        <translation type="unfinished"></translation>
+        <translation>没有持有者的活动迹象</translation>
+    </message>
+    <message>
+        <source>The observation was too short to tell whether %1 is stuck. Clients waited for that lock, and it was not released</source>
+        <translation>观察时间太短，无法判断 %1 是否卡住。有客户端等待该锁，且该锁未被释放</translation>
+    </message>
+    <message>
+        <source>No lock matches &quot;%1&quot; so far.</source>
+        <translation>目前没有与“%1”匹配的锁。</translation>
+    </message>
+    <message>
+        <source>Matching so far: %1</source>
+        <translation>目前匹配：%1</translation>
+    </message>
+    <message>
+        <source>%1 (seen by an earlier diagnosis)</source>
+        <translation>%1（由先前的诊断发现）</translation>
+    </message>
+    <message>
+        <source>%1 (reported by the recorder)</source>
+        <translation>%1（由录制器报告）</translation>
+    </message>
+    <message>
+        <source>Use --verbose for further steps.</source>
+        <translation>使用 --verbose 查看后续步骤。</translation>
+    </message>
+    <message>
+        <source>no holder</source>
+        <translation>无持有者</translation>
     </message>
 </context>
 <context>
@@ -4835,535 +4694,557 @@ are recorded here before any command is sent to the server.</source>
     </message>
 </context>
 <context>
-    <name>lockscope::CardWords</name>
+    <name>lockscope::CardView</name>
     <message>
-        <source>The first waiter is %1.</source>
-        <translation type="unfinished">队首的等待者是 %1。</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <translation type="unfinished">已被拒绝</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation type="unfinished">等待</translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
         <source>Evidence</source>
-        <translation type="unfinished">证据</translation>
+        <translation>证据</translation>
+    </message>
+    <message>
+        <source>Value and related keys</source>
+        <translation>值与相关键</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>建议</translation>
+    </message>
+    <message>
+        <source>Evidence · traced %1</source>
+        <translation>证据 · 追踪于 %1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::CardWords</name>
+    <message>
+        <source>The first waiter is %1.</source>
+        <translation>队首的等待者是 %1。</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>已被拒绝</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
     </message>
     <message>
         <source>An operator has taken this lock over with Lockscope.</source>
-        <translation type="unfinished">一名运维人员已通过 Lockscope 接管此锁。</translation>
+        <translation>一名运维人员已通过 Lockscope 接管此锁。</translation>
     </message>
     <message>
         <source>The lock may have been acquired again with the same token since it was observed.</source>
-        <translation type="unfinished"></translation>
+        <translation>自上次观察以来，该锁可能已被同一令牌再次获取。</translation>
     </message>
     <message>
         <source>The holder may be a client that the trace saw blocked in a command.</source>
-        <translation type="unfinished"></translation>
+        <translation>持有者可能是追踪中发现的某个阻塞在命令上的客户端。</translation>
     </message>
     <message>
         <source>Job</source>
-        <translation type="unfinished">任务</translation>
+        <translation>任务</translation>
     </message>
     <message>
         <source>The waiters only read the key. None of them tried to acquire the lock.</source>
-        <translation type="unfinished">等待者只是读取该键，均未尝试获取锁。</translation>
+        <translation>等待者只是读取该键，均未尝试获取锁。</translation>
     </message>
     <message>
         <source>The age is unproven: %1.</source>
-        <translation type="unfinished">持有时长未经证实：%1。</translation>
+        <translation>持有时长未经证实：%1。</translation>
     </message>
     <message>
         <source>every %1, then none</source>
-        <translation type="unfinished"></translation>
+        <translation>每 %1 一次，之后停止</translation>
     </message>
     <message>
         <source>every %1</source>
-        <translation type="unfinished">每 %1</translation>
+        <translation>每 %1</translation>
     </message>
     <message>
         <source>Renewals</source>
-        <translation type="unfinished">续期次数</translation>
+        <translation>续期</translation>
     </message>
     <message>
         <source>Library</source>
-        <translation type="unfinished">锁组件</translation>
+        <translation>锁组件</translation>
     </message>
     <message>
         <source>Holder</source>
-        <translation type="unfinished">持有者</translation>
+        <translation>持有者</translation>
     </message>
     <message>
         <source>Waiters</source>
-        <translation type="unfinished">等待者</translation>
+        <translation>等待者</translation>
     </message>
     <message>
         <source>Held for</source>
-        <translation type="unfinished">已持有</translation>
+        <translation>已持有</translation>
     </message>
     <message>
         <source>TTL</source>
-        <translation type="unfinished">TTL</translation>
+        <translation>TTL</translation>
     </message>
     <message>
         <source>Token</source>
-        <translation type="unfinished">令牌</translation>
+        <translation>令牌</translation>
     </message>
     <message>
         <source>%1 ago</source>
-        <translation type="unfinished">%1前</translation>
+        <translation>%1前</translation>
     </message>
     <message>
         <source>%1, %2</source>
         <comment>two remarks</comment>
-        <translation type="unfinished">%1，%2</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>a value and a remark</comment>
-        <translation type="unfinished">%1（%2）</translation>
+        <translation>%1，%2</translation>
     </message>
     <message>
         <source>clients probably waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>可能有客户端在等待</translation>
     </message>
     <message numerus="yes">
         <source>%n clients refused</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个客户端被拒绝</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n clients waiting</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n 个客户端在等待</numerusform>
         </translation>
     </message>
     <message>
         <source>%1, %2 ago</source>
-        <translation type="unfinished">%1，%2前</translation>
+        <translation>%1，%2前</translation>
     </message>
     <message>
         <source>the key stores data</source>
-        <translation type="unfinished"></translation>
+        <translation>该键存储的是数据</translation>
     </message>
     <message>
         <source>the job is gone</source>
-        <translation type="unfinished"></translation>
+        <translation>任务已不存在</translation>
     </message>
     <message>
         <source>the holder</source>
-        <translation type="unfinished"></translation>
+        <translation>持有者</translation>
     </message>
     <message>
         <source>%1 is gone</source>
-        <translation type="unfinished">%1 已消失</translation>
+        <translation>%1 已消失</translation>
     </message>
     <message>
         <source>%1 stopped renewing</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已停止续期</translation>
     </message>
     <message>
         <source>%1 is silent</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 没有活动</translation>
     </message>
     <message>
         <source>holder unknown</source>
-        <translation type="unfinished">持有者未知</translation>
+        <translation>持有者未知</translation>
     </message>
     <message>
         <source>the server refuses writes</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器拒绝写入</translation>
     </message>
     <message>
         <source>%1 errors</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 错误</translation>
     </message>
     <message>
         <source>the leader stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>领导者已停止</translation>
     </message>
     <message>
         <source>holders overlapped</source>
-        <translation type="unfinished"></translation>
+        <translation>多个持有者同时持有</translation>
     </message>
     <message>
         <source>holds expire unreleased</source>
-        <translation type="unfinished"></translation>
+        <translation>锁未释放即过期</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %n holds expired</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 次持有中有 %1 次过期</numerusform>
         </translation>
     </message>
     <message>
         <source>until %1</source>
-        <translation type="unfinished">到 %1 为止</translation>
+        <translation>到 %1 为止</translation>
     </message>
     <message>
         <source>at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>发生于 %1</translation>
     </message>
     <message>
         <source>since %1</source>
-        <translation type="unfinished">自 %1 起</translation>
+        <translation>自 %1 起</translation>
     </message>
     <message>
         <source>held %1</source>
-        <translation type="unfinished">已持有 %1</translation>
+        <translation>已持有 %1</translation>
     </message>
     <message>
         <source>%1 clients wait for each other</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 个客户端相互等待</translation>
     </message>
     <message>
         <source>holders are waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>持有者正在等待</translation>
     </message>
     <message>
         <source>stopped together</source>
-        <translation type="unfinished"></translation>
+        <translation>同时停止</translation>
     </message>
     <message>
         <source>last at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>最近一次在 %1</translation>
     </message>
     <message>
         <source>commands failed</source>
-        <translation type="unfinished"></translation>
+        <translation>命令执行失败</translation>
     </message>
     <message>
         <source>clients were not served</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端未能获取锁</translation>
     </message>
     <message>
         <source>unexpected releases</source>
-        <translation type="unfinished"></translation>
+        <translation>非预期的释放</translation>
     </message>
     <message>
         <source>a job stalled</source>
-        <translation type="unfinished"></translation>
+        <translation>有任务停滞</translation>
     </message>
     <message>
         <source>no longer acquired</source>
-        <translation type="unfinished"></translation>
+        <translation>不再被获取</translation>
     </message>
     <message>
         <source>unknown</source>
-        <translation type="unfinished">未知</translation>
+        <translation>未知</translation>
     </message>
     <message>
         <source>; </source>
         <comment>between remarks</comment>
-        <translation type="unfinished">；</translation>
+        <translation>；</translation>
     </message>
     <message>
         <source>%1 ms</source>
-        <translation type="unfinished">%1 毫秒</translation>
+        <translation>%1 毫秒</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 至 %2</translation>
     </message>
     <message>
         <source>none</source>
-        <translation type="unfinished">无</translation>
+        <translation>无</translation>
     </message>
     <message>
         <source>the value is application data</source>
-        <translation type="unfinished"></translation>
+        <translation>该值是应用数据</translation>
     </message>
     <message>
         <source>only the first waiter may acquire it</source>
-        <translation type="unfinished"></translation>
+        <translation>只有第一个等待者可以获取</translation>
     </message>
     <message>
         <source>the key only counts free permits</source>
-        <translation type="unfinished"></translation>
+        <translation>该键仅记录空闲许可数</translation>
     </message>
     <message>
         <source>gone: its pod no longer exists</source>
-        <translation type="unfinished"></translation>
+        <translation>已消失：其 Pod 已不存在</translation>
     </message>
     <message>
         <source>gone: its connection closed</source>
-        <translation type="unfinished"></translation>
+        <translation>已消失：其连接已关闭</translation>
     </message>
     <message>
         <source>renewed within %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 内续期过</translation>
     </message>
     <message>
         <source>renewed %1 ago</source>
-        <translation type="unfinished">%1前续期</translation>
+        <translation>%1前续期</translation>
     </message>
     <message>
         <source>last active %1 ago</source>
-        <translation type="unfinished">最后活动于 %1前</translation>
+        <translation>最后活动于 %1前</translation>
     </message>
     <message>
         <source>connection closed</source>
-        <translation type="unfinished">连接已关闭</translation>
+        <translation>连接已关闭</translation>
     </message>
     <message>
         <source>probably connected</source>
-        <translation type="unfinished">可能已连接</translation>
+        <translation>可能已连接</translation>
     </message>
     <message>
         <source>connected</source>
-        <translation type="unfinished">已连接</translation>
+        <translation>已连接</translation>
     </message>
     <message>
         <source>alive</source>
-        <translation type="unfinished">存活</translation>
+        <translation>存活</translation>
     </message>
     <message>
         <source>its job is not queued, scheduled, retrying or running</source>
-        <translation type="unfinished"></translation>
+        <translation>其任务未在排队、计划、重试或运行</translation>
     </message>
     <message>
         <source>stopped renewing</source>
-        <translation type="unfinished"></translation>
+        <translation>已停止续期</translation>
     </message>
     <message>
         <source>silent</source>
-        <translation type="unfinished"></translation>
+        <translation>没有活动</translation>
     </message>
     <message>
         <source>may still be working</source>
-        <translation type="unfinished">可能仍在工作</translation>
+        <translation>可能仍在工作</translation>
     </message>
     <message numerus="yes">
         <source>%n holders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个持有者</numerusform>
         </translation>
     </message>
     <message>
         <source>hidden</source>
-        <translation type="unfinished">已隐藏</translation>
+        <translation>已隐藏</translation>
     </message>
     <message numerus="yes">
         <source>≥ %n holders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>≥ %n 个持有者</numerusform>
         </translation>
     </message>
     <message>
         <source>about %1, estimated from the TTL</source>
-        <translation type="unfinished"></translation>
+        <translation>根据 TTL 估计约为 %1</translation>
     </message>
     <message>
         <source>over 99 years</source>
-        <translation type="unfinished"></translation>
+        <translation>超过 99 年</translation>
     </message>
     <message>
         <source>of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>共 %1</translation>
     </message>
     <message>
         <source>of ≥ %1</source>
-        <translation type="unfinished"></translation>
+        <translation>共 ≥ %1</translation>
     </message>
     <message>
         <source>its value has a deadline in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>其值中的截止时间在 %1 后</translation>
     </message>
     <message>
         <source>never expires</source>
-        <translation type="unfinished">永不过期</translation>
+        <translation>永不过期</translation>
     </message>
     <message>
         <source>failed attempts appear to extend it, so it will not expire</source>
-        <translation type="unfinished"></translation>
+        <translation>失败的获取尝试似乎会延长 TTL，因此锁不会过期</translation>
     </message>
     <message>
         <source>check its unit</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查单位</translation>
     </message>
     <message>
         <source>usually %1</source>
-        <translation type="unfinished">通常 %1</translation>
+        <translation>通常 %1</translation>
     </message>
     <message>
         <source>usually ≤ %1</source>
-        <translation type="unfinished"></translation>
+        <translation>通常 ≤ %1</translation>
     </message>
     <message>
         <source>you</source>
-        <translation type="unfinished"></translation>
+        <translation>您</translation>
     </message>
     <message>
         <source>none seen</source>
-        <translation type="unfinished"></translation>
+        <translation>未发现</translation>
     </message>
     <message numerus="yes">
         <source>≥ %n attempts refused</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>≥ %n 次尝试被拒绝</numerusform>
         </translation>
     </message>
     <message>
         <source>probably</source>
-        <translation type="unfinished"></translation>
+        <translation>可能有</translation>
     </message>
     <message>
         <source>clients keep accessing the key</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端在不断访问该键</translation>
     </message>
     <message>
         <source>never expire</source>
-        <translation type="unfinished"></translation>
+        <translation>永不过期</translation>
     </message>
     <message>
         <source>some never expire</source>
-        <translation type="unfinished"></translation>
+        <translation>部分永不过期</translation>
     </message>
     <message>
         <source>empty</source>
-        <translation type="unfinished"></translation>
+        <translation>空</translation>
     </message>
     <message>
         <source>Server</source>
-        <translation type="unfinished">服务器</translation>
+        <translation>服务器</translation>
     </message>
     <message numerus="yes">
         <source>%n locks</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n 个锁</numerusform>
         </translation>
     </message>
     <message>
-        <source>the lock is free, but its queue does not move</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>the holder is waiting for its own lock</source>
-        <translation type="unfinished">持有者正在等待自己的锁</translation>
+        <translation>持有者正在等待自己的锁</translation>
     </message>
     <message>
         <source>the holders are waiting for each other</source>
-        <translation type="unfinished">持有者互相等待</translation>
+        <translation>持有者互相等待</translation>
     </message>
     <message>
         <source>held much longer than similar locks</source>
-        <translation type="unfinished"></translation>
+        <translation>持有时间远长于同类锁</translation>
     </message>
     <message>
         <source>the lock does not change hands</source>
-        <translation type="unfinished"></translation>
+        <translation>锁一直没有易手</translation>
     </message>
     <message>
         <source>Check whether the application uses this key as a lock.</source>
-        <translation type="unfinished">请检查应用是否将此键用作锁。</translation>
+        <translation>请检查应用是否将此键用作锁。</translation>
     </message>
     <message>
         <source>This is the last known state. Wait until the connection is restored.</source>
-        <translation type="unfinished">这是最后已知的状态。请等待连接恢复。</translation>
+        <translation>这是最后已知的状态。请等待连接恢复。</translation>
     </message>
     <message>
         <source>Too few masters report this holder, so the lock is not held.</source>
-        <translation type="unfinished">报告此持有者的主节点不足，因此该锁未被持有。</translation>
+        <translation>报告此持有者的主节点不足，因此该锁未被持有。</translation>
     </message>
     <message>
         <source>Check whether the holder is still running before you force-release the lock.</source>
-        <translation type="unfinished"></translation>
+        <translation>强制释放该锁之前，请检查持有者是否仍在运行。</translation>
     </message>
     <message>
         <source>Trace the lock to see whether its holder is active and who is waiting.</source>
-        <translation type="unfinished"></translation>
+        <translation>追踪该锁，以查看持有者是否活跃以及谁在等待。</translation>
     </message>
     <message>
         <source>%1: %2</source>
-        <translation type="unfinished">%1：%2</translation>
+        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Yours</source>
-        <translation type="unfinished"></translation>
+        <translation>您的锁</translation>
     </message>
     <message>
         <source>this verdict applies to %1 of the locks</source>
-        <translation type="unfinished"></translation>
+        <translation>此结论适用于其中 %1 个锁</translation>
     </message>
     <message>
         <source>one unknown process</source>
-        <translation type="unfinished"></translation>
+        <translation>一个未知进程</translation>
     </message>
     <message>
         <source>Unverified</source>
-        <translation type="unfinished">未验证</translation>
+        <translation>未验证</translation>
     </message>
     <message>
         <source>However</source>
-        <translation type="unfinished">不过</translation>
+        <translation>不过</translation>
     </message>
     <message>
         <source>Unknown</source>
-        <translation type="unfinished">未知</translation>
+        <translation>未知</translation>
     </message>
     <message>
         <source>Not recognized as a lock</source>
-        <translation type="unfinished"></translation>
+        <translation>未识别为锁</translation>
     </message>
     <message>
         <source>Free</source>
-        <translation type="unfinished"></translation>
+        <translation>空闲</translation>
     </message>
     <message>
         <source>possible lock</source>
-        <translation type="unfinished">疑似锁</translation>
+        <translation>疑似锁</translation>
     </message>
     <message>
         <source>unconfirmed</source>
-        <translation type="unfinished">未确认</translation>
+        <translation>未确认</translation>
     </message>
     <message>
         <source>split</source>
-        <translation type="unfinished">分裂</translation>
+        <translation>分裂</translation>
     </message>
     <message>
         <source>no quorum</source>
-        <translation type="unfinished">未达到多数</translation>
+        <translation>未达到多数</translation>
     </message>
     <message>
         <source>held</source>
-        <translation type="unfinished"></translation>
+        <translation>持有中</translation>
     </message>
     <message>
         <source>possibly stuck</source>
-        <translation type="unfinished">可能卡住</translation>
+        <translation>可能卡住</translation>
     </message>
     <message>
         <source>no TTL</source>
-        <translation type="unfinished">无 TTL</translation>
+        <translation>无 TTL</translation>
     </message>
     <message>
         <source>renewed without holder</source>
-        <translation type="unfinished">无持有者却在续期</translation>
+        <translation>无持有者却在续期</translation>
     </message>
     <message>
         <source>connection gone</source>
-        <translation type="unfinished">连接已消失</translation>
+        <translation>连接已消失</translation>
     </message>
     <message>
         <source>held very long</source>
-        <translation type="unfinished">持有过久</translation>
+        <translation>持有过久</translation>
     </message>
     <message>
         <source>renewals missing</source>
-        <translation type="unfinished">缺少续期</translation>
+        <translation>缺少续期</translation>
     </message>
     <message>
         <source>Warning</source>
-        <translation type="unfinished">警告</translation>
+        <translation>警告</translation>
     </message>
     <message>
         <source>Next</source>
-        <translation type="unfinished">下一步</translation>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>the lock is free, but its queue has not moved for at least %1</source>
+        <translation>锁处于空闲状态，但其队列已至少 %1 没有推进</translation>
     </message>
 </context>
 <context>
@@ -7864,10 +7745,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>正在扫描锁</translation>
     </message>
     <message>
-        <source>the diagnosis continues without MONITOR</source>
-        <translation>诊断将继续，但不使用 MONITOR</translation>
-    </message>
-    <message>
         <source>Observing locks with MONITOR</source>
         <translation>正在使用 MONITOR 观察锁</translation>
     </message>
@@ -8697,10 +8574,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>每经过 TTL 的三分之一，就为锁续期一次</translation>
     </message>
     <message>
-        <source>Tracing: %1 of %2 elapsed (locks seen: %3). Press Ctrl+C to stop.</source>
-        <translation>正在追踪：%1 / %2，锁数量：%3。按 Ctrl+C 停止。</translation>
-    </message>
-    <message>
         <source>check how an application uses locks during its integration tests</source>
         <translation>在应用的集成测试期间检查其加锁行为</translation>
     </message>
@@ -8901,10 +8774,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>使用共享录制器的历史和告警：套接字、ssh:// 或 kube://</translation>
     </message>
     <message>
-        <source>found so far: %1  %2  %3</source>
-        <translation>目前发现：%1  %2  %3</translation>
-    </message>
-    <message>
         <source>action</source>
         <translation>操作</translation>
     </message>
@@ -9090,10 +8959,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器拒绝了 default 用户，因此改用 $LOCKSCOPE_URI 中的登录信息</translation>
     </message>
     <message>
-        <source>matching so far: %1</source>
-        <translation>目前匹配到：%1</translation>
-    </message>
-    <message>
         <source>not all key names were searched for the name</source>
         <translation>未能在所有键名中搜索该名称</translation>
     </message>
@@ -9104,10 +8969,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Press Enter to finish.</source>
         <translation>按 Enter 结束。</translation>
-    </message>
-    <message>
-        <source>unverified so far: %1  %2</source>
-        <translation>目前未验证：%1  %2</translation>
     </message>
     <message>
         <source>no recorded key, job name or field matches &quot;%1&quot; in this period</source>
@@ -9370,10 +9231,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>追踪未发现针对 %1 的命令</translation>
     </message>
     <message>
-        <source>facts so far: %1</source>
-        <translation>目前的事实：%1</translation>
-    </message>
-    <message>
         <source>clients</source>
         <translation>客户端</translation>
     </message>
@@ -9510,6 +9367,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Tracing</source>
+        <translation>正在追踪</translation>
     </message>
 </context>
 <context>
@@ -10806,32 +10667,8 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::CurrentHold</name>
     <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>TTL</source>
-        <translation>TTL</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 及另外 %2 个</translation>
-    </message>
-    <message>
         <source>The server is not responding, so the current holder is unknown.</source>
         <translation>服务器没有响应，因此当前持有者未知。</translation>
-    </message>
-    <message>
-        <source>The lock list has no holder for this lock now.</source>
-        <translation>锁列表中目前没有这把锁的持有者。</translation>
-    </message>
-    <message>
-        <source>Reading…</source>
-        <translation>正在读取…</translation>
     </message>
     <message>
         <source>This lock is not watched, so these values are not updated.</source>
@@ -13346,44 +13183,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1，由 %2 设置</translation>
     </message>
     <message>
-        <source>last active %1 ago</source>
-        <translation>最后活动于 %1前</translation>
-    </message>
-    <message>
-        <source>renewed every %1 until %2 ago, and may still be working</source>
-        <translation>此前每 %1 续期一次，%2前停止，可能仍在工作</translation>
-    </message>
-    <message>
-        <source>silent for at least %1, but may still be working</source>
-        <translation>已静默至少 %1，但可能仍在工作</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>%1 holders; the first: %2</source>
-        <translation>%1 个持有者；第一个：%2</translation>
-    </message>
-    <message>
-        <source>held for at least %1</source>
-        <translation>已持有至少 %1</translation>
-    </message>
-    <message>
-        <source>held for at least %1 (unproven)</source>
-        <translation>已持有至少 %1（未经证实）</translation>
-    </message>
-    <message>
-        <source>its process acquired another lock %1 ago</source>
-        <translation>其进程在 %1前获取了另一个锁</translation>
-    </message>
-    <message>
-        <source>presumed from an earlier observation</source>
-        <translation>根据先前的观察推定</translation>
-    </message>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1。%2</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -13535,22 +13336,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>命令</translation>
     </message>
     <message>
-        <source>probably connected</source>
-        <translation>可能已连接</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <translation>已连接</translation>
-    </message>
-    <message>
-        <source>connection closed</source>
-        <translation>连接已关闭</translation>
-    </message>
-    <message>
-        <source>One process: %1</source>
-        <translation>同一进程：%1</translation>
-    </message>
-    <message>
         <source>%1; the last hold ended %2 ago</source>
         <translation>%1；最后一次持有于 %2前结束</translation>
     </message>
@@ -13565,10 +13350,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>reads like Lockscope&apos;s own are omitted</source>
         <translation>已省略与 Lockscope 自身读取相同的命令</translation>
-    </message>
-    <message>
-        <source>held for about %1 (estimated from the TTL)</source>
-        <translation>已持有约 %1（根据 TTL 估算）</translation>
     </message>
 </context>
 <context>
@@ -14662,109 +14443,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::GrantPanel</name>
-    <message>
-        <source>Co&amp;py token</source>
-        <translation>复制令牌(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Extend</source>
-        <translation>续期(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>State:</source>
-        <translation>状态：</translation>
-    </message>
-    <message>
-        <source>Token:</source>
-        <translation>令牌：</translation>
-    </message>
-    <message>
-        <source>Valid for:</source>
-        <translation>有效期：</translation>
-    </message>
-    <message>
-        <source>Held by you</source>
-        <translation>由您持有</translation>
-    </message>
-    <message>
-        <source>Released</source>
-        <translation>已释放</translation>
-    </message>
-    <message>
-        <source>Fencing token:</source>
-        <translation>防护令牌：</translation>
-    </message>
-    <message>
-        <source>Masters:</source>
-        <translation>主节点：</translation>
-    </message>
-    <message>
-        <source>&amp;Release now</source>
-        <translation>立即释放(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Key:</source>
-        <translation>键：</translation>
-    </message>
-    <message>
-        <source>Lost</source>
-        <translation>已丢失</translation>
-    </message>
-    <message>
-        <source>%1, %2 left</source>
-        <translation>%1，剩余 %2</translation>
-    </message>
-    <message>
-        <source>Database:</source>
-        <translation>数据库：</translation>
-    </message>
-    <message>
-        <source>held</source>
-        <translation>持有此锁</translation>
-    </message>
-    <message>
-        <source>held by another client</source>
-        <translation>由其他客户端持有</translation>
-    </message>
-    <message>
-        <source>lost the lock</source>
-        <translation>已丢失锁</translation>
-    </message>
-    <message>
-        <source>no reply</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>Renew automatically</source>
-        <translation>自动续期</translation>
-    </message>
-    <message>
-        <source>Remaining validity</source>
-        <translation>剩余有效期</translation>
-    </message>
-    <message>
-        <source>Renew automaticall&amp;y every %1</source>
-        <translation>每 %1 自动续期(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Released. Other clients can now acquire the lock.</source>
-        <translation>已释放。其他客户端现在可以获取该锁。</translation>
-    </message>
-    <message>
-        <source>expired or released</source>
-        <translation>已过期或已释放</translation>
-    </message>
-    <message>
-        <source>R&amp;eset TTL to %1</source>
-        <translation>将 TTL 重置为 %1(&amp;E)</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::GroupDeclarer</name>
     <message>
         <source>Undo</source>
@@ -15273,6 +14951,21 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::HoldAge</name>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::HoldEnd</name>
     <message>
         <source>evicted</source>
@@ -15312,72 +15005,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 of %2 selected</source>
         <translation>已选择 %1 / %2</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::HolderText</name>
-    <message>
-        <source>exclusive</source>
-        <translation>独占</translation>
-    </message>
-    <message>
-        <source>shared by readers</source>
-        <translation>读者共享</translation>
-    </message>
-    <message>
-        <source>exclusive, for writing</source>
-        <translation>独占，用于写</translation>
-    </message>
-    <message>
-        <source>semaphore with permits</source>
-        <translation>带许可的信号量</translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>还有 %1 个</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::HoldingsPanel</name>
-    <message>
-        <source>released</source>
-        <translation>已释放</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>已丢失</translation>
-    </message>
-    <message>
-        <source>%1, renewed</source>
-        <translation>%1，自动续期</translation>
-    </message>
-    <message>
-        <source>Release &amp;all</source>
-        <translation>全部释放(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Valid for</source>
-        <translation>有效时间</translation>
-    </message>
-    <message>
-        <source>Fence</source>
-        <translation>防护编号</translation>
-    </message>
-    <message>
-        <source>Locks held by you</source>
-        <translation>您持有的锁</translation>
-    </message>
-    <message>
-        <source>You hold no locks. Use Acquire to take one.</source>
-        <translation>您未持有任何锁。点击“获取”即可加锁。</translation>
-    </message>
-    <message>
-        <source>Clear inac&amp;tive</source>
-        <translation>清除非活动项(&amp;T)</translation>
     </message>
 </context>
 <context>
@@ -15807,6 +15434,107 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::IncidentCard</name>
+    <message>
+        <source>Ended</source>
+        <translation>已结束</translation>
+    </message>
+    <message>
+        <source>Ended: %1</source>
+        <translation>已结束：%1</translation>
+    </message>
+    <message>
+        <source>alert state unknown</source>
+        <translation>告警状态未知</translation>
+    </message>
+    <message>
+        <source>silenced</source>
+        <translation>已静默</translation>
+    </message>
+    <message>
+        <source>alert pending</source>
+        <translation>告警待触发</translation>
+    </message>
+    <message>
+        <source>alert firing</source>
+        <translation>告警已触发</translation>
+    </message>
+    <message>
+        <source>Ongoing</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>Not seen again</source>
+        <translation>未再出现</translation>
+    </message>
+    <message>
+        <source>Critical alert</source>
+        <translation>严重告警</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>hidden</source>
+        <translation>已隐藏</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n holders</source>
+        <translation>
+            <numerusform>%n 个持有者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>probably</source>
+        <translation>可能有</translation>
+    </message>
+    <message>
+        <source>none seen</source>
+        <translation>未发现</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Held by</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>the lock matches the alert rule “%1”</source>
+        <translation>该锁符合告警规则“%1”</translation>
+    </message>
+    <message>
+        <source>the locks match the alert rule “%1”</source>
+        <translation>这些锁符合告警规则“%1”</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>证据</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结论</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::IncidentNote</name>
     <message>
         <source>token %1</source>
@@ -15966,7 +15694,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>A trace has identified the holder.</source>
-        <translation>跟踪已识别出持有者。</translation>
+        <translation>追踪已识别出持有者。</translation>
     </message>
     <message>
         <source>Next</source>
@@ -15978,106 +15706,118 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::IncidentStory</name>
+    <name>lockscope::IncidentTimeline</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
-    <message>
-        <source>The problem began at this time or earlier.</source>
-        <translation>问题始于此时或更早。</translation>
+    <message numerus="yes">
+        <source>at least %Ln locks</source>
+        <translation>
+            <numerusform>至少 %Ln 个锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln 个锁</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 of %2 by %3@%4 (%5). Reason: %6</source>
-        <translation>%3@%4 对 %2 执行了%1（%5）。原因：%6</translation>
+        <source>%1 of %2 (%3).</source>
+        <translation>%1：%2（%3）。</translation>
     </message>
     <message>
-        <source>The incident ended.</source>
-        <translation>事故结束。</translation>
+        <source>%1 of %2 by %3 (%4).</source>
+        <translation>%1：%2，操作者 %3（%4）。</translation>
     </message>
     <message>
-        <source>The problem was last recorded.</source>
-        <translation>最后一次记录到该问题。</translation>
+        <source>%1 of %2 by %3 (%4). Reason: %5</source>
+        <translation>%1：%2，操作者 %3（%4）。原因：%5</translation>
     </message>
     <message>
-        <source>ended</source>
-        <translation>已结束</translation>
+        <source>Another client</source>
+        <translation>另一个客户端</translation>
+    </message>
+    <message numerus="yes">
+        <source>Other clients acquired at least %Ln of these locks.</source>
+        <translation>
+            <numerusform>其他客户端获取了其中至少 %Ln 个锁。</numerusform>
+        </translation>
     </message>
     <message>
-        <source>ongoing</source>
-        <translation>进行中</translation>
+        <source>%1 acquired %2.</source>
+        <translation>%1 获取了 %2。</translation>
     </message>
-    <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>probably %1</source>
-        <translation>可能是 %1</translation>
-    </message>
-    <message>
-        <source>Waiters</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
-        <source>Clients probably waited, but their number is unknown.</source>
-        <translation>可能有客户端在等待，但数量未知。</translation>
-    </message>
-    <message>
-        <source>%1 at a time, on these connections: %2</source>
-        <translation>同时有 %1 个，使用以下连接：%2</translation>
-    </message>
-    <message>
-        <source>unknown client</source>
-        <translation>未知客户端</translation>
-    </message>
-    <message>
-        <source>unknown client #%1</source>
-        <translation>未知客户端 #%1</translation>
+    <message numerus="yes">
+        <source>At least %Ln locks</source>
+        <translation>
+            <numerusform>至少 %Ln 个锁</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 was still alive and kept %2.</source>
         <translation>%1 仍存活，并继续持有 %2。</translation>
     </message>
     <message>
-        <source>Now</source>
-        <translation>当前</translation>
-    </message>
-    <message>
-        <source>May be normal</source>
-        <translation>可能正常</translation>
-    </message>
-    <message>
-        <source>To decide</source>
-        <translation>如何判定</translation>
-    </message>
-    <message>
-        <source>Alerts</source>
-        <translation>告警</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结论</translation>
-    </message>
-    <message>
-        <source>%1 acquired %2.</source>
-        <translation>%1 获取了 %2。</translation>
+        <source>The holder</source>
+        <translation>持有者</translation>
     </message>
     <message>
         <source>The alert rule “%1” started to match.</source>
         <translation>告警规则“%1”开始匹配。</translation>
     </message>
     <message>
-        <source>The alert for rule “%1” was resolved.</source>
-        <translation>规则“%1”的告警已解除。</translation>
+        <source>The alert “%1” was resolved.</source>
+        <translation>告警“%1”已解除。</translation>
     </message>
     <message>
-        <source>An alert fired. Its latest rule is “%1”.</source>
-        <translation>告警已触发，其最新规则为“%1”。</translation>
+        <source>The alert “%1” could no longer be evaluated.</source>
+        <translation>告警“%1”已无法评估。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The alert “%1” fired for %Ln locks.</source>
+        <translation>
+            <numerusform>告警“%1”已针对 %Ln 个锁触发。</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Actions</source>
-        <translation>操作</translation>
+        <source>The alert “%1” fired.</source>
+        <translation>告警“%1”已触发。</translation>
+    </message>
+    <message>
+        <source>The alert was silenced until %1. Reason: %2</source>
+        <translation>告警已静默至 %1。原因：%2</translation>
+    </message>
+    <message>
+        <source>The alert was silenced until %1.</source>
+        <translation>告警已静默至 %1。</translation>
+    </message>
+    <message>
+        <source>The problem was last recorded.</source>
+        <translation>最后一次记录到该问题。</translation>
+    </message>
+    <message>
+        <source>The incident ended.</source>
+        <translation>事故结束。</translation>
+    </message>
+    <message>
+        <source>The incident ended: %1.</source>
+        <translation>事故已结束：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln events are omitted. The Audit page lists every action.</source>
+        <translation>
+            <numerusform>已省略 %Ln 条记录。审计页面列出了所有操作。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Client #%1</source>
+        <translation>客户端 #%1</translation>
+    </message>
+    <message>
+        <source>The problem began at this time or earlier.</source>
+        <translation>问题始于此时或更早。</translation>
     </message>
 </context>
 <context>
@@ -16178,18 +15918,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>持续时间</translation>
     </message>
     <message>
-        <source>Alerts</source>
-        <translation>告警</translation>
-    </message>
-    <message>
-        <source>Actions</source>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Selected incident</source>
-        <translation>所选事故</translation>
-    </message>
-    <message>
         <source>Go to that time</source>
         <translation>转到当时</translation>
     </message>
@@ -16218,24 +15946,32 @@ To declare what is normal for some keys, add lines like these to
         <translation>状态</translation>
     </message>
     <message>
-        <source>unverified</source>
-        <translation>未验证</translation>
-    </message>
-    <message>
-        <source>ongoing</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
-    </message>
-    <message>
         <source>Recording is off, so new incidents stay here for only 15 minutes.</source>
         <translation>录制已关闭，因此新事件只在此保留 15 分钟。</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>&amp;Silence…</source>
+        <translation>静默(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Command to inspect</source>
+        <translation>查看命令</translation>
+    </message>
+    <message>
+        <source>Command to diagnose</source>
+        <translation>诊断命令</translation>
+    </message>
+    <message>
+        <source>Command to trace</source>
+        <translation>追踪命令</translation>
+    </message>
+    <message>
+        <source>Command to fix</source>
+        <translation>修复命令</translation>
     </message>
 </context>
 <context>
@@ -16912,13 +16648,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::LeaseBar</name>
-    <message>
-        <source>Remaining TTL</source>
-        <translation>剩余 TTL</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::LinkMessage</name>
     <message>
         <source>The server is unreachable. Retrying…</source>
@@ -17106,20 +16835,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>在锁列表中显示</translation>
     </message>
     <message>
-        <source>Release…</source>
-        <translation>释放…</translation>
-    </message>
-    <message>
         <source>Review and force-release (Del)</source>
         <translation>检查并强制释放（Del）</translation>
     </message>
     <message>
         <source>Copy as</source>
         <translation>复制为</translation>
-    </message>
-    <message>
-        <source>Release %1…</source>
-        <translation>释放 %1 个…</translation>
     </message>
     <message>
         <source>Keys</source>
@@ -17132,6 +16853,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Show what happened, with the holders and waiters (F6)</source>
         <translation>显示经过，以及持有者和等待者 (F6)</translation>
+    </message>
+    <message>
+        <source>Force-release…</source>
+        <translation>强制释放…</translation>
+    </message>
+    <message>
+        <source>Force-release %1…</source>
+        <translation>强制释放 %1 个…</translation>
     </message>
 </context>
 <context>
@@ -17155,10 +16884,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>before Redis 7.2, keys created by scripts may report an outdated idle time</source>
         <translation>在 Redis 7.2 之前，脚本新建的键可能报告过时的空闲时间</translation>
-    </message>
-    <message>
-        <source>(estimated)</source>
-        <translation>（估计值）</translation>
     </message>
 </context>
 <context>
@@ -17246,10 +16971,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>token %1</source>
         <translation>令牌 %1</translation>
-    </message>
-    <message>
-        <source>you, in this window</source>
-        <translation>您（本窗口）</translation>
     </message>
     <message>
         <source>short-lived</source>
@@ -17351,36 +17072,24 @@ To declare what is normal for some keys, add lines like these to
         <source>TTL</source>
         <translation>TTL</translation>
     </message>
+    <message>
+        <source>yours</source>
+        <translation>您的锁</translation>
+    </message>
+    <message>
+        <source>you</source>
+        <translation>您</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockDetailsPanel</name>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Holder token</source>
-        <translation>持有者令牌</translation>
-    </message>
     <message>
         <source>Copy as</source>
         <translation>复制为</translation>
     </message>
     <message>
-        <source>Lease</source>
-        <translation>租约</translation>
-    </message>
-    <message>
-        <source>Details of the selected lock</source>
-        <translation>所选锁的详细信息</translation>
-    </message>
-    <message>
         <source>Gone</source>
         <translation>已消失</translation>
-    </message>
-    <message>
-        <source>fingerprint %1</source>
-        <translation>指纹 %1</translation>
     </message>
     <message>
         <source>The lock is gone. Last event: %1 at %2.</source>
@@ -17391,120 +17100,36 @@ To declare what is normal for some keys, add lines like these to
         <translation>锁已消失。</translation>
     </message>
     <message>
-        <source>All holders</source>
-        <translation>所有持有者</translation>
-    </message>
-    <message>
-        <source>State explanation</source>
-        <translation>状态说明</translation>
-    </message>
-    <message>
-        <source>Select a lock to see its holder, age and recent events.</source>
-        <translation>选择一个锁以查看其持有者、持有时长和最近的事件。</translation>
-    </message>
-    <message>
-        <source>More details</source>
-        <translation>更多详情</translation>
-    </message>
-    <message>
-        <source>Renewal interval</source>
-        <translation>续期间隔</translation>
-    </message>
-    <message>
-        <source>Renewal summary</source>
-        <translation>续期摘要</translation>
-    </message>
-    <message>
-        <source>This is a fingerprint. Recordings do not store full tokens.</source>
-        <translation>此处显示的是指纹。录制文件不保存完整的令牌。</translation>
-    </message>
-    <message>
-        <source>Change detection: %1.</source>
-        <translation>变更检测：%1。</translation>
-    </message>
-    <message>
         <source>The lock was force-released by %1 at %2.</source>
         <translation>此锁于 %2 被 %1 强制释放。</translation>
-    </message>
-    <message>
-        <source>This semaphore stores the number of holders, but not their identities.</source>
-        <translation>此信号量只保存持有者的数量，不保存其身份。</translation>
     </message>
     <message>
         <source>Recent events for this lock</source>
         <translation>此锁的最近事件</translation>
     </message>
     <message>
-        <source>The value is too long to be a token and was not read.</source>
-        <translation>值太长，不可能是令牌，因此没有读取。</translation>
-    </message>
-    <message>
-        <source>Evidence</source>
-        <translation>证据</translation>
-    </message>
-    <message>
-        <source>Evidence that the lock may be stuck</source>
-        <translation>锁可能卡住的依据</translation>
-    </message>
-    <message>
-        <source>The holder renews the lock about every %1.</source>
-        <translation>持有者大约每 %1续期一次。</translation>
-    </message>
-    <message>
         <source>No events since Lockscope started watching.</source>
         <translation>自 Lockscope 开始监视以来没有发生事件。</translation>
-    </message>
-    <message>
-        <source>The token does not identify the holder.</source>
-        <translation>无法根据令牌确定持有者。</translation>
     </message>
     <message>
         <source>This client no longer holds the lock, which was acquired again at %1. Select the new row to see the current holder.</source>
         <translation>此客户端已不再持有该锁。该锁于 %1 被再次获取。选择新的一行可查看当前持有者。</translation>
     </message>
     <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
-    <message>
-        <source>Details of the selected problem</source>
-        <translation>所选问题的详细信息</translation>
-    </message>
-    <message>
         <source>Database %1</source>
         <translation>数据库 %1</translation>
     </message>
     <message>
-        <source>Token details</source>
-        <translation>令牌详情</translation>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Details of the selected row</source>
+        <translation>所选行的详情</translation>
     </message>
 </context>
 <context>
     <name>lockscope::LockFacts</name>
-    <message>
-        <source>%1 (%2 ago)</source>
-        <translation>%1（%2前）</translation>
-    </message>
-    <message>
-        <source>Acquired:</source>
-        <translation>取得时间：</translation>
-    </message>
-    <message>
-        <source>First seen:</source>
-        <translation>首次看到：</translation>
-    </message>
-    <message>
-        <source>Renewals:</source>
-        <translation>续期次数：</translation>
-    </message>
-    <message>
-        <source>Confirmed:</source>
-        <translation>最近确认：</translation>
-    </message>
-    <message>
-        <source>Idle:</source>
-        <translation>空闲时间：</translation>
-    </message>
     <message>
         <source>%1 ago</source>
         <translation>%1前</translation>
@@ -17522,24 +17147,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法读取：%1</translation>
     </message>
     <message>
-        <source>Mode:</source>
-        <translation>模式：</translation>
-    </message>
-    <message>
-        <source>Waiters:</source>
-        <translation>等待者：</translation>
-    </message>
-    <message>
-        <source>Fencing token:</source>
-        <translation>防护令牌：</translation>
-    </message>
-    <message>
         <source>%1 is connected from %2</source>
         <translation>%1 已从 %2 连接</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <translation>未知</translation>
     </message>
     <message>
         <source>no such key</source>
@@ -17556,14 +17165,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 left</source>
         <translation>剩余 %1</translation>
-    </message>
-    <message>
-        <source>Votes:</source>
-        <translation>票数：</translation>
-    </message>
-    <message>
-        <source>Connection:</source>
-        <translation>连接：</translation>
     </message>
     <message>
         <source>db %1 on %2 masters</source>
@@ -17590,40 +17191,84 @@ To declare what is normal for some keys, add lines like these to
         <translation>最后已知状态：%1</translation>
     </message>
     <message>
-        <source>Library:</source>
-        <translation>锁组件：</translation>
-    </message>
-    <message>
-        <source>Location:</source>
-        <translation>位置：</translation>
-    </message>
-    <message>
-        <source>before watching started</source>
-        <translation>开始监视之前</translation>
-    </message>
-    <message>
-        <source>%1 or later</source>
-        <translation>%1 或之后</translation>
-    </message>
-    <message>
-        <source>none observed</source>
-        <translation>未观察到</translation>
-    </message>
-    <message>
-        <source>not recognized</source>
-        <translation>无法识别</translation>
-    </message>
-    <message>
-        <source>%1% confidence</source>
-        <translation>置信度 %1%</translation>
-    </message>
-    <message>
         <source>%1 is no longer connected and was last seen %2 ago</source>
         <translation>%1 已断开连接；最后一次出现于 %2前</translation>
     </message>
     <message>
-        <source>Key:</source>
-        <translation>键：</translation>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>shared by readers</source>
+        <translation>读者共享</translation>
+    </message>
+    <message>
+        <source>exclusive, for writing</source>
+        <translation>独占，用于写</translation>
+    </message>
+    <message>
+        <source>semaphore with permits</source>
+        <translation>带许可的信号量</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Votes</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>Mode</source>
+        <translation>模式</translation>
+    </message>
+    <message>
+        <source>Holders</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Confidence</source>
+        <translation>置信度</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>Confirmed</source>
+        <translation>确认时间</translation>
+    </message>
+    <message>
+        <source>Detection</source>
+        <translation>变更检测</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Decoded</source>
+        <translation>解码结果</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>队列</translation>
+    </message>
+    <message>
+        <source>Fencing</source>
+        <translation>防护</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>空闲时间</translation>
     </message>
 </context>
 <context>
@@ -17673,62 +17318,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::LockSummary</name>
-    <message>
-        <source>Held for</source>
-        <translation>已持有</translation>
-    </message>
-    <message>
-        <source>This key might not be a lock.</source>
-        <translation>此键可能不是锁。</translation>
-    </message>
-    <message>
-        <source>This is the last known state. Wait until the connection is restored.</source>
-        <translation>这是最后已知的状态。请等待连接恢复。</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Too few masters report this holder, so the lock is not held.</source>
-        <translation>报告此持有者的主节点不足，因此该锁未被持有。</translation>
-    </message>
-    <message>
-        <source>Remaining</source>
-        <translation>剩余</translation>
-    </message>
-    <message>
-        <source>no TTL</source>
-        <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>kind of problem and its evidence</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>This lock may be stuck. Press F6 to trace the holder before you force-release the lock.</source>
-        <translation>此锁可能卡住。强制释放前，请按 F6 追踪持有者。</translation>
-    </message>
-    <message>
-        <source>Press F6 to see whether the holder is active and who is waiting.</source>
-        <translation>按 F6 查看持有者是否活跃，以及谁在等待。</translation>
-    </message>
-    <message>
-        <source>Usual hold</source>
-        <translation>通常持有时长</translation>
-    </message>
-    <message>
-        <source>This lock may be stuck. Check whether the holder is still running before you force-release the lock.</source>
-        <translation>此锁可能卡住。强制释放前，请检查持有者是否仍在运行。</translation>
-    </message>
-</context>
-<context>
     <name>lockscope::LockTableLayout</name>
     <message>
         <source>Reset Columns</source>
@@ -17756,14 +17345,6 @@ To declare what is normal for some keys, add lines like these to
 </context>
 <context>
     <name>lockscope::LockText</name>
-    <message>
-        <source>never expires</source>
-        <translation>永不过期</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
-    </message>
     <message>
         <source>Found</source>
         <translation>发现</translation>
@@ -17823,10 +17404,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The server confirmed the token and TTL %1 ago.</source>
         <translation>服务器在 %1前确认了令牌和 TTL。</translation>
-    </message>
-    <message>
-        <source>at most %1</source>
-        <translation>最多 %1</translation>
     </message>
     <message>
         <source>Force-released</source>
@@ -18161,16 +17738,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 毫秒</translation>
     </message>
     <message>
-        <source>held ≥ %1; usually %2</source>
-        <translation>已持有 ≥ %1；通常 %2</translation>
-    </message>
-    <message>
         <source>This group behaves like a mutex: clients have released its locks %L1 times, usually after %2. This role can hide a stuck lock.</source>
         <translation>此锁组的行为类似互斥锁：客户端已释放其锁 %L1 次，通常持有 %2。此角色可能掩盖卡住的锁。</translation>
-    </message>
-    <message>
-        <source>at most %1</source>
-        <translation>最多 %1</translation>
     </message>
     <message>
         <source>schedule</source>
@@ -18450,20 +18019,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>请先选择一个锁</translation>
     </message>
     <message>
-        <source>You have lost the lock %1: %2</source>
-        <translation>您已失去锁 %1：%2</translation>
-    </message>
-    <message>
         <source>Review and force-release the selected locks (%1)</source>
         <translation>检查并强制释放所选的锁（%1）</translation>
     </message>
     <message>
         <source>Acquire a lock manually (%1)</source>
         <translation>手动获取锁（%1）</translation>
-    </message>
-    <message>
-        <source>Another client may now hold the lock. Stop any work that depends on it.</source>
-        <translation>该锁现在可能由其他客户端持有。请停止所有依赖该锁的工作。</translation>
     </message>
     <message>
         <source>Force-release is not available.</source>
@@ -18840,6 +18401,100 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::OwnLockBox</name>
+    <message>
+        <source>held</source>
+        <translation>持有此锁</translation>
+    </message>
+    <message>
+        <source>held by another client</source>
+        <translation>由其他客户端持有</translation>
+    </message>
+    <message>
+        <source>lost the lock</source>
+        <translation>已丢失锁</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>%1, %2 left</source>
+        <translation>%1，剩余 %2</translation>
+    </message>
+    <message>
+        <source>New TTL</source>
+        <translation>新的 TTL</translation>
+    </message>
+    <message>
+        <source>&amp;Extend</source>
+        <translation>续期(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Release</source>
+        <translation>释放(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Release &amp;all</source>
+        <translation>全部释放(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Masters</source>
+        <translation>主节点</translation>
+    </message>
+    <message>
+        <source>Renew automatically</source>
+        <translation>自动续期</translation>
+    </message>
+    <message>
+        <source>Set the lock&apos;s TTL to this duration, starting now</source>
+        <translation>从现在起，将锁的 TTL 设为此时长</translation>
+    </message>
+    <message>
+        <source>Release all of your locks</source>
+        <translation>释放您的所有锁</translation>
+    </message>
+    <message>
+        <source>Fencing token: %1</source>
+        <translation>防护令牌：%1</translation>
+    </message>
+    <message>
+        <source>Renew automaticall&amp;y every %1</source>
+        <translation>每 %1 自动续期(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Released. Other clients can now acquire the lock.</source>
+        <translation>已释放。其他客户端现在可以获取该锁。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::OwnLockControl</name>
+    <message>
+        <source>Extend…</source>
+        <translation>延长…</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>释放</translation>
+    </message>
+    <message>
+        <source>Release all</source>
+        <translation>全部释放</translation>
+    </message>
+    <message>
+        <source>You have lost the lock %1: %2</source>
+        <translation>您已失去锁 %1：%2</translation>
+    </message>
+    <message>
+        <source>Another client may now hold the lock. Stop any work that depends on it.</source>
+        <translation>该锁现在可能由其他客户端持有。请停止所有依赖该锁的工作。</translation>
+    </message>
+    <message>
+        <source>You hold no locks. Use Acquire to create one.</source>
+        <translation>您没有持有任何锁。请使用“获取”创建一个锁。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::OwnLocks</name>
     <message>
         <source>Huey keeps its locks and task results in a hash of this name, so a string would make its tasks fail with WRONGTYPE</source>
@@ -19054,6 +18709,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>至少 %Ln 个新锁尚未显示</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Order paused</source>
+        <translation>排序已暂停</translation>
     </message>
 </context>
 <context>
@@ -20766,6 +20425,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Select the lock again.</source>
         <translation>请重新选择该锁。</translation>
+    </message>
+    <message>
+        <source>A trace is not available.</source>
+        <translation>无法进行追踪。</translation>
     </message>
 </context>
 <context>
@@ -23223,6 +22886,33 @@ To declare what is normal for some keys, add lines like these to
         <translation>
             <numerusform>已暂停 · %Ln 项变更待显示</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::StepBox</name>
+    <message>
+        <source>Trace…</source>
+        <translation>追踪…</translation>
+    </message>
+    <message>
+        <source>Check the server</source>
+        <translation>检查服务器</translation>
+    </message>
+    <message>
+        <source>Test this lock</source>
+        <translation>测试此锁</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Force-release %L1…</source>
+        <translation>强制释放 %L1 个…</translation>
+    </message>
+    <message>
+        <source>Force-release…</source>
+        <translation>强制释放…</translation>
     </message>
 </context>
 <context>
@@ -26017,14 +25707,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>每 %1续期一次，最近一次在 %2前</translation>
     </message>
     <message>
-        <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at least %1.</source>
-        <translation>此锁没有 TTL，即使持有者崩溃也永不过期。已持有至少 %1。</translation>
-    </message>
-    <message>
-        <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for at most %1.</source>
-        <translation>此锁没有 TTL，即使持有者崩溃也永不过期。已持有最多 %1。</translation>
-    </message>
-    <message>
         <source>The lock has no TTL and never expires, even if its holder crashes. It has been held for %1.</source>
         <translation>此锁没有 TTL，即使持有者崩溃也永不过期。已持有 %1。</translation>
     </message>
@@ -26059,10 +25741,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the library does not renew this lock by itself</source>
         <translation>锁组件不会自动为此锁续期</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
     </message>
     <message>
         <source>%1 ms</source>
@@ -26329,7 +26007,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>alive; renewed after you selected the lock</source>
-        <translation>存活；在你选中此锁后续期过</translation>
+        <translation>存活；在您选中此锁后续期过</translation>
     </message>
 </context>
 <context>
@@ -26397,6 +26075,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if that character belongs in the name</source>
         <translation>末尾的 %1 会被当作名称的一部分。请将其删除；如果名称确实以该字符结尾，请写作 \%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::TimelineView</name>
+    <message>
+        <source>What happened</source>
+        <translation>事件经过</translation>
     </message>
 </context>
 <context>
@@ -26508,10 +26193,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 commands/s</source>
         <translation>%1 条命令/秒</translation>
-    </message>
-    <message>
-        <source>%1/s incoming</source>
-        <translation>入站 %1/秒</translation>
     </message>
     <message>
         <source>CPU %1%</source>
@@ -26696,18 +26377,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>line %1 must contain an IP address followed by a name, such as: 10.0.3.7 billing-1</source>
         <translation>第 %1 行必须包含 IP 地址和名称，例如：10.0.3.7 billing-1</translation>
-    </message>
-    <message>
-        <source>%1 of memory free before reaching maxmemory (policy: %2)</source>
-        <translation>距 maxmemory 还有 %1 可用内存（策略：%2）</translation>
-    </message>
-    <message>
-        <source>at most %1 of memory free (maxmemory is not set)</source>
-        <translation>可用内存最多 %1（未设置 maxmemory）</translation>
-    </message>
-    <message>
-        <source>If this machine freezes or loses its network connection, the server may keep buffering the MONITOR output.</source>
-        <translation>如果本机卡死或网络中断，服务器可能会持续缓冲 MONITOR 输出。</translation>
     </message>
     <message>
         <source>Locks omitted to limit memory use: %1. Priority was given to contended locks and locks with findings.</source>
@@ -27080,10 +26749,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>服务器拒绝列出频道（+pubsub|channels +pubsub|shardchannels），因此可能遗漏在 Redisson 频道上等待的客户端</translation>
     </message>
     <message>
-        <source>The trace runs MONITOR for %1. MONITOR slows the server down and streams every command to this machine. Lockscope keeps client addresses and the commands for locks, but discards all values.</source>
-        <translation>追踪将运行 MONITOR，持续 %1。MONITOR 会拖慢服务器，并将每条命令发送到本机。Lockscope 保留客户端地址和针对锁的命令，但丢弃所有值。</translation>
-    </message>
-    <message>
         <source>If the trace stalls, %1 can run out of memory and evict keys, including held locks (policy: %2).</source>
         <translation>如果追踪停滞，%1 可能耗尽内存并淘汰键，包括正被持有的锁（策略：%2）。</translation>
     </message>
@@ -27164,8 +26829,58 @@ To declare what is normal for some keys, add lines like these to
         <translation>该锁处于空闲状态，请检查其队首的客户端是否已不再运行。</translation>
     </message>
     <message>
-        <source>Lock scripts fail with WRONGTYPE, because %1 stores another type of value.</source>
-        <translation>锁脚本因 WRONGTYPE 失败，因为 %1 存储的是其他类型的值。</translation>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>%1 of memory free (%2)</source>
+        <translation>可用内存 %1（%2）</translation>
+    </message>
+    <message>
+        <source>≤ %1 of memory free</source>
+        <translation>可用内存 ≤ %1</translation>
+    </message>
+    <message>
+        <source>stores application data, so no client holds it</source>
+        <translation>存储的是应用数据，因此没有客户端持有它</translation>
+    </message>
+    <message>
+        <source>errors: %1</source>
+        <translation>错误：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n held locks without activity</source>
+        <translation>
+            <numerusform>%n 个被持有但无活动的锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n free locks</source>
+        <translation>
+            <numerusform>%n 个空闲的锁</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>MONITOR slows the server for %1, and sends every command here. Values are discarded.</source>
+        <translation>MONITOR 会在 %1内拖慢服务器，并把每条命令发送到本机。值会被丢弃。</translation>
+    </message>
+    <message>
+        <source>If this machine becomes unreachable, the server may keep buffering the output.</source>
+        <translation>如果本机变得无法访问，服务器可能会继续缓冲输出。</translation>
+    </message>
+    <message>
+        <source>Run diagnose for the next step.</source>
+        <translation>运行 diagnose 以获取下一步操作。</translation>
+    </message>
+    <message>
+        <source>Locks seen: %1.</source>
+        <translation>已发现的锁：%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more problems are in the JSON output.</source>
+        <translation>
+            <numerusform>JSON 输出中还有 %n 个问题。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
