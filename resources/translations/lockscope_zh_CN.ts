@@ -18471,7 +18471,7 @@ To declare what is normal for some keys, add lines like these to
     <name>lockscope::OwnLockControl</name>
     <message>
         <source>Extend…</source>
-        <translation>延长…</translation>
+        <translation>续期…</translation>
     </message>
     <message>
         <source>Release</source>

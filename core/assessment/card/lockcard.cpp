@@ -151,6 +151,7 @@ Problem problemOfHolds(std::span<const SharedLock> locks, const Assessment& verd
     problem.verdict = verdict;
     problem.waiters = verdict.waiters;
     problem.waiting = verdict.waiting;
+    problem.isWaiterCountExact = verdict.isWaiterCountExact;
     problem.isContended = verdict.isContended;
     if (verdict.finding)
         problem.finding = *verdict.finding;
@@ -288,6 +289,10 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
         card.reason
             = isVerdictOfLock(verdict) ? holdReason(verdict.rule, verdict, verdict.finding) : remarkOfHold(problem);
         addCardSteps(card, problem, context);
+
+        // The list learns of a problem that has arisen just because time has passed only at its next review.
+        if (isVerdictOfLock(verdict) && word.tone != CardTone::Muted)
+            setProblemVerdict(card, problem);
     } else {
         card.next = stepWithoutProblem(hold, context);
     }
@@ -376,7 +381,8 @@ LockCard leadCard(const GroupSummary& lead, const SharedLock& hold, const CardCo
     const QString phrase = lead.lead.diagnosedMs == 0 ? openHoldPhrase(lead.lead) : QString();
     if (hold && !phrase.isEmpty() && lead.lead.count <= 1) {
         const JudgedHold judged { &*hold, assess(*hold, context.now) };
-        card.reason = phrase;
+        const bool hasHolder = !judged.verdict.holdsData && !judged.verdict.isQueue;
+        card.reason = hasHolder ? phrase : holdReason(judged.verdict.rule, judged.verdict, nullptr);
         describeHolds(card, { &judged, 1 }, judged.verdict, context);
         if (hold->extras->job.isEmpty() && !lead.lead.name.isEmpty())
             card.evidence.prepend({ CardWords::tr("Job"), lead.lead.name, true });

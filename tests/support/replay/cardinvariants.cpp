@@ -94,7 +94,8 @@ QStringList differencesOfViews(
     const SharedLock& lock = problem.locks.front();
     const LockCard own = lockCard(lock, context);
     QStringList found = differencesOfCards(card, own, u"the lock's card"_s);
-    if (own.verdict.toLower() != lockVerdictOf(*lock).word.toLower())
+    const bool isListReviewed = assess(*lock).problem == assess(*lock, context.now).problem;
+    if (isListReviewed && own.verdict.toLower() != lockVerdictOf(*lock).word.toLower())
         found += u"the list has another verdict"_s;
     if (problem.severity != TraceSeverity::Info && !problem.remembered && own.verdict != card.verdict)
         found += u"the problem is %1, but its lock is %2"_s.arg(card.verdict, own.verdict);

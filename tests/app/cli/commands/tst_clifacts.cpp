@@ -140,7 +140,7 @@ void CliFactsTest::aLostServerIsNotDescribedAsPresent()
     const QByteArray text = result.out + result.err;
     QVERIFY2(text.contains("Locks held: unconfirmed (last seen: 1)."), text.constData());
     QVERIFY2(text.contains("The present state of these groups is unknown."), text.constData());
-    QVERIFY2(text.contains("Holder    The holder's status is unknown"), text.constData());
+    QVERIFY2(text.contains("Holder    unknown") && !text.contains("alive"), text.constData());
     QVERIFY2(!text.contains("can no longer end the trace"), text.constData());
 }
 
