@@ -6,7 +6,6 @@
 #include "cli/output/cardblock.h"
 #include "cli/output/clitext.h"
 #include "operations/release/acttext.h"
-#include "operations/release/batchholders.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/facts/facttext.h"
 

@@ -3,7 +3,7 @@
 
 #include "base/text/jsonwriter.h"
 #include "cli/output/terminalstyle.h"
-#include "operations/release/releasecandidate.h"
+#include "operations/release/releasereview.h"
 #include "reports/impactcard.h"
 
 namespace lockscope::cli {
