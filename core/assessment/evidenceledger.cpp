@@ -505,6 +505,9 @@ void EvidenceLedger::observe(const LockRecord& record)
     } else if (watched.observedUntil > entry->hold.observedUntil + ledgerSlack) {
         entry->hold = withWatchedReading(entry->hold, watched);
     }
+    // A trace knows the silence only since its start, and its reads have erased the idle time for the next command.
+    if (record.hasDeadline() && watched.quietSince != unknownTime && entry->hold.lastSign == unknownTime)
+        entry->hold.quietSince = std::min(entry->hold.quietSince, watched.quietSince);
     entry->hold.ownerSeenAt = std::max(entry->hold.ownerSeenAt, m_owners.seenAt(record));
     addWatchedPolling(entry->hold, record);
     entry->wasComparedByWatch = entry->wasComparedByWatch || isSilentOutlier(record);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracetext.h"
 
-#include "assessment/assessmenttext.h"
+#include "assessment/results/urgency.h"
 #include "assessment/traceproblems.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -125,35 +125,45 @@ QString wrappedTraceText(const QString& text, int indent, int width)
     return result + QString(indent, u' ') + line + u'\n';
 }
 
-/// The locks of one group that are free, and that nobody waits for.
-struct FreeTracedLocks {
-    qsizetype count = 0;
+/// The locks of one group that need no line of their own: nobody waits for them, and they are free or were not used.
+struct QuietTracedLocks {
+    qsizetype free = 0;
+    qsizetype unused = 0;
     qint64 acquisitions = 0;
     bool isShown = false;
+
+    [[nodiscard]] qsizetype count() const { return free + unused; }
 };
 
-bool isFreeAndUnwanted(const TracedLock& lock)
+bool isQuietTracedLock(const TracedLock& lock)
 {
-    return lock.state == TracedLock::State::Free && lock.waiters.isEmpty() && lock.queued <= 0;
+    if (lock.state == TracedLock::State::Free)
+        return lock.waiters.isEmpty() && lock.queued <= 0;
+    return lock.state == TracedLock::State::Held && !lock.hasActivity() && !lock.holdsData && lock.wrongTypeCalls == 0;
 }
 
-QHash<LockPlace, FreeTracedLocks> freeTracedLocksOf(const TraceReport& report)
+QHash<LockPlace, QuietTracedLocks> quietTracedLocksOf(const TraceReport& report)
 {
-    QHash<LockPlace, FreeTracedLocks> groups;
+    QHash<LockPlace, QuietTracedLocks> groups;
     for (const TracedLock& lock : report.locks) {
-        if (!isFreeAndUnwanted(lock))
+        if (!isQuietTracedLock(lock))
             continue;
-        FreeTracedLocks& group = groups[{ lock.database, groupPatternOf(lock.key) }];
-        ++group.count;
+        QuietTracedLocks& group = groups[{ lock.database, groupPatternOf(lock.key) }];
+        ++(lock.state == TracedLock::State::Free ? group.free : group.unused);
         group.acquisitions += lock.acquisitions;
     }
     return groups;
 }
 
-QString freeTracedLocksText(const LockPlace& group, const FreeTracedLocks& free)
+QString quietTracedLocksText(const LockPlace& group, const QuietTracedLocks& locks)
 {
-    const QStringList facts { TraceText::tr("%n free locks", nullptr, pluralCount(free.count)),
-        TraceText::tr("acquisitions: %1").arg(free.acquisitions) };
+    QStringList facts;
+    if (locks.unused > 0)
+        facts += TraceText::tr("%n held locks without activity", nullptr, pluralCount(locks.unused));
+    if (locks.free > 0)
+        facts += TraceText::tr("%n free locks", nullptr, pluralCount(locks.free));
+    if (locks.acquisitions > 0)
+        facts += TraceText::tr("acquisitions: %1").arg(locks.acquisitions);
     return QStringLiteral("%1  %2").arg(tracedKeyText(group.first, group.second), tracedList(facts));
 }
 
@@ -179,7 +189,7 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
     QString text;
     qsizetype shown = 0;
     qsizetype folded = 0;
-    QHash<LockPlace, FreeTracedLocks> freeLocks = freeTracedLocksOf(report);
+    QHash<LockPlace, QuietTracedLocks> quietLocks = quietTracedLocksOf(report);
     const QList<BlockingRow> rows = blockingTree(report);
     for (const BlockingRow& row : rows) {
         if (row.depth == 0 && shown >= mostLocks)
@@ -187,12 +197,12 @@ QString tracedTreeText(const TraceReport& report, int mostLocks)
         const TracedLock& lock = report.locks[row.lock];
         const QString indent(2 + 2 * row.depth, u' ');
 
-        const LockPlace group(lock.database, isFreeAndUnwanted(lock) ? groupPatternOf(lock.key) : QByteArray());
-        if (const auto free = freeLocks.find(group); free != freeLocks.end() && free->count > 1) {
-            if (std::exchange(free->isShown, true))
+        const LockPlace group(lock.database, isQuietTracedLock(lock) ? groupPatternOf(lock.key) : QByteArray());
+        if (const auto quiet = quietLocks.find(group); quiet != quietLocks.end() && quiet->count() > 1) {
+            if (std::exchange(quiet->isShown, true))
                 continue;
-            text += indent + freeTracedLocksText(group, *free) + u'\n';
-            folded += free->count - 1;
+            text += indent + quietTracedLocksText(group, *quiet) + u'\n';
+            folded += quiet->count() - 1;
             ++shown;
             continue;
         }
@@ -288,7 +298,7 @@ QString traceFindingHeading(const TraceFinding& finding)
 
 QString traceProblemHeading(const Problem& problem)
 {
-    return traceHeadingOf(problemKindTitle(problem.kind), problem.severity, problem.certainty);
+    return traceHeadingOf(problemTitle(problem.kind, urgencyOf(problem)), problem.severity, problem.certainty);
 }
 
 QList<std::pair<QString, QString>> traceProblemFields(const Problem& problem, const ProblemReport& further)

@@ -71,15 +71,32 @@ bool KeyTrace::applyTtlRule(LockEffect& effect) const
     return isMet || effect.kind != LockEffect::Kind::Expire;
 }
 
+/// Until the key's type was read, the scripts that failed on it looked like refusals.
+void KeyTrace::retractFailedScripts()
+{
+    if (m_usage.misses().wrongTypeCalls > 0 || m_acquiringVerb != MonitorVerb::Script)
+        return;
+
+    // The reading may have reset the count of the hold.
+    while (m_counts.acquisitions + m_counts.releases == 0 && m_waits.failedAttempts() > 0)
+        m_waits.retractFailure();
+    m_waits.retractRefusalsOnHold();
+}
+
+void KeyTrace::noteWrongType()
+{
+    retractFailedScripts();
+    m_usage.noteError(true, true);
+}
+
 bool KeyTrace::apply(LockEffect effect)
 {
     using enum LockEffect::Kind;
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
-    // Until the key's type was read, the scripts that failed on it looked like refusals.
-    if (effect.hasWrongType && m_usage.misses().wrongTypeCalls == 0 && m_acquiringVerb == MonitorVerb::Script)
-        m_waits.retractRefusalsOnHold();
+    if (effect.hasWrongType)
+        retractFailedScripts();
     if (!m_usage.acceptCommand(effect) || !applyTtlRule(effect))
         return true;
     TokenFacts token;

@@ -52,7 +52,7 @@ public:
     void noteReleaseOfOtherKey(const LockEffect& effect);
 
     /// A reading has shown that an earlier script, which offered a token, failed on the key's type.
-    void noteWrongType() { m_usage.noteError(true, true); }
+    void noteWrongType();
 
     /// See KeyWaits.
     bool park(const PeerRef& peer, bool isSubscription, qint64 untilUs);
@@ -80,6 +80,7 @@ public:
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
+    void retractFailedScripts();
     [[nodiscard]] bool applyTtlRule(LockEffect& effect) const;
     [[nodiscard]] bool onAttempt(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onGrant(const LockEffect& effect, const TokenFacts& token);

@@ -48,26 +48,47 @@ int refuseTrace(Session& session, const QString& risks)
     return traceRefusedStatus;
 }
 
+constexpr Milliseconds patienceAfterTrace { 2000 };
+
+/// With its waiters and the trace's evidence; null unless it is held. The queue of a free lock stands for that lock.
+SharedLock readLockAfterTrace(Session& session, const InspectRequest& request)
+{
+    const Result<ReleaseImpact> key = session.await(session.deployment().assess(request), patienceAfterTrace);
+    const bool isHeld = key && key->seen.exists && key->seen.held && verdictAt(key->seen.confidence) == Verdict::Lock;
+    return isHeld ? SharedLock(assessedRecordOf(*key)) : SharedLock();
+}
+
 /// The locks that were read apart from the trace, with its evidence: the traced key, or else those of the scan.
 std::vector<SharedLock> locksBesideTrace(Session& session, const TraceRequest& request)
 {
-    constexpr Milliseconds patience { 2000 };
     if (session.interrupted())
         return {};
 
     if (request.scope.key) {
-        // The trace has reset the key's idle time. An inspection makes memory keep the age that the trace found.
-        if (!session.await(session.deployment().inspect({ *request.scope.key }), patience))
-            return {};
+        const SharedLock lock = readLockAfterTrace(session, { *request.scope.key });
 
-        const Result<ReleaseImpact> key = session.await(session.deployment().assess({ *request.scope.key }), patience);
-        if (!key || !key->seen.exists || !key->seen.held || verdictAt(key->seen.confidence) != Verdict::Lock)
-            return {};
-        return { assessedRecordOf(*key) };
+        // The trace has reset the key's idle time. An inspection makes memory keep the age that the trace found.
+        std::ignore = session.await(session.deployment().inspect({ *request.scope.key }), patienceAfterTrace);
+        return lock ? std::vector { lock } : std::vector<SharedLock>();
     }
 
-    const Result<LockSnapshot> scan = session.await(session.deployment().completeSnapshot(), patience);
-    return scan ? scan->locks : std::vector<SharedLock>();
+    const Result<LockSnapshot> scan = session.await(session.deployment().completeSnapshot(), patienceAfterTrace);
+    std::vector<SharedLock> locks = scan ? scan->locks : std::vector<SharedLock>();
+
+    // Neither the scan nor the trace counts the waiters in the queue of a free lock.
+    constexpr int mostCountedQueues = 10;
+    int queues = 0;
+    for (SharedLock& lock : locks) {
+        if (lock->type != KeyType::List || !isQueueOfFreeLock(*lock) || ++queues > mostCountedQueues)
+            continue;
+        if (const SharedLock counted = readLockAfterTrace(session, { lock->key, { lock->database, {} } })) {
+            LockRecord record = *lock;
+            record.extras.set(&LockExtras::waiters, counted->extras->waiters);
+            record.extras.set(&LockExtras::evidence, counted->extras->evidence);
+            lock = std::move(record);
+        }
+    }
+    return locks;
 }
 
 class TraceCommand final : public Command {

@@ -23,7 +23,10 @@ HoldEvidence watchedEvidenceOf(const LockRecord& record)
     watched.deadlineError = Milliseconds(record.extras->deadlineErrorMs);
 
     const bool wasWritten = record.renewals > 0 || record.ageDoubt == AgeDoubt::Rewritten;
-    if ((!record.hasDeadline() || isSilentOutlier(record)) && !wasWritten && !isWaitedFor(record))
+    const Milliseconds declared = knownRoleOf(record.key, record.family).usualHold;
+    const bool exceedsDeclared
+        = declared.count() > 0 && std::chrono::seconds(record.idleSeconds()) > threshold::unusualHoldFactor * declared;
+    if ((!record.hasDeadline() || isSilentOutlier(record) || exceedsDeclared) && !wasWritten && !isWaitedFor(record))
         watched.quietSince = record.idleSince();
     if (const RenewalRhythm* rhythm = record.extras->rhythm.get()) {
         watched.lastSign = rhythm->lastBeat;

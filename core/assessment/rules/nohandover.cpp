@@ -50,8 +50,9 @@ bool isLongHold(const Hold& hold)
         return false;
     if (hold.record.heldBound(hold.now) != HeldBound::AtLeast && !hasGuessedAge(hold.record))
         return hold.record.heldFor(hold.now) >= threshold::oldToken;
-    // The holder's next renewal would withdraw this guess, and its library renews within a blocking hold.
-    if (mustBeRenewed(hold.record))
+    // The lock may have its library's watchdog, whose next renewal would withdraw this guess.
+    if (const std::optional<LeaseDefaults>& defaults = habitsOf(hold.record).lease;
+        defaults && hold.record.hasDeadline() && Milliseconds(hold.record.lease) <= defaults->ttl)
         return false;
     // Neither the holder nor the TTL says how long the lock was held before the trace.
     const bool hasAgeEstimate = hold.record.hasDeadline() && evidence.lease.count() > 0

@@ -256,7 +256,10 @@ QStringList liveReportLines(const LiveSources& sources, int cells)
         lines += LiveReportText::tr("%n more groups are not shown.", nullptr, pluralCount(rest));
 
     lines += sources.answer ? liveMatchesText(*sources.answer, entries) : QString();
-    lines += resultCountsText(countResults(sources.report));
+
+    // A group with an entry can still count as healthy, because no rule has decided yet.
+    if (all.empty())
+        lines += resultCountsText(countResults(sources.report));
     lines.removeAll(QString());
     return lines;
 }

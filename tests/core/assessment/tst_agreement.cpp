@@ -120,7 +120,9 @@ QStringList holdersOfUnheldKeys(const ProblemReport& report, const Replay& repla
         if (lock.holdsData && !lock.holders.isEmpty())
             violations += displayText(lock.key) + QStringLiteral(" has a holder in the trace");
         if (lock.wrongTypeCalls > 0 && lock.failedAttempts + lock.waiterTotal() > 0)
-            violations += displayText(lock.key) + QStringLiteral(" counts its errors as refusals");
+            violations += QStringLiteral("%1 has errors, but %2 refusals and %3 waiters")
+                              .arg(displayText(lock.key), QString::number(lock.failedAttempts),
+                                  QString::number(lock.waiterTotal()));
     }
     return violations;
 }

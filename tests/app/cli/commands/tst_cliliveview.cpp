@@ -112,7 +112,7 @@ void CliLiveViewTest::leavesNothingBehind_data()
     QTest::addColumn<QByteArray>("answer");
     QTest::newRow("consent in advance") << QSize(100, 40) << u"--yes --force"_s << QByteArray();
     QTest::newRow("consent") << QSize(100, 40) << u"--force"_s << QByteArray("y\n");
-    QTest::newRow("no consent, wrapped") << QSize(46, 40) << u"--force"_s << QByteArray("no\n");
+    QTest::newRow("no consent, wrapped") << QSize(50, 40) << u"--force"_s << QByteArray("no\n");
     QTest::newRow("taller than the screen") << QSize(60, 5) << u"--no-trace"_s << QByteArray();
 }
 

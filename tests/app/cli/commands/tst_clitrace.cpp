@@ -174,6 +174,8 @@ void CliTraceTest::countsFailingScriptsAsAProblem()
 void CliTraceTest::foldsTheFreeLocksOfAGroup()
 {
     TraceFixture fixture(program);
+    for (const char* key : { "lock:import:1", "lock:import:2" })
+        fixture.client.run({ "SET", key, "3f6c1b0e9a7d4e2f8c5b6a1d0e9f7c3b", "EX", "600" });
     TracedApplication worker(fixture.server->port());
     const auto process = fixture.cli.start(words("trace --yes --force --duration 2s"));
     int order = 0;
@@ -183,6 +185,7 @@ void CliTraceTest::foldsTheFreeLocksOfAGroup()
         worker.run({ "DEL", key });
     });
 
+    QVERIFY2(result.out.contains("lock:import:*  2 held lock"), result.out.constData());
     // The trace can end during a hold.
     QVERIFY2(result.out.contains(" free locks") && result.out.count("lock:order:") <= 2, result.out.constData());
 }
