@@ -386,6 +386,10 @@ CardSource LockDetailsPanel::lockSource() const
 /// From the newest event back to the end of this hold: what came after that end is the next holder's.
 QString LockDetailsPanel::goneText() const
 {
+    // No event has the id of an own hold, and its controls say how it ended.
+    if (m_isOwn)
+        return tr("You no longer hold this lock.");
+
     const LockEvent* next = nullptr;
     for (int row = 0; row < m_history->rowCount(); ++row) {
         const LockEvent* event = m_history->eventAt(row);

@@ -221,6 +221,8 @@ CardValue ttlOfOneHold(const LockRecord& lock, const CardContext& context)
     } else if (isCappedDeadline(lock.deadline, context.now)) {
         value.note = CardWords::tr("check its unit");
         value.noteTone = CardTone::Warning;
+    } else if (context.isOwn) {
+        value.note = grantedTtlNote(value.text, Milliseconds(lock.lease), true);
     } else if (context.supplied.lease.count() > 0) {
         value.note = grantedTtlNote(value.text, context.supplied.lease, context.supplied.isLeaseExact);
     } else if (evidence.isLeaseFromHolder) {

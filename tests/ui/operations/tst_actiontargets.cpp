@@ -167,6 +167,7 @@ void ActionTargetsTest::acquireWritesToTheSelectedDatabase()
     m_live->part<OwnLockBox>()->findChild<DurationEdit*>()->setDuration(std::chrono::minutes(10));
     m_live->part<QPushButton>("extendOwnLock")->click();
     QTRY_VERIFY_WITH_TIMEOUT(m_live->cli.ask({ "TTL", "lock:daily-export" }).toInt() > 500, releasePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*m_live->window->details()).contains(u"of 10 m"), releasePatience);
     keepPicture(m_live->host->shell, u"own-lock-elsewhere"_s);
 
     m_live->action(ActionId::ForceRelease)->trigger();
@@ -263,6 +264,7 @@ void ActionTargetsTest::aLostLockKeepsTheSelection()
     QVERIFY(!m_live->window->view()->selectionModel()->isRowSelected(1));
     QCOMPARE(m_live->window->details()->lock()->token, token);
     QVERIFY(!m_live->action(ActionId::ForceRelease)->isEnabled());
+    QVERIFY(visibleText(*m_live->window->details()).contains(u"You no longer hold this lock."));
     keepPicture(m_live->host->shell, u"own-lock-lost"_s);
 
     m_live->window->view()->selectRow(1);
