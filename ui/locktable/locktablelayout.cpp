@@ -475,7 +475,15 @@ int LockTableLayout::wantedWidth(int section) const
         return m_header->sectionSize(section);
     if (isEmptyColumn(section))
         return leastWidth(section);
-    return std::max(leastWidth(section), charactersWide(lockColumnSpec(LockColumn(section)).window.usual));
+
+    const int usual = std::max(leastWidth(section), charactersWide(lockColumnSpec(LockColumn(section)).window.usual));
+    const std::optional<int> longest = m_contents->textWidth(LockColumn(section));
+    if (section != int(LockColumn::Owner) || !longest)
+        return usual;
+
+    // Short holders leave their room to the token.
+    constexpr int hostAndPidCharacters = 24;
+    return std::min(usual, std::max(*longest + 2 * LockCellDelegate::margin, charactersWide(hostAndPidCharacters)));
 }
 
 void LockTableLayout::buildMenu()

@@ -55,6 +55,7 @@ protected:
         const int chartLeft = fontMetrics().horizontalAdvance(m_title) + gap;
         const bool hasChart = width() >= sizeHint().width();
         if (hasChart) {
+            painter.fillRect(chartLeft, height() - 3, chartWidth, 1, colors.border); // the time not yet observed
             paintSparkline(painter, { chartLeft, 1, chartWidth, height() - 3 }, m_trends.totalsSpan(),
                 [this](qsizetype ago) { return secondAgo(ago); });
         }

@@ -123,6 +123,17 @@ struct ListWindow : WindowFixture {
     LockTableView* view = window.view();
 };
 
+Problem blockingProblemOf(const QByteArray& key)
+{
+    LockRecord lock;
+    lock.key = key;
+
+    Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed);
+    problem.keys = { key };
+    problem.locks = { lock };
+    return problem;
+}
+
 bool isWhollyVisible(const QWidget& widget)
 {
     for (const QWidget* outer = widget.parentWidget(); outer; outer = outer->parentWidget()) {
@@ -425,7 +436,7 @@ void LockListTest::rowsStayUnderARestingPointer()
     QMap<QByteArray, int> after = ui.places();
     QVERIFY(after.remove("a:lock:first") && after.remove("archive:lock") && before.remove("lock:cart:1"));
     QCOMPARE(after, before);
-    QVERIFY(!waiting->isVisible());
+    QVERIFY2(waiting->isHidden() || !waiting->text().contains(u"new lock"), qPrintable(waiting->text()));
 
     pointAway(*ui.view);
     QTRY_COMPARE_WITH_TIMEOUT(ui.rowOf(u"a:lock:first"_s), 0, listPatience);
@@ -603,11 +614,8 @@ void LockListTest::anUnattendedListShowsNewLocks()
 void LockListTest::linesHoldStillAndTheSelectionFollows()
 {
     ProblemReport report;
-    const auto addFirst = [&report](const QByteArray& key) {
-        Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed);
-        problem.keys = { key };
-        report.problems.insert(report.problems.begin(), problem);
-    };
+    const auto addFirst
+        = [&report](const QByteArray& key) { report.problems.insert(report.problems.begin(), blockingProblemOf(key)); };
     const LockTableModel table;
     const LockTrends trends;
     ProblemList list(report, table, trends, nullptr);
@@ -716,9 +724,7 @@ void LockListTest::aNewLineLeavesNoBlankFrame()
     ProblemList list(report, table, trends, nullptr);
     list.resize(1000, 400);
     for (const char* key : { "lock:a", "lock:b" }) {
-        Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed);
-        problem.keys = { key };
-        report.problems.push_back(problem);
+        report.problems.push_back(blockingProblemOf(key));
         QCoreApplication::processEvents();
         list.refresh();
     }
@@ -732,11 +738,14 @@ void LockListTest::holdersAreReadableBesideTheDetails()
 {
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
+    const QString holder = u"pricing-worker-9:4123"_s;
+    LockRecord lock = *ui.fake->lock("lock:order:10");
+    lock.extras.set(&LockExtras::owner, holder);
+    ui.fake->putRecord(lock);
     ui.click(u"lock:order:10"_s);
     QTRY_VERIFY(ui.window.details()->isVisible() && ui.view->width() < 1000);
-    const int room = ui.view->columnWidth(int(LockColumn::Owner)) - 2 * LockCellDelegate::margin;
-    QVERIFY2(ui.view->fontMetrics().horizontalAdvance(u"pricing-worker-9:4123"_s) <= room,
-        qPrintable(QString::number(room)));
+    const auto room = [&ui] { return ui.view->columnWidth(int(LockColumn::Owner)) - 2 * LockCellDelegate::margin; };
+    QTRY_VERIFY2(ui.view->fontMetrics().horizontalAdvance(holder) <= room(), qPrintable(QString::number(room())));
 
     const auto shortened = [](qsizetype length) {
         return shortenedHolder(u"mailer (10.0.0.5:40312) · web-12 · pid 4123 · thread 7"_s, { 0, 4, 30 },

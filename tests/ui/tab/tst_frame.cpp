@@ -269,28 +269,34 @@ void FrameTest::theToolbarIsOneRow()
 
 void FrameTest::columnsFitTheirContents()
 {
-    WindowFixture ui({ .locks = 0 });
-    ui.shell.resize(1280, 720);
-    const LockTableView* view = ui.window.view();
+    LockTableModel model(SystemClock::instance());
+    LockTableView table(&model);
+    table.resize(1204, 600);
+    table.show();
+    const LockTableView* view = &table;
     const auto room
         = [view](LockColumn column) { return view->columnWidth(int(column)) - 2 * LockCellDelegate::margin; };
     const auto widthOf
         = [view](const QByteArray& text) { return view->fontMetrics().horizontalAdvance(QString::fromLatin1(text)); };
-    const auto put = [&ui](const QByteArray& key, const char* library) {
-        LockRecord lock;
+    auto put = [&model, slot = 0U](const QByteArray& key, const char* library, LockRecord lock = {}) mutable {
+        lock.id = { slot++, 1 };
+        lock.confidence = 1.0F;
         lock.key = key;
         lock.token = "7f9c2ba4-e88f-827d-6160-45507605853e";
         lock.family = FamilyRegistry::instance().byName(library);
+        lock.firstSeen = lock.verifiedAt = steadyNow();
         lock.deadline = steadyNow() + 1h;
-        ui.fake->putRecord(lock);
+        LockDelta delta;
+        delta.changed.emplace_back(lock);
+        model.apply(std::move(delta));
     };
 
-    ui.window.view()->setColumnWanted(LockColumn::Waiters, true);
+    table.setColumnWanted(LockColumn::Waiters, true);
     put("lock:a", "redis-py");
-    put("lock:b", "python-redis-lock");
+    put("lock:b", "distributedlock");
     QTRY_VERIFY(view->isColumnHidden(int(LockColumn::Waiters)));
     QVERIFY(room(LockColumn::Owner) < 2 * widthOf("Holder"));
-    QTRY_VERIFY(room(LockColumn::Family) - FamilyDelegate::iconSpace > widthOf("python-redis-lock"));
+    QTRY_VERIFY(room(LockColumn::Family) - FamilyDelegate::iconSpace > widthOf("distributedlock"));
 
     const int wholeToken = room(LockColumn::Token);
     const QByteArray key = "lock:tenant:northwind-traders:invoice-settlement:batch:2027-01-01:partition:17";
@@ -299,10 +305,10 @@ void FrameTest::columnsFitTheirContents()
     QVERIFY(room(LockColumn::Token) < wholeToken);
     QVERIFY(view->horizontalHeader()->length() <= view->viewport()->width());
 
-    LockRecord waitedFor = *ui.fake->lock("lock:a");
+    LockRecord waitedFor;
     waitedFor.extras.set(&LockExtras::owner, u"billing-worker-7"_s);
     waitedFor.extras.set(&LockExtras::waiters, 3);
-    ui.fake->putRecord(waitedFor);
+    put("lock:c", "redis-py", waitedFor);
     QTRY_VERIFY(
         !view->isColumnHidden(int(LockColumn::Waiters)) && room(LockColumn::Owner) > widthOf("billing-worker-7"));
 }

@@ -12,6 +12,7 @@
 #include "locktable/trendsampler.h"
 #include "locktable/widerowpaint.h"
 #include "operations/forcereleasecontroller.h"
+#include "problemlines/outlinetext.h"
 #include "problems/groupdeclarer.h"
 #include "problems/normalgroupdialog.h"
 #include "problems/problempanel.h"
