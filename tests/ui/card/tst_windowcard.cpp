@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/auditappender.h"
+#include "base/text/translations.h"
 #include "card/cardview.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
@@ -75,6 +76,18 @@ QByteArrayList takeReleasedKeys(const DeploymentTab& tab)
     return keys;
 }
 
+QStringList cutLabelsIn(const CardView& card)
+{
+    QStringList cut;
+    for (const QList<QLabel*> labels = card.findChildren<QLabel*>(); const QLabel* label : labels) {
+        const bool fits = label->wordWrap() ? label->height() >= label->heightForWidth(label->width())
+                                            : label->width() >= label->sizeHint().width();
+        if (label->isVisible() && (!fits || label->visibleRegion() != QRegion(label->rect())))
+            cut += label->text();
+    }
+    return cut;
+}
+
 void keepCardPictures(QWidget& shell, const QString& name)
 {
     if (qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
@@ -101,6 +114,8 @@ private Q_SLOTS:
     void ownControlsReplaceTheNextStep();
     void aLargeSelectionIsNotDescribedOnEveryFrame();
     void anIncidentsWidgetsDoNotGrowWithItsBatch();
+    void noLabelIsCut_data();
+    void noLabelIsCut(); // last, because its translations stay installed
 };
 
 void WindowCardTest::everyPageShowsTheSameShortCard()
@@ -206,6 +221,42 @@ void WindowCardTest::theButtonTargetsWhatTheCardDescribes()
 
     Presentation::instance().setOn(true);
     QVERIFY(!allText(*visibleCard(tab)).contains(u"zebra"));
+}
+
+void WindowCardTest::noLabelIsCut_data()
+{
+    QTest::addColumn<QLocale>("language");
+    QTest::addColumn<QSize>("size");
+    QTest::newRow("English") << QLocale(QLocale::English) << QSize(1920, 1080);
+    QTest::newRow("Chinese") << QLocale(QLocale::Chinese, QLocale::China) << QSize(1280, 720);
+}
+
+// The cards differ in their rows, and in whether a remark fits beside its value.
+void WindowCardTest::noLabelIsCut()
+{
+    QFETCH(QLocale, language);
+    QFETCH(QSize, size);
+    installTranslations(*qApp, language);
+    const auto live = windowWithStuckLocks(2);
+    DeploymentTab& tab = *live->window;
+    live->host->shell.resize(size);
+    live->action(ActionId::FoldBrief)->setChecked(false);
+    live->hold("lock:" + QByteArray(70, 'k'), "7f9c2ba4e88f827d616045507605853e");
+    QTRY_VERIFY_WITH_TIMEOUT(tab.model()->liveRowCount() == 3 && tab.summary().tally.problems == 1, patience);
+
+    const auto check = [&](const QString& name) {
+        QVERIFY(live->settle() && visibleCard(tab));
+        QTRY_COMPARE_WITH_TIMEOUT(cutLabelsIn(*visibleCard(tab)), QStringList(), patience);
+        keepCardPictures(live->host->shell, u"cut-%1-%2"_s.arg(name, language.name()));
+    };
+    for (const int row : { 0, 2, 1 }) {
+        tab.view()->selectRow(row);
+        check(QString::number(row));
+    }
+    tab.view()->selectAll();
+    check(u"all"_s);
+    live->action(ActionId::ShowIncidents)->trigger();
+    check(u"incident"_s);
 }
 
 void WindowCardTest::aWarningIsNeverFolded()
