@@ -118,7 +118,7 @@ void addPresumedAgeOfRead(LockCard& card, const LockRecord& hold, const LockInsp
     held.certainty = ValueCertainty::Estimated;
 }
 
-QString aliveAnswer(const LockCard& card, const QString& missingConnection)
+QString aliveAnswer(const LockCard& card, const QString& connections)
 {
     const QString status = card.fact(CardFact::Holder).remark();
     const bool isUnknown = status.isEmpty() && card.warnings.isEmpty();
@@ -127,7 +127,7 @@ QString aliveAnswer(const LockCard& card, const QString& missingConnection)
     if (!status.isEmpty())
         sentences += ImpactCardWords::tr("%1.", "a phrase as a sentence").arg(capitalized(status));
     sentences += card.warnings;
-    sentences += missingConnection;
+    sentences += connections;
     sentences.removeAll(QString());
     return sentences.join(u' ');
 }
@@ -146,7 +146,7 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
     if (sheet.hold)
         card.warnings += blockedHolderEvidence(*sheet.hold, verdict);
 
-    QString missingConnection;
+    QString connections;
     if (impact && impact->seen.exists) {
         if (!sheet.hold && !impact->seen.held)
             card.verdict = CardWords::tr("Free");
@@ -157,21 +157,25 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
         }
         addWaitersOfRead(card, impact->seen);
 
-        card.warnings += openConnectionsWarning(impact->evidence);
+        // An open connection only confirms what the card says of a live holder.
+        if (result.isHolderAlive)
+            connections = openConnectionsWarning(impact->evidence);
+        else
+            card.warnings += openConnectionsWarning(impact->evidence);
         if (verdict.liveness == Liveness::Unknown && verdict.lastSign == unknownTime && !wasTraced)
-            missingConnection = missingConnectionText(impact->evidence);
+            connections = missingConnectionText(impact->evidence);
     }
     card.warnings.removeAll(QString());
     card.warnings.removeDuplicates();
-    if (sheet.hold && !missingConnection.isEmpty())
-        card.evidence += sentenceEvidence(missingConnection, false);
+    if (sheet.hold && !connections.isEmpty())
+        card.evidence += sentenceEvidence(connections, false);
 
     const bool hasProblem = verdict.problem || card.tone != CardTone::Muted;
     const bool namesClient = wasTraced && holderCountOf(*sheet.hold) <= 1;
     const QString waiters = cardWaitersText(card);
     result.problem = { ImpactCardWords::tr("Problem"), hasProblem ? cardProblemText(card) : QString() };
     result.client = { ImpactCardWords::tr("Client"), namesClient ? card.fact(CardFact::Holder).text : QString() };
-    result.alive = { ImpactCardWords::tr("Alive?"), aliveAnswer(card, missingConnection),
+    result.alive = { ImpactCardWords::tr("Alive?"), aliveAnswer(card, connections),
         result.isHolderAlive || !card.warnings.isEmpty() };
     result.waiting = { ImpactCardWords::tr("Waiting"), waiters.isEmpty() ? waitersValue({}).line() : waiters };
     return result;

@@ -280,18 +280,24 @@ void TargetCard::showFacts(const ImpactCard& described)
         showFormRow(m_form, row, isWorthARow && !text.isEmpty());
     };
 
+    // The dialog's banner says that a holder is alive, and the granted TTL does not bear on a release.
+    const CardValue& ttl = card.fact(CardFact::Ttl);
+    const bool omitsStatus = m_isBrief && described.isHolderAlive;
+    const bool omitsLease = m_isBrief && m_candidate.found.ttlMs >= 0 && ttl.noteTone == CardTone::Muted;
+
     // A brief card omits the rows that would only say that nothing is wrong, or that nothing is known.
     const CardValue& holder = card.fact(CardFact::Holder);
     const CardValue& waiters = card.fact(CardFact::Waiters);
-    const bool isHolderKnown = holder.certainty != ValueCertainty::Unknown || !holder.note.isEmpty();
+    const bool isHolderKnown = holder.certainty != ValueCertainty::Unknown || (!holder.note.isEmpty() && !omitsStatus);
     const bool isNotable = card.tone == CardTone::Warning || card.tone == CardTone::Critical || !card.reason.isEmpty();
     const bool givesReason = !card.reason.isEmpty() && (!m_isBrief || card.tone == CardTone::Plain);
 
     showRow(m_verdict, givesReason ? cardVerdictText(card) : card.verdict, !m_isBrief || isNotable);
-    showRow(m_owner, holder.line(), concernsOneHolder(m_candidate) && (!m_isBrief || isHolderKnown));
+    showRow(m_owner, omitsStatus ? holder.text : holder.line(),
+        concernsOneHolder(m_candidate) && (!m_isBrief || isHolderKnown));
     showRow(m_waiters, waiters.line(), !m_isBrief || described.isContended);
     showRow(m_held, card.fact(CardFact::HeldFor).line());
-    showRow(m_remaining, card.fact(CardFact::Ttl).line());
+    showRow(m_remaining, omitsLease ? ttl.text : ttl.line());
 }
 
 void TargetCard::showLines(const QList<ImpactLine>& lines)
