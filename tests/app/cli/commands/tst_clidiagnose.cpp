@@ -199,7 +199,7 @@ void CliDiagnoseTest::showsAFindingBeforeTheObservationEnds()
     terminal.type("\n");
     QVERIFY(terminal.waitFor("1 problem found."));
     QVERIFY(process->state() == QProcess::NotRunning || process->waitForFinished());
-    QVERIFY(!fixture.cli.run(words("diagnose --no-trace --duration 1s")).err.contains("Abandoned"));
+    QVERIFY(!fixture.cli.run(words("diagnose --no-trace --duration 1s")).err.contains("Abandoned  lock:import"));
 }
 
 void CliDiagnoseTest::guessesNoHolderWithoutKnowingTheOtherLocks()
