@@ -42,13 +42,19 @@ QByteArray stuckToken(int number)
 std::unique_ptr<LiveWindow> windowWithStuckLocks(int count)
 {
     auto live = std::make_unique<LiveWindow>(cliPath());
+
+    // The window already watches database 0, where its reads would reset the idle times.
+    ConnectionSpec spec = live->cli.server().spec();
+    spec.database = 1;
     BlockingClient client(live->cli.server().socketPath());
+    client.run({ "SELECT", "1" });
+    live->cli.ask({ "SELECT", "1" });
     for (int i = 0; i < count; ++i) {
         client.run({ "SET", stuckKey(i), stuckToken(i) });
         client.run(
             { "RESTORE", stuckKey(i), "0", client.run({ "DUMP", stuckKey(i) }).text, "REPLACE", "IDLETIME", "7200" });
     }
-    live->window->connectTo({ live->cli.server().spec(), false, {} });
+    live->window->connectTo({ spec, false, {} });
     live->host->shell.resize(1280, 720);
     return live;
 }
