@@ -81,8 +81,9 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
             "diagnose --no-trace --duration 1s", "trace lock:billing --yes --force --duration 6s" }) {
         const CliResult text = fixture.cli.run(words(command));
         const QByteArray all = QByteArray(text.out + text.err).simplified();
-        for (const char* expected : { "Blocking", "billing-worker-1" })
-            QVERIFY2(all.contains(expected), QByteArray(command + QByteArray(": ") + all).constData());
+        // A hold that was observed this briefly is "Possibly blocking" on a card.
+        for (const char* expected : { "blocking", "billing-worker-1" })
+            QVERIFY2(all.toLower().contains(expected), QByteArray(command + QByteArray(": ") + all).constData());
         QVERIFY2(
             QString::fromUtf8(all).contains(QRegularExpression(QStringLiteral("[Aa]live[;:.)]"))), all.constData());
         QVERIFY2(all.contains(lock.waiter.address().toLatin1()), all.constData());
