@@ -247,6 +247,14 @@ void setProblemVerdict(LockCard& card, const Problem& problem)
     }
 }
 
+/// The threads and connections of one process have different names, and must not count as several holders.
+void nameOneProcess(CardValue& holder, const LockRecord& first, Disclosure disclosure)
+{
+    const QString name = disclosure == Disclosure::Nothing ? CardWords::tr("hidden") : cardHolderName(first);
+    holder.text = name.isEmpty() ? CardWords::tr("one unknown process") : CardWords::tr("one process: %1").arg(name);
+    holder.certainty = name.isEmpty() ? ValueCertainty::Unknown : ValueCertainty::Exact;
+}
+
 HoldFacts waitersOfProblem(const Problem& problem, const JudgedHold& first)
 {
     // Memory does not count the waiters of a problem again.
@@ -358,8 +366,8 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
     Assessment verdict = problem.verdict;
     verdict.rule = problem.rule;
     card.reason = restsOnHolds ? holdReason(problem.rule, verdict, finding) : problemPhraseOf(problem);
-    if (problem.isOneProcess && card.fact(CardFact::Holder).certainty == ValueCertainty::Unknown)
-        card.fact(CardFact::Holder).text = CardWords::tr("one unknown process");
+    if (hasHolds && problem.isOneProcess)
+        nameOneProcess(card.fact(CardFact::Holder), *problem.locks.front(), context.disclosure);
 
     const bool mayNameClients = finding || !problem.possibleCycle.isEmpty();
     const QString evidence = decidingEvidence(problem, context.now);

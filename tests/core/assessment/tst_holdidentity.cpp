@@ -264,7 +264,8 @@ void HoldIdentityTest::anEstimateIsNoFact()
     QCOMPARE(verdict.severity, TraceSeverity::Warning);
     QCOMPARE(verdict.heldFor, 25s);
     QCOMPARE(verdict.quietFor, 25s);
-    QVERIFY(!reportOf(locks).contains(u"58 m"));
+    QCOMPARE(reportOf(locks).count(u"58 m"), 1);
+    QVERIFY(reportOf(locks).contains(u"Held for  ≥ 25 s · about 58 m 25 s, estimated from the TTL"));
     QVERIFY(reportOf(locks, true).contains(u"about 58 m 25 s ago. This is an estimate."));
     QVERIFY(reportOf(locks, true).contains(u"\"blocked_ms\":25000"));
 }
@@ -282,7 +283,7 @@ void HoldIdentityTest::anUnseenRenewalIsNoSilence()
     next.continueFrom(locks, 50s);
     next.put("lock:a", identityToken, 28'000);
     QCOMPARE(next.summary("lock:a"), u"blocking/unknown/1");
-    QVERIFY(reportOf(next).contains(u"renewed within the last 50 s"));
+    QVERIFY(reportOf(next).contains(u"renewed within 50 s"));
 }
 
 void HoldIdentityTest::aReusedRandomTokenProvesNothing()
@@ -334,7 +335,7 @@ void HoldIdentityTest::aSharedAddressIsNoProcess()
         }
         locks.ledger.add(locks.report(traced));
         QCOMPARE(locks.summary("lock:mail"), QLatin1StringView(isProxied ? "abandoned/silent/1" : "abandoned/gone/1"));
-        QCOMPARE(reportOf(locks).contains(u"One process"), !isProxied);
+        QCOMPARE(reportOf(locks).contains(u"Holder    one process: "), !isProxied);
     }
 }
 
