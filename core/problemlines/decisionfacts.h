@@ -7,12 +7,6 @@
 // The facts that stand beside an operator's decision. Translated plain text; any thread.
 namespace lockscope {
 
-/// `held ≥ 2 m 05 s; usually 300 ms`. Empty unless the usual hold of the lock's group is known.
-[[nodiscard]] QString usualHoldComparison(const LockRecord& lock, const ProblemReport& report);
-
-/// The second part alone: `300 ms`, or `at most 1.7 s`.
-[[nodiscard]] QString usualHoldText(const LockRecord& lock, const ProblemReport& report);
-
 /// What the group of `key` was seen doing that `role` rules out, in any database; empty if nothing was.
 [[nodiscard]] QString roleContradiction(const QByteArray& key, LockRole role, const ProblemReport& report);
 

@@ -26,7 +26,5 @@ enum class CardDetail : quint8 {
 [[nodiscard]] QList<CardLine> cardEvidenceLines(const LockCard& card, CardDetail detail);
 /// Each step is followed by its command. The first line has the label `Next`.
 [[nodiscard]] QList<CardLine> cardStepLines(const LockCard& card, CardDetail detail);
-/// The three parts above, in that order.
-[[nodiscard]] QList<CardLine> cardLines(const LockCard& card, CardDetail detail);
 
 } // namespace lockscope

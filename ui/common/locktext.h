@@ -41,13 +41,9 @@ struct LockStanding {
 [[nodiscard]] QString lockConfidenceText(const LockRecord& record);
 /// As durationText(), but whole seconds from ten on: tenths run too fast to be read.
 [[nodiscard]] QString calmDurationText(Milliseconds duration);
-/// `4 m 05 s left`, or that it never expires.
-[[nodiscard]] QString remainingText(const LockRecord& record, SteadyTime now);
 /// `12.3 s`, or `at least 12.3 s` where the acquire itself was not seen.
 [[nodiscard]] QString heldText(const LockRecord& record, SteadyTime now);
 [[nodiscard]] QString heldText(Milliseconds held, HeldBound bound);
-/// Spells out the sign of a lower bound. `text` must not contain keys or names.
-[[nodiscard]] QString boundsInWords(QString text);
 /// A token for people; empty without one.
 [[nodiscard]] QString tokenText(const QByteArray& token, int maxCharacters = 0);
 [[nodiscard]] QString lockEventTitle(const LockEvent& event);

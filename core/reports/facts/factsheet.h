@@ -54,21 +54,12 @@ struct HolderFacts {
     bool isConnectionProbable = false; ///< only its name or host ties the connection to the holder
     Liveness liveness = Liveness::Unknown;
     qint64 heldMs = 0; ///< a lower bound
-    bool isAgeProven = true;
-    qint64 estimatedAgeMs = 0; ///< HoldFacts::estimatedAge, if it is far greater than `heldMs`; else 0
-    bool isPresumed = false; ///< see HoldFacts
-    qint64 quietMs = 0; ///< see HoldFacts::quietFor
-    qint64 formerRenewalIntervalMs = 0; ///< set if the renewals have stopped
     std::optional<qint64> lastSignAtMs {}; ///< the latest renewal or passed ownership check
     std::optional<qint64> processSeenAtMs {}; ///< when the holder's process last acquired another lock
-    QString status {}; ///< a translated sentence, if the liveness has evidence that the other members cannot express
 };
 
 struct WaiterFacts {
     std::optional<qint64> count {};
-    bool isContended = false;
-    bool areAmongClients = false; ///< FactSheet::activity has the commands of each of them
-    QString text {}; ///< translated: their number and the first names
 };
 
 struct HoldEndFacts {

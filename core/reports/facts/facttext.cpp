@@ -294,9 +294,6 @@ QString missingFactText(const FactSheet& sheet, FactPart part)
     case FactPart::Stored:
     case FactPart::Server:
         return FactWords::tr("unknown");
-    case FactPart::Holder: // LATE
-    case FactPart::Waiters: // LATE
-        return {}; // LATE
     case FactPart::Lease:
         return sheet.holder && sheet.stored && sheet.stored->ttlMs ? FactWords::tr("unknown") : QString();
     case FactPart::Clients:
@@ -347,7 +344,6 @@ QString factLabel(FactPart part)
 {
     static constexpr std::array labels { QT_TRANSLATE_NOOP("lockscope::Facts", "Stored"),
         QT_TRANSLATE_NOOP("lockscope::Facts", "Related"), QT_TRANSLATE_NOOP("lockscope::Facts", "Lease"),
-        QT_TRANSLATE_NOOP("lockscope::Facts", "Holder"), QT_TRANSLATE_NOOP("lockscope::Facts", "Waiters"),
         QT_TRANSLATE_NOOP("lockscope::Facts", "Clients"), QT_TRANSLATE_NOOP("lockscope::Facts", "Endings"),
         QT_TRANSLATE_NOOP("lockscope::Facts", "Server"), QT_TRANSLATE_NOOP("lockscope::Facts", "Commands") };
     return FactWords::tr(labels[size_t(part)]);
@@ -362,9 +358,6 @@ QString factText(const FactSheet& sheet, FactPart part)
         return sheet.stored ? relatedKeysText(sheet.stored->relatedKeys) : QString();
     case FactPart::Lease:
         return sheet.lease ? leaseFactsText(*sheet.lease) : QString();
-    case FactPart::Holder: // LATE
-    case FactPart::Waiters: // LATE
-        return {}; // LATE
     case FactPart::Clients:
         return sheet.activity ? clientsFactsText(sheet, *sheet.activity, false) : QString();
     case FactPart::Endings:

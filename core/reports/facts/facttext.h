@@ -8,7 +8,7 @@
 namespace lockscope {
 
 /// In display order.
-enum class FactPart : quint8 { Stored, Related, Lease, Holder, Waiters, Clients, Endings, Server, Commands };
+enum class FactPart : quint8 { Stored, Related, Lease, Clients, Endings, Server, Commands };
 
 struct FactLine {
     FactPart part = FactPart::Stored;
@@ -33,7 +33,5 @@ enum class FactDetail : quint8 {
 [[nodiscard]] QString storedValueText(const StoredFacts& stored);
 /// Whether a part says more than that nothing happened.
 [[nodiscard]] bool isFactNotable(const FactSheet& sheet, FactPart part);
-/// The beginning of the holder's line: `billing-1 (10.0.3.7:30001), connection open`. Empty if neither is known.
-[[nodiscard]] QString holderIdentityText(const HolderFacts& holder);
 
 } // namespace lockscope

@@ -33,12 +33,6 @@ void ElidedLabel::setElideMode(Qt::TextElideMode mode)
         update();
 }
 
-void ElidedLabel::setMuted(bool muted)
-{
-    m_muted = muted;
-    update();
-}
-
 QSize ElidedLabel::sizeHint() const
 {
     return { fontMetrics().horizontalAdvance(m_text) + 2, fontMetrics().height() + 2 };
@@ -52,7 +46,7 @@ QSize ElidedLabel::minimumSizeHint() const
 void ElidedLabel::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.setPen(m_muted ? currentColors().muted : palette().color(QPalette::WindowText));
+    painter.setPen(palette().color(QPalette::WindowText));
     painter.drawText(rect(), Qt::AlignLeft | Qt::AlignVCenter, fontMetrics().elidedText(m_text, m_mode, width()));
 }
 

@@ -14,8 +14,6 @@ public:
     void setText(const QString& text);
     [[nodiscard]] QString text() const { return m_text; }
     void setElideMode(Qt::TextElideMode mode);
-    /// Drawn in the theme's muted colour.
-    void setMuted(bool muted);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -26,7 +24,6 @@ protected:
 private:
     QString m_text;
     Qt::TextElideMode m_mode = Qt::ElideRight;
-    bool m_muted = false;
 };
 
 } // namespace lockscope
