@@ -186,7 +186,9 @@ void BatchReleaseTest::holdersAndAgesAreThoseOfTheList()
     m_live->session.trace().setLockFinder([listed](LockId) { return listed.get(); });
     QVERIFY(m_live->open({ selected }));
     listed->acquiredAt = steadyNow() - std::chrono::minutes(9);
-    listed->extras.set(&LockExtras::owner, u"renderer"_s);
+    HoldEvidence traced;
+    traced.holders.emplace_back().client.name = "renderer";
+    listed->extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(traced));
     QTRY_VERIFY_WITH_TIMEOUT(visibleText(m_live->dialog()).contains(u"renderer"), releasePatience);
     QVERIFY(m_live->dialog().findChild<QLabel*>(u"heldFor"_s)->text().startsWith(u"9 m"));
 }
