@@ -10,8 +10,8 @@ namespace lockscope {
 
 namespace {
 
-/// Keeps the cards of a line below 1% of the GUI thread's time, however many locks its problem has.
-constexpr int restAfterProblemCard = 100;
+/// A card takes some microseconds for each lock, so the row of a large problem is renewed less often.
+constexpr Milliseconds problemCardRestPerLock { 1 };
 
 /// Whether only the times and the waiters of the row can have changed.
 bool isSameProblemState(const OutlineRow& before, const OutlineRow& after)
@@ -52,7 +52,7 @@ const ProblemCells& ProblemLine::cells() const
     ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
     if (!m_setting.isConfirmed && made.button == ProblemButton::ForceRelease)
         made.button = ProblemButton::None;
-    m_keepCellsUntil = start + (steadyNow() - start) * restAfterProblemCard;
+    m_keepCellsUntil = start + problemCardRestPerLock * (row.problem ? std::ssize(row.problem->locks) : 0);
     return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
 }
 

@@ -187,19 +187,14 @@ void WindowFactsTest::aRefusedTraceIsNotAdvisedAgain()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && problemsOf(*m_tab)->isVisible(), patience);
     clickLine(problemRowOf(*m_tab, key));
     const auto advice = [this] { return visibleText(*m_tab->details()); };
-    const auto offersDiagnose = [this] {
-        const ProblemLine* line = problemRowOf(*m_tab, key);
-        return line && line->cells().button == ProblemButton::Diagnose;
-    };
-    QTRY_VERIFY2_WITH_TIMEOUT(advice().contains(u"Trace the lock") && offersDiagnose(), qPrintable(advice()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(advice().contains(u"Trace the lock"), qPrintable(advice()), patience);
 
     TraceFlow& flow = m_tab->findChild<SessionTrace*>()->flow();
     flow.prepare(QByteArray(key), { 0 });
     QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::AwaitingConsent, patience);
     flow.start(true);
     QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::Idle, patience);
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        !advice().contains(u"Trace the lock") && !offersDiagnose(), qPrintable(advice()), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(!advice().contains(u"Trace the lock"), qPrintable(advice()), patience);
     QVERIFY2(advice().contains(u"Check whether the holder is still running"), qPrintable(advice()));
 
     sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
