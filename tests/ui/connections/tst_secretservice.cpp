@@ -2,6 +2,7 @@
 #include "common/settings.h"
 #include "common/widgets/messagestrip.h"
 #include "connections/connectionopener.h"
+#include "connections/passwordform.h"
 #include "connections/secretstore.h"
 #include "deployment/livedeployment.h"
 #include "shell/shellwindow.h"
@@ -340,7 +341,7 @@ void SecretServiceTest::absentIsSaid()
     shell.show();
     DeploymentTab& window = *shell.openTab();
     window.connectSaved(guarded(server.uri("ops")), {});
-    QTRY_VERIFY_WITH_TIMEOUT(says(&window, QStringLiteral("The server requires a password")), longWait);
+    QTRY_VERIFY_WITH_TIMEOUT(window.findChild<PasswordForm*>()->isVisible(), longWait);
     keepPicture(&window, "window-absent");
     QVERIFY(says(&window, absent));
 }
