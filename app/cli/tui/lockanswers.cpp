@@ -2,6 +2,7 @@
 #include "cli/tui/lockanswers.h"
 
 #include "assessment/card/cardsentences.h"
+#include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "reports/cardlines.h"
 #include "reports/impactcard.h"
@@ -47,8 +48,14 @@ QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* im
 
     const CardContext context { .disclosure = Disclosure::Tokens };
     const bool isWatched = watched && (!impact || impact->seen.held);
-    const ImpactCard described = isWatched ? watchedHoldCard(*watched, impact, { .now = { now, nowMs } }, context)
-                                           : impactCard(*impact, context);
+    ImpactCard described = isWatched ? watchedHoldCard(*watched, impact, { .now = { now, nowMs } }, context)
+                                     : impactCard(*impact, context);
+
+    // A release compares the value even of a key that is not recognized, so the operator must see it.
+    CardValue& token = described.card.fact(CardFact::Token);
+    if (token.text.isEmpty() && impact && impact->seen.hasToken && impact->seen.holders.size() <= 1)
+        token.text = displayText(impact->seen.token);
+
     QList<LockAnswer> answers = cardAnswers(described, impact != nullptr);
     if (!impact)
         return answers;

@@ -28,7 +28,7 @@ struct TracedBoard {
     /// Starts a trace of one minute, so that it cannot end on its own during a test.
     [[nodiscard]] bool startLongTrace()
     {
-        return shows("lock:invoices") && press("t++", "MONITOR for 1 m") && press("y", "Esc cancel")
+        return shows("lock:invoices") && press("t++", "slows the server for 1 m") && press("y", "Esc cancel")
             && fixture.waitUntilMonitored();
     }
     [[nodiscard]] int quit()
@@ -65,7 +65,7 @@ void BoardTraceTest::needsConsentAndForce()
     QVERIFY(board.press("\r\x1b", "r release"));
     board.fixture.client.run({ "CONFIG", "SET", "maxmemory", "8mb" });
     QVERIFY(board.press("T", "F force") && board.shows("Trace of all locks"));
-    QVERIFY(board.press("y-", "MONITOR for 3"));
+    QVERIFY(board.press("y-", "slows the server for 3"));
     QCOMPARE(board.fixture.monitorCalls(), 0);
     QVERIFY(board.press("F", "t trace again"));
     QCOMPARE(board.fixture.monitorCalls(), 1);
@@ -142,7 +142,7 @@ void BoardTraceTest::diagnosesTheDemoLikeTheWindow()
     terminal.type("d");
     QVERIFY(terminal.waitForScreen(QStringLiteral("y start")));
     terminal.type("y");
-    const auto hasDeadlock = [&] { return terminal.waitForScreen(QStringLiteral("wait for each other  2 blocked")); };
+    const auto hasDeadlock = [&] { return terminal.waitForScreen(QStringLiteral("2 clients wait for each other")); };
     QVERIFY2(QTest::qWaitFor(hasDeadlock, 60'000), qPrintable(terminal.picture().text()));
     terminal.type("q");
     QCOMPARE(CliFixture::finish(*process).status, 0);

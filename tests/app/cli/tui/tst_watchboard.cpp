@@ -257,7 +257,7 @@ void WatchBoardTest::tooFewMastersAreNoHolder()
         QStringLiteral("--uri"), third.uri(), QStringLiteral("--filter"), QStringLiteral("orders:42") });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("no quorum 1/3")));
     board->terminal.type("\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("only 1 of 3 masters agree")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Too few masters report this holder")));
     leave(*board);
 }
 
@@ -269,7 +269,7 @@ void WatchBoardTest::aKeyThatIsNotListedIsAskedOfTheServer()
     board->terminal.type("/odd");
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Press Enter to look up the key 'odd'")));
     board->terminal.type("\r");
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("token somebody")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Token        somebody")));
     leave(*board);
 }
 
@@ -378,7 +378,7 @@ void WatchBoardTest::anotherHolderIsAnotherCase()
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("Type yes:")));
     m_cli->ask({ "SET", "lock:orders:42", "web-9:7:1", "PX", "60000" });
     QVERIFY(board->terminal.waitForScreen(QStringLiteral("The holder has changed")));
-    QVERIFY(board->terminal.waitForScreen(QStringLiteral("host web-9")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("Holder       web-9")));
     leave(*board);
     QCOMPARE(m_cli->ask({ "GET", "lock:orders:42" }), QByteArray("web-9:7:1"));
 }
