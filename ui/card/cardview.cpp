@@ -18,6 +18,7 @@
 #include "common/widgets/viewsetup.h"
 #include "reports/facts/facttext.h"
 
+#include <QCoreApplication>
 #include <QToolButton>
 
 namespace lockscope {
@@ -37,6 +38,20 @@ bool describesSameHold(const LockCard& one, const LockCard& other)
     const auto hasSame = [&](CardFact fact) { return one.fact(fact).text == other.fact(fact).text; };
     return one.verdict == other.verdict && one.title() == other.title() && one.next.text == other.next.text
         && one.warnings.size() == other.warnings.size() && hasSame(CardFact::Holder) && hasSame(CardFact::Token);
+}
+
+/// Each level of nested layouts takes one turn of the event loop, so new texts could be painted in the old geometry.
+void layOutCardNow(QWidget& card)
+{
+    const QList<QWidget*> parts = card.findChildren<QWidget*>();
+    // A new width can move a remark, which needs a second pass.
+    for (int pass = 0; pass < 2; ++pass) {
+        for (auto part = parts.crbegin(); part != parts.crend(); ++part) {
+            if ((*part)->layout() || (*part)->parentWidget() == &card)
+                QCoreApplication::sendPostedEvents(*part, QEvent::LayoutRequest);
+        }
+        QCoreApplication::sendPostedEvents(&card, QEvent::LayoutRequest);
+    }
 }
 
 void makeCardTabStop(QLabel* label)
@@ -184,6 +199,7 @@ void CardView::showCard(const LockCard& card, const LockSubject& target)
     setTextTone(*m_warnings, CardTone::Warning);
     m_step->showStep(card, target);
     showEvidence();
+    layOutCardNow(*this);
     Q_EMIT cardShown();
 }
 

@@ -255,8 +255,11 @@ void WindowCardTest::noLabelIsCut()
         QTRY_COMPARE_WITH_TIMEOUT(cutLabelsIn(*visibleCard(tab)), QStringList(), patience);
         keepCardPictures(live->host->shell, u"cut-%1-%2"_s.arg(name, language.name()));
     };
-    for (const int row : { 0, 2, 1 }) {
+    tab.view()->selectRow(0);
+    check(u"0"_s);
+    for (const int row : { 2, 1 }) {
         tab.view()->selectRow(row);
+        QCOMPARE(cutLabelsIn(*visibleCard(tab)), QStringList()); // before any event, such as painting
         check(QString::number(row));
     }
     tab.view()->selectAll();

@@ -11,7 +11,15 @@ using namespace std::chrono_literals;
 
 namespace {
 
-QString lockAdvice(const LockRecord& lock, SteadyTime now) { return lockCard(lock, { .now = now }).next.text; }
+/// All steps of the card.
+QString lockAdvice(const LockRecord& lock, SteadyTime now)
+{
+    const LockCard card = lockCard(lock, { .now = now });
+    QString advice = card.next.text;
+    for (const CardStep& step : card.furtherSteps)
+        advice += u' ' + step.text;
+    return advice;
+}
 
 } // namespace
 
@@ -67,8 +75,10 @@ void LockSummaryTest::showsTheVerdictOfTheCore()
     late.verifiedAt = m_now;
     QCOMPARE(lockTone(late), Tone::Info);
     QVERIFY(!lockAdvice(late, m_now).contains(u"stuck"));
-    for (const LockRecord& record : { lock(), renewed(0), late, renewed(2) })
+    for (LockRecord record : { lock(), renewed(0), late, renewed(2) }) {
+        record.verifiedAt = m_now; // the list judges a lock as of its latest evidence
         QCOMPARE(lockCard(record, { .now = m_now }).verdict.toLower(), lockStanding(record).word);
+    }
 }
 
 void LockSummaryTest::onlyBlockingLocksAreRed()
