@@ -319,7 +319,7 @@ void ProblemPanelTest::detailsAndNoteAgreeWithThePanel()
     QTRY_VERIFY_WITH_TIMEOUT(!QGuiApplication::clipboard()->text().isEmpty(), incidentPatience);
     const QString note = QGuiApplication::clipboard()->text();
     for (const QStringView part : { u"**Connection:** `orders`", u"**Environment:** production",
-             u"**Held by:** `billing-worker-1", u"**Alive?**", u"5: " })
+             u"**Held by:** `billing-worker-1", u"**Alive?**", u"**Waiting:** `5" })
         QVERIFY2(note.contains(part), qPrintable(note));
     QVERIFY2(!note.contains(u"does not identify"), qPrintable(note));
 }
