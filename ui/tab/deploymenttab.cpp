@@ -214,8 +214,8 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
         { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector(),
             m_operations->ownLocks() });
     auto* page = new LocksPage(context,
-        { m_problems->panel(), filterBar(), m_monitor->strip(), problems, view(), details(),
-            m_story->results(), rows->menu(), rows->normalAction() });
+        { m_problems->panel(), filterBar(), m_monitor->strip(), problems, view(), details(), m_story->results(),
+            rows->menu(), rows->normalAction() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);

@@ -186,7 +186,13 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
         if (problem.finding && !m_isForScript && line.label == factLabel(FactPart::Endings))
             line.isDecisive = false;
     }
-    const LockCard card = problemCard(problem, context);
+    LockCard card = problemCard(problem, context);
+
+    // The commands of the clients would show that they share an address.
+    const LockRecord* lock = problem.representative();
+    const QString sharedAddress = lock && !(sheet && sheet->activity) ? sharedAddressText(*lock) : QString();
+    for (CardEvidence& line : card.evidence)
+        line.isDecisive = line.isDecisive || line.text == sharedAddress;
 
     QList<CardLine> lines;
     if (problem.remembered && m_isForScript)
@@ -202,7 +208,7 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
     }
 
     // The hold of a problem that has ended is no longer one of the card's facts.
-    const LockRecord* ended = problem.hasEnded() && problem.keys.size() == 1 ? problem.representative() : nullptr;
+    const LockRecord* ended = problem.hasEnded() && problem.keys.size() == 1 ? lock : nullptr;
     if (const QString holder = ended ? holderName(*ended) : QString(); !holder.isEmpty() && !problem.remembered)
         lines.append({ cardFactLabel(CardFact::Holder), holder });
 

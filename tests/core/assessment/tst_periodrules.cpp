@@ -360,7 +360,7 @@ void PeriodRulesTest::refusalsNeedASecondAttempt()
         QVERIFY2(text.contains(u"refused") && !text.contains(u"waiting"), qPrintable(text));
         QCOMPARE(text.contains(u"force-release"), refusals == 2);
         QCOMPARE(text.contains(u"(worth checking)"), refusals == 1);
-        QVERIFY2(text.contains(u"the TTL clears the problem in 1 h"), qPrintable(text));
+        QVERIFY2(text.contains(u"Expiry    TTL: 1 h"), qPrintable(text));
     }
 }
 
