@@ -110,6 +110,8 @@ void HoldingStatesTest::windows()
             QStringList({ QStringLiteral("lock:batch:2026-11"), QStringLiteral("lock:maintenance") }));
         fixture.action(ActionId::ShowHoldings)->trigger();
         QTRY_VERIFY(visibleText(fixture.window).contains(u"Fencing token"));
+        QTRY_VERIFY(fixture.window.view()->width() < fixture.window.width() - 300); // the details have their room
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         QCOMPARE(fixture.shell.size(), QSize(1280, 800));
         keepPicture(fixture.window,
             QString::fromLatin1(QTest::currentDataTag()).replace(QLatin1Char(' '), QLatin1Char('-')) + QLatin1Char('-')
