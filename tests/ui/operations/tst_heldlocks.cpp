@@ -243,7 +243,7 @@ void HeldLocksTest::theBoxExtendsRenewsAndReleases()
     QCOMPARE(ttl->duration(), 30s);
     ttl->setDuration(15min);
     QTest::keyClick(ttl->focusProxy(), Qt::Key_Return);
-    QTRY_VERIFY(visibleText(box).contains(u"every 5 m"));
+    QTRY_VERIFY(box.findChild<QCheckBox*>()->text().contains(u"every 5 m"));
     QCOMPARE(m_fake->extensions().size(), 1);
     QCOMPARE(m_fake->extensions().first().ttl, 15min);
 
