@@ -55,9 +55,6 @@ void ColumnContents::measureSoon()
 
 void ColumnContents::measure()
 {
-    if (!m_view->isVisible())
-        return;
-
     bool hasGrown = false;
     const int rowCount = m_view->model()->rowCount();
     const int bottom = m_view->viewport()->height();

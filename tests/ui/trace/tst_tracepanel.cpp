@@ -338,7 +338,7 @@ void TracePanelTest::showsResultsWhileTheTokenHolds()
     QCOMPARE(ui.flow().request().scope.key, key);
     QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Owner), holder, tracePatience);
     QTRY_COMPARE_WITH_TIMEOUT(ui.cell(key, LockColumn::Waiters), u"1", tracePatience);
-    QVERIFY(!ui.window.view()->isColumnHidden(int(LockColumn::Waiters)));
+    QTRY_VERIFY_WITH_TIMEOUT(!ui.window.view()->isColumnHidden(int(LockColumn::Waiters)), tracePatience);
     keepTracePictures(ui.window, QStringLiteral("trace-window"), { { 1024, 640 }, { 1600, 900 } });
     const QString note = ui.note();
     ui.trigger(ActionId::FocusTable);
