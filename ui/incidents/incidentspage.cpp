@@ -168,6 +168,7 @@ IncidentsPage::IncidentsPage(
     m_splitter->addWidget(buildListPane());
     m_splitter->addWidget(m_card);
     m_splitter->setStretchFactor(0, 1);
+    m_splitter->setMinimumWidth(m_card->minimumWidth()); // else the page could not shrink until the card moves
     m_splitter->hide();
 
     auto* alerting = new AlertBar(m_alerts, this);

@@ -129,7 +129,9 @@ void SharedHistoryTest::theWindowShowsWhatColleaguesDo()
     keepPicture(host.shell, u"recorder-alerts"_s);
     const QWidget* page = host.window.pages().open(ActionId::ShowIncidents);
     const auto story = [page] { return allText(*page); };
-    TRY_VERIFY_PATIENTLY(story().contains(u"lock:billing") && story().contains(u"The alert “billing” fired."));
+    const auto hasReadIncident = [page] { return page->findChild<QWidget*>(u"visitIncident"_s)->isVisible(); };
+    TRY_VERIFY_PATIENTLY(
+        hasReadIncident() && story().contains(u"lock:billing") && story().contains(u"The alert “billing” fired."));
 
     QCOMPARE(page->findChild<QTreeWidget*>(u"incidents"_s)->topLevelItemCount(), 1); // with all of its alerts
 
