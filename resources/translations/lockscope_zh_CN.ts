@@ -4976,7 +4976,7 @@ are recorded here before any command is sent to the server.</source>
     </message>
     <message>
         <source>renewed within %1</source>
-        <translation>%1 内续期过</translation>
+        <translation>%1内续期过</translation>
     </message>
     <message>
         <source>renewed %1 ago</source>
