@@ -227,6 +227,8 @@ NextStep stepForRefusalWithoutTtl(const Problem& problem, const CommandTarget& t
 
 QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
 {
+    if (problem.locks.empty())
+        return { { traceKindFix(TraceFinding::Kind::Blocking), {} } };
     if (rules::isTakenOver(*problem.locks.front()))
         return { { StepText::tr("An operator has taken this lock over. Ask that operator before you change it. "
                                 "If a recorder was running, history --actions names the operator."),

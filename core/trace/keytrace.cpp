@@ -48,6 +48,17 @@ void recognizeReturningHolder(TracedHold& hold, KeyWaits& waits, const LockEffec
     hold.hasRefusedHolder = false;
 }
 
+TokenFacts tokenFactsOfEffect(const LockEffect& effect)
+{
+    const bool acquires = effect.kind == LockEffect::Kind::Attempt || effect.kind == LockEffect::Kind::Grant;
+    TokenFacts token;
+    if (effect.hasNoToken)
+        token.id = traceTokenId(traceBytes(effect.token));
+    else if (!effect.token.empty() || acquires)
+        token = TokenFacts::of(effect.token, effect.type);
+    return token;
+}
+
 } // namespace
 
 KeyTrace::KeyTrace(qint64 nowUs)
@@ -99,11 +110,8 @@ bool KeyTrace::apply(LockEffect effect)
         retractFailedScripts();
     if (!m_usage.acceptCommand(effect) || !applyTtlRule(effect))
         return true;
-    TokenFacts token;
-    if (effect.hasNoToken)
-        token.id = traceTokenId(traceBytes(effect.token));
-    else if (!effect.token.empty() || effect.kind == Attempt || effect.kind == Grant)
-        token = TokenFacts::of(effect.token, effect.type);
+
+    TokenFacts token = tokenFactsOfEffect(effect);
     token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
     judgeWakeup(effect, token);
     m_usage.countUseOfFreeKey(*this, effect, token);
