@@ -11,21 +11,24 @@ namespace lockscope {
 
 namespace {
 
-/// The height that wrapped text adds to the minimum of a page's column. Parts that stretch can shrink instead.
-int wrappedTextHeight(const QWidget& page, int width)
+/// The height that wrapped text adds to the minimum of a page's column. Widgets that stretch can shrink instead, but a
+/// layout that stretches may contain wrapped text.
+int wrappedTextHeight(const QLayout* layout, int width)
 {
-    const auto* column = qobject_cast<const QVBoxLayout*>(page.layout());
-    if (!column)
+    const auto* box = qobject_cast<const QBoxLayout*>(layout);
+    if (!box)
         return 0;
 
-    const QMargins margins = column->contentsMargins();
+    const bool isColumn = box->direction() == QBoxLayout::TopToBottom || box->direction() == QBoxLayout::BottomToTop;
+    const int room = width - box->contentsMargins().left() - box->contentsMargins().right();
     int added = 0;
-    for (int i = 0; i < column->count(); ++i) {
-        const QLayoutItem* part = column->itemAt(i);
-        if (column->stretch(i) > 0 || !part->hasHeightForWidth())
-            continue;
-        const int needed = part->heightForWidth(width - margins.left() - margins.right());
-        added += std::max(needed - part->minimumSize().height(), 0);
+    for (int i = 0; i < box->count(); ++i) {
+        QLayoutItem* part = box->itemAt(i);
+        const int partWidth = isColumn ? room : std::max(part->geometry().width(), part->minimumSize().width());
+        if (box->stretch(i) > 0)
+            added += wrappedTextHeight(part->layout(), partWidth);
+        else if (isColumn && part->hasHeightForWidth())
+            added += std::max(part->heightForWidth(partWidth) - part->minimumSize().height(), 0);
     }
     return added;
 }
@@ -45,7 +48,7 @@ public:
         if (!m_page)
             return {};
         const QSize least = m_page->minimumSizeHint();
-        return least + QSize(0, wrappedTextHeight(*m_page, std::max(width(), least.width())));
+        return least + QSize(0, wrappedTextHeight(m_page->layout(), std::max(width(), least.width())));
     }
 
 protected:

@@ -357,7 +357,8 @@ void StoryPageTest::wrappedTextCoversNothingOnALowPage()
         const bool isLaidOut = message->width() > page->width() / 2 && page->width() < 1000;
         return isLaidOut && message->height() >= message->heightForWidth(message->width());
     };
-    QTRY_VERIFY_WITH_TIMEOUT(isWhole(), patience);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        isWhole(), qPrintable(QDebug::toString(QList { page->size(), message->size() })), patience);
     QTRY_COMPARE_WITH_TIMEOUT(overlapsIn(*page), QStringList(), patience);
 }
 
