@@ -5246,6 +5246,10 @@ are recorded here before any command is sent to the server.</source>
         <source>the lock is free, but its queue has not moved for at least %1</source>
         <translation>锁处于空闲状态，但其队列已至少 %1 没有推进</translation>
     </message>
+    <message>
+        <source>one process: %1</source>
+        <translation>同一进程：%1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CautionBox</name>
@@ -17126,6 +17130,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Details of the selected row</source>
         <translation>所选行的详情</translation>
+    </message>
+    <message>
+        <source>You no longer hold this lock.</source>
+        <translation>您已不再持有此锁。</translation>
     </message>
 </context>
 <context>
