@@ -43,12 +43,14 @@ bool describesSameHold(const LockCard& one, const LockCard& other)
 /// Each level of nested layouts takes one turn of the event loop, so new texts could be painted in the old geometry.
 void layOutCardNow(QWidget& card)
 {
-    const QList<QWidget*> parts = card.findChildren<QWidget*>();
+    QList<QWidget*> parts = card.findChildren<QWidget*>();
+    std::reverse(parts.begin(), parts.end());
+
     // A new width can move a remark, which needs a second pass.
     for (int pass = 0; pass < 2; ++pass) {
-        for (auto part = parts.crbegin(); part != parts.crend(); ++part) {
-            if ((*part)->layout() || (*part)->parentWidget() == &card)
-                QCoreApplication::sendPostedEvents(*part, QEvent::LayoutRequest);
+        for (QWidget* part : std::as_const(parts)) {
+            if (part->layout() || part->parentWidget() == &card)
+                QCoreApplication::sendPostedEvents(part, QEvent::LayoutRequest);
         }
         QCoreApplication::sendPostedEvents(&card, QEvent::LayoutRequest);
     }

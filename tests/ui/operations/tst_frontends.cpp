@@ -382,7 +382,9 @@ void FrontEndsTest::allDescribeALockAlike()
         QVERIFY2(needsNoScrolling && dialog->height() <= 680, qPrintable(QString::number(dialog->height())));
     }
     facts.last() = comparableAge(facts.last());
-    QVERIFY2(facts.join(u'|').contains(QRegularExpression(expected)), qPrintable(facts.join(u'|')));
+    QRegularExpression expectedFacts;
+    expectedFacts.setPattern(expected);
+    QVERIFY2(facts.join(u'|').contains(expectedFacts), qPrintable(facts.join(u'|')));
     const QString verdict = facts.takeFirst().section(u':', 0, 0);
 
     for (const auto& [line, last] : { std::pair("show lock:payout", "Fingerprint"),
@@ -391,8 +393,9 @@ void FrontEndsTest::allDescribeALockAlike()
         createLock();
         const QString screen = terminalText(cli, QString::fromLatin1(line), last);
         const auto valueOf = [&screen](const char* label) {
-            const QString pattern = QStringLiteral(R"((?m)^ *%1  +(.*?) *$)").arg(QLatin1StringView(label));
-            return QRegularExpression(pattern).match(screen).captured(1);
+            QRegularExpression labeled;
+            labeled.setPattern(QStringLiteral(R"((?m)^ *%1  +(.*?) *$)").arg(QLatin1StringView(label)));
+            return labeled.match(screen).captured(1);
         };
         const QStringList shown { valueOf("Holder"), valueOf("Waiters"), comparableAge(valueOf("Held for")) };
         QVERIFY2(shown == facts, qPrintable(facts.join(u'|') + u'\n' + screen));

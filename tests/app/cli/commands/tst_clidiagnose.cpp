@@ -84,8 +84,8 @@ void CliDiagnoseTest::everyCommandGivesTheSameVerdict()
         // A hold that was observed this briefly is "Possibly blocking" on a card.
         for (const char* expected : { "blocking", "billing-worker-1" })
             QVERIFY2(all.toLower().contains(expected), QByteArray(command + QByteArray(": ") + all).constData());
-        QVERIFY2(
-            QString::fromUtf8(all).contains(QRegularExpression(QStringLiteral("[Aa]live[;:.)]"))), all.constData());
+        static const QRegularExpression alive(QStringLiteral("[Aa]live[;:.)]"));
+        QVERIFY2(QString::fromUtf8(all).contains(alive), all.constData());
         QVERIFY2(all.contains(lock.waiter.address().toLatin1()), all.constData());
     }
     QVERIFY(!result.out.contains(token));
