@@ -264,11 +264,12 @@ LockSubject TableControl::selection() const
     subject.mostReleased = m_mostReleased;
 
     // The filter narrows the holders of a shared lock, but it says nothing about a pinned row or a match that it
-    // excludes.
-    bool isFiltered = !selected.rowless();
-    for (const QList<int> rows = selected.rows(); const int row : rows) {
-        if (m_model->rows().pinned().contains(row))
-            isFiltered = false;
+    // excludes. Beside a pinned row, it must still guard the other rows.
+    const QList<int> rows = selected.rows();
+    const auto isPinned = [this](int row) { return m_model->rows().pinned().contains(row); };
+    const bool areAllPinned = !rows.isEmpty() && std::ranges::all_of(rows, isPinned);
+    bool isFiltered = !selected.rowless() && !areAllPinned;
+    for (const int row : rows) {
         const ExtraRow* extra = m_model->rows().extraAt(row);
         if (!extra || extra->kind != ExtraRow::Kind::Match)
             continue;

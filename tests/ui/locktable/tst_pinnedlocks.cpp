@@ -3,6 +3,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/selectedholds.h"
 #include "operations/ownlockbox.h"
+#include "tab/tablecontrol.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
@@ -25,6 +26,7 @@ private Q_SLOTS:
     void cleanup();
     void theyComeFirstInEveryView();
     void aSearchIncludesThemOnlyIfTheyMatch();
+    void theFilterStillGuardsTheOtherRows();
     void aGroupSkipsThem();
     void noRowMovesUnderThePointer();
     void theShortcutVisitsEachOfThem();
@@ -137,6 +139,24 @@ void PinnedLocksTest::aSearchIncludesThemOnlyIfTheyMatch()
     QCOMPARE(selectedKeys(), "");
     QCOMPARE(m_view->accessibleDescription(), u"No locks match the filter"_s);
     keepPicture(m_ui->shell, u"pinned-no-match"_s);
+}
+
+void PinnedLocksTest::theFilterStillGuardsTheOtherRows()
+{
+    acquire("job:2");
+    QVERIFY(settle());
+    m_ui->window.filterBar()->setText(u"job:3"_s);
+    QCOMPARE(keys(), "job:2 job:3");
+    const TableControl* table = m_ui->window.findChild<TableControl*>();
+    QVERIFY(table);
+
+    QTest::mouseClick(m_view->viewport(), Qt::LeftButton, {}, cellCenter(*m_view, 0));
+    QCOMPARE(selectedKeys(), "job:2");
+    QCOMPARE(table->selection().filter, QString());
+
+    QTest::mouseClick(m_view->viewport(), Qt::LeftButton, Qt::ControlModifier, cellCenter(*m_view, 1));
+    QCOMPARE(table->selection().locks.size(), 2);
+    QCOMPARE(table->selection().filter, u"job:3"_s);
 }
 
 void PinnedLocksTest::aGroupSkipsThem()
