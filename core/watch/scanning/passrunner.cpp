@@ -331,10 +331,16 @@ void PassRunner::advance()
         return;
     if (m_phase == Phase::Scanning && backlog() < readBacklogLimit / 2)
         m_scanner.setHeldBack(false);
+
+    // Between two steps of the walk, a new lock can make the skipped keys of its group worth reading.
+    const auto completeUnlessReading = [this] {
+        if (m_queue.passBacklog() == 0)
+            complete();
+    };
     if (m_phase == Phase::Reading && backlog() == 0)
         finishReading();
     else if (m_phase == Phase::Sweeping && m_queue.passBacklog() == 0)
-        m_walk.start([this] { return m_tracker.prepareCompletion(); }, [this] { complete(); });
+        m_walk.start([this] { return m_tracker.prepareCompletion(); }, completeUnlessReading);
 }
 
 /// Each step may reveal a lock in a group with skipped keys, so it waits for the reads of the step before it.
