@@ -80,7 +80,9 @@ QString holderLine(const QString& fingerprint, const QList<OwnerHint>& owner)
 
 QStringList holderLines(const LockInspection& seen, const LockCard& card)
 {
-    if (!seen.exists || !seen.held)
+    // The card of data, or of the queue of a free lock, answers who holds it, but has no age.
+    const bool hasNoHolder = !card.fact(CardFact::Holder).text.isEmpty() && card.fact(CardFact::HeldFor).text.isEmpty();
+    if (!seen.exists || !seen.held || hasNoHolder)
         return { NoteText::tr("no current holder") };
     if (seen.hasToken && isGuessableSecret(seen.family, seen.key, seen.token))
         return { NoteText::tr("the value is omitted, because it may be a secret") };
@@ -107,9 +109,15 @@ QStringList holderLines(const LockInspection& seen, const LockCard& card)
 QString sinceLine(const IncidentFacts& facts, const ImpactCard& described)
 {
     const SharedLock& hold = described.sheet.hold;
-    const HoldAge age = holdAgeOf(hold ? *hold : assessedRecordOf(facts.impact), described.sheet.takenAt);
-    const QString since = instantText(facts.nowMs - age.length.count());
     const CardValue& onCard = described.card.fact(CardFact::HeldFor);
+    HoldAge age = holdAgeOf(hold ? *hold : assessedRecordOf(facts.impact), described.sheet.takenAt);
+
+    // The card can have an age that only memory presumes.
+    if (onCard.certainty == ValueCertainty::Estimated) {
+        age.length = std::max(age.length, Milliseconds(facts.impact.seen.heldMs));
+        age.isProven = false;
+    }
+    const QString since = instantText(facts.nowMs - age.length.count());
     const QString held = onCard.text.isEmpty() ? holdAgeText(age) : onCard.line();
 
     if (!age.isProven)
@@ -151,7 +159,6 @@ QString cardNoteLines(const IncidentFacts& facts)
         if (evidence.isDecisive)
             lines.append({ evidence.label, evidence.text });
     }
-    lines.append({ NoteText::tr("Next"), described.card.next.text });
     lines += impactLines(facts.impact).all();
 
     for (const ImpactLine& line : std::as_const(lines)) {
