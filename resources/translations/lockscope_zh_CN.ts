@@ -13316,14 +13316,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>租约</translation>
     </message>
     <message>
-        <source>Holder</source>
-        <translation>持有者</translation>
-    </message>
-    <message>
-        <source>Waiters</source>
-        <translation>等待者</translation>
-    </message>
-    <message>
         <source>Clients</source>
         <translation>客户端</translation>
     </message>
@@ -15699,10 +15691,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>A trace has identified the holder.</source>
         <translation>追踪已识别出持有者。</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一步</translation>
     </message>
     <message>
         <source>From %1, the current holder has had the lock.</source>

@@ -14,6 +14,7 @@ private Q_SLOTS:
     void saysWhoHasItAndWhatWasDone();
     void hasNoToken();
     void statesTheAgeAndTheHolderOnce();
+    void theQueueOfAFreeLockHasNoHolder();
     void whatIsOldSaysSo();
     void holdWithAnUnknownStartIsALowerBound();
     void foreignTextStaysText_data();
@@ -92,6 +93,21 @@ void IncidentNoteTest::statesTheAgeAndTheHolderOnce()
     for (const char* label : { "**Held by:**", "**Since:**", "**Ends by itself:**", "**Problem:**", "**Alive?**",
              "**Waiting:** 3", "**Fencing:**", "**Afterwards:**", "### Who had it" })
         QVERIFY2(note.contains(QLatin1StringView(label)), qPrintable(QLatin1StringView(label) + u'\n' + note));
+}
+
+void IncidentNoteTest::theQueueOfAFreeLockHasNoHolder()
+{
+    IncidentFacts facts = heldFacts();
+    LockInspection& seen = facts.impact.seen;
+    seen.key = "redisson_lock_queue:{fair}";
+    seen.type = "list";
+    seen.family = FamilyRegistry::instance().byName("redisson-queue");
+    seen.confidence = 1;
+    seen.ttlMs = -1;
+    seen.heldMs = 7'200'000;
+
+    const QString note = incidentNote(facts);
+    QVERIFY2(note.contains(u"**Held by:** no current holder") && !note.contains(u"**Next:**"), qPrintable(note));
 }
 
 void IncidentNoteTest::whatIsOldSaysSo()
