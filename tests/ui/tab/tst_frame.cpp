@@ -278,7 +278,7 @@ void FrameTest::columnsFitTheirContents()
         = [view](LockColumn column) { return view->columnWidth(int(column)) - 2 * LockCellDelegate::margin; };
     const auto widthOf
         = [view](const QByteArray& text) { return view->fontMetrics().horizontalAdvance(QString::fromLatin1(text)); };
-    auto put = [&model, slot = 0U](const QByteArray& key, const char* library, LockRecord lock = {}) mutable {
+    auto put = [&model, slot = 0U](const QByteArray& key, const char* library, LockRecord lock = LockRecord()) mutable {
         lock.id = { slot++, 1 };
         lock.confidence = 1.0F;
         lock.key = key;
