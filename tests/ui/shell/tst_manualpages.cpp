@@ -55,7 +55,7 @@ void ManualPagesTest::pagesInSubfoldersAreListedAndLinked()
     QVERIFY(manual.showTopic(u"runbook.md"_s));
     Q_EMIT text->anchorClicked(QUrl(u"incidents/deadlock.md"_s));
     QCOMPARE(pages->currentItem()->text(), u"Incident: deadlock"_s);
-    QVERIFY(text->toPlainText().contains(u"wait for each other"));
+    QVERIFY(text->toPlainText().contains(u"the deadlock will not clear by itself"));
     Q_EMIT text->anchorClicked(QUrl(u"../reference/audit-log.md#undo"_s));
     QCOMPARE(manual.topic(), u"reference/audit-log.md#undo"_s);
 }
