@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // `lockscope-cli list` with default options: 100 locks among cache keys, against a bare SCAN MATCH COUNT 1000 loop and
-// against `redis-cli --scan`, in turn on one server. The server is the first redis-server in PATH. Variables:
+// against `redis-cli --scan` with GET and PTTL, in turn on one server. The server is the first redis-server in PATH.
+// Variables:
 //   LOCKSCOPE_BENCH_KEYS      cache keys (1000000)
 //   LOCKSCOPE_BENCH_SESSIONS  how many of them are PHP sessions, which match the key pattern of Magento (a quarter)
 //   LOCKSCOPE_BENCH_RTT_MS    round-trip time of a simulated link (0: a Unix socket)
@@ -75,6 +76,15 @@ bool bareScan(const ConnectionSpec& spec)
     QObject::connect(&connection, &Connection::ready, &loop, [&next] { next("0"); });
     connection.open();
     return loop.exec() == 0;
+}
+
+/// Lists the locks as an operator without Lockscope would. A second redis-cli reads each key that the first finds.
+bool listWithRedisCli(const QString& socket)
+{
+    const QString script = QStringLiteral(R"(redis-cli -s "$0" --scan --pattern 'lock:*' |
+        awk '{ print "GET", $0; print "PTTL", $0 }' | redis-cli -s "$0")");
+    const std::optional<QByteArray> replies = outputOf(QStringLiteral("sh"), { QStringLiteral("-c"), script, socket });
+    return replies && replies->count('\n') >= 2 * lockCount; // SCAN can return a key twice
 }
 
 /// Until the engine that feeds the window has its first complete table.
@@ -209,11 +219,9 @@ bool measureSpeed(const SandboxServer& server, BlockingClient& client)
         runs.time("first_table_s", [&spec] { return firstTable(spec); });
         runs.add(QStringLiteral("other_p99_ms_bare_scan"), otherP99(server, scan));
         runs.add(QStringLiteral("other_p99_ms_list"), otherP99(server, list));
+        if (rttMs == 0) // redis-cli asks for ten keys a call, which would take an hour
+            runs.time("redis_cli_s", [&socket] { return listWithRedisCli(socket); });
     }
-    const QStringList scanArguments { QStringLiteral("-s"), socket, QStringLiteral("--scan"),
-        QStringLiteral("--pattern"), glob };
-    if (rttMs == 0) // redis-cli asks for ten keys a call, which would take an hour
-        runs.time("redis_cli_scan_s", [&] { return outputOf(QStringLiteral("redis-cli"), scanArguments).has_value(); });
     QJsonObject values = runs.json();
     values.insert(QStringLiteral("keys"), client.run({ "DBSIZE" }).number);
     values.insert(QStringLiteral("rtt_ms"), rttMs);
