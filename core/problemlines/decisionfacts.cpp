@@ -24,10 +24,11 @@ QString openHoldContradiction(const Lead& lead, LockRole role)
 {
     if (role == LockRole::Leader) {
         return DecisionText::tr(
-            "A leader renews its lock, but this lock is not being renewed. The group would remain unverified.");
+            "A leader renews its lock, but this lock is not being renewed. The group would still be worth checking.");
     }
     if ((role == LockRole::Throttle || role == LockRole::Schedule) && lead.ttlMs < 0)
-        return DecisionText::tr("This role needs a TTL, but the key has none. The group would remain unverified.");
+        return DecisionText::tr(
+            "This role needs a TTL, but the key has none. The group would still be worth checking.");
     return {};
 }
 

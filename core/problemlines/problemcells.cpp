@@ -91,7 +91,7 @@ ProblemCells foldedProblemCells(const QList<OutlineRow>& folded)
 
     QStringList counts;
     if (leads > 0)
-        counts += ProblemCellText::tr("%Ln unverified groups", nullptr, leads);
+        counts += ProblemCellText::tr("%Ln groups", nullptr, leads);
     if (remarks > 0)
         counts += ProblemCellText::tr("%Ln remarks", nullptr, remarks);
     if (ended > 0)

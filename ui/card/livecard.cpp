@@ -78,7 +78,8 @@ void LiveCard::refresh()
         .report = &m_session.trace().problems().diagnosis(),
         .target = adviceTarget(m_session.trace()),
         .batchSize = unlimitedCardBatch,
-        .supplied = m_facts.supplied(disclosure) };
+        .supplied = m_facts.supplied(disclosure),
+        .isForWindow = true };
 
     m_tick.start(isLarge() ? largeCardTick : smallCardTick);
     if (isLarge())

@@ -223,8 +223,8 @@ constexpr ActionEntry actionTable[actionCount] = {
             "Show who held each lock, for how long, and how the lock was released or lost") },
     { ActionId::ShowIncidents, Group::View, "showIncidents",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Incidents"), "warning", "Ctrl+Shift+U",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry",
-            "Show current problems, leads and past incidents, with their alerts and actions") },
+        QT_TRANSLATE_NOOP(
+            "lockscope::ActionRegistry", "Show current and past incidents, with their alerts and actions") },
     { ActionId::NextTab, Group::View, "nextTab", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Next tab"), "",
         "Ctrl+Tab, Ctrl+PgDown", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Switch to the next tab") },
     { ActionId::PreviousTab, Group::View, "previousTab", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Previous tab"),

@@ -48,7 +48,8 @@ const ProblemCells& ProblemLine::cells() const
     const CardContext context { .now = start,
         .disclosure = Presentation::isOn() ? Disclosure::Nothing : Disclosure::Tokens,
         .report = &m_setting.report,
-        .target = m_setting.target };
+        .target = m_setting.target,
+        .isForWindow = true };
     ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
     if (!m_setting.isConfirmed && made.button == ProblemButton::ForceRelease)
         made.button = ProblemButton::None;

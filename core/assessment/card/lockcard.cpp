@@ -383,7 +383,8 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
 LockCard leadCard(const GroupSummary& lead, const SharedLock& hold, const CardContext& context)
 {
     const LeadText text = leadText(lead, *context.report, context.target);
-    LockCard card { .verdict = CardWords::tr("Unverified"), .tone = CardTone::Muted, .subject = text.subject };
+    const QString verdict = context.isForWindow ? urgencyText(Urgency::WorthChecking) : CardWords::tr("Unverified");
+    LockCard card { .verdict = verdict, .tone = CardTone::Muted, .subject = text.subject };
 
     // An earlier diagnosis may have seen another hold.
     const QString phrase = lead.lead.diagnosedMs == 0 ? openHoldPhrase(lead.lead) : QString();

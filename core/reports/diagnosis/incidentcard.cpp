@@ -242,7 +242,8 @@ LockCard cardOfEntryParts(const ProblemListEntry& entry, const CardContext& cont
 IncidentRow incidentRow(const ProblemListEntry& entry, const ProblemReport& report, qint64 nowMs)
 {
     if (entry.lead) {
-        const LockCard card = leadCard(*entry.lead, {}, { .now = report.takenAt, .report = &report });
+        const LockCard card
+            = leadCard(*entry.lead, {}, { .now = report.takenAt, .report = &report, .isForWindow = true });
         return { .verdict = card.verdict, .locks = card.subject };
     }
 

@@ -618,7 +618,7 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ server.server->spec() });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(QRegularExpression(u"Unverified\nlock:cron:export\n.*\nheld ≥ 3 h"_s)),
+        spokenProblems(*tab).contains(QRegularExpression(u"Worth checking\nlock:cron:export\n.*\nheld ≥ 3 h"_s)),
         qPrintable(spokenProblems(*tab)), incidentPatience);
     QVERIFY(!namesIn(*tab).contains(u"No problems found"));
     keepPicture(*other.shell, u"problems-lead"_s);
@@ -630,7 +630,7 @@ void ProblemPanelTest::anOldSilentHoldIsALead()
     small.shell->resize(800, 480);
     tab = small.shell->openAddress({ unread.server->spec() });
     QTRY_VERIFY2_WITH_TIMEOUT(
-        spokenProblems(*tab).contains(u"Unverified\nlock:www"), qPrintable(spokenProblems(*tab)), incidentPatience);
+        spokenProblems(*tab).contains(u"Worth checking\nlock:www"), qPrintable(spokenProblems(*tab)), incidentPatience);
     keepPicture(*small.shell, u"problems-lead-small"_s);
 }
 

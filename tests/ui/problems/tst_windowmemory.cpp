@@ -22,7 +22,7 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
     LiveWindow live(cliPath());
     QVERIFY(live.settle());
     const auto linesText = [&live] { return spokenProblems(*live.window); };
-    const QString lead = u"Unverified\nlock:export\n1 of 1 hold"_s;
+    const QString lead = u"Worth checking\nlock:export\n1 of 1 hold"_s;
     live.cli.ask({ "SET", "lock:export", "7f9c2ba4e88f827d616045507605853e", "PX", "2000" });
     QTRY_COMPARE_WITH_TIMEOUT(live.cli.ask({ "TYPE", "lock:export" }), QByteArray("none"), LiveWindow::patienceMs);
     QVERIFY(live.settle());
@@ -35,7 +35,7 @@ void WindowMemoryTest::anExpiryBeforeTheStartIsALead()
     QVERIFY(live.settle());
     QVERIFY2(linesText().contains(lead), qPrintable(linesText()));
     live.action(ActionId::ShowIncidents)->trigger();
-    QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(0), u"Unverified"_s);
+    QCOMPARE(live.part<QTreeWidget>("incidents")->topLevelItem(0)->text(0), u"Worth checking"_s);
 }
 
 void WindowMemoryTest::droppedLocksAreAProblem()
