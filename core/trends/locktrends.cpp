@@ -158,7 +158,7 @@ void LockTrends::sample(const TrendReading& reading)
     append(m_activity, acquisitions, reading.tally.worst, reading.held > 0);
     DeploymentSecond totals;
     if (isObserved && reading.tally.isKnown())
-        totals = { float(reading.tally.problems), float(reading.tally.blocked) };
+        totals.blocked = float(reading.tally.blocked);
     m_totals.insert(m_totals.end(), size_t(count), totals);
     m_totals.erase(m_totals.begin(), m_totals.end() - qsizetype(m_activity.seconds().size()));
 }

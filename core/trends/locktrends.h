@@ -28,7 +28,6 @@ struct GroupTrend {
 
 /// One second of a deployment. -1 means unknown.
 struct DeploymentSecond {
-    float problems = -1;
     float blocked = -1;
 };
 

@@ -167,7 +167,7 @@ void LockTrendsTest::unobservedTimeIsNeitherActivityNorSilence()
     watch.health = Health::Unreachable;
     watch.pass(30);
     QVERIFY(!watch.group(0).activity.currentRate());
-    QCOMPARE(watch.trends.totals().back().problems, -1.0F);
+    QCOMPARE(watch.trends.totals().back().blocked, -1.0F);
     watch.health = Health::Rescanning;
     watch.pass(30);
     QVERIFY(!watch.group(0).activity.currentRate());
