@@ -136,6 +136,12 @@ QString commandForValue(const Problem& problem, const CommandTarget& target)
     return SuggestedCommand("show").key(firstKeyOf(problem)).database(problem.database).text(target);
 }
 
+/// `command` does the action. If it is empty, the step is only advice.
+NextStep stepWithAction(StepAction action, const QString& text, const QString& command)
+{
+    return { .text = text, .command = command, .action = command.isEmpty() ? StepAction::None : action };
+}
+
 /// An observation that is long enough for every rule needs no presumption.
 NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target)
 {
@@ -145,13 +151,14 @@ NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target
                               "the holder is still running."),
             {} };
     }
-    return { StepText::tr("This may be a new hold with the same token, so a release is not safe yet. A longer "
-                          "diagnosis can confirm the problem."),
+    return stepWithAction(StepAction::Diagnose,
+        StepText::tr("This may be a new hold with the same token, so a release is not safe yet. A longer "
+                     "diagnosis can confirm the problem."),
         SuggestedCommand("diagnose")
             .key(firstKeyOf(problem))
             .option("duration", QByteArray::number(qint64(conclusive.count())) + 'm')
             .database(problem.database)
-            .text(target) };
+            .text(target));
 }
 
 bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
@@ -204,7 +211,8 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
         QStringList warnings = QStringList(release.warning) + (i == 0 ? prerequisitesOf(target) : QStringList());
         warnings.removeAll(QString());
         const QString action = i == 0 ? text : StepText::tr("Then release batch %1 of %2.").arg(i + 1).arg(batches);
-        steps.append({ (QStringList(action) + warnings).join(u' '), release.command, warnings.join(u' ') });
+        steps.append({ (QStringList(action) + warnings).join(u' '), release.command, warnings.join(u' '), {},
+            StepAction::ForceRelease });
     }
     if (batches > mostSuggestedBatches)
         steps.append({ StepText::tr("Run diagnose again for the remaining locks."), {} });
@@ -220,9 +228,10 @@ NextStep stepForRefusalWithoutTtl(const Problem& problem, const CommandTarget& t
                               "force-release, because a lock without a TTL refuses every later attempt."),
             {} };
     }
-    return { StepText::tr("Check whether the holder is still running. If it has stopped, every later attempt "
-                          "is refused too, because the lock has no TTL."),
-        commandForFirstKey("diagnose", problem, target) };
+    return stepWithAction(StepAction::Diagnose,
+        StepText::tr("Check whether the holder is still running. If it has stopped, every later attempt "
+                     "is refused too, because the lock has no TTL."),
+        commandForFirstKey("diagnose", problem, target));
 }
 
 QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& target, size_t batchSize)
@@ -260,8 +269,9 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
     }
     QList<NextStep> steps;
     if (mayAdviseTrace(problem, target)) {
-        steps.append({ StepText::tr("Trace the lock to identify its holder and waiters."),
-            SuggestedCommand("diagnose").key(firstKeyOf(problem)).database(problem.database).text(target) });
+        steps.append(
+            stepWithAction(StepAction::Diagnose, StepText::tr("Trace the lock to identify its holder and waiters."),
+                SuggestedCommand("diagnose").key(firstKeyOf(problem)).database(problem.database).text(target)));
     }
     const auto hasJob = [](const SharedLock& lock) { return jobStateOf(*lock) == JobState::Found; };
     if (problem.verdict.mayStillRenew() || std::ranges::all_of(problem.locks, hasJob)) {
@@ -329,10 +339,12 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
     switch (problem.rule) {
     case Rule::WritesRefused:
     case Rule::CommandErrors:
-        return { failingAdvice(problem.values), SuggestedCommand("doctor").text(target) };
+        return stepWithAction(
+            StepAction::CheckServer, failingAdvice(problem.values), SuggestedCommand("doctor").text(target));
     case Rule::DroppedByServer:
-        return { StepText::tr("Check whether the work ran twice, and why the server dropped the keys."),
-            SuggestedCommand("doctor").text(target) };
+        return stepWithAction(StepAction::CheckServer,
+            StepText::tr("Check whether the work ran twice, and why the server dropped the keys."),
+            SuggestedCommand("doctor").text(target));
     case Rule::RepeatedExpiry:
         return {
             StepText::tr(
@@ -370,8 +382,9 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
                 {} };
         if (target.hasDiagnosed(firstKeyOf(problem)))
             return { possibleDataAdvice(), commandForValue(problem, target) };
-        return { StepText::tr("This key may also be application data. If it is a lock, diagnose it by name."),
-            commandForFirstKey("diagnose", problem, target) };
+        return stepWithAction(StepAction::Diagnose,
+            StepText::tr("This key may also be application data. If it is a lock, diagnose it by name."),
+            commandForFirstKey("diagnose", problem, target));
     case Rule::Saturated:
     case Rule::LongWaits:
         return { traceKindFix(TraceFinding::Kind::Contention), {} };
@@ -440,20 +453,6 @@ QList<NextStep> observedSteps(const Problem& problem, const CommandTarget& targe
                    pluralCount(problem.locks.size())),
                target, size)
         + declarationSteps(problem);
-}
-
-StepAction actionOfStep(const NextStep& step, const Problem& problem)
-{
-    const QString command = step.command.section(u' ', 1, 1);
-    if (command == u"force-release")
-        return StepAction::ForceRelease;
-    if (command == u"diagnose")
-        return StepAction::Diagnose;
-    if (command == u"doctor")
-        return StepAction::CheckServer;
-
-    const bool changesTtl = problem.kind == ProblemKind::LeaseTooShort && step.declaration.isEmpty();
-    return changesTtl ? StepAction::TestLock : StepAction::None;
 }
 
 QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, size_t batchSize)
@@ -557,8 +556,11 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
     if (const QString setting = librarySettingAdvice(problem); !setting.isEmpty())
         steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), { setting, {} });
 
-    for (NextStep& step : steps)
-        step.action = actionOfStep(step, problem);
+    for (NextStep& step : steps) {
+        const bool isPlainAdvice = step.action == StepAction::None && step.declaration.isEmpty();
+        if (isPlainAdvice && problem.kind == ProblemKind::LeaseTooShort)
+            step.action = StepAction::TestLock;
+    }
     return steps;
 }
 

@@ -17,7 +17,7 @@ QList<CardLine> cardFactLines(const LockCard& card)
     QList<CardLine> lines;
     for (const CardFact fact : cardFacts) {
         if (const CardValue& value = card.fact(fact); !value.text.isEmpty())
-            lines.append({ cardFactLabel(fact), value.line() });
+            lines.append({ .label = cardFactLabel(fact), .text = value.line(), .fact = fact });
     }
     for (const QString& warning : card.warnings)
         lines.append({ CardWords::tr("Warning"), warning, false, CardTone::Warning });

@@ -12,6 +12,7 @@ struct CardLine {
     QString text {};
     bool isVerbatim = false; ///< a command or a declaration, which must not be wrapped
     CardTone tone = CardTone::Plain;
+    std::optional<CardFact> fact {}; ///< the one that the line states
 };
 
 enum class CardDetail : quint8 {

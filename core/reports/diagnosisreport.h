@@ -7,6 +7,7 @@
 #include "problems/recordedincident.h"
 #include "reports/facts/factsheet.h"
 #include "reports/incidentnote.h"
+#include "reports/textreader.h"
 
 // A diagnosis in each output format. No format contains a token or a value; a token appears as its fingerprint.
 
@@ -26,11 +27,6 @@ struct Incident {
     std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
     QString traceRefusal {}; ///< why the requested trace could not run; translated
     QList<FactSheet> facts {}; ///< from factSheetsOf()
-};
-
-enum class TextReader : quint8 {
-    Script, ///< piped text, which keeps every released label and header, even where a line repeats another
-    Person, ///< a terminal, which shows each fact once, and the tables only with `isFull`
 };
 
 /// Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.

@@ -12,9 +12,8 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
+#include "operations/inspect/inspectionrecord.h"
 #include "reports/facts/cardfacts.h"
-
-#include <limits>
 
 namespace lockscope {
 
@@ -62,29 +61,6 @@ QString missingConnectionText(const HolderEvidence& evidence)
         break;
     }
     return {};
-}
-
-qint32 waiterCountOfRead(const LockInspection& seen)
-{
-    return qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max()));
-}
-
-/// A watch does not ask for the queue or the subscribers of every lock, but a read of one lock does. The verdict must
-/// follow from the waiters that the card shows.
-LockRecord withWaitersOfRead(LockRecord hold, const LockInspection& seen)
-{
-    const qint32 count = waiterCountOfRead(seen);
-    if (count < 0)
-        return hold;
-
-    if (hold.extras->evidence) {
-        HoldEvidence evidence = *hold.extras->evidence;
-        evidence.queuedWaiters = count;
-        hold.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
-    } else {
-        hold.extras.set(&LockExtras::waiters, count);
-    }
-    return hold;
 }
 
 /// The names of the first waiters, or why their number is unknown.
@@ -192,7 +168,9 @@ ImpactCard impactCard(const ReleaseImpact& impact, const CardContext& context)
     if (isListed && impact.seen.exists && impact.seen.held)
         sheet.hold = withWaitersOfRead(*impact.known, impact.seen);
 
-    ImpactCard result = cardOfSheetAndRead(sheet, &impact, context);
+    CardContext ofRead = context;
+    ofRead.isSingleRead = !isListed;
+    ImpactCard result = cardOfSheetAndRead(sheet, &impact, ofRead);
     if (sheet.hold && !isListed)
         addPresumedAgeOfRead(result.card, *sheet.hold, impact.seen, sheet.takenAt);
     return result;

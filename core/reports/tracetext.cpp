@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracetext.h"
 
+#include "assessment/assessmenttext.h"
 #include "assessment/results/urgency.h"
 #include "assessment/traceproblems.h"
 #include "base/durationtext.h"
@@ -291,14 +292,23 @@ QString traceCoverageText(const TraceReport& report)
     return remarks.summary().isEmpty() ? QString() : TraceText::tr("Note: %1.").arg(remarks.summary());
 }
 
-QString traceFindingHeading(const TraceFinding& finding)
+QString traceFindingHeading(const TraceFinding& finding, TextReader reader)
 {
-    return traceHeadingOf(traceKindTitle(finding.kind), finding.severity, finding.certainty);
+    QString title = traceKindTitle(finding.kind);
+    if (reader == TextReader::Person && finding.kind == TraceFinding::Kind::Blocking) {
+        if (finding.severity == TraceSeverity::Info)
+            title = urgencyText(Urgency::WorthChecking);
+        else if (finding.mayBeNormalHold)
+            title = problemTitle(ProblemKind::Blocking, Urgency::Warning);
+    }
+    return traceHeadingOf(title, finding.severity, finding.certainty);
 }
 
-QString traceProblemHeading(const Problem& problem)
+QString traceProblemHeading(const Problem& problem, TextReader reader)
 {
-    return traceHeadingOf(problemTitle(problem.kind, urgencyOf(problem)), problem.severity, problem.certainty);
+    const QString title = reader == TextReader::Person ? problemTitle(problem.kind, urgencyOf(problem))
+                                                       : problemKindTitle(problem.kind);
+    return traceHeadingOf(title, problem.severity, problem.certainty);
 }
 
 QList<std::pair<QString, QString>> traceProblemFields(const Problem& problem, const ProblemReport& further)
@@ -395,10 +405,12 @@ QStringList liveTraceLines(const TraceReport& report)
 QString traceToText(const TraceReport& report, int width, int mostLocks)
 {
     // The terminal UI asks again for each report of a running trace.
-    return traceToText(report, report.isFinal ? problemsBeyondFindings(report) : ProblemReport(), width, mostLocks);
+    return traceToText(report, report.isFinal ? problemsBeyondFindings(report) : ProblemReport(), TextReader::Person,
+        width, mostLocks);
 }
 
-QString traceToText(const TraceReport& report, const ProblemReport& further, int width, int mostLocks)
+QString traceToText(
+    const TraceReport& report, const ProblemReport& further, TextReader reader, int width, int mostLocks)
 {
     constexpr int mostContended = 3;
     constexpr size_t mostFurtherProblems = 10;
@@ -408,7 +420,7 @@ QString traceToText(const TraceReport& report, const ProblemReport& further, int
 
     for (size_t i = 0; i < std::min(further.problems.size(), mostFurtherProblems); ++i) {
         const Problem& problem = further.problems[i];
-        text += traceSectionText(traceProblemHeading(problem), traceProblemFields(problem, further), width);
+        text += traceSectionText(traceProblemHeading(problem, reader), traceProblemFields(problem, further), width);
     }
     if (further.problems.size() > mostFurtherProblems) {
         const int rest = pluralCount(qint64(further.problems.size() - mostFurtherProblems));
@@ -422,7 +434,7 @@ QString traceToText(const TraceReport& report, const ProblemReport& further, int
         const bool isContention = finding.kind == TraceFinding::Kind::Contention && finding.cycle.isEmpty();
         if (isSupersededFinding(finding, further) || (isContention && (hasWarnings || ++contended > mostContended)))
             continue;
-        text += traceSectionText(traceFindingHeading(finding), traceFindingFields(finding), width);
+        text += traceSectionText(traceFindingHeading(finding, reader), traceFindingFields(finding), width);
     }
 
     if (!report.locks.isEmpty())

@@ -3,6 +3,7 @@
 
 #include "locks/evidence/tracereport.h"
 #include "locks/evidence/tracerequest.h"
+#include "reports/textreader.h"
 
 namespace lockscope {
 
@@ -21,8 +22,8 @@ struct ProblemReport;
 [[nodiscard]] QString traceSummaryText(const TraceReport& report, qsizetype further = 0);
 /// Why the trace stopped early, and what else it did not see, in one line. Empty if there is nothing to say.
 [[nodiscard]] QString traceCoverageText(const TraceReport& report);
-/// `Deadlock (critical, probable)`
-[[nodiscard]] QString traceFindingHeading(const TraceFinding& finding);
+/// `Deadlock (critical, probable)`. As in a diagnosis, a person reads the verdict of the card, and a script the kind.
+[[nodiscard]] QString traceFindingHeading(const TraceFinding& finding, TextReader reader = TextReader::Person);
 /// The keys of a finding, with their database and, if they are a sample, their number.
 [[nodiscard]] QString traceFindingKeysText(const TraceFinding& finding);
 /// The clients or victims of a finding. `hasMore`: they are a sample.
@@ -30,7 +31,7 @@ struct ProblemReport;
 /// The evidence, the lists that the evidence abbreviates, and the fix, as label and text. The evidence has no label.
 [[nodiscard]] QList<std::pair<QString, QString>> traceFindingFields(const TraceFinding& finding);
 /// A problem of `further` in the form of a finding: its heading, and its fields.
-[[nodiscard]] QString traceProblemHeading(const Problem& problem);
+[[nodiscard]] QString traceProblemHeading(const Problem& problem, TextReader reader = TextReader::Person);
 [[nodiscard]] QList<std::pair<QString, QString>> traceProblemFields(
     const Problem& problem, const ProblemReport& further);
 /// One row of the blocking tree. A lock row has a line for the lock and one for each holder.
@@ -40,7 +41,7 @@ struct ProblemReport;
 /// The whole report, wrapped at `width` columns. `further` is the result of problemsBeyondFindings(). Lists at most
 /// `mostLocks` locks; the free locks of one group count as one.
 [[nodiscard]] QString traceToText(
-    const TraceReport& report, const ProblemReport& further, int width = 100, int mostLocks = 30);
+    const TraceReport& report, const ProblemReport& further, TextReader reader, int width = 100, int mostLocks = 30);
 /// The same for a trace without a scan.
 [[nodiscard]] QString traceToText(const TraceReport& report, int width = 100, int mostLocks = 30);
 

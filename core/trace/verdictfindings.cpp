@@ -7,6 +7,7 @@
 #include "assessment/thresholds.h"
 #include "assessment/tracedevidence.h"
 #include "assessment/tracedgroupfacts.h"
+#include "assessment/unconfirmedblocking.h"
 #include "families/model/ownerhints.h"
 #include "trace/findingtext.h"
 
@@ -99,6 +100,7 @@ TraceFinding silentHolderFinding(const TracedLockSummary& summary, const JudgedT
 TraceFinding problemFinding(TraceFinding::Kind kind, const TracedLock& lock, const JudgedTraceLock& judged)
 {
     TraceFinding finding = holderFinding(kind, lock, judged.verdict);
+    finding.mayBeNormalHold = isBlockingUnconfirmed(judged.record, judged.verdict);
     finding.evidence
         = TraceFindingText::tr("%1: %2. %3")
               .arg(tracedKeyText(lock), lock.holdsData ? dataCollisionPhrase() : problemPhrase(judged.verdict),

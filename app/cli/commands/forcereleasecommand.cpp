@@ -613,6 +613,8 @@ Result<int> ForceReleaseCommand::run(Session& session)
         return fail(count.error());
     // Nobody is asked about what was not shown, nor about nothing.
     const bool isAsked = asks() && release.review().targetCount() > 0;
+    if (isAsked) // the recommendation depends on them
+        awaitCounters(session, release);
     if (isAsked || (!invocation().json && !invocation().quiet))
         session.writePlan(planText(release.review(),
             invocation().verbose ? PlanDetail::Commands

@@ -5,6 +5,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
+#include "cli/output/terminalstyle.h"
 #include "cli/session/commandfollower.h"
 #include "cli/session/liveview.h"
 #include "cli/session/namehint.h"
@@ -286,7 +287,8 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
             m_output, isHtml ? traceToHtml(report, further) : QByteArray(traceToJson(report, further) + '\n'));
     }
     if (!invocation().json) {
-        session.write(traceToText(report, further).toUtf8());
+        const bool isTerminal = TerminalStyle::of(session.streams().out).width > 0;
+        session.write(traceToText(report, further, isTerminal ? TextReader::Person : TextReader::Script).toUtf8());
         if (!m_input)
             offerLocks(session, report);
     } else if (!m_showsCommands) { // or else each line is a command

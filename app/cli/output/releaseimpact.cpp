@@ -7,6 +7,7 @@
 #include "cli/output/clitext.h"
 #include "operations/release/acttext.h"
 #include "problemlines/releaseadvice.h"
+#include "reports/cautiontext.h"
 #include "reports/facts/facttext.h"
 
 namespace lockscope::cli {
@@ -81,7 +82,7 @@ QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described
 }
 
 QString terminalImpactText(
-    const ReleaseCandidate& candidate, const ImpactCard& described, LockAct act, const TerminalStyle& style)
+    const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style)
 {
     // Without a token on the card, the lock's first line names the selected holder and that holder's TTL.
     LockCard card = described.card;
@@ -91,14 +92,16 @@ QString terminalImpactText(
     QList<CardLine> lines { { Cli::tr("Verdict"), cardVerdictText(card), false, card.tone } };
     lines += cardFactLines(card) + cardEvidenceLines(card, CardDetail::Full);
 
-    bool isWarned = described.alive.worrying;
+    const ReleaseCandidate& candidate = review.at(index);
+    bool isWarned = described.alive.worrying || hasCautionOrCounter(review, index);
     for (const QList<ImpactLine> effects = impactLines(*candidate.impact).all(); const ImpactLine& effect : effects) {
         lines.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
         isWarned = isWarned || effect.worrying;
     }
 
     QString text = cardBlockText(lines, style);
-    if (const SharedLock& hold = described.sheet.hold; hold && act == LockAct::Release)
+    const bool isReleased = review.act().act == LockAct::Release && review.forecast(index).isSent();
+    if (const SharedLock& hold = described.sheet.hold; hold && isReleased)
         text += u"  " + releaseAdvice({ { &*hold, verdictOfCandidate(candidate) } }, false, isWarned) + u'\n';
     return text;
 }

@@ -16,9 +16,9 @@ enum class PlanDetail : quint8 {
 };
 /// What is known of the lock and what its release would do, under the labels that scripts may rely on.
 [[nodiscard]] QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described);
-/// The same for a terminal, with each fact once. `candidate` has an impact, from which `described` was made.
+/// The same for a terminal, with each fact once. The lock at `index` has an impact, from which `described` was made.
 [[nodiscard]] QString terminalImpactText(
-    const ReleaseCandidate& candidate, const ImpactCard& described, LockAct act, const TerminalStyle& style);
+    const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style);
 /// The member `impact` of a plan: `{"alive":…,"connections":…,"clients":[{id, address, name, why}…],"waiters":…,
 /// "fence":…,"afterwards":…,"danger":…,"gentler":ACT,"missing_rights":[…] or null,"other_slots":[…],"command":…}`.
 void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceReleaseTarget& target);

@@ -274,7 +274,7 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
         for (const NodeForecast& node : forecastNodes(candidate.found.nodes, target))
             text += QStringLiteral("  ") + nodeForecastText(node) + QLatin1Char('\n');
         if (described) {
-            text += style.width > 0 ? terminalImpactText(candidate, *described, target.act, style)
+            text += style.width > 0 ? terminalImpactText(review, i, *described, style)
                                     : pipedImpactText(*candidate.impact, *described);
         }
         if (wasWeighed)

@@ -40,8 +40,9 @@ QList<CardEvidence> evidenceNamingClients(const JudgedHold& hold)
         lines += sentenceEvidence(CardWords::tr("The first waiter is %1.").arg(first), true);
     }
 
-    lines += { hold.verdict.isOnlyRefused() ? CardWords::tr("Refused") : CardWords::tr("Waiting"),
-        waiterNamesText(hold) };
+    lines += CardEvidence { .label = hold.verdict.isOnlyRefused() ? CardWords::tr("Refused") : CardWords::tr("Waiting"),
+        .text = waiterNamesText(hold),
+        .topic = EvidenceTopic::WaiterNames };
     lines += sentenceEvidence(sharedAddressText(lock), false);
     return lines;
 }
@@ -50,7 +51,9 @@ QList<CardEvidence> evidenceNamingClients(const JudgedHold& hold)
 
 CardEvidence sentenceEvidence(const QString& text, bool isDecisive)
 {
-    return { CardWords::tr("Evidence"), text, isDecisive };
+    return {
+        .label = CardWords::tr("Evidence"), .text = text, .isDecisive = isDecisive, .topic = EvidenceTopic::Sentence
+    };
 }
 
 QStringList holdWarnings(const JudgedHold& hold, const CardContext& context)

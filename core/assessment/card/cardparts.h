@@ -42,12 +42,16 @@ struct CardValue {
     friend bool operator==(const CardValue&, const CardValue&) = default;
 };
 
+/// What a line of evidence is about, as far as a layout depends on it.
+enum class EvidenceTopic : quint8 { Other, Sentence, WaiterNames, ClientCommands, Endings };
+
 /// Something that supports the verdict, and that the facts do not state.
 struct CardEvidence {
     QString label {}; ///< at most nine characters in English
     QString text {}; ///< may have several lines
     bool isDecisive = false; ///< the verdict cannot be understood without it, so even a brief layout shows it
     bool isVerbatim = false; ///< commands, which must not be wrapped
+    EvidenceTopic topic = EvidenceTopic::Other;
 
     friend bool operator==(const CardEvidence&, const CardEvidence&) = default;
 };
@@ -98,6 +102,7 @@ struct CardContext {
     CommandTarget target {}; ///< of suggested commands
     int batchSize = 10; ///< the most locks that one suggested command releases
     bool isOwn = false; ///< the operator holds the lock
+    bool isSingleRead = false; ///< no watch has observed the lock
     SuppliedFacts supplied {}; ///< about the only lock, or about the first key of a problem or lead
     bool isForWindow = false; ///< the window has one label for leads and remarks; the CLI's labels are stable
 };

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/cardsentences.h"
 
-#include "assessment/card/cardevidence.h"
 #include "assessment/card/cardwords.h"
 
 #include <algorithm>
@@ -20,18 +19,19 @@ QString cardProblemText(const LockCard& card)
 
 QString cardWaitersText(const LockCard& card)
 {
-    const auto names = std::ranges::find_if(card.evidence, [](const CardEvidence& line) {
-        return line.label == CardWords::tr("Waiting") || line.label == CardWords::tr("Refused");
-    });
+    const auto names = std::ranges::find(card.evidence, EvidenceTopic::WaiterNames, &CardEvidence::topic);
     const QString waiters = card.fact(CardFact::Waiters).line();
     return names == card.evidence.end() ? waiters : CardWords::tr("%1: %2").arg(waiters, names->text);
 }
 
-CardEvidence waiterNamesEvidence(const QString& names) { return { CardWords::tr("Waiting"), names }; }
+CardEvidence waiterNamesEvidence(const QString& names)
+{
+    return { .label = CardWords::tr("Waiting"), .text = names, .topic = EvidenceTopic::WaiterNames };
+}
 
 QString evidenceSentence(const CardEvidence& evidence)
 {
-    const bool isSentence = evidence.label == sentenceEvidence({}, false).label;
+    const bool isSentence = evidence.topic == EvidenceTopic::Sentence;
     return isSentence ? evidence.text : labeledSentence(evidence.label, evidence.text);
 }
 

@@ -162,6 +162,27 @@ ValueCertainty certaintyOfAge(const HoldAge& age)
     return age.bound == HeldBound::AtLeast ? ValueCertainty::AtLeast : ValueCertainty::AtMost;
 }
 
+/// One bound that is true of every hold, or else the range of their ages.
+CardValue commonAgeValue(std::span<const JudgedHold> holds, SteadyTime now)
+{
+    std::vector<HoldAge> ages;
+    ages.reserve(holds.size());
+    for (const JudgedHold& hold : holds)
+        ages.push_back(holdAgeOf(*hold.lock, now));
+
+    const auto [youngest, oldest] = std::ranges::minmax(ages, {}, &HoldAge::length);
+    const bool hasLowerBound = std::ranges::count(ages, HeldBound::AtLeast, &HoldAge::bound) > 0;
+    const bool hasUpperBound = std::ranges::count(ages, HeldBound::AtMost, &HoldAge::bound) > 0;
+    const bool isProven = std::ranges::all_of(ages, &HoldAge::isProven) && !(hasLowerBound && hasUpperBound);
+    if (isProven && !hasLowerBound && !hasUpperBound)
+        return { cardRangeText(holdAgeText(youngest), holdAgeText(oldest)) };
+
+    HoldAge common = isProven && hasUpperBound ? oldest : youngest;
+    common.bound = hasUpperBound ? HeldBound::AtMost : HeldBound::AtLeast;
+    common.isProven = isProven;
+    return { holdAgeText(common), certaintyOfAge(common) };
+}
+
 /// After a renewal, the TTL dates only that renewal.
 QString estimatedAgeNote(const Assessment& verdict)
 {
@@ -303,15 +324,8 @@ CardValue waitersValue(const HoldFacts& counted)
 CardValue heldForValue(std::span<const JudgedHold> holds, const CardContext& context)
 {
     const JudgedHold& first = holds.front();
-    HoldAge youngest = holdAgeOf(*first.lock, context.now);
-    HoldAge oldest = youngest;
-    for (const JudgedHold& hold : holds.subspan(1)) {
-        const HoldAge age = holdAgeOf(*hold.lock, context.now);
-        youngest = age.length < youngest.length ? age : youngest;
-        oldest = age.length > oldest.length ? age : oldest;
-    }
+    CardValue value = commonAgeValue(holds, context.now);
 
-    CardValue value { cardRangeText(holdAgeText(youngest), holdAgeText(oldest)), certaintyOfAge(youngest) };
     const QByteArray group = groupPatternOf(first.lock->key);
     const bool isOneGroup
         = groupPatternOf(holds.back().lock->key) == group && groupPatternOf(holds[holds.size() / 2].lock->key) == group;

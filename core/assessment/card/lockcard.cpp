@@ -189,6 +189,19 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
     return step;
 }
 
+/// One read cannot check the server for the causes of a wrong idle time, as a watch does.
+void withholdReleaseOfUnprovenAge(LockCard& card, const JudgedHold& hold, const CardContext& context)
+{
+    const Assessment& verdict = hold.verdict;
+    const bool restsOnAge = verdict.liveness != Liveness::Gone && verdict.problem != ProblemKind::Deadlock;
+    if (!context.isSingleRead || card.releaseCount == 0 || verdict.isAgeProven || !restsOnAge)
+        return;
+
+    card.next = stepWithoutProblem(hold, context);
+    card.furtherSteps.clear();
+    card.releaseCount = 0;
+}
+
 /// The reason of a lock whose problem is not its verdict: a remark, or a finding about earlier holds.
 QString remarkOfHold(const Problem& problem)
 {
@@ -297,6 +310,7 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
         card.reason
             = isVerdictOfLock(verdict) ? holdReason(verdict.rule, verdict, verdict.finding) : remarkOfHold(problem);
         addCardSteps(card, problem, context);
+        withholdReleaseOfUnprovenAge(card, hold, context);
 
         // The list learns of a problem that has arisen just because time has passed only at its next review.
         if (isVerdictOfLock(verdict) && word.tone != CardTone::Muted)
@@ -401,8 +415,7 @@ LockCard leadCard(const GroupSummary& lead, const SharedLock& hold, const CardCo
     card.evidence += context.supplied.evidence;
     card.evidence.append({ CardWords::tr("However"), text.innocent });
 
-    const bool needsTrace = text.command.section(u' ', 1, 1) == u"diagnose";
-    card.next = { text.decision, needsTrace ? StepAction::Diagnose : StepAction::None,
+    card.next = { text.decision, text.needsDiagnosis ? StepAction::Diagnose : StepAction::None,
         context.disclosure == Disclosure::Nothing ? QString() : text.command };
     card.row = leadRowOf(lead.lead, card);
     return card;

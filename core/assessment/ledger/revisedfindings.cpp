@@ -5,6 +5,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/finding.h"
 #include "assessment/tracedevidence.h"
+#include "assessment/unconfirmedblocking.h"
 
 #include <QSet>
 
@@ -25,6 +26,7 @@ void reviseSilentHolder(TraceFinding& finding, const TracedLock& lock, const Hol
 
     finding.kind = verdict.problem ? TraceFinding::Kind::Blocking : TraceFinding::Kind::Contention;
     finding.severity = verdict.severity;
+    finding.mayBeNormalHold = isBlockingUnconfirmed(record, verdict);
     finding.evidence = livenessText(record, verdict, record.verifiedAt);
     if (verdict.isPresumed)
         finding.evidence += u' ' + presumptionText();

@@ -235,6 +235,11 @@ LeadText remarkLeadText(const Problem* problem)
         LeadWords::tr("Check whether the application expects this behavior.") };
 }
 
+bool isDecidedByLaterHolds(LeadCause cause)
+{
+    return cause == LeadCause::Expiries || cause == LeadCause::StrayReleases;
+}
+
 QString leadCommand(const GroupSummary& group, const CommandTarget& target)
 {
     const LeadCause cause = group.lead.cause;
@@ -246,7 +251,7 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
             return {};
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
     }
-    if (cause != LeadCause::Expiries && cause != LeadCause::StrayReleases)
+    if (!isDecidedByLaterHolds(cause))
         return {};
     // The next hold of the group may have another key.
     const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
@@ -310,6 +315,7 @@ LeadText leadText(const GroupSummary& lead, const ProblemReport& report, const C
     if (lead.database != 0)
         text.subject = LeadWords::tr("%1 (db %2)").arg(text.subject, QString::number(lead.database));
     text.command = leadCommand(lead, target);
+    text.needsDiagnosis = !text.command.isEmpty() && isDecidedByLaterHolds(cause);
     return text;
 }
 

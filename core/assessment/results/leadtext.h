@@ -15,6 +15,7 @@ struct LeadText {
     QString innocent; ///< how a healthy application would cause the same facts
     QString decision; ///< what would tell the two apart
     QString command {}; ///< for `decision`; may be empty
+    bool needsDiagnosis = false; ///< `command` starts one
 };
 /// `lead` is an unverified group of `report`.
 [[nodiscard]] LeadText leadText(

@@ -220,6 +220,7 @@ struct TraceFinding {
     bool isReleaseUnseen = false;
     /// WorkOutlastsTtl: the end of `evidence`, if it describes a hold whose TTL was set before the trace. Not stored.
     QString unseenLeaseEvidence {};
+    bool mayBeNormalHold = false; ///< Blocking: see isBlockingUnconfirmed(). Not stored.
 
     [[nodiscard]] qint64 keyTotal() const { return keyCount > 0 ? keyCount : keys.size(); }
     /// Whether the finding lists this lock.

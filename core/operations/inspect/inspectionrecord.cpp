@@ -57,13 +57,34 @@ LockRecord recordOf(const LockInspection& seen)
     record.deadline = seen.ttlMs < 0 ? noDeadline : seen.at + Milliseconds(std::min(seen.ttlMs, maximumTtlMs));
     record.extras.set(&LockExtras::deadlineErrorMs, seen.ttlErrorMs);
     record.lease = Milliseconds(std::clamp<qint64>(seen.ttlMs, 0, maximumTtlMs));
-    record.extras.set(&LockExtras::waiters, qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max())));
+    record.extras.set(&LockExtras::waiters, waiterCountOfRead(seen));
     record.state = lookedState(seen);
     record.extras.set(&LockExtras::owner, ownerText(seen.owner));
     record.extras.set(&LockExtras::job, jobNameOf(seen.owner));
     if (seen.holders.size() > 1)
         record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(seen.holders));
     return record;
+}
+
+qint32 waiterCountOfRead(const LockInspection& seen)
+{
+    return qint32(std::min<qint64>(seen.waiters, std::numeric_limits<qint32>::max()));
+}
+
+LockRecord withWaitersOfRead(LockRecord hold, const LockInspection& seen)
+{
+    const qint32 count = waiterCountOfRead(seen);
+    if (count < 0)
+        return hold;
+
+    if (hold.extras->evidence) {
+        HoldEvidence evidence = *hold.extras->evidence;
+        evidence.queuedWaiters = count;
+        hold.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(std::move(evidence)));
+    } else {
+        hold.extras.set(&LockExtras::waiters, count);
+    }
+    return hold;
 }
 
 LockRecord assessedRecordOf(const ReleaseImpact& impact)

@@ -4,6 +4,7 @@
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
 #include "locks/evidence/clientlist.h"
+#include "operations/inspect/inspectionrecord.h"
 
 #include <algorithm>
 
@@ -76,7 +77,15 @@ bool isRenewedSinceSelection(const ReleaseCandidate& candidate)
 Assessment verdictOfCandidate(const ReleaseCandidate& candidate)
 {
     const bool isKnown = candidate.impact && candidate.impact->known;
-    Assessment verdict = assess(isKnown ? *candidate.impact->known : candidate.seen, SystemClock::instance().now());
+    const LockRecord& hold = isKnown ? *candidate.impact->known : candidate.seen;
+    const SteadyTime now = SystemClock::instance().now();
+
+    Assessment verdict
+        = candidate.impact ? assess(withWaitersOfRead(hold, candidate.impact->seen), now) : assess(hold, now);
+    // The finding would point into the temporary record.
+    if (verdict.finding)
+        verdict.finding = assess(hold, now).finding;
+
     if (isRenewedSinceSelection(candidate) && verdict.liveness == Liveness::Unknown)
         verdict.liveness = Liveness::Alive;
     return verdict;

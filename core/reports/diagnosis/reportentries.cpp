@@ -2,7 +2,6 @@
 #include "reports/diagnosis/reportentries.h"
 
 #include "assessment/assessmenttext.h"
-#include "assessment/card/cardwords.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/search/queryanswer.h"
 #include "base/errortext.h"
@@ -93,9 +92,8 @@ CardContext DiagnosisEntryWriter::contextOf(const FactSheet* sheet, FactDetail d
     QList<CardEvidence>& evidence = context.supplied.evidence;
     if (m_isForScript) {
         evidence.clear();
-        for (const QList<FactLine> lines = factLines(*sheet, detail); const FactLine& line : lines) {
-            evidence.append({ line.label, line.text, true, line.part == FactPart::Commands });
-        }
+        for (const QList<FactLine> lines = factLines(*sheet, detail); const FactLine& line : lines)
+            evidence.append(factEvidence(line.part, line.text, true));
     }
 
     const auto isShown = [this](const CardEvidence& line) { return m_isFull || line.isDecisive; };
@@ -108,15 +106,15 @@ QList<CardLine> DiagnosisEntryWriter::descriptionOf(const LockCard& card) const
 {
     QList<CardLine> lines = cardFactLines(card);
     if (const QString ttl = card.fact(CardFact::Ttl).line(); m_isForScript && !ttl.isEmpty()) {
-        const auto line = std::ranges::find(lines, cardFactLabel(CardFact::Ttl), &CardLine::label);
+        const auto line = std::ranges::find(lines, std::optional(CardFact::Ttl), &CardLine::fact);
         *line = { EntryText::tr("Expiry"), EntryText::tr("%1: %2").arg(line->label, ttl) };
     }
 
     // The commands of the clients name the waiters too, but only a trace of this diagnosis has them.
     LockCard shown = card;
-    const bool hasCommands = std::ranges::count(card.evidence, factLabel(FactPart::Clients), &CardEvidence::label) > 0;
+    const bool hasCommands = std::ranges::count(card.evidence, EvidenceTopic::ClientCommands, &CardEvidence::topic) > 0;
     for (CardEvidence& line : shown.evidence) {
-        if (!hasCommands && (line.label == CardWords::tr("Waiting") || line.label == CardWords::tr("Refused")))
+        if (!hasCommands && line.topic == EvidenceTopic::WaiterNames)
             line.isDecisive = true;
     }
     return lines + cardEvidenceLines(shown, m_isFull ? CardDetail::Full : CardDetail::Brief);
@@ -183,7 +181,7 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
 
     // A finding tells how the holds that it is about have ended.
     for (CardEvidence& line : context.supplied.evidence) {
-        if (problem.finding && !m_isForScript && line.label == factLabel(FactPart::Endings))
+        if (problem.finding && !m_isForScript && line.topic == EvidenceTopic::Endings)
             line.isDecisive = false;
     }
     LockCard card = problemCard(problem, context);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/facts/cardfacts.h"
 
-#include "reports/facts/facttext.h"
-
 #include <algorithm>
 
 namespace lockscope {
@@ -40,12 +38,22 @@ QList<CardEvidence> evidenceOfSheet(const FactSheet& sheet, bool isFull)
             text = sheet.lease->command;
 
         if (!text.isEmpty())
-            evidence.append({ line.label, text, isPartDecisive(sheet, line.part), line.part == FactPart::Commands });
+            evidence.append(factEvidence(line.part, text, isPartDecisive(sheet, line.part)));
     }
     return evidence;
 }
 
 } // namespace
+
+CardEvidence factEvidence(FactPart part, const QString& text, bool isDecisive)
+{
+    CardEvidence evidence { factLabel(part), text, isDecisive, part == FactPart::Commands };
+    if (part == FactPart::Clients)
+        evidence.topic = EvidenceTopic::ClientCommands;
+    else if (part == FactPart::Endings)
+        evidence.topic = EvidenceTopic::Endings;
+    return evidence;
+}
 
 SuppliedFacts suppliedFactsOf(const FactSheet& sheet, Disclosure disclosure, bool isFull)
 {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/lockcard.h"
 #include "assessment/results/groupresults.h"
 #include "assessment/rules/multilocks.h"
 #include "assessment/thresholds.h"
 #include "assessment/traceproblems.h"
 #include "base/text/bytetext.h"
 #include "families/declared/familyfile.h"
+#include "reports/tracetext.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
 
@@ -33,6 +35,10 @@ declare key = lock:report
 declare usual-hold = 2s
 worker key=lock:report ttl=1h start=-5m dies=-4m
 worker key=lock:report ttl=1h start=16500ms retry=100ms
+
+scenario holder-that-may-only-be-slow
+worker key=lock:billing ttl=30s renew=2s start=2s
+worker key=lock:billing ttl=30s start=3s retry=500ms
 
 scenario list-under-a-hash-lock
 send at=-1m RPUSH lock:rates eur usd
@@ -226,12 +232,41 @@ class AgreementTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { m_scenarios = allScenarios(); }
+    void aTraceHasTheVerdictOfTheCard();
     void nothingContradictsADiagnosis_data();
     void nothingContradictsADiagnosis();
 
 private:
     QList<Scenario> m_scenarios;
 };
+
+void AgreementTest::aTraceHasTheVerdictOfTheCard()
+{
+    const auto scenario = std::ranges::find(m_scenarios, QByteArray("holder-that-may-only-be-slow"), &Scenario::name);
+    ModelWorkload workload(*scenario, scenario->originMs);
+    workload.runUntil(scenario->originMs, [](const QByteArray&) {});
+
+    QSet<QString> ofCard;
+    QSet<QString> ofTrace;
+    Replay replay(workload, true);
+    replay.followDiagnosis([&](const ObservationPeriod& period) {
+        const ProblemReport report = period.problems();
+        if (report.problems.empty() || !period.trace())
+            return;
+
+        for (const TraceFinding& finding : period.trace()->findings) {
+            if (finding.kind != TraceFinding::Kind::Blocking)
+                continue;
+            ofCard += problemCard(report.problems.front(), { .now = report.takenAt }).verdict;
+            ofTrace += traceFindingHeading(finding).section(QStringLiteral(" ("), 0, 0);
+            QVERIFY(traceFindingHeading(finding, TextReader::Script).startsWith(u"Blocking ("));
+        }
+    });
+    std::ignore = replay.diagnose(40s);
+
+    QVERIFY(ofCard.contains(QStringLiteral("Possibly blocking")));
+    QCOMPARE(ofTrace, ofCard);
+}
 
 void AgreementTest::nothingContradictsADiagnosis_data()
 {

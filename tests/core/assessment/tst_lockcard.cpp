@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/lockcard.h"
 #include "families/declared/familyfile.h"
+#include "operations/inspect/inspectionrecord.h"
+#include "reports/cautiontext.h"
 #include "reports/diagnosisreport.h"
+#include "reports/impactcard.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
@@ -34,6 +37,25 @@ Incident tracedIncidentOf(const replay::Scenario& scenario)
     return incident;
 }
 
+/// One read of a lock without a TTL that has been idle for two hours.
+ReleaseImpact readOfIdleLock()
+{
+    ReleaseImpact impact;
+    LockInspection& seen = impact.seen;
+    seen.exists = seen.hasToken = true;
+    seen.key = "lock:a";
+    seen.type = "string";
+    seen.token = cardToken;
+    seen.family = FamilyRegistry::instance().byName("plain");
+    seen.confidence = 1;
+    seen.at = SystemClock::instance().now();
+    seen.ttlMs = -1;
+    seen.idleSeconds = 7200;
+    seen.heldMs = 7'200'000;
+    seen.heldBound = HeldBound::AtLeast;
+    return impact;
+}
+
 qsizetype wordsBesideCommands(const QString& report)
 {
     QStringList lines = report.split(u'\n');
@@ -52,6 +74,9 @@ private Q_SLOTS:
     void aTokenIsDisclosedOnlyAsAllowed();
     void aSelectionHasRanges();
     void aMixedSelectionAdvisesNoRelease();
+    void oneReadAdvisesNoReleaseForAnUnprovenAge();
+    void aPreviewCountsTheWaitersOfItsRead();
+    void aCounterInUseQualifiesTheRecommendation();
     void aLeaderWithStandbysIsHeld();
     void theMedianDiagnosisIsShortOnATerminal();
 };
@@ -109,10 +134,15 @@ void LockCardTest::aSelectionHasRanges()
 
     const LockCard card = selectionCard(selected, cardContextOf(locks));
     QCOMPARE(card.title(), u"3 locks: lock:invoice:*");
-    QCOMPARE(card.fact(CardFact::HeldFor).text, u"≥ 10 s to ≥ 30 s");
+    QCOMPARE(card.fact(CardFact::HeldFor).text, u"≥ 10 s");
     QCOMPARE(card.fact(CardFact::Ttl).text, u"20 s to 40 s");
     QCOMPARE(card.fact(CardFact::Waiters).text, u"unknown");
     QVERIFY(card.fact(CardFact::Token).text.isEmpty());
+
+    LockRecord doubted = *selected.at(1);
+    doubted.ageDoubt = AgeDoubt::Rewritten;
+    selected.at(1) = doubted;
+    QCOMPARE(selectionCard(selected, cardContextOf(locks)).fact(CardFact::HeldFor).text, u"~ 10 s");
 }
 
 void LockCardTest::aMixedSelectionAdvisesNoRelease()
@@ -131,6 +161,41 @@ void LockCardTest::aMixedSelectionAdvisesNoRelease()
     QCOMPARE(card.verdict, u"Abandoned");
     QCOMPARE(card.reason, u"this verdict applies to 2 of the locks");
     QCOMPARE(card.releaseCount, 0);
+}
+
+void LockCardTest::oneReadAdvisesNoReleaseForAnUnprovenAge()
+{
+    ReleaseImpact impact = readOfIdleLock();
+    const LockCard card = impactCard(impact, {}).card;
+    QCOMPARE(card.fact(CardFact::HeldFor).certainty, ValueCertainty::Estimated);
+    QCOMPARE(card.next.action, StepAction::Diagnose);
+    QCOMPARE(card.releaseCount, 0);
+
+    impact.seen.heldBound = HeldBound::Exact;
+    QCOMPARE(impactCard(impact, {}).card.next.action, StepAction::ForceRelease);
+}
+
+void LockCardTest::aPreviewCountsTheWaitersOfItsRead()
+{
+    ReleaseImpact impact = readOfIdleLock();
+    ReleaseCandidate candidate;
+    candidate.seen = recordOf(impact.seen);
+    impact.seen.waiters = 3;
+    candidate.impact = impact;
+    QCOMPARE(verdictOfCandidate(candidate).waiters, 3);
+}
+
+void LockCardTest::aCounterInUseQualifiesTheRecommendation()
+{
+    ReleaseReview review(QList<LockRecord> { recordOf(readOfIdleLock().seen) });
+    QVERIFY(hasCautionOrCounter(review, 0));
+
+    for (const qint64 readers : { 0, 2 }) {
+        ResourceCounters counters;
+        counters.byLock[0].insert("lock:a:readers", readers);
+        review.setCounters(counters);
+        QCOMPARE(hasCautionOrCounter(review, 0), readers != 0);
+    }
 }
 
 void LockCardTest::aLeaderWithStandbysIsHeld()

@@ -14,6 +14,7 @@ private Q_SLOTS:
     void saysWhoHasItAndWhatWasDone();
     void hasNoToken();
     void statesTheAgeAndTheHolderOnce();
+    void aPresumedAgeDatesTheHold();
     void theQueueOfAFreeLockHasNoHolder();
     void whatIsOldSaysSo();
     void holdWithAnUnknownStartIsALowerBound();
@@ -93,6 +94,21 @@ void IncidentNoteTest::statesTheAgeAndTheHolderOnce()
     for (const char* label : { "**Held by:**", "**Since:**", "**Ends by itself:**", "**Problem:**", "**Alive?**",
              "**Waiting:** 3", "**Fencing:**", "**Afterwards:**", "### Who had it" })
         QVERIFY2(note.contains(QLatin1StringView(label)), qPrintable(QLatin1StringView(label) + u'\n' + note));
+}
+
+void IncidentNoteTest::aPresumedAgeDatesTheHold()
+{
+    IncidentFacts facts = heldFacts();
+    LockInspection& seen = facts.impact.seen;
+    seen.confidence = 1;
+    seen.heldMs = 7'200'000;
+    const QString start
+        = incidentNote(facts).section(QStringLiteral("**Since:** "), 1).section(QStringLiteral(", for "), 0, 0);
+
+    // Without an idle time, only memory has supplied this age.
+    seen.heldBound = HeldBound::AtLeast;
+    const QString note = incidentNote(facts);
+    QVERIFY2(note.contains(QStringLiteral("**Since:** about %1, for ~ 2 h").arg(start)), qPrintable(note));
 }
 
 void IncidentNoteTest::theQueueOfAFreeLockHasNoHolder()
