@@ -12,11 +12,24 @@ namespace lockscope {
 namespace {
 
 constexpr Milliseconds auditReadPatience { 500 };
-constexpr qint64 recentAuditMs = 120'000;
 
 bool mayBeForced(const LockEvent& event)
 {
     return event.kind == LockEventKind::Released || event.kind == LockEventKind::HolderChanged;
+}
+
+bool explainsEnding(const AuditEntry& entry, const LockEvent& event, const WatchStatus& status)
+{
+    const bool isHandover = event.kind == LockEventKind::HolderChanged;
+    const bool hasToken = isHandover ? event.hasPreviousToken : event.hasToken;
+    const QByteArray& token = isHandover ? event.previousToken : event.token;
+    const QString fingerprint = hasToken ? tokenFingerprint(token) : QString();
+
+    // One log serves all servers, and a token that recurs can be in use on several of them.
+    const bool namesHold = hasToken && !(entry.tokenFingerprint.isEmpty() && entry.outcomeFingerprint.isEmpty())
+        && identifiesHold(tokenScopeOf(token));
+    const bool isHere = namesHold || wasSentTo(entry, addressedServers(status));
+    return isHere && isForcedReleaseOf(entry, { event.database, fingerprint, event.atMs }, UnfinishedIntent::Counts);
 }
 
 } // namespace
@@ -39,33 +52,33 @@ bool ForcedEndings::prepare(const LockDelta& delta)
     const QByteArray stamp = fileStamp();
     if (std::exchange(m_stamp, stamp) == stamp)
         return true;
-    AuditQuery query;
-    query.action = QString::fromLatin1(auditaction::forceRelease);
-    query.sinceMs = SystemClock::instance().wallNow().toMSecsSinceEpoch() - recentAuditMs;
+
     m_isReading = true;
     m_patience.start(auditReadPatience);
+    read();
+    return false;
+}
+
+void ForcedEndings::read()
+{
+    const AuditQuery query = m_releases.beginUpdate(SystemClock::instance().wallNow().toMSecsSinceEpoch());
     m_book.entries(query, [this](const Result<QList<AuditEntry>>& entries) {
+        if (!entries)
+            m_releases = {}; // a release that was running may have been refused since
+        else if (!m_releases.finishUpdate(*entries))
+            return read();
+
         m_isReading = false;
-        m_entries.clear();
-        QSet<qint64> used;
-        for (const AuditEntry& entry : entries.value_or(QList<AuditEntry>())) {
-            if (m_used.contains(entry.id))
-                used.insert(entry.id);
-            else
-                m_entries.insert(entry.key, entry);
-        }
-        m_used = used;
         const bool isAwaited = m_patience.isActive();
         m_patience.stop();
         if (isAwaited)
             Q_EMIT ready();
     });
-    return false;
 }
 
 void ForcedEndings::mark(LockDelta& delta)
 {
-    if (m_entries.isEmpty())
+    if (m_releases.isEmpty())
         return;
     for (LockEvent& event : delta.events) {
         if (mayBeForced(event))
@@ -75,25 +88,14 @@ void ForcedEndings::mark(LockDelta& delta)
 
 void ForcedEndings::mark(LockEvent& event, const WatchStatus& status)
 {
-    const bool isHandover = event.kind == LockEventKind::HolderChanged;
-    for (auto entry = m_entries.constFind(event.key); entry != m_entries.cend() && entry.key() == event.key; ++entry) {
-        const bool hasToken = isHandover ? event.hasPreviousToken : event.hasToken;
-        const QString fingerprint
-            = hasToken ? tokenFingerprint(isHandover ? event.previousToken : event.token) : QString();
-        // One log serves all servers, and a token that recurs can be in use on several of them.
-        const bool namesHold = hasToken && !(entry->tokenFingerprint.isEmpty() && entry->outcomeFingerprint.isEmpty())
-            && identifiesHold(tokenScopeOf(isHandover ? event.previousToken : event.token));
-        const bool isHere = namesHold || wasSentTo(*entry, addressedServers(status));
-        if (!isHere
-            || !isForcedReleaseOf(*entry, { event.database, fingerprint, event.atMs }, UnfinishedIntent::Counts))
-            continue;
-        event.forced = event.certain = true;
-        event.loss = LossCause::None;
-        event.forcedBy = entry->osUser + QLatin1Char('@') + entry->host;
-        m_used.insert(entry->id);
-        m_entries.erase(entry);
+    const std::optional<AuditEntry> release
+        = m_releases.take(event.key, [&](const AuditEntry& entry) { return explainsEnding(entry, event, status); });
+    if (!release)
         return;
-    }
+
+    event.forced = event.certain = true;
+    event.loss = LossCause::None;
+    event.forcedBy = release->osUser + QLatin1Char('@') + release->host;
 }
 
 } // namespace lockscope

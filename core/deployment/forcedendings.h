@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "audit/recentreleases.h"
 #include "locks/changes/lockdelta.h"
 #include "memory/auditbook.h"
 
-#include <QMultiHash>
-#include <QSet>
 #include <QTimer>
 
 namespace lockscope {
@@ -31,13 +30,13 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] QByteArray fileStamp() const;
+    void read();
     void mark(LockEvent& event, const WatchStatus& status);
 
     AuditBook m_book;
     QTimer m_patience; // runs while events wait for the log
     QByteArray m_stamp; // of the file, when it was last read
-    QMultiHash<QByteArray, AuditEntry> m_entries; // recent force-releases by key
-    QSet<qint64> m_used; // ids of the entries that have explained an event
+    RecentReleases m_releases;
     bool m_isReading = false;
 };
 
