@@ -10,7 +10,7 @@
 // - Audit, at most one per deployment: writes the audit log, and waits for the disk. Results are posted back.
 // - Stress director and workers: servers, faults and the report; virtual clients. StressRun reaches them through a
 //   shared value box and posted tasks.
-// - Qt's global pool: sorting, filtering, grouping, audit queries and DNS. Row slices are under a mutex.
+// - Worker pool: sorting, filtering, grouping, audit queries and DNS. Row slices are under a mutex.
 // - Work-ahead helper: half of a long JSON output or history query. The caller waits for the work, or performs it.
 // - Alerts, one per tab, at low priority: the tab's AlertKeeper. Deltas go in; copies of the alerts come out.
 //

@@ -44,15 +44,19 @@ WorkList& workList(Haste haste)
     return (*lists)[size_t(haste)];
 }
 
-/// A thread that has given way once may not take its place back: those threads are a pool of their own.
-QThreadPool& backgroundPool()
+/// Neither is Qt's global pool: painting hands large fills to that pool, and would wait there behind a sort.
+/// Background work has its own threads, because a thread cannot raise its priority again.
+QThreadPool& threadPoolFor(Haste haste)
 {
-    static auto* const pool = [] {
-        // The application waits for Qt's own pool before its translations go; this one has to be waited for here.
-        qAddPostRoutine([] { backgroundPool().waitForDone(); });
-        return new QThreadPool;
+    static auto* const pools = [] {
+        // The work must end before the application removes its translations.
+        qAddPostRoutine([] {
+            threadPoolFor(Haste::Awaited).waitForDone();
+            threadPoolFor(Haste::Background).waitForDone();
+        });
+        return new std::array<QThreadPool, 2>;
     }();
-    return *pool;
+    return (*pools)[size_t(haste)];
 }
 
 } // namespace
@@ -60,12 +64,19 @@ QThreadPool& backgroundPool()
 void runInPool(UniqueFunction<void()> work, Haste haste)
 {
     workList(haste).push(std::move(work));
-    if (haste == Haste::Awaited)
-        return QThreadPool::globalInstance()->start([] { workList(Haste::Awaited).pop()(); });
-    backgroundPool().start([] {
-        lowerThreadPriority();
-        workList(Haste::Background).pop()();
+    threadPoolFor(haste).start([haste] {
+        if (haste == Haste::Background)
+            lowerThreadPriority();
+        workList(haste).pop()();
     });
+}
+
+void blockOutsidePool(UniqueFunction<void()> wait)
+{
+    QThreadPool& pool = threadPoolFor(Haste::Awaited);
+    pool.releaseThread();
+    wait();
+    pool.reserveThread();
 }
 
 } // namespace lockscope

@@ -21,6 +21,10 @@ enum class Haste : quint8 {
 /// one is visible to the thread sanitizer, and those inside a Qt library are not. Any thread.
 void runInPool(UniqueFunction<void()> work, Haste haste = Haste::Awaited);
 
+/// Calls `wait`, which blocks without using a core. Other work gets this thread's place in the pool meanwhile. Call it
+/// only from work that runs with Haste::Awaited.
+void blockOutsidePool(UniqueFunction<void()> wait);
+
 /// Runs `work(job)` on a thread of the pool, and then `done(job)` on the guard's thread unless the guard is gone by
 /// then.
 template <typename Job>

@@ -5,7 +5,6 @@
 #include "redis/link/tcptransport.h"
 
 #include <QNetworkProxy>
-#include <QThreadPool>
 
 #include <fcntl.h>
 
@@ -24,10 +23,8 @@ struct Lookup {
 
 void look(Lookup& lookup)
 {
-    // It may wait for a name server for long, and needs no core meanwhile: others get the place in the pool.
-    QThreadPool::globalInstance()->releaseThread();
-    lookup.host = lookup.resolver(lookup.name);
-    QThreadPool::globalInstance()->reserveThread();
+    // A name server can take long to reply.
+    blockOutsidePool([&lookup] { lookup.host = lookup.resolver(lookup.name); });
 }
 
 } // namespace

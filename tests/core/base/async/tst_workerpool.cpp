@@ -4,6 +4,7 @@
 
 #include <QSemaphore>
 #include <QThread>
+#include <QThreadPool>
 
 #include <atomic>
 
@@ -29,6 +30,7 @@ class WorkerPoolTest : public QObject {
 private Q_SLOTS:
     void whatNobodyWaitsForGivesWay();
     void nothingComesBackToWhoHasGone();
+    void workLeavesQtsPoolToPainting();
     void theApplicationWaitsForIt(); // the last: it ends what belongs to the application
 };
 
@@ -63,6 +65,17 @@ void WorkerPoolTest::nothingComesBackToWhoHasGone()
     ended.acquire();
     QCoreApplication::processEvents();
     QVERIFY(!isTold);
+}
+
+void WorkerPoolTest::workLeavesQtsPoolToPainting()
+{
+    std::optional<bool> usedQtsPool;
+    runInPool<bool>(
+        this, true,
+        [](bool& isInPool) { isInPool = QThreadPool::globalInstance()->contains(QThread::currentThread()); },
+        [&usedQtsPool](bool isInPool) { usedQtsPool = isInPool; });
+    QTRY_VERIFY(usedQtsPool.has_value());
+    QVERIFY(!*usedQtsPool);
 }
 
 void WorkerPoolTest::theApplicationWaitsForIt()
