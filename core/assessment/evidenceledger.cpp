@@ -624,16 +624,23 @@ void EvidenceLedger::apply(LockSnapshot& snapshot, const Finder& find)
         *lock = annotated(*lock);
 }
 
-void EvidenceLedger::review(const Finder& find)
+bool EvidenceLedger::review(const Finder& find, qsizetype most)
 {
-    for (const LockPlace& place : std::as_const(m_listed)) {
-        const SharedLock lock = find(place);
+    if (m_unreviewed.isEmpty())
+        m_unreviewed = m_listed.keys();
+
+    for (qsizetype i = 0; i < most && !m_unreviewed.isEmpty(); ++i) {
+        const auto listed = m_listed.constFind(m_unreviewed.takeLast());
+        const SharedLock lock = listed == m_listed.cend() ? SharedLock() : find(*listed);
         if (!lock)
             continue;
+
+        const LockPlace& place = *listed;
         const auto entry = m_entries.constFind(place);
         if (publishedVerdict(*annotated(lock)) != entry->published || m_owners.seenAt(*lock) > entry->hold.ownerSeenAt)
             m_news.insert(place);
     }
+    return m_unreviewed.isEmpty();
 }
 
 } // namespace lockscope

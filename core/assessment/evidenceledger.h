@@ -65,8 +65,8 @@ public:
     /// Attaches evidence to a record that was read by itself.
     [[nodiscard]] SharedLock annotated(const SharedLock& lock) const;
     /// Marks the locks whose verdict has changed just because time has passed. Call it about once a second while
-    /// needsReview() is true.
-    void review(const Finder& find);
+    /// needsReview() is true. Returns false if it has stopped after `most` locks; the next call then continues.
+    bool review(const Finder& find, qsizetype most = mostEntries);
 
     /// Whether apply() would add a record to an empty delta.
     [[nodiscard]] bool hasNews() const { return !m_news.isEmpty(); }
@@ -122,6 +122,7 @@ private:
     OwnerActivity m_owners;
     QHash<LockPlace, Tracked> m_entries;
     QHash<LockId, LockPlace> m_listed; ///< the records that carry evidence about their hold
+    QList<LockId> m_unreviewed; ///< the rest of a review that has begun
     QSet<LockPlace> m_news; ///< keys whose records must be published again
     QList<LockPlace> m_storedDeadlocks; ///< not yet checked against a complete scan
     SteadyTime m_nextPruning {};

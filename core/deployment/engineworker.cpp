@@ -33,6 +33,7 @@ namespace lockscope {
 namespace {
 
 constexpr auto drainLimit = 1000ms;
+constexpr auto deltaRetryDelay = 2ms;
 constexpr auto restBeforeTrim = 2s; // after a pass: by then everybody has taken what it found
 /// Scanned keys and events. A trim visits the heaps of all threads, which the rescan of a small server is not worth.
 constexpr quint64 leastWorkBeforeTrim = 10'000;
@@ -355,6 +356,11 @@ void EngineWorker::publishDelta()
 {
     if (!hasDelta() || !m_mailbox.isEmpty() || m_taken)
         return;
+
+    // Each step of an operation would otherwise wait for one delta.
+    if (const auto& operations = m_options.watch.standsBackFor; operations && operations->comesFirst())
+        return m_deltaPace.start(deltaRetryDelay);
+
     if (const std::shared_ptr<const ProblemReport> problems = m_problems ? m_problems->report() : nullptr)
         m_memory->evidence().dropFixedMistakes(*problems);
     m_taken = m_watch->takeDelta();

@@ -13,6 +13,8 @@ using namespace std::chrono_literals;
 
 constexpr Milliseconds evidenceLoadInterval = 3s;
 constexpr Milliseconds evidenceSaveDelay = 5s;
+/// A step then takes a few milliseconds, so that a release need not wait for the whole review.
+constexpr qsizetype locksPerReviewStep = 256;
 constexpr qsizetype mostDiscoveredLocks = 200;
 /// Locks that change hands faster than this are not worth adding to the watch.
 constexpr qint64 shortestDiscoveredHoldMs = 3000;
@@ -29,8 +31,7 @@ EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file, const Cl
     m_save.setSingleShot(true);
     m_save.setInterval(evidenceSaveDelay);
     connect(&m_review, &QTimer::timeout, this, [this] {
-        m_ledger.review(finder());
-        onChanged();
+        m_reviewSteps.start([this] { return m_ledger.review(finder(), locksPerReviewStep); }, [this] { onChanged(); });
     });
     connect(&m_save, &QTimer::timeout, this, [this] {
         m_savedChanges = m_ledger.changes();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/evidenceledger.h"
+#include "base/async/steppedwork.h"
 #include "base/result.h"
 
 #include <QMap>
@@ -60,6 +61,7 @@ private:
     EvidenceLedger m_ledger;
     QSet<LockPlace> m_discovered;
     QTimer m_review;
+    SteppedWork m_reviewSteps;
     QTimer m_save;
     SteadyTime m_nextLoad {};
     quint64 m_savedChanges = 0;

@@ -59,6 +59,16 @@ bool VerifyQueue::hasUnreadChange(QByteArrayView key) const
     return known != m_index.constEnd() && (m_entries[*known].hints.byEvent || m_entries[*known].later.byEvent);
 }
 
+std::vector<QByteArrayView> VerifyQueue::unreadChanges() const
+{
+    std::vector<QByteArrayView> keys;
+    for (const quint32 index : m_index) {
+        if (const Entry& entry = m_entries[index]; entry.hints.byEvent || entry.later.byEvent)
+            keys.emplace_back(entry.reading.sample.key);
+    }
+    return keys;
+}
+
 quint32 VerifyQueue::newEntry(QByteArrayView key)
 {
     quint32 index = 0;

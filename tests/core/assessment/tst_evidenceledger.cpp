@@ -37,6 +37,7 @@ class EvidenceLedgerTest : public QObject {
 private Q_SLOTS:
     void aShorterTraceKeepsADeadlock();
     void aLongTraceWithoutWaitersEndsADeadlock();
+    void aReviewContinuesWhereItStopped();
     void releasingOneLockEndsTheDeadlock();
     void theNextHoldInheritsNothing_data();
     void theNextHoldInheritsNothing();
@@ -80,6 +81,24 @@ void EvidenceLedgerTest::aLongTraceWithoutWaitersEndsADeadlock()
     locks.clock.advance(25s);
     locks.ledger.add(locks.report({ locks.renewedBy(locks.traced("lock:x", 24'000, 0), "transfer-a", 1000) }));
     QCOMPARE(locks.summary("lock:x"), u"none/alive/0");
+}
+
+void EvidenceLedgerTest::aReviewContinuesWhereItStopped()
+{
+    AssessedLocks locks;
+    traceDeadlock(locks);
+    QByteArrayList reviewed;
+    const auto find = [&reviewed](const LockPlace& place) {
+        reviewed += place.second;
+        return SharedLock();
+    };
+
+    QVERIFY(!locks.ledger.review(find, 1));
+    QCOMPARE(reviewed.size(), 1);
+
+    QVERIFY(locks.ledger.review(find, 1));
+    std::ranges::sort(reviewed);
+    QCOMPARE(reviewed.join(' '), QByteArray("lock:x lock:y"));
 }
 
 void EvidenceLedgerTest::releasingOneLockEndsTheDeadlock()

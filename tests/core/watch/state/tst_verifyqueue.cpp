@@ -21,6 +21,7 @@ private Q_SLOTS:
     void everyTypeIsToldAsWhatItIs();
     void changesBeforeTheReadAreOne();
     void aChangeDuringTheReadIsReadAgain();
+    void onlyAnnouncedChangesAreUnread();
     void whatIsCancelledIsNotTold();
     void nothingIsSentWithoutALink();
     void theBudgetLetsAllThroughInTime();
@@ -154,6 +155,16 @@ void VerifyQueueTest::aChangeDuringTheReadIsReadAgain()
     QTRY_COMPARE(m_queue->backlog(), size_t(0));
     QCOMPARE(readingsOf("changed"), 2);
     QCOMPARE(readingsOf("looked-at"), 1);
+}
+
+void VerifyQueueTest::onlyAnnouncedChangesAreUnread()
+{
+    m_queue->request("changed", Priority::Normal, heard());
+    m_queue->request("routine", Priority::Background, {});
+
+    const std::vector<QByteArrayView> keys = m_queue->unreadChanges();
+    QCOMPARE(keys.size(), size_t(1));
+    QCOMPARE(keys.front().toByteArray(), QByteArray("changed"));
 }
 
 void VerifyQueueTest::whatIsCancelledIsNotTold()
