@@ -2,10 +2,12 @@
 #include "cli/output/locklisting.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/card/cardsentences.h"
 #include "assessment/suspiciontext.h"
 #include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
+#include "reports/cardlines.h"
 
 #include <algorithm>
 
@@ -45,6 +47,39 @@ Tone toneOfLock(const LockRecord& lock)
     constexpr int lowestCriticalRank = 70;
     const int rank = stuckScore(lock);
     return rank >= lowestCriticalRank ? Tone::Critical : rank > 0 ? Tone::Warning : Tone::Plain;
+}
+
+/// Scripts rely on the labels, so these lines may repeat each other.
+QStringList pipedSuspectLines(const LockRecord& lock, SteadyTime now)
+{
+    QStringList evidence;
+    if (const Assessment verdict = assess(lock, now); verdict.problem) {
+        evidence += QStringLiteral("%1: %2").arg(problemKindName(*verdict.problem), problemPhrase(verdict));
+        evidence += QStringLiteral("%1: %2").arg(livenessName(verdict.liveness), livenessText(lock, verdict, now));
+    }
+    for (const Suspicion& suspicion : suspicionsOf(lock))
+        evidence += QStringLiteral("%1: %2").arg(
+            suspicionName(suspicion.kind), suspicionEvidence(lock, suspicion.kind, now));
+    return evidence;
+}
+
+/// The card without what is unknown, and without the age and the token, which the row has.
+QStringList suspectCardLines(const LockRecord& lock, SteadyTime now)
+{
+    LockCard card = lockCard(lock, { .now = now });
+    card.fact(CardFact::Token) = {};
+    if (card.fact(CardFact::HeldFor).note.isEmpty())
+        card.fact(CardFact::HeldFor) = {};
+    for (CardValue& value : card.facts) {
+        if (value.certainty == ValueCertainty::Unknown && value.note.isEmpty())
+            value = {};
+    }
+
+    QStringList texts { cardVerdictText(card) };
+    for (const QList<CardLine> lines = cardFactLines(card) + cardEvidenceLines(card, CardDetail::Brief);
+         const CardLine& line : lines)
+        texts += line.label.isEmpty() ? line.text : Cli::tr("%1: %2").arg(line.label, line.text);
+    return texts;
 }
 
 } // namespace
@@ -163,21 +198,13 @@ void LockListing::writeSuspects(bool asTable) const
         suspects.add(titleRow(columns), Tone::Heading);
     QString text;
     for (const LockRecord& lock : m_snapshot.locks) {
-        QStringList evidence;
-        if (const Assessment verdict = assess(lock, m_snapshot.takenAt); verdict.problem) {
-            evidence += QStringLiteral("%1: %2").arg(problemKindName(*verdict.problem), problemPhrase(verdict));
-            evidence += QStringLiteral("%1: %2").arg(
-                livenessName(verdict.liveness), livenessText(lock, verdict, m_snapshot.takenAt));
-        }
-        for (const Suspicion& suspicion : suspicionsOf(lock))
-            evidence += QStringLiteral("%1: %2").arg(
-                suspicionName(suspicion.kind), suspicionEvidence(lock, suspicion.kind, m_snapshot.takenAt));
         TextTable::Row cells = row(lock, columns);
         if (asTable) {
-            suspects.add(std::move(cells), toneOfLock(lock), evidence);
+            suspects.add(std::move(cells), toneOfLock(lock), suspectCardLines(lock, m_snapshot.takenAt));
             continue;
         }
         cells.front() = cells.front().rightJustified(3);
+        QStringList evidence = pipedSuspectLines(lock, m_snapshot.takenAt);
         evidence.prepend(QStringList(cells.begin(), cells.end()).join(u"  "));
         text += evidence.join(u"\n     ") + u'\n';
     }

@@ -89,7 +89,8 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
         lines += sentenceEvidence(
             CardWords::tr("The waiters only read the key. None of them tried to acquire the lock."), false);
     }
-    if (!holdAgeOf(lock, context.now).isProven && lock.ageDoubt != AgeDoubt::None)
+    // A presumed hold has a warning that gives the reason.
+    if (!verdict.isPresumed && !holdAgeOf(lock, context.now).isProven && lock.ageDoubt != AgeDoubt::None)
         lines += sentenceEvidence(CardWords::tr("The age is unproven: %1.").arg(ageDoubtText(lock.ageDoubt)), false);
 
     if (verdict.renewalInterval.count() > 0) {

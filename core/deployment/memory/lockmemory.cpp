@@ -584,8 +584,17 @@ void LockMemory::apply(ReleaseImpact& impact)
     impact.known = m_evidence.annotated(lock, impact.server);
     LockRecord shown = *lock;
     std::ignore = m_holds->earlier().recognize(shown, true);
+
+    // Evidence stores an age without its doubt. Without a TTL, nothing else proves that age, so the doubt returns here.
+    const HoldAge known = holdAgeOf(*impact.known, seen.at);
+    if (known.source == AgeSource::Evidence && known.isProven && !shown.isAgeProven() && !shown.hasDeadline()) {
+        LockRecord doubted = *impact.known;
+        doubted.ageDoubt = AgeDoubt::Unchecked;
+        impact.known = std::move(doubted);
+    }
+
     qint64 heldMs = std::chrono::duration_cast<Milliseconds>(seen.at - shown.surelyHeldSince()).count();
-    if (const HoldAge known = holdAgeOf(*impact.known, seen.at); known.source == AgeSource::Evidence)
+    if (known.source == AgeSource::Evidence)
         heldMs = std::max<qint64>(heldMs, known.length.count());
     if ((seen.heldMs < 0 || seen.heldBound == HeldBound::AtLeast) && heldMs > std::max<qint64>(seen.heldMs, 0)) {
         seen.heldMs = heldMs;

@@ -243,9 +243,11 @@ void DiagnosisEntryWriter::addNamedKey()
         return;
     std::optional<LockPlace> place = namedPlaceOf(*m_incident.answer, m_incident.diagnosis);
 
-    // Nothing else in the report describes a match that is no lock.
+    // Nothing else in the report describes a match that is no lock, or a held lock without a problem.
     const LockMatch first = m_incident.answer->matches.value(0);
-    if (!place && !first.key.isEmpty() && (m_isFull || (first.exists && !first.isLock)))
+    const bool isOnlyAnswer
+        = !m_isForScript && first.isHeld && m_entries.sections.isEmpty() && m_incident.answer->matches.size() == 1;
+    if (!place && !first.key.isEmpty() && (m_isFull || isOnlyAnswer || (first.exists && !first.isLock)))
         place = LockPlace(first.database, first.key);
     const FactSheet* sheet = takeSheet(place);
     if (!sheet)

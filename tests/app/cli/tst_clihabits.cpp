@@ -40,6 +40,7 @@ private Q_SLOTS:
     void connectionsAreAddedAndRemoved();
     void aProductionConnectionCanBeWritable();
     void foreignUriOptionsAreNoted();
+    void aStuckLockHasOneAgeOnATerminal();
     void listFitsTheTerminal_data();
     void listFitsTheTerminal();
     void problemsComeFirstInColor();
@@ -344,6 +345,13 @@ void CliHabitsTest::foreignUriOptionsAreNoted()
     QVERIFY(result.out.contains("lock:a"));
     QVERIFY2(result.err.contains("other clients: idle_timeout_seconds, pool_size\n"), result.err.constData());
     QCOMPARE(run(line + u" --quiet").err, QByteArray());
+}
+
+void CliHabitsTest::aStuckLockHasOneAgeOnATerminal()
+{
+    m_cli->ask({ "SET", "lock:z", token });
+    const QString text = listOnTerminal(QStringLiteral("list --stuck"), 132);
+    QVERIFY2(text.contains(u"TTL: none") && !text.contains(u"held for", Qt::CaseInsensitive), qPrintable(text));
 }
 
 void CliHabitsTest::listFitsTheTerminal_data()

@@ -77,6 +77,7 @@ private Q_SLOTS:
     void oneReadAdvisesNoReleaseForAnUnprovenAge();
     void aPreviewCountsTheWaitersOfItsRead();
     void aCounterInUseQualifiesTheRecommendation();
+    void aPresumedHoldIsExplainedOnce();
     void aLeaderWithStandbysIsHeld();
     void theMedianDiagnosisIsShortOnATerminal();
 };
@@ -196,6 +197,20 @@ void LockCardTest::aCounterInUseQualifiesTheRecommendation()
         review.setCounters(counters);
         QCOMPARE(hasCautionOrCounter(review, 0), readers != 0);
     }
+}
+
+void LockCardTest::aPresumedHoldIsExplainedOnce()
+{
+    AssessedLocks locks;
+    LockRecord lock = locks.put("lock:a", cardToken, 60'000);
+    lock.ageDoubt = AgeDoubt::Rewritten;
+    HoldEvidence evidence;
+    evidence.presumedFrom = evidence.observedUntil = evidence.heldSince = locks.clock.now();
+    lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+
+    const LockCard card = lockCard(lock, cardContextOf(locks));
+    QCOMPARE(card.warnings.size(), 1);
+    QCOMPARE(std::ranges::count(card.evidence, EvidenceTopic::Sentence, &CardEvidence::topic), 0);
 }
 
 void LockCardTest::aLeaderWithStandbysIsHeld()

@@ -22,6 +22,7 @@ private Q_SLOTS:
     void anAgeOutlastsItsCommand_data();
     void anAgeOutlastsItsCommand();
     void aReadHasTheAgeThatATraceProves();
+    void evidenceDoesNotProveADoubtedAge();
     void aLockWithoutTtlBecomesAProblem();
 
 private:
@@ -29,9 +30,12 @@ private:
     [[nodiscard]] LockInspection inspection(Milliseconds ttl, std::chrono::seconds idle) const;
     /// The age that a new command shows for this read, in whole minutes; -1 if its memory does not load, and -2 if its
     /// card and its JSON disagree. The command has just run `trace`, unless that is null.
-    [[nodiscard]] qint64 minutesShown(const LockInspection& seen, TraceReport* trace = nullptr) const;
+    [[nodiscard]] qint64 minutesShown(const LockInspection& seen, TraceReport* trace = nullptr);
+    /// A trace that ends now, and has seen the lock held throughout.
+    [[nodiscard]] TraceReport traceOf(const LockInspection& seen, Milliseconds length) const;
 
     SharedSteppedClock m_clock;
+    LockCard m_card; ///< of the latest minutesShown()
 };
 
 LockInspection MemoryClockTest::inspection(Milliseconds ttl, std::chrono::seconds idle) const
@@ -53,7 +57,24 @@ LockInspection MemoryClockTest::inspection(Milliseconds ttl, std::chrono::second
     return seen;
 }
 
-qint64 MemoryClockTest::minutesShown(const LockInspection& seen, TraceReport* trace) const
+TraceReport MemoryClockTest::traceOf(const LockInspection& seen, Milliseconds length) const
+{
+    TraceReport trace;
+    trace.isFinal = true;
+    trace.durationMs = length.count();
+    trace.startedMs = m_clock.wallNow().toMSecsSinceEpoch() - trace.durationMs;
+    TracedLock& traced = trace.locks.emplace_back();
+    traced.key = seen.key;
+    traced.database = seen.database;
+    traced.state = TracedLock::State::Held;
+    traced.heldMs = traced.observedMs = trace.durationMs;
+    traced.tokenIds = { traceTokenId(seen.token) };
+    if (seen.ttlMs >= 0)
+        traced.ttlMs = seen.ttlMs;
+    return trace;
+}
+
+qint64 MemoryClockTest::minutesShown(const LockInspection& seen, TraceReport* trace)
 {
     // The address only names the files, because memory without a watch opens no connection.
     DeploymentOptions options;
@@ -74,7 +95,8 @@ qint64 MemoryClockTest::minutesShown(const LockInspection& seen, TraceReport* tr
     memory.apply(impact);
 
     const Milliseconds held(impact.seen.heldMs);
-    const QString onCard = impactCard(impact, {}).card.fact(CardFact::HeldFor).text;
+    m_card = impactCard(impact, {}).card;
+    const QString onCard = m_card.fact(CardFact::HeldFor).text;
     return onCard.endsWith(holdAgeText({ held, HeldBound::Exact })) ? held / 1min : -2;
 }
 
@@ -110,18 +132,23 @@ void MemoryClockTest::aReadHasTheAgeThatATraceProves()
     qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
     const LockInspection seen = inspection(10h, 0s);
 
-    TraceReport trace;
-    trace.isFinal = true;
-    trace.durationMs = Milliseconds(5min).count();
-    trace.startedMs = m_clock.wallNow().toMSecsSinceEpoch() - trace.durationMs;
-    TracedLock& traced = trace.locks.emplace_back();
-    traced.key = seen.key;
-    traced.database = seen.database;
-    traced.state = TracedLock::State::Held;
-    traced.heldMs = traced.observedMs = trace.durationMs;
-    traced.tokenIds = { traceTokenId(seen.token) };
-    traced.ttlMs = seen.ttlMs;
+    TraceReport trace = traceOf(seen, 5min);
     QCOMPARE(minutesShown(seen, &trace), 5);
+}
+
+void MemoryClockTest::evidenceDoesNotProveADoubtedAge()
+{
+    const QTemporaryDir folder;
+    qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
+    QCOMPARE(minutesShown(inspection(-1ms, 30min + 10s)), 30);
+
+    m_clock.advance(20s);
+    const LockInspection seen = inspection(-1ms, 0s);
+    TraceReport trace = traceOf(seen, 10s);
+    trace.locks.first().heldMs = Milliseconds(30min + 40s).count();
+    QCOMPARE(minutesShown(seen, &trace), 30);
+    QCOMPARE(m_card.fact(CardFact::HeldFor).certainty, ValueCertainty::Estimated);
+    QCOMPARE(m_card.releaseCount, 0);
 }
 
 void MemoryClockTest::aLockWithoutTtlBecomesAProblem()

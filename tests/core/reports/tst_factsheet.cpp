@@ -99,6 +99,7 @@ private Q_SLOTS:
     void aKeyThatNeverExistedHasASheet();
     void aKeyThatIsNoLockShowsOnlyItsShape();
     void theServersEvictionsAndErrorsAreStated();
+    void theOnlyMatchOfANameHasACard();
     void aLeadHasTheSheetInPlaceOfItsHedges();
     void aBriefReportSaysEachThingOnce_data();
     void aBriefReportSaysEachThingOnce();
@@ -249,6 +250,13 @@ void FactSheetTest::theServersEvictionsAndErrorsAreStated()
 
     const QString text = incidentToText(incident, false);
     QVERIFY2(text.contains(u"   Server    evictions: 1, OOM errors: 2 (all keys, in "), qPrintable(text));
+}
+
+void FactSheetTest::theOnlyMatchOfANameHasACard()
+{
+    const QString text = sheetTerminalText(
+        diagnosedWithFacts("worker key=lock:weeklyInvoice ttl=12s renew=4s start=1s\n", true, "weekly-invoice"));
+    QVERIFY2(text.contains(u"Held  lock:weeklyInvoice\n   Holder "), qPrintable(text));
 }
 
 void FactSheetTest::aLeadHasTheSheetInPlaceOfItsHedges()
