@@ -2,6 +2,7 @@
 #include "reports/diagnosis/problemlist.h"
 
 #include "assessment/results/groupresults.h"
+#include "families/lockrole.h"
 #include "problems/incidentset.h"
 #include "problems/incidentstate.h"
 #include "problems/incidentvalues.h"
@@ -37,6 +38,18 @@ bool isLockOfEntry(const NoticedLock& lock, const ProblemListEntry& entry)
         || (entry.incident && lock.database == entry.incident->database && entry.incident->keys.contains(lock.key));
 }
 
+/// An incident and an alert each name only some of their locks, and the two samples may have none in common.
+bool isAlertOfUnnamedLocks(const Notice& alert, const RecordedIncident& incident)
+{
+    if (incident.keyCount <= incident.keys.size() || !incident.alerts.contains(alert.rule))
+        return false;
+
+    const NoticedLock& first = alert.locks.constFirst();
+    const QByteArray group = groupPatternOf(first.key);
+    const auto isOfGroup = [&group](const QByteArray& key) { return groupPatternOf(key) == group; };
+    return first.database == incident.database && std::ranges::any_of(incident.keys, isOfGroup);
+}
+
 bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
 {
     const bool isResolved = alert.state == NoticeState::Resolved;
@@ -49,6 +62,8 @@ bool isAlertOfEntry(const Notice& alert, const ProblemListEntry& entry)
         : entry.incident && entry.incident->rule == ruleName(Rule::WritesRefused);
     if (alert.locks.isEmpty())
         return isOfFailingServer && alert.rule == u"failing";
+    if (isResolved && entry.incident && isAlertOfUnnamedLocks(alert, *entry.incident))
+        return true;
     return std::ranges::any_of(alert.locks, [&entry](const NoticedLock& lock) { return isLockOfEntry(lock, entry); });
 }
 

@@ -20,6 +20,7 @@ private Q_SLOTS:
     void onlyPlainFiltersAreSearches();
     void aHoldDoesNotCoverAWait();
     void anEndedIncidentKeepsItsAlert();
+    void aLargeIncidentKeepsItsResolvedAlert();
     void anAlertStandsBesideTheLockThatItDescribes();
     void aFinishedTraceHidesNoLaterRun();
     void aRememberedProblemHidesNoLaterExpiry();
@@ -206,6 +207,29 @@ void LockChronicleTest::anEndedIncidentKeepsItsAlert()
     const QList<ProblemListEntry> entries = problemList({}, { incident, later }, { alert });
     QCOMPARE(entries.size(), 2);
     QVERIFY(entries[0].endedMs == 0 && entries[0].alerts.size() == 1 && entries[1].alerts.isEmpty());
+}
+
+void LockChronicleTest::aLargeIncidentKeepsItsResolvedAlert()
+{
+    Notice alert;
+    alert.rule = QStringLiteral("no-ttl");
+    alert.state = NoticeState::Resolved;
+    alert.sinceMs = startMs;
+    alert.changedMs = startMs + minuteMs;
+    alert.locks.emplace_back().key = "lock:job:1133";
+
+    RecordedIncident incident;
+    incident.keys = { "lock:job:1000" };
+    incident.keyCount = 200;
+    incident.startedMs = alert.sinceMs;
+    incident.endedMs = alert.changedMs;
+    QCOMPARE(problemList({}, { incident }, { alert }).size(), 2);
+
+    incident.alerts += alert.rule;
+    QCOMPARE(problemList({}, { incident }, { alert }).size(), 1);
+
+    alert.locks.first().key = "lock:mail:1133";
+    QCOMPARE(problemList({}, { incident }, { alert }).size(), 2);
 }
 
 void LockChronicleTest::anAlertStandsBesideTheLockThatItDescribes()
