@@ -169,7 +169,7 @@ void QuorumTable::applyChanges(quint16 master)
 {
     Master& own = m_masters[master];
     LockDelta delta;
-    own.store->applyStaleMarks(own.store->size()); // a vote counts only while it is confirmed
+    own.store->continueUpdates(own.store->slotCount()); // a vote counts only while it is confirmed
     own.store->takeChanges(delta);
     own.groups.resize(own.store->slotCount(), nullptr);
     for (const LockId id : delta.removed) {

@@ -5,7 +5,8 @@ namespace lockscope {
 
 namespace {
 
-constexpr qsizetype mostAnnouncedKeys = 100'000;
+/// Together, the parts have room for a full backlog of 100,000 reads.
+constexpr qsizetype mostAnnouncedKeysPerPart = 4000;
 constexpr size_t rememberedNames = 4096;
 /// How long the invalidation for a release may lag behind the read that found the key missing.
 constexpr Milliseconds invalidationLag { 10 };
@@ -14,19 +15,22 @@ constexpr Milliseconds invalidationLag { 10 };
 
 const AnnouncedHolds::Entry* AnnouncedHolds::find(QByteArrayView key) const
 {
-    if (m_entries.isEmpty())
-        return nullptr;
-    const auto found = m_entries.constFind(HashedKey::borrow(key));
-    return found == m_entries.constEnd() ? nullptr : &*found;
+    const HashedKey hashed = HashedKey::borrow(key);
+    const auto& part = m_parts[partOf(hashed)];
+    const auto found = part.constFind(hashed);
+    return found == part.constEnd() ? nullptr : &*found;
 }
 
 AnnouncedHolds::Entry& AnnouncedHolds::entryOf(QByteArrayView key)
 {
     if (Entry* entry = find(key))
         return *entry;
-    if (m_entries.size() >= mostAnnouncedKeys)
-        m_entries.clear(); // reads are far behind, which the watch reports as a gap
-    return m_entries[HashedKey(key.toByteArray())];
+
+    const HashedKey hashed(key.toByteArray());
+    auto& part = m_parts[partOf(hashed)];
+    if (part.size() >= mostAnnouncedKeysPerPart)
+        part.clear(); // reads are far behind, which the watch reports as a gap
+    return part[hashed];
 }
 
 void AnnouncedHolds::noteTouch(Entry& entry, SteadyTime now)
@@ -177,8 +181,8 @@ void AnnouncedHolds::noteHandover(QByteArrayView key)
 
 void AnnouncedHolds::forget(QByteArrayView key)
 {
-    if (!m_entries.isEmpty())
-        m_entries.remove(HashedKey::borrow(key));
+    const HashedKey hashed = HashedKey::borrow(key);
+    m_parts[partOf(hashed)].remove(hashed);
 }
 
 void AnnouncedHolds::rememberName(QByteArrayView key, FamilyId family)

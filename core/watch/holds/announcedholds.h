@@ -7,6 +7,7 @@
 
 #include <QHash>
 
+#include <array>
 #include <optional>
 #include <vector>
 
@@ -54,7 +55,7 @@ public:
     /// The known holder was replaced, with no other hold in between.
     void noteHandover(QByteArrayView key);
     void forget(QByteArrayView key);
-    void clear() { m_entries.clear(); }
+    void clear() { m_parts = {}; }
 
     /// Remembers, for a few thousand keys, that the key was a lock of this family.
     void rememberName(QByteArrayView key, FamilyId family);
@@ -79,6 +80,9 @@ private:
         FamilyId family = FamilyId::None;
     };
 
+    static constexpr size_t partCount = 31; ///< odd, because QHash selects a bucket by the low bits of the same hash
+
+    [[nodiscard]] static size_t partOf(const HashedKey& key) { return qHash(key) % partCount; }
     [[nodiscard]] const Entry* find(QByteArrayView key) const;
     [[nodiscard]] Entry* find(QByteArrayView key) { return const_cast<Entry*>(std::as_const(*this).find(key)); }
     [[nodiscard]] Entry& entryOf(QByteArrayView key);
@@ -88,7 +92,8 @@ private:
     [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 unexplainedTouches);
     void dropIfEmpty(QByteArrayView key, const Entry& entry);
 
-    QHash<HashedKey, Entry> m_entries;
+    // Growing or clearing one table of all keys would block the thread for a tenth of a second.
+    std::array<QHash<HashedKey, Entry>, partCount> m_parts;
     std::vector<Name> m_names; // direct-mapped by hash; empty until the first lock ends
 };
 

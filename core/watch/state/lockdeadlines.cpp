@@ -138,7 +138,7 @@ bool LockDeadlines::isExpected(const LockStore::Slot& slot, const KeyReading& re
 void LockDeadlines::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
 {
     if (slot.record().extras->holders) {
-        confirmUnchanged(slot, reading.receivedAt);
+        confirmUnchanged(*m_store, slot, reading.receivedAt);
     } else if (mayEndBeforeKey(slot.record()) || slot.deadline == noDeadline) {
         set(slot, { slot.deadline, slot.deadline, uncertaintyOf(slot, reading.receivedAt) });
     } else {
@@ -148,7 +148,7 @@ void LockDeadlines::confirmByTtl(LockStore::Slot& slot, const KeyReading& readin
     m_renewals.noteVerified(slot, reading.receivedAt);
 }
 
-void LockDeadlines::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
+void LockDeadlines::confirmUnchanged(LockStore& store, LockStore::Slot& slot, SteadyTime until)
 {
     const SteadyTime confirmedAt = std::min(until, slot.deadline);
     if (slot.record().state == LockState::Stale || confirmedAt <= slot.verifiedAt)
@@ -161,8 +161,8 @@ void LockDeadlines::confirmUnchanged(LockStore::Slot& slot, SteadyTime until)
     // The record follows with its next change. Copying all records now would stall a large table for seconds.
     if (!slot.record().extras->holders)
         return;
-    LockRecord& record = m_store->edit(slot);
-    m_store->touch(slot);
+    LockRecord& record = store.edit(slot);
+    store.touch(slot);
     std::vector<LockHolder> holders = *record.extras->holders;
     for (LockHolder& holder : holders) {
         if (holder.ttlMs >= 0)

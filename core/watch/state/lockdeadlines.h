@@ -41,7 +41,7 @@ public:
     /// Takes a reading that has only a TTL, for which isExpected() is true.
     void confirmByTtl(LockStore::Slot& slot, const KeyReading& reading);
     /// The server announced every change up to `until`, and none for this lock. That confirms it as a read would.
-    void confirmUnchanged(LockStore::Slot& slot, SteadyTime until);
+    static void confirmUnchanged(LockStore& store, LockStore::Slot& slot, SteadyTime until);
     /// Call before the lock leaves the table.
     void forget(const LockStore::Slot& slot);
 

@@ -144,47 +144,55 @@ void LockStore::touch(Slot& slot)
     m_changed.push_back(slot.record().id.slot);
 }
 
+void LockStore::updateAll(const WatchedPlace& place, Update update)
+{
+    // Slots that were added since the last call are newer than all postponed updates.
+    m_appliedUpdates.resize(m_slotCount, quint32(m_postponed.size()));
+    m_postponed.emplace_back([place, change = std::move(update)](LockStore& store, Slot& slot) {
+        if (place.owns(slot))
+            change(store, slot);
+    });
+
+    m_nextUpdated = 0;
+    continueUpdates(slotsUpdatedAtOnce);
+}
+
+void LockStore::continueUpdates(quint32 count)
+{
+    const size_t end = std::min(m_appliedUpdates.size(), size_t(m_nextUpdated) + count);
+    for (; m_nextUpdated < end; ++m_nextUpdated) {
+        prefetch(m_nextUpdated + prefetchDistance);
+        applyPostponed(m_nextUpdated);
+    }
+
+    if (m_nextUpdated == m_appliedUpdates.size())
+        dropPostponed();
+}
+
+void LockStore::applyPostponed(quint32 index)
+{
+    if (index >= m_appliedUpdates.size())
+        return;
+
+    for (quint32& applied = m_appliedUpdates[index]; applied < m_postponed.size(); ++applied)
+        m_postponed[applied](*this, storedSlot(index));
+}
+
+void LockStore::dropPostponed()
+{
+    m_postponed.clear();
+    m_appliedUpdates = std::vector<quint32>(); // frees the memory
+    m_nextUpdated = 0;
+}
+
 void LockStore::markStale(const WatchedPlace& place)
 {
-    for (quint32 index = 0; index < m_slotCount; ++index) {
-        prefetch(index + prefetchDistance);
-        Slot& candidate = storedSlot(index);
-        if (candidate.m_awaitsStaleMark || !place.owns(candidate) || candidate.record().state == LockState::Stale)
-            continue;
-
-        candidate.m_awaitsStaleMark = true;
-        ++m_awaitedStaleMarks;
-    }
-
-    m_nextStaleMark = 0;
-    applyStaleMarks(mostStaleMarks);
-}
-
-void LockStore::applyStaleMarks(size_t most)
-{
-    const size_t left = m_awaitedStaleMarks - std::min(m_awaitedStaleMarks, most);
-    for (; m_awaitedStaleMarks > left; ++m_nextStaleMark) {
-        prefetch(m_nextStaleMark + prefetchDistance);
-        if (Slot& candidate = storedSlot(m_nextStaleMark); candidate.m_awaitsStaleMark)
-            applyStaleMark(candidate);
-    }
-}
-
-void LockStore::applyStaleMark(Slot& slot)
-{
-    slot.m_awaitsStaleMark = false;
-    --m_awaitedStaleMarks;
-    if (slot.alive)
-        setState(slot, LockState::Stale);
+    updateAll(place, [](LockStore& store, Slot& slot) { store.setState(slot, LockState::Stale); });
 }
 
 void LockStore::forgetPasses(const WatchedPlace& place)
 {
-    for (quint32 index = 0; index < m_slotCount; ++index) {
-        prefetch(index + prefetchDistance);
-        if (Slot& candidate = storedSlot(index); place.owns(candidate))
-            candidate.pass = 0;
-    }
+    updateAll(place, [](LockStore& /*store*/, Slot& slot) { slot.pass = 0; });
 }
 
 void LockStore::remove(Slot& slot)
@@ -203,6 +211,7 @@ void LockStore::remove(Slot& slot)
 
 void LockStore::clear()
 {
+    dropPostponed();
     for (quint32 index = 0; index < m_slotCount; ++index) {
         if (slot(index).alive)
             remove(slot(index));
@@ -215,7 +224,7 @@ void LockStore::clear()
 
 void LockStore::takeChanges(LockDelta& delta)
 {
-    applyStaleMarks(mostStaleMarks);
+    continueUpdates(slotsUpdatedPerDelta);
 
     delta.reset = std::exchange(m_reset, false);
     delta.removed = std::exchange(m_removed, {});

@@ -9,6 +9,7 @@
 
 #include <array>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <span>
 #include <vector>
@@ -42,7 +43,6 @@ public:
         QExplicitlySharedDataPointer<SharedLock::Node> m_node;
         quint32 m_generation = 0; ///< survives the tenants
         bool m_isShared : 1 = false; ///< a consumer has the node: the next change makes another
-        bool m_awaitsStaleMark : 1 = false; ///< see markStale()
 
     public:
         bool alive : 1 = false;
@@ -63,12 +63,11 @@ public:
     /// Any slot below slotCount(), alive or not.
     [[nodiscard]] Slot& slot(quint32 index)
     {
-        Slot& found = storedSlot(index);
-        if (found.m_awaitsStaleMark) [[unlikely]]
-            applyStaleMark(found);
-        return found;
+        if (!m_postponed.empty()) [[unlikely]]
+            applyPostponed(index);
+        return storedSlot(index);
     }
-    /// The same, but the record's state can lag behind markStale().
+    /// The same, but the slot can lag behind updateAll().
     [[nodiscard]] const Slot& slot(quint32 index) const { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
 
     /// For a walk over all records that will be there soon: each lies somewhere else in memory.
@@ -104,13 +103,18 @@ public:
         edit(slot).state = state;
         touch(slot);
     }
-    /// Marks all locks of `place` as unconfirmed. Each mark copies a record, which for a large table would block the
-    /// thread for seconds. Locks beyond `mostStaleMarks` therefore get their marks when they are next accessed, or
-    /// from later calls of takeChanges().
+    /// May edit the slot, but must not add, remove or look up a lock. It must own all that it uses.
+    using Update = std::function<void(LockStore&, Slot&)>;
+    /// Applies `update` once to each lock that `place` has now. A large table would block the thread for seconds, so
+    /// the locks beyond `slotsUpdatedAtOnce` get their updates, in order, when they are next accessed, or from later
+    /// calls of takeChanges().
+    void updateAll(const WatchedPlace& place, Update update);
+    static constexpr quint32 slotsUpdatedAtOnce = 10'000;
+    static constexpr quint32 slotsUpdatedPerDelta = 2500;
+    /// Applies what updateAll() has postponed to the next `count` slots.
+    void continueUpdates(quint32 count);
+    /// Marks all locks of `place` as unconfirmed, through updateAll().
     void markStale(const WatchedPlace& place);
-    static constexpr size_t mostStaleMarks = 10'000; ///< for each call
-    /// Applies up to `most` of the marks that markStale() has postponed.
-    void applyStaleMarks(size_t most);
     /// Resets Slot::pass for all locks of `place`.
     void forgetPasses(const WatchedPlace& place);
     void remove(Slot& slot);
@@ -119,7 +123,7 @@ public:
 
     [[nodiscard]] bool hasChanges() const
     {
-        return m_reset || !m_changed.empty() || !m_removed.empty() || m_awaitedStaleMarks > 0;
+        return m_reset || !m_changed.empty() || !m_removed.empty() || !m_postponed.empty();
     }
     /// Fills reset, removed and changed.
     void takeChanges(LockDelta& delta);
@@ -140,7 +144,8 @@ private:
     [[nodiscard]] size_t cellOf(const Slot& slot) const;
     [[nodiscard]] quint32 takeFreeSlot();
     [[nodiscard]] Slot& storedSlot(quint32 index) { return (*m_chunks[index / chunkSize])[index % chunkSize]; }
-    void applyStaleMark(Slot& slot);
+    void applyPostponed(quint32 index);
+    void dropPostponed();
     void growIndex();
     void eraseCell(size_t position);
 
@@ -151,8 +156,9 @@ private:
     quint32 m_slotCount = 0;
     std::vector<quint32> m_changed;
     std::vector<LockId> m_removed;
-    size_t m_awaitedStaleMarks = 0;
-    quint32 m_nextStaleMark = 0; // no earlier slot awaits a mark
+    std::vector<Update> m_postponed; // oldest first
+    std::vector<quint32> m_appliedUpdates; // by slot: how many of m_postponed it has had
+    quint32 m_nextUpdated = 0; // no earlier slot awaits an update
     bool m_reset = false;
 };
 

@@ -131,14 +131,7 @@ void LockTracker::adopt(LockStore::Slot& slot)
     m_store.touch(slot);
 }
 
-void LockTracker::forgetHolderLinks()
-{
-    for (quint32 index = 0; index < m_store.slotCount(); ++index) {
-        LockStore::Slot& slot = m_store.slot(index);
-        if (owns(slot))
-            forgetHolderLink(m_store, slot);
-    }
-}
+void LockTracker::forgetHolderLinks() { m_store.updateAll(m_place, forgetHolderLink); }
 
 KeyType LockTracker::typeOf(QByteArrayView key)
 {
@@ -647,6 +640,14 @@ void LockTracker::postpone(QByteArrayView key, SteadyTime when)
 {
     if (const LockStore::Slot* slot = find(key))
         m_deadlines.postpone(*slot, when);
+}
+
+void LockTracker::confirmUnchanged(SteadyTime until, std::function<bool(QByteArrayView)> hasChanged)
+{
+    m_store.updateAll(m_place, [until, isExcluded = std::move(hasChanged)](LockStore& store, LockStore::Slot& slot) {
+        if (!isExcluded(slot.record().key))
+            LockDeadlines::confirmUnchanged(store, slot, until);
+    });
 }
 
 void LockTracker::markAllStale()

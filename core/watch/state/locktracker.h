@@ -136,8 +136,9 @@ public:
     /// it.
     bool apply(const KeyReading& reading, const ChangeHints& hints);
     Removal removeByEvent(QByteArrayView key, KeyVerb verb);
-    /// The server announced every change up to `until`, and none for this lock. That confirms it as a read would.
-    void confirmUnchanged(LockStore::Slot& slot, SteadyTime until) { m_deadlines.confirmUnchanged(slot, until); }
+    /// The server announced every change up to `until`. That confirms the other locks as a read would. `hasChanged`
+    /// tells the announced keys, and can be called after this object is gone.
+    void confirmUnchanged(SteadyTime until, std::function<bool(QByteArrayView)> hasChanged);
     /// The connection is gone: what we know is as old as that.
     void markAllStale();
     /// Treats every lock as not seen by any scan.

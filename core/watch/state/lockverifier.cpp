@@ -225,24 +225,7 @@ void LockVerifier::verifyCreated(const QByteArray& key)
     m_queue.request(key, VerifyQueue::Priority::Urgent, hints);
 }
 
-void LockVerifier::confirmUnchanged(SteadyTime until)
-{
-    LockStore& store = m_tracker.store();
-
-    // The queue is much shorter than a large table, whose keys need not be read this way.
-    std::vector<bool> hasChanged(store.slotCount());
-    for (const QByteArrayView key : m_queue.unreadChanges()) {
-        if (const LockStore::Slot* slot = m_tracker.find(key))
-            hasChanged[slot->record().id.slot] = true;
-    }
-
-    for (quint32 index = 0; index < store.slotCount(); ++index) {
-        store.prefetch(index + LockStore::prefetchDistance);
-        LockStore::Slot& slot = store.slot(index);
-        if (m_tracker.owns(slot) && !hasChanged[index])
-            m_tracker.confirmUnchanged(slot, until);
-    }
-}
+void LockVerifier::confirmUnchanged(SteadyTime until) { m_tracker.confirmUnchanged(until, m_queue.unreadChanges()); }
 
 void LockVerifier::verifyMoved(const QByteArray& key, const ChangeHints& hints, bool asking)
 {

@@ -59,14 +59,17 @@ bool VerifyQueue::hasUnreadChange(QByteArrayView key) const
     return known != m_index.constEnd() && (m_entries[*known].hints.byEvent || m_entries[*known].later.byEvent);
 }
 
-std::vector<QByteArrayView> VerifyQueue::unreadChanges() const
+std::function<bool(QByteArrayView)> VerifyQueue::unreadChanges() const
 {
-    std::vector<QByteArrayView> keys;
-    for (const quint32 index : m_index) {
-        if (const Entry& entry = m_entries[index]; entry.hints.byEvent || entry.later.byEvent)
-            keys.emplace_back(entry.reading.sample.key);
+    std::vector<size_t> hashes;
+    for (auto queued = m_index.cbegin(); queued != m_index.cend(); ++queued) {
+        if (const Entry& entry = m_entries[*queued]; entry.hints.byEvent || entry.later.byEvent)
+            hashes.push_back(qHash(queued.key()));
     }
-    return keys;
+    std::ranges::sort(hashes);
+
+    return [sorted = std::move(hashes)](
+               QByteArrayView key) { return std::ranges::binary_search(sorted, qHash(HashedKey::borrow(key))); };
 }
 
 quint32 VerifyQueue::newEntry(QByteArrayView key)

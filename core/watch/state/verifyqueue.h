@@ -88,8 +88,9 @@ public:
     [[nodiscard]] bool contains(QByteArrayView key) const;
     /// Whether the server announced a change of this key that has not been read yet.
     [[nodiscard]] bool hasUnreadChange(QByteArrayView key) const;
-    /// All keys for which hasUnreadChange() is true. The views are valid until the queue changes.
-    [[nodiscard]] std::vector<QByteArrayView> unreadChanges() const;
+    /// Returns a copy of hasUnreadChange() as it is now, which may outlive the queue. It compares only hashes, so in
+    /// very rare cases it also accepts another key.
+    [[nodiscard]] std::function<bool(QByteArrayView)> unreadChanges() const;
     [[nodiscard]] size_t backlog() const { return size_t(m_index.size()); }
     /// How many keys of this priority wait, or a few more.
     [[nodiscard]] size_t waiting(Priority priority) const { return m_queues[size_t(priority)].size(); }

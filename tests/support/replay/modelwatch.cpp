@@ -104,7 +104,7 @@ void ModelWatch::review()
         read(*key, { .routine = Routine::Announced });
     for (const SharedLock& lock : locks()) {
         if (LockStore::Slot* slot = m_tracker.find(lock->key))
-            m_tracker.confirmUnchanged(*slot, m_server.now());
+            LockDeadlines::confirmUnchanged(m_tracker.store(), *slot, m_server.now());
         auto followed = m_followed.find(lock->key);
         if (followed == m_followed.end() || followed->second.token != lock->token)
             followed

@@ -16,6 +16,7 @@ class TestLockStore : public QObject {
 private Q_SLOTS:
     void cameAndWentIsNoChange();
     void slotIsUsedAgainWithANewGeneration();
+    void postponedUpdatesReachEachEarlierLockOnce();
     void clearIsAReset();
     void agreesWithANaiveModel();
     void prefetchAcceptsAnyKeys();
@@ -75,7 +76,7 @@ void TestLockStore::slotIsUsedAgainWithANewGeneration()
 
 void TestLockStore::aLargeTableBecomesStaleInSteps()
 {
-    constexpr size_t locks = 5 * LockStore::mostStaleMarks;
+    constexpr size_t locks = 5 * LockStore::slotsUpdatedAtOnce;
     LockStore store;
     for (size_t i = 0; i < locks; ++i)
         store.insert(record(QByteArray::number(qint64(i))));
@@ -94,13 +95,44 @@ void TestLockStore::aLargeTableBecomesStaleInSteps()
     while (store.hasChanges()) {
         LockDelta delta;
         store.takeChanges(delta);
-        QVERIFY(delta.changed.size() < 3 * LockStore::mostStaleMarks);
+        QVERIFY(delta.changed.size() < 2 * LockStore::slotsUpdatedAtOnce);
         for (const SharedLock& lock : delta.changed)
             stale += lock->state == LockState::Stale ? 1 : 0;
     }
     QCOMPARE(stale, locks);
     QCOMPARE(store.find(0, "confirmed")->record().state, LockState::Held);
     QCOMPARE(store.find(1, "elsewhere")->record().state, LockState::Held);
+}
+
+void TestLockStore::postponedUpdatesReachEachEarlierLockOnce()
+{
+    constexpr quint32 locks = 3 * LockStore::slotsUpdatedAtOnce;
+    LockStore store;
+    for (quint32 i = 0; i < locks; ++i)
+        store.insert(record(QByteArray::number(i), "t"));
+
+    // This many free slots let exactly one new lock reuse a slot.
+    for (quint32 i = 0; i <= restingSlots; ++i)
+        store.remove(store.slot(locks - 1 - i));
+
+    quint32 calls = 0;
+    const auto appendToTokens = [&](char letter) {
+        store.updateAll({}, [&calls, letter](LockStore& updated, LockStore::Slot& slot) {
+            ++calls;
+            updated.edit(slot).token += letter;
+        });
+    };
+    appendToTokens('a');
+    QCOMPARE(calls, LockStore::slotsUpdatedAtOnce);
+
+    QVERIFY(store.insert(record("reused slot", "t")).record().id.slot < locks);
+    QCOMPARE(store.insert(record("new slot", "t")).record().id.slot, locks);
+    appendToTokens('b');
+    store.insert(record("last", "t"));
+
+    const QHash<QByteArray, QByteArray> later { { "reused slot", "tb" }, { "new slot", "tb" }, { "last", "t" } };
+    for (const SharedLock& lock : store.all())
+        QCOMPARE(lock->token, later.value(lock->key, "tab"));
 }
 
 void TestLockStore::clearIsAReset()

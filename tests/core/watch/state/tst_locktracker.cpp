@@ -518,7 +518,7 @@ void TestLockTracker::aConfirmationIsPublishedWithTheNextChange()
     LockDelta delta;
     tracker.store().takeChanges(delta);
     const SteadyTime heardUntil = m_clock.now() + 20s;
-    tracker.confirmUnchanged(*tracker.store().find(0, "k"), heardUntil);
+    tracker.confirmUnchanged(heardUntil, [](QByteArrayView key) { return key != "k"; });
     QVERIFY(!tracker.store().hasChanges());
     tracker.markAllStale();
     QVERIFY(tracker.store().find(0, "k")->record().verifiedAt == heardUntil);

@@ -162,9 +162,12 @@ void VerifyQueueTest::onlyAnnouncedChangesAreUnread()
     m_queue->request("changed", Priority::Normal, heard());
     m_queue->request("routine", Priority::Background, {});
 
-    const std::vector<QByteArrayView> keys = m_queue->unreadChanges();
-    QCOMPARE(keys.size(), size_t(1));
-    QCOMPARE(keys.front().toByteArray(), QByteArray("changed"));
+    const auto hasChanged = m_queue->unreadChanges();
+    m_queue->request("later", Priority::Normal, heard());
+    m_queue->cancel("changed");
+    QVERIFY(hasChanged("changed"));
+    QVERIFY(!hasChanged("routine"));
+    QVERIFY(!hasChanged("later"));
 }
 
 void VerifyQueueTest::whatIsCancelledIsNotTold()
