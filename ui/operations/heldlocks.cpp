@@ -97,13 +97,18 @@ void HeldLocks::extend(quint64 id, std::optional<Milliseconds> ttl)
 
 void HeldLocks::verify(quint64 id)
 {
-    const HeldLock* lock = find(id);
-    if (!lock || lock->state != HoldState::Held || !m_session.deployment())
+    HeldLock* lock = entry(id);
+    if (!lock || lock->state != HoldState::Held || lock->isVerifying || !m_session.deployment())
         return;
 
+    lock->isVerifying = true;
     const auto conclude = [this, id](const Result<LockInspection>& seen) {
-        const HeldLock* current = find(id);
-        const bool isStillOurs = current && current->state == HoldState::Held && !current->isReleasing;
+        HeldLock* current = entry(id);
+        if (!current)
+            return;
+
+        current->isVerifying = false;
+        const bool isStillOurs = current->state == HoldState::Held && !current->isReleasing;
         if (isStillOurs && seen && (!seen->exists || seen->token != current->grant.token))
             onLost(id, makeError(ErrorKind::NotHeld));
     };

@@ -21,6 +21,7 @@ struct HeldLock {
     bool renews = false; ///< at a third of the TTL
     bool isBusy = false; ///< an extension or a release is under way
     bool isReleasing = false;
+    bool isVerifying = false;
     HoldState state = HoldState::Held;
     SteadyTime acquiredAt {};
     SteadyTime endedAt {}; ///< meaningless while it is held
@@ -50,7 +51,8 @@ public:
     void setRenews(quint64 id, bool renews);
     /// Sets the lock's TTL, starting now. Without `ttl`, the lock gets its last TTL again.
     void extend(quint64 id, std::optional<Milliseconds> ttl = {});
-    /// Reads the lock from the server, and reports its loss if the hold is gone. Writes nothing.
+    /// Reads the lock from the server, and reports its loss if the hold is gone. Writes nothing, and does nothing
+    /// while an earlier read is under way.
     void verify(quint64 id);
     void release(quint64 id);
     /// Also what is just being taken; what only waits for a lock stops. allReleased() follows.

@@ -23,7 +23,7 @@ namespace {
 constexpr int longestLostKey = 120;
 /// How long the row of an own lock stays after its end. A selected row stays longer.
 constexpr Milliseconds endedOwnRowTime { 5000 };
-constexpr Milliseconds ownRowCleanupInterval { 1000 };
+constexpr Milliseconds ownLockReviewInterval { 1000 };
 
 LockEnd endOfOwnLock(HoldState state)
 {
@@ -63,8 +63,9 @@ OwnLockControl::OwnLockControl(
     , m_box(new OwnLockBox(held))
 {
     details.setOwnControls(m_box);
-    m_cleanup.setInterval(ownRowCleanupInterval);
-    connect(&m_cleanup, &QTimer::timeout, this, &OwnLockControl::forgetEnded);
+    m_review.setInterval(ownLockReviewInterval);
+    connect(&m_review, &QTimer::timeout, this, &OwnLockControl::verifyUnwatched);
+    connect(&m_review, &QTimer::timeout, this, &OwnLockControl::forgetEnded);
 
     connect(&held, &HeldLocks::changed, this, &OwnLockControl::updateRow);
     connect(&held, &HeldLocks::lost, this, &OwnLockControl::showLoss);
@@ -88,8 +89,8 @@ void OwnLockControl::updateRow(quint64 id)
 
     if (m_details.lock() && m_details.lock()->id == pinnedIdOf(id))
         m_details.updateLock(model->record(pinnedIdOf(id)));
-    if (lock && lock->state != HoldState::Held && !m_cleanup.isActive())
-        m_cleanup.start();
+    if (lock && !m_review.isActive())
+        m_review.start();
 }
 
 // A list of the past must not contain locks of the present.
@@ -99,6 +100,19 @@ void OwnLockControl::followMoment()
         updateRow(lock.id);
     if (!m_held.locks().empty())
         m_table.model()->settle();
+}
+
+// The list reports a loss at once only if it is live and contains the lock.
+void OwnLockControl::verifyUnwatched()
+{
+    const bool isLive = m_context.session.status().listening != ListenMode::Polling;
+    const PinnedRows& pinned = m_table.model()->rows().pinned();
+    for (const HeldLock& lock : m_held.locks()) {
+        const qsizetype row = pinned.rowOf(pinnedIdOf(lock.id));
+        const bool isListed = row >= 0 && pinned.watchedId(row).isValid();
+        if (!isListed || !isLive)
+            m_held.verify(lock.id);
+    }
 }
 
 void OwnLockControl::forgetEnded()
@@ -114,8 +128,8 @@ void OwnLockControl::forgetEnded()
 
     for (const quint64 id : std::as_const(outdated))
         m_held.forget(id);
-    if (m_held.heldCount() == qsizetype(m_held.locks().size()))
-        m_cleanup.stop();
+    if (m_held.locks().empty())
+        m_review.stop();
 }
 
 // The controls act on one lock, which must be both the highlighted one and the one in the details.

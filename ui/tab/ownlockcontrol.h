@@ -33,6 +33,7 @@ private:
     void showControls();
     void showLoss(quint64 id);
     void selectNext();
+    void verifyUnwatched();
     void forgetEnded();
     [[nodiscard]] quint64 controlledLock() const; ///< 0: none
 
@@ -41,7 +42,7 @@ private:
     const TableControl& m_table;
     LockDetailsPanel& m_details;
     OwnLockBox* m_box;
-    QTimer m_cleanup;
+    QTimer m_review; // runs while there are own locks
 };
 
 } // namespace lockscope

@@ -30,6 +30,7 @@ private Q_SLOTS:
     void aGroupSkipsThem();
     void noRowMovesUnderThePointer();
     void theShortcutVisitsEachOfThem();
+    void aLossIsReportedWithoutTheList();
     void presentationHidesTokensAndButtons();
     void aPausedOrderIsNamed();
     void aBusyKeyKeepsOneRowInASearch_data();
@@ -207,6 +208,21 @@ void PinnedLocksTest::theShortcutVisitsEachOfThem()
 
     QVERIFY(triggerRowAction(m_ui->window, nullptr, u"Release all"_s));
     QTRY_COMPARE(m_ui->fake->lockCount(), 2);
+}
+
+void PinnedLocksTest::aLossIsReportedWithoutTheList()
+{
+    HeldLocks* own = m_ui->window.heldLocks();
+    const quint64 listed = acquire("job:2");
+    QVERIFY(settle());
+
+    own->add({ .key = "job:unwatched", .token = "mine", .ttl = 1h, .validUntil = steadyNow() + 1h }, false);
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(m_ui->window).contains(u"You have lost the lock job:unwatched"), 30'000);
+    QCOMPARE(own->find(listed)->state, HoldState::Held);
+
+    m_view->setPaused(true);
+    m_ui->fake->remove("job:2");
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(m_ui->window).contains(u"You have lost the lock job:2"), 30'000);
 }
 
 void PinnedLocksTest::presentationHidesTokensAndButtons()

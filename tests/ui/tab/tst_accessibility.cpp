@@ -428,6 +428,8 @@ void AccessibilityTest::keysActOnTheHighlightedOwnLock()
     grant.key = "held:mine";
     grant.ttl = grant.validity = 60s;
     grant.validUntil = SystemClock::instance().now() + 60s;
+    grant.token = "mine";
+    fixture.fake->put(grant.key, grant.token, grant.ttl);
     fixture.window.heldLocks()->add(grant, false);
 
     QTest::keyClick(fixture.window.view(), Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
