@@ -287,10 +287,21 @@ void ProblemList::open(const ProblemLine& line)
         sendLockRequest(*this, LockRequest::Action::History, line.subject());
 }
 
+// The list and the details must not show another lock behind the dialog.
+void ProblemList::release(const ProblemLine& line)
+{
+    const LockSubject subject = line.subject();
+    const int chosen = row(&line);
+
+    clearSelection();
+    setCurrentRow(chosen, QItemSelectionModel::ClearAndSelect);
+    sendLockRequest(*this, LockRequest::Action::Release, subject);
+}
+
 void ProblemList::press(const ProblemLine& line, ProblemButton button)
 {
     if (button == ProblemButton::ForceRelease)
-        sendLockRequest(*this, LockRequest::Action::Release, line.subject());
+        release(line);
     else if (button == ProblemButton::TestLock)
         sendLockRequest(*this, LockRequest::Action::Test, line.subject());
     else if (button == ProblemButton::Diagnose)

@@ -72,6 +72,7 @@ private:
     [[nodiscard]] int mostLines() const { return m_areLeadsExpanded ? 10 : 6; } ///< further lines scroll
     [[nodiscard]] int shownHeight() const;
     void open(const ProblemLine& line);
+    void release(const ProblemLine& line);
     void press(const ProblemLine& line, ProblemButton button);
     /// The whole fold line is a button, for which this returns ProblemButton::None.
     [[nodiscard]] std::optional<ProblemButton> buttonAt(const QPoint& point) const;
