@@ -2,6 +2,7 @@
 #include "locktable/columncontents.h"
 
 #include "common/figure.h"
+#include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
 
 #include <QScrollBar>
@@ -63,29 +64,40 @@ void ColumnContents::measure()
 
     if (!m_widths.isEmpty())
         m_sinceMeasured.start();
-    if (hasGrown)
+
+    const bool isGrouped = static_cast<const LockTableModel*>(m_view->model())->rows().sections().isGrouped();
+    if (std::exchange(m_hasGroups, isGrouped) != isGrouped || hasGrown)
         Q_EMIT changed();
 }
 
 bool ColumnContents::measureRow(int row)
 {
-    // The text of a group or a search result spans several columns.
     const auto* model = static_cast<const LockTableModel*>(m_view->model());
+    if (const ListSection* group = model->rows().groupAt(row)) {
+        const bool hasLongerName = measureText(LockColumn::Key, model->groupRows().name(*group));
+        const QString verdict = model->groupRows().verdict(*group);
+        return (!verdict.isEmpty() && measureText(LockColumn::State, verdict)) || hasLongerName;
+    }
+
+    // The text of a search result spans all columns.
     if (!model->recordAt(row) && !model->briefAt(row))
         return false;
 
     bool hasGrown = false;
-    const QFontMetrics metrics = m_view->fontMetrics();
-    for (const LockColumn column : measuredLockColumns) {
-        const QString text = model->index(row, int(column)).data().toString();
-        // The advance is rounded, and a text that lacks a fraction of a pixel is elided.
-        const int width = text.isEmpty() || text == unknownFigure() ? 0 : metrics.horizontalAdvance(text) + 1;
-        if (width > m_widths.value(int(column), -1)) {
-            m_widths.insert(int(column), width);
-            hasGrown = true;
-        }
-    }
+    for (const LockColumn column : measuredLockColumns)
+        hasGrown = measureText(column, model->index(row, int(column)).data().toString()) || hasGrown;
     return hasGrown;
+}
+
+bool ColumnContents::measureText(LockColumn column, const QString& text)
+{
+    // The advance is rounded, and a text that lacks a fraction of a pixel is elided.
+    const int width = text.isEmpty() || text == unknownFigure() ? 0 : m_view->fontMetrics().horizontalAdvance(text) + 1;
+    if (width <= m_widths.value(int(column), -1))
+        return false;
+
+    m_widths.insert(int(column), width);
+    return true;
 }
 
 } // namespace lockscope

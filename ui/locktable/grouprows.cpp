@@ -69,6 +69,13 @@ QString GroupRows::name(const ListSection& section) const
     return tr("(other groups)");
 }
 
+QString GroupRows::verdict(const ListSection& section) const
+{
+    const GroupTrend* trend = trendOf(section.group);
+    const bool hasProblem = trend && trend->problem && trend->urgency > Urgency::WorthChecking;
+    return hasProblem ? problemTitle(*trend->problem, trend->urgency).toLower() : QString();
+}
+
 QString GroupRows::rateText(const ActivityTrend& activity) const
 {
     const std::optional<double> rate = !m_period.isSet()

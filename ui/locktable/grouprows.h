@@ -30,6 +30,7 @@ public:
         const ListGroup& group) const; ///< null unless it is a lock group with a trend
     [[nodiscard]] const ActivityTrend* activityOf(const ListGroup& group) const; ///< null if it has no timeline
     [[nodiscard]] QString name(const ListSection& section) const;
+    [[nodiscard]] QString verdict(const ListSection& section) const; ///< empty without a problem
     [[nodiscard]] QString status(const ListSection& section) const; ///< `9 held · 2.7/s · usually 4.0 s`
     [[nodiscard]] QString details(const ListSection& section) const; ///< in paragraphs
     [[nodiscard]] QVariant data(const ListSection& section, LockColumn column, int role) const;

@@ -33,6 +33,7 @@ constexpr std::array defaultTableColumns { LockColumn::State, LockColumn::Key, L
 /// In a narrow table these are left out, in this order.
 constexpr std::array dispensableColumns { LockColumn::Family, LockColumn::Held, LockColumn::Owner };
 constexpr int squeezedCharacters = 8; // of key and token
+constexpr int hostAndPidCharacters = 24;
 constexpr int extraTextCharacters = 36; // that key, holder and token need beyond their least widths
 /// Follows the columns since the list has replaced the tree. Earlier versions ignore it.
 constexpr quint8 knowsTokenColumn = 1;
@@ -311,6 +312,29 @@ void LockTableLayout::fit()
     if (m_view->viewport()->width() - others < leastWidth(key))
         return squeeze();
     m_header->resizeSection(key, m_view->viewport()->width() - others);
+    widenHolder();
+}
+
+/// A long holder takes the room that the key does not use, and then shortens the token to its usual width.
+void LockTableLayout::widenHolder()
+{
+    constexpr int holder = int(LockColumn::Owner);
+    if (!isShown(holder) || m_sizedByHand.contains(holder))
+        return;
+
+    const auto growTo = [this](int width, int giver, int keptWidth) {
+        const int pixels = std::min(width - m_header->sectionSize(holder), m_header->sectionSize(giver) - keptWidth);
+        if (pixels <= 0)
+            return;
+        m_header->resizeSection(giver, m_header->sectionSize(giver) - pixels);
+        m_header->resizeSection(holder, m_header->sectionSize(holder) + pixels);
+    };
+
+    // The status of a group begins in this column, and can use any room.
+    const int needed = m_contents->textWidth(LockColumn::Owner).value_or(0) + 2 * LockCellDelegate::margin;
+    growTo(m_contents->hasGroups() ? widestSection : needed, int(LockColumn::Key), wantedKeyWidth());
+    if (!m_sizedByHand.contains(int(LockColumn::Token)))
+        growTo(needed, int(LockColumn::Token), charactersWide(lockColumnSpec(LockColumn::Token).window.usual));
 }
 
 int LockTableLayout::shortage() const
@@ -372,7 +396,8 @@ void LockTableLayout::squeeze()
     m_header->resizeSection(key, std::max(least, roomOfKey()));
 }
 
-/// The columns with room to spare give way first, then the token, then the key, and the holder last.
+/// The columns with room to spare give way first, then the token, then a holder's details, then the key, and the
+/// holder's name last.
 void LockTableLayout::giveWay(int missing)
 {
     QList<int> others;
@@ -387,7 +412,8 @@ void LockTableLayout::giveWay(int missing)
     missing -= shrink(others, missing);
     missing -= shrink(token, missing);
     const int keyRoom = wantedKeyWidth() - leastWidth(int(LockColumn::Key));
-    shrink(holder, std::max(missing - keyRoom, 0));
+    const int holderDetails = wantedWidth(int(LockColumn::Owner)) - charactersWide(hostAndPidCharacters);
+    shrink(holder, std::max({ std::min(missing, holderDetails), missing - keyRoom, 0 }));
 }
 
 /// Takes up to `pixels` from the wanted widths, in proportion to what each section can spare. Returns how many.
@@ -482,7 +508,6 @@ int LockTableLayout::wantedWidth(int section) const
         return usual;
 
     // Short holders leave their room to the token.
-    constexpr int hostAndPidCharacters = 24;
     return std::min(usual, std::max(*longest + 2 * LockCellDelegate::margin, charactersWide(hostAndPidCharacters)));
 }
 

@@ -62,6 +62,7 @@ private:
     void giveWay(int missing);
     int shrink(const QList<int>& sections, int pixels);
     void squeeze();
+    void widenHolder();
 
     QTableView* m_view;
     QHeaderView* m_header;

@@ -81,17 +81,6 @@ void paintGroupLane(
         trends.span(), activity, showsVerdicts);
 }
 
-/// The name begins at the Key column and the status at the next one, as far as the timeline leaves them room.
-QRect groupNameRect(const WideRow& row)
-{
-    const QRect& rect = row.rect;
-    const int afterArrow = groupArrowRect(rect).right();
-    const auto atPercent = [&rect](int percent) { return rect.left() + rect.width() * percent / 100; };
-    const int left = std::max(afterArrow, std::min(row.keyCell.left() + wideRowMargin, atPercent(26)));
-    const int right = std::clamp(row.keyCell.right(), atPercent(36), atPercent(44));
-    return { QPoint(left, rect.top()), QPoint(right, rect.bottom()) };
-}
-
 void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& model, const ListSection& section)
 {
     const QRect& rect = row.rect;
@@ -103,7 +92,7 @@ void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& 
     const QRect arrow = groupArrowRect(rect);
     const QRect lane = groupLaneRect(rect);
     const QRect name = groupNameRect(row);
-    const int statusLeft = name.right() + wideRowMargin;
+    const int statusLeft = name.right() + 1 + wideRowMargin;
     int statusRight = (lane.isEmpty() ? rect.right() : lane.left()) - wideRowMargin;
 
     if (const ActivityTrend* activity = groups.activityOf(section.group); activity && !lane.isEmpty()) {
@@ -120,10 +109,8 @@ void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& 
     const QColor tone = hasProblem ? colors.tone(urgencyTone(trend->urgency)) : isQuiet ? colors.warning : colors.muted;
     paintWideRowText(painter, { QPoint(statusLeft, rect.top()), QPoint(statusRight, rect.bottom()) },
         groups.status(section), color(tone), Qt::ElideRight);
-    if (hasProblem && trend->problem) {
-        paintWideRowText(painter, { arrow.topRight(), QPoint(name.left() - wideRowMargin, rect.bottom()) },
-            problemTitle(*trend->problem, trend->urgency).toLower(), color(tone), Qt::ElideRight);
-    }
+    paintWideRowText(painter, { arrow.topRight(), QPoint(name.left() - wideRowMargin, rect.bottom()) },
+        groups.verdict(section), color(tone), Qt::ElideRight);
 }
 
 void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)
@@ -142,6 +129,18 @@ void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, 
 QRect groupArrowRect(const QRect& row)
 {
     return { row.topLeft(), QSize(wideRowMargin + LockCellDelegate::glyphSpace, row.height()) };
+}
+
+QRect groupNameRect(const WideRow& row)
+{
+    constexpr int narrowestName = 60; // pixels
+    const QRect& rect = row.rect;
+    const auto atPercent = [&rect](int percent) { return rect.left() + rect.width() * percent / 100; };
+
+    const int left
+        = std::max(groupArrowRect(rect).right(), std::min(row.keyCell.left() + wideRowMargin, atPercent(33)));
+    const int right = std::max(left + narrowestName, std::min(row.keyCell.right(), atPercent(50)));
+    return { QPoint(left, rect.top()), QPoint(right, rect.bottom()) };
 }
 
 QRect groupLaneRect(const QRect& row)

@@ -26,6 +26,9 @@ struct WideRow {
     QColor selectedText {}; ///< the text color of a selected row; invalid for any other
 };
 
+/// The part of a group's row that shows its name: the Key column, unless that leaves the status after it no room.
+[[nodiscard]] QRect groupNameRect(const WideRow& row);
+
 /// Paints over the row's background, and paints nothing for the row of a lock.
 void paintWideRow(QPainter& painter, const WideRow& area, const LockTableModel& model, int row);
 

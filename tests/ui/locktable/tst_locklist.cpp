@@ -155,6 +155,7 @@ private Q_SLOTS:
     void initTestCase();
     void threeProblemsLeaveRoomForFifteenLocks();
     void aUuidIsWholeOnALargeScreen();
+    void groupRowsFollowTheColumns();
     void aProblemSelectsItsLocks();
     void detailsWrapALongKey();
     void leadsFoldIntoOneLine();
@@ -174,6 +175,7 @@ private Q_SLOTS:
     void newProblemsAreInSightUnderARestingPointer();
     void tooManyLocksAreRefusedWithAReason();
     void aNewLineLeavesNoBlankFrame();
+    void aLongHolderIsNotCutBesideAWideToken();
     void holdersAreReadableBesideTheDetails();
     void aHolderHasARateAndATimeline();
     void enterInAnEmptySearchFocusesTheList();
@@ -246,6 +248,22 @@ void LockListTest::aUuidIsWholeOnALargeScreen()
     ui.keepPictures(u"list-1080"_s);
 }
 
+void LockListTest::groupRowsFollowTheColumns()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    groupList(ui.window, ListGrouping::LockGroup);
+    const auto isNameInKeyColumn = [&ui] {
+        const QRect cell = ui.view->visualRect(ui.model->index(0, int(LockColumn::Key)));
+        const QRect row(0, cell.top(), ui.view->viewport()->width(), cell.height());
+        return groupNameRect({ .rect = row, .keyCell = cell }) == cell.adjusted(LockCellDelegate::margin, 0, 0, 0);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isNameInKeyColumn(), listPatience);
+
+    ui.shell.resize(1920, 1080);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.view->width() > 1280 && isNameInKeyColumn(), listPatience);
+}
+
 void LockListTest::aProblemSelectsItsLocks()
 {
     const ListWindow ui;
@@ -258,7 +276,11 @@ void LockListTest::aProblemSelectsItsLocks()
     QCOMPARE(ui.releasedKeys(), worst);
 
     clickMainAction(ui.window, problemRowOf(ui.window, "import:lock"));
+    QCOMPARE(ui.view->currentLock(), ui.fake->lock("import:lock")->id);
     QCOMPARE(ui.releasedKeys(false), QByteArrayList { "import:lock" });
+    clickMainAction(ui.window, problemRowOf(ui.window, "billing:lock"));
+    QCOMPARE(ui.view->currentLock(), ui.fake->lock("billing:lock")->id);
+    QCOMPARE(ui.releasedKeys(false), QByteArrayList { "billing:lock" });
 
     // Neither a filter nor a collapsed group keeps the lock out of sight.
     groupList(ui.window, ListGrouping::LockGroup);
@@ -308,7 +330,7 @@ void LockListTest::leadsFoldIntoOneLine()
     const int line = ProblemLine::heightFor(list.fontMetrics());
     list.refresh();
     QCOMPARE(list.sizeHint().height(), line);
-    QVERIFY2(spokenText(list.line(0)).contains(u"16 unverified groups"), qPrintable(spokenText(list.line(0))));
+    QVERIFY2(spokenText(list.line(0)).contains(u"16 groups"), qPrintable(spokenText(list.line(0))));
 
     list.choose();
     QTest::keyClick(&list, Qt::Key_Return);
@@ -732,6 +754,21 @@ void LockListTest::aNewLineLeavesNoBlankFrame()
     const QImage first = list.viewport()->grab().toImage();
     list.doItemsLayout();
     QCOMPARE(first, list.viewport()->grab().toImage());
+}
+
+void LockListTest::aLongHolderIsNotCutBesideAWideToken()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    const QString holder = u"transfer-worker-b · 64d3b46a · thread 1057"_s;
+    LockRecord lock = *ui.fake->lock("lock:order:10");
+    lock.extras.set(&LockExtras::owner, holder);
+    ui.fake->putRecord(lock);
+    ui.window.filterBar()->setText(u"lock:order:1"_s);
+
+    const auto room = [&ui] { return ui.view->columnWidth(int(LockColumn::Owner)) - 2 * LockCellDelegate::margin; };
+    QTRY_VERIFY2(ui.view->fontMetrics().horizontalAdvance(holder) <= room(), qPrintable(QString::number(room())));
+    QCOMPARE(ui.view->horizontalHeader()->length(), ui.view->viewport()->width());
 }
 
 void LockListTest::holdersAreReadableBesideTheDetails()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/translations.h"
+#include "common/style/characterwidth.h"
 #include "connections/passwordform.h"
 #include "families/familyregistry.h"
 #include "locktable/familydelegate.h"
@@ -311,6 +312,16 @@ void FrameTest::columnsFitTheirContents()
     put("lock:c", "redis-py", waitedFor);
     QTRY_VERIFY(
         !view->isColumnHidden(int(LockColumn::Waiters)) && room(LockColumn::Owner) > widthOf("billing-worker-7"));
+
+    // A holder's address gives way to a key that is cut.
+    const QByteArray addressed = "billing-worker-7 (10.0.0.5:40312)";
+    waitedFor.extras.set(&LockExtras::owner, QString::fromLatin1(addressed));
+    put("lock:d", "redis-py", waitedFor);
+    table.resize(2400, 600);
+    QTRY_VERIFY(room(LockColumn::Owner) > widthOf(addressed));
+    table.resize(1000, 600);
+    QTRY_VERIFY(room(LockColumn::Key) < widthOf(key));
+    QVERIFY(room(LockColumn::Owner) <= 24 * characterWidth(view->fontMetrics()));
 }
 
 void FrameTest::theStatusItemNamesEachGap_data()
