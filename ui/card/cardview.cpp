@@ -2,6 +2,7 @@
 #include "card/cardview.h"
 
 #include "base/errortext.h"
+#include "base/text/cellwidth.h"
 #include "card/factrows.h"
 #include "card/stepbox.h"
 #include "common/livetext.h"
@@ -31,6 +32,29 @@ QList<FactRows::Row> factRowsOf(const LockCard& card)
     for (const CardFact fact : cardFacts)
         rows.append({ cardFactLabel(fact), card.fact(fact) });
     return rows;
+}
+
+/// A card without a holder has only its evidence to explain the verdict, but that must not push the next step out of
+/// sight.
+qsizetype unfoldedEvidenceCount(const LockCard& card)
+{
+    constexpr int longestUnfoldedCells = 200; // as much room as the five facts take
+    const auto first = std::ranges::find(card.evidence, true, &CardEvidence::isDecisive);
+    if (first == card.evidence.end() || !card.fact(CardFact::Holder).text.isEmpty())
+        return 0;
+    if (card.next.text.isEmpty())
+        return card.evidence.size();
+    return cellWidth(first->text) <= longestUnfoldedCells ? 1 : 0;
+}
+
+/// The texts that are not tab stops.
+QString spokenCardDescription(const LockCard& card)
+{
+    QStringList lines { capitalized(card.reason) };
+    lines += card.warnings;
+    lines += card.next.text;
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
 
 bool describesSameHold(const LockCard& one, const LockCard& other)
@@ -213,18 +237,20 @@ void CardView::showHeading()
     showCardText(m_reason, capitalized(m_card.reason));
     if (const QString name = tr("%1: %2").arg(m_card.verdict, m_card.title()); name != accessibleName())
         setAccessibleName(name);
+    if (const QString description = spokenCardDescription(m_card); description != accessibleDescription())
+        setAccessibleDescription(description);
 }
 
 void CardView::showEvidence()
 {
-    // A card without a holder has only its evidence to explain the verdict.
-    const bool showsDecisive = m_card.fact(CardFact::Holder).text.isEmpty();
+    const qsizetype mostUnfolded = unfoldedEvidenceCount(m_card);
     const QStringList valueLabels { factLabel(FactPart::Stored), factLabel(FactPart::Related) };
     QList<FactRows::Row> decisive;
     std::array<QList<FactRows::Row>, 2> folded;
     for (const CardEvidence& line : std::as_const(m_card.evidence)) {
         const Fold fold = valueLabels.contains(line.label) ? Fold::Value : Fold::Evidence;
-        (showsDecisive && line.isDecisive ? decisive : folded.at(size_t(fold))).append({ line.label, { line.text } });
+        const bool isUnfolded = line.isDecisive && decisive.size() < mostUnfolded;
+        (isUnfolded ? decisive : folded.at(size_t(fold))).append({ line.label, { line.text } });
     }
     for (const CardStep& step : std::as_const(m_card.furtherSteps)) {
         if (step.action != StepAction::ForceRelease && step.declaration.isEmpty())

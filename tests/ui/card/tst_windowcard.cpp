@@ -114,8 +114,11 @@ private Q_SLOTS:
     void cleanup() { Presentation::instance().setOn(false); }
     void everyPageShowsTheSameShortCard();
     void aScreenReaderReadsTheFactsOnTheWayToTheButton();
+    void aScreenReaderReadsWarningsAndAStepWithoutAButton();
     void theButtonTargetsWhatTheCardDescribes();
+    void eachStepButtonOpensItsPage();
     void aWarningIsNeverFolded();
+    void evidenceLeavesRoomForTheNextStep();
     void aFoldRemembersBeingOpened();
     void ownControlsReplaceTheNextStep();
     void aLargeSelectionIsNotDescribedOnEveryFrame();
@@ -187,6 +190,19 @@ void WindowCardTest::aScreenReaderReadsTheFactsOnTheWayToTheButton()
 
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Space);
     QCOMPARE(takeReleasedKeys(tab), QByteArrayList { stuckKey(0) });
+}
+
+void WindowCardTest::aScreenReaderReadsWarningsAndAStepWithoutAButton()
+{
+    Settings settings = Settings::inMemory();
+    CardView view(settings, nullptr);
+    LockCard card { .verdict = u"Blocking"_s, .warnings = { u"Taken over."_s } };
+    card.reason = u"the lock does not change hands"_s;
+    card.next.text = u"Check the holder's log."_s;
+    view.showCard(card, {});
+
+    QCOMPARE(QAccessible::queryAccessibleInterface(&view)->text(QAccessible::Description),
+        u"The lock does not change hands\nTaken over.\nCheck the holder's log."_s);
 }
 
 void WindowCardTest::theButtonTargetsWhatTheCardDescribes()
@@ -268,6 +284,35 @@ void WindowCardTest::noLabelIsCut()
     check(u"incident"_s);
 }
 
+void WindowCardTest::eachStepButtonOpensItsPage()
+{
+    const auto live = windowWithStuckLocks(1);
+    DeploymentTab& tab = *live->window;
+    QTRY_COMPARE_WITH_TIMEOUT(tab.summary().tally.problems, 1, patience);
+
+    // The tab's own cards would replace the step with that of their lock.
+    CardView view(live->settings, &tab);
+    const auto click = [&view](StepAction action, const QString& text) {
+        LockCard card;
+        card.next.action = action;
+        view.showCard(card, { .locks = { { stuckKey(0), 1 } } });
+        QPushButton* button = buttonIn(view, text);
+        if (button)
+            button->click();
+        return button != nullptr;
+    };
+
+    QVERIFY(click(StepAction::CheckServer, u"Check the server"_s));
+    QCOMPARE(tab.pages().current(), ActionId::ShowServer);
+
+    QVERIFY(click(StepAction::Diagnose, u"Trace…"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(tab, u"Start trace"_s), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(allText(*live->part<StoryPage>()).contains(QString::fromLatin1(stuckKey(0))), patience);
+
+    QVERIFY(click(StepAction::TestLock, u"Test this lock"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(tab.pages().current(), ActionId::ShowStressLab, patience);
+}
+
 void WindowCardTest::aWarningIsNeverFolded()
 {
     Settings settings = Settings::inMemory();
@@ -280,6 +325,26 @@ void WindowCardTest::aWarningIsNeverFolded()
     QVERIFY(visibleText(view).contains(card.warnings.first()));
     QCOMPARE(view.findChild<QLabel*>(u"warnings"_s)->textFormat(), Qt::PlainText);
     QVERIFY(!visibleText(view).contains(u"export"));
+}
+
+void WindowCardTest::evidenceLeavesRoomForTheNextStep()
+{
+    Settings settings = Settings::inMemory();
+    CardView view(settings, nullptr);
+    LockCard card { .verdict = u"Lease too short"_s,
+        .evidence = { { u"Evidence"_s, u"The holders overlapped. "_s, true }, { u"Clients"_s, u"report-a"_s, true } } };
+    view.showCard(card, {});
+    QVERIFY(visibleText(view).contains(u"report-a"));
+
+    card.next.text = u"Raise the TTL."_s;
+    view.showCard(card, {});
+    QVERIFY(visibleText(view).contains(u"overlapped") && !visibleText(view).contains(u"report-a"));
+
+    card.evidence.first().text = card.evidence.first().text.repeated(15);
+    view.showCard(card, {});
+    QVERIFY(!visibleText(view).contains(u"overlapped"));
+    view.findChild<QToolButton*>(u"evidenceFold"_s)->setChecked(true);
+    QVERIFY(visibleText(view).contains(u"overlapped") && visibleText(view).contains(u"report-a"));
 }
 
 void WindowCardTest::aFoldRemembersBeingOpened()
