@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/linkmessage.h"
 
+#include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "common/locktext.h"
 #include "common/widgets/messagestrip.h"
@@ -59,6 +60,14 @@ void showMissingMasters(MessageStrip& strip, const WatchStatus& status)
         reasons.join(QLatin1Char('\n')));
 }
 
+/// Some managed services never offer subscriptions. The status item names the change detection that replaces them.
+bool lacksOnlySubscriptions(const WatchStatus& status)
+{
+    const bool hasFallback = status.listening == ListenMode::Polling || status.listening == ListenMode::Tracking;
+    return status.link == LinkState::Ready && hasFallback && status.error
+        && troubleOf(*status.error) == Trouble::CommandMissing && status.error->command.endsWith("SUBSCRIBE");
+}
+
 } // namespace
 
 void showLinkMessage(MessageStrip& strip, const WatchStatus& status)
@@ -73,7 +82,7 @@ void showLinkMessage(MessageStrip& strip, const WatchStatus& status)
             LinkMessage::tr("Changes made since %1 may be missing. Rescanning…").arg(wallTimeText(status.gapSinceMs)));
     else if (!status.troubles.isEmpty())
         strip.showTroubles(status.error ? status.troubles + QList { *status.error } : status.troubles);
-    else if (status.error)
+    else if (status.error && !lacksOnlySubscriptions(status))
         strip.showError(*status.error);
     else
         strip.clear();

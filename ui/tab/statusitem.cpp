@@ -101,6 +101,8 @@ QString statusItemTip(const WatchStatus& status, const QString& user, SteadyTime
 
     if (status.link == LinkState::Ready)
         lines += { listenText(status), listenReason(status) };
+    if (status.error)
+        lines += diagnose(*status.error).what;
     lines += blindSpotTexts(status);
     lines += eventCountTexts(status);
 

@@ -15,6 +15,7 @@ class TroublesTest final : public QObject {
 private Q_SLOTS:
     void anEmptyReplicaIsNotComplete();
     void refusedWritesAreToldBeforeTheAct();
+    void aServerWithoutSubscriptionsNeedsNoBanner();
     void whatIsMendedIsGone();
     void anAddressThatLeadsFurtherIsFollowed();
     void aMissingRightIsThatOfThisUser();
@@ -55,6 +56,26 @@ void TroublesTest::refusedWritesAreToldBeforeTheAct()
     });
     QTRY_VERIFY(shown(fixture).contains(QStringLiteral("CONFIG SET stop-writes-on-bgsave-error no")));
     QVERIFY(shown(fixture).contains(QStringLiteral("memory is full")));
+}
+
+void TroublesTest::aServerWithoutSubscriptionsNeedsNoBanner()
+{
+    WindowFixture fixture;
+    const auto refuse = [&fixture](const QByteArray& command) {
+        fixture.fake->changeStatus([&command](WatchStatus& status) {
+            Error missing = makeTrouble(Trouble::CommandMissing, {}, {});
+            missing.command = command;
+            status.error = missing;
+            status.listening = ListenMode::Polling;
+        });
+    };
+
+    refuse("SCAN");
+    QTRY_VERIFY(shown(fixture).contains(u"SCAN"));
+
+    refuse("PSUBSCRIBE");
+    QTRY_VERIFY(fixture.window.findChild<StatusItem*>()->toolTip().contains(u"PSUBSCRIBE"));
+    QTRY_VERIFY(!shown(fixture).contains(u"is not available on this server"));
 }
 
 void TroublesTest::whatIsMendedIsGone()
