@@ -39,6 +39,35 @@ constexpr int sideBySideWidth = 900; // in a narrower page, the entry is below t
 constexpr std::chrono::milliseconds searchPause { 250 };
 constexpr qint64 hourMs = 3'600'000;
 
+struct AuditColumnWidth {
+    AuditColumn id;
+    int characters;
+    int growth = 0; ///< percent of the page's width beyond compactAuditCharacters
+};
+
+constexpr int compactAuditCharacters = 200;
+constexpr AuditColumnWidth auditColumnWidths[] = {
+    { AuditColumn::Time, 24 },
+    { AuditColumn::Who, 14, 4 },
+    { AuditColumn::Action, 15, 4 },
+    { AuditColumn::Key, 24, 26 },
+    { AuditColumn::Token, 13 },
+    { AuditColumn::Outcome, 16, 8 },
+    { AuditColumn::Reason, 24, 24 },
+    { AuditColumn::Server, 10 },
+};
+
+/// Applies only the difference, which preserves the widths that the user has dragged.
+void growAuditColumns(QTableView& view, int oldPageWidth, int pageWidth)
+{
+    const int compactWidth = compactAuditCharacters * characterWidth(view.fontMetrics());
+    for (const AuditColumnWidth& column : auditColumnWidths) {
+        const auto extraAt = [&](int width) { return std::max(width - compactWidth, 0) * column.growth / 100; };
+        if (const int change = extraAt(pageWidth) - extraAt(oldPageWidth); change != 0)
+            view.setColumnWidth(int(column.id), view.columnWidth(int(column.id)) + change);
+    }
+}
+
 } // namespace
 
 AuditWindow::AuditWindow(const Session& session, const QString& auditFile, QWidget* parent)
@@ -99,6 +128,8 @@ void AuditWindow::showEvent(QShowEvent* event)
 void AuditWindow::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
+    growAuditColumns(*m_view, std::exchange(m_fittedWidth, width()), width());
+
     const Qt::Orientation orientation = width() < sideBySideWidth ? Qt::Vertical : Qt::Horizontal;
     if (orientation == m_splitter->orientation() && event->oldSize().isValid())
         return;
@@ -173,11 +204,8 @@ void AuditWindow::buildView()
     QHeaderView* header = m_view->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     const int character = characterWidth(m_view->fontMetrics());
-    for (const auto& [column, characters] :
-        { std::pair(AuditColumn::Time, 24), std::pair(AuditColumn::Who, 14), std::pair(AuditColumn::Action, 15),
-            std::pair(AuditColumn::Key, 24), std::pair(AuditColumn::Token, 13), std::pair(AuditColumn::Outcome, 16),
-            std::pair(AuditColumn::Reason, 24), std::pair(AuditColumn::Server, 10) })
-        header->resizeSection(int(column), character * characters);
+    for (const AuditColumnWidth& column : auditColumnWidths)
+        header->resizeSection(int(column.id), character * column.characters);
     header->setStretchLastSection(true);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setWordWrap(true);

@@ -100,6 +100,7 @@ private:
     qint64 m_batch = 0; // whose entries are listed; 0: all entries, with one row for each batch
     qint64 m_wantedId = 0; // to be selected when it has come
     bool m_restoreWanted = false; // and then to be restored
+    int m_fittedWidth = 0; // of the page, when the columns last followed it
 };
 
 } // namespace lockscope

@@ -39,6 +39,7 @@ private Q_SLOTS:
     void init();
     void anEmptyLogSaysSo();
     void entriesAreShownNewestFirst();
+    void keyAndReasonGetTheRoomOfAWidePage();
     void filtersNarrow();
     void anEntryTellsEverything();
     void theVerdictIsClear();
@@ -129,6 +130,21 @@ void AuditWindowTest::entriesAreShownNewestFirst()
     QCOMPARE(window.model()->index(0, int(AuditColumn::Outcome)).data().toString(), QStringLiteral("released"));
     QCOMPARE(window.model()->index(2, int(AuditColumn::Action)).data().toString(), QStringLiteral("Writes enabled"));
     QTRY_VERIFY(says(window, QStringLiteral("3 entries")) || says(window, QStringLiteral("3 entry")));
+}
+
+void AuditWindowTest::keyAndReasonGetTheRoomOfAWidePage()
+{
+    const Session session;
+    AuditWindow window(session, file());
+    const auto width = [&window](AuditColumn column) { return window.view()->columnWidth(int(column)); };
+    const int usual = width(AuditColumn::Key);
+
+    window.show();
+    window.resize(2000, 700);
+    QTRY_VERIFY(width(AuditColumn::Key) > usual && width(AuditColumn::Reason) > usual);
+
+    window.resize(900, 700);
+    QTRY_COMPARE(width(AuditColumn::Key), usual);
 }
 
 void AuditWindowTest::filtersNarrow()
