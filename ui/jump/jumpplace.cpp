@@ -10,6 +10,8 @@
 #include <QPointer>
 #include <QSet>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -68,6 +70,18 @@ QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry&
             place.detail = preferences->statusTip();
     }
     return places;
+}
+
+void addPlacesOfSelection(QList<JumpPlace>& places, QMenu* rowMenu)
+{
+    QList<JumpPlace> offered;
+    QSet<const QAction*> seen;
+    addPlacesIn(rowMenu, QCoreApplication::translate("lockscope::Guide", "Selected row"), offered, seen);
+
+    for (const JumpPlace& place : std::as_const(offered)) {
+        if (place.isEnabled && std::ranges::count(std::as_const(places), place.title, &JumpPlace::title) == 0)
+            places += place;
+    }
 }
 
 } // namespace lockscope

@@ -42,5 +42,7 @@ struct JumpScope {
 
 /// Everything that the menus offer at this moment, in their order, and then the commands that are in no menu.
 [[nodiscard]] QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry& registry);
+/// Adds the commands of the selected row's menu whose names `places` lacks, such as Release.
+void addPlacesOfSelection(QList<JumpPlace>& places, QMenu* rowMenu);
 
 } // namespace lockscope

@@ -199,6 +199,8 @@ void DeploymentTab::search(const QString& text)
 void DeploymentTab::openGoTo(JumpScope scope)
 {
     scope.places += placesInMenus(m_menus, *m_registry);
+    if (view()->isVisible()) // on another page, the command would act on a row that the user cannot see
+        addPlacesOfSelection(scope.places, findChild<RowControl*>()->menu());
     m_guide->ask(scope);
 }
 

@@ -9,12 +9,14 @@
 #include "locktable/filterbar.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
+#include "operations/heldlocks.h"
 #include "ui/memorysecretstore.h"
 #include "ui/windowfixture.h"
 
 #include <QClipboard>
 #include <QLineEdit>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
@@ -29,6 +31,7 @@ private Q_SLOTS:
     void aKeyIsTwoStrokesAway();
     void aFilteredLockIsShown();
     void everyActionIsFoundWithItsKey();
+    void theSelectedRowsCommandsAreFound();
     void aHolderIsFound();
     void aKeyInNoListIsAskedOfTheServer();
     void aRowThatComesLaterIsSelected();
@@ -102,6 +105,21 @@ void GuideTest::everyActionIsFoundWithItsKey()
         QVERIFY2(
             row->text(2).contains(action->shortcut().toString(QKeySequence::NativeText)), qPrintable(row->text(2)));
     }
+}
+
+void GuideTest::theSelectedRowsCommandsAreFound()
+{
+    WindowFixture fixture;
+    fixture.fake->put("lock:mine", "mine", 1h);
+    HeldLocks* own = fixture.window.heldLocks();
+    own->add({ .key = "lock:mine", .token = "mine", .ttl = 1h, .validUntil = steadyNow() + 1h }, false);
+    fixture.action(ActionId::ShowHoldings)->trigger();
+
+    JumpDialog* dialog = openJump(fixture);
+    QVERIFY(rowOf(dialog, QStringLiteral("Test this lock")));
+    type(dialog, QStringLiteral("release"));
+    QTest::keyClick(dialog->findChild<QLineEdit*>(QStringLiteral("jumpEdit")), Qt::Key_Return);
+    QTRY_COMPARE(own->heldCount(), 0);
 }
 
 void GuideTest::aHolderIsFound()
