@@ -111,7 +111,7 @@ void BatchRestoreDialog::build()
     auto* form = new QFormLayout;
     form->addRow(tr("&Reason (required):"), m_reason);
     auto* buttons = addParts(new QHBoxLayout, { { m_obstacle, 1 }, m_stop, m_restore, m_close });
-    QLabel* server = textLabel(tr("Server: %1").arg(m_session.deployment()->title()), this);
+    QLabel* server = textLabel(tr("Server: %1").arg(m_session.serverTitle()), this);
     makeBold(server);
     auto* layout = new QVBoxLayout(this);
     layout->addWidget(server);

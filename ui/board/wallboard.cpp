@@ -127,7 +127,7 @@ void WallBoard::showPicture()
 {
     const WatchStatus& status = m_session.status();
     const Deployment* deployment = m_session.deployment();
-    m_title->setText(deployment ? presentable(deployment->title()) : QString());
+    m_title->setText(deployment ? presentable(m_session.serverTitle()) : QString());
     const QString since = status.gapSinceMs > 0 ? wallTimeText(status.gapSinceMs).section(u'.', 0, 0) : QString();
     const Health health = deployment ? healthOf(status) : Health::Disconnected;
     switch (health) {

@@ -29,6 +29,13 @@ Session::Session(QObject* parent)
     connect(&Presentation::instance(), &Presentation::changed, this, &Session::tellStatus);
 }
 
+QString Session::serverTitle() const
+{
+    if (!m_deployment)
+        return {};
+    return m_deployment->isSandbox() ? tr("Demo") : m_deployment->title();
+}
+
 void Session::setDeployment(Deployment* deployment)
 {
     m_deployment = deployment;

@@ -41,6 +41,8 @@ public:
     explicit Session(QObject* parent = nullptr);
 
     [[nodiscard]] Deployment* deployment() const { return m_deployment; } ///< null: none
+    /// Empty without a deployment. The window calls a sandbox that it watches the demo.
+    [[nodiscard]] QString serverTitle() const;
     /// At present, as far as presentation mode lets it be seen.
     [[nodiscard]] const WatchStatus& status() const { return m_status; }
 

@@ -19,8 +19,8 @@ CautionBox::CautionBox(ReleaseCaution caution, QWidget* parent)
 {
     const bool isNoLock = caution == ReleaseCaution::MayBeNoLock;
     setObjectName(isNoLock ? QStringLiteral("cautionNoLock") : QStringLiteral("cautionNoWayBack"));
-    m_yes->setText(
-        isNoLock ? tr("This key is a lock: release it any&way") : tr("Release even thou&gh this cannot be undone"));
+    m_yes->setText(isNoLock ? tr("This key is a lock: force-release it any&way")
+                            : tr("Force-release even thou&gh this cannot be undone"));
     makeParagraph(m_reason);
     makeBold(m_reason);
     addParts(flushLayout<QVBoxLayout>(this, 4), { m_reason, m_yes });

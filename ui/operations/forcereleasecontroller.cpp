@@ -143,8 +143,8 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
         : QList<DeadlockExit>();
     auto* release
         = new LockRelease(*m_session.deployment(), std::move(review), { .isWatched = true, .isBulk = true }, this);
-    const ForceReleaseDialog::Options options { m_session.deployment()->title(), m_selection.count(),
-        m_selection.leftCount(), m_selection.limit(), m_selection.limitFaults().join(QLatin1Char('\n')), entries,
+    const ForceReleaseDialog::Options options { m_session.serverTitle(), m_selection.count(), m_selection.leftCount(),
+        m_selection.limit(), m_selection.limitFaults().join(QLatin1Char('\n')), entries,
         m_session.deployment()->writeAccess().environment,
         [deployment = QPointer(m_session.deployment())](const AskRequest& request) {
             return deployment ? deployment->askHolder(request)

@@ -92,7 +92,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     , m_more(new QToolButton(this))
     , m_act(new ActChoice(this))
     , m_commandBox(new CommandBox(this))
-    , m_anyToken(new QCheckBox(tr("Release &even if the holder changes"), this))
+    , m_anyToken(new QCheckBox(tr("Force-release &even if the holder changes"), this))
     , m_cautions({ new CautionBox(ReleaseCaution::MayBeNoLock, this), new CautionBox(ReleaseCaution::NoWayBack, this) })
     , m_missing(new QLabel(this))
     , m_progress(new QProgressBar(this))
@@ -126,7 +126,7 @@ void ForceReleaseDialog::build(const Options& options)
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(6);
-    m_progress->setAccessibleName(tr("Releasing"));
+    m_progress->setAccessibleName(tr("Force-releasing"));
     m_progress->hide();
     m_heading->addOmissions(options.coverage, review());
     buildLimit(options);
@@ -183,7 +183,7 @@ void ForceReleaseDialog::buildLimit(const Options& options)
 
 void ForceReleaseDialog::fillArea()
 {
-    m_area->setAccessibleName(tr("Lock to release"));
+    m_area->setAccessibleName(tr("Lock to force-release"));
     m_area->setMinimumHeight(m_list ? 2 * fontMetrics().height() : 100);
     auto* layout = flushLayout<QVBoxLayout>(m_area->widget());
     layout->addWidget(m_card);
@@ -463,13 +463,13 @@ QString ForceReleaseDialog::missing() const
         return tr("Select the connection to close");
     const ReleaseCandidate& lock = review().at(0);
     if (review().count() == 1 && review().forecast(0).outcome == ReleaseOutcome::HolderChanged)
-        return tr("The holder has changed. Release the new holder's lock, or cancel.");
+        return tr("The holder has changed. Select the new holder, or cancel.");
     if (review().count() == 1 && lock.look == ReleaseCandidate::Look::Failed)
         return tr("The lock could not be read");
     if (const ReleaseForecast expected = review().forecast(0); review().count() == 1 && expected.error)
         return expected.error->detail;
     if (m_tally.locks == 0)
-        return tr("Nothing to release");
+        return tr("Nothing to force-release");
     if (m_tally.lacksYes)
         return tr("Acknowledge the warning above first");
     return {}; // the labels of the fields say what they need
@@ -520,7 +520,7 @@ QString ForceReleaseDialog::progressText() const
         return tr("Checking for the next holder…");
     if (m_release.step() != LockRelease::Step::Sending)
         return {};
-    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(m_tally.targets) : tr("Releasing\u2026");
+    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(m_tally.targets) : tr("Force-releasing\u2026");
 }
 
 void ForceReleaseDialog::refreshProgress()

@@ -19,7 +19,7 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     , m_model(new ReleaseListModel(review, names, this))
 {
     using enum ReleaseListModel::Column;
-    setAccessibleName(tr("Locks to release. Clear a check box to skip a lock."));
+    setAccessibleName(tr("Locks to force-release. Clear a check box to skip a lock."));
     setModel(m_model);
     setUniformRowHeights(true);
     setAlternatingRowColors(true);

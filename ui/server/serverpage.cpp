@@ -285,7 +285,7 @@ void ServerPage::refresh()
     for (const NodeStatus& node : status.nodes)
         nodes.append(node.name);
     const QString address = nodes.isEmpty() ? unknownFigure() : nodes.join(QStringLiteral(", "));
-    m_title->setText(m_session.deployment() ? m_session.deployment()->title() : tr("Not connected"));
+    m_title->setText(m_session.deployment() ? m_session.serverTitle() : tr("Not connected"));
     set(Address, tr("%1, db %2").arg(address).arg(status.database));
     set(Name, serverNameText(status, m_report));
     set(Role, serverRoleText(status, m_report));

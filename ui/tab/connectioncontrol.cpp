@@ -186,7 +186,7 @@ void ConnectionControl::showTitle()
     const Deployment* deployment = m_context.session.deployment();
     QString title = tr("Lockscope");
     if (deployment)
-        title = presentable(deployment->title()) + QStringLiteral(" – ") + title;
+        title = presentable(m_context.session.serverTitle()) + QStringLiteral(" – ") + title;
     else if (!m_recording.isEmpty())
         title = QFileInfo(m_recording).fileName() + QStringLiteral(" – ") + title;
     if (deployment && !choice.savedName.isEmpty())

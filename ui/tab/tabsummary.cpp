@@ -59,7 +59,7 @@ TabSummary summarizeTab(const Session& session, const ConnectionChoice& choice, 
     }
     const Deployment* deployment = session.deployment();
     summary.name = nameOfTab(choice);
-    summary.address = deployment ? presentable(deployment->title()) : QString();
+    summary.address = deployment ? presentable(session.serverTitle()) : QString();
     summary.environment = choice.environment;
     summary.health = healthOf(session.status());
     const bool isLive = summary.health == TabHealth::Live;

@@ -358,7 +358,7 @@ void ActionTargetsTest::theNextHolderNeedsANewChoice()
     QVERIFY(!buttonIn(*dialog(), u"Force-release"_s)->isEnabled());
     keepPicture(*dialog(), u"changed-%1"_s.arg(int(hadHold)));
 
-    buttonIn(*dialog(), u"Release the new holder"_s)->click();
+    buttonIn(*dialog(), u"Select the new holder"_s)->click();
     reason->setText(u"stuck as well"_s);
     QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*dialog(), u"Force-release"_s)->isEnabled(), releasePatience);
     QTest::keyClick(reason, Qt::Key_Return, Qt::ControlModifier);

@@ -183,7 +183,7 @@ void ForceReleaseDialogTest::changedHolderCanBeAdopted()
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
     QVERIFY(visibleText().contains(QStringLiteral("The holder has changed")));
     QVERIFY(!visibleText().contains(QStringLiteral("confirm again")));
-    QTest::mouseClick(button(QStringLiteral("Release the new holder's lock")), Qt::LeftButton);
+    QTest::mouseClick(button(QStringLiteral("Select the new holder")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().allLooked());
     // It is a new case: what was shown and said of the one before is gone.
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
@@ -280,7 +280,7 @@ void ForceReleaseDialogTest::goneMeanwhile()
     QTRY_VERIFY(m_dialog->review().allLooked());
     giveReason();
     QVERIFY(!button(QStringLiteral("Force-release"))->isEnabled());
-    QVERIFY(visibleText().contains(QStringLiteral("Nothing to release")));
+    QVERIFY(visibleText().contains(QStringLiteral("Nothing to force-release")));
 }
 
 void ForceReleaseDialogTest::unreadableCanBeLookedAtAgain()

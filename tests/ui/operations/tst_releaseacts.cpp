@@ -323,7 +323,7 @@ void ReleaseActsTest::anAdoptedHolderStaysChosen()
     m_fake->changeSilently("lock:a", "token-of-another");
     openFor({ "lock:a" });
     QTRY_VERIFY(m_dialog->review().allLooked());
-    QTest::mouseClick(button(QStringLiteral("Release the new holder's lock")), Qt::LeftButton);
+    QTest::mouseClick(button(QStringLiteral("Select the new holder")), Qt::LeftButton);
     confirm();
     QTRY_VERIFY(m_dialog->review().finished());
     QCOMPARE(m_fake->forceReleases().first().targets.first().expectedToken, QByteArray("token-of-another"));

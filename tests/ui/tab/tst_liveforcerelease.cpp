@@ -9,6 +9,7 @@
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
 #include "support/testsupport.h"
+#include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
 #include <QHeaderView>
@@ -70,6 +71,7 @@ void LiveForceReleaseTest::filterSortSelectRelease()
     QVERIFY(dialog);
     QTRY_VERIFY_WITH_TIMEOUT(dialog->review().allLooked(), 10000);
     QCOMPARE(dialog->review().at(0).look, ReleaseCandidate::Look::Same);
+    QVERIFY(visibleText(*dialog).contains(u"Server: Demo"));
     QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("its holder is dead"));
     const auto buttons = dialog->findChildren<QPushButton*>();
     const auto release = std::find_if(buttons.begin(), buttons.end(),
