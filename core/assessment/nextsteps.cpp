@@ -553,8 +553,10 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
         = problem.remembered ? rememberedSteps(problem, target, size) : observedSteps(problem, target, size);
     // A declaration silences the problem, so it stays the last resort.
     const bool endsWithDeclaration = !steps.isEmpty() && !steps.constLast().declaration.isEmpty();
-    if (const QString setting = librarySettingAdvice(problem); !setting.isEmpty())
-        steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), { setting, {} });
+    if (const QString setting = librarySettingAdvice(problem); !setting.isEmpty()) {
+        const NextStep step { .text = setting, .command = {}, .namesCause = isLibrarySettingTheCause(problem) };
+        steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), step);
+    }
 
     for (NextStep& step : steps) {
         const bool isPlainAdvice = step.action == StepAction::None && step.declaration.isEmpty();

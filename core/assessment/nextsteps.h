@@ -37,6 +37,7 @@ struct NextStep {
     QString warning {}; ///< what must stay beside the command when it is copied; may be empty
     QString declaration {}; ///< lines for families.conf; may be empty
     StepAction action = StepAction::None;
+    bool namesCause = false; ///< even a brief report shows the step
 };
 /// What to do, in order. A release command names at most `batchSize` locks. The times of `problem` must be those of
 /// the system clock.

@@ -47,6 +47,13 @@ QString librarySettingAdvice(const Problem& problem)
     return isStuck && !problem.locks.empty() ? settingForStuckHold(*problem.locks.front(), habits) : QString();
 }
 
+bool isLibrarySettingTheCause(const Problem& problem)
+{
+    const LockRecord* lock = problem.locks.empty() ? nullptr : &*problem.locks.front();
+    const bool wasTtlRemoved = lock && !lock->hasDeadline() && certainHabitsOf(*lock).alwaysSetsTtl;
+    return wasTtlRemoved || problem.kind == ProblemKind::LeaseTooShort || problem.rule == Rule::RepeatedRun;
+}
+
 QString ttlSettingAdvice(const QString& setting) { return SettingText::tr("The TTL is set with %1.").arg(setting); }
 
 } // namespace lockscope

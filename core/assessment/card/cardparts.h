@@ -62,6 +62,7 @@ struct CardStep {
     QString command {}; ///< valid as printed; may be empty
     QString commandWarning {}; ///< must stay beside `command`; may be empty
     QString declaration {}; ///< lines for families.conf; may be empty
+    bool namesCause = false; ///< even a brief report shows the step
 
     friend bool operator==(const CardStep&, const CardStep&) = default;
 };

@@ -80,6 +80,18 @@ QString signOfLifeNote(const JudgedHold& hold)
     return (verdict.wasRenewed ? CardWords::tr("renewed %1 ago") : CardWords::tr("last active %1 ago")).arg(quiet);
 }
 
+QString silenceNote(const JudgedHold& hold)
+{
+    const Assessment& verdict = hold.verdict;
+    const QString sign = signOfLifeNote(hold);
+    if (!verdict.haveRenewalsStopped)
+        return joinedCardNotes({ CardWords::tr("silent"), sign });
+
+    const bool isStopDated = !sign.isEmpty() && verdict.wasRenewed && !verdict.isLastSignEstimated;
+    return isStopDated ? CardWords::tr("stopped renewing %1 ago").arg(evidenceAgeText(verdict.quietFor))
+                       : joinedCardNotes({ CardWords::tr("stopped renewing"), sign });
+}
+
 QString connectionNote(const JudgedHold& hold, const SuppliedFacts& supplied)
 {
     std::optional<bool> isConnected = supplied.isConnected;
@@ -112,10 +124,8 @@ void addHolderStatus(CardValue& value, const JudgedHold& hold, const SuppliedFac
         value.note = goneNote(hold);
         value.noteTone = CardTone::Critical;
     } else if (verdict.liveness == Liveness::Silent) {
-        const QString silence
-            = verdict.haveRenewalsStopped ? CardWords::tr("stopped renewing") : CardWords::tr("silent");
         value.note = joinedCardNotes(
-            { connectionNote(hold, supplied), silence, signOfLifeNote(hold), CardWords::tr("may still be working") });
+            { connectionNote(hold, supplied), silenceNote(hold), CardWords::tr("may still be working") });
         value.noteTone = verdict.isWarning() ? CardTone::Warning : CardTone::Muted;
     } else {
         value.note = joinedCardNotes({ connectionNote(hold, supplied), signOfLifeNote(hold) });
@@ -302,8 +312,10 @@ CardValue waitersValue(const HoldFacts& counted)
 {
     CardValue value = unknownCardValue();
     if (counted.isOnlyRefused()) {
-        value = { CardWords::tr("none seen"), ValueCertainty::AtLeast,
-            CardWords::tr("≥ %n attempts refused", nullptr, pluralCount(std::max<qint64>(counted.refusals, 1))),
+        // The count includes earlier traces, unlike that of the clients' commands.
+        const QString refused
+            = CardWords::tr("≥ %n attempts refused", nullptr, pluralCount(std::max<qint64>(counted.refusals, 1)));
+        value = { CardWords::tr("none seen"), ValueCertainty::AtLeast, CardWords::tr("%1 during the hold").arg(refused),
             CardTone::Warning };
     } else if (counted.waiters > 0) {
         const QString count = QString::number(counted.waiters);

@@ -128,8 +128,9 @@ void addCardSteps(LockCard& card, const Problem& problem, const CardContext& con
     const bool showsCommands = context.disclosure != Disclosure::Nothing;
     for (const QList<NextStep> steps = nextSteps(problem, context.target, context.batchSize);
          const NextStep& step : steps) {
-        card.furtherSteps.append({ step.text.chopped(step.warning.size()).trimmed(), step.action,
-            showsCommands ? step.command : QString(), showsCommands ? step.warning : QString(), step.declaration });
+        card.furtherSteps.append(
+            { step.text.chopped(step.warning.size()).trimmed(), step.action, showsCommands ? step.command : QString(),
+                showsCommands ? step.warning : QString(), step.declaration, step.namesCause });
 
         // Releasing one lock is enough to break a cycle.
         if (step.action == StepAction::ForceRelease)

@@ -131,7 +131,9 @@ QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card)
     const bool hasRoomForDeclaration = m_entries.sections.size() < 2;
     const qsizetype omitted = further.removeIf([&](const CardStep& step) {
         releases += step.action == StepAction::ForceRelease ? 1 : 0;
-        return !m_isForScript || releases > 1 || (!step.declaration.isEmpty() && !hasRoomForDeclaration);
+        if (!m_isForScript)
+            return !step.namesCause;
+        return releases > 1 || (!step.declaration.isEmpty() && !hasRoomForDeclaration);
     });
 
     QList<CardLine> lines = cardStepLines(card, CardDetail::Full);
@@ -219,6 +221,12 @@ void DiagnosisEntryWriter::addLead(const GroupSummary& lead)
     const FactSheet* sheet = isAboutKey ? takeSheet(LockPlace(lead.database, lead.keys.first())) : nullptr;
     const CardContext context = contextOf(sheet, entryDetail(), lead.keys.size() > 1);
     LockCard card = leadCard(lead, sheet ? sheet->hold : SharedLock(), context);
+
+    // The length of a hold explains why its waiters gave up.
+    for (CardEvidence& line : card.evidence) {
+        if (line.topic == EvidenceTopic::Endings && lead.lead.cause == LeadCause::GaveUp)
+            line.isDecisive = true;
+    }
 
     // The facts let the reader weigh the lead. Without any, the other explanation takes their place.
     const bool hasFacts = !descriptionOf(card).isEmpty();

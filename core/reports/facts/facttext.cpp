@@ -195,6 +195,8 @@ QString clientsSummaryText(const QList<KeyAccess>& accesses)
 
     // A rare command can be the cause, so each is at least named.
     otherCommands.removeDuplicates();
+    for (qsizetype i = 0; i < texts.size(); ++i)
+        otherCommands.removeAll(groups.at(i).command);
     if (!otherCommands.isEmpty())
         texts += FactWords::tr("also %1").arg(factsWithCommas(otherCommands));
     return factsWithSemicolons(texts);

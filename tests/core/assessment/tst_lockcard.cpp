@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/card/holdvalues.h"
 #include "assessment/card/lockcard.h"
 #include "families/declared/familyfile.h"
 #include "operations/inspect/inspectionrecord.h"
@@ -78,6 +79,7 @@ private Q_SLOTS:
     void aPreviewCountsTheWaitersOfItsRead();
     void aCounterInUseQualifiesTheRecommendation();
     void aPresumedHoldIsExplainedOnce();
+    void aNoteNamesItsPeriod();
     void aLeaderWithStandbysIsHeld();
     void theMedianDiagnosisIsShortOnATerminal();
 };
@@ -211,6 +213,25 @@ void LockCardTest::aPresumedHoldIsExplainedOnce()
     const LockCard card = lockCard(lock, cardContextOf(locks));
     QCOMPARE(card.warnings.size(), 1);
     QCOMPARE(std::ranges::count(card.evidence, EvidenceTopic::Sentence, &CardEvidence::topic), 0);
+}
+
+void LockCardTest::aNoteNamesItsPeriod()
+{
+    AssessedLocks locks;
+    JudgedHold hold { &locks.put("lock:a", cardToken, 60'000), {} };
+    Assessment& verdict = hold.verdict;
+    verdict.liveness = Liveness::Silent;
+    verdict.haveRenewalsStopped = verdict.wasRenewed = true;
+    verdict.heldFor = 50s;
+    verdict.quietFor = 20s;
+    verdict.lastSign = locks.clock.now() - verdict.quietFor;
+    QCOMPARE(holderValue({ &hold, 1 }, cardContextOf(locks)).note, u"stopped renewing 20 s ago; may still be working");
+
+    verdict.isContended = true;
+    verdict.waiters = 1;
+    verdict.waiting = 0;
+    verdict.refusals = 14;
+    QCOMPARE(waitersValue(verdict).note, u"≥ 14 attempts refused during the hold");
 }
 
 void LockCardTest::aLeaderWithStandbysIsHeld()

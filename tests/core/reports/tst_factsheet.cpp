@@ -100,6 +100,8 @@ private Q_SLOTS:
     void aKeyThatIsNoLockShowsOnlyItsShape();
     void theServersEvictionsAndErrorsAreStated();
     void theOnlyMatchOfANameHasACard();
+    void aTerminalShowsWhatDecidesTheCase();
+    void aSummaryOfClientsNamesACommandOnce();
     void aLeadHasTheSheetInPlaceOfItsHedges();
     void aBriefReportSaysEachThingOnce_data();
     void aBriefReportSaysEachThingOnce();
@@ -257,6 +259,35 @@ void FactSheetTest::theOnlyMatchOfANameHasACard()
     const QString text = sheetTerminalText(
         diagnosedWithFacts("worker key=lock:weeklyInvoice ttl=12s renew=4s start=1s\n", true, "weekly-invoice"));
     QVERIFY2(text.contains(u"Held  lock:weeklyInvoice\n   Holder "), qPrintable(text));
+}
+
+void FactSheetTest::aTerminalShowsWhatDecidesTheCase()
+{
+    const QString impatient = sheetTerminalText(
+        diagnosedWithFacts("worker key=lock:session:7 ttl=30s work=3s pause=17s start=7s\n"
+                           "worker key=lock:session:7 ttl=30s work=1s retry=50ms patience=300ms pause=20s start=8s\n",
+            true));
+    QVERIFY2(impatient.contains(u"   Endings ") && impatient.contains(u"released after"), qPrintable(impatient));
+
+    const QString persisted = sheetTerminalText(
+        diagnosedWithFacts("send at=-90m HINCRBY lock:import 8743c9c0-0795-4907-87fd-6c719a6b4586:1 1\n", true));
+    QVERIFY2(persisted.contains(u"This library always sets a TTL"), qPrintable(persisted));
+}
+
+void FactSheetTest::aSummaryOfClientsNamesACommandOnce()
+{
+    KeyActivity activity;
+    for (const QString& command : { u"HDEL"_s, u"HMGET"_s, u"HSET"_s, u"HSETNX"_s, u"HDEL"_s }) {
+        KeyAccess& access = activity.accesses.emplace_back();
+        access.command = command;
+        access.count = 1;
+    }
+    activity.accesses.last().outcomes.back() = 1;
+
+    FactSheet sheet;
+    sheet.activity = activity;
+    const QString text = factText(sheet, FactPart::Clients);
+    QVERIFY2(text.count(u"HDEL") == 1 && text.contains(u"also HSETNX"), qPrintable(text));
 }
 
 void FactSheetTest::aLeadHasTheSheetInPlaceOfItsHedges()
