@@ -151,4 +151,15 @@ SteadyTime oldWithoutTtlFrom(const LockRecord& record)
     return record.heldSince() + (isConnected ? threshold::oldWithoutTtlIfConnected : threshold::oldWithoutTtl);
 }
 
+bool hasAgedWithoutTtl(const LockRecord& record, SteadyTime now)
+{
+    const auto hasReached = [&](Milliseconds age) {
+        const auto isReachedSince
+            = [&](SteadyTime start) { return record.verifiedAt < start + age && start + age <= now; };
+        return isReachedSince(record.heldSince()) || isReachedSince(record.surelyHeldSince());
+    };
+    return !record.hasDeadline()
+        && (hasReached(threshold::oldWithoutTtl) || hasReached(threshold::oldWithoutTtlIfConnected));
+}
+
 } // namespace lockscope

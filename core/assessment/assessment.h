@@ -51,5 +51,8 @@ inline constexpr int lowestBlockingScore = 90;
 
 /// When a lock without a TTL begins to count as abandoned; SteadyTime::max() if it never does.
 [[nodiscard]] SteadyTime oldWithoutTtlFrom(const LockRecord& record);
+/// Whether a lock without a TTL has reached an age that can change its verdict since the record was verified. The
+/// list then needs a newer record, or it would lag behind the problems. Cheap.
+[[nodiscard]] bool hasAgedWithoutTtl(const LockRecord& record, SteadyTime now);
 
 } // namespace lockscope

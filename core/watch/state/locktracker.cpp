@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/locktracker.h"
 
+#include "assessment/assessment.h"
 #include "base/heap.h"
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
@@ -458,7 +459,7 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
 void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
 {
     slot.verifiedAt = at;
-    const bool isOld = at - slot.record().verifiedAt > verifiedRefresh;
+    const bool isOld = at - slot.record().verifiedAt > verifiedRefresh || hasAgedWithoutTtl(slot.record(), at);
     if (isOld || !slot.isShared())
         m_store.edit(slot);
     if (isOld)

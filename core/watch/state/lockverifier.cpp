@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/lockverifier.h"
 
+#include "assessment/assessment.h"
 #include "families/heuristics/plainfamily.h"
 
 #include <algorithm>
@@ -390,7 +391,8 @@ void LockVerifier::verifyInTurn()
 bool LockVerifier::isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const
 {
     const LockState state = slot.record().state;
-    const bool isAtRest = m_nonLocks.isHeard() && (state == LockState::Held || state == LockState::NoTtl);
+    const bool isAtRest = m_nonLocks.isHeard() && (state == LockState::Held || state == LockState::NoTtl)
+        && !hasAgedWithoutTtl(slot.record(), now);
     return now - slot.verifiedAt > (isAtRest ? KnownNonLocks::restOfLocks(m_tracker.store().size()) : round);
 }
 

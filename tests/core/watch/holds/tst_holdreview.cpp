@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessment.h"
+#include "assessment/card/lockverdict.h"
+#include "assessment/thresholds.h"
 #include "families/declared/familyfile.h"
 #include "families/familyregistry.h"
 #include "support/steppedclock.h"
@@ -61,6 +64,7 @@ private Q_SLOTS:
     void oneIncidentDoesNotBecomeUsual();
     void historySurvivesAsJson();
     void aLargeGroupBecomesOverdueInParts();
+    void theListLearnsThatALockWithoutATtlIsOld();
 };
 
 void TestHoldReview::threePeersAreEnough()
@@ -272,6 +276,36 @@ void TestHoldReview::aLargeGroupBecomesOverdueInParts()
         QCOMPARE(changes(), 500);
     }
     QVERIFY(!tracker.reviewHolds(1024));
+}
+
+void TestHoldReview::theListLearnsThatALockWithoutATtlIsOld()
+{
+    SteppedClock clock;
+    LockTracker tracker(clock, {});
+    SharedLock listed;
+    const auto read = [&] {
+        KeyReading reading;
+        reading.outcome = KeyReading::Outcome::Present;
+        reading.sample = { "lock:job:1", "7f9c2ba4e88f827d616045507605853e", -1 };
+        reading.sentAt = reading.receivedAt = clock.now();
+        tracker.apply(reading, {});
+
+        LockDelta delta;
+        tracker.store().takeChanges(delta);
+        if (!delta.changed.empty())
+            listed = delta.changed.front();
+    };
+    read();
+    clock.advance(threshold::oldWithoutTtl - 1s);
+    read();
+    QCOMPARE(lockVerdictOf(*listed).word, u"no TTL");
+    QVERIFY(!hasAgedWithoutTtl(*listed, clock.now()));
+
+    clock.advance(2s);
+    QVERIFY(hasAgedWithoutTtl(*listed, clock.now()));
+    read();
+    QCOMPARE(lockVerdictOf(*listed).word, u"abandoned");
+    QVERIFY(!hasAgedWithoutTtl(*listed, clock.now() + 1min));
 }
 
 QTEST_GUILESS_MAIN(TestHoldReview)
