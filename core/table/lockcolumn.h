@@ -39,6 +39,7 @@ struct LockCellStyle {
     QString noTtl {};
     QString atLeast {}; ///< prefix of a count that is a lower bound
     bool showsTokenAsOwner = false; ///< if the holder has no name
+    bool namesRefusals = false; ///< instead of counting clients as waiters if all of them gave up at once
 };
 
 /// Everything that defines a column. A front end only chooses its default columns and decorates cells.

@@ -119,8 +119,14 @@ QString lockFamilyText(FamilyId family)
 
 QString lockCellText(const LockRecord& record, LockColumn column, SteadyTime now, const QString& node)
 {
-    static const LockCellStyle style { paintedTextLimit, paintedTextLimit, calmDurationText, unknownFigure(),
-        QStringLiteral("∞"), QStringLiteral("≥ "), true };
+    static const LockCellStyle style { .longestKey = paintedTextLimit,
+        .longestHolder = paintedTextLimit,
+        .duration = calmDurationText,
+        .unknown = unknownFigure(),
+        .noTtl = QStringLiteral("∞"),
+        .atLeast = QStringLiteral("≥ "),
+        .showsTokenAsOwner = true,
+        .namesRefusals = true };
     const LockRecord lock = presentable(record);
     switch (column) {
     case LockColumn::State:

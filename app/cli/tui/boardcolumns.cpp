@@ -89,6 +89,7 @@ QString boardCell(const LockRecord& lock, LockColumn column, const WatchStatus& 
     LockCellStyle style = textCellStyle();
     style.duration = wholeSecondsText;
     style.showsTokenAsOwner = true;
+    style.namesRefusals = true;
     return lockCell(lock, column, style, now, status.nodeName(lock.node));
 }
 

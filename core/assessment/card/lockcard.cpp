@@ -15,6 +15,8 @@
 #include "base/text/plural.h"
 #include "families/separatelocks.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -283,6 +285,25 @@ HoldFacts waitersOfProblem(const Problem& problem, const JudgedHold& first)
     return counted;
 }
 
+/// The current problem that has exactly these locks, or null. It has counted each of their waiters once.
+const Problem* problemOfSelection(std::span<const SharedLock> locks, const ProblemReport* report)
+{
+    if (!report)
+        return nullptr;
+
+    QSet<LockId> selected;
+    for (const SharedLock& lock : locks)
+        selected += lock->id;
+
+    const auto isSelected
+        = [&selected](const SharedLock& lock) { return lock->id.isValid() && selected.contains(lock->id); };
+    const auto found = std::ranges::find_if(report->problems, [&](const Problem& problem) {
+        return problem.isAboutCurrentHolds() && !problem.remembered && problem.locks.size() == locks.size()
+            && std::ranges::all_of(problem.locks, isSelected);
+    });
+    return found == report->problems.end() ? nullptr : &*found;
+}
+
 } // namespace
 
 QString LockCard::title() const { return count.isEmpty() ? subject : CardWords::tr("%1: %2").arg(count, subject); }
@@ -345,7 +366,9 @@ LockCard selectionCard(std::span<const SharedLock> locks, const CardContext& con
     LockCard card { .verdict = capitalized(worst.word), .tone = worst.tone };
     setCardSubject(card, keys, keys.size(), true);
     const std::vector<JudgedHold> holds = judgedHolds(ordered, context.now);
-    describeHolds(card, holds, waitersOfSelection(holds), context);
+    const Problem* problem = problemOfSelection(locks, context.report);
+    describeHolds(
+        card, holds, problem ? waitersOfProblem(*problem, holds.front()) : waitersOfSelection(holds), context);
 
     const Assessment& verdict = holds.front().verdict;
     const auto isAlike = [&](const JudgedHold& hold) {

@@ -9,6 +9,7 @@
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/replay/replay.h"
+#include "table/lockcolumn.h"
 
 #include <QTest>
 
@@ -74,6 +75,8 @@ private Q_SLOTS:
     void anUnconfirmedLockHasNoTtlAndNoRelease();
     void aTokenIsDisclosedOnlyAsAllowed();
     void aSelectionHasRanges();
+    void aSelectedProblemKeepsItsWaiters();
+    void refusedClientsAreNoWaitersInTheList();
     void aMixedSelectionAdvisesNoRelease();
     void oneReadAdvisesNoReleaseForAnUnprovenAge();
     void aPreviewCountsTheWaitersOfItsRead();
@@ -146,6 +149,37 @@ void LockCardTest::aSelectionHasRanges()
     doubted.ageDoubt = AgeDoubt::Rewritten;
     selected.at(1) = doubted;
     QCOMPARE(selectionCard(selected, cardContextOf(locks)).fact(CardFact::HeldFor).text, u"~ 10 s");
+}
+
+void LockCardTest::aSelectedProblemKeepsItsWaiters()
+{
+    AssessedLocks locks;
+    locks.put("lock:x", cardToken, 30'000);
+    locks.put("lock:y", "a81e5c7d2b9f4e6a0c3d8b7f1e5a9c2d", 30'000);
+    const TracedLock x = locks.renewedBy(locks.traced("lock:x", 25'000, 1), "transfer-a", 1000);
+    const TracedLock y = locks.renewedBy(locks.traced("lock:y", 25'000, 1), "transfer-bb", 1000);
+    locks.ledger.add(locks.report({ x, y }, { deadlockFinding(x, y) }));
+    locks.publish();
+    const ProblemReport report = locks.diagnose(nullptr);
+    QCOMPARE(report.problems.size(), size_t(1));
+
+    CardContext context = cardContextOf(locks);
+    context.report = &report;
+    QCOMPARE(problemCard(report.problems.front(), context).fact(CardFact::Waiters).text, u"2");
+    QCOMPARE(selectionCard(report.problems.front().locks, context).fact(CardFact::Waiters).text, u"2");
+}
+
+void LockCardTest::refusedClientsAreNoWaitersInTheList()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", cardToken, 60'000);
+    TracedLock traced = locks.traced("lock:a", 25'000, 4);
+    traced.waitingCount = 0;
+    locks.ledger.add(locks.report({ traced }));
+
+    const SharedLock lock = locks.shown("lock:a");
+    QCOMPARE(lockCard(lock, cardContextOf(locks)).fact(CardFact::Waiters).text, u"none seen");
+    QCOMPARE(lockCell(*lock, LockColumn::Waiters, { .namesRefusals = true }, locks.clock.now(), {}), u"refused");
 }
 
 void LockCardTest::aMixedSelectionAdvisesNoRelease()
