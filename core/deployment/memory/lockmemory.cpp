@@ -585,9 +585,11 @@ void LockMemory::apply(ReleaseImpact& impact)
     LockRecord shown = *lock;
     std::ignore = m_holds->earlier().recognize(shown, true);
 
-    // Evidence stores an age without its doubt. Without a TTL, nothing else proves that age, so the doubt returns here.
+    // Evidence stores an age without its doubt. The doubt returns here, unless the lock has a TTL and either a watch
+    // follows it or a trace has seen its acquisition.
+    const bool hasOtherProof = shown.hasDeadline() && (m_watch || evidenceIn(*impact.known).isStartKnown);
     const HoldAge known = holdAgeOf(*impact.known, seen.at);
-    if (known.source == AgeSource::Evidence && known.isProven && !shown.isAgeProven() && !shown.hasDeadline()) {
+    if (known.source == AgeSource::Evidence && known.isProven && !shown.isAgeProven() && !hasOtherProof) {
         LockRecord doubted = *impact.known;
         doubted.ageDoubt = AgeDoubt::Unchecked;
         impact.known = std::move(doubted);

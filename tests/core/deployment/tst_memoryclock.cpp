@@ -22,6 +22,7 @@ private Q_SLOTS:
     void anAgeOutlastsItsCommand_data();
     void anAgeOutlastsItsCommand();
     void aReadHasTheAgeThatATraceProves();
+    void evidenceDoesNotProveADoubtedAge_data();
     void evidenceDoesNotProveADoubtedAge();
     void aLockWithoutTtlBecomesAProblem();
 
@@ -136,14 +137,22 @@ void MemoryClockTest::aReadHasTheAgeThatATraceProves()
     QCOMPARE(minutesShown(seen, &trace), 5);
 }
 
+void MemoryClockTest::evidenceDoesNotProveADoubtedAge_data()
+{
+    QTest::addColumn<int>("ttlMs");
+    QTest::newRow("no TTL") << -1;
+    QTest::newRow("renewed TTL") << 36'000'000;
+}
+
 void MemoryClockTest::evidenceDoesNotProveADoubtedAge()
 {
+    QFETCH(int, ttlMs);
     const QTemporaryDir folder;
     qputenv("XDG_DATA_HOME", QFile::encodeName(folder.path()));
-    QCOMPARE(minutesShown(inspection(-1ms, 30min + 10s)), 30);
+    QCOMPARE(minutesShown(inspection(Milliseconds(ttlMs), 30min + 10s)), 30);
 
     m_clock.advance(20s);
-    const LockInspection seen = inspection(-1ms, 0s);
+    const LockInspection seen = inspection(Milliseconds(ttlMs), 0s);
     TraceReport trace = traceOf(seen, 10s);
     trace.locks.first().heldMs = Milliseconds(30min + 40s).count();
     QCOMPARE(minutesShown(seen, &trace), 30);
