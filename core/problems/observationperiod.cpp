@@ -1,15 +1,64 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/observationperiod.h"
 
+#include "assessment/holdage.h"
 #include "assessment/results/commonstop.h"
 #include "assessment/results/reportgroups.h"
 #include "assessment/rules/multilocks.h"
 #include "assessment/thresholds.h"
+#include "locks/jobstate.h"
 
 #include <QCoreApplication>
 #include <QSet>
 
+#include <map>
+
 namespace lockscope {
+
+namespace {
+
+bool isYoungWithoutTtl(const LockRecord& lock, SteadyTime now)
+{
+    if (lock.hasDeadline() || !isProbablyStuck(lock) || jobStateOf(lock) == JobState::Found)
+        return false;
+
+    // Some clients set the TTL with a second command.
+    const SteadyTime oldFrom = oldWithoutTtlFrom(lock);
+    const bool lacksTtl = oldFrom != SteadyTime::max() && holdAgeOf(lock, now).length >= threshold::slack;
+    return lacksTtl && now < oldFrom && !assess(lock, now).problem;
+}
+
+/// Locks that were abandoned together become a problem one by one, and an observation can end in between.
+void addYoungLocksWithoutTtl(ProblemReport& report, const LockMirror& locks, const QueryMatcher* matcher)
+{
+    QSet<LockPlace> reported;
+    for (const Problem& problem : report.problems) {
+        for (const SharedLock& lock : problem.locks)
+            reported.insert({ lock->database, lock->key });
+    }
+
+    std::map<LockPlace, std::vector<SharedLock>> groups;
+    locks.each([&](const SharedLock& lock) {
+        if (isYoungWithoutTtl(*lock, report.takenAt) && !reported.contains({ lock->database, lock->key })
+            && (!matcher || matcher->concerns(*lock)))
+            groups[{ lock->database, groupPatternOf(lock->key) }].push_back(lock);
+    });
+
+    for (Problem& problem : report.problems) {
+        const bool countsLocks = problem.rule == Rule::NoTtl && problem.isCurrent() && problem.keys.size() > 1;
+        if (countsLocks && groups.contains({ problem.database, groupPatternOf(problem.keys.constFirst()) }))
+            problem.isKeyCountExact = false;
+    }
+
+    for (const GroupSummary& group : std::as_const(report.groups)) {
+        if (group.result == GroupResult::Unverified)
+            groups.erase(LockPlace(group.database, group.glob));
+    }
+    for (auto& [group, holds] : groups)
+        report.youngWithoutTtl.push_back(std::move(holds));
+}
+
+} // namespace
 
 ObservationPeriod::ObservationPeriod(Milliseconds limit, const Clock& clock)
     : m_clock(clock)
@@ -158,6 +207,7 @@ ProblemReport ObservationPeriod::report(std::optional<QueryAnswer>* answer) cons
         joinStoppedGroups(result, m_log.finder().account());
     }
     addUnjudgedWaiters(result);
+    addYoungLocksWithoutTtl(result, m_locks, matcher());
     return result;
 }
 

@@ -12,6 +12,7 @@
 #include "families/model/ownerhints.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/cardlines.h"
 #include "reports/diagnosis/answerreport.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/pastincidents.h"
@@ -91,6 +92,35 @@ QString nothingSeenAdvice(const ProblemReport& diagnosis)
                             "expected a lock, observe for longer with --duration, and check the server address.");
 }
 
+/// One line for each group, except for a lock that one of the `entries` describes.
+QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentSection>& entries, bool isFull)
+{
+    CardContext context;
+    context.now = diagnosis.takenAt;
+    context.report = &diagnosis;
+
+    QStringList lines;
+    qsizetype omitted = 0;
+    for (const std::vector<SharedLock>& holds : diagnosis.youngWithoutTtl) {
+        const auto hasKey = [&holds](const IncidentSection& entry) { return entry.keys.contains(holds.front()->key); };
+        if (holds.size() == 1 && std::ranges::any_of(entries, hasKey))
+            continue;
+
+        if (lines.size() >= (isFull ? mostFullGroups : mostBriefGroups)) {
+            ++omitted;
+            continue;
+        }
+
+        LockCard card = selectionCard(holds, context);
+        card.reason = IncidentText::tr("no TTL; too recent to judge");
+        lines += cardHeadline(card);
+    }
+
+    if (omitted > 0)
+        lines += IncidentText::tr("%n more groups are not shown.", nullptr, pluralCount(omitted));
+    return lines;
+}
+
 QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull, bool statesTotals)
 {
     QStringList lines;
@@ -104,10 +134,11 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull, bo
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
         lines += nothingSeenAdvice(diagnosis);
 
-    // Nearly every large server has skipped keys, and they matter only if nothing else explains the symptom.
+    // Nearly every large server has skipped keys, and they matter only if the report would otherwise pass the server.
     const auto isSample = [](const BlindSpot& spot) { return spot.kind == BlindSpot::Kind::SampledKeys; };
     const QList<BlindSpot> spots = diagnosis.coverage.blindSpots();
-    const bool isRoutine = !statesTotals && diagnosis.counts().current > 0 && std::ranges::all_of(spots, isSample);
+    const bool hasFinding = diagnosis.counts().current > 0 || countResults(diagnosis).unverified > 0;
+    const bool isRoutine = !statesTotals && hasFinding && std::ranges::all_of(spots, isSample);
     if (!isFull && !spots.isEmpty() && !isRoutine)
         lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
     for (const BlindSpot& spot : isFull ? spots : QList<BlindSpot>())
@@ -186,8 +217,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
         { IncidentText::tr("Time"), incidentTimeText(diagnosis.takenAtMs) } };
     if (incident.target.environment == Environment::Production)
         summary.lines.append({ IncidentText::tr("Environment"), IncidentText::tr("Production") });
-    for (const QString& line :
-        QStringList(incidentHeadline(incident, true)) + incidentClosingLines(diagnosis, true, true))
+    for (const QString& line : QStringList(incidentHeadline(incident, true)) + youngLockLines(diagnosis, {}, true)
+            + incidentClosingLines(diagnosis, true, true))
         summary.lines.append({ {}, line });
     QList<IncidentSection> sections { summary };
     sections += incidentEntries(incident, true, TextReader::Person).sections;
@@ -284,7 +315,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
     text += findings.sections.isEmpty() ? u"" : u"\n";
     for (const IncidentSection& section : findings.sections)
         text += sectionToText(section, cells);
-    QStringList closing;
+    QStringList closing = youngLockLines(diagnosis, findings.sections, isFull);
     if (findings.omittedProblems > 0) {
         closing += IncidentText::tr("%n more problems are not shown. Use --verbose to show all.", nullptr,
             pluralCount(findings.omittedProblems));

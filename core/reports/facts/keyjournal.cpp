@@ -9,7 +9,7 @@ namespace {
 
 constexpr qint64 journalCounterSeconds = 600;
 
-/// Lockscope's own probes cause single errors with these codes.
+/// The probes of every Lockscope process cause errors with these codes, and the counters do not name the client.
 bool isAlsoCausedByProbes(const QByteArray& code) { return code == "ERR" || code == "NOPERM"; }
 
 /// CONFIG RESETSTAT, like a restart, makes earlier samples useless.
@@ -29,7 +29,6 @@ void KeyJournal::take(const LockDelta& delta)
     for (const LockEvent& event : delta.events)
         takeEvent(event);
     takeCounters(delta.status);
-    m_errors.take(delta.status);
 }
 
 void KeyJournal::takeEvent(const LockEvent& event)
@@ -109,7 +108,7 @@ std::optional<ServerEvents> KeyJournal::serverEvents() const
 
         for (auto it = last.byCode.begin(); it != last.byCode.end(); ++it) {
             const qint64 added = *it - first.byCode.value(it.key());
-            const bool mayBeOwn = isAlsoCausedByProbes(it.key()) && m_errors.recentErrors(it.key()).count == 0;
+            const bool mayBeOwn = isAlsoCausedByProbes(it.key());
             // The first call of a script fails once before the client sends its text. Lockscope's actions do that too.
             const bool isScriptLoading = it.key() == "NOSCRIPT" && added <= last.scripts - first.scripts;
             if (added > 0 && !mayBeOwn && !isScriptLoading && it.key() != "ERRORSTATS_DISABLED")

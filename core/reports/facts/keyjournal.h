@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "assessment/errortrend.h"
 #include "locks/changes/lockdelta.h"
 #include "reports/facts/factsheet.h"
 
@@ -37,7 +36,6 @@ private:
     Holds m_recent;
     Holds m_older; // replaced by m_recent when that is full
     QHash<QString, QList<ErrorCounts>> m_samples; // by master, oldest first
-    ErrorTrend m_errors;
 };
 
 } // namespace lockscope

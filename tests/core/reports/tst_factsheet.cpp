@@ -114,6 +114,10 @@ private Q_SLOTS:
     void aReportHasAtMostThirtySheets();
     void theJournalIsBoundedButKeepsTheNamedKey();
     void loadingAScriptIsNoServerError();
+    void refusedProbesAreNoServerErrors();
+    void aYoungLockWithoutTtlIsInTheReport();
+    void aCountThatMayGrowIsALowerBound();
+    void aLeadOnATerminalOmitsSkippedKeys();
     void countersStartAgainAfterAReset();
     void anAnonymousSheetNamesNobody();
     void aLeadAboutSeveralKeysNamesTheirGroup();
@@ -454,6 +458,46 @@ void FactSheetTest::loadingAScriptIsNoServerError()
 
     journal.take(deltaWithCounters({ 110, { { "NOSCRIPT", 9 } }, 4, 0 }));
     QCOMPARE(journal.serverEvents().value_or(ServerEvents()).errors.value("NOSCRIPT"), 9);
+}
+
+void FactSheetTest::refusedProbesAreNoServerErrors()
+{
+    KeyJournal journal;
+    for (qint64 i = 0; i < 6; ++i)
+        journal.take(deltaWithCounters({ 100 + 5 * i, { { "ERR", 4 * i }, { "NOPERM", i }, { "OOM", i } }, 0, 0 }));
+    QCOMPARE(journal.serverEvents().value_or(ServerEvents()).errors.keys(), QList<QByteArray> { "OOM" });
+}
+
+void FactSheetTest::aYoungLockWithoutTtlIsInTheReport()
+{
+    const Incident incident = diagnosedWithFacts("send at=-90m SET lock:import TOKEN NX\n"
+                                                 "send at=-3s SET lock:export TOKEN NX\n",
+        false);
+    QCOMPARE(std::ssize(incident.diagnosis.youngWithoutTtl), 1);
+    const QString text = sheetTerminalText(incident);
+    QVERIFY2(text.contains(u"lock:export"), qPrintable(text));
+}
+
+void FactSheetTest::aCountThatMayGrowIsALowerBound()
+{
+    const QByteArray old = "send at=-90m SET lock:job:1 TOKEN NX\nsend at=-90m SET lock:job:2 TOKEN NX\n";
+    for (const bool isComplete : { true, false }) {
+        const QByteArray young = isComplete ? "" : "send at=-3s SET lock:job:3 TOKEN NX\n";
+        const Incident incident = diagnosedWithFacts(old + young, false);
+        QCOMPARE(std::ssize(incident.diagnosis.problems), 1);
+        QCOMPARE(incident.diagnosis.problems.front().isKeyCountExact, isComplete);
+    }
+}
+
+void FactSheetTest::aLeadOnATerminalOmitsSkippedKeys()
+{
+    Incident incident = diagnosedWithFacts("worker key=lock:export ttl=240m start=-90m dies=-80m\n", false);
+    incident.diagnosis.coverage = Coverage();
+    incident.diagnosis.coverage.add({ BlindSpot::Kind::SampledKeys, u"9 keys were skipped"_s, false });
+
+    QVERIFY(!sheetTerminalText(incident).contains(u"were skipped"));
+    QVERIFY(incidentToText(incident, true, 0, TextReader::Person).contains(u"were skipped"));
+    QVERIFY(incidentToText(incident, false, 0, TextReader::Script).contains(u"were skipped"));
 }
 
 void FactSheetTest::countersStartAgainAfterAReset()
