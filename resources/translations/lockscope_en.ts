@@ -1230,13 +1230,6 @@
 <context>
     <name>lockscope::ProblemCells</name>
     <message numerus="yes">
-        <source>%Ln unverified groups</source>
-        <translation>
-            <numerusform>%Ln unverified group</numerusform>
-            <numerusform>%Ln unverified groups</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln remarks</source>
         <translation>
             <numerusform>%Ln remark</numerusform>
@@ -1248,6 +1241,13 @@
         <translation>
             <numerusform>%Ln ended problem</numerusform>
             <numerusform>%Ln ended problems</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln groups</source>
+        <translation>
+            <numerusform>%Ln group</numerusform>
+            <numerusform>%Ln groups</numerusform>
         </translation>
     </message>
 </context>

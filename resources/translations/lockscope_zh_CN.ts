@@ -1221,10 +1221,6 @@
         <translation>搜索任务、键或持有者，或筛选表格</translation>
     </message>
     <message>
-        <source>Show current problems, leads and past incidents, with their alerts and actions</source>
-        <translation>显示当前问题、线索和过去的事故，及其告警和操作</translation>
-    </message>
-    <message>
         <source>Show the problems and locks</source>
         <translation>显示问题和锁</translation>
     </message>
@@ -1251,6 +1247,10 @@
     <message>
         <source>Select the next lock that you hold</source>
         <translation>选择您持有的下一个锁</translation>
+    </message>
+    <message>
+        <source>Show current and past incidents, with their alerts and actions</source>
+        <translation>显示当前和过去的事故，及其告警和操作</translation>
     </message>
 </context>
 <context>
@@ -4022,6 +4022,10 @@
         <source>no holder</source>
         <translation>无持有者</translation>
     </message>
+    <message>
+        <source>no TTL; too recent to judge</source>
+        <translation>无 TTL；持有时间太短，尚无法判断</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -5250,16 +5254,24 @@ are recorded here before any command is sent to the server.</source>
         <source>one process: %1</source>
         <translation>同一进程：%1</translation>
     </message>
+    <message>
+        <source>stopped renewing %1 ago</source>
+        <translation>%1前停止续期</translation>
+    </message>
+    <message>
+        <source>%1 during the hold</source>
+        <translation>持有期间 %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CautionBox</name>
     <message>
-        <source>This key is a lock: release it any&amp;way</source>
-        <translation>此键是锁：仍然释放(&amp;W)</translation>
+        <source>This key is a lock: force-release it any&amp;way</source>
+        <translation>此键是锁：仍然强制释放(&amp;W)</translation>
     </message>
     <message>
-        <source>Release even thou&amp;gh this cannot be undone</source>
-        <translation>即使无法撤销也要释放(&amp;G)</translation>
+        <source>Force-release even thou&amp;gh this cannot be undone</source>
+        <translation>即使无法撤销也要强制释放(&amp;G)</translation>
     </message>
 </context>
 <context>
@@ -14269,24 +14281,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>强制释放 %1 个锁</translation>
     </message>
     <message>
-        <source>Releasing</source>
-        <translation>正在释放</translation>
-    </message>
-    <message>
         <source>Result: %1</source>
         <translation>结果：%1</translation>
     </message>
     <message>
-        <source>Nothing to release</source>
-        <translation>没有可释放的锁</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Releasing…</source>
-        <translation>正在释放…</translation>
     </message>
     <message>
         <source>Hand &amp;back</source>
@@ -14308,10 +14308,6 @@ To declare what is normal for some keys, add lines like these to
         <source>PRODUCTION – %1</source>
         <translation>生产环境 – %1</translation>
     </message>
-    <message>
-        <source>Lock to release</source>
-        <translation>要释放的锁</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Force-release %1 locks</source>
         <translation>
@@ -14321,10 +14317,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Try aga&amp;in</source>
         <translation>重试(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Release &amp;even if the holder changes</source>
-        <translation>即使持有者变更也释放(&amp;E)</translation>
     </message>
     <message>
         <source>The lock has changed since you selected it. Nothing was sent.</source>
@@ -14391,10 +14383,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>重新读取锁，并在进行任何更改之前请求确认</translation>
     </message>
     <message>
-        <source>The holder has changed. Release the new holder&apos;s lock, or cancel.</source>
-        <translation>持有者已变更。请释放新持有者的锁，或取消操作。</translation>
-    </message>
-    <message>
         <source>Each action is limited to one lock until you fix the safety limit setting: %1</source>
         <translation>修正安全上限设置之前，每次操作只能处理 1 个锁：%1</translation>
     </message>
@@ -14409,6 +14397,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Confirm (Ctrl+Enter)</source>
         <translation>确认（Ctrl+Enter）</translation>
+    </message>
+    <message>
+        <source>Force-release &amp;even if the holder changes</source>
+        <translation>即使持有者变更也强制释放(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Force-releasing</source>
+        <translation>正在强制释放</translation>
+    </message>
+    <message>
+        <source>Lock to force-release</source>
+        <translation>要强制释放的锁</translation>
+    </message>
+    <message>
+        <source>The holder has changed. Select the new holder, or cancel.</source>
+        <translation>持有者已变更。请选择新持有者，或取消操作。</translation>
+    </message>
+    <message>
+        <source>Nothing to force-release</source>
+        <translation>没有可强制释放的锁</translation>
+    </message>
+    <message>
+        <source>Force-releasing…</source>
+        <translation>正在强制释放…</translation>
     </message>
 </context>
 <context>
@@ -14708,6 +14720,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The key does not exist, but these keys have a similar name: %1</source>
         <translation>该键不存在，但以下键的名称相似：%1</translation>
+    </message>
+    <message>
+        <source>Selected row</source>
+        <translation>所选行</translation>
     </message>
 </context>
 <context>
@@ -17072,6 +17088,10 @@ To declare what is normal for some keys, add lines like these to
         <source>you</source>
         <translation>您</translation>
     </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockDetailsPanel</name>
@@ -17786,14 +17806,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>最近 %1内：使用 %2，存在问题 %3，未观测 %4。</translation>
     </message>
     <message>
-        <source>A leader renews its lock, but this lock is not being renewed. The group would remain unverified.</source>
-        <translation>领导者会为锁续期，但此锁没有被续期。该锁组仍将是未验证状态。</translation>
-    </message>
-    <message>
-        <source>This role needs a TTL, but the key has none. The group would remain unverified.</source>
-        <translation>此角色需要 TTL，但该键没有 TTL。该锁组仍将是未验证状态。</translation>
-    </message>
-    <message>
         <source>%1 is quiet</source>
         <translation>%1 无活动</translation>
     </message>
@@ -17833,6 +17845,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Problems may be missed: %1.</source>
         <translation>可能遗漏问题：%1。</translation>
+    </message>
+    <message>
+        <source>A leader renews its lock, but this lock is not being renewed. The group would still be worth checking.</source>
+        <translation>领导者会为锁续期，但此锁没有被续期。该锁组仍会标为“值得检查”。</translation>
+    </message>
+    <message>
+        <source>This role needs a TTL, but the key has none. The group would still be worth checking.</source>
+        <translation>此角色需要 TTL，但该键没有 TTL。该锁组仍会标为“值得检查”。</translation>
     </message>
 </context>
 <context>
@@ -18914,12 +18934,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>未再出现</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln unverified groups</source>
-        <translation>
-            <numerusform>%Ln 个未验证的锁组</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln remarks</source>
         <translation>
             <numerusform>%Ln 条提示</numerusform>
@@ -18929,6 +18943,12 @@ To declare what is normal for some keys, add lines like these to
         <source>%Ln ended problems</source>
         <translation>
             <numerusform>%Ln 个已结束的问题</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln groups</source>
+        <translation>
+            <numerusform>%Ln 个锁组</numerusform>
         </translation>
     </message>
 </context>
@@ -19972,8 +19992,8 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::ReleaseList</name>
     <message>
-        <source>Locks to release. Clear a check box to skip a lock.</source>
-        <translation>要释放的锁。取消勾选可跳过对应的锁。</translation>
+        <source>Locks to force-release. Clear a check box to skip a lock.</source>
+        <translation>要强制释放的锁。取消勾选可跳过对应的锁。</translation>
     </message>
 </context>
 <context>
@@ -22536,6 +22556,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>verification limit: %1 keys/s, bandwidth limit: %2/s</source>
         <translation>校验速率上限：%1 个键/秒，带宽上限：%2/秒</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::Session</name>
+    <message>
+        <source>Demo</source>
+        <translation>演示</translation>
     </message>
 </context>
 <context>
@@ -25958,10 +25985,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>您选择该锁之后，该锁已设置 TTL，因此会自动过期。</translation>
     </message>
     <message>
-        <source>Release the new holder&apos;s lock</source>
-        <translation>释放新持有者的锁</translation>
-    </message>
-    <message>
         <source>no longer held by this holder</source>
         <translation>此持有者已不再持有该锁</translation>
     </message>
@@ -26004,6 +26027,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>alive; renewed after you selected the lock</source>
         <translation>存活；在您选中此锁后续期过</translation>
+    </message>
+    <message>
+        <source>Select the new holder</source>
+        <translation>选择新持有者</translation>
     </message>
 </context>
 <context>
