@@ -28,6 +28,7 @@ void ChangeBacklog::forgetRemoved(const LockDelta& delta)
     if (delta.reset) {
         m_isDelivered.clear();
         m_order.clear();
+        m_isInOrder.clear();
         m_waiting.clear();
         m_beforeCompletion.reset();
     }
@@ -57,13 +58,9 @@ void ChangeBacklog::holdBackUpdates(LockDelta& delta)
         if (!isDelivered(slot) || hasEvent[slot] || lock->verifiedAt > droppedFrom || lock->extras->evidence) {
             std::ignore = takeWaiting(slot);
             delta.changed.push_back(std::move(lock));
-            continue;
+        } else {
+            holdBack(std::move(lock));
         }
-
-        const qsizetype before = m_waiting.size();
-        m_waiting[slot] = std::move(lock);
-        if (m_waiting.size() > before)
-            m_order.push_back(slot);
     }
 
     // An event can concern a lock whose record has not changed again.
@@ -73,10 +70,24 @@ void ChangeBacklog::holdBackUpdates(LockDelta& delta)
     }
 }
 
+void ChangeBacklog::holdBack(SharedLock lock)
+{
+    const quint32 slot = lock->id.slot;
+    if (slot >= m_waiting.size()) {
+        m_waiting.resize(m_isDelivered.size());
+        m_isInOrder.resize(m_isDelivered.size());
+    }
+
+    m_waiting[slot] = std::move(lock);
+    if (!m_isInOrder[slot])
+        m_order.push_back(slot);
+    m_isInOrder[slot] = true;
+}
+
 SharedLock ChangeBacklog::takeWaiting(quint32 slot)
 {
-    const auto found = m_waiting.find(slot);
-    return found == m_waiting.end() ? SharedLock() : std::exchange(*found, SharedLock());
+    const bool mayWait = slot < m_isInOrder.size() && m_isInOrder[slot];
+    return mayWait ? std::exchange(m_waiting[slot], SharedLock()) : SharedLock();
 }
 
 void ChangeBacklog::addWaitingUpdates(LockDelta& delta)
@@ -88,14 +99,13 @@ void ChangeBacklog::addWaitingUpdates(LockDelta& delta)
 
     const size_t limit = std::max(mostChanges, delta.changed.size() + leastUpdates);
     while (!m_order.empty() && delta.changed.size() < limit) {
-        if (SharedLock lock = m_waiting.take(m_order.front()))
+        if (SharedLock lock = takeWaiting(m_order.front()))
             delta.changed.push_back(std::move(lock));
+        m_isInOrder[m_order.front()] = false;
         m_order.pop_front();
         if (m_beforeCompletion > 0U)
             --*m_beforeCompletion;
     }
-    if (m_order.empty())
-        m_waiting.clear(); // frees the buckets
 }
 
 void ChangeBacklog::holdBackCompletion(WatchStatus& status)

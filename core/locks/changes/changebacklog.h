@@ -3,8 +3,6 @@
 
 #include "locks/changes/lockdelta.h"
 
-#include <QHash>
-
 #include <deque>
 
 namespace lockscope {
@@ -37,6 +35,7 @@ private:
 
     void forgetRemoved(const LockDelta& delta);
     void holdBackUpdates(LockDelta& delta);
+    void holdBack(SharedLock lock);
     [[nodiscard]] SharedLock takeWaiting(quint32 slot);
     void addWaitingUpdates(LockDelta& delta);
     void holdBackCompletion(WatchStatus& status);
@@ -45,8 +44,9 @@ private:
     std::vector<bool> m_isDelivered; // by slot: the consumer has a record of its present lock
     std::vector<LockId> m_visible;
     SteadyTime m_pacedAt {};
-    std::deque<quint32> m_order; // the keys of m_waiting, oldest first
-    QHash<quint32, SharedLock> m_waiting; // by slot; null if the update was superseded or delivered out of turn
+    std::deque<quint32> m_order; // the slots whose updates have been held back, oldest first
+    std::vector<bool> m_isInOrder; // by slot
+    std::vector<SharedLock> m_waiting; // by slot; null if the update was superseded or delivered out of turn
     std::optional<IncompleteStatus> m_incomplete; // what the consumer was last told, unless that was "complete"
     std::optional<size_t> m_beforeCompletion; // entries of m_order that precede a completion
 };

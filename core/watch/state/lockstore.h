@@ -110,7 +110,7 @@ public:
     /// calls of takeChanges().
     void updateAll(const WatchedPlace& place, Update update);
     static constexpr quint32 slotsUpdatedAtOnce = 10'000;
-    static constexpr quint32 slotsUpdatedPerDelta = 2500;
+    static constexpr quint32 slotsUpdatedPerDelta = 1000; ///< as many as a window takes in one frame
     /// Applies what updateAll() has postponed to the next `count` slots.
     void continueUpdates(quint32 count);
     /// Marks all locks of `place` as unconfirmed, through updateAll().

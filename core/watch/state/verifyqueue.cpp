@@ -181,7 +181,7 @@ void VerifyQueue::giveRoomBack()
 
 void VerifyQueue::forgetEntries()
 {
-    clearFully(m_entries);
+    m_entries = std::deque<Entry>();
     clearFully(m_free);
     m_index = {};
     m_queues = {};

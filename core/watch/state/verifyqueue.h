@@ -168,7 +168,7 @@ private:
     ReadingHandler m_handler;
     QTimer m_pumpTimer;
     QTimer m_budgetTimer;
-    std::vector<Entry> m_entries;
+    std::deque<Entry> m_entries; // a vector would move a full backlog in one turn when it grows
     std::vector<quint32> m_free;
     QHash<HashedKey, quint32> m_index;
     std::array<std::deque<Place>, 6> m_queues;
