@@ -323,12 +323,21 @@ bool Live::run(int seconds, int changesPerSecond)
     const quint64 heard = m_window.status().eventsTotal - eventsBefore;
     const double took = told.value(1).toDouble();
     const double residentMb = bench::residentMb(); // the comparison needs as much again
+
+    // A comparison blocks the window for seconds, in which the list cannot catch up.
+    QElapsedTimer catchUp;
+    catchUp.start();
+    const QFuture<Result<WatchStatus>> caughtUp = m_window.deployment()->catchUp();
+    (void)QTest::qWaitFor([&caughtUp] { return caughtUp.isFinished(); }, 120'000);
+    const double catchUpSeconds = bench::elapsedMs(catchUp) / 1000;
+
     qsizetype wrong = -1;
     const bool right = ended && QTest::qWaitFor([&] { return (wrong = differences()) == 0; }, 60'000);
     const QJsonObject values { { QStringLiteral("locks"), qint64(m_locks) }, { QStringLiteral("seconds"), took },
         { QStringLiteral("events_heard"), qint64(heard) }, { QStringLiteral("resident_mb"), residentMb },
         { QStringLiteral("gui_thread_percent"), 100 * cpuSeconds / std::max(took, 0.001) },
         { QStringLiteral("gap_open"), m_window.status().gapOpen }, { QStringLiteral("frames"), qint64(painted.size()) },
+        { QStringLiteral("catch_up_s"), catchUpSeconds },
         { QStringLiteral("table_width"), m_window.view()->viewport()->width() },
         { QStringLiteral("table_height"), m_window.view()->viewport()->height() },
         { QStringLiteral("frame_p50_ms"), bench::median(painted) },
