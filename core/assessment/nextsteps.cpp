@@ -333,6 +333,19 @@ QString failingAdvice(const PeriodValues& values)
     return StepText::tr("Check the server's memory, persistence and replication.");
 }
 
+NextStep stepForRefusingKey(const Problem& problem, const CommandTarget& target)
+{
+    if (problem.verdict.holdsData)
+        return { dataCollisionFix(), commandForValue(problem, target) };
+    if (!problem.values.mayBeData)
+        return { StepText::tr("If the process that wrote this value or entry has stopped, remove what it left."), {} };
+    if (target.hasDiagnosed(firstKeyOf(problem)))
+        return { possibleDataAdvice(), commandForValue(problem, target) };
+    return stepWithAction(StepAction::Diagnose,
+        StepText::tr("This key may also be application data. If it is a lock, diagnose it by name."),
+        commandForFirstKey("diagnose", problem, target));
+}
+
 /// For a problem that no release can solve.
 NextStep adviceStep(const Problem& problem, const CommandTarget& target)
 {
@@ -375,16 +388,7 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
     case Rule::InvalidTtl:
         return { StepText::tr("Make the clients send a TTL that is a positive integer."), {} };
     case Rule::RefusingKey:
-        if (problem.verdict.holdsData)
-            return { dataCollisionFix(), commandForValue(problem, target) };
-        if (!problem.values.mayBeData)
-            return { StepText::tr("If the process that wrote this value or entry has stopped, remove what it left."),
-                {} };
-        if (target.hasDiagnosed(firstKeyOf(problem)))
-            return { possibleDataAdvice(), commandForValue(problem, target) };
-        return stepWithAction(StepAction::Diagnose,
-            StepText::tr("This key may also be application data. If it is a lock, diagnose it by name."),
-            commandForFirstKey("diagnose", problem, target));
+        return stepForRefusingKey(problem, target);
     case Rule::Saturated:
     case Rule::LongWaits:
         return { traceKindFix(TraceFinding::Kind::Contention), {} };
