@@ -327,7 +327,7 @@ bool Live::run(int seconds, int changesPerSecond)
     // A comparison blocks the window for seconds, in which the list cannot catch up.
     QElapsedTimer catchUp;
     catchUp.start();
-    const QFuture<Result<WatchStatus>> caughtUp = m_window.deployment()->catchUp();
+    const QFuture<Result<WatchStatus>> caughtUp = static_cast<LiveDeployment*>(m_window.deployment())->catchUp();
     (void)QTest::qWaitFor([&caughtUp] { return caughtUp.isFinished(); }, 120'000);
     const double catchUpSeconds = bench::elapsedMs(catchUp) / 1000;
 
