@@ -12,6 +12,10 @@ void ChangeBacklog::pace(LockDelta& delta, SteadyTime now)
     if (!isEmpty() || delta.changed.size() > mostChanges) {
         holdBackUpdates(delta);
         addWaitingUpdates(delta);
+    } else if (delta.changed.size() < leastUpdates) {
+        // A busy list would soon need this memory again, but a quiet one gives it back.
+        m_isInOrder.clear();
+        m_waiting = std::vector<SharedLock>();
     }
     holdBackCompletion(delta.status);
     m_pacedAt = now;
