@@ -492,7 +492,7 @@ void FactSheetTest::aCountThatMayGrowIsALowerBound()
 void FactSheetTest::aLeadOnATerminalOmitsSkippedKeys()
 {
     Incident incident = diagnosedWithFacts("worker key=lock:export ttl=240m start=-90m dies=-80m\n", false);
-    incident.diagnosis.coverage = Coverage();
+    incident.diagnosis.coverage = Coverage::complete();
     incident.diagnosis.coverage.add({ BlindSpot::Kind::SampledKeys, u"9 keys were skipped"_s, false });
 
     QVERIFY(!sheetTerminalText(incident).contains(u"were skipped"));
