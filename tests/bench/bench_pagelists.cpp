@@ -220,7 +220,8 @@ void tryHistory(ListTrial& trial)
     }
     const Session session;
     const LockTableModel model;
-    StoryPage page(session, model, trial.folder.filePath(u"audit.sqlite"_s), nullptr);
+    Settings settings = Settings::inMemory();
+    StoryPage page(session, model, settings, trial.folder.filePath(u"audit.sqlite"_s), nullptr);
     page.resize(1280, 720);
     page.setRecording(file, true);
     trial.step(
