@@ -31,6 +31,7 @@ private:
         qint64 id = 0;
         qint64 atMs = 0;
 
+        // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the comparison that the compiler generates
         friend auto operator<=>(const Position&, const Position&) = default;
     };
 
