@@ -1121,8 +1121,8 @@
         <translation>转到问题列表(&amp;P)</translation>
     </message>
     <message>
-        <source>&amp;Export incident…</source>
-        <translation>导出事故报告(&amp;E)…</translation>
+        <source>E&amp;xport incident…</source>
+        <translation>导出事故报告(&amp;X)…</translation>
     </message>
     <message>
         <source>Configure the language, theme, recording, server load and safety limit</source>

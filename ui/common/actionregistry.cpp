@@ -94,7 +94,7 @@ constexpr ActionEntry actionTable[actionCount] = {
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Go to the &problems"), "warning", "Shift+F7",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Move the focus to the most severe problem") },
     { ActionId::ExportIncident, Group::Lock, "exportIncident",
-        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Export incident…"), "", "Ctrl+Alt+E",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "E&xport incident…"), "", "Ctrl+Alt+E",
         QT_TRANSLATE_NOOP(
             "lockscope::ActionRegistry", "Save the problems, holders, timeline and audit log entries in one file") },
     { ActionId::Look, Group::Lock, "look", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Re&load lock"), "refresh",
