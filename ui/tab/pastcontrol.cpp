@@ -190,8 +190,10 @@ void PastControl::show(const PastLocks& past)
         const auto found = std::ranges::find_if(past.snapshot.locks, [&wanted](const SharedLock& lock) {
             return lock->key == wanted->key && lock->database == wanted->database;
         });
-        if (found != past.snapshot.locks.end())
+        if (found != past.snapshot.locks.end()) {
+            m_lock = wanted; // its row may be selected only after the next step, and must not count as a choice
             Q_EMIT lockReached((*found)->id);
+        }
         if (m_overlap && m_history->overlaps[*m_overlap].fromMs == past.snapshot.takenAtMs)
             Q_EMIT overlapReached(*wanted, past.snapshot.takenAtMs);
     }
@@ -226,9 +228,11 @@ void PastControl::showWords()
 
 void PastControl::setLock(const std::optional<LockName>& lock)
 {
+    const bool isChosen = lock && lock != m_lock && !m_wantedLock;
     m_lock = lock;
+
     // Whoever selects another lock asks about that one; on the way to a violation nobody has selected anything.
-    if (lock && !m_wantedLock && m_overlap && !isOf(m_history->overlaps[*m_overlap], *lock) && overlapNow(lock))
+    if (isChosen && m_overlap && !isOf(m_history->overlaps[*m_overlap], *lock) && overlapNow(lock))
         m_overlap.reset();
     if (m_session.past())
         showWords();
