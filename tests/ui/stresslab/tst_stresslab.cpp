@@ -18,6 +18,7 @@
 #include "stresslab/violationdetails.h"
 #include "stresslab/violationmodel.h"
 #include "support/blockingclient.h"
+#include "support/buildpaths.h"
 #include "support/testsupport.h"
 #include "tab/pastcontrol.h"
 #include "ui/exporting.h"
@@ -58,6 +59,7 @@ private Q_SLOTS:
     void refusedConnectionsAreSaid();
     void withoutServerProgram();
     void settingsAreRemembered();
+    void settingsOfEarlierReleasesAreRead();
     void theDemonstrationIsFilledIn();
     void faultsAreEdited();
     void faultsByButton();
@@ -434,6 +436,27 @@ void StressLabTest::settingsAreRemembered()
     settings.setValue(Setting::StressLab, QByteArray("{\"clients\":\"x\",\"strategy\":7,\"faults\":[\"nonsense\"]"));
     StressLabWindow third(settings);
     QVERIFY(checkConfig(third.setup()->config()));
+}
+
+void StressLabTest::settingsOfEarlierReleasesAreRead()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("lockscope.ini"));
+    QVERIFY(QFile::copy(sourceDir("/tests/ui/stresslab/release-0.7.0.ini"), file));
+    Settings settings = Settings::inFile(file);
+    QCOMPARE(settings.value(Setting::OpenFolds).toStringList(), QStringList { QStringLiteral("evidence") });
+    {
+        // The sample also names a strategy, which must not replace the chosen subject.
+        StressLabWindow window(settings);
+        QCOMPARE(window.setup()->subject(), LabSubject::Program);
+    }
+
+    // Version 0.6.0 had no subjects, and listed the adapter among the strategies.
+    settings.setValue(Setting::StressLab, QByteArray(R"({"adapter":"./adapter","clients":77,"strategy":"adapter"})"));
+    StressLabWindow window(settings);
+    QCOMPARE(window.setup()->subject(), LabSubject::Adapter);
+    QCOMPARE(window.setup()->config().adapter, QStringList { QStringLiteral("./adapter") });
+    QCOMPARE(window.setup()->config().clients, 77);
 }
 
 void StressLabTest::theDemonstrationIsFilledIn()
