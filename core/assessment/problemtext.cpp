@@ -89,26 +89,33 @@ QString phraseOfProblem(const Problem& problem)
     return text.arg(problemPhrase(verdict));
 }
 
+/// The value for a sentence that says "at least", where "less than 1 s" would contradict it.
+QString longestWaitText(const PeriodValues& values)
+{
+    const Milliseconds wait(values.longestWaitMs);
+    return wait < std::chrono::seconds(1) ? durationText(wait) : wholeSecondsText(wait);
+}
+
 QString freeLockEvidence(const PeriodValues& values)
 {
     if (values.longestHoldMs > 0)
         return ProblemText::tr("A client waited for at least %1, but no hold lasted longer than %2.")
-            .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)), durationText(Milliseconds(values.longestHoldMs)));
+            .arg(longestWaitText(values), durationText(Milliseconds(values.longestHoldMs)));
     if (values.isSemaphoreMissing)
         return ProblemText::tr(
             "The channel of this semaphore has waiters, but its key does not exist in this database.");
     return ProblemText::tr("The lock has been free for at least %1, but its channel or queue still has waiters.")
-        .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+        .arg(longestWaitText(values));
 }
 
 QString longWaitsEvidence(const Problem& problem)
 {
     const PeriodValues& values = problem.values;
     if (problem.waiting <= 0 || problem.keys.size() > 1)
-        return ProblemText::tr("Longest wait: at least %1.").arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+        return ProblemText::tr("Longest wait: at least %1.").arg(longestWaitText(values));
     return ProblemText::tr("Waiting clients: %1. Acquisitions during the trace: %2. Longest wait: at least %3.")
         .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact), QString::number(values.count),
-            evidenceAgeText(Milliseconds(values.longestWaitMs)));
+            longestWaitText(values));
 }
 
 QString refusingKeyEvidence(const Problem& problem)
@@ -117,7 +124,7 @@ QString refusingKeyEvidence(const Problem& problem)
     QString text = (values.count > 0
             ? ProblemText::tr("Clients keep trying, but the key has not changed for at least %1.")
             : ProblemText::tr("Clients keep trying, but the key has not changed for at least %1, and has no TTL."))
-                       .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+                       .arg(longestWaitText(values));
     if (!problem.verdict.isAgeProven && problem.verdict.heldFor.count() > 0) {
         text += u' '
             + ProblemText::tr("Its value is probably at least %1 old (unproven).")
@@ -153,20 +160,19 @@ QString periodEvidence(const Problem& problem)
     case Rule::LeaderExpired:
         return (values.count > 0 ? ProblemText::tr("The lock was acquired again after %1.")
                                  : ProblemText::tr("No client was seen to acquire the lock for %1."))
-            .arg(evidenceAgeText(Milliseconds(values.longestWaitMs)));
+            .arg(longestWaitText(values));
     case Rule::NeverReleased:
         if (problem.finding)
             return {};
         if (values.longestWaitMs == 0)
             return ProblemText::tr("During the trace, %1 holds expired and none was released.").arg(values.count);
         return ProblemText::tr("During the trace, %1 holds expired and none was released. Longest wait: at least %2.")
-            .arg(QString::number(values.count), evidenceAgeText(Milliseconds(values.longestWaitMs)));
+            .arg(QString::number(values.count), longestWaitText(values));
     case Rule::WaitersOnFreeLock:
         return freeLockEvidence(values);
     case Rule::NoFreePermit:
         return ProblemText::tr("Waiting clients: %1. No permit has been taken or returned for at least %2.")
-            .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact),
-                evidenceAgeText(Milliseconds(values.longestWaitMs)));
+            .arg(waiterCountNumber(problem.waiting, problem.isWaiterCountExact), longestWaitText(values));
     case Rule::RefusingKey:
         return refusingKeyEvidence(problem);
     case Rule::Saturated:

@@ -17,6 +17,20 @@ bool hasWaitedOnFreeLock(const TracedLock& lock)
         && lock.waitMaxMs > threshold::unusualHoldFactor * mostHeldMs;
 }
 
+/// How long the present waiters need to get their turns. The time between acquisitions also counts the periods in
+/// which nobody wanted the lock, so a turn takes at most as long as the longest hold or wait.
+Milliseconds timeToClearQueue(const TracedLock& lock, const TraceReport& trace)
+{
+    if (lock.acquisitions < 2)
+        return {};
+
+    const qint64 expiredHoldMs = lock.expiries > 0 ? lock.leaseMs : 0;
+    const qint64 longestTurnMs
+        = std::max({ lock.longestReleasedHoldMs, expiredHoldMs, lock.heldMs.value_or(0), lock.waitMaxMs });
+    const qint64 turnMs = std::min(trace.durationMs / lock.acquisitions, longestTurnMs);
+    return Milliseconds(lock.waitingCount * turnMs);
+}
+
 } // namespace
 
 /// The lock changes hands, but a client has waited long, or the last in line will wait as long as for a blocking hold.
@@ -29,8 +43,7 @@ std::vector<Problem> longWaits(const TraceReport& trace)
     for (const TracedLock& lock : trace.locks) {
         if (lock.acquisitions == 0 || lock.acquisitions + lock.releases < 2 || lock.isUsedAsThrottle)
             continue;
-        const Milliseconds expected(
-            lock.acquisitions < 2 ? 0 : lock.waitingCount * trace.durationMs / lock.acquisitions);
+        const Milliseconds expected = timeToClearQueue(lock, trace);
         if ((Milliseconds(lock.waitMaxMs) < threshold::longWait && expected < threshold::blockingHold)
             || knownRoleOf(lock.key, FamilyId::None).role != LockRole::Mutex)
             continue;

@@ -89,6 +89,7 @@ private Q_SLOTS:
     void errorsMustContinue();
     void refusedWritesAreAProblem();
     void aLongQueueIsWorthChecking();
+    void idleTimeDoesNotLengthenAQueue();
     void anUncertainCycleIsMentioned();
     void locksThatExpireTogetherAreOneProblem();
     void severityRanksAboveWaiters();
@@ -425,6 +426,33 @@ void PeriodRulesTest::aLongQueueIsWorthChecking()
         locks.ledger.add(trace);
         QCOMPARE(periodProblems(locks, &trace), QLatin1StringView(expected));
     }
+}
+
+void PeriodRulesTest::idleTimeDoesNotLengthenAQueue()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", periodToken(1), 30'000);
+    TracedLock lock = locks.traced("lock:a", 300, 1);
+    lock.acquisitions = lock.releases = 2;
+    lock.longestReleasedHoldMs = lock.waitMaxMs = 300;
+    const auto problemsWith = [&](int waiting) {
+        lock.waitingCount = waiting;
+        TraceReport trace = locks.report({ lock });
+        trace.durationMs = 70'000;
+        return rules::longWaits(trace);
+    };
+
+    QVERIFY(problemsWith(1).empty());
+    QVERIFY(problemsWith(49).empty());
+
+    const std::vector<Problem> crowded = problemsWith(50);
+    QCOMPARE(crowded.size(), size_t(1));
+    QVERIFY(decidingEvidence(crowded.front(), locks.clock.now()).endsWith(u"Longest wait: at least 0.3 s."));
+
+    lock.leaseMs = 30'000;
+    QVERIFY(problemsWith(1).empty());
+    lock.expiries = 1;
+    QCOMPARE(problemsWith(1).size(), size_t(1));
 }
 
 void PeriodRulesTest::anUncertainCycleIsMentioned()
