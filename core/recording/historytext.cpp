@@ -156,6 +156,9 @@ QString gapText(const RecordedGap& gap)
     const QString when = gapTimeText(gap);
     switch (gap.reason) {
     case GapReason::NotRecorded:
+        // Retention deletes the oldest data without a trace, so a recorder may well have run before it.
+        if (gap.sinceMs == 0 && gap.untilMs > 0)
+            return RecordingText::tr("unknown: the recording does not go back that far (%1)").arg(when);
         return RecordingText::tr("unknown: no recorder was running (%1)").arg(when);
     case GapReason::LinkLost:
         return RecordingText::tr("unknown: changes could not be received from the server (%1)").arg(when);

@@ -19469,6 +19469,10 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 于 %3 接替 %2 成为主节点</translation>
     </message>
     <message>
+        <source>unknown: the recording does not go back that far (%1)</source>
+        <translation>未知：录制内容未覆盖这么早的时间（%1）</translation>
+    </message>
+    <message>
         <source>unknown: no recorder was running (%1)</source>
         <translation>未知：没有录制器在运行（%1）</translation>
     </message>

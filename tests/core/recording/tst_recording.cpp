@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
 #include "recording/deltawriter.h"
+#include "recording/historytext.h"
 #include "recording/holdstatistics.h"
 #include "recording/lockrecorder.h"
 #include "recording/recordedcoverage.h"
@@ -338,6 +339,8 @@ void RecordingTest::whereNobodyRecordedNothingIsKnown()
     const PastLocks before = recording->at(startMs - 1000, m_clock);
     QCOMPARE(before.gap, (RecordedGap { 0, startMs, GapReason::NotRecorded }));
     QVERIFY(!before.snapshot.status.completeness.complete);
+    QVERIFY(gapText(*between.gap).startsWith(u"unknown: no recorder was running"));
+    QVERIFY(gapText(*before.gap).startsWith(u"unknown: the recording does not go back that far"));
 
     const LockHistory all = historyOf(*recording, {});
     QCOMPARE(all.gaps, (std::vector { RecordedGap { endedMs, againMs, GapReason::NotRecorded } }));
