@@ -32,6 +32,17 @@ bool describesHold(const FactSheet& sheet, const LockRecord& lock)
     return sheet.holder && sheet.holder->tokenId == (lock.hasToken ? traceTokenId(lock.token) : 0);
 }
 
+/// A fact that `lines` state must not be called unknown below them. Its remark, such as the holder's liveness, stays.
+void omitAnsweredUnknowns(LockCard& card, const QList<CardLine>& lines)
+{
+    for (const CardFact fact : cardFacts) {
+        CardValue& value = card.fact(fact);
+        const bool isAnswered = std::ranges::count(lines, cardFactLabel(fact), &CardLine::label) > 0;
+        if (isAnswered && value.certainty == ValueCertainty::Unknown)
+            value = { value.remark() };
+    }
+}
+
 /// Lays out the entries of one report, which shows each sheet only once.
 class DiagnosisEntryWriter {
 public:
@@ -205,6 +216,7 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
         const auto past = pastIncidentLines(*problem.remembered);
         for (const auto shown = m_isFull ? past : past.mid(1, mostBriefPastLines); const auto& [label, text] : shown)
             lines.append({ label, text });
+        omitAnsweredUnknowns(card, lines);
     }
 
     // The hold of a problem that has ended is no longer one of the card's facts.

@@ -107,6 +107,7 @@ private Q_SLOTS:
     void aBriefReportSaysEachThingOnce();
     void aShortLeaseHasItsFactsOnlyInTheEvidence();
     void anIncidentTellsEarlierClients();
+    void aRecordedHolderIsNotCalledUnknown();
     void aClosedConnectionIsStated();
     void relatedKeysHaveTheirDeadlines();
     void aReadingOfAnotherHoldIsIgnored();
@@ -361,6 +362,37 @@ void FactSheetTest::anIncidentTellsEarlierClients()
 
     for (const FactSheet& other : { FactSheet { "lock:a", 1 }, FactSheet { "lock:b", 0 } })
         QVERIFY(rememberedClientsText(rememberedFactsOf(other, {}, { problem })).isEmpty());
+}
+
+void FactSheetTest::aRecordedHolderIsNotCalledUnknown()
+{
+    AssessedLocks locks;
+    locks.put("lock:a", sheetToken, 30'000);
+    Problem problem;
+    problem.keys = { "lock:a" };
+    problem.kind = ProblemKind::Blocking;
+    problem.rule = Rule::NoHandover;
+    problem.severity = TraceSeverity::Warning;
+    problem.locks = { SharedLock(locks.shown("lock:a")) };
+    const auto textWith = [&](const RecordedIncident& recorded) {
+        problem.remembered = std::make_shared<const RecordedIncident>(recorded);
+        Incident incident { locks.diagnose(nullptr), {}, {} };
+        incident.diagnosis.problems = { problem };
+        return incidentToText(incident, false);
+    };
+
+    RecordedIncident recorded;
+    recorded.keys = problem.keys;
+    const QString bare = textWith(recorded);
+    QVERIFY2(bare.contains(u"Holder    unknown") && bare.contains(u"Waiters   unknown"), qPrintable(bare));
+
+    TracedClient client;
+    client.name = "export-1";
+    recorded.holds = { { .key = "lock:a", .client = client } };
+    recorded.waiters = 2;
+    const QString known = textWith(recorded);
+    QVERIFY2(known.contains(u"export-1") && known.count(u"   Waiters") == 1, qPrintable(known));
+    QVERIFY2(!known.contains(u"Holder    unknown") && !known.contains(u"Waiters   unknown"), qPrintable(known));
 }
 
 void FactSheetTest::aClosedConnectionIsStated()
