@@ -123,6 +123,15 @@ QStringList commandsOf(const Page& page)
     return commands;
 }
 
+QStringList numbersIn(const QString& text)
+{
+    static const QRegularExpression number(QStringLiteral("\\d+([.,]\\d+)*"));
+    QStringList numbers;
+    for (const QRegularExpressionMatch& match : number.globalMatch(text))
+        numbers += match.captured();
+    return numbers;
+}
+
 /// The first block of a page that has this line.
 QByteArray blockWith(const QString& path, const char* line)
 {
@@ -147,6 +156,11 @@ private Q_SLOTS:
     void theReadmeLeadsToEveryPage_data();
     void theReadmeLeadsToEveryPage();
     void theReadmeBeginsWithCommandsOfTheCheckout();
+    void theReadmeRepeatsOnlyMeasuredFigures();
+    void theAnimationIsSmall();
+    void eachJobHasAShortPage_data();
+    void eachJobHasAShortPage();
+    void publishedPagesKeepTheirPaths();
     void everyCommandAndOptionIsOnAPage();
     void everyErrorStandsBesideItsStatus();
     void theChineseWordForLibraryIsUnambiguous();
@@ -327,6 +341,68 @@ void ManualTest::theReadmeBeginsWithCommandsOfTheCheckout()
         for (const QString& script : programs.mid(0, 3))
             QVERIFY2(QFileInfo(source().filePath(script)).isExecutable(), qPrintable(script));
     }
+}
+
+void ManualTest::theReadmeRepeatsOnlyMeasuredFigures()
+{
+    static const QRegularExpression resultCell(
+        QStringLiteral("^\\| [^\\[|]+ \\| ([^|]*\\d[^|]*) \\|$"), QRegularExpression::MultilineOption);
+    const QStringList measured = numbersIn(readPage(QStringLiteral("docs/performance.md")).text);
+
+    const auto headlinesOf = [](const QString& readme) {
+        const QString text = readPage(readme).text;
+        QStringList numbers;
+        for (const QRegularExpressionMatch& row : resultCell.globalMatch(text))
+            numbers += numbersIn(row.captured(1));
+        numbers.sort();
+        return numbers;
+    };
+
+    const QStringList headlines = headlinesOf(QStringLiteral("README.md"));
+    QVERIFY(!headlines.isEmpty());
+    for (const QString& number : headlines)
+        QVERIFY2(measured.contains(number), qPrintable(number));
+    QCOMPARE(headlinesOf(QStringLiteral("README.zh-CN.md")), headlines);
+}
+
+void ManualTest::theAnimationIsSmall()
+{
+    const QString animation = QStringLiteral("docs/images/release.gif");
+    QVERIFY(filesLinkedFrom(QStringLiteral("README.md")).contains(animation));
+
+    const qint64 bytes = QFileInfo(source().filePath(animation)).size();
+    QVERIFY2(bytes > 0 && bytes < 1'000'000, qPrintable(QString::number(bytes)));
+}
+
+void ManualTest::eachJobHasAShortPage_data()
+{
+    QTest::addColumn<QString>("path");
+    for (const char* job :
+        { "installing", "tutorial", "watch-locks", "release-a-lock", "find-out-why", "test-your-own-lock", "team" })
+        QTest::newRow(job) << QStringLiteral("docs/%1.md").arg(QLatin1StringView(job));
+}
+
+void ManualTest::eachJobHasAShortPage()
+{
+    QFETCH(const QString, path);
+    const Page page = readPage(path);
+    QVERIFY(filesLinkedFrom(QStringLiteral("docs/README.md")).contains(path));
+    QVERIFY(!commandsOf(page).isEmpty());
+
+    QString whole = page.text;
+    for (const Block& block : page.blocks)
+        whole += block.lines.join(u'\n') + u'\n';
+    const qsizetype words = whole.simplified().count(u' ') + 1;
+    QVERIFY2(words < 700, qPrintable(QStringLiteral("%1 words; move details to the reference").arg(words)));
+}
+
+/// Messages, alerts and users' runbooks link to these pages.
+void ManualTest::publishedPagesKeepTheirPaths()
+{
+    for (const char* page :
+        { "access-rights", "glossary", "runbook", "tutorial", "incidents/deadlock", "incidents/job-has-not-run",
+            "incidents/locks-vanished", "incidents/requests-time-out", "incidents/work-ran-twice" })
+        QVERIFY2(source().exists(QStringLiteral("docs/%1.md").arg(QLatin1StringView(page))), page);
 }
 
 void ManualTest::whatPeopleSearchForIsOnItsPage()
