@@ -9,9 +9,23 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstring>
 
 namespace lockscope {
+
+namespace {
+
+/// QProcess can install a SIGCHLD handler without SA_RESTART, so a child that exits interrupts a waiting system call.
+template <typename Call> ssize_t withoutInterruption(const Call& call)
+{
+    ssize_t result = call();
+    while (result < 0 && errno == EINTR)
+        result = call();
+    return result;
+}
+
+} // namespace
 
 BlockingClient::BlockingClient(const QString& socketPath)
     : m_path(socketPath)
@@ -53,7 +67,8 @@ void BlockingClient::queue(const QList<QByteArray>& arguments)
 void BlockingClient::flush()
 {
     for (qsizetype sent = 0; sent < m_out.size() && isConnected();) {
-        const ssize_t step = ::send(m_descriptor, m_out.constData() + sent, size_t(m_out.size() - sent), MSG_NOSIGNAL);
+        const ssize_t step = withoutInterruption(
+            [&] { return ::send(m_descriptor, m_out.constData() + sent, size_t(m_out.size() - sent), MSG_NOSIGNAL); });
         if (step <= 0)
             disconnect();
         sent += step;
@@ -69,7 +84,7 @@ bool BlockingClient::fill()
     m_position = 0;
     const qsizetype before = m_in.size();
     m_in.resize(before + 65536);
-    const ssize_t got = ::recv(m_descriptor, m_in.data() + before, 65536, 0);
+    const ssize_t got = withoutInterruption([&] { return ::recv(m_descriptor, m_in.data() + before, 65536, 0); });
     m_in.resize(before + std::max<ssize_t>(got, 0));
     if (got <= 0)
         disconnect();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/connection.h"
 #include "redis/sandboxserver.h"
+#include "support/blockingclient.h"
 #include "support/testsupport.h"
 
 #include <QFileInfo>
@@ -8,6 +9,8 @@
 #include <QScopeGuard>
 #include <QTcpSocket>
 #include <QTemporaryDir>
+
+#include <sys/time.h>
 
 #include <csignal>
 
@@ -47,6 +50,7 @@ private Q_SLOTS:
     void aMissingProgramIsSaid();
     void aRefusedOptionIsSaid();
     void endsWithItsOwner();
+    void aSignalDoesNotDisconnectTheTestClient();
 };
 
 void SandboxServerTest::isPrivateAndReady()
@@ -259,6 +263,28 @@ void SandboxServerTest::endsWithItsOwner()
         return !status.open(QIODevice::ReadOnly) || status.readAll().contains(") Z ");
     };
     QTRY_VERIFY(isGone());
+}
+
+void SandboxServerTest::aSignalDoesNotDisconnectTheTestClient()
+{
+    const Result<std::unique_ptr<SandboxServer>> server = SandboxServer::start();
+    VERIFY_RESULT(server);
+    BlockingClient client((*server)->socketPath());
+
+    struct sigaction interrupting { };
+    struct sigaction previous { };
+    interrupting.sa_handler = [](int) {};
+    ::sigaction(SIGALRM, &interrupting, &previous);
+    const itimerval everyMillisecond { { 0, 1000 }, { 0, 1000 } };
+    ::setitimer(ITIMER_REAL, &everyMillisecond, nullptr);
+
+    client.run({ "BLPOP", "empty", "0.1" });
+
+    const itimerval stopped {};
+    ::setitimer(ITIMER_REAL, &stopped, nullptr);
+    std::signal(SIGALRM, SIG_IGN); // discards a signal that is still pending
+    ::sigaction(SIGALRM, &previous, nullptr);
+    QCOMPARE(client.run({ "PING" }).text, QByteArray("PONG"));
 }
 
 QTEST_GUILESS_MAIN(SandboxServerTest)
