@@ -289,6 +289,9 @@ bool LocksPage::event(QEvent* event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
         adaptToWidth();
+    // The layout ran before the toolbar was adapted, and its next run would come a frame later.
+    if (event->type() == QEvent::LayoutRequest)
+        layout()->activate();
     if (event->type() == QEvent::PaletteChange && m_tableAndSide)
         colorReleaseButton();
     return QWidget::event(event);

@@ -173,6 +173,7 @@ private Q_SLOTS:
     void linesHoldStillAndTheSelectionFollows();
     void newProblemsAreInSightUnderARestingPointer_data();
     void newProblemsAreInSightUnderARestingPointer();
+    void theNewProblemsBannerIsWholeInItsFirstFrame();
     void tooManyLocksAreRefusedWithAReason();
     void aNewLineLeavesNoBlankFrame();
     void aLongHolderIsNotCutBesideAWideToken();
@@ -720,6 +721,20 @@ void LockListTest::newProblemsAreInSightUnderARestingPointer()
         QCOMPARE(problems->count(), 6);
         QCOMPARE(problems->selectedLine(), problems->line(0));
     }
+}
+
+void LockListTest::theNewProblemsBannerIsWholeInItsFirstFrame()
+{
+    const ListWindow ui;
+    QVERIFY(ui.waitForRows());
+    auto* banner = ui.window.findChild<QAbstractButton*>(u"withheldProblems"_s);
+
+    // The text fits only after the trends have made room.
+    banner->setText(u"New problems: 3 \u00b7 Abandoned: backup:lock"_s);
+    banner->show();
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+
+    QCOMPARE(banner->width(), banner->sizeHint().width());
 }
 
 void LockListTest::tooManyLocksAreRefusedWithAReason()
