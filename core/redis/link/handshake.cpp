@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/link/handshake.h"
 
-#include "base/logging.h"
-
 #include <array>
 #include <initializer_list>
 
@@ -98,10 +96,8 @@ Status judge(State state, ReplyView reply, const QString& endpoint)
     // A server whose saves fail answers even PING so. It is there, and what it holds can be read.
     if (state == State::Probing && reply.bytes().startsWith("MISCONF"))
         return {};
-    if (state == State::Authenticating && saysThatNoPasswordIsSet(reply.bytes())) {
-        qCWarning(logRedis).noquote() << endpoint << "has no password set; going on without";
+    if (state == State::Authenticating && saysThatNoPasswordIsSet(reply.bytes()))
         return {};
-    }
     return fail(errorFromReply(reply.toByteArray(), endpoint));
 }
 

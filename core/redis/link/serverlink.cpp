@@ -303,6 +303,11 @@ void ServerLink::handshakeReply(ReplyView reply)
         if (!reply.bytes().startsWith("WRONGPASS")) // Redis 5 has no users
             judged = *m_refusedAsPassword;
     }
+
+    const bool isPasswordNeedless = m_state == State::Authenticating && reply.isError() && judged;
+    if (isPasswordNeedless)
+        qCWarning(logRedis).noquote() << m_endpoint << "has no password set; connecting without a password";
+
     if (m_unknownDatabases) {
         const QList<Error> told = reply.isError() ? QList<Error>() : serverTroubles(reply.bytes(), m_spec);
         const bool isSentinel = !told.isEmpty() && told.first().trouble == Trouble::Sentinel;

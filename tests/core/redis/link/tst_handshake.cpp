@@ -17,6 +17,7 @@ private Q_SLOTS:
     void initTestCase();
     void stepsFollowTheTable();
     void aNeedlessPasswordIsNoObstacle();
+    void anUnknownUserIsNoNeedlessPassword();
     void handshakeFailuresHaveTheirKind_data();
     void handshakeFailuresHaveTheirKind();
     void closingAtEachStepIsSurvived_data();
@@ -64,6 +65,20 @@ void HandshakeTest::aNeedlessPasswordIsNoObstacle()
     connection.open();
     QTRY_VERIFY(connection.isReady());
     QVERIFY(LogCapture::lines.join(QLatin1Char('\n')).contains(QStringLiteral("no password set")));
+}
+
+void HandshakeTest::anUnknownUserIsNoNeedlessPassword()
+{
+    ConnectionSpec spec = m_server->spec();
+    spec.password = Secret("nobody");
+    spec.isLoneWord = true;
+    Connection connection(spec, openGate(), once());
+    LogCapture log;
+
+    connection.open();
+
+    QTRY_COMPARE(connection.state(), Connection::State::Closed);
+    QVERIFY(!LogCapture::lines.join(QLatin1Char('\n')).contains(QStringLiteral("no password set")));
 }
 
 void HandshakeTest::handshakeFailuresHaveTheirKind_data()
