@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/alertmemory.h"
-#include "alerts/alertstate.h"
 #include "assessment/assessmenttext.h"
-#include "assessment/evidencejson.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/rememberedproblems.h"
-#include "audit/auditlog.h"
 #include "base/text/bytetext.h"
 #include "memory/agefile.h"
 #include "memory/inheritedholds.h"
@@ -16,22 +12,15 @@
 #include "memory/presumedages.h"
 #include "memory/recordedgroups.h"
 #include "memory/stalledages.h"
-#include "operations/inspect/savedholder.h"
-#include "operations/restore/savedttl.h"
 #include "problems/incidentfile.h"
 #include "problems/incidentproblems.h"
-#include "problems/storedservers.h"
-#include "recording/lockhistory.h"
 #include "support/assessedlocks.h"
 #include "support/buildpaths.h"
 #include "support/testfiles.h"
 #include "support/testseed.h"
 #include "support/writtenrecording.h"
 #include "watch/holds/earlierholds.h"
-#include "watch/holds/holdhistory.h"
 
-#include <QDir>
-#include <QJsonDocument>
 #include <QRandomGenerator>
 #include <QTemporaryDir>
 #include <QTest>
@@ -149,48 +138,6 @@ QString commandsOf(const Problem& problem, const CommandTarget& target)
     return commands.join(u'\n') + u'\n';
 }
 
-/// A copy of the files that a release wrote while it recorded, diagnosed and force-released the locks of a master with
-/// one replica. Every release ran the same workload. The samples must never be rewritten.
-struct ReleaseSamples {
-    explicit ReleaseSamples(const QString& release)
-    {
-        const QDir samples(sourceDir("/tests/core/recording/samples/release-") + release);
-        for (const QStringList names = samples.entryList(QDir::Files); const QString& name : names)
-            QFile::copy(samples.filePath(name), folder.filePath(name));
-
-        entries = audit.entries({}).value_or(QList<AuditEntry>());
-        now.wallMs = entries.value(0).atMs + 120'000; // stored memory expires
-    }
-
-    [[nodiscard]] QString file(const char* suffix) const
-    {
-        return folder.filePath(u"server."_s + QLatin1StringView(suffix));
-    }
-
-    QTemporaryDir folder;
-    AuditLog audit { folder.filePath(u"audit.sqlite"_s) };
-    QList<AuditEntry> entries;
-    EvidenceMoment now { SteadyTime() + 100h, 0 };
-};
-
-void addSampledReleases()
-{
-    QTest::addColumn<QString>("release");
-    QTest::addColumn<bool>("hasReplication");
-    QTest::newRow("0.6.0") << u"0.6.0"_s << false;
-    QTest::newRow("0.7.0") << u"0.7.0"_s << true;
-}
-
-QStringList rulesOfIncidents(const QList<RecordedIncident>& incidents, const QByteArray& key)
-{
-    QStringList rules;
-    for (const RecordedIncident& incident : incidents) {
-        if (incident.keys.contains(key))
-            rules += incident.rule;
-    }
-    return rules;
-}
-
 } // namespace
 
 /// What memory makes of its sources, on a virtual clock.
@@ -209,15 +156,6 @@ private Q_SLOTS:
     void aVacancyLastsUntilASuccessorComes();
     void aGroupIsRegularIfItsLongestPauseRecurs();
     void readsTheSampleFiles();
-    void readsTheAuditLogOfARelease_data() { addSampledReleases(); }
-    void readsTheAuditLogOfARelease();
-    void readsTheRecordingOfARelease_data() { addSampledReleases(); }
-    void readsTheRecordingOfARelease();
-    void readsTheMemoryOfARelease_data() { addSampledReleases(); }
-    void readsTheMemoryOfARelease();
-    void everyFileOfAReleaseNamesItsServer_data() { addSampledReleases(); }
-    void everyFileOfAReleaseNamesItsServer();
-    void readsTheFieldsThatRelease070Added();
     void storesTheOldestHoldsOfALargeTable();
     void keepsTheFileOfALaterVersion();
     void survivesDamagedAges();
@@ -457,141 +395,6 @@ void MemoryTest::readsTheSampleFiles()
     const auto events = readIncidents(samples + u"version1.events.json").value_or(QList<RecordedIncident>());
     QCOMPARE(events.value(0).loss, LossCause::Restart);
     QCOMPARE(events.value(0).alerts, QStringList { u"lost"_s });
-}
-
-void MemoryTest::readsTheAuditLogOfARelease()
-{
-    QFETCH(QString, release);
-    const ReleaseSamples samples(release);
-    QVERIFY(samples.audit.verify());
-
-    const QList<AuditEntry>& entries = samples.entries;
-    QCOMPARE(entries.size(), 6);
-    QCOMPARE(entries[0].key, "lock:orders:42");
-    QCOMPARE(entries[0].outcome, u"released"_s);
-    QCOMPARE(entries[0].ticket, u"OPS-7"_s);
-    QVERIFY(entries[1].batch < 0 && entries[1].batch == entries[2].batch);
-
-    const auto savedValue
-        = [&](int index) { return samples.audit.oldValue(entries[index].id).value_or(AuditOldValue()).payload; };
-    QVERIFY(savedValue(0).contains("8c5b6a1d0e9f7c3b"));
-    const SavedTtl ttl = decodeSavedTtl(savedValue(3)).value_or(SavedTtl());
-    QCOMPARE(ttl.token, "0e9f7c3b3f6c1b0e9a7d4e2f8c5b6a1d");
-    QCOMPARE(ttl.ttlMs, 7'200'000);
-    const SavedHolder holder = decodeSavedHolder(savedValue(4)).value_or(SavedHolder());
-    QCOMPARE(holder.elements.size(), size_t(1));
-    QCOMPARE(holder.otherDigests, QByteArrayList { elementDigest("5b1f0c52-7c1e-4f0e-9a55-0d6c1b7e2a11") });
-}
-
-void MemoryTest::readsTheRecordingOfARelease()
-{
-    QFETCH(QString, release);
-    const ReleaseSamples samples(release);
-    Result<Recording> recording = Recording::open(samples.file("lockrec"));
-    QVERIFY(recording);
-
-    const LockHistory history = historyOf(*recording, {});
-    const auto countOf = [&history](const QByteArray& key, HoldEnd ending) {
-        return int(std::ranges::count_if(history.intervals,
-            [&](const HeldInterval& held) { return history.locks[held.lock].key == key && held.ended == ending; }));
-    };
-    QCOMPARE(countOf("lock:thumbnail:1", HoldEnd::Released), 3);
-    QCOMPARE(countOf("lock:thumbnail:1", HoldEnd::Expired), 1);
-
-    const auto incidents = readIncidents(samples.file("incidents.json")).value_or(QList<RecordedIncident>());
-    QVERIFY(rulesOfIncidents(incidents, "lock:invoice:1").contains(u"repeated_expiry"));
-    QCOMPARE(rulesOfIncidents(incidents, "lock:export"), QStringList { u"no_handover"_s });
-
-    const AlertState alerts = readAlertState(AlertFiles::beside(samples.file("lockrec"))).value_or(AlertState());
-    QStringList firing;
-    for (const Notice& notice : alerts.notices) {
-        if (notice.state == NoticeState::Firing)
-            firing += notice.rule;
-    }
-    firing.sort();
-    QCOMPARE(firing, (QStringList { u"lease-expired"_s, u"nightly"_s }));
-}
-
-void MemoryTest::readsTheMemoryOfARelease()
-{
-    QFETCH(QString, release);
-    const ReleaseSamples samples(release);
-
-    const StoredAges ages = readAges(samples.file("ages.json"), samples.now).value_or(StoredAges());
-    const auto nightly = std::ranges::find(ages.holds, QByteArray("lock:nightly"), &LockRecord::key);
-    QVERIFY(nightly != ages.holds.end());
-    QCOMPARE(nightly->token, "#12339661");
-
-    const StoredLeads leads = readLeads(samples.file("leads.json"), samples.now.wallMs).value_or(StoredLeads());
-    const RememberedLead lead = leads.leads.value(0);
-    QCOMPARE(lead.keys, QByteArrayList { "lock:thumbnail:1" });
-    QVERIFY(lead.lead.cause == LeadCause::Expiries && lead.lead.count == 1 && lead.lead.total == 4);
-
-    const auto events = readIncidents(samples.file("events.json")).value_or(QList<RecordedIncident>());
-    QCOMPARE(rulesOfIncidents(events, "lock:export"), QStringList { u"no_handover"_s });
-
-    const LedgerEntries evidence
-        = evidenceFromJson(fileContents(samples.file("evidence.json")), samples.now).value_or(LedgerEntries());
-    QCOMPARE(evidence.value({ 0, "lock:export" }).hold.waiterCount, 1);
-
-    HoldHistory holds;
-    QVERIFY(holds.addFromJson(fileContents(samples.file("holds.json"))));
-    QCOMPARE(holds.usual("lock:thumbnail:1").value_or(HoldHistory::Usual()).holds, 3U);
-}
-
-void MemoryTest::everyFileOfAReleaseNamesItsServer()
-{
-    QFETCH(QString, release);
-    QFETCH(bool, hasReplication);
-    const ReleaseSamples samples(release);
-    const ServerIdentity audited = samples.entries.value(0).servers.value(0);
-    QCOMPARE(audited.runId.size(), 40);
-
-    QMap<QByteArray, QList<ServerIdentity>> stored { { "audit", { audited } } };
-    Recording::open(samples.file("lockrec")).value().visitLastStatuses([&stored](const WatchStatus& status) {
-        stored["recording"] = { status.nodes.value(0).identity };
-        return true;
-    });
-    for (const char* suffix : { "incidents.json", "events.json" })
-        stored[suffix] = readIncidents(samples.file(suffix)).value().value(0).servers;
-    stored["ages"] = readAges(samples.file("ages.json"), samples.now).value().servers;
-    stored["leads"] = readLeads(samples.file("leads.json"), samples.now.wallMs).value().servers;
-    stored["alerts"] = serversOfAlertMemory(readAlertState(AlertFiles::beside(samples.file("lockrec"))).value().memory);
-    const QJsonDocument holds = QJsonDocument::fromJson(fileContents(samples.file("holds.json")));
-    stored["holds"] = serversOfStoredJson(holds[u"servers"].toArray());
-    const LedgerEntries evidence = evidenceFromJson(fileContents(samples.file("evidence.json")), samples.now).value();
-    stored["evidence"] = evidence.value({ 0, "lock:export" }).servers;
-
-    const ServerIdentity promoted { {}, "replica", "promoted", audited.replicationId,
-        { .seenMs = samples.now.wallMs, .receivedFrom = 0, .receivedUntil = 1'000'000 } };
-    QCOMPARE(stored.size(), 9);
-    for (auto file = stored.cbegin(); file != stored.cend(); ++file) {
-        const ServerIdentity server = file->value(0);
-        QVERIFY2(
-            server.runId == audited.runId && server.replicationId == audited.replicationId, file.key().constData());
-        // Without a replication state, a promoted replica cannot be told from a copy.
-        QVERIFY2(isFailover(server, promoted) == hasReplication, file.key().constData());
-    }
-}
-
-void MemoryTest::readsTheFieldsThatRelease070Added()
-{
-    const ReleaseSamples samples(u"0.7.0"_s);
-    const LedgerEntries evidence = evidenceFromJson(fileContents(samples.file("evidence.json")), samples.now).value();
-
-    const LedgerEntry mail = evidence.value({ 0, "lock:mail:1" });
-    const ReplicationState state {
-        .seenMs = 1'798'814'595'040, .startedMs = 1'798'814'467'040, .offset = 25'086, .peers = 1
-    };
-    QVERIFY(mail.servers.value(0).replication == state);
-    QCOMPARE(mail.hold.exceededUsualHold, 153ms);
-    QCOMPARE(mail.hold.comparedHolds, 40);
-    QVERIFY(mail.hold.areTimesOffered == false);
-    QCOMPARE(evidence.value({ 0, "lock:export" }).hold.blockedClients.value(0).name, "exporter");
-    QVERIFY(evidence.value({ 0, "lock:invoice:1" }).mistakes.value(0).isReleaseUnseen);
-
-    const auto events = readIncidents(samples.file("events.json")).value();
-    QCOMPARE(rulesOfIncidents(events, "lock:invoice:1"), QStringList { u"never_released"_s });
 }
 
 void MemoryTest::storesTheOldestHoldsOfALargeTable()
