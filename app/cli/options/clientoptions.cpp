@@ -122,14 +122,18 @@ bool ArgumentTranslator::isHelpAt(qsizetype at) const
             || (m_command.isEmpty() && m_words.commands.contains(m_typed[at + 1])));
 }
 
-/// `-h $HOST -p 6379` with an unset variable. The exit code 0 of the help would tell a script that the lock is free.
+/// `-h $HOST -p 6379` with an unset variable. The exit code 0 of the help would tell a script that the lock is free,
+/// or that it was changed.
 bool ArgumentTranslator::lacksHost(qsizetype at) const
 {
     const auto isAddressPart = [](const QString& argument) {
         const QString name = splitOption(argument).name;
         return name != u"-h" && name != u"-o" && findClientOption(name);
     };
-    return (m_command == u"wait" || m_command == u"acquire" || m_command == u"force-release") && m_typed[at] == u"-h"
+    static const QStringList lockCommands { QStringLiteral("wait"), QStringLiteral("acquire"), QStringLiteral("extend"),
+        QStringLiteral("release"), QStringLiteral("ask"), QStringLiteral("force-release"), QStringLiteral("restore") };
+
+    return lockCommands.contains(m_command) && m_typed[at] == u"-h"
         && std::ranges::any_of(m_typed.mid(0, m_typed.indexOf(u"--")), isAddressPart);
 }
 

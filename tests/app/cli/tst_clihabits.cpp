@@ -157,6 +157,10 @@ void CliHabitsTest::misuseIsExplained_data()
     row("list redis://:SECRET@h", "pass the address with --uri");
     row("wait k -h -p 6379", "-h requires a value");
     row("acquire k --tls -h", "-h requires a value");
+    row("extend k -h -p 6379 --token t --ttl 1m", "-h requires a value");
+    row("release k -h -p 6379 --token t", "-h requires a value");
+    row("ask k -h -p 6379", "-h requires a value");
+    row("restore 3 -h -p 6379", "-h requires a value");
     row("list -A", "--db all");
     row("list -w", "lockscope-cli watch");
     row("get locks", "use list");
