@@ -168,7 +168,8 @@ public:
     virtual void disarm() = 0;
 
     /// Keeps from now on what the watch tells, or no longer (nothing). Before start() the recording is whole from the
-    /// first lock on. Errors: as LockRecorder::start; by default NotSupported.
+    /// first lock on. Errors: as LockRecorder::start; by default NotSupported. A recording that cannot be written stops
+    /// all the same, and returns why.
     [[nodiscard]] virtual Status record(const std::optional<RecordingOptions>& /*options*/)
     {
         return fail(ErrorKind::NotSupported);

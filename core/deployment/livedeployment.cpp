@@ -522,13 +522,15 @@ Status LiveDeployment::record(const std::optional<RecordingOptions>& options)
         return {};
     d->thread.post([](EngineWorker& worker) { worker.recordTo(nullptr); });
     // The engine drops its reference later. Until then, the next recorder would find the file locked.
+    std::optional<Error> writeError;
     if (d->recorder) {
         d->problems->stopStoring();
         d->recorder->finish();
+        writeError = d->recorder->status().error;
     }
     d->recorder.reset();
     if (!options)
-        return {};
+        return writeError ? fail(*writeError) : Status();
     if (const Status logging = d->startProblemLog(this); !logging)
         return logging;
 

@@ -155,7 +155,7 @@ void LockRecorder::run()
         flush();
         if (isEnding) {
             saveDocuments();
-            m_writer.tick(m_clock.now()); // until this moment all is known
+            lookAtFile(); // until this moment all is known
             return m_writer.writeTo(nullptr);
         }
         const SteadyTime now = steadyNow();

@@ -195,11 +195,16 @@ Status RecordCommand::runJobs(Session& session, QEventLoop& loop)
     m_metrics.reset();
     if (m_error)
         return fail(*m_error);
+
+    Status saved;
     for (RecordJob* job : std::as_const(m_jobs)) {
         job->detach();
-        job->conclude();
+        if (const std::optional<Error>& error = job->writeError())
+            saved = fail(*error);
+        else
+            job->conclude();
     }
-    return {};
+    return saved;
 }
 
 Status RecordCommand::recordOne(Session& session, QEventLoop& loop)

@@ -90,7 +90,9 @@ void RecordJob::detach()
     if (m_totals.sinceMs != 0)
         status.sinceMs = m_totals.sinceMs;
     m_totals = status;
-    (void)std::exchange(m_deployment, nullptr)->record(std::nullopt);
+
+    const Status closed = std::exchange(m_deployment, nullptr)->record(std::nullopt);
+    m_totals.error = closed ? std::nullopt : std::optional(closed.error());
 }
 
 /// Alerts go to standard output as well as to the hooks.

@@ -29,6 +29,8 @@ public:
     void detach();
     /// Reports a failure that the caller will retry, once until it changes or the deployment recovers.
     void reportFailure(const Error& error);
+    /// Why the recording could not be written when it was closed; empty if it could. Call it after detach().
+    [[nodiscard]] const std::optional<Error>& writeError() const { return m_totals.error; }
     /// Prints the totals. Call it after detach().
     void conclude() const;
     void complain(const QString& text) const { m_session.complain(labeled(text)); }

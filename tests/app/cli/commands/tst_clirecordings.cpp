@@ -10,6 +10,7 @@
 
 #include <QThread>
 #include <csignal>
+#include <sys/resource.h>
 
 using namespace lockscope;
 
@@ -33,6 +34,7 @@ private Q_SLOTS:
     void anUnreadableLockIsNotStillHeld_data();
     void anUnreadableLockIsNotStillHeld();
     void aFileInUseIsNotAHeldLock();
+    void anUnwritableRecordingIsNotCalledSaved();
     void aCountOfOneIsSingular();
     void anotherClockIsNotCalledARenewal();
     void theAuditLogGivesATracesLimitAsALimit();
@@ -144,6 +146,28 @@ void CliRecordingsTest::aFileInUseIsNotAHeldLock()
     QCOMPARE(second.error().value(QLatin1StringView("code")).toString(), QStringLiteral("taken"));
     QCOMPARE(second.error().value(QLatin1StringView("trouble")).toString(), QStringLiteral("file_in_use"));
     QVERIFY2(!second.err.contains("the lock"), second.err.constData());
+}
+
+void CliRecordingsTest::anUnwritableRecordingIsNotCalledSaved()
+{
+#ifndef __linux__
+    QSKIP("only Linux can limit the file size of a running process");
+#else
+    const auto recorder = m_cli->startWithProgress(
+        { QStringLiteral("record"), QStringLiteral("--enable-notifications"), QStringLiteral("--out"), m_file });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    // As on a full disk, the recorder's writes fail from now on.
+    const rlimit limit { 0, RLIM_INFINITY };
+    QCOMPARE(::prlimit(pid_t(recorder->processId()), RLIMIT_FSIZE, &limit, nullptr), 0);
+    m_cli->ask({ "SET", "lock:later", "web-1:2:main", "PX", "600000" });
+    QVERIFY(CliFixture::waitUntilWatching(*recorder));
+
+    recorder->terminate();
+    const CliResult result = CliFixture::finish(*recorder);
+
+    QVERIFY2(result.err.contains("check free space"), result.err.constData());
+    QVERIFY2(!result.err.contains("saved to"), result.err.constData());
+#endif
 }
 
 void CliRecordingsTest::aCountOfOneIsSingular()
