@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/wholerecording.h"
 
+#include <QCoreApplication>
 #include <QFile>
+#include <QFileInfo>
 
 #include <cerrno>
 #include <cstdio>
@@ -11,6 +13,13 @@ namespace lockscope {
 Status replaceRecording(
     const QString& file, qint64 beginMs, const std::function<Status(std::unique_ptr<SegmentWriter>)>& write)
 {
+    // The rename would destroy a link, a pipe or a device, such as /dev/stdout.
+    if (const QFileInfo old(file); old.isSymbolicLink() || (old.exists() && !old.isFile())) {
+        return fail(ErrorKind::Storage,
+            QCoreApplication::translate("lockscope::Recording", "%1 is a symbolic link or not a regular file")
+                .arg(file));
+    }
+
     // Beside the old one, and in its place when it is whole.
     const QString beside = file + QStringLiteral(".part");
     QFile::remove(beside);

@@ -19325,6 +19325,10 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::Recording</name>
     <message>
+        <source>%1 is a symbolic link or not a regular file</source>
+        <translation>%1 是符号链接，或者不是普通文件</translation>
+    </message>
+    <message>
         <source>server %1</source>
         <translation>服务器 %1</translation>
     </message>

@@ -5,12 +5,14 @@
 #include "support/testfiles.h"
 #include "support/testsupport.h"
 
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QScopeGuard>
 
 #include <QThread>
 #include <csignal>
 #include <sys/resource.h>
+#include <sys/stat.h>
 
 using namespace lockscope;
 
@@ -25,6 +27,7 @@ private Q_SLOTS:
     void aKillCostsAMomentAtMost();
     void recordingAsksTheServerNothingMore();
     void aPartGoesIntoAFileOfItsOwn();
+    void anExportReplacesNoLinkOrPipe();
     void whatIsNotRecordedIsSaid();
     void aSignalEndsTheReading_data();
     void aSignalEndsTheReading();
@@ -441,6 +444,26 @@ void CliRecordingsTest::aPartGoesIntoAFileOfItsOwn()
     const CliResult history = m_cli->run({ QStringLiteral("history"), QStringLiteral("--in"), part });
     QVERIFY(history.out.contains("a:b"));
     QVERIFY(!history.out.contains("there") && !history.out.contains("web-1"));
+}
+
+void CliRecordingsTest::anExportReplacesNoLinkOrPipe()
+{
+    const auto recorder = record();
+    stop(*recorder);
+    const QString link = m_cli->path(QStringLiteral("link"));
+    const QString pipe = m_cli->path(QStringLiteral("pipe"));
+    QVERIFY(QFile::link(m_cli->path(QStringLiteral("target")), link));
+    QCOMPARE(::mkfifo(QFile::encodeName(pipe).constData(), 0600), 0);
+
+    for (const QString& path : { link, pipe }) {
+        const CliResult cut
+            = m_cli->run({ QStringLiteral("history"), QStringLiteral("--in"), m_file, QStringLiteral("--out"), path });
+        QCOMPARE(cut.status, 3);
+        QVERIFY2(cut.err.contains("not a regular file"), cut.err.constData());
+    }
+
+    QVERIFY(QFileInfo(link).isSymbolicLink());
+    QVERIFY(QFileInfo::exists(pipe) && !QFileInfo(pipe).isFile());
 }
 
 void CliRecordingsTest::whatIsNotRecordedIsSaid()
