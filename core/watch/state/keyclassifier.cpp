@@ -235,7 +235,8 @@ bool KeyClassifier::askCompany(LockLook& look)
         look.match.own = Verdict::Possible;
         return false;
     }
-    return !m_isCompanyKnown && look.hints.byPass;
+    // A key that has just changed does not wait for the scan, even if the scan asked for the same read.
+    return !m_isCompanyKnown && look.hints.byPass && !look.hints.byEvent;
 }
 
 /// Other libraries leave such a UUID as well, but a new one for each lock.

@@ -72,6 +72,7 @@ private Q_SLOTS:
     void staleUntilReadAgain();
     void aConfirmationIsPublishedWithTheNextChange();
     void whatIsHiddenIsNotGone();
+    void aChangedKeyDoesNotWaitForTheFirstScan();
     void whereALockHasMovedItsHolderIsNotLookedFor();
     void eachPlaceReviewsItsOwnHolds();
     void tooManyEventsAreCounted();
@@ -541,6 +542,23 @@ void TestLockTracker::whatIsHiddenIsNotGone()
     tracker.apply(hidden, passedBy);
     QVERIFY(!tracker.knows("k"));
     QCOMPARE(kinds(tracker), (QList { LockEventKind::Found, LockEventKind::Released }));
+}
+
+void TestLockTracker::aChangedKeyDoesNotWaitForTheFirstScan()
+{
+    const auto isListedAfter = [this](const ChangeHints& hints) {
+        LockTracker tracker(m_clock, LockTracker::Options());
+        tracker.beginPass(1);
+        KeyReading nameless = reading(m_clock, "7d0c3e5a-5b8f-4c83-9f0e-2f6d1f1b7a10", 240'000);
+        nameless.sample.key = "res:42";
+
+        tracker.apply(nameless, hints);
+        return tracker.knows("res:42");
+    };
+
+    QVERIFY(!isListedAfter({ .byPass = true }));
+    QVERIFY(isListedAfter({ .byEvent = true }));
+    QVERIFY(isListedAfter({ .byEvent = true, .byPass = true }));
 }
 
 void TestLockTracker::whereALockHasMovedItsHolderIsNotLookedFor()
