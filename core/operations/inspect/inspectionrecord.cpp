@@ -5,6 +5,7 @@
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "locks/evidence/holdevidence.h"
 #include "locks/verdict.h"
 #include "operations/inspect/holderselection.h"
 
