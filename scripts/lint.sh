@@ -3,10 +3,12 @@
 # lint.sh [--changed | FILE…]: runs the linters. Every finding is an error.
 # clang-format and shellcheck check all files. clang-tidy, clazy, flake8 and mypy check the files that were added after the baseline commit:
 # all of them, those that differ from main (--changed), or the named ones. Checks that have passed are cached: see lint_cache.py.
+# Unless files are named, each changed C++ file must also compile by itself: see lint_includes.py.
 set -euo pipefail
 cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
 
 baseline=57fdffb7
+includes_checked=26d9e331 # files that are unchanged since this commit are not compiled by themselves
 git cat-file -e "$baseline^{commit}" || { echo "lint.sh: commit $baseline is missing; fetch the full history" >&2 && exit 2; }
 
 # A moved file keeps its name and stays exempt, however much its includes changed: git's rename detection would miss small files.
@@ -28,7 +30,7 @@ cached() {
 }
 
 mapfile -t files < <(new_files)
-status=0
+status=0 has_names=no
 case ${1:-} in
 --changed)
     changed=$(git diff --name-only "$(git merge-base HEAD main)" && git ls-files --others --exclude-standard)
@@ -36,17 +38,17 @@ case ${1:-} in
     ;;
 -*) echo "lint.sh: unknown option $1" >&2 && exit 2 ;;
 ?*)
-    files=("$@")
+    files=("$@") has_names=yes
     ls -- "$@" >/dev/null
     ;;
 esac
 
-if [[ ${1:-} == "" || $1 == --changed ]]; then
+if [[ $has_names == no ]]; then
     mapfile -t sources < <(git ls-files -- '*.h' '*.cpp')
     echo "lint.sh: clang-format on ${#sources[@]} files"
     cached '*clang-format' clang-format --dry-run --Werror -- "${sources[@]}" || status=1
     echo "lint.sh: shellcheck"
-    cached 'scripts/*.sh' shellcheck --norc -x -- run.sh test.sh .ci/run {cmake,scripts}/*.sh tests/libraries/run.sh || status=1
+    cached 'scripts/*.sh' shellcheck --norc -x -- run.sh test.sh .ci/run {cmake,scripts,scripts/noservices}/*.sh tests/{libraries/run,support/sshd}.sh || status=1
     if git grep -nE 'random_device|QRandomGenerator::(global|system|securelySeeded)' -- 'tests/*tst_*.cpp'; then
         echo "lint.sh: a test must take its seed from testSeed()"
         status=1
@@ -73,10 +75,11 @@ for file in "${typed[@]}"; do
         --cache-dir build/lint/mypy -- "$file" || status=1
 done
 
-if ((${#cpp[@]})); then
+if ((${#cpp[@]})) || [[ $has_names == no ]]; then
     cmake -S . -B build/lint -G Ninja -DCMAKE_BUILD_TYPE=Debug -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DLOCKSCOPE_BENCHMARKS=ON \
         -DLOCKSCOPE_QUICK_BUILD=ON --log-level=ERROR >/dev/null
     cmake --build build/lint --target moc -- --quiet
-    python3 -B scripts/lint_cpp.py build/lint "${cpp[@]}" || status=1
 fi
+((${#cpp[@]} == 0)) || python3 -B scripts/lint_cpp.py build/lint "${cpp[@]}" || status=1
+[[ $has_names == yes ]] || python3 -B scripts/lint_includes.py build/lint "$includes_checked" || status=1
 exit "$status"

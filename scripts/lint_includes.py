@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""lint_includes.py BUILD COMMIT: compiles by itself each C++ file that has changed since COMMIT. Called by lint.sh.
+
+In a unity batch, a file also sees the includes of its neighbors. A file counts as changed, too, if it has lost an
+indirect include. A pass is cached until the file, its own header or the list of its includes changes.
+"""
+import io
+import os
+import re
+import subprocess
+import sys
+import tarfile
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from lint_cache import PassedChecks, digest, tool_digest
+from lint_cpp import compile_flags
+
+INCLUDE = re.compile(rb'^#\s*include\s*["<](.+?)[">]', re.MULTILINE)
+INCLUDE_ROOTS = ("core", "ui", "app", "tests", ".")
+SUFFIXES = (".cpp", ".h")
+
+
+class Sources:
+    """The C++ files of one version of the project."""
+
+    def __init__(self, texts: dict[str, bytes]) -> None:
+        self.texts = texts
+        self._includes: dict[str, set[str]] = {}
+
+    def includes(self, file: str) -> set[str]:
+        """Returns the direct and indirect includes. The includes of system headers are left out."""
+        if file not in self._includes:
+            found = self._includes[file] = set()
+            for name in INCLUDE.findall(self.texts.get(file, b"")):
+                header = self._resolve(name.decode(), file)
+                found |= {header} | self.includes(header)
+        return self._includes[file]
+
+    def _resolve(self, name: str, includer: str) -> str:
+        paths = (os.path.normpath(os.path.join(root, name)) for root in (os.path.dirname(includer), *INCLUDE_ROOTS))
+        return next((path for path in paths if path in self.texts), name)
+
+
+def committed_sources(commit: str) -> Sources:
+    texts = {}
+    with tarfile.open(fileobj=io.BytesIO(subprocess.check_output(["git", "archive", commit]))) as archive:
+        for member in archive:
+            if member.name.endswith(SUFFIXES) and (file := archive.extractfile(member)):
+                texts[member.name] = file.read()
+    return Sources(texts)
+
+
+def present_sources() -> Sources:
+    names = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], text=True)
+    files = [name for name in names.split("\0") if name.endswith(SUFFIXES) and os.path.isfile(name)]
+    return Sources({file: Path(file).read_bytes() for file in files})
+
+
+def changed_files(old: Sources, new: Sources) -> list[str]:
+    """A header is checked through the source file of the same name, which includes it first."""
+    deleted = old.texts.keys() - new.texts.keys()
+    changed = set()
+    for file, text in new.texts.items():
+        has_lost_include = bool(old.includes(file) - new.includes(file) - deleted)
+        if text != old.texts.get(file) or has_lost_include:
+            source = str(Path(file).with_suffix(".cpp"))
+            changed.add(source if source in new.texts else file)
+    return sorted(changed)
+
+
+def errors_in(file: str, sources: Sources, flags: list[str]) -> str:
+    texts = [sources.texts.get(name, b"").hex() for name in (file, str(Path(file).with_suffix(".h")))]
+    key = digest([tool_digest("clang++"), file, *texts, *sorted(sources.includes(file))])
+    passed = PassedChecks()
+    if passed.contains(key):
+        return ""
+
+    command = ["clang++", "-fsyntax-only", "-w", "-ferror-limit=3", *flags, "-x", "c++", file]
+    done = subprocess.run(command, capture_output=True, text=True, errors="replace")
+    if done.returncode != 0:
+        return f"{done.stderr}lint.sh: {file} does not compile by itself"
+
+    passed.add(key)
+    return ""
+
+
+def main(build: str, commit: str) -> int:
+    sources = present_sources()
+    files = changed_files(committed_sources(commit), sources)
+    flags = compile_flags(Path(build))
+    print(f"lint.sh: compiling {len(files)} changed files by themselves", flush=True)
+
+    status = 0
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        for errors in filter(None, pool.map(lambda file: errors_in(file, sources, flags), files)):
+            print(errors, flush=True)
+            status = 1
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
