@@ -27,6 +27,10 @@ for argument in "$@"; do
 done
 
 ensure_dependencies "$root" "$install" "$from" "${packages_build[@]}" "${packages_run[@]}" "${packages_test[@]}"
+if [[ $preset == release && $install == yes ]] && ! unpack_sshd "$root"; then
+    complain "openssh-server could not be unpacked for the SSH tests; run apt-get update, or skip them with --no-install"
+    exit 2
+fi
 cd "$root"
 [[ $named == no || $release == yes || $preset != release ]] || preset=dev
 quiet=(--)

@@ -21,7 +21,7 @@ packages_desktop=(qt6-wayland qt6-gtk-platformtheme)
 packages_test=(
     mold # links two hundred tests
     ccache
-    openssl openssh-client openssh-server desktop-file-utils appstream
+    openssl openssh-client desktop-file-utils appstream
     gnome-keyring dbus-x11 # a secret service, and a session bus that brings no systemd along
     python3-redis python3-dogpile.cache php-cli php-redis php-symfony-lock php-illuminate-cache php-illuminate-redis # real lock libraries
     jq # the recipes
@@ -37,6 +37,8 @@ packages_portable_window=("${packages_portable[@]}" qt6-qpa-plugins qt6-wayland 
 grep -qs '^VERSION_ID="12"' /etc/os-release || packages_portable_window+=(qt6-svg-plugins)
 packages_lint=(clang clang-format clang-tidy clazy shellcheck python3 flake8 mypy)
 packages_sanitize=(clang libclang-rt-dev llvm) # llvm-symbolizer names the functions in a report
+
+no_services=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)/noservices
 
 say() { printf '%s: %s\n' "${0##*/}" "$*"; }
 complain() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
@@ -108,6 +110,8 @@ try_packages() {
     [[ -n ${missing[*]:-} ]] || return 0
     obstacle="missing packages: ${missing[*]}"
     [[ $may_install == yes ]] || return 1
+    obstacle="packages cannot be installed from a checkout whose path contains a colon"
+    [[ $no_services != *:* ]] || return 1
     obstacle="root access is needed to install the missing packages: ${missing[*]}"
     if ! is_root_without_password && has_program sudo; then
         say "sudo is needed to install ${#missing[@]} distribution packages; to build without root, use --conda"
@@ -116,11 +120,32 @@ try_packages() {
     run_quietly as_root apt-get update -q || complain "apt-get update failed; trying with the lists that are here"
     obstacle=$(outdated_package) # apt may have had no package lists until now
     [[ -z $obstacle ]] || return 1
-    say "installing ${#missing[@]} distribution packages: ${missing[*]}"
+    say "installing ${#missing[@]} distribution packages, without starting or enabling their services: ${missing[*]}"
     obstacle="apt-get could not install the missing packages"
-    run_quietly as_root env DEBIAN_FRONTEND=noninteractive \
-        apt-get install -q -y --no-install-recommends -o Dpkg::Use-Pty=0 "${missing[@]}"
+    run_quietly as_root env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 \
+        apt-get install -q -y --no-install-recommends -o Dpkg::Use-Pty=0 -o "DPkg::Path=$no_services:/usr/sbin:/usr/bin:/sbin:/bin" \
+        "${missing[@]}"
 }
+
+# unpack_sshd ROOT: provides build/sshd/sshd for the SSH tests, unless the system has an sshd. The package is not installed, because
+# systemd 256 and later open sockets for any installed sshd, even if its service is disabled.
+unpack_sshd() (
+    folder=$1/build/sshd
+    [[ ! -x /usr/sbin/sshd && ! -x $folder/sshd ]] && ! has_program sshd && has_program dpkg-deb || exit 0
+
+    say "unpacking openssh-server in build/sshd"
+    mkdir -p "$folder" && cd "$folder" || exit
+    libraries=$(LC_ALL=C apt-cache depends openssh-server | sed -n 's/^ *Depends: \(lib[^ ]*[0-9][^ ]*\)$/\1/p')
+    # shellcheck disable=SC2046,SC2086 # lists of package names
+    run_quietly apt-get download -q openssh-server $(missing_packages $libraries) || exit
+    for package in *.deb; do
+        dpkg-deb --extract "$package" . && rm "$package" || exit
+    done
+
+    # An sshd that runs as root needs this account to drop its privileges.
+    [[ $(id -u) != 0 ]] || id sshd >/dev/null 2>&1 || useradd --system --home-dir /run/sshd --shell /usr/sbin/nologin sshd || exit
+    cp "$1/tests/support/sshd.sh" sshd
+)
 
 # ensure_packages yes|no PACKAGE…: for scripts that need Debian. Exits with status 2 unless the packages are installed afterwards.
 ensure_packages() {
@@ -130,9 +155,20 @@ ensure_packages() {
 # Prints the conda tool to use, or nothing. A tool that is only a shell function exports the path of its program.
 conda_tool() {
     local tool
-    for tool in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}"; do
+    for tool in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}" "${HOME:-}/.local/bin/micromamba"; do
         ! has_program "$tool" || { echo "$tool" && return; }
     done
+}
+
+# Prints the command that installs a conda tool on this system.
+conda_install_command() {
+    if has_program brew; then
+        echo 'brew install micromamba'
+    elif has_program dnf && [[ -f /etc/fedora-release ]]; then
+        echo 'sudo dnf install conda'
+    else
+        echo "bash -c 'bash <(curl -fL https://micro.mamba.pm/install.sh)'"
+    fi
 }
 
 # ensure_conda_environment ROOT yes|no: creates build/conda-env unless it is up to date, or exits with status 2. $obstacle says why
@@ -150,7 +186,7 @@ ensure_conda_environment() (
     tool=$(conda_tool)
     if [[ -z $tool ]]; then
         complain "$obstacle"
-        complain "to build without root from conda-forge, install micromamba, mamba or conda on the PATH and run ${0##*/} again"
+        complain "to build without root from conda-forge, install micromamba, mamba or conda and run ${0##*/} again; for example: $(conda_install_command)"
         exit 2
     elif [[ $2 == no ]]; then
         complain "$obstacle"

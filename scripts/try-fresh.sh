@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # try-fresh.sh [--again] [--packages | --conda] SUITE [COMMAND…]: runs the README's two commands from a git clone of HEAD as root on a fresh,
 # minimal Debian (bookworm, trixie): a debootstrap root, entered by chroot in namespaces of its own. Fails on any warning
-# of the compiler, too. --again goes on in the root of the last time, with its packages and its build. Needs root and
+# of the compiler, and if a service was enabled, masked or started.
+# --again goes on in the root of the last time, with its packages and its build. Needs root and
 # debootstrap; the mirror is that of this machine's own apt. ../packages is a copy of build/packages. Roots: $LOCKSCOPE_ROOTS, by default
 # /var/tmp/lockscope-roots.
 # --packages builds the packages instead, installs them in a second fresh root that has neither a checkout nor a compiler, and
@@ -51,9 +52,16 @@ copy_pristine() {
     # As Debian's installer writes it; debootstrap leaves it out.
     printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' >"$1/etc/hosts"
     # The root shares this machine's network, so packages must not start their services.
-    printf '#!/bin/sh\nexit 101\n' >"$1/usr/sbin/policy-rc.d"
+    printf '#!/bin/sh\necho "$*" >>/var/log/service-requests\nexit 101\n' >"$1/usr/sbin/policy-rc.d"
     chmod +x "$1/usr/sbin/policy-rc.d"
 }
+
+# services ROOT: prints the enabled and masked services, and each attempt to start one.
+services() (
+    cd "$1"
+    find etc -type l \( -path 'etc/systemd/*' -o -path 'etc/rc?.d/S*' \) | sort
+    [[ ! -f var/log/service-requests ]] || cat var/log/service-requests
+)
 
 [[ -d $pristine ]] || make_pristine
 [[ $again == yes ]] || copy_pristine "$fresh"
@@ -121,6 +129,10 @@ enter "$fresh" "${as_user[@]}" bash "$home/two-commands" "$@" | tee "$log" || st
 [[ $conda == no || ! -d $fresh$home/cache || -d $roots/conda-cache ]] || cp -al "$fresh$home/cache" "$roots/conda-cache"
 if grep -q 'warning:' "$log"; then
     echo "try-fresh.sh: there are warnings (see above)" >&2
+    exit 1
+fi
+if ! diff <(services "$pristine") <(services "$fresh") >&2; then
+    echo "try-fresh.sh: services were enabled, masked or started (see above)" >&2
     exit 1
 fi
 [[ $packages == yes && $status == 0 ]] || exit "$status"

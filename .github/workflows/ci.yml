@@ -53,8 +53,6 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 120
-    # Lockscope has never run on macOS, and the tests that read /proc or expect bin/lockscope will fail there.
-    continue-on-error: ${{ startsWith(matrix.runner, 'macos') }}
     strategy:
       fail-fast: false
       matrix:
@@ -76,4 +74,10 @@ jobs:
         with:
           init-shell: none
       - run: ./run.sh --screenshot "$RUNNER_TEMP/lockscope.png"
+      - name: Start the CLI
+        run: |
+          test -s "$RUNNER_TEMP/lockscope.png"
+          PATH=$PATH:$PWD/build/conda-env/bin build/*/app/cli/lockscope-cli --uri sandbox: acquire lock:ci -- true
       - run: ./test.sh
+        # The tests that read /proc or expect bin/lockscope fail on macOS.
+        continue-on-error: ${{ runner.os == 'macOS' }}

@@ -151,6 +151,9 @@ private Q_SLOTS:
     void choosesTheDependencies();
     void saysWhatIsMissing_data();
     void saysWhatIsMissing();
+    void theAdviceNamesAnInstallCommand();
+    void packagesEnableNoService();
+    void macosMustStartAndStayAwake();
     void theEnvironmentIsCreatedOnce();
     void anEnvironmentOnlySparesTheSudoPassword();
     void anActiveEnvironmentIsLeftOutOfTheBuild();
@@ -253,6 +256,39 @@ void ScriptsTest::saysWhatIsMissing()
         QCOMPARE(result.calls.contains("apt-get"), triesApt);
         QVERIFY(!result.calls.contains("create --yes") && !result.calls.contains("--preset"));
     }
+}
+
+void ScriptsTest::theAdviceNamesAnInstallCommand()
+{
+    QVERIFY(StubSystem("macos brew").run("run.sh").errors.endsWith(": brew install micromamba\n"));
+    QVERIFY(StubSystem("root").run("test.sh").errors.contains("curl -fL https://micro.mamba.pm/install.sh"));
+}
+
+void ScriptsTest::packagesEnableNoService()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    const StubSystem system("debian root");
+    QVERIFY(QFile::link(sourceDir("/scripts/noservices"), system.path("checkout/scripts/noservices")));
+    for (const char* helper : { "deb-systemd-helper", "deb-systemd-invoke", "update-rc.d", "invoke-rc.d" })
+        system.stub(helper, "");
+    system.stub("apt-get", R"([ "$1" = install ] || exit 0
+        for option; do case $option in DPkg::Path=*) first=${option#*=}; PATH=${first%%:*}:$PATH ;; esac; done
+        deb-systemd-helper enable a.service && update-rc.d a defaults
+        deb-systemd-invoke restart a.service && invoke-rc.d a start)");
+
+    const ScriptResult result = system.run("test.sh");
+    QCOMPARE(result.status, 0);
+    QVERIFY(result.calls.contains("deb-systemd-helper update-state a.service\nupdate-rc.d a defaults-disabled\n"));
+    QVERIFY(!result.calls.contains("invoke"));
+    QVERIFY(!result.calls.contains("openssh-server"));
+}
+
+void ScriptsTest::macosMustStartAndStayAwake()
+{
+    QVERIFY(fileContents(sourceDir("/resources/macos/Info.plist.in")).contains("<key>NSAppSleepDisabled</key><true/>"));
+
+    const QByteArray workflow = fileContents(sourceDir("/.github/workflows/ci.yml"));
+    QVERIFY(workflow.indexOf("continue-on-error") > workflow.lastIndexOf("- run: ./test.sh"));
 }
 
 void ScriptsTest::theEnvironmentIsCreatedOnce()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/sshfixture.h"
 
+#include "support/buildpaths.h"
 #include "support/groupfixture.h"
 
 #include <QDir>
@@ -21,7 +22,8 @@ namespace {
 QString serverProgram()
 {
     const QString onPath = QStandardPaths::findExecutable(QStringLiteral("sshd"));
-    return onPath.isEmpty() ? QStandardPaths::findExecutable(QStringLiteral("/usr/sbin/sshd")) : onPath;
+    const QStringList elsewhere { QStringLiteral("/usr/sbin"), sourceDir("/build/sshd") };
+    return onPath.isEmpty() ? QStandardPaths::findExecutable(QStringLiteral("sshd"), elsewhere) : onPath;
 }
 
 QByteArray userName()
