@@ -32,6 +32,8 @@ constexpr const char* lacksOnlyTtl
 constexpr const char* lostTtlRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a lock-like name and value, but no TTL");
 constexpr const char* declaredGroupRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the families file declares a lock group with this name");
+constexpr const char* markedCollectionRule
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "the key is marked as a lock, so its members are its holders");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 
@@ -106,6 +108,7 @@ FamilyRegistry::FamilyRegistry()
                     "lockscope::Rules", "the key's name, type and value match this library's format");
             if (family.waiters.isEmpty())
                 family.waiters = m_families.front()->waiters({}).reason;
+            family.isShipped = true;
             m_shipped.push_back(std::make_shared<const DeclaredFamily>(std::move(family)));
         }
     }
@@ -237,6 +240,26 @@ Result<std::shared_ptr<const FamilyRegistry>> FamilyRegistry::withDeclared(
     }
     result->indexNames();
     return std::shared_ptr<const FamilyRegistry>(std::move(result));
+}
+
+std::shared_ptr<const FamilyRegistry> FamilyRegistry::withMarks(const KeyMarks& marks) const
+{
+    std::shared_ptr<FamilyRegistry> result(new FamilyRegistry(*this));
+    result->m_marks = marks;
+    return result;
+}
+
+std::optional<FamilyMatch> FamilyRegistry::recogniseMarked(const KeySample& sample, const FamilyMatch& unmarked) const
+{
+    const bool isCollection = sample.type == KeyType::Set || sample.type == KeyType::SortedSet;
+    const bool isOfLibrary = unmarked.id != FamilyId::None && unmarked.recognition.confidence >= likely
+        && !family(unmarked.id).isPlainCollection();
+    // The elements of a key are not read if they are too large to be holders.
+    if (!isCollection || isOfLibrary || sample.elements.empty() || isAuxiliary(sample.key, sample.type))
+        return {};
+
+    return FamilyMatch { byName(sample.type == KeyType::Set ? "plain-set" : "plain-zset"),
+        { leastLockConfidence, markedCollectionRule }, Verdict::Lock };
 }
 
 FamilyMatch FamilyRegistry::recogniseWithLostTtl(const KeySample& sample, const FamilySet& served) const
@@ -468,11 +491,19 @@ bool FamilyRegistry::isReserved(const QByteArray& name) const
 QList<QByteArray> FamilyRegistry::names() const
 {
     QList<QByteArray> result;
+    for (const FamilyId id : ids())
+        result.append(QByteArray(name(id).data(), name(id).size()));
+    return result;
+}
+
+std::vector<FamilyId> FamilyRegistry::ids() const
+{
+    std::vector<FamilyId> result(m_builtIn);
     for (size_t i = 0; i < m_builtIn; ++i)
-        result.append(QByteArray(m_families[i]->name().data(), m_families[i]->name().size()));
-    for (const DeclaredFamily* family : m_declared) {
-        if (!result.contains(family->declaration().name))
-            result.append(family->declaration().name);
+        result[i] = FamilyId(i + 1);
+    for (const FamilyId id : m_declaredIds) {
+        if (size_t(id) > m_builtIn)
+            result.push_back(id);
     }
     return result;
 }

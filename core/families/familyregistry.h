@@ -4,6 +4,7 @@
 #include "base/result.h"
 #include "families/declared/familydeclaration.h"
 #include "families/declared/nameindex.h"
+#include "locks/names/keymarks.h"
 
 #include <array>
 #include <memory>
@@ -53,6 +54,14 @@ public:
     [[nodiscard]] Result<std::shared_ptr<const FamilyRegistry>> withDeclared(
         const std::vector<FamilyDeclaration>& declarations, const QList<OwnerPattern>& owners,
         const std::vector<GroupDeclaration>& groups = {}) const;
+    /// A copy for the operations of one deployment, which also knows that deployment's marks. Never installed.
+    [[nodiscard]] std::shared_ptr<const FamilyRegistry> withMarks(const KeyMarks& marks) const;
+    /// Empty unless this registry comes from withMarks().
+    [[nodiscard]] const KeyMarks& marks() const { return m_marks; }
+    /// The match for a marked set or sorted set, whose members are its holders. No value for any other key, or if
+    /// `unmarked`, the result of recognise(), identifies the key's library.
+    [[nodiscard]] std::optional<FamilyMatch> recogniseMarked(
+        const KeySample& sample, const FamilyMatch& unmarked) const;
 
     /// The best match, or FamilyId::None. Families whose scripts the server knows (`served`) are believed more easily.
     [[nodiscard]] FamilyMatch recognise(const KeySample& sample, const FamilySet& served = {}) const;
@@ -81,6 +90,7 @@ public:
     /// Whether a families file may not declare this name: it is that of a built-in family which is no declaration.
     [[nodiscard]] bool isReserved(const QByteArray& name) const;
     [[nodiscard]] QList<QByteArray> names() const; ///< built-in ones, then declared ones
+    [[nodiscard]] std::vector<FamilyId> ids() const; ///< in the order of names()
     /// The scripts of all families.
     [[nodiscard]] QList<FamilyFingerprint> fingerprints() const;
 
@@ -120,6 +130,7 @@ private:
     std::vector<const DeclaredFamily*> m_declared; // of these those that are declared now
     QList<FamilyId> m_declaredIds; // theirs
     QList<OwnerPattern> m_owners;
+    KeyMarks m_marks;
     std::shared_ptr<const std::vector<GroupDeclaration>> m_groups = std::make_shared<std::vector<GroupDeclaration>>();
     NameIndex m_groupNames; // by their place in m_groups
     std::vector<std::optional<LockRole>> m_roles; // parallel to m_families

@@ -6,11 +6,13 @@
 #include "families/familyregistry.h"
 #include "redis/sandboxserver.h"
 #include "support/await.h"
+#include "support/blockingclient.h"
 #include "support/lockprogram.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
 
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 
 using namespace lockscope;
@@ -22,6 +24,8 @@ private Q_SLOTS:
     void initTestCase();
     void releaseLetsTheWaiterIn_data();
     void releaseLetsTheWaiterIn();
+    void anOwnLockKeepsTheLibraryOut_data() { releaseLetsTheWaiterIn_data(); }
+    void anOwnLockKeepsTheLibraryOut();
 
 private:
     std::unique_ptr<SandboxServer> m_server;
@@ -137,6 +141,43 @@ void TestRealLocks::releaseLetsTheWaiterIn()
     QVERIFY2(holder.says("lost"), holder.faults().constData());
     waiter.goOn();
     QVERIFY2(waiter.says("still"), waiter.faults().constData());
+}
+
+void TestRealLocks::anOwnLockKeepsTheLibraryOut()
+{
+    QFETCH(QString, interpreter);
+    QFETCH(QString, option);
+    QFETCH(QString, script);
+    QFETCH(QString, probe);
+    QFETCH(QByteArray, key);
+    QFETCH(QByteArray, family);
+    if (QProcess::execute(interpreter, { option, probe }) != 0)
+        QSKIP("the library is not installed");
+    BlockingClient client(m_server->socketPath());
+    client.run({ "FLUSHALL" });
+
+    DeploymentOptions options;
+    options.specs = { m_server->spec() };
+    options.watchLocks = false;
+    options.auditFile = m_folder.filePath(QStringLiteral("audit.sqlite"));
+    auto deployment = LiveDeployment::create(options);
+    VERIFY_RESULT(deployment);
+    (*deployment)->start();
+    const auto grant
+        = await((*deployment)->acquire({ .key = key, .token = {}, .ttl = Milliseconds(600'000), .family = family }));
+    VERIFY_RESULT(grant);
+
+    // A client that has the lock, or has failed, stops trying.
+    client.run({ "CONFIG", "RESETSTAT" });
+    LockProgram waiter(interpreter, { option, script, m_server->socketPath() });
+    QVERIFY2(waiter.says("waiting"), waiter.faults().constData());
+    static const QRegularExpression manyTries(QStringLiteral(R"(cmdstat_(set|eval|evalsha):calls=\d\d)"));
+    QTRY_VERIFY_WITH_TIMEOUT(
+        QString::fromLatin1(client.run({ "INFO", "commandstats" }).text).contains(manyTries), 30000);
+
+    VERIFY_RESULT(await((*deployment)->extend({ key, grant->token, grant->ttl })));
+    VERIFY_RESULT(await((*deployment)->release({ key, grant->token })));
+    QVERIFY2(waiter.says("held"), waiter.faults().constData());
 }
 
 QTEST_GUILESS_MAIN(TestRealLocks)

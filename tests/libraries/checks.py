@@ -101,7 +101,9 @@ def acquire(stage):
     kind = stage.type
     expect(stage.holder().unlock(), 'the holder could not unlock')
     key = kind.keys[0]
-    if kind.own_family or kind.no_acquire:
+    # The counter of a fenced lock shows its library even while the lock is free.
+    needs_family = kind.own_family and kind.name != 'fenced'
+    if needs_family or kind.no_acquire:
         expect(stage.cli.run_on_terminal('acquire', key) in (1, 2), 'a terminal got a string that harms the library')
         # A script may get the string with a warning. It is gone when the command has ended.
         said = stage.cli.run('acquire', key, '--', 'true', status=None).text
@@ -109,8 +111,30 @@ def acquire(stage):
     if kind.no_acquire:
         expect(stage.rival().lock(), 'the library no longer works')
         return
-    family = ('--family', kind.own_family) if kind.own_family else ()
+    family = ('--family', kind.own_family) if needs_family else ()
     granted = stage.cli.run('acquire', key, '--ttl', '30m', '--json', *family)
+    hold_as_operator(stage, granted)
+
+
+def acquire_after_wait(stage):
+    """Without --family, acquire takes the format from the hold that it waits for, or refuses."""
+    kind = stage.type
+    holder = stage.holder()
+    words = ('acquire', kind.keys[0], '--ttl', '30m', '--json', '--wait', '150s')
+    if kind.no_acquire:
+        refused = stage.cli.run(*words, status=None)
+        expect(refused.status != 0 and kind.no_acquire in refused.text, 'acquire did not refuse')
+        expect(holder.unlock() and stage.rival().lock(), 'the library no longer works')
+        return
+    commands = stage.servers.lock_commands()
+    acquiring = stage.in_background(stage.cli.run, *words)
+    wait_until(lambda: acquiring.done() or stage.servers.lock_commands() > commands, 'acquire waits')
+    expect(holder.unlock(), 'the holder could not unlock')
+    hold_as_operator(stage, acquiring.result())
+
+
+def hold_as_operator(stage, granted):
+    key = stage.type.keys[0]
     expect(not granted.err, 'acquire warned of a lock that suits the library')
     expect(not stage.client().try_lock(), "the operator's lock does not keep a client out")
     waiter = stage.waiter()

@@ -44,6 +44,8 @@ def all_checks():
     functions = (checks.recognition, checks.release, checks.undo, checks.acquire, checks.healthy, checks.killed)
     for kind in LOCK_TYPES:
         yield from (Check(function, kind) for function in functions)
+        if kind.library == 'redisson4' and kind.name in ('reentrant', 'fair', 'read', 'write', 'faster-multi'):
+            yield Check(checks.acquire_after_wait, kind)
         if len(kind.keys) > 1:
             yield Check(checks.hung, kind)
         if kind.family == 'redisson' and kind.name in ('reentrant', 'fair'):

@@ -175,6 +175,7 @@ QFuture<Result<AcquireGrant>> FakeDeployment::acquire(const AcquireRequest& requ
         request.ttl - 12ms, now() + request.ttl - 12ms };
     if (request.fence)
         grant.fence = ++m_fence;
+    grant.caution = m_acquireCaution;
     grant.nodes = votes(grant.validUntil);
     put(request.key, grant.token, request.ttl);
     return answer<AcquireGrant>(grant);

@@ -115,6 +115,7 @@ public:
     void expireArming() { m_access.armedUntil = SystemClock::instance().now(); }
     /// In place of what the recorder says.
     void setRecorderStatus(const RecorderStatus& status);
+    void setAcquireCaution(const QString& caution) { m_acquireCaution = caution; }
     void setAcquireError(std::optional<Error> error) { m_acquireError = std::move(error); }
     void setExtendError(std::optional<Error> error) { m_extendError = std::move(error); }
     void setReleaseError(std::optional<Error> error) { m_releaseError = std::move(error); }
@@ -181,6 +182,7 @@ private:
     QList<FollowRequest> m_follows;
     QHash<QByteArray, ForceReleaseResult> m_results;
     std::optional<Error> m_forceReleaseError;
+    QString m_acquireCaution;
     std::optional<Error> m_acquireError;
     std::optional<Error> m_inspectError;
     std::optional<Error> m_extendError;

@@ -3,6 +3,7 @@
 #include "families/librarysection.h"
 
 #include "families/familyregistry.h"
+#include "families/model/ownlockrule.h"
 
 namespace lockscope {
 
@@ -15,12 +16,24 @@ The build target `update_families` generates this file.
 
 The [tests](../docs/testing.md#real-libraries) run Redisson 3.52.0 and 4.8.0 (except its latch), Spring Integration 7.2.0, ShedLock 6.10.0, redsync 4.18.1, rueidislock 1.0.80, BullMQ 6.9.0 for Node.js and Huey 3.5.4, as well as Debian's versions of redis-py, dogpile.cache, Symfony and Laravel. Other libraries and versions are described from their source code, and are tested only with imitations of their keys.
 
-| Family | Libraries | Keys | Token | Lease and renewal | After a force-release |
-|---|---|---|---|---|---|
+The last column says what [`acquire`](../docs/reference/own-locks.md) does once it knows that a key belongs to the family. In the tests, Redisson's locks, Spring Integration, ShedLock, redsync, rueidislock, dogpile.cache and Symfony stay out of such a lock, raise no error, and proceed after its release. Lockscope refuses the locks of BullMQ and Huey, and Redisson's permits and faster multi-lock. Redisson's plain semaphore always counts as held.
+
+| Family | Libraries | Keys | Token | Lease and renewal | After a force-release | `acquire` |
+|---|---|---|---|---|---|---|
 )";
 
 /// A token may be declared by an expression with bars in it, which divide cells.
 QByteArray cell(QByteArray text) { return ' ' + text.replace('|', "\\|") + " |"; }
+
+const char* acquireResult(const LockFamily& family)
+{
+    const OwnLockRule rule = family.ownLockRule({});
+    if (rule.obstacle)
+        return "refuses";
+    if (rule.format)
+        return "writes the library's format";
+    return rule.doubt ? "writes a string, and warns" : "writes a string";
+}
 
 constexpr const char* libraryHead = R"(
 ## Library knowledge
@@ -52,10 +65,11 @@ QByteArray familyTable()
     QByteArray text = head;
     const FamilyRegistry& registry = FamilyRegistry::instance();
     for (const QByteArray& name : registry.names()) {
-        const FamilyFacts facts = registry.family(registry.byName(name)).facts();
+        const LockFamily& family = registry.family(registry.byName(name));
+        const FamilyFacts facts = family.facts();
         const QByteArray danger = *facts.danger ? QByteArray(". ") + facts.danger : QByteArray();
         text += "|" + cell('`' + name + '`') + cell(facts.libraries) + cell(facts.keys) + cell(facts.token)
-            + cell(facts.renewal) + cell(facts.afterwards + danger) + '\n';
+            + cell(facts.renewal) + cell(facts.afterwards + danger) + cell(acquireResult(family)) + '\n';
     }
     return text + libraryTable();
 }

@@ -7,7 +7,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/messagestrip.h"
-#include "families/model/ownlocks.h"
+#include "families/ownlockplan.h"
 #include "operations/durationedit.h"
 #include "operations/keyfield.h"
 
@@ -120,7 +120,7 @@ void AcquireDialog::buildForm(const Start& start)
     m_family->setObjectName(QStringLiteral("family"));
     m_family->setToolTip(
         tr("Most libraries wait for a plain string. Redisson waits only for a lock in its own format."));
-    m_family->addItem(tr("plain, unless Redisson uses this server"));
+    m_family->addItem(tr("Detect automatically"));
     for (const QByteArrayList families = ownLockFamilies(); const QByteArray& family : families)
         m_family->addItem(QString::fromLatin1(family), family);
     auto* form = new QFormLayout;
@@ -209,10 +209,15 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
         return giveBack(grant);
     if (grant) {
         Q_EMIT acquired(m_locks->add(*grant, m_renew->isChecked()));
-        return accept();
-    }
+        if (grant->caution.isEmpty())
+            return accept();
 
-    if (grant.error().kind == ErrorKind::Cancelled) {
+        m_message->showMessage(Tone::Warning, tr("You hold the lock, but it may not keep the application out."),
+            tr("Reason: %1.").arg(grant->caution));
+        m_acquire->setEnabled(false);
+        m_close->setDefault(true);
+        m_close->setFocus();
+    } else if (grant.error().kind == ErrorKind::Cancelled) {
         m_message->showMessage(Tone::Info, tr("The wait was canceled. The lock was not acquired."));
     } else {
         m_message->showError(grant.error());

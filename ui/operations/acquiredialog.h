@@ -20,7 +20,8 @@ class KeyField;
 class MessageStrip;
 
 /// Takes locks: on one server by SET NX PX, on several independent ones as a Redlock; with or without a fencing token;
-/// waiting for the holder where wanted. Closes on success; the lock then belongs to HeldLocks.
+/// waiting for the holder where wanted. Closes on success, unless there is a warning; the lock then belongs to
+/// HeldLocks.
 class AcquireDialog final : public QDialog {
     Q_OBJECT
 public:
@@ -38,7 +39,7 @@ public:
     void reject() override;
 
 Q_SIGNALS:
-    void acquired(quint64 heldLock); ///< just before the dialog closes
+    void acquired(quint64 heldLock); ///< while the dialog is still open
 
 private:
     void build(const Start& start);

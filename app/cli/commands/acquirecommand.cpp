@@ -148,7 +148,7 @@ Result<int> AcquireCommand::run(Session& session)
     if (!grant)
         return fail(grant.error());
     if (!grant->caution.isEmpty())
-        session.complain(grant->caution);
+        session.complain(Cli::tr("warning: %1").arg(grant->caution));
     if (session.interrupted()) {
         giveBack(session, *grant);
         return session.exitStatus(0);

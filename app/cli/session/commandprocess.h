@@ -2,7 +2,9 @@
 #pragma once
 
 #include "base/platform/childprocess.h"
+#include "base/platform/jobworkers.h"
 
+#include <QDeadlineTimer>
 #include <QTimer>
 
 namespace lockscope::cli {
@@ -21,6 +23,8 @@ public:
     [[nodiscard]] bool start(const QStringList& command);
     /// Until finished().
     [[nodiscard]] bool isRunning() const { return m_isRunning; }
+    /// From workersRemain() until end() or finished().
+    [[nodiscard]] bool awaitsWorkers() const { return m_hasNamedWorkers && m_isRunning && !m_grace.isActive(); }
     [[nodiscard]] QString errorText() const { return m_process.errorString(); }
     /// Its status, or 128 + signal where one ended it.
     [[nodiscard]] int exitStatus() const;
@@ -32,16 +36,26 @@ public:
     void end(std::chrono::milliseconds grace);
 
 Q_SIGNALS:
-    void finished(); ///< after end(): all of it
+    void exited(); ///< the command itself; a signal that is passed on now still counts as the cause
+    /// A signal has ended the command, but these processes that it started are still running.
+    void workersRemain(const QList<qint64>& processes);
+    void finished(); ///< after a signal or end(), only when the workers have ended too
 
 private:
+    void onExit();
+    void killWhatIsLeft();
     void lookWhatIsLeft();
     void finish();
 
     ChildProcess m_process;
+    JobWorkers m_workers;
     QTimer m_grace;
     QTimer m_look; // while its end is awaited
+    QDeadlineTimer m_signalEffect; // until then, an exit is the result of a signal that was passed on
+    QDeadlineTimer m_quietWait; // most workers end with the command, and need no message
     bool m_isRunning = false;
+    bool m_hasOnlyWorkers = false;
+    bool m_hasNamedWorkers = false;
 };
 
 } // namespace lockscope::cli

@@ -33,8 +33,12 @@ LockedChild::LockedChild(Session& session, const AcquireGrant& grant)
           SystemClock::instance())
 {
     connect(&m_lease, &OwnLease::lost, this, &LockedChild::lose);
+    connect(&session.deployment(), &Deployment::mastersChanged, &m_lease, &OwnLease::verify);
     SignalWatcher& signalWatcher = session.signalWatcher();
     signalWatcher.catchJobSignals();
+    // Ctrl+C reaches the command directly, so its exit can be noticed before the signal.
+    connect(&m_process, &CommandProcess::exited, &signalWatcher, &SignalWatcher::readPending);
+    connect(&m_process, &CommandProcess::workersRemain, this, &LockedChild::nameWorkers);
     connect(&signalWatcher, &SignalWatcher::terminationRequested, this, &LockedChild::passOn);
     connect(&signalWatcher, &SignalWatcher::stopRequested, this, &LockedChild::stop);
     connect(&signalWatcher, &SignalWatcher::jobSignal, this, [this](int signal, bool fromTerminal) {
@@ -89,12 +93,26 @@ void LockedChild::lose(const Error& error)
     m_process.end(killGrace);
 }
 
+void LockedChild::nameWorkers(const QList<qint64>& processes)
+{
+    QStringList numbers;
+    for (const qint64 process : processes)
+        numbers += QString::number(process);
+    m_session.complain(Cli::tr("the command has ended; keeping the lock while waiting for its worker processes (PID "
+                               "%1). To end them, press Ctrl+C or send the signal again")
+                           .arg(numbers.join(QStringLiteral(", "))));
+}
+
 void LockedChild::passOn(int signal, bool fromTerminal)
 {
-    if (m_process.isRunning())
+    if (m_process.awaitsWorkers()) {
+        m_session.complain(Cli::tr("ending the worker processes: sending SIGTERM now and SIGKILL in five seconds"));
+        m_process.end(killGrace);
+    } else if (m_process.isRunning()) {
         m_process.passOn(signal, fromTerminal);
-    else
+    } else {
         m_isGivingUp = true;
+    }
 }
 
 // While we stand still nobody renews: the command stands still as well.
@@ -113,7 +131,7 @@ void LockedChild::goOn()
     if (m_lost)
         return;
     m_process.passOn(SIGCONT, false);
-    m_lease.extend();
+    m_lease.verify();
 }
 
 void LockedChild::pause()

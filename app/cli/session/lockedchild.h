@@ -8,7 +8,8 @@
 namespace lockscope::cli {
 
 /// Runs a command while a lock is held: renews at a third of the TTL, passes signals on, ends the command with SIGTERM
-/// and then SIGKILL when the lock is lost, releases at the end.
+/// and then SIGKILL when the lock is lost, releases at the end. If a signal ends the command, the lock outlasts its
+/// workers.
 class LockedChild final : public QObject {
     Q_OBJECT
 public:
@@ -20,6 +21,7 @@ public:
 
 private:
     void lose(const Error& error);
+    void nameWorkers(const QList<qint64>& processes);
     void passOn(int signal, bool fromTerminal);
     void stop(bool fromTerminal);
     void goOn();

@@ -11,7 +11,7 @@
 #include "connections/passwordcommand.h"
 #include "connections/savedconnections.h"
 #include "families/familyregistry.h"
-#include "families/model/ownlocks.h"
+#include "families/ownlockplan.h"
 #include "redis/urioption.h"
 #include "sharing/recorderaddress.h"
 

@@ -145,7 +145,7 @@ void ChildProcess::noteExit()
         findDescendants();
     else
         m_id = 0;
-    if (m_id == 0)
+    if (m_id == 0 && !m_keepsGuard)
         m_setup.release();
 }
 

@@ -3,8 +3,10 @@
 
 #include "base/clock.h"
 #include "base/text/bytetext.h"
+#include "families/declared/declaredownlock.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/model/elements.h"
+#include "families/model/ownerfield.h"
 #include "families/model/ownerhints.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
@@ -493,6 +495,31 @@ std::optional<ReleaseTransaction> DeclaredFamily::releaseTransaction(const QByte
             transaction.wakeUps.append({ publish, nameOf(m_declared.channel, key), m_declared.message });
     }
     return transaction;
+}
+
+bool DeclaredFamily::hasOwnerFields() const
+{
+    return m_declared.holder == HolderPlace::Fields && !m_declared.countInValue && m_declared.valueUnitMs == 0;
+}
+
+OwnerFieldsByToken DeclaredFamily::ownerFields(const KeySample& sample) const
+{
+    if (!hasOwnerFields())
+        return {};
+
+    KeySample holders = sample;
+    std::erase_if(holders.elements, [this](const KeyElement& field) { return isIgnored(field.name); });
+    return ownersInValues(holders);
+}
+
+OwnLockRule DeclaredFamily::ownLockRule(const QByteArray& key) const
+{
+    return declaredOwnLockRule(m_declared, key, [this](const QByteArray& token) { return isToken(token); });
+}
+
+int DeclaredFamily::ownLockFit(const QByteArray& key, const QByteArray& token) const
+{
+    return m_declared.isShipped || touchesOnlyTheLock() ? 0 : declaredOwnLockFit(m_declared, key, token);
 }
 
 HolderStorage DeclaredFamily::holderStorage(const QByteArray& token) const

@@ -37,7 +37,11 @@ public:
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override;
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override;
     [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override;
+    [[nodiscard]] bool hasOwnerFields() const override;
+    [[nodiscard]] OwnerFieldsByToken ownerFields(const KeySample& sample) const override;
     [[nodiscard]] HolderStorage holderStorage(const QByteArray& token) const override;
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override;
+    [[nodiscard]] int ownLockFit(const QByteArray& key, const QByteArray& token) const override;
 
 private:
     [[nodiscard]] bool isToken(const QByteArray& token) const;

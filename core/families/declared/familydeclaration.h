@@ -99,6 +99,7 @@ struct FamilyDeclaration {
     QList<OwnerPattern> owners {};
     QByteArray rule {}; ///< UTF-8; what it is recognised by, or which file and line
     std::optional<LockRole> role {}; ///< of all its locks; no value: the library has many uses
+    bool isShipped = false; ///< from shipped.conf, not from the user's file
 };
 
 /// A lock group as a families file declares it.

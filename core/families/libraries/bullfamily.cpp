@@ -2,6 +2,7 @@
 #include "families/model/bytetests.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/stringfamily.h"
 
 #include <QCoreApplication>
@@ -57,6 +58,34 @@ QList<OwnerHint> hintsOfBullMq(const QByteArray& token)
     return { { "worker", QString::fromLatin1(token.left(token.indexOf(':'))), workerRule } };
 }
 
+constexpr const char* bullOverwritesLock = QT_TRANSLATE_NOOP("lockscope::OwnLocks",
+    "Bull and BullMQ overwrite a job's lock when they start the job, so this lock would not keep a worker out. Pause "
+    "the queue instead");
+
+/// Applications also have keys that end in `:id` or `:meta`, so one of those alone proves nothing.
+QList<QList<RelatedKeyTest>> bullJobProofs(const QByteArray& job)
+{
+    const auto hasField = [](const QByteArray& key, const char* name) {
+        return RelatedKeyTest { { "HEXISTS", key, name }, "1" };
+    };
+    QList<QList<RelatedKeyTest>> proofs { { hasField(job, "opts"), hasField(job, "data"),
+        hasField(job, "timestamp") } };
+
+    // Both the prefix and the job ID can contain colons, as in `repeat:HASH:TIME`.
+    constexpr int mostIdParts = 4;
+    qsizetype end = job.lastIndexOf(':');
+    for (int parts = 1; parts <= mostIdParts && end > job.indexOf(':'); ++parts) {
+        const QByteArray queue = job.first(end + 1);
+        const RelatedKeyTest counter = relatedKeyOfType(queue + "id", "string");
+        proofs += QList<QList<RelatedKeyTest>> { { hasField(queue + "meta", "opts.maxLenEvents") },
+            { relatedKeyOfType(queue + "stalled-check", "string") },
+            { counter, relatedKeyOfType(queue + "meta", "hash"), relatedKeyOfType(queue + "events", "stream") },
+            { counter, relatedKeyOfType(queue + "wait", "list") } };
+        end = job.lastIndexOf(':', end - 1);
+    }
+    return proofs;
+}
+
 /// Both keep the lock of a job beside the job.
 class BullFamily final : public StringFamily {
 public:
@@ -77,6 +106,21 @@ public:
     [[nodiscard]] WaiterSource waiters(const QByteArray& /*key*/) const override
     {
         return { WaiterSource::Kind::None, {}, bullInQueue };
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        OwnLockRule rule { .obstacle = bullOverwritesLock };
+        if (!key.endsWith(bullSuffix) || key.count(':') < 3)
+            return rule;
+
+        const QByteArray prefix = key.first(key.indexOf(':'));
+        if (prefix == "bull" || prefix == "{bull}")
+            rule.claim = NameClaim::Certain;
+        else if (prefix.endsWith("bull") || prefix.contains("bullmq") || key.contains(":bull:"))
+            rule.claim = NameClaim::Possible;
+        rule.proofs = bullJobProofs(withoutSuffix(key, bullSuffix));
+        return rule;
     }
 };
 

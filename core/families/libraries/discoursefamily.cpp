@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/bytetests.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/stringfamily.h"
 
 #include <QCoreApplication>
@@ -43,6 +44,7 @@ std::unique_ptr<LockFamily> makeDiscourseFamily()
         .fingerprints = { { "bcec1d9b3bbcfb089dc0b7316771be9f011872b6", "lock", discourseVersion },
             { "3b63b9b6b4dc6687577905583bef6cfc531797f0", "unlock", discourseVersion } },
         .takeOverObstacle = expiryIsTheToken,
+        .ownLockObstacle = ownLockIsDeadline,
     });
 }
 

@@ -4,6 +4,7 @@
 #include "families/model/elements.h"
 #include "families/model/families.h"
 #include "families/model/ownerhints.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/stringfamily.h"
 #include "families/model/tokenshape.h"
 
@@ -70,6 +71,16 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& who) const override
     {
         return distributedLockOperatorToken(who);
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        const QByteArray readers = excludingKey(key);
+        if (readers.isEmpty())
+            return {};
+        return { .proofs = { { relatedKeyOfType(readers, "set") } },
+            .format
+            = OwnLockFormat { .arguments = { readers }, .isBusy = "redis.pcall('TYPE', args[1]).ok == 'set'" } };
     }
 };
 

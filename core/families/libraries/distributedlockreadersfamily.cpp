@@ -2,6 +2,7 @@
 #include "families/libraries/distributedlocktoken.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 
@@ -109,6 +110,12 @@ public:
         if (!needsTtl(act))
             return LockFamily::actRecipe(act);
         return { leaseActScript(act, { KeyType::Set, compareReader, {} }), leaseActExplanation(act) };
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        return { .claim = key.endsWith(readersSuffix) ? NameClaim::Possible : NameClaim::None,
+            .obstacle = ownLockOfWrongType };
     }
 };
 

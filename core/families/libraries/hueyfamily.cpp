@@ -2,6 +2,7 @@
 #include "base/text/bytetext.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 
@@ -36,6 +37,10 @@ bool isLock(const KeyElement& field) { return field.name.indexOf(mark) > 0; }
 constexpr const char* onlyField = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "The lock is a single field in a hash that also stores task results. The field has no TTL, and Huey never checks "
     "its value.");
+
+constexpr const char* hueyIsNoString = QT_TRANSLATE_NOOP("lockscope::OwnLocks",
+    "Huey keeps its locks and task results in a hash of this name, so a string would make its tasks fail with "
+    "WRONGTYPE");
 
 class HueyLocks final : public LockFamily {
 public:
@@ -100,6 +105,12 @@ public:
     {
         return needsTtl(act) || act == LockAct::HandBack ? ActRecipe { {}, leaseActExplanation(act), onlyField }
                                                          : LockFamily::actRecipe(act);
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        return { .claim = key.startsWith("huey.results.") ? NameClaim::Certain : NameClaim::None,
+            .obstacle = hueyIsNoString };
     }
 };
 

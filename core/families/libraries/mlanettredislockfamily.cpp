@@ -2,6 +2,7 @@
 #include "families/model/bytetests.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
 #include "families/model/tokenshape.h"
@@ -93,6 +94,30 @@ public:
     {
         return QT_TRANSLATE_NOOP(
             "lockscope::Restore", "the lock's expiry time is stored in a separate key, which was not saved");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        OwnLockRule rule { .format = OwnLockFormat(), .isSelectable = true };
+        if (!key.startsWith(ownerPrefix))
+            return rule;
+
+        // A plain lock can have such a name too, so only a time in the second key is changed.
+        const QByteArray ifTime
+            = "if string.match(tostring(redis.pcall('GET', args[1])), '^' .. string.rep('%d', 10) .. '$') then ";
+        const QByteArray setTime = "redis.call('SET', args[1], deadline(1000), 'PX', ttl)";
+        rule.claim = NameClaim::Possible;
+        rule.format = OwnLockFormat { .arguments = { expiryOf(key) },
+            .create = setTime,
+            .renew = ifTime + setTime + " end",
+            .remove = ifTime + "redis.pcall('DEL', args[1]) end redis.call('DEL', key)",
+            .usesRecipe = false };
+        return rule;
+    }
+
+    [[nodiscard]] int ownLockFit(const QByteArray& key, const QByteArray& /*token*/) const override
+    {
+        return key.startsWith(ownerPrefix) ? 1 : 0;
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/bytetests.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/stringfamily.h"
 
 #include <QCoreApplication>
@@ -43,6 +44,7 @@ std::unique_ptr<LockFamily> makeNpmRedisLockFamily()
         .sizes = { 13, 13 },
         .ownerHints = noOwnerHints,
         .takeOverObstacle = expiryIsTheToken,
+        .ownLockDoubt = ownLockMayBeDeadline,
     });
 }
 

@@ -3,6 +3,8 @@
 #include "families/model/families.h"
 
 #include "base/text/bytetext.h"
+#include "families/model/operatortoken.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 
@@ -126,6 +128,21 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& holder, const QByteArray& who) const override
     {
         return acquirerPrefix.toByteArray() + "0/0/0/0/" + LockFamily::operatorToken(holder, who);
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        const OwnLockFormat format { .type = KeyType::Hash,
+            .newToken = [] { return QByteArray(acquirerPrefix.toByteArray() + "0/0/0/0/" + markedOperatorUuid()); },
+            .create = "redis.call('HSET', key, 'acq_id', token, 'hst_id', token, 'ts', now() / 1000, 'ini_ttl', ttl)",
+            .holds = "redis.call('HGET', key, 'acq_id') == token" };
+        return { .claim = key.startsWith(lockPrefix) ? NameClaim::Certain : NameClaim::None, .format = format };
+    }
+
+    [[nodiscard]] int ownLockFit(const QByteArray& key, const QByteArray& token) const override
+    {
+        return key.startsWith(lockPrefix) && token.startsWith(acquirerPrefix) && isOperatorToken(token) ? fitByToken
+                                                                                                        : 0;
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/tokenshape.h"
 
 #include <QCoreApplication>
@@ -140,6 +141,12 @@ public:
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
     {
         return needsTtl(act) ? ActRecipe { {}, leaseActExplanation(act), timeOfArrival } : LockFamily::actRecipe(act);
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        return { .claim = key.startsWith("semaphore:") ? NameClaim::Possible : NameClaim::None,
+            .obstacle = ownLockOfWrongType };
     }
 };
 

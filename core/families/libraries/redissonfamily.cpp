@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/operatortoken.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/redissonnames.h"
 
 #include <QCoreApplication>
@@ -150,7 +152,6 @@ public:
 
     [[nodiscard]] bool createsFreshKey() const override { return true; }
     [[nodiscard]] bool formsMultiLocks() const override { return true; }
-    [[nodiscard]] bool stopsRenewingLostLock() const override { return true; }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
@@ -198,6 +199,25 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override
     {
         return redissonOperatorToken();
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        const OwnLockFormat format { .type = KeyType::Hash,
+            .newToken = redissonOperatorToken,
+            .create = "redis.call('HSET', key, token, 1)",
+            // A reader that was taken over has such a token too, but shares the key and its TTL with other holders.
+            .holds = "redis.call('HEXISTS', key, token) == 1 and redis.call('HLEN', key) == 1" };
+        return { .proofs = { { relatedKeyOfType(queueOfRedisson(key), "list") },
+                     { relatedKeyOfType(fencingCounter(key), "string") } },
+            .servedDoubt = ownLockMayBeRedisson,
+            .format = format,
+            .isSelectable = true };
+    }
+
+    [[nodiscard]] int ownLockFit(const QByteArray& /*key*/, const QByteArray& token) const override
+    {
+        return isRedissonHolder(token) && isOperatorToken(token) ? fitByToken : 0;
     }
 };
 

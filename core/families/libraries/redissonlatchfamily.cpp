@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 
@@ -76,6 +77,11 @@ public:
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
     {
         return { latchChannel(key) };
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& /*key*/) const override
+    {
+        return { .doubt = ownLockMayBeCount };
     }
 };
 

@@ -2,6 +2,7 @@
 #include "base/text/letters.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/redissonnames.h"
 
 #include <QCoreApplication>
@@ -151,8 +152,6 @@ public:
         return { WaiterSource::Kind::Channel, redissonLockChannel(key) };
     }
 
-    [[nodiscard]] bool stopsRenewingLostLock() const override { return true; }
-
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 
     [[nodiscard]] QList<ScriptFingerprint> fingerprints() const override
@@ -196,6 +195,11 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& holder, const QByteArray& /*who*/) const override
     {
         return holder.left(valueHashLength + 1) + redissonOperatorToken();
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& /*key*/) const override
+    {
+        return { .obstacle = ownLockOfWrongType, .servedDoubt = ownLockMayBeRedisson };
     }
 };
 

@@ -3,6 +3,7 @@
 #include "families/model/elements.h"
 #include "families/model/families.h"
 #include "families/model/operatortoken.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/redissonnames.h"
 
 #include <QCoreApplication>
@@ -52,6 +53,10 @@ QByteArray semaphoreOf(const QByteArray& key)
     const QByteArray tagged = withoutSuffix(key, timeoutSuffix);
     return redissonTagAdded(tagged) ? tagged.sliced(1, tagged.size() - 2) : tagged;
 }
+
+constexpr const char* permitsAreNoString = QT_TRANSLATE_NOOP("lockscope::OwnLocks",
+    "Redisson keeps a semaphore's permits in a sorted set of this name, so a string would make its clients fail with "
+    "WRONGTYPE");
 
 class RedissonPermits final : public LockFamily {
 public:
@@ -150,6 +155,12 @@ public:
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
             "the permit was returned to the free pool, so restoring it would create an extra permit");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        const bool isNamed = key.endsWith(timeoutSuffix) && redissonTagAdded(withoutSuffix(key, timeoutSuffix));
+        return { .claim = isNamed ? NameClaim::Certain : NameClaim::None, .obstacle = permitsAreNoString };
     }
 };
 

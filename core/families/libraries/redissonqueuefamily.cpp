@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/redissonnames.h"
 
 #include <QCoreApplication>
@@ -121,6 +122,12 @@ public:
     [[nodiscard]] const char* restoreObstacle() const override
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore", "the waiters have already rejoined the queue");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        return { .claim = lockOfRedissonQueue(key).isEmpty() ? NameClaim::None : NameClaim::Certain,
+            .obstacle = ownLockOfWrongType };
     }
 
 private:

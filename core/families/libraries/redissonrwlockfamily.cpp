@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/operatortoken.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/redissonnames.h"
 
 #include <QCoreApplication>
@@ -197,6 +199,20 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override
     {
         return redissonOperatorToken() + ":write";
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& /*key*/) const override
+    {
+        const OwnLockFormat format { .type = KeyType::Hash,
+            .newToken = [] { return QByteArray(redissonOperatorToken() + ":write"); },
+            .create = "redis.call('HSET', key, token, 1, 'mode', 'write')",
+            .holds = "redis.call('HEXISTS', key, token) == 1 and redis.call('HLEN', key) == 2" };
+        return { .servedDoubt = ownLockMayBeRedisson, .format = format, .isSelectable = true };
+    }
+
+    [[nodiscard]] int ownLockFit(const QByteArray& /*key*/, const QByteArray& token) const override
+    {
+        return isWriter(token) && isOperatorToken(token) ? fitByToken : 0;
     }
 };
 

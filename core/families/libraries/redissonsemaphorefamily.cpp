@@ -2,6 +2,7 @@
 #include "families/model/countednumber.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/redissonnames.h"
 
 #include <QCoreApplication>
@@ -116,6 +117,11 @@ public:
     {
         return QT_TRANSLATE_NOOP(
             "lockscope::Restore", "a returned permit cannot be taken back, because another client may be using it");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& /*key*/) const override
+    {
+        return { .doubt = ownLockMayBeCount, .servedDoubt = ownLockMayBeRedisson };
     }
 };
 

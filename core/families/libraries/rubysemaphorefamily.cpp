@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownerfield.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 
@@ -82,6 +84,17 @@ public:
 
     [[nodiscard]] bool isSharedToken(QByteArrayView /*token*/) const override { return true; }
 
+    [[nodiscard]] bool hasOwnerFields() const override { return true; }
+
+    /// Every holder of a permit has the same token, so only the time of acquisition identifies a hold.
+    [[nodiscard]] OwnerFieldsByToken ownerFields(const KeySample& sample) const override
+    {
+        OwnerFieldsByToken owners;
+        for (const KeyElement& field : sample.elements)
+            owners[field.name].append(exactOwnerField(field));
+        return owners;
+    }
+
     [[nodiscard]] bool isAuxiliary(QByteArrayView key, KeyType type) const override
     {
         if (type == KeyType::String)
@@ -129,6 +142,15 @@ public:
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
             "the token was returned to the list of free tokens, so restoring it would create a duplicate");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        if (!key.endsWith(grabbedSuffix))
+            return LockFamily::ownLockRule(key);
+        return { .claim = NameClaim::Possible,
+            .proofs = { { relatedKeyOfType(withoutSuffix(key, grabbedSuffix) + ":EXISTS", "string") } },
+            .obstacle = ownLockOfWrongType };
     }
 };
 

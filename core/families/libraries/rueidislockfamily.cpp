@@ -2,6 +2,7 @@
 #include "base/randomtoken.h"
 #include "families/model/bytetests.h"
 #include "families/model/families.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
 
@@ -55,6 +56,10 @@ QList<QByteArray> siblingsOf(const QByteArray& key)
     }
     return siblings;
 }
+
+constexpr const char* rueidislockSkipsKey = QT_TRANSLATE_NOOP("lockscope::OwnLocks",
+    "rueidislock needs only the first two of its three keys, so its clients would ignore this one. Acquire "
+    "rueidislock:0:NAME instead");
 
 class RueidislockFamily final : public StringFamily {
 public:
@@ -110,6 +115,14 @@ public:
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
             "this lock consists of several keys and requires a majority of them, but only one key was saved");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        // A client acquires the keys in order. It stops at the first one that is held, or when it has a majority.
+        const bool isBeyondMajority = key.startsWith("rueidislock:2:");
+        return isBeyondMajority ? OwnLockRule { .claim = NameClaim::Certain, .obstacle = rueidislockSkipsKey }
+                                : OwnLockRule();
     }
 };
 

@@ -5,6 +5,7 @@
 #include "families/model/jobname.h"
 
 #include "base/text/bytetext.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -102,6 +103,9 @@ bool isJob(const KeyElement& field)
     return field.name.size() == 24 && isLowerHex(field.name)
         && ((isTime && isEpochMs(seconds * 1000)) || field.value.startsWith('{'));
 }
+
+constexpr const char* digestIsNoLock = QT_TRANSLATE_NOOP(
+    "lockscope::OwnLocks", "sidekiq-unique-jobs keeps its holders in DIGEST:LOCKED, so its jobs may ignore this key");
 
 class SidekiqUniqueJobs final : public LockFamily {
 public:
@@ -250,6 +254,14 @@ public:
     {
         return QT_TRANSLATE_NOOP("lockscope::Restore",
             "the lock's digest and index entry were not saved, so the gem would never clean up the restored lock");
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
+    {
+        if (!lockKeyOf(key).isEmpty())
+            return { .claim = NameClaim::Certain, .doubt = digestIsNoLock };
+        const bool isNamed = key.endsWith(lockedSuffix) && digestStart(key) >= 0;
+        return { .claim = isNamed ? NameClaim::Certain : NameClaim::None, .obstacle = ownLockOfWrongType };
     }
 
 private:

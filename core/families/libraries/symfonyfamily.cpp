@@ -3,6 +3,7 @@
 #include "families/model/elements.h"
 #include "families/model/families.h"
 #include "families/model/operatortoken.h"
+#include "families/model/ownlockrule.h"
 
 #include <QCoreApplication>
 
@@ -118,6 +119,20 @@ public:
     [[nodiscard]] QByteArray operatorToken(const QByteArray& /*holder*/, const QByteArray& /*who*/) const override
     {
         return markedOperatorBytes(32).toBase64();
+    }
+
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& /*key*/) const override
+    {
+        const OwnLockFormat format { .type = KeyType::SortedSet,
+            .newToken = [this] { return operatorToken({}, {}); },
+            .holds = "redis.call('ZSCORE', key, token) and redis.call('ZSCORE', key, '__write__')",
+            .renew = "local ends = deadline(1) redis.call('ZADD', key, ends, token, ends, '__write__')" };
+        return { .format = format, .isSelectable = true };
+    }
+
+    [[nodiscard]] int ownLockFit(const QByteArray& /*key*/, const QByteArray& token) const override
+    {
+        return isToken(token) && isOperatorToken(token) ? fitByToken : 0;
     }
 };
 

@@ -3,6 +3,7 @@
 
 #include "base/randomtoken.h"
 #include "families/model/ownerhints.h"
+#include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
 #include "families/model/valuekind.h"
 
@@ -97,5 +98,10 @@ QByteArray LockFamily::operatorToken(const QByteArray& /*holder*/, const QByteAr
 }
 
 const char* LockFamily::restoreObstacle() const { return ""; }
+
+OwnLockRule LockFamily::ownLockRule(const QByteArray& /*key*/) const
+{
+    return { .obstacle = keyType().value_or(KeyType::String) == KeyType::String ? nullptr : ownLockOfWrongType };
+}
 
 } // namespace lockscope

@@ -14,6 +14,8 @@
 
 namespace lockscope {
 
+struct OwnLockRule;
+
 struct Recognition {
     float confidence = 0; ///< 0: not of this family; from 0.9 on the shape alone is conclusive
     const char* rule = ""; ///< which rule matched, for the evidence line; translatable, context lockscope::Rules
@@ -155,8 +157,6 @@ public:
     [[nodiscard]] virtual bool isSemaphore() const { return false; }
     /// The key in which the next holder appears after a release of `key`.
     [[nodiscard]] virtual QByteArray nextHolderKey(const QByteArray& key) const { return key; }
-    /// Whether a holder's watchdog stops permanently once a renewal has found the lock missing.
-    [[nodiscard]] virtual bool stopsRenewingLostLock() const { return false; }
     /// The key of the lock that the library's logs call `name`, if that is another key. Empty by default.
     [[nodiscard]] virtual QByteArray lockKeyOf(const QByteArray& /*name*/) const { return {}; }
     /// Whether the key also stores application data, so that an access to it need not concern the lock.
@@ -190,6 +190,12 @@ public:
     [[nodiscard]] virtual std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const;
     /// Where a key that is not a string stores this holder. By default in the element that is named like the token.
     [[nodiscard]] virtual HolderStorage holderStorage(const QByteArray& token) const;
+    /// Whether the token alone may not identify a holder, so that an action also needs ownerFields(). Never changes.
+    [[nodiscard]] virtual bool hasOwnerFields() const { return false; }
+    /// The fields that an action compares in addition to each holder's token. `sample` may contain only some fields.
+    [[nodiscard]] virtual OwnerFieldsByToken ownerFields(const KeySample& /*sample*/) const { return {}; }
+    /// Whether this is the generic family of a hash, set or sorted set in which every element is a holder.
+    [[nodiscard]] virtual bool isPlainCollection() const { return false; }
     /// Release: releaseRecipe(). KillConnection: never possible as a script. By default the others are those of a
     /// string key that holds the token.
     [[nodiscard]] virtual ActRecipe actRecipe(LockAct act) const;
@@ -199,6 +205,13 @@ public:
     /// Why the old value of the lock's own key does not bring back a lock that was released; translatable, context
     /// lockscope::Restore. Empty by default: it does.
     [[nodiscard]] virtual const char* restoreObstacle() const;
+
+    /// How `acquire` keeps this library out of `key`, which may be any key (ownlockrule.h). By default, the family
+    /// claims no key, and its clients wait for any string unless they store another type.
+    [[nodiscard]] virtual OwnLockRule ownLockRule(const QByteArray& key) const;
+    /// Positive if an own lock with this key and token needs this family's format or release recipe. The family with
+    /// the highest number renews and releases the lock. 0 by default.
+    [[nodiscard]] virtual int ownLockFit(const QByteArray& /*key*/, const QByteArray& /*token*/) const { return 0; }
 };
 
 } // namespace lockscope

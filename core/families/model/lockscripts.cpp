@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockscripts.h"
 
-#include "families/model/ownlocks.h"
 #include "families/model/releasescripts.h"
-
-#include <cstring>
-#include <utility>
 
 // A key of another type is not held with this token; any other error of GET is the caller's to see.
 
@@ -54,38 +50,8 @@ const LuaScript& releaseScript()
 
 const LuaScript& wakingReleaseScript()
 {
-    static const LuaScript script(whileHeld(springWakeUpScript() + "return redis.call('DEL', KEYS[1])"));
+    static const LuaScript script(whileHeld(sharedFormWakeUpScript() + "return redis.call('DEL', KEYS[1])"));
     return script;
-}
-
-const LuaScript& extendScriptFor(QByteArrayView token)
-{
-    const OwnHashScripts* hash = ownHashScripts(token);
-    return hash ? hash->extend : extendScript();
-}
-
-const LuaScript& releaseScriptFor(QByteArrayView token, const LuaScript& ofString)
-{
-    const OwnHashScripts* hash = ownHashScripts(token);
-    return hash ? hash->release : ofString;
-}
-
-KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until)
-{
-    KeptLease lease { key, token, {}, until };
-    const LuaScript* extend = &extendScriptFor(token);
-    for (const LuaScript* script : { extend, &releaseScript(), &releaseScriptFor(token, wakingReleaseScript()) }) {
-        for (const auto& [name, text] : { std::pair("EVALSHA", script->sha1()), std::pair("EVAL", script->source()) }) {
-            QList<QByteArray> words { name, text, "1", key, token };
-            if (script == extend)
-                words += QByteArray("1");
-            QByteArray wire = Command(words).wire();
-            if (script == extend)
-                wire.chop(qsizetype(std::strlen("$1\r\n1\r\n")));
-            lease.commands.append(wire);
-        }
-    }
-    return lease;
 }
 
 } // namespace lockscope

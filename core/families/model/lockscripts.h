@@ -17,13 +17,7 @@ namespace lockscope {
 [[nodiscard]] const LuaScript& extendScript();
 /// KEYS[1] the lock, ARGV[1] the token. 1: deleted, 0: nobody held it, -1: another token does.
 [[nodiscard]] const LuaScript& releaseScript();
-/// releaseScript() that also wakes the Spring Integration clients that may be waiting for an operator's own lock.
+/// releaseScript() that also wakes the clients of Spring Integration and python-redis-lock.
 [[nodiscard]] const LuaScript& wakingReleaseScript();
-/// The scripts for the lock that this token holds, which may be a hash (ownlocks.h).
-[[nodiscard]] const LuaScript& extendScriptFor(QByteArrayView token);
-[[nodiscard]] const LuaScript& releaseScriptFor(QByteArrayView token, const LuaScript& ofString);
-/// The commands that run the last two for one lock, as the gate lets them pass for as long as the lease lasts. The new
-/// TTL is the only argument that is open.
-[[nodiscard]] KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until);
 
 } // namespace lockscope

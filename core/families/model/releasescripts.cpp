@@ -24,13 +24,21 @@ end
 // python-redis-lock with an id of the program's own leaves any text under lock:NAME, and its waiters sleep on a list
 // until a release puts something there. Where no client is blocked at all, nobody does. pcall: who may not wake may
 // still release.
+constexpr const char* signalToPython = R"(local function signal(list)
+    local clients = redis.pcall('INFO', 'clients')
+    if type(clients) == 'string' and string.find(clients, 'blocked_clients:0', 1, true) then return end
+    local known, allowed = pcall(redis.acl_check_cmd, 'LPUSH', list, '1')
+    if known and not allowed then return end
+    local kind = redis.pcall('TYPE', list).ok
+    if kind and kind ~= 'none' and kind ~= 'list' then return end
+    redis.pcall('DEL', list)
+    redis.pcall('LPUSH', list, '1')
+    redis.pcall('PEXPIRE', list, 1000)
+end
+)";
+
 constexpr const char* wakeSleepers = R"(if not string.match(shown, '^%d+$') then
-    local clients = ARGV[5] ~= '' and redis.pcall('INFO', 'clients')
-    if clients and (type(clients) ~= 'string' or not string.find(clients, 'blocked_clients:0', 1, true)) then
-        redis.pcall('DEL', ARGV[5])
-        redis.pcall('LPUSH', ARGV[5], '1')
-        redis.pcall('PEXPIRE', ARGV[5], 1000)
-    end
+    if ARGV[5] ~= '' then signal(ARGV[5]) end
     for i = 6, #ARGV do announce(ARGV[i]) end
 end
 )";
@@ -71,12 +79,14 @@ bool isTokenOfSeveralKeys(QByteArrayView token)
 
 QByteArray sharedFormReleaseScript()
 {
-    return compareAndDeleteScript(QByteArray(announceToSpring).append(wakeSleepers), countGuard(3));
+    return compareAndDeleteScript(
+        QByteArray(announceToSpring).append(signalToPython).append(wakeSleepers), countGuard(3));
 }
 
-QByteArray springWakeUpScript()
+QByteArray sharedFormWakeUpScript()
 {
-    return announceToSpring + ("local most = " + QByteArray::number(mostChannels)) + R"(
+    return QByteArray(announceToSpring) + signalToPython + "local most = " + QByteArray::number(mostChannels) + R"(
+if string.sub(KEYS[1], 1, 5) == 'lock:' then signal('lock-signal:' .. string.sub(KEYS[1], 6)) end
 for colon in string.gmatch(KEYS[1], '():') do
     if colon == 1 or most == 0 then break end
     local channel = string.sub(KEYS[1], 1, colon - 1) .. '-channel'

@@ -27,8 +27,8 @@ namespace lockscope {
 /// The first half are the per-key channels of Spring Integration 6.4.8, 6.5.3 and later. The second half are the
 /// per-registry channels of earlier versions.
 [[nodiscard]] QList<QByteArray> springChannels(const QByteArray& key);
-/// Lua that publishes on springChannels() of KEYS[1], needs no arguments, and never fails.
-[[nodiscard]] QByteArray springWakeUpScript();
+/// Lua that wakes the same waiters of KEYS[1] as sharedFormReleaseScript(), needs no arguments, and never fails.
+[[nodiscard]] QByteArray sharedFormWakeUpScript();
 
 // Wake-up commands for ReleaseTransaction::wakeUps.
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/stringfamily.h"
 
+#include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
 
 #include <QCoreApplication>
@@ -38,6 +39,11 @@ ActRecipe StringFamily::actRecipe(LockAct act) const
     if (m_description.takeOverObstacle && (act == LockAct::TakeOver || act == LockAct::HandBack))
         return { {}, leaseActExplanation(act), m_description.takeOverObstacle };
     return LockFamily::actRecipe(act);
+}
+
+OwnLockRule StringFamily::ownLockRule(const QByteArray& /*key*/) const
+{
+    return { .obstacle = m_description.ownLockObstacle, .doubt = m_description.ownLockDoubt };
 }
 
 } // namespace lockscope

@@ -25,6 +25,8 @@ public:
         bool hasOwnForm = false;
         bool spansKeys = false; ///< one lock may stand in several keys, all with its token
         const char* takeOverObstacle = nullptr; ///< why nobody can take over; null: it can be done
+        const char* ownLockObstacle = nullptr; ///< OwnLockRule::obstacle
+        const char* ownLockDoubt = nullptr; ///< OwnLockRule::doubt
     };
     explicit StringFamily(Description description)
         : m_description(std::move(description))
@@ -44,6 +46,7 @@ public:
     [[nodiscard]] bool spansKeys(QByteArrayView /*token*/) const final { return m_description.spansKeys; }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override;
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override;
+    [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override;
 
 private:
     const Description m_description;

@@ -2,9 +2,8 @@
 #include "operations/execute/acquireflow.h"
 
 #include "base/randomtoken.h"
-#include "families/fingerprintprobe.h"
 #include "families/model/lockscripts.h"
-#include "families/model/ownlocks.h"
+#include "families/ownlocks.h"
 #include "locks/fencing.h"
 #include "operations/execute/leftoverrelease.h"
 #include "operations/execute/quorumverdict.h"
@@ -98,10 +97,10 @@ bool mayChange(ErrorKind kind)
     return kind == ErrorKind::Taken || kind == ErrorKind::NoQuorum || kind == ErrorKind::Expired;
 }
 
-QByteArray newOwnToken(const AcquireRequest& request, qint64 fence)
+QByteArray newOwnToken(const AcquireRequest& request, const OwnLockPlan& plan, qint64 fence)
 {
-    if (QByteArray token = newOwnHashToken(request.family); !token.isEmpty())
-        return token;
+    if (plan.format && plan.format->newToken)
+        return plan.format->newToken();
     return request.fence ? fencedToken(fence) : signedToken();
 }
 
@@ -124,11 +123,12 @@ Milliseconds roundTime(Milliseconds ttl, qsizetype masters)
     return masters > 1 ? std::max<Milliseconds>(ttl / 20, 1ms) : 0ms;
 }
 
-AcquireFlow::AcquireFlow(
-    QList<Connection*> masters, const Clock& clock, const AcquireRequest& request, Handler handler, QObject* parent)
+AcquireFlow::AcquireFlow(QList<Connection*> masters, const Clock& clock, const FamilyRegistry& registry,
+    const AcquireRequest& request, Handler handler, QObject* parent)
     : QObject(parent)
     , m_masters(std::move(masters))
     , m_clock(clock)
+    , m_registry(registry)
     , m_request(request)
     , m_handler(std::move(handler))
     , m_isOwnToken(request.token.isEmpty())
@@ -149,46 +149,52 @@ void AcquireFlow::start()
 {
     m_giveUpAt = m_clock.now() + m_request.wait;
     if (m_request.family.isEmpty() && m_request.check != LibraryCheck::None && m_masters.size() == 1)
-        checkLibraries();
+        check(
+            *m_masters.first(), { .key = m_request.key, .readsSurroundings = true, .readsHold = m_request.wait > 0ms });
     else
-        begin();
+        plan();
 }
 
-/// A free lock has no key that could show its library, so the key's name and the server's scripts have to.
-void AcquireFlow::checkLibraries()
+/// No try is sent until the evidence has arrived, because even a brief lock of the wrong type makes clients fail.
+void AcquireFlow::check(Connection& master, const OwnLockQuestion& question)
 {
     m_state = State::Checking;
-    if (const QString obstacle = ownLockObstacle(m_request.key); !obstacle.isEmpty()) {
-        report(fail(ErrorKind::NotSupported,
-            OperationText::tr("%1. To write a string anyway, choose the format plain (--family)").arg(obstacle)));
-        return drain();
-    }
-    const FamilyRegistry& registry = FamilyRegistry::instance();
-    probeFingerprints(*m_masters.first(), registry, [self = QPointer(this), &registry](const ServedLibraries& served) {
-        QByteArrayList names;
-        for (const FoundFingerprint& found : served.fingerprints)
-            names += QByteArray(registry.name(found.family).data(), registry.name(found.family).size());
-        if (self && self->m_state == State::Checking)
-            self->onLibraries(names);
-    });
-}
-
-void AcquireFlow::onLibraries(const QByteArrayList& served)
-{
-    if (const QString caution = ownStringCaution(served); !caution.isEmpty()) {
-        m_caution = OperationText::tr("%1. Choose the format of the lock (--family): %2")
-                        .arg(caution, QString::fromLatin1(ownLockFamilies().join(", ")));
-        if (m_request.check == LibraryCheck::Refuse) {
-            report(fail(ErrorKind::NotSupported, m_caution));
-            return drain();
-        }
-    }
-    // A proxy may close the connection at a command that it does not know.
     const auto onLink = [self = QPointer(this)](const Status&) {
         if (self && self->m_state == State::Checking)
-            self->begin();
+            self->plan();
     };
-    new LinkWaiter(*m_masters.first(), reconnectPatience, LinkWaiter::Until::Refusal, onLink, this);
+    const auto onEvidence = [self = QPointer(this), &master, onLink](OwnLockEvidence evidence) {
+        if (!self || self->m_state != State::Checking)
+            return;
+        self->m_evidence = std::move(evidence);
+        if (self->m_masters.size() > 1)
+            return self->plan();
+
+        // A proxy may close the connection at a command that it does not know.
+        new LinkWaiter(master, reconnectPatience, LinkWaiter::Until::Refusal, onLink, self);
+    };
+    readOwnLockEvidence(master, m_clock, m_registry, question, m_evidence, onEvidence);
+}
+
+void AcquireFlow::plan()
+{
+    const OwnLockWish wish { .key = m_request.key,
+        .family = m_request.family,
+        .needsString = m_request.fence || !m_isOwnToken,
+        .isRedlock = m_masters.size() > 1,
+        .usesName = m_request.check != LibraryCheck::None,
+        .canChoose = m_request.check == LibraryCheck::Refuse };
+    Result<OwnLockPlan> planned = planOwnLock(m_registry, wish, m_evidence);
+    if (!planned) {
+        report(fail(planned.error()));
+        return drain();
+    }
+
+    m_plan = std::move(*planned);
+    if (!m_heldOn)
+        return begin();
+    m_state = State::Pausing;
+    m_pause.start(std::max(std::chrono::ceil<Milliseconds>(m_nextTryAt - m_clock.now()), 0ms));
 }
 
 void AcquireFlow::cancel()
@@ -206,10 +212,7 @@ void AcquireFlow::cancel()
 
 void AcquireFlow::begin()
 {
-    if (m_typeConflict) {
-        report(fail(*m_typeConflict));
-        drain();
-    } else if (m_request.fence && m_masters.size() > 1)
+    if (m_request.fence && m_masters.size() > 1)
         count();
     else
         attempt();
@@ -246,7 +249,7 @@ void AcquireFlow::attempt()
     m_state = State::Trying;
     // A new one for every try: what is still to be released of the last one must not meet this one.
     if (m_isOwnToken)
-        m_request.token = newOwnToken(m_request, m_fence);
+        m_request.token = newOwnToken(m_request, m_plan, m_fence);
     const QByteArray ttl = QByteArray::number(m_request.ttl.count());
     QuorumRound::Question question;
     question.timeout = roundTime(m_request.ttl, m_masters.size());
@@ -255,12 +258,13 @@ void AcquireFlow::attempt()
     const auto isWanted = [self = QPointer(this), sentAt = m_sentAt] {
         return self && self->m_state == State::Trying && self->m_sentAt == sentAt;
     };
-    if (const OwnHashScripts* hash = ownHashScripts(m_request.token)) {
-        question.ask = [this, ttl, hash, isWanted](Connection& master, ReplyHandler handler) {
-            runScript(
-                master, hash->acquire, { m_request.key }, { m_request.token, ttl }, std::move(handler), 0ms, isWanted);
+    if (m_plan.format) {
+        const std::optional<qint64> fence = m_request.fence ? std::optional(m_fence) : std::nullopt;
+        const OwnLockCall call = ownAcquireCall(*m_plan.format, m_request.key, m_request.token, m_request.ttl, fence);
+        question.ask = [call, isWanted](Connection& master, ReplyHandler handler) {
+            runScript(master, call.script, call.keys, call.arguments, std::move(handler), 0ms, isWanted);
         };
-        question.judge = judgeSet;
+        question.judge = judgeFenced;
     } else if (m_request.fence) {
         question.ask = [this, ttl, isWanted](Connection& master, ReplyHandler handler) {
             runScript(master, fencedAcquireScript(), { m_request.key, fencingCounterKey(m_request.key) },
@@ -288,9 +292,6 @@ void AcquireFlow::onTried(const std::vector<RoundAnswer>& answers)
         return undo(answers, leaseOver(m_masters.size()));
     if (m_isCancelled)
         return undo(answers, makeError(ErrorKind::Cancelled));
-    // On a slow link, this try left before the type was known.
-    if (m_typeConflict)
-        return undo(answers, *m_typeConflict);
     report(grantFrom(answers, validity));
     drain();
 }
@@ -303,7 +304,7 @@ AcquireGrant AcquireFlow::grantFrom(const std::vector<RoundAnswer>& answers, Mil
     if (m_masters.size() > 1)
         grant.nodes = nodeAnswers(nodeNames(m_masters), answers, grant.validUntil);
     grant.place = m_request.place;
-    grant.caution = m_caution;
+    grant.caution = m_plan.caution;
     return grant;
 }
 
@@ -315,6 +316,9 @@ void AcquireFlow::undo(const std::vector<RoundAnswer>& answers, Error error)
     m_isStale = votesFor(answers, NodeVote::Missing) > 0;
     if (m_isStale)
         m_fence = numberBeyond(answers);
+    const auto taken = std::ranges::find(answers, NodeVote::Taken, &RoundAnswer::vote);
+    m_heldOn = taken == answers.end() ? nullptr : m_masters.at(taken - answers.begin());
+
     m_awaited = 0;
     const SteadyTime goneAt = m_clock.now() + m_request.ttl + settlePatience;
     for (size_t i = 0; i < answers.size(); ++i) {
@@ -323,7 +327,8 @@ void AcquireFlow::undo(const std::vector<RoundAnswer>& answers, Error error)
         ++m_awaited;
         ++m_leftovers;
         new LeftoverRelease(
-            *m_masters.at(qsizetype(i)), m_clock, { m_request.key, m_request.token, goneAt },
+            *m_masters.at(qsizetype(i)), m_clock,
+            { ownReleaseCall(m_registry, m_request.key, m_request.token), goneAt },
             [this, token = m_request.token](std::optional<qint64> answer) { onReleased(token, answer); }, this);
     }
     if (m_awaited == 0)
@@ -361,32 +366,6 @@ void AcquireFlow::onPatienceOver()
     tryAgainOrReport();
 }
 
-/// Clients that keep this lock in a hash or another structure would fail on our string instead of waiting for it.
-void AcquireFlow::checkHolderType()
-{
-    if (m_error.kind != ErrorKind::Taken || ownHashScripts(m_request.token) || std::exchange(m_isTypeAsked, true))
-        return;
-    for (Connection* master : m_masters) {
-        master->send({ "TYPE", m_request.key }, [self = QPointer(this)](const Result<ReplyView>& reply) {
-            if (self && reply)
-                self->onHolderType(reply->bytes());
-        });
-    }
-}
-
-void AcquireFlow::onHolderType(QByteArrayView type)
-{
-    if (type == "none")
-        m_isTypeAsked = false;
-    if (const KeyType known = keyTypeByName(type); known == KeyType::String || known == KeyType::Other)
-        return;
-    m_typeConflict = makeError(ErrorKind::NotSupported,
-        OperationText::tr("the holder's library stores this lock as a %1, but acquire writes a string, so that "
-                          "library's clients would fail with WRONGTYPE instead of waiting. To keep them out, take the "
-                          "lock over from its holder, or choose its format (--family) if it is one of these: %2")
-            .arg(QString::fromLatin1(type), QString::fromLatin1(ownLockFamilies().sliced(1).join(", "))));
-}
-
 void AcquireFlow::tryAgainOrReport()
 {
     m_patience.stop();
@@ -399,9 +378,10 @@ void AcquireFlow::tryAgainOrReport()
     if (left > 0ms && mayChange(m_error.kind)) {
         m_state = State::Pausing;
         m_staleTries = 0;
-        if (!isStale) // a stale try has found the lock free
-            checkHolderType();
         const Milliseconds pause(QRandomGenerator::global()->bounded(shortestPauseMs, longestPauseMs));
+        m_nextTryAt = m_clock.now() + std::min(pause, left);
+        if (m_heldOn && !m_evidence.hold)
+            return check(*m_heldOn, { .key = m_request.key, .readsHold = true });
         return m_pause.start(std::min(pause, left));
     }
     report(fail(m_error));

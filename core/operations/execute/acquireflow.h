@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/uniquefunction.h"
+#include "operations/inspect/ownlockevidence.h"
 #include "operations/model/quorumround.h"
 
 #include <QTimer>
@@ -25,9 +26,9 @@ class AcquireFlow final : public QObject {
 public:
     using Handler = UniqueFunction<void(Result<AcquireGrant>)>;
 
-    /// `masters` and `clock` outlive it. A master whose connection is not ready counts as one that failed.
-    AcquireFlow(QList<Connection*> masters, const Clock& clock, const AcquireRequest& request, Handler handler,
-        QObject* parent);
+    /// `masters`, `clock` and `registry` outlive it. A master whose connection is not ready counts as one that failed.
+    AcquireFlow(QList<Connection*> masters, const Clock& clock, const FamilyRegistry& registry,
+        const AcquireRequest& request, Handler handler, QObject* parent);
     ~AcquireFlow() override;
 
     void start();
@@ -41,8 +42,8 @@ Q_SIGNALS:
 private:
     enum class State : quint8 { Checking, Counting, Trying, Undoing, Pausing, Draining, Done };
 
-    void checkLibraries();
-    void onLibraries(const QByteArrayList& served);
+    void check(Connection& master, const OwnLockQuestion& question);
+    void plan();
     void begin();
     void count();
     void onCounted(const std::vector<RoundAnswer>& answers);
@@ -52,8 +53,6 @@ private:
     void undo(const std::vector<RoundAnswer>& answers, Error error);
     void onReleased(const QByteArray& token, std::optional<qint64> answer);
     void onPatienceOver();
-    void checkHolderType();
-    void onHolderType(QByteArrayView type);
     void tryAgainOrReport();
     [[nodiscard]] Error unsettled(Error error) const;
     void report(Result<AcquireGrant> result);
@@ -61,15 +60,17 @@ private:
 
     const QList<Connection*> m_masters;
     const Clock& m_clock;
+    const FamilyRegistry& m_registry;
     AcquireRequest m_request;
     Handler m_handler;
     State m_state = State::Trying;
     const bool m_isOwnToken; // the token is ours alone: releasing it can hurt nobody
     bool m_isCancelled = false;
     bool m_isStale = false; // the last try came with a fencing number that somebody else has had meanwhile
-    bool m_isTypeAsked = false; // of the key that made us wait
-    std::optional<Error> m_typeConflict; // that key is no string
-    QString m_caution; // for the grant
+    Connection* m_heldOn = nullptr; // a master on which the last try found a holder
+    OwnLockEvidence m_evidence;
+    OwnLockPlan m_plan;
+    SteadyTime m_nextTryAt {};
     int m_staleTries = 0;
     qint64 m_fence = 1; // of the current try; of one server a guess, until its counter is known
     Error m_error; // of the last try

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/leftoverrelease.h"
 
-#include "families/model/lockscripts.h"
 #include "redis/link/linkwaiter.h"
 
 #include <QPointer>
@@ -32,8 +31,9 @@ void LeftoverRelease::send()
                 return;
             if (!link || expired)
                 return self->finish({});
-            runScript(self->m_connection, releaseScriptFor(self->m_lease.token, releaseScript()), { self->m_lease.key },
-                { self->m_lease.token }, [self](const Result<ReplyView>& reply) {
+            const OwnLockCall& call = self->m_lease.release;
+            runScript(
+                self->m_connection, call.script, call.keys, call.arguments, [self](const Result<ReplyView>& reply) {
                     if (self)
                         self->onReply(reply);
                 });

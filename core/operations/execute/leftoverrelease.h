@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/uniquefunction.h"
+#include "families/ownlocks.h"
 #include "redis/link/connection.h"
 
 #include <optional>
@@ -15,8 +16,7 @@ class LeftoverRelease final : public QObject {
     Q_OBJECT
 public:
     struct Lease {
-        QByteArray key;
-        QByteArray token;
+        OwnLockCall release;
         SteadyTime until {}; ///< when nothing can be left of it
     };
     /// What the release script answered; nothing where no answer came before the end.

@@ -2,9 +2,8 @@
 #include "operations/execute/locktarget.h"
 
 #include "base/diagnosis.h"
-#include "families/model/lockscripts.h"
-#include "families/model/ownlocks.h"
 #include "families/model/releasescripts.h"
+#include "families/ownlocks.h"
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/actflow.h"
 #include "operations/execute/quorumverdict.h"
@@ -47,6 +46,13 @@ RoundAnswer judgeHeld(const ReplyView& reply)
     else
         answer.vote = NodeVote::Taken;
     return answer;
+}
+
+auto askingFor(OwnLockCall call)
+{
+    return [call = std::move(call)](Connection& master, ReplyHandler answered) {
+        runScript(master, call.script, call.keys, call.arguments, std::move(answered));
+    };
 }
 
 /// What a family's own release says, as the release script would.
@@ -172,7 +178,7 @@ void LockTarget::confirmGone(Handler<void> handler)
     probeServer(server, std::move(told), false);
 }
 
-void LockTarget::inspect(const QByteArray& key, Handler<LockInspection> handler)
+void LockTarget::inspect(const QByteArray& key, Handler<LockInspection> handler, const QByteArrayList& holders)
 {
     if (!isQuorum()) {
         auto seen = [self = QPointer(this), handler = std::move(handler)](Result<LockInspection> look) mutable {
@@ -182,7 +188,7 @@ void LockTarget::inspect(const QByteArray& key, Handler<LockInspection> handler)
                 handler(gone ? std::move(look) : fail(gone.error()));
             });
         };
-        return inspectLock(*m_masters.first(), m_clock, key, std::move(seen), *m_registry);
+        return inspectLock(*m_masters.first(), m_clock, key, std::move(seen), *m_registry, holders);
     }
     struct Looks {
         Handler<LockInspection> handler;
@@ -197,13 +203,15 @@ void LockTarget::inspect(const QByteArray& key, Handler<LockInspection> handler)
             if (--looks->awaited == 0)
                 looks->handler(quorumLook(nodes, std::move(looks->seen)));
         };
-        inspectLock(*m_masters.at(i), m_clock, key, std::move(seen), *m_registry);
+        inspectLock(*m_masters.at(i), m_clock, key, std::move(seen), *m_registry, holders);
     }
 }
 
-void LockTarget::assess(const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys)
+void LockTarget::assess(
+    const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys, const QByteArrayList& holders)
 {
-    auto weighed = [self = QPointer(this), key, handler = std::move(handler)](Result<ReleaseImpact> impact) mutable {
+    auto weighed = [self = QPointer(this), key, holders, handler = std::move(handler)](
+                       Result<ReleaseImpact> impact) mutable {
         if (!self || !impact)
             return handler(std::move(impact));
         if (!self->isQuorum() && impact->seen.exists)
@@ -217,9 +225,9 @@ void LockTarget::assess(const QByteArray& key, Handler<ReleaseImpact> handler, b
             impact.seen = std::move(*look);
             handler(std::move(impact));
         };
-        self->inspect(key, std::move(seen));
+        self->inspect(key, std::move(seen), holders);
     };
-    readImpact(anyMaster(), m_clock, key, std::move(weighed), *m_registry, findsOtherKeys);
+    readImpact(anyMaster(), m_clock, key, std::move(weighed), *m_registry, findsOtherKeys, holders);
 }
 
 void LockTarget::readOldValue(const ForceReleaseTarget& target, Handler<OldValue> handler)
@@ -248,13 +256,7 @@ void LockTarget::acquire(const AcquireRequest& request, Handler<AcquireGrant> ha
 {
     if (request.key.isEmpty() || request.ttl < 1ms)
         return handler(fail(ErrorKind::Usage, OperationText::tr("a lock requires a key and a TTL of at least 1 ms")));
-    if (!newOwnHashToken(request.family).isEmpty() && (isQuorum() || request.fence || !request.token.isEmpty())) {
-        return handler(fail(ErrorKind::Usage,
-            OperationText::tr(
-                "a %1 lock needs a single master, and cannot have a fencing token or a token of your choice")
-                .arg(QString::fromLatin1(request.family))));
-    }
-    auto* flow = new AcquireFlow(m_masters, m_clock, request, std::move(handler), this);
+    auto* flow = new AcquireFlow(m_masters, m_clock, *m_registry, request, std::move(handler), this);
     connect(flow, &AcquireFlow::finished, this, [this, flow] {
         flow->setParent(nullptr); // nobody counts it any more
         flow->deleteLater();
@@ -285,10 +287,7 @@ void LockTarget::extend(const ExtendRequest& request, Handler<AcquireGrant> hand
     if (request.ttl < 1ms)
         return handler(fail(ErrorKind::Usage, OperationText::tr("the TTL must be at least 1 ms")));
     QuorumRound::Question question;
-    question.ask = [request](Connection& master, ReplyHandler answered) {
-        runScript(master, extendScriptFor(request.token), { request.key },
-            { request.token, QByteArray::number(request.ttl.count()) }, std::move(answered));
-    };
+    question.ask = askingFor(ownExtendCall(*m_registry, request.key, request.token, request.ttl));
     question.timeout = request.ttl;
     question.grace = std::min<Milliseconds>(roundTime(request.ttl, m_masters.size()), lastAnswers);
     auto held = [this, request, sentAt = m_clock.now(), handler = std::move(handler)](
@@ -317,36 +316,56 @@ void LockTarget::release(const ReleaseRequest& request, Handler<void> handler)
         self->confirmGone([released = std::move(released), handler = std::move(handler)](
                               const Status& gone) mutable { handler(gone ? released : gone); });
     };
-    if (isQuorum() || (!request.asItsLibrary && !m_registry->isDeclaredName(request.key)))
-        return releasePlain(request, std::move(judged));
+    if (isQuorum() || !request.asItsLibrary)
+        return releaseOwn(request, *m_registry, std::move(judged));
+    if (ownLockFamily(*m_registry, request.key, request.token) == FamilyId::None)
+        return inspectAndRelease(request, std::move(judged));
+
+    // The token of a take-over looks like that of an own lock, but may be one of several holders.
+    auto tried = [self = QPointer(this), request, judged = std::move(judged)](Status released) mutable {
+        if (!self || released || released.error().kind != ErrorKind::NotHeld)
+            return judged(std::move(released));
+        self->inspectAndRelease(request, std::move(judged));
+    };
+    releaseOwn(request, *m_registry, std::move(tried));
+}
+
+void LockTarget::inspectAndRelease(const ReleaseRequest& request, Handler<void> handler)
+{
     auto looked
-        = [self = QPointer(this), request, judged = std::move(judged)](const Result<LockInspection>& seen) mutable {
+        = [self = QPointer(this), request, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
               if (!self)
-                  return judged(fail(ErrorKind::Cancelled));
-              // Who may not look may still end what is a plain lock.
+                  return handler(fail(ErrorKind::Cancelled));
+              // The release of a string needs fewer permissions than an inspection.
               if (!seen && seen.error().kind == ErrorKind::Permission)
-                  return self->releasePlain(request, std::move(judged));
+                  return self->releaseOwn(request, *self->m_registry, std::move(handler));
               if (!seen)
-                  return judged(fail(seen.error()));
-              self->releaseSeen(request, *seen, std::move(judged));
+                  return handler(fail(seen.error()));
+              self->releaseSeen(request, *seen, std::move(handler));
           };
     inspectLock(*m_masters.first(), m_clock, request.key, std::move(looked), *m_registry);
 }
 
-void LockTarget::releasePlain(const ReleaseRequest& request, Handler<void> handler)
+void LockTarget::releaseOwn(const ReleaseRequest& request, const FamilyRegistry& registry, Handler<void> handler)
 {
     QuorumRound::Question question;
-    question.ask = [request](Connection& master, ReplyHandler answered) {
-        runScript(master, releaseScriptFor(request.token, wakingReleaseScript()), { request.key }, { request.token },
-            std::move(answered));
-    };
+    question.ask = askingFor(ownReleaseCall(registry, request.key, request.token));
     question.timeout = releaseTimeout;
     question.grace = lastAnswers;
-    auto answered = [self = QPointer(this), request, handler = std::move(handler)](
+    auto answered = [self = QPointer(this), request, &registry, handler = std::move(handler)](
                         const Result<std::vector<RoundAnswer>>& answers) mutable {
-        if (!self || answers || !isScriptRefusal(answers.error()))
+        if (!self || answers)
             return handler(answers ? Status() : fail(answers.error()));
-        ForceReleaseTarget target { request.key, FamilyId::None, request.token };
+
+        // The gate does not know the script of a declaration that has changed since the last renewal.
+        if (answers.error().kind == ErrorKind::NotArmed && &registry != &FamilyRegistry::builtIn())
+            return self->releaseOwn(request, FamilyRegistry::builtIn(), std::move(handler));
+        if (!isScriptRefusal(answers.error()))
+            return handler(fail(answers.error()));
+
+        const FamilyId library = ownLockFamily(registry, request.key, request.token);
+        ForceReleaseTarget target { request.key, registry.declared(library) ? library : FamilyId::None, request.token };
+        target.partly = true;
         target.withoutScript = true;
         self->forceRelease(target,
             [handler = std::move(handler)](const ForceReleaseResult& result) mutable { handler(heldStatus(result)); });
@@ -360,21 +379,25 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
         return handler(fail(notHeld(NodeVote::Missing)));
     if (!seen.noLock.isEmpty())
         return handler(fail(ErrorKind::NotSupported, seen.noLock));
-    if (actingFamily(*m_registry, seen.family).releaseRecipe().luaSource == compareAndDeleteScript())
-        return releasePlain(request, std::move(handler));
+
+    // The shared recipe wakes nobody if the token is a number, which `acquire --token` allows.
+    const QByteArray recipe = actingFamily(*m_registry, seen.family).releaseRecipe().luaSource;
+    const bool isPlainLease = recipe == sharedFormReleaseScript() && seen.family != FamilyId::None && seen.ttlMs >= 0;
+    if (recipe == compareAndDeleteScript() || isPlainLease)
+        return releaseOwn(request, *m_registry, std::move(handler));
     if (!seen.hasToken)
         return handler(fail(
             ErrorKind::NotSupported, OperationText::tr("the lock has no token to check; use force-release instead")));
     ForceReleaseTarget target { request.key, seen.family, request.token };
     target.partly = true;
-    auto ended = [self = QPointer(this), request, isOwnForm = seen.type == "string" || ownHashScripts(request.token),
-                     handler = std::move(handler)](const ForceReleaseResult& result) mutable {
+    auto ended = [self = QPointer(this), request, isString = seen.type == "string", handler = std::move(handler)](
+                     const ForceReleaseResult& result) mutable {
         // A string is free as soon as it is gone, whoever else should have been told. What was taken while writes were
         // armed may be given back by the plain script alone.
         const bool isForbidden = result.error
             && (result.error->kind == ErrorKind::Permission || result.error->kind == ErrorKind::NotArmed);
-        if (self && isOwnForm && isForbidden)
-            return self->releasePlain(request, std::move(handler));
+        if (self && isString && isForbidden)
+            return self->releaseOwn(request, *self->m_registry, std::move(handler));
         handler(heldStatus(result));
     };
     forceRelease(target, std::move(ended));

@@ -35,9 +35,11 @@ public:
     void whenReachable(Milliseconds patience, UniqueFunction<void(Status)> task);
 
     /// Errors of a quorum: NoQuorum where so many do not answer that nothing can be said. What is not there may be
-    /// elsewhere where the server has only a part of the locks: then that is the error.
-    void inspect(const QByteArray& key, Handler<LockInspection> handler);
-    void assess(const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys = true);
+    /// elsewhere where the server has only a part of the locks: then that is the error. `holders`: as in
+    /// InspectRequest.
+    void inspect(const QByteArray& key, Handler<LockInspection> handler, const QByteArrayList& holders = {});
+    void assess(const QByteArray& key, Handler<ReleaseImpact> handler, bool findsOtherKeys = true,
+        const QByteArrayList& holders = {});
     /// What `restore` would need, from a master that has what an act on the target would end.
     void readOldValue(const ForceReleaseTarget& target, Handler<OldValue> handler);
     /// Watches for the next holder until `window` after `since`; ends at the latest with this object.
@@ -77,7 +79,8 @@ private:
 
     void confirmGone(Handler<void> handler);
     void askHolders(QuorumRound::Question question, Handler<std::vector<RoundAnswer>> handler);
-    void releasePlain(const ReleaseRequest& request, Handler<void> handler);
+    void releaseOwn(const ReleaseRequest& request, const FamilyRegistry& registry, Handler<void> handler);
+    void inspectAndRelease(const ReleaseRequest& request, Handler<void> handler);
     void releaseSeen(const ReleaseRequest& request, const LockInspection& seen, Handler<void> handler);
     void undoTakeOver(const std::shared_ptr<ActRound>& round);
 

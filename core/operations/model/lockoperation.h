@@ -45,11 +45,11 @@ struct NodeAnswer {
     SteadyTime validUntil {}; ///< Yes to an acquire or an extension: the lease on this master, drift allowed for
 };
 
-/// What an acquire without a family does if a string may not suit the library that uses the key.
+/// Whether an acquire without a family looks for the library that uses the key (families/ownlockplan.h).
 enum class LibraryCheck : quint8 {
-    None,
-    Warn, ///< refuses a key that is named like such a library's, and otherwise sets AcquireGrant::caution
-    Refuse, ///< refuses in both cases, with NotSupported
+    None, ///< only a hold that the request waits for is examined
+    Warn, ///< refuses a lock that is known not to work, and sets AcquireGrant::caution in doubt
+    Refuse, ///< also refuses a string on a server that has Redisson's scripts, so that the user chooses the format
 };
 struct AcquireRequest {
     QByteArray key;
@@ -59,7 +59,7 @@ struct AcquireRequest {
     bool fence = false; ///< with a fencing token from the counter beside the lock (locks/fencing.h)
     LockLocation place {};
     std::optional<QString> audit {}; ///< recorded, with this reason, before anything is sent; else not
-    QByteArray family {}; ///< one of ownLockFamilies(); empty: a string, after `check`
+    QByteArray family {}; ///< one of ownLockFamilies(); empty: chosen as `check` says
     LibraryCheck check = LibraryCheck::None;
 };
 struct AcquireGrant {
@@ -80,14 +80,15 @@ struct ExtendRequest {
     Milliseconds ttl { 30000 };
     LockLocation place {};
     std::optional<QString> audit {}; ///< as in AcquireRequest
+    /// An automatic renewal, which does not wait for the check for a failover. OwnLease repeats it on a new master.
+    bool isRenewal = false;
 };
 struct ReleaseRequest {
     QByteArray key;
     QByteArray token;
     LockLocation place {};
     std::optional<QString> audit {}; ///< as in AcquireRequest
-    /// Not taken by an acquire of ours, maybe: look first, and release it as its own library does, as locks with
-    /// declared names always are. Not on a quorum.
+    /// The token may be an application's: read the lock, and release it as its library does. Not on a quorum.
     bool asItsLibrary = false;
 };
 /// Identifies one WATCH of a key, which lasts as long as a copy of the ticket exists.
@@ -98,6 +99,7 @@ struct InspectRequest {
     LockLocation place {};
     WatchTicket watch {}; ///< if set, the key is watched from before this read, for HoldGuard::watch
     bool findsOtherKeys = true; ///< Deployment::assess(): search the keyspace for LockInspection::together
+    QByteArrayList holders {}; ///< tokens whose owner fields are read even if the lock is too large to read in full
 };
 
 class HoldCondition;
@@ -129,6 +131,7 @@ struct ForceReleaseTarget {
     LockLocation place {};
     bool isOneOfSeveral = false; ///< the lock has other holders, so every output names this one
     bool withoutScript = false; ///< Release: the server is known not to allow scripts; WATCH and MULTI are used
+    QList<OwnerField> ownerFields {}; ///< compared on the server together with `expectedToken`
 };
 struct ForceReleaseRequest {
     QList<ForceReleaseTarget> targets;
@@ -218,6 +221,8 @@ struct LockInspection {
     SteadyTime at {};
     qint64 atMs = 0; ///< wall clock
     QList<NodeLook> nodes {}; ///< Redlock: every master, in the order of the URIs
+    OwnerFieldsByToken ownerFields {}; ///< LockFamily::ownerFields()
+    bool isMarkedCollection = false; ///< a marked set or sorted set: only named or selected members are released
 };
 
 /// How the masters of a quorum stand to the holder that a look found.
@@ -263,6 +268,7 @@ struct NextHolder {
     qint64 watchedMs = 0;
     std::optional<Error> error {};
     bool isProven = false; ///< Nobody: even the briefest hold would have been noticed
+    bool metFailover = false; ///< Unknown: a failover has reverted the release, or may have
 
     [[nodiscard]] bool isAcquired() const { return kind != Kind::Nobody && kind != Kind::Unknown; }
 };
@@ -281,6 +287,9 @@ struct ForceReleaseResult {
     QString noWayBack {}; ///< Released: why `restore` cannot bring it back; empty: it can
     std::optional<NextHolder> next {}; ///< Released: who came next, where somebody watched for it
     bool metFailover = false; ///< OutcomeUnknown: the master that replied is being replaced
+
+    /// Turns a success into an unknown outcome, because the new master may not have the change.
+    void noteFailover(const Error& cause);
 };
 
 /// `nobody`, `other`, `same_again`, `unknown`, `unidentified`, `restored`.

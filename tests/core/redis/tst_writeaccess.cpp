@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockscripts.h"
+#include "families/ownlocks.h"
 #include "redis/commandflags.h"
 #include "support/buildpaths.h"
 #include "support/connectionsupport.h"

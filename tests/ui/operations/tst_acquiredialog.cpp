@@ -32,6 +32,7 @@ private Q_SLOTS:
     void closesOnSuccess();
     void theDatabaseIsChosen();
     void theFormatIsChosen();
+    void staysOpenWithAWarning();
     void showsWhyNot();
     void takesAFencingToken();
     void renewsWhereWanted();
@@ -108,6 +109,18 @@ void AcquireDialogTest::theDatabaseIsChosen()
     QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
     QTRY_COMPARE(m_fake->acquires().size(), 1);
     QCOMPARE(m_fake->acquires().first().place.database, 3);
+}
+
+void AcquireDialogTest::staysOpenWithAWarning()
+{
+    const QString caution = QStringLiteral("this key may belong to a queue");
+    m_fake->setAcquireCaution(caution);
+    take();
+    QVERIFY(m_dialog->isVisible());
+    QVERIFY(visibleText(*m_dialog).contains(caution));
+
+    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Close")), Qt::LeftButton);
+    QCOMPARE(m_locks->heldCount(), 1);
 }
 
 void AcquireDialogTest::theFormatIsChosen()

@@ -40,6 +40,10 @@ private Q_SLOTS:
     void signalsReachTheCommand_data();
     void signalsReachTheCommand();
     void signalsReachItsWholeGroup();
+    void theLockOutlastsTheWorkers_data();
+    void theLockOutlastsTheWorkers();
+    void aSecondCtrlCEndsTheWorkers();
+    void daemonsAndLeftoversDoNotKeepTheLock();
     void aSignalWhileWaitingLeavesNothingBehind_data();
     void aSignalWhileWaitingLeavesNothingBehind();
     void aCommandThatIgnoresSigtermIsKilledWhenTheLockIsLost();
@@ -116,6 +120,77 @@ void CliLockedChildTest::signalsReachItsWholeGroup()
     ::kill(pid_t(process->processId()), SIGTERM);
     QCOMPARE(CliFixture::finish(*process).status, 128 + SIGTERM);
     QTRY_VERIFY_WITH_TIMEOUT(isOver(grandchild), longWait);
+}
+
+void CliLockedChildTest::theLockOutlastsTheWorkers_data()
+{
+    QTest::addColumn<QString>("prefix");
+    QTest::addColumn<bool>("killsCommand");
+    QTest::addColumn<bool>("signalsAgain");
+    QTest::addColumn<int>("status");
+    QTest::newRow("worker ends") << QString() << false << false << 128 + SIGTERM;
+    QTest::newRow("second signal") << QString() << false << true << 128 + SIGTERM;
+    QTest::newRow("command handles the signal") << QStringLiteral("trap 'exit 0' TERM; env -i") << false << false << 0;
+    QTest::newRow("orphan in another group") << QStringLiteral("timeout 100") << true << false << 128 + SIGKILL;
+}
+
+void CliLockedChildTest::theLockOutlastsTheWorkers()
+{
+    QFETCH(QString, prefix);
+    QFETCH(bool, killsCommand);
+    QFETCH(bool, signalsAgain);
+    QFETCH(int, status);
+    const auto process
+        = startShell(QStringLiteral(R"(echo $$; %1 sh -c 'trap "" TERM; echo $$; exec sleep 100' & wait)").arg(prefix));
+    const qint64 command = firstNumber(*process);
+    const qint64 worker = firstNumber(*process);
+    QVERIFY(command > 0 && worker > 0);
+
+    ::kill(pid_t(killsCommand ? command : process->processId()), killsCommand ? SIGKILL : SIGTERM);
+    QByteArray said;
+    QTRY_VERIFY_WITH_TIMEOUT((said += process->readAllStandardError()).contains(QByteArray::number(worker)), longWait);
+    QVERIFY2(said.contains("keeping the lock"), said.constData());
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
+
+    ::kill(pid_t(signalsAgain ? process->processId() : worker), signalsAgain ? SIGTERM : SIGKILL);
+    QCOMPARE(CliFixture::finish(*process).status, status);
+    QTRY_VERIFY_WITH_TIMEOUT(isOver(worker), longWait);
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+}
+
+void CliLockedChildTest::aSecondCtrlCEndsTheWorkers()
+{
+    // A background process of a script ignores SIGINT.
+    PseudoTerminal terminal(200, 30);
+    const auto process = terminal.start(cliPath(),
+        { QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--"), QStringLiteral("sh"),
+            QStringLiteral("-c"), QStringLiteral("(echo ready; exec sleep 100) & wait") },
+        m_cli->environment());
+    QVERIFY(terminal.waitFor("ready"));
+    terminal.type("\x03");
+    QVERIFY2(terminal.waitFor("keeping the lock"), terminal.output().constData());
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
+
+    terminal.type("\x03");
+    QCOMPARE(CliFixture::finish(*process).status, 128 + SIGINT);
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+}
+
+void CliLockedChildTest::daemonsAndLeftoversDoNotKeepTheLock()
+{
+    for (const bool isSignaled : { true, false }) {
+        const auto process = startShell(isSignaled ? QStringLiteral("setsid sh -c 'echo $$; exec sleep 100' & wait")
+                                                   : QStringLiteral("sleep 100 & echo $!"));
+        const qint64 survivor = firstNumber(*process);
+        QVERIFY(survivor > 0);
+        if (isSignaled)
+            process->terminate();
+
+        QCOMPARE(CliFixture::finish(*process).status, isSignaled ? 128 + SIGTERM : 0);
+        QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+        QVERIFY(!isOver(survivor));
+        ::kill(pid_t(survivor), SIGKILL);
+    }
 }
 
 void CliLockedChildTest::aSignalWhileWaitingLeavesNothingBehind_data()

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/ownlockplan.h"
+
+#include "families/model/elements.h"
+#include "families/ownlocks.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <tuple>
+
+namespace lockscope {
+
+namespace {
+
+struct OwnLockText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::OwnLocks)
+};
+
+/// Why a key is attributed to a family, from the weakest reason to the strongest.
+enum class Attribution : quint8 { None, PossibleName, Name, RelatedKeys, Declaration, Hold };
+
+struct AttributedFamily {
+    FamilyId id = FamilyId::None;
+    Attribution by = Attribution::None;
+    OwnLockRule rule {};
+
+    /// Of two families that share a name, such as those of writers and readers, the one that can be acquired wins.
+    [[nodiscard]] auto rank() const { return std::tuple(by, rule.literalBytes, !rule.obstacle); }
+    [[nodiscard]] bool writesStructure() const { return rule.format && rule.format->type != KeyType::String; }
+    [[nodiscard]] bool acceptsAnyString() const { return !rule.obstacle && !rule.doubt && !rule.format; }
+};
+
+Attribution attributionOf(const OwnLockRule& rule, const OwnLockEvidence& evidence)
+{
+    const auto passes
+        = [&evidence](const RelatedKeyTest& test) { return evidence.replies.value(test.command) == test.reply; };
+    const auto isProven = [&passes](const QList<RelatedKeyTest>& tests) { return std::ranges::all_of(tests, passes); };
+    if (rule.claim == NameClaim::Declared)
+        return Attribution::Declaration;
+    if (std::ranges::any_of(rule.proofs, isProven))
+        return Attribution::RelatedKeys;
+    if (rule.claim == NameClaim::Certain)
+        return Attribution::Name;
+    return rule.claim == NameClaim::Possible ? Attribution::PossibleName : Attribution::None;
+}
+
+AttributedFamily attributeKey(const FamilyRegistry& registry, const OwnLockWish& wish, const OwnLockEvidence& evidence)
+{
+    AttributedFamily best;
+    for (const FamilyId id : registry.ids()) {
+        const bool isHolder = evidence.hold && evidence.hold->family == id;
+        if (!isHolder && !wish.usesName)
+            continue;
+
+        AttributedFamily candidate { id, Attribution::None, registry.family(id).ownLockRule(wish.key) };
+        candidate.by = attributionOf(candidate.rule, evidence);
+
+        // Many libraries write similar strings, so such a match must not hide the warning of another family.
+        if (candidate.acceptsAnyString() && candidate.by < Attribution::Name)
+            continue;
+        // An own lock's token may lack the declared form, so that only a generic family recognizes it.
+        const bool isGeneric = candidate.by == Attribution::None && candidate.rule.obstacle && evidence.hold
+            && evidence.hold->type != KeyType::String;
+        if (isHolder && !isGeneric)
+            candidate.by = Attribution::Hold;
+        if (candidate.by != Attribution::None && candidate.rank() > best.rank())
+            best = std::move(candidate);
+    }
+    return best;
+}
+
+QString heldTypeConflict(const OwnLockEvidence& evidence)
+{
+    if (!evidence.hold || evidence.hold->type == KeyType::String || evidence.hold->type == KeyType::Other)
+        return {};
+    return OwnLockText::tr("the holder's library stores this lock as a %1, so a string would make its clients fail "
+                           "with WRONGTYPE instead of waiting")
+        .arg(keyTypeName(evidence.hold->type));
+}
+
+Result<OwnLockPlan> refuseOwnLock(const QString& reason, const OwnLockWish& wish)
+{
+    if (wish.isRedlock)
+        return fail(ErrorKind::NotSupported, reason);
+    return fail(ErrorKind::NotSupported,
+        OwnLockText::tr("%1. To write a string anyway, choose the format plain (--family)").arg(reason));
+}
+
+/// Why the family's hash, set or list cannot be written as the user wishes; empty if it can.
+QString structureConflict(const FamilyRegistry& registry, const AttributedFamily& library, const OwnLockWish& wish)
+{
+    if (!library.rule.format || !library.writesStructure())
+        return {};
+    if (wish.needsString || wish.isRedlock) {
+        return OwnLockText::tr(
+            "a %1 lock needs a single master, and cannot have a fencing token or a token of your choice")
+            .arg(registry.name(library.id));
+    }
+
+    const FamilyId releasing = ownLockFamily(registry, wish.key, library.rule.format->newToken());
+    if (releasing == library.id)
+        return {};
+    return OwnLockText::tr("the formats %1 and %2 both apply to this key, so the lock could not be released. Make the "
+                           "key patterns in the families file more specific")
+        .arg(registry.name(library.id), registry.name(releasing));
+}
+
+Result<OwnLockPlan> planChosenFormat(
+    const FamilyRegistry& registry, const OwnLockWish& wish, const OwnLockEvidence& evidence)
+{
+    AttributedFamily library { registry.byName(wish.family) };
+    if (library.id != FamilyId::None)
+        library.rule = registry.family(library.id).ownLockRule(wish.key);
+    if (const QString conflict = structureConflict(registry, library, wish); !conflict.isEmpty())
+        return fail(ErrorKind::Usage, conflict);
+
+    const QString conflict = library.writesStructure() ? QString() : heldTypeConflict(evidence);
+    if (!conflict.isEmpty() && wish.family != "plain")
+        return refuseOwnLock(conflict, wish);
+    return OwnLockPlan { library.rule.format, conflict };
+}
+
+/// A string for a key whose family is unknown or uncertain.
+Result<OwnLockPlan> planStringInDoubt(const FamilyRegistry& registry, const AttributedFamily& library,
+    const OwnLockWish& wish, const OwnLockEvidence& evidence)
+{
+    QStringList cautions;
+    if (const char* reason = library.rule.obstacle ? library.rule.obstacle : library.rule.doubt) {
+        cautions += OwnLockText::tr("this key may belong to %1. If so, %2")
+                        .arg(registry.name(library.id), OwnLockText::tr(reason));
+    } else if (library.rule.format) {
+        cautions += OwnLockText::tr(
+            "this key may belong to %1, whose clients wait only for a lock in their own format (--family)")
+                        .arg(registry.name(library.id));
+    } else if (evidence.hold) {
+        const double stored = evidence.hold->token.toDouble();
+        if (isEpochMs(stored) || isEpochMs(stored * 1000))
+            cautions += OwnLockText::tr(ownLockMayBeDeadline);
+    }
+
+    for (const FamilyId id : registry.ids()) {
+        const char* doubt
+            = evidence.served.test(size_t(id)) ? registry.family(id).ownLockRule(wish.key).servedDoubt : nullptr;
+        if (!doubt || library.rule.claim == NameClaim::Declared)
+            continue;
+
+        cautions += OwnLockText::tr("%1. Choose the format of the lock (--family): %2")
+                        .arg(OwnLockText::tr(doubt), QString::fromLatin1(ownLockFamilies().join(", ")));
+        if (wish.canChoose)
+            return fail(ErrorKind::NotSupported, cautions.last());
+        break;
+    }
+    return OwnLockPlan { {}, cautions.join(QStringLiteral("; ")) };
+}
+
+} // namespace
+
+QByteArrayList ownLockFamilies()
+{
+    const FamilyRegistry& registry = FamilyRegistry::builtIn();
+    QByteArrayList names = registry.names();
+    names.removeIf([&registry](const QByteArray& name) {
+        return !registry.family(registry.byName(name)).ownLockRule({}).isSelectable;
+    });
+    std::sort(names.begin(), names.end());
+    names.prepend("plain");
+    return names;
+}
+
+QList<QByteArrayList> relatedKeyReads(const FamilyRegistry& registry, const QByteArray& key)
+{
+    QList<QByteArrayList> commands;
+    for (const FamilyId id : registry.ids()) {
+        const OwnLockRule rule = registry.family(id).ownLockRule(key);
+        for (const QList<RelatedKeyTest>& tests : rule.proofs) {
+            for (const RelatedKeyTest& test : tests) {
+                if (!commands.contains(test.command))
+                    commands.append(test.command);
+            }
+        }
+    }
+    return commands;
+}
+
+Result<OwnLockPlan> planOwnLock(
+    const FamilyRegistry& registry, const OwnLockWish& wish, const OwnLockEvidence& evidence)
+{
+    if (!wish.family.isEmpty())
+        return planChosenFormat(registry, wish, evidence);
+    if (!wish.usesName && !evidence.hold)
+        return OwnLockPlan();
+
+    // The libraries that have rules use one master, so a Redlock with a matching name is probably not theirs.
+    const AttributedFamily library = attributeKey(registry, wish, evidence);
+    const OwnLockRule& rule = library.rule;
+    const bool isKnown = library.by >= (wish.isRedlock ? Attribution::Declaration : Attribution::Name);
+
+    const bool explainsHold = library.by == Attribution::Hold && (library.writesStructure() || rule.obstacle);
+    if (const QString conflict = heldTypeConflict(evidence); !conflict.isEmpty() && !explainsHold) {
+        // The hold may have ended before it could be read, but its type agrees with the other evidence.
+        const bool hasSameType = isKnown && rule.format && evidence.hold && rule.format->type == evidence.hold->type;
+        if (!hasSameType)
+            return refuseOwnLock(
+                OwnLockText::tr("%1. To keep them out, take the lock over from its holder").arg(conflict), wish);
+    }
+
+    if (isKnown && rule.obstacle)
+        return refuseOwnLock(
+            QStringLiteral("%1: %2").arg(registry.name(library.id), OwnLockText::tr(rule.obstacle)), wish);
+    if (!isKnown || !rule.format)
+        return planStringInDoubt(registry, library, wish, evidence);
+    if (const QString conflict = structureConflict(registry, library, wish); !conflict.isEmpty())
+        return refuseOwnLock(conflict, wish);
+    return OwnLockPlan { rule.format, rule.doubt ? OwnLockText::tr(rule.doubt) : QString() };
+}
+
+} // namespace lockscope
