@@ -166,6 +166,7 @@ struct AuditOldValue {
     AuditEntry entry;
     QByteArray payload;
     qint64 restoreSentBy = 0; ///< the first restore of this entry that succeeded or may succeed; 0: none
+    QList<AuditEntry> laterEntries {}; ///< for the same key and database, except those of the same batch
 };
 
 } // namespace lockscope

@@ -384,6 +384,25 @@ Result<QHash<qint64, AuditOldValue>> AuditReader::oldValues(const QList<qint64>&
     }
     if (rows.lastError().isValid())
         return m_database.failure(rows.lastError());
+
+    QMultiHash<QByteArray, qint64> idsByKey;
+    for (const AuditOldValue& value : std::as_const(values))
+        idsByKey.insert(value.entry.key, value.entry.id);
+
+    if (!rows.exec(QStringLiteral("SELECT %1, 0%2 WHERE i.kind = 'intent' AND i.id NOT IN (%3) AND "
+                                  "i.id > (SELECT min(id) FROM entries WHERE id IN (%3)) AND "
+                                  "i.key IN (SELECT key FROM entries WHERE id IN (%3)) ORDER BY i.id")
+                       .arg(entryColumns(), joined(source), numbers.join(u','))))
+        return m_database.failure(rows.lastError());
+    while (rows.next()) {
+        const AuditEntry later = entryOf(rows);
+        for (const qint64 id : idsByKey.values(later.key)) {
+            AuditOldValue& value = values[id];
+            const bool isSameBatch = later.batch != 0 && later.batch == value.entry.batch;
+            if (later.id > id && later.database == value.entry.database && !isSameBatch)
+                value.laterEntries.append(later);
+        }
+    }
     return values;
 }
 

@@ -202,6 +202,7 @@ Q_SIGNALS:
     void recordingChanged(); ///< recorderStatus() writes again, or no longer
     void problemsPublished(); ///< ProblemKeeper::takeView() has something; again only after it was called
     void writeAccessChanged(); ///< armed or disarmed; not when the time is over: writeAccess() says when that is
+    void mastersChanged(); ///< after a failover or a slot migration, and when the masters are first known
     void deltaReady(); ///< takeDelta() has something; again only after it was called
     /// So many parts of the examination that runs (not of the capabilities only) are through.
     void examinationProgressed(int done, int parts);

@@ -16,6 +16,7 @@ void EngineThread::live()
 {
     EngineWorker worker(m_options, m_gate, m_mailbox);
     connect(&worker, &EngineWorker::deltaPut, &worker, [this] { Q_EMIT deltaPut(); });
+    connect(&worker, &EngineWorker::mastersChanged, &worker, [this] { Q_EMIT mastersChanged(); });
     connect(&worker, &EngineWorker::failed, &worker, [this](const Error& error) { noteFailure(error); });
     connect(&worker, &EngineWorker::drained, &worker, [this] { quit(); });
     worker.start();

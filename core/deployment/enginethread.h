@@ -15,6 +15,7 @@ public:
     ~EngineThread() override;
 
 Q_SIGNALS:
+    void mastersChanged();
     void deltaPut();
     void answersWaiting(); ///< emitted by the answer box of the facade
 

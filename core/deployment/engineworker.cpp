@@ -122,6 +122,7 @@ Status EngineWorker::startServers()
     if (!made)
         return fail(made.error());
     m_topology = std::move(*made);
+    connect(m_topology.get(), &ServerTopology::changed, this, &EngineWorker::mastersChanged);
     // Also where it cannot be known: whoever waits is told why.
     connect(m_topology.get(), &ServerTopology::changed, this, &EngineWorker::onTopologyKnown);
     connect(m_topology.get(), &ServerTopology::errorChanged, this, &EngineWorker::onTopologyKnown);
@@ -166,6 +167,8 @@ void EngineWorker::startOperations()
     m_operations = std::make_unique<OperationService>(*m_topology, m_gate, m_options.timeout, m_options.auditFile);
     if (m_specs.value(0).topology == Topology::Sentinel)
         m_operations->setSentinels(m_specs.first());
+    if (!m_options.watch.marks.isEmpty())
+        updateFamiliesOfOperations();
     connect(m_operations.get(), &OperationService::lockTaken, this, &EngineWorker::rememberTaken);
     connect(m_operations.get(), &OperationService::lockRestored, this, [this](const QByteArray& key) {
         if (m_watch)
@@ -211,8 +214,23 @@ void EngineWorker::mark(qint32 database, const QByteArray& key, const KeyMarks::
 void EngineWorker::say(qint32 database, const QByteArray& key, std::optional<KeyMark> said)
 {
     KeyMarks::Entry entry = m_options.watch.marks.entryOf(database, key);
+    const bool wasMarkedAsLock = entry.isMarkedAsLock();
     entry.mark = said;
+    entry.isDiscovered = false;
     mark(database, key, entry);
+
+    if (entry.isMarkedAsLock() != wasMarkedAsLock)
+        updateFamiliesOfOperations();
+}
+
+void EngineWorker::updateFamiliesOfOperations()
+{
+    if (!m_operations)
+        return;
+
+    const FamilyRegistry& families = m_options.watch.registry ? *m_options.watch.registry : FamilyRegistry::instance();
+    m_markedFamilies.push_back(families.withMarks(m_options.watch.marks));
+    m_operations->useFamilies(*m_markedFamilies.back());
 }
 
 void EngineWorker::useMarks(const KeyMarks& marks)
@@ -220,7 +238,8 @@ void EngineWorker::useMarks(const KeyMarks& marks)
     for (const QList<KeyMarks::Place> places = marks.places() + m_options.watch.marks.places();
          const auto& [database, key] : places) {
         const std::optional<KeyMark> said = marks.entryOf(database, key).mark;
-        if (said != m_options.watch.marks.entryOf(database, key).mark)
+        const KeyMarks::Entry used = m_options.watch.marks.entryOf(database, key);
+        if (said != used.mark || used.isDiscovered)
             say(database, key, said);
     }
 }
@@ -262,13 +281,16 @@ void EngineWorker::startMemory()
     // A key that clients use as a lock is listed as one until the watch ends, unless the operator has marked it.
     connect(
         &m_memory->evidence(), &EvidenceKeeper::lockDiscovered, this, [this](qint32 database, const QByteArray& key) {
-            if (!m_options.watch.marks.entryOf(database, key).mark)
-                say(database, key, KeyMark::Lock);
+            if (const KeyMarks::Entry known = m_options.watch.marks.entryOf(database, key); !known.mark)
+                mark(database, key, { .mark = KeyMark::Lock, .takenWith = known.takenWith, .isDiscovered = true });
         });
     connect(m_operations.get(), &OperationService::lockReleased, this,
         [this](const QByteArray& key, const LockLocation& place) {
-            m_memory->evidence().forget({ place.database < 0 ? m_specs.first().database : place.database, key });
+            const LockPlace lock { place.database < 0 ? m_specs.first().database : place.database, key };
+            m_memory->evidence().forget(lock);
+            m_memory->observedHolders().noteRelease(lock);
         });
+    m_operations->setLaterHolderSource(std::bind_front(&ObservedHolders::find, &m_memory->observedHolders()));
     m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_memory->apply(impact); });
     m_memory->setLoadCheck(std::bind_front(&OperationService::checkLoadedData, m_operations.get()));
     if (m_watch)
@@ -376,6 +398,8 @@ void EngineWorker::publishTaken()
     LockDelta delta = *std::exchange(m_taken, std::nullopt);
     if (m_forced)
         m_forced->mark(delta);
+    if (m_memory)
+        m_memory->observedHolders().take(delta);
     if (m_announcements)
         m_announcements->inbox().apply(delta, SystemClock::instance().wallNow().toMSecsSinceEpoch());
     if (m_recorder && m_watch)
@@ -624,8 +648,7 @@ void EngineWorker::useFamilies(const FamilyRegistry& registry)
     m_options.watch.registry = &registry;
     if (m_watch)
         m_watch->useFamilies(registry);
-    if (m_operations)
-        m_operations->useFamilies(registry);
+    updateFamiliesOfOperations();
 }
 
 void EngineWorker::onTopologyKnown()

@@ -74,6 +74,7 @@ public:
     [[nodiscard]] Result<TraceService*> traces() const;
 
 Q_SIGNALS:
+    void mastersChanged();
     void deltaPut();
     void failed(const lockscope::Error& error);
     void drained();
@@ -84,6 +85,7 @@ private:
     void readCommandFlags();
     void startOperations();
     void mark(qint32 database, const QByteArray& key, const KeyMarks::Entry& entry);
+    void updateFamiliesOfOperations();
     void rememberTaken(const QByteArray& key, const QByteArray& token, const LockLocation& place);
     void onTopologyKnown();
     void startWatch();
@@ -108,6 +110,7 @@ private:
     std::optional<Error> m_startError;
     QList<ConnectionSpec> m_specs; // of running servers
     std::optional<Error> m_watchFailure; // permanent
+    std::vector<std::shared_ptr<const FamilyRegistry>> m_markedFamilies; // reads in flight may use an earlier one
     // In the order of dependence: the server goes last.
     std::vector<std::unique_ptr<SandboxServer>> m_sandbox;
     std::unique_ptr<DemoWorkload> m_demo;

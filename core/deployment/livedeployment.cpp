@@ -71,6 +71,7 @@ public:
         connect(
             &thread, &EngineThread::answersWaiting, q, [this] { answers->run(); }, Qt::QueuedConnection);
         connect(&thread, &EngineThread::deltaPut, q, &Deployment::deltaReady, Qt::QueuedConnection);
+        connect(&thread, &EngineThread::mastersChanged, q, &Deployment::mastersChanged, Qt::QueuedConnection);
         const auto tell = [this, q] {
             if (const std::optional<Error> error = thread.takeFailure())
                 Q_EMIT q->failed(*error);

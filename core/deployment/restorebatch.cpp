@@ -35,7 +35,8 @@ QList<RestorableLock> restorableLocks(const QList<AuditEntry>& entries)
 {
     QList<RestorableLock> locks;
     for (const AuditEntry& entry : entries) {
-        if (entry.oldValueState == OldValueState::Kept && entry.restoredBy == 0 && !changedNothing(entry))
+        const bool hasValue = entry.oldValueState == OldValueState::Kept && entry.error != unsavedValueNote;
+        if (hasValue && entry.restoredBy == 0 && !changedNothing(entry))
             locks.append({ entry.id, entry.key, !takesLockAway(entry), isUnconfirmedRelease(entry) });
     }
     return locks;

@@ -39,6 +39,7 @@ struct LibraryHabits {
     // When does it end?
     Renewal renewal = Renewal::Unknown;
     std::optional<LeaseDefaults> lease {};
+    bool stopsRenewingLostLock = false; ///< the watchdog stops permanently once a renewal finds the lock missing
     bool alwaysSetsTtl = false;
     bool storesDeadline = false; ///< a time in the value is the end of the hold, even if that is in the past
 

@@ -17,6 +17,7 @@ constexpr std::pair<QByteArrayView, bool LibraryHabits::*> libraryFlags[] = {
     { "left-to-expire", &LibraryHabits::isLeftToExpire },
     { "expects-release", &LibraryHabits::expectsRelease },
     { "mixes-jobs", &LibraryHabits::mixesJobs },
+    { "stops-renewing", &LibraryHabits::stopsRenewingLostLock },
     { "always-ttl", &LibraryHabits::alwaysSetsTtl },
     { "stores-deadline", &LibraryHabits::storesDeadline },
     { "separate-fields", &LibraryHabits::hasSeparateFields },

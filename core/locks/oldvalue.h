@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
+#include <QByteArrayList>
 #include <QString>
 
 namespace lockscope {
@@ -28,6 +28,7 @@ struct OldValue {
     QByteArray payload; ///< as DUMP gives it
     qint64 ttlMs = -2; ///< PTTL: -1 no TTL, -2 unknown or no key
     qint64 readAtMs = 0; ///< wall clock
+    QByteArrayList tokens {}; ///< of the holders in the payload; empty if they are unknown. Not stored
 };
 
 } // namespace lockscope

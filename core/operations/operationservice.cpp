@@ -4,8 +4,9 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/text/bytetext.h"
-#include "families/model/lockscripts.h"
+#include "families/ownlocks.h"
 #include "operations/execute/askflow.h"
+#include "operations/execute/lockwrites.h"
 #include "operations/inspect/countersearch.h"
 #include "operations/inspect/releaseobserver.h"
 #include "operations/inspect/valuereader.h"
@@ -16,7 +17,6 @@
 #include "redis/serverprobe.h"
 
 #include <QPointer>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -30,6 +30,7 @@ using namespace std::chrono_literals;
 // - LockRouter finds the key's master, LockTarget addresses one server or a quorum, and ActFlow runs the family's
 //   script. Without scripts, string locks are released in a transaction. A lost reply makes the outcome unknown
 //   (docs/adr/0008).
+// - LockWriter checks for a failover before any write is reported as a success.
 // - The lock's row is removed only when the watch engine detects that the lock is gone.
 //
 // For Lockscope's own locks, LockTarget calls AcquireFlow and QuorumRound instead; a single server is a quorum of one.
@@ -64,13 +65,15 @@ QByteArray outcomeName(const char* action, const std::optional<Error>& error)
 }
 
 /// An acquire whose answer was lost names the token that was made for it; the log has fingerprints instead.
-QString loggedError(const Error& error)
+QString loggedError(Error error)
 {
-    static const QRegularExpression ownToken(QStringLiteral("(fence-[0-9]+-)?[0-9a-f]{40}"));
-    QString text = errorMessage(error);
-    if (const QRegularExpressionMatch token = ownToken.match(text); token.hasMatch())
-        text.replace(token.capturedStart(), token.capturedLength(), tokenFingerprint(token.captured().toLatin1()));
-    return text;
+    // The token ends the detail, and can have the format of any library.
+    const QString lead = OperationText::tr("; if the lock was acquired anyway, its token is %1").section(u'%', 0, 0);
+    if (const qsizetype at = error.detail.indexOf(lead); at >= 0) {
+        const qsizetype start = at + lead.size();
+        error.detail = error.detail.first(start) + tokenFingerprint(error.detail.sliced(start).toUtf8());
+    }
+    return errorMessage(error);
 }
 
 void takeGrant(AuditOutcome& outcome, const Result<AcquireGrant>& grant)
@@ -106,11 +109,13 @@ OperationService::OperationService(ServerTopology& topology, std::shared_ptr<Com
     , m_gate(gate)
     , m_timeout(timeout)
     , m_router(topology, std::move(gate), timeout)
+    , m_writer(m_router, topology, timeout)
     , m_audit(auditFile)
     , m_restoreSteps(std::make_unique<SharedRestoreSteps>(m_router, m_audit))
     , m_guards(m_router, m_addEvidence, timeout)
 {
     connect(&m_router, &LockRouter::idle, this, &OperationService::checkIdle);
+    connect(&m_writer, &LockWriter::idle, this, &OperationService::checkIdle);
 }
 
 OperationService::~OperationService()
@@ -119,6 +124,7 @@ OperationService::~OperationService()
     // What is still awaited ends now, while everything that listens for it is alive. A batch that is not through leaves
     // its intents in the audit log without outcomes: that is the truth.
     m_router.close();
+    m_writer.close();
     const QObjectList tasks = children();
     qDeleteAll(tasks);
 }
@@ -212,7 +218,7 @@ void OperationService::inspectServer(Completion<ServerFacts> completion)
 void OperationService::assess(const InspectRequest& request, Completion<ReleaseImpact> completion)
 {
     const Act<ReleaseImpact> weigh = [request](LockTarget& target, Handler<ReleaseImpact> answered) {
-        target.assess(request.key, std::move(answered), request.findsOtherKeys);
+        target.assess(request.key, std::move(answered), request.findsOtherKeys, request.holders);
     };
     watchKey(request, [this, request, weigh, completion = std::move(completion)]() mutable {
         m_router.perform<ReleaseImpact>(m_router.routeTo(request.key, request.place), weigh,
@@ -267,23 +273,14 @@ void OperationService::follow(const FollowRequest& request, Completion<QList<Nex
         return follows->completion.finish(QList<NextHolder>());
     for (qsizetype i = 0; i < request.locks.size(); ++i) {
         const FollowRequest::Lock lock = request.locks.at(i);
-        const Act<NextHolder> watch
-            = [lock, since = request.since, window = request.window](LockTarget& target, Handler<NextHolder> answered) {
-                  target.follow(lock, since, window, std::move(answered));
-              };
-        auto seen = [this, follows, i, lock](const Result<NextHolder>& next) {
-            if (next)
-                follows->next[i] = *next;
-            else
-                follows->next[i].error = next.error();
-            follows->next[i].key = lock.key;
-            checkForUndo(lock, follows->next.at(i), [follows, i](NextHolder checked) {
+        auto seen = [this, follows, i, lock](const NextHolder& next) {
+            checkForUndo(lock, next, [follows, i](NextHolder checked) {
                 follows->next[i] = std::move(checked);
                 if (--follows->awaited == 0)
                     follows->completion.finish(std::move(follows->next));
             });
         };
-        m_router.perform<NextHolder>(m_router.routeTo(lock.key, lock.place), watch, std::move(seen));
+        watchAfterRelease(m_writer, lock, request.since, request.window, std::move(seen));
     }
 }
 
@@ -349,8 +346,7 @@ template <typename T> void OperationService::readAndPerform(OwnAct<T> act, Compl
 template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T> completion)
 {
     if (!act.audit)
-        return m_router.perform<T>(
-            m_router.routeTo(act.key, act.place, act.wait), std::move(act.act), finishing(std::move(completion)));
+        return act.send(finishing(std::move(completion)));
     // Where its masters cannot be reached, nothing is written, not even to the audit log.
     const Act<AuditIntent> arrive = [this, act](LockTarget& target, Handler<AuditIntent> answered) {
         const ActContext place = auditPlaceOf(nodeNames(target.masters()));
@@ -404,7 +400,7 @@ template <typename T> void OperationService::performRecorded(OwnAct<T> act, qint
         completion.finish(std::move(result));
         endTask();
     };
-    m_router.perform<T>(m_router.routeTo(act.key, act.place, act.wait), std::move(act.act), std::move(done));
+    act.send(std::move(done));
 }
 
 void OperationService::keepLease(const Result<AcquireGrant>& grant)
@@ -417,6 +413,19 @@ void OperationService::cancelPending()
 {
     ++m_cancellations;
     m_router.cancelPending();
+    m_writer.cancel();
+}
+
+void OperationService::shutDown()
+{
+    // An acquisition that is being checked needs the router to release its lock.
+    cancelPending();
+    m_router.shutDown();
+}
+
+void OperationService::setLaterHolderSource(LaterHolderSource source)
+{
+    m_restoreSteps->setLaterHolderSource(std::move(source));
 }
 
 void OperationService::acquire(const AcquireRequest& request, Completion<AcquireGrant> completion)
@@ -424,24 +433,22 @@ void OperationService::acquire(const AcquireRequest& request, Completion<Acquire
     if (const Status writable = checkWritable(auditaction::acquire, request.key); !writable)
         return completion.finish(fail(writable.error()));
     const SteadyTime waitUntil = SystemClock::instance().now() + request.wait;
-    const Act<AcquireGrant> take = [this, request, waitUntil, cancellations = m_cancellations](
-                                       LockTarget& target, Handler<AcquireGrant> answered) {
-        // The router cannot cancel a request while its audit entry is being written.
-        if (m_cancellations != cancellations)
-            return answered(fail(ErrorKind::Cancelled));
-
+    // The router cannot cancel a request while its audit entry is being written.
+    const auto isCanceled = [this, cancellations = m_cancellations] { return m_cancellations != cancellations; };
+    const auto take = [this, request, waitUntil, isCanceled](Handler<AcquireGrant> answered) {
         AcquireRequest now = request;
         now.wait = std::max(std::chrono::ceil<Milliseconds>(waitUntil - SystemClock::instance().now()), 0ms);
-        target.acquire(now, [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
-            keepLease(grant);
-            if (grant)
-                Q_EMIT lockTaken(request.key, grant->token, request.place);
-            Q_EMIT keyTouched(request.key, request.place);
-            answered(std::move(grant));
-        });
+        writeAcquisition(m_writer, now, isCanceled,
+            [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
+                keepLease(grant);
+                if (grant)
+                    Q_EMIT lockTaken(request.key, grant->token, request.place);
+                Q_EMIT keyTouched(request.key, request.place);
+                answered(std::move(grant));
+            });
     };
-    readAndPerform<AcquireGrant>({ auditaction::acquire, request.key, request.token, request.place, request.audit, take,
-                                     request.wait, request.family },
+    readAndPerform<AcquireGrant>(
+        { auditaction::acquire, request.key, request.token, request.place, request.audit, take, request.family },
         std::move(completion));
 }
 
@@ -449,14 +456,15 @@ void OperationService::extend(const ExtendRequest& request, Completion<AcquireGr
 {
     if (const Status writable = checkWritable(auditaction::extend, request.key, request.token); !writable)
         return completion.finish(fail(writable.error()));
-    const Act<AcquireGrant> prolong = [this, request](LockTarget& target, Handler<AcquireGrant> answered) {
-        target.extend(request, [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
-            keepLease(grant);
-            if (grant)
-                Q_EMIT lockExtended(request);
-            Q_EMIT keyTouched(request.key, request.place);
-            answered(std::move(grant));
-        });
+    const auto prolong = [this, request](Handler<AcquireGrant> answered) {
+        writeExtension(
+            m_writer, request, [this, request, answered = std::move(answered)](Result<AcquireGrant> grant) mutable {
+                keepLease(grant);
+                if (grant)
+                    Q_EMIT lockExtended(request);
+                Q_EMIT keyTouched(request.key, request.place);
+                answered(std::move(grant));
+            });
     };
     readAndPerform<AcquireGrant>(
         { auditaction::extend, request.key, request.token, request.place, request.audit, prolong },
@@ -467,8 +475,8 @@ void OperationService::release(const ReleaseRequest& request, Completion<void> c
 {
     if (const Status writable = checkWritable(auditaction::release, request.key, request.token); !writable)
         return completion.finish(fail(writable.error()));
-    const Act<void> giveBack = [this, request](LockTarget& target, Handler<void> answered) {
-        target.release(request, [this, request, answered = std::move(answered)](Status released) mutable {
+    const auto giveBack = [this, request](Handler<void> answered) {
+        writeRelease(m_writer, request, [this, request, answered = std::move(answered)](Status released) mutable {
             if (released || released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired)
                 m_gate->dropLease(request.key, request.token);
             Q_EMIT keyTouched(request.key, request.place);
@@ -490,8 +498,7 @@ void OperationService::forceRelease(ForceReleaseRequest request, Completion<QLis
     for (const ForceReleaseTarget& target : std::as_const(request.targets))
         m_actedDatabases.insert(target.place.database);
     const LockRoute route = m_router.routeTo(firstKey, request.targets.first().place);
-    auto* batch = new ForceReleaseBatch(
-        m_router, m_audit, m_guards, { m_sentinels, m_gate }, std::move(request), std::move(completion), this);
+    auto* batch = new ForceReleaseBatch(m_writer, m_audit, m_guards, std::move(request), std::move(completion), this);
     ++m_tasks;
     connect(batch, &ForceReleaseBatch::released, this, &OperationService::lockReleased);
     connect(batch, &ForceReleaseBatch::keyTouched, this, &OperationService::keyTouched);
@@ -546,8 +553,11 @@ void OperationService::ask(const AskRequest& request, Completion<AskReport> comp
             const Act<AskReport> say = [request, counted](LockTarget& target, Handler<AskReport> answered) {
                 sendAsk(target.masters(), request, *counted, std::move(answered));
             };
+            const auto send = [this, request, say](Handler<AskReport> answered) {
+                m_router.perform<AskReport>(m_router.routeTo(request.key, request.place), say, std::move(answered));
+            };
             perform<AskReport>(
-                { auditaction::ask, request.key, {}, request.place, request.reason, say }, std::move(completion));
+                { auditaction::ask, request.key, {}, request.place, request.reason, send }, std::move(completion));
             endTask();
         });
 }
@@ -577,7 +587,7 @@ void OperationService::startRestore(
         }
         ActContext here = auditPlaceOf(nodeNames({ masters->begin(), masters->end() }));
         here.database = place.database < 0 ? here.database : place.database;
-        auto* task = new RestoreTask(m_router, *m_restoreSteps,
+        auto* task = new RestoreTask(m_writer, *m_restoreSteps,
             { place, here, { std::move(*masters), m_sentinels, m_gate, m_timeout } }, request, std::move(old),
             std::move(completion), this);
         connect(task, &RestoreTask::restored, this, &OperationService::lockRestored);

@@ -4,11 +4,12 @@
 #include "audit/auditwriter.h"
 #include "base/async/completion.h"
 #include "locks/valuepage.h"
-#include "operations/execute/lockrouter.h"
+#include "operations/execute/lockwriter.h"
 #include "operations/model/actcontext.h"
 #include "operations/model/holderask.h"
 #include "operations/model/restorerequest.h"
 #include "operations/release/holdguards.h"
+#include "operations/restore/laterholders.h"
 #include "redis/serverfacts.h"
 
 #include <QSet>
@@ -54,6 +55,8 @@ public:
     void keepReady(const QList<int>& databases) { m_router.keepReady(databases); }
     /// `complete` is called with each impact before it is returned, to set ReleaseImpact::known.
     void setEvidenceSource(std::function<void(ReleaseImpact&)> complete) { m_addEvidence = std::move(complete); }
+    /// What an undo knows about later holders, besides the audit log. Call it before the first restore().
+    void setLaterHolderSource(LaterHolderSource source);
     /// `note` is called with each inspection before it is returned.
     void setInspectionListener(std::function<void(const LockInspection&)> note) { m_noteInspection = std::move(note); }
     /// Lets the caller see a lock before an acquisition, extension or release changes its idle time or its TTL.
@@ -79,8 +82,8 @@ public:
     /// Acquires that wait, and whatever waits for the link, end with Cancelled.
     void cancelPending();
     /// Begins nothing new and gives up what waits; `idle` follows unless it is idle already.
-    void shutDown() { m_router.shutDown(); }
-    [[nodiscard]] bool isIdle() const { return m_tasks == 0 && m_router.isIdle(); }
+    void shutDown();
+    [[nodiscard]] bool isIdle() const { return m_tasks == 0 && m_router.isIdle() && m_writer.isIdle(); }
 
 Q_SIGNALS:
     /// An operation of ours may have changed it.
@@ -105,8 +108,7 @@ private:
         QByteArray token; ///< empty: made on the way
         LockLocation place;
         std::optional<QString> audit; ///< recorded, with this reason
-        Act<T> act;
-        Milliseconds wait { 0 };
+        std::function<void(Handler<T>)> send;
         QByteArray family {}; ///< empty: a string
     };
 
@@ -128,6 +130,7 @@ private:
     std::shared_ptr<CommandGate> m_gate;
     Milliseconds m_timeout;
     LockRouter m_router; // outlives the log, which answers to the last
+    LockWriter m_writer;
     AuditWriter m_audit;
     std::unique_ptr<SharedRestoreSteps> m_restoreSteps;
     std::function<void(ReleaseImpact&)> m_addEvidence;

@@ -24,8 +24,8 @@ public:
     TwoCheckouts()
     {
         for (const QByteArray& checkout : { "first/"_ba, "second/"_ba }) {
-            for (const char* script :
-                { "scripts/lint_cache.py", "scripts/lint_cpp.py", "cmake/cachedcompile.sh", ".ci/run" })
+            for (const char* script : { "scripts/lint_cache.py", "scripts/lint_cpp.py", "scripts/lint_includes.py",
+                     "cmake/cachedcompile.sh", ".ci/run" })
                 write(checkout + script, fileContents(sourceDir("/") + QLatin1StringView(script)));
 
             write(checkout + ".clang-tidy", "Checks: '-*,modernize-use-nullptr'\n");
@@ -107,6 +107,7 @@ private Q_SLOTS:
     void aWarmLintCacheHidesNoFinding_data();
     void aWarmLintCacheHidesNoFinding();
     void aFileIsLintedAgainIfAnInputChanges();
+    void aMissingIncludeIsFound();
     void objectsAreSharedBetweenCheckouts();
     void aDamagedCacheOnlyCostsTime_data();
     void aDamagedCacheOnlyCostsTime();
@@ -159,6 +160,25 @@ void CheckCachesTest::aFileIsLintedAgainIfAnInputChanges()
 
     checkouts.write("first/.clang-tidy", "stricter");
     VERIFY_OUTCOME(checkouts.run("first", lint), 0, "checking core/new.h core/old.h.");
+}
+
+void CheckCachesTest::aMissingIncludeIsFound()
+{
+    SKIP_WITHOUT(u"clang++"_s);
+    SKIP_WITHOUT(u"git"_s);
+    constexpr const char* check = "python3 -B scripts/lint_includes.py build $(git write-tree)";
+    const TwoCheckouts checkouts;
+    checkouts.write("first/core/user.cpp", "#include \"new.h\"\nHandle handle;\n");
+    VERIFY_OUTCOME(checkouts.run("first", "git init -q && git add core"), 0, "");
+    VERIFY_OUTCOME(checkouts.run("first", check), 0, "compiling 0 changed files");
+
+    checkouts.write("first/core/added.cpp", "#include \"old.h\"\nHandle added;\n");
+    VERIFY_OUTCOME(checkouts.run("first", check), 0, "compiling 1 changed files");
+    checkouts.write("first/core/added.cpp", "Handle added;\n");
+    VERIFY_OUTCOME(checkouts.run("first", check), 1, "core/added.cpp does not compile by itself");
+
+    checkouts.write("first/core/new.h", "#pragma once\n");
+    VERIFY_OUTCOME(checkouts.run("first", check), 1, "core/user.cpp does not compile by itself");
 }
 
 void CheckCachesTest::objectsAreSharedBetweenCheckouts()

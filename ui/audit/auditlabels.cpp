@@ -116,6 +116,8 @@ QString whyNoRestore(const AuditEntry& entry)
     case OldValueState::Kept:
         break;
     }
+    if (entry.error == unsavedValueNote)
+        return AuditLabelWords::tr("The lock changed hands after its value was saved");
     if (!changedNothing(entry))
         return {};
     return AuditLabelWords::tr("The action did not change anything");

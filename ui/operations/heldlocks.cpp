@@ -45,6 +45,8 @@ quint64 HeldLocks::add(const AcquireGrant& grant, bool renews)
     };
     auto* lease = new OwnLease(grant, renews, extend, m_clock, this);
     m_leases.insert(lock.id, lease);
+    if (const Deployment* deployment = m_session.deployment())
+        connect(deployment, &Deployment::mastersChanged, lease, &OwnLease::verify);
     connect(lease, &OwnLease::changed, this, [this, id = lock.id] { onLeaseChanged(id); });
     connect(lease, &OwnLease::lost, this, [this, id = lock.id](const Error& error) { onLost(id, error); });
     Q_EMIT changed(lock.id);

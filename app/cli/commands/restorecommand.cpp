@@ -5,6 +5,7 @@
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
+#include "deployment/followedaddress.h"
 #include "deployment/restorebatch.h"
 #include "memory/auditbook.h"
 #include "operations/model/restorable.h"
@@ -79,9 +80,14 @@ void awaitRestoreBatch(Session& session, RestoreBatch& batch)
     std::ignore = session.await(ended.future(), Milliseconds(0), false);
 }
 
-/// The first error, if no lock could be checked.
-Status checkAnyRestorePlanned(const RestoreBatch& batch)
+/// An error that makes the command start again on the whole cluster, or else the first error if no lock was checked.
+Status checkAnyRestorePlanned(const RestoreBatch& batch, const QList<ConnectionSpec>& specs)
 {
+    for (const RestoreItem& item : batch.items()) {
+        if (item.result && item.result->error && followedAddress(specs, *item.result->error))
+            return fail(*item.result->error);
+    }
+
     const std::optional<RestoreResult>& first = batch.items().constFirst().result;
     if (first && first->error && batch.count(RestoreOutcome::Refused) == batch.items().size())
         return fail(*first->error);
@@ -163,7 +169,7 @@ Result<int> RestoreCommand::restoreAll(Session& session, const QList<RestorableL
     awaitRestoreBatch(session, batch);
     if (session.interrupted())
         return fail(ErrorKind::Cancelled);
-    if (const Status planned = checkAnyRestorePlanned(batch); !planned)
+    if (const Status planned = checkAnyRestorePlanned(batch, invocation().deployment.specs); !planned)
         return fail(planned.error());
 
     if (const qsizetype heldBack = batch.heldBackCount(); heldBack > 0)

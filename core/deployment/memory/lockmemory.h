@@ -5,6 +5,7 @@
 #include "base/async/steppedwork.h"
 #include "base/uniquefunction.h"
 #include "deployment/evidencekeeper.h"
+#include "deployment/memory/observedholders.h"
 #include "locks/status/databasechoice.h"
 #include "memory/agewriter.h"
 #include "memory/holdtimes.h"
@@ -35,6 +36,7 @@ public:
 
     /// The source that traces and deltas also add to.
     [[nodiscard]] EvidenceKeeper& evidence() { return m_evidence; }
+    [[nodiscard]] ObservedHolders& observedHolders() { return m_observedHolders; }
     /// The recorder of this process; null for none. A window stores evidence only while it has one.
     void setRecorder(std::shared_ptr<const LockRecorder> recorder);
     void useRecorder(const RecorderCopy& copy);
@@ -117,6 +119,7 @@ private:
     std::shared_ptr<const LockRecorder> m_recorder;
     LoadCheck m_loadCheck;
     MemoryPlaces m_places;
+    ObservedHolders m_observedHolders { m_places };
     MemoryContents m_contents; // of the latest read, without its holds once the watch has them
     std::deque<Request> m_requests; // the first one is being read
     std::vector<UniqueFunction<void()>> m_waiting; // for the requests

@@ -62,7 +62,6 @@ public:
         return { WaiterSource::Kind::None, {}, byPattern };
     }
     [[nodiscard]] bool reusesToken() const override { return true; } // the registry's client ID
-    [[nodiscard]] bool stopsRenewingLostLock() const override { return true; }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = compareAndDeleteScript(springPublish);

@@ -2,6 +2,7 @@
 #include "operations/inspect/oldvaluereader.h"
 
 #include "base/text/bytetext.h"
+#include "locks/keysample.h"
 
 #include <QHash>
 
@@ -48,6 +49,14 @@ void dumpIfSmall(Connection& connection, const QByteArray& key, const std::share
         return reading->leave(size.error());
     if (size->toInteger() > limit)
         return reading->finish(OldValueState::TooLarge);
+
+    if (reading->value.type == "string") {
+        connection.send(
+            { "GETRANGE", key, "0", QByteArray::number(maximumTokenBytes) }, [reading](const Result<ReplyView>& token) {
+                if (token)
+                    reading->value.tokens = { token->toByteArray() };
+            });
+    }
     connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
 }
 

@@ -30,7 +30,6 @@ OwnLease::OwnLease(AcquireGrant grant, bool renews, Extend extend, const Clock& 
     , m_grant(std::move(grant))
     , m_extend(std::move(extend))
     , m_clock(clock)
-    , m_renewAt(clock.now() + m_grant.ttl / 3)
     , m_renews(renews)
 {
     m_timer.setSingleShot(true);
@@ -38,9 +37,10 @@ OwnLease::OwnLease(AcquireGrant grant, bool renews, Extend extend, const Clock& 
     connect(&m_timer, &QTimer::timeout, this, [this] {
         checkValidity();
         if (m_renews && m_renewAt <= m_clock.now())
-            this->extend();
+            send(true);
         schedule();
     });
+    planRenewal();
     schedule();
 }
 
@@ -51,10 +51,28 @@ void OwnLease::setRenews(bool renews)
     schedule();
 }
 
-void OwnLease::extend()
+void OwnLease::verify()
+{
+    m_needsVerification = true;
+    planRenewal();
+    schedule();
+}
+
+/// The wait for the end of a failover can use up most of the validity.
+void OwnLease::planRenewal()
+{
+    const SteadyTime now = m_clock.now();
+    const SteadyTime::duration pause = std::min<SteadyTime::duration>(m_grant.ttl / 3, (m_grant.validUntil - now) / 2);
+    m_renewAt = m_needsVerification ? now : now + pause;
+}
+
+void OwnLease::extend() { send(false); }
+
+void OwnLease::send(bool isRenewal)
 {
     if (m_isStopped || std::exchange(m_isExtending, true))
         return;
+    m_needsVerification = false;
 
     // The server may apply a shorter TTL even if its reply is lost.
     if (const std::optional<Milliseconds> ttl = std::exchange(m_nextTtl, {})) {
@@ -68,7 +86,9 @@ void OwnLease::extend()
         watcher->deleteLater();
         onExtended(watcher->future().resultCount() > 0 ? watcher->future().takeResult() : fail(ErrorKind::Cancelled));
     });
-    watcher->setFuture(m_extend({ m_grant.key, m_grant.token, m_grant.ttl, m_grant.place }));
+    ExtendRequest request { m_grant.key, m_grant.token, m_grant.ttl, m_grant.place };
+    request.isRenewal = isRenewal;
+    watcher->setFuture(m_extend(request));
     Q_EMIT changed();
 }
 
@@ -88,7 +108,7 @@ void OwnLease::onExtended(const Result<AcquireGrant>& grant)
         m_grant.fence = former.fence;
         keepFormerValidity(m_grant.nodes, former.nodes);
         m_renewalError.reset();
-        m_renewAt = m_clock.now() + m_grant.ttl / 3;
+        planRenewal();
     } else if (grant.error().kind == ErrorKind::NotHeld || grant.error().kind == ErrorKind::Expired) {
         lose(grant.error());
         return;

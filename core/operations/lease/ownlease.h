@@ -29,6 +29,9 @@ public:
 
     void setRenews(bool renews); ///< turning renewal on also renews the lock at once
     void extend(); ///< resets the TTL now, unless an extension is in progress
+    /// Renews the lock as soon as possible, if renewal is on. Call it when the masters have changed, because the new
+    /// master may have missed the lock or its last renewal.
+    void verify();
     /// Sets another TTL, which later renewals use too. It is sent as soon as no other extension is in progress.
     void extendTo(Milliseconds ttl);
     /// Compares the validity with the clock now. Call it when the process continues after it was stopped.
@@ -41,6 +44,8 @@ Q_SIGNALS:
     void lost(const lockscope::Error& error);
 
 private:
+    void send(bool isRenewal);
+    void planRenewal();
     void onExtended(const Result<AcquireGrant>& grant);
     void lose(const Error& error);
     void schedule();
@@ -54,6 +59,7 @@ private:
     std::optional<Error> m_renewalError;
     bool m_renews;
     bool m_isExtending = false;
+    bool m_needsVerification = false; // since the last extension was sent
     bool m_isStopped = false;
 };
 

@@ -45,6 +45,14 @@ QLatin1StringView releaseOutcomeName(ReleaseOutcome outcome)
     return QLatin1StringView("outcome_unknown");
 }
 
+void ForceReleaseResult::noteFailover(const Error& cause)
+{
+    outcome = ReleaseOutcome::OutcomeUnknown;
+    error = cause;
+    metFailover = true;
+    canRestore = false;
+}
+
 QLatin1StringView nextHolderName(NextHolder::Kind kind)
 {
     switch (kind) {

@@ -2,6 +2,7 @@
 #include "operations/model/restorable.h"
 
 #include "families/familyregistry.h"
+#include "families/libraryhabits.h"
 
 #include <QCoreApplication>
 
@@ -27,11 +28,17 @@ QString restoreObstacle(FamilyId family, OldValueState value)
 
 QString restoreCaution(FamilyId family)
 {
-    if (family == FamilyId::None || !FamilyRegistry::instance().family(family).stopsRenewingLostLock())
+    if (family == FamilyId::None || !habitsOf(family).stopsRenewingLostLock)
         return {};
     return QCoreApplication::translate("lockscope::Restore",
         "The holder stops renewing the lock if it attempted a renewal while the lock was gone. The restored lock then "
         "expires even if the holder is still working. Check that renewals resume, or stop the holder.");
+}
+
+QString unsavedValueObstacle()
+{
+    return QCoreApplication::translate(
+        "lockscope::Restore", "the lock changed hands after its value was saved, so the removed value is unknown");
 }
 
 bool changedNothing(const AuditEntry& entry)

@@ -13,6 +13,12 @@ namespace lockscope {
 /// known.
 [[nodiscard]] QString restoreCaution(FamilyId family);
 
+/// The `error` of an audit outcome, or of one master in it, if the lock changed hands between the saving of its value
+/// and its release. This text is part of the stored format.
+inline constexpr QLatin1StringView unsavedValueNote("the removed value differs from the saved value");
+/// Why such a release cannot be undone. Translated.
+[[nodiscard]] QString unsavedValueObstacle();
+
 /// Whether the entry's outcome proves that its action left the lock as it was.
 [[nodiscard]] bool changedNothing(const AuditEntry& entry);
 /// Whether the entry's action removes a holder. After any other action, only the holder can have released the lock.

@@ -34,8 +34,8 @@ struct NodeRestore {
     std::optional<Error> error; ///< Refused and OutcomeUnknown
 };
 /// What the masters' answers come to: a lock is back, or could be, where a quorum of them says so. One server is a
-/// quorum of itself.
-[[nodiscard]] RestoreOutcome restoreVerdict(const QList<NodeRestore>& nodes);
+/// quorum of itself. `masters` is the size of the whole group, if `nodes` are only a part of it.
+[[nodiscard]] RestoreOutcome restoreVerdict(const QList<NodeRestore>& nodes, qsizetype masters = 0);
 
 struct RestoreResult {
     RestoreOutcome outcome = RestoreOutcome::OutcomeUnknown;
@@ -53,6 +53,7 @@ struct RestoreResult {
     QString reason {}; ///< that was given for the action to undo
     bool isTtlChange = false; ///< only the TTL is restored; KeyExists then means that the hold has changed or ended
     QString caution {}; ///< Possible, Restored: why the restore may not protect the holder; translated; may be empty
+    bool hasLaterHolder = false; ///< a client has held the lock since its release; `caution` names the client
 };
 /// What each master of a quorum said to a restore, as the audit log keeps it.
 [[nodiscard]] QList<AuditNodeResult> auditNodes(const RestoreResult& result);

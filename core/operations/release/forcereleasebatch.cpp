@@ -7,8 +7,9 @@
 #include "base/text/processname.h"
 #include "families/familyregistry.h"
 #include "operations/execute/announcer.h"
+#include "operations/execute/lockwrites.h"
+#include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
-#include "operations/model/operationtext.h"
 #include "operations/model/restorable.h"
 #include "operations/restore/savedttl.h"
 
@@ -94,7 +95,40 @@ AuditIntent intentFor(const ForceReleaseTarget& target, const ForceReleaseReques
     return intent;
 }
 
-AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId)
+void readValueForUndo(const ForceReleaseTarget& target, LockTarget& there, LockRouter::Handler<OldValue> done)
+{
+    const bool isString
+        = actingFamily(FamilyRegistry::instance(), target.family).releaseTransaction(target.key).has_value();
+    const bool needsHolders = target.anyToken && !isString;
+    if (!needsHolders && !canUndoTtlChange(target))
+        return there.readOldValue(target, std::move(done));
+
+    there.inspect(target.key,
+        [target, server = QPointer(&there), done = std::move(done)](const Result<LockInspection>& seen) mutable {
+            if (!seen || !server)
+                return done(fail(seen ? makeError(ErrorKind::Cancelled) : seen.error()));
+            if (canUndoTtlChange(target))
+                return done(savedTtlValue(target, *seen));
+
+            // A holder that is there both before the value is saved and at the release is in the saved value.
+            server->readOldValue(target, [before = *seen, done = std::move(done)](Result<OldValue> old) mutable {
+                if (old && (before.hasToken || !before.exists))
+                    old->tokens = holderTokens(before.holders) << before.token;
+                done(std::move(old));
+            });
+        });
+}
+
+/// Whether a master has removed another hold than the one that was saved for an undo.
+bool removedUnsavedValue(ReleaseOutcome outcome, const QByteArray& token, const OldValue& saved)
+{
+    const auto isSame
+        = [&token](const QByteArray& other) { return other.left(maximumTokenBytes) == token.left(maximumTokenBytes); };
+    const bool isComparable = saved.state == OldValueState::Kept && !saved.tokens.isEmpty() && !token.isEmpty();
+    return outcome == ReleaseOutcome::Released && isComparable && std::ranges::none_of(saved.tokens, isSame);
+}
+
+AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId, const OldValue& saved)
 {
     AuditOutcome outcome;
     outcome.intentId = intentId;
@@ -102,23 +136,28 @@ AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId)
     outcome.outcome = QByteArray(name.data(), name.size());
     outcome.tokenFingerprint = result.token.isEmpty() ? QString() : tokenFingerprint(result.token);
     outcome.error = result.error ? errorMessage(*result.error) : QString();
+    if (removedUnsavedValue(result.outcome, result.token, saved))
+        outcome.error = unsavedValueNote;
+
     for (const NodeRelease& node : result.nodes) {
         const QLatin1StringView ended = releaseOutcomeName(node.outcome);
         outcome.nodes.append(
             { node.node, QByteArray(ended.data(), ended.size()), node.error ? errorMessage(*node.error) : QString() });
+        if (removedUnsavedValue(node.outcome, node.token, saved))
+            outcome.nodes.last().error = unsavedValueNote;
     }
     return outcome;
 }
 
 } // namespace
 
-ForceReleaseBatch::ForceReleaseBatch(LockRouter& router, AuditWriter& audit, HoldGuards& guards, FailoverCheck failover,
+ForceReleaseBatch::ForceReleaseBatch(LockWriter& writer, AuditWriter& audit, HoldGuards& guards,
     ForceReleaseRequest request, Answer answer, QObject* parent)
     : QObject(parent)
-    , m_router(router)
+    , m_writer(writer)
+    , m_router(writer.router())
     , m_audit(audit)
     , m_guards(guards)
-    , m_failover(std::move(failover))
     , m_request(std::move(request))
     , m_answer(std::move(answer))
 {
@@ -150,7 +189,6 @@ void ForceReleaseBatch::setPlace(const ActContext& place, Environment environmen
             map.kind == Topology::Cluster && master >= 0 && target.place.node.isEmpty())
             m_intents.last().server = map.masters.at(master).name();
     }
-    m_firstMaster = servers.value(0);
     m_isPlaceKnown = true;
     recordWhenKnown();
 }
@@ -170,14 +208,7 @@ void ForceReleaseBatch::readNext()
         const qsizetype index = m_read++;
         ++m_inFlight;
         const ForceReleaseTarget& target = m_request.targets.at(index);
-        const LockRouter::Act<OldValue> read = [target](LockTarget& there, LockRouter::Handler<OldValue> answered) {
-            if (!canUndoTtlChange(target))
-                return there.readOldValue(target, std::move(answered));
-            there.inspect(
-                target.key, [target, answered = std::move(answered)](const Result<LockInspection>& seen) mutable {
-                    answered(seen ? Result<OldValue>(savedTtlValue(target, *seen)) : fail(seen.error()));
-                });
-        };
+        const LockRouter::Act<OldValue> read = std::bind_front(&readValueForUndo, target);
         auto done = [self = QPointer(this), index](Result<OldValue> old) {
             if (self)
                 self->onOldValue(index, std::move(old));
@@ -203,9 +234,10 @@ void ForceReleaseBatch::onOldValue(qsizetype index, Result<OldValue> old)
 
 void ForceReleaseBatch::record()
 {
-    for (qsizetype i = 0; i < m_intents.size(); ++i)
+    for (qsizetype i = 0; i < m_intents.size(); ++i) {
         m_intents[i].setOldValue(m_oldValues.at(i));
-    m_oldValues.clear();
+        m_oldValues[i].payload.clear();
+    }
     m_audit.appendIntents(m_intents, [self = QPointer(this)](Result<QList<qint64>> ids) {
         if (!self)
             return;
@@ -251,52 +283,16 @@ void ForceReleaseBatch::sendNext()
     }
     m_sending = false;
     if (m_inFlight == 0)
-        checkForFailover();
+        complete();
 }
 
 void ForceReleaseBatch::send(qsizetype index, const ActContinuity& continuity)
 {
-    using Answer = LockRouter::Handler<ForceReleaseResult>;
-    const ForceReleaseTarget& target = m_request.targets.at(index);
-    const LockRouter::Act<ForceReleaseResult> end
-        = [self = QPointer(this), index, target, continuity](LockTarget& there, Answer answered) {
-              const Endpoint asked = there.isQuorum() ? Endpoint() : there.anyMaster().spec().endpoint();
-              if (self && !there.isQuorum())
-                  self->m_askedMasters.insert(index, asked);
-              // A refusal is an error on its way, so that what was only at the wrong door goes on to the right one.
-              auto told = [self, asked, answered = std::move(answered)](ForceReleaseResult result) mutable {
-                  const bool isDeposed = self && asked != Endpoint() && self->m_router.map().indexOf(asked) < 0;
-                  if (result.outcome == ReleaseOutcome::Refused && result.error && result.nodes.isEmpty())
-                      answered(fail(*result.error));
-                  else if (result.outcome == ReleaseOutcome::OutcomeUnknown && isDeposed)
-                      self->lookAtSuccessor(std::move(result), std::move(answered));
-                  else
-                      answered(std::move(result));
-              };
-              there.forceRelease(target, std::move(told), continuity);
-          };
-    auto done = [self = QPointer(this), index, target](Result<ForceReleaseResult> result) {
-        ForceReleaseResult refused;
-        refused.target = target;
-        refused.outcome = ReleaseOutcome::Refused;
-        refused.error = result ? std::nullopt : std::optional(result.error());
-        if (self)
-            self->onOutcome(index, result ? std::move(*result) : std::move(refused));
-    };
-    m_router.perform<ForceReleaseResult>(m_router.routeTo(target.key, target.place), end, std::move(done));
-}
-
-// What a deposed master says of the lock counts for nothing.
-void ForceReleaseBatch::lookAtSuccessor(ForceReleaseResult result, LockRouter::Handler<ForceReleaseResult> handler)
-{
-    result.afterwards.reset();
-    const InspectRequest request { result.target.key, result.target.place };
-    auto seen = [result = std::move(result), handler = std::move(handler)](Result<LockInspection> look) mutable {
-        if (look)
-            result.afterwards = std::move(*look);
-        handler(std::move(result));
-    };
-    m_router.inspect(request, std::move(seen));
+    writeAction(
+        m_writer, m_request.targets.at(index), continuity, [self = QPointer(this), index](ForceReleaseResult result) {
+            if (self)
+                self->onOutcome(index, std::move(result));
+        });
 }
 
 /// Whoever does not answer a look gets nothing to do: nobody would know whether he has done it.
@@ -324,7 +320,17 @@ void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
     --m_inFlight;
     const ForceReleaseTarget target = m_request.targets.at(index);
     result.auditId = m_intentIds.value(index);
-    if (result.outcome == ReleaseOutcome::Released)
+
+    // The masters of a split Redlock release different tokens. The entry names the one that an undo would restore.
+    const OldValue& saved = m_oldValues.at(index);
+    for (const NodeRelease& node : std::as_const(result.nodes)) {
+        if (node.outcome == ReleaseOutcome::Released && removedUnsavedValue(result.outcome, result.token, saved))
+            result.token = node.token;
+    }
+
+    if (removedUnsavedValue(result.outcome, result.token, saved))
+        result.noWayBack = unsavedValueObstacle();
+    else if (result.outcome == ReleaseOutcome::Released)
         result.noWayBack = restoreObstacle(target.family, m_intents.at(index).oldValueState);
     const bool hasSavedTtl = canUndoTtlChange(target) && m_intents.at(index).oldValueState == OldValueState::Kept;
     result.canRestore = (result.outcome == ReleaseOutcome::Released && result.noWayBack.isEmpty())
@@ -334,27 +340,6 @@ void ForceReleaseBatch::onOutcome(qsizetype index, ForceReleaseResult result)
     m_results[index] = std::move(result);
     Q_EMIT keyTouched(target.key, target.place);
     sendNext();
-}
-
-/// A master that is being replaced confirms writes that its successor never receives.
-void ForceReleaseBatch::checkForFailover()
-{
-    m_failover.run(m_firstMaster, this, [this](bool isReplaced) {
-        for (auto asked = m_askedMasters.cbegin(); asked != m_askedMasters.cend(); ++asked) {
-            ForceReleaseResult& result = m_results[asked.key()];
-            const TopologyMap& map = m_router.map();
-            const bool isDeposed = isReplaced || (map.isKnown() && map.indexOf(asked.value()) < 0);
-            if (!isDeposed || (result.outcome != ReleaseOutcome::Released && result.outcome != ReleaseOutcome::Done))
-                continue;
-            result.outcome = ReleaseOutcome::OutcomeUnknown;
-            result.metFailover = true;
-            result.canRestore = false;
-            result.error = makeError(ErrorKind::OutcomeUnknown,
-                OperationText::tr("the master that confirmed this action is being replaced in a failover, so the lock "
-                                  "may be unchanged on the new master"));
-        }
-        complete();
-    });
 }
 
 /// A message names one action in one database.
@@ -385,7 +370,7 @@ void ForceReleaseBatch::complete()
     announceResults();
     QList<AuditOutcome> outcomes;
     for (qsizetype i = 0; i < m_results.size(); ++i)
-        outcomes.append(outcomeOf(m_results.at(i), m_intentIds.value(i)));
+        outcomes.append(outcomeOf(m_results.at(i), m_intentIds.value(i), m_oldValues.at(i)));
     m_audit.appendOutcomes(outcomes, [self = QPointer(this)](const Status& written) {
         // What was done is done, and the intents are on disk: the operator hears the outcomes in any case.
         if (!written)

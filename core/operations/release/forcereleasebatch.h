@@ -3,10 +3,9 @@
 
 #include "audit/auditwriter.h"
 #include "base/async/completion.h"
-#include "operations/execute/lockrouter.h"
+#include "operations/execute/lockwriter.h"
 #include "operations/model/actcontext.h"
 #include "operations/model/serveridentity.h"
-#include "operations/release/failovercheck.h"
 #include "operations/release/holdguards.h"
 
 #include <QHash>
@@ -21,9 +20,9 @@ class ForceReleaseBatch final : public QObject {
 public:
     using Answer = Completion<QList<ForceReleaseResult>>;
 
-    /// Router, log and guards outlive it.
-    ForceReleaseBatch(LockRouter& router, AuditWriter& audit, HoldGuards& guards, FailoverCheck failover,
-        ForceReleaseRequest request, Answer answer, QObject* parent);
+    /// Writer, log and guards outlive it.
+    ForceReleaseBatch(LockWriter& writer, AuditWriter& audit, HoldGuards& guards, ForceReleaseRequest request,
+        Answer answer, QObject* parent);
 
     /// Reads the values. Nothing is written before setPlace() or refuse(), of which one has to follow.
     void start();
@@ -45,24 +44,20 @@ private:
     void record();
     void sendNext();
     void send(qsizetype index, const ActContinuity& continuity);
-    void lookAtSuccessor(ForceReleaseResult result, LockRouter::Handler<ForceReleaseResult> handler);
     [[nodiscard]] std::optional<Error> silenceAt(qsizetype index) const;
     [[nodiscard]] std::optional<Error> lossOf(qsizetype index) const;
     void onOutcome(qsizetype index, ForceReleaseResult result);
-    void checkForFailover();
     void announceResults();
     void complete();
 
+    LockWriter& m_writer;
     LockRouter& m_router;
     AuditWriter& m_audit;
     HoldGuards& m_guards;
-    const FailoverCheck m_failover;
-    ServerIdentity m_firstMaster;
-    QHash<qsizetype, Endpoint> m_askedMasters; ///< by target; not for a quorum
     ForceReleaseRequest m_request;
     Answer m_answer;
     QList<AuditIntent> m_intents;
-    QList<OldValue> m_oldValues; ///< in the order of the targets, until the intents have them
+    QList<OldValue> m_oldValues; ///< in the order of the targets; the payloads move to the intents
     QHash<qsizetype, Error> m_unanswered; ///< why no old value came, where that was the server's silence
     QList<qint64> m_intentIds;
     QList<ForceReleaseResult> m_results; // in the order of the targets

@@ -55,6 +55,16 @@ HoldGuard firstGuardOf(const ReleaseCandidate& candidate, const QByteArray& toke
     return guard;
 }
 
+/// The first read of a selected holder defines the hold. Later reads are compared with it.
+void keepFirstOwners(ReleaseCandidate& candidate, const QByteArrayList& tokens)
+{
+    for (const QByteArray& token : tokens) {
+        const auto fields = candidate.found.ownerFields.constFind(token);
+        if (fields != candidate.found.ownerFields.cend() && !candidate.ownerFields.contains(token))
+            candidate.ownerFields.insert(token, *fields);
+    }
+}
+
 } // namespace
 
 ReleaseReview::ReleaseReview(const QList<LockRecord>& locks, qsizetype maximum, bool severalDatabases)
@@ -86,6 +96,13 @@ ReleaseReview ReleaseReview::ofKeys(const QList<NamedHold>& holds)
     return review;
 }
 
+bool ReleaseReview::needsRead(qsizetype index) const
+{
+    // A listing has neither the values of hash fields nor the operator's marks.
+    const LockFamily& family = actingFamily(FamilyRegistry::instance(), at(index).family());
+    return m_planner.isGuarded(at(index)) || family.hasOwnerFields() || family.isPlainCollection();
+}
+
 bool ReleaseReview::lacksWatch(qsizetype index) const
 {
     const ReleaseCandidate& candidate = at(index);
@@ -105,7 +122,8 @@ InspectRequest ReleaseReview::nextRequest(qsizetype index)
     ReleaseCandidate& candidate = m_candidates[index];
     if (lacksWatch(index))
         candidate.watch = std::make_shared<const char>();
-    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_planner.includesOtherKeys() };
+    return { candidate.seen.key, { candidate.seen.database, {} }, candidate.watch, m_planner.includesOtherKeys(),
+        candidate.seen.hasToken ? m_planner.meantTokens(candidate) : QByteArrayList() };
 }
 
 /// Once a read has shown that a hold ended, the same token belongs to another hold.
@@ -166,6 +184,8 @@ void ReleaseReview::setLook(qsizetype index, const Result<LockInspection>& inspe
     }
     if (candidate.isNamed)
         showFirst(candidate);
+    if (found.isMarkedCollection && !candidate.isTokenGiven && !candidate.isPicked)
+        candidate.chosen = QByteArrayList();
     judgeLook(candidate, before);
     m_holders.update(m_candidates, index);
 }
@@ -177,8 +197,9 @@ void ReleaseReview::judgeLook(ReleaseCandidate& candidate, const LockInspection&
         ? m_planner.meantTokens(candidate)
         : QByteArrayList { candidate.seen.token };
     updateGuards(candidate);
+    keepFirstOwners(candidate, meant);
     const auto held = std::ranges::find_if(meant, [&](const QByteArray& token) {
-        return mayBeHeldWith(found, token)
+        return mayBeHeldWith(found, token) && !candidate.hasNewOwner(token)
             && !(m_planner.isGuarded(candidate) && candidate.guards.value(token).isBroken);
     });
     const bool hasHold = !isWithoutHold(candidate.seen);
@@ -259,9 +280,12 @@ void ReleaseReview::adopt(qsizetype index)
     candidate.isUnmatched = false;
     candidate.expectedDeadline.reset();
     candidate.guards.clear();
+    candidate.ownerFields = candidate.found.ownerFields;
+    candidate.isPicked = false;
     candidate.watch.reset();
     // Of several new holders, none is a target until the operator selects it.
-    candidate.chosen = candidate.found.holders.size() > 1 ? std::optional(QByteArrayList()) : std::nullopt;
+    const bool needsChoice = candidate.found.holders.size() > 1 || candidate.found.isMarkedCollection;
+    candidate.chosen = needsChoice ? std::optional(QByteArrayList()) : std::nullopt;
     candidate.impact.reset();
     candidate.look = ReleaseCandidate::Look::Same;
     m_accepted = {};
@@ -272,6 +296,7 @@ void ReleaseReview::choose(qsizetype index, const QByteArrayList& tokens)
     using Look = ReleaseCandidate::Look;
     ReleaseCandidate& candidate = m_candidates[index];
     candidate.chosen = tokens;
+    candidate.isPicked = candidate.found.exists;
     LockRecord& seen = candidate.seen;
     if (!tokens.isEmpty() && tokens.first() != seen.token) {
         seen.token = tokens.first();
@@ -378,8 +403,19 @@ QList<qsizetype> ReleaseReview::releasedIndexes() const
 void ReleaseReview::setNext(const QList<NextHolder>& next)
 {
     const QList<qsizetype> indexes = releasedIndexes();
-    for (qsizetype i = 0; i < std::min(indexes.size(), next.size()); ++i)
-        m_candidates[indexes.at(i)].result->next = next.at(i);
+    for (qsizetype i = 0; i < std::min(indexes.size(), next.size()); ++i) {
+        ReleaseCandidate& candidate = m_candidates[indexes.at(i)];
+        if (!next.at(i).metFailover) {
+            candidate.result->next = next.at(i);
+            continue;
+        }
+
+        candidate.result->noteFailover(*next.at(i).error);
+        for (ForceReleaseResult& holder : candidate.holderResults) {
+            if (holder.outcome == ReleaseOutcome::Released)
+                holder.noteFailover(*next.at(i).error);
+        }
+    }
 }
 
 QList<ForceReleaseResult> ReleaseReview::results() const
@@ -450,6 +486,7 @@ QList<ForceReleaseTarget> ReleaseReview::handBackTargets() const
         ForceReleaseTarget target = result.target;
         target.act = LockAct::HandBack;
         target.guard.reset(); // it describes the former hold
+        target.ownerFields.clear();
         target.expectedToken = result.target.newToken;
         target.newToken = result.token;
         target.ttlMs = result.oldTtlMs;

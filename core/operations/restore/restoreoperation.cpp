@@ -28,13 +28,14 @@ QLatin1StringView restoreOutcomeName(RestoreOutcome outcome)
     return QLatin1StringView("outcome_unknown");
 }
 
-RestoreOutcome restoreVerdict(const QList<NodeRestore>& nodes)
+RestoreOutcome restoreVerdict(const QList<NodeRestore>& nodes, qsizetype masters)
 {
     const auto count = [&nodes](RestoreOutcome outcome) {
         return std::count_if(
             nodes.begin(), nodes.end(), [outcome](const NodeRestore& node) { return node.outcome == outcome; });
     };
-    const auto quorum = quorumOf(nodes.size());
+    const auto quorum
+        = std::min<qsizetype>(quorumOf(std::max(masters, nodes.size())), std::max<qsizetype>(nodes.size(), 1));
     for (const RestoreOutcome done : { RestoreOutcome::Restored, RestoreOutcome::Possible }) {
         if (count(done) >= quorum)
             return done;

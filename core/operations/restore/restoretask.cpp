@@ -3,7 +3,10 @@
 
 #include "base/errortext.h"
 #include "base/logging.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "operations/execute/lockwrites.h"
+#include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/quorumround.h"
 #include "operations/model/restorable.h"
@@ -23,12 +26,30 @@ struct RestoreText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Restore)
 };
 
+/// The audit log has only the fingerprint of the token that a restore writes.
+std::optional<QByteArray> tokenWithFingerprint(const LockInspection& seen, const QString& fingerprint)
+{
+    const QByteArrayList tokens = holderTokens(seen.holders) << seen.token;
+    for (const QByteArray& token : tokens) {
+        if (seen.exists && tokenFingerprint(token) == fingerprint)
+            return token;
+    }
+    return std::nullopt;
+}
+
+bool mayHaveRemovedSavedValue(const AuditNodeResult& node)
+{
+    const bool mayHaveRun = node.outcome == "released" || node.outcome == "done" || node.outcome == "outcome_unknown";
+    return mayHaveRun && node.error != unsavedValueNote;
+}
+
 } // namespace
 
-RestoreTask::RestoreTask(LockRouter& router, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
+RestoreTask::RestoreTask(LockWriter& writer, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
     AuditOldValue old, Completion<RestoreResult> answer, QObject* parent)
     : QObject(parent)
-    , m_router(router)
+    , m_writer(writer)
+    , m_router(writer.router())
     , m_steps(steps)
     , m_target(std::move(target))
     , m_request(request)
@@ -66,6 +87,8 @@ Status RestoreTask::checkEntry() const
     const bool hasValue = !m_old.payload.isEmpty() && entry.ttlMs >= -1;
     QString why = restoreObstacle(FamilyRegistry::instance().byName(entry.family.toUtf8()),
         entry.oldValueState == OldValueState::Kept && !hasValue ? OldValueState::None : entry.oldValueState);
+    if (why.isEmpty() && entry.error == unsavedValueNote)
+        why = unsavedValueObstacle();
     if (why.isEmpty() && !m_ttlChange && !takesLockAway(entry))
         why = RestoreText::tr("this action did not remove the lock. The holder may have released the lock since then, "
                               "so a restore could create a lock with no holder");
@@ -88,7 +111,7 @@ void RestoreTask::start()
     m_result.server = m_target.here.server;
     m_result.database = m_target.here.database;
     if (m_request.onOtherServer)
-        return look();
+        return findLaterHolders();
     if (entry.database != m_target.here.database)
         return onCompared(false);
     m_steps.compare(m_target.servers, entry, [self = QPointer(this)](bool isOurs) {
@@ -100,7 +123,7 @@ void RestoreTask::start()
 void RestoreTask::onCompared(bool isOurs)
 {
     if (isOurs)
-        return look();
+        return findLaterHolders();
     const AuditEntry& entry = m_old.entry;
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
@@ -126,59 +149,113 @@ void RestoreTask::onCompared(bool isOurs)
     });
 }
 
+void RestoreTask::findLaterHolders()
+{
+    m_steps.findLaterHolders(m_old.entry, [self = QPointer(this)](const LaterHolders& observed) {
+        if (!self)
+            return;
+        self->m_laterHolderCaution = laterHolderCaution(self->m_old, observed);
+        self->m_result.hasLaterHolder = !self->m_laterHolderCaution.isEmpty();
+        self->look();
+    });
+}
+
 void RestoreTask::askAll(const Send& send, void (RestoreTask::*next)())
 {
-    m_awaited = m_target.servers.masters.size();
-    for (qsizetype i = 0; i < m_target.servers.masters.size(); ++i) {
-        auto answered = [self = QPointer(this), i, next](RestoreOutcome outcome, std::optional<Error> error) {
+    const QPointer self(this);
+    const auto effectOf = [self](const NodeRestore& reply) {
+        const auto isVisible = [self](const LockInspection& seen) { return self && self->isRestoredIn(seen); };
+        return reply.outcome == RestoreOutcome::Restored ? WriteEffect { isVisible } : WriteEffect();
+    };
+
+    const bool isWriting = m_result.restoreId > 0;
+    const qsizetype nodes = m_awaited = m_result.nodes.size();
+    for (qsizetype i = 0; i < nodes; ++i) {
+        const auto attempt = [self, i, send](LockTarget& target, LockRouter::Handler<NodeRestore> replied) {
+            if (self)
+                self->ask(i, send, target, std::move(replied));
+            else
+                replied(fail(ErrorKind::Cancelled));
+        };
+        const auto checked = [self, i, next](const Result<NodeRestore>& reply, const WriteCheck& check) {
             if (!self)
                 return;
-            self->m_result.nodes[i].outcome = outcome;
-            self->m_result.nodes[i].error = std::move(error);
+            self->takeReply(i, reply, check);
             if (--self->m_awaited == 0)
                 (self->*next)();
         };
-        // A failover may have taken the connection away since the last step.
-        if (Connection* master = m_target.servers.masters.at(i))
-            send(*master, std::move(answered));
-        else
-            answered(RestoreOutcome::Refused, makeError(ErrorKind::ConnectionLost, {}, m_result.nodes.at(i).node));
+        m_writer.write<NodeRestore>(
+            { m_router.routeTo(m_result.key, m_target.place), attempt, effectOf, isWriting }, checked);
     }
 }
 
-/// A failed attempt can leave its token on a minority of the masters. Writing that token to all of them would create a
-/// lock that nobody has ever held.
-void RestoreTask::limitToReleasedMinority()
+void RestoreTask::ask(
+    qsizetype node, const Send& send, LockTarget& target, LockRouter::Handler<NodeRestore> replied) const
 {
-    const AuditEntry& entry = m_old.entry;
-    QStringList released;
-    qsizetype withoutHold = 0;
-    for (const AuditNodeResult& node : entry.nodes) {
-        const QLatin1StringView outcome(node.outcome);
-        if (outcome == releaseOutcomeName(ReleaseOutcome::Released)
-            || outcome == releaseOutcomeName(ReleaseOutcome::Done))
-            released += node.node;
-        else if (outcome == releaseOutcomeName(ReleaseOutcome::AlreadyGone)
-            || outcome == releaseOutcomeName(ReleaseOutcome::HolderChanged))
-            ++withoutHold;
-    }
+    const QString name = m_result.nodes.at(node).node;
+    const bool isQuorum = target.isQuorum();
+    Connection& master = *target.masters().at(isQuorum ? nodeNames(target.masters()).indexOf(name) : 0);
 
-    const bool mayHaveHadQuorum = entry.nodes.size() - withoutHold >= quorumOf(entry.nodes.size());
-    if (entry.nodes.isEmpty() || mayHaveHadQuorum || !takesLockAway(entry))
+    send(master,
+        [name, isQuorum, replied = std::move(replied)](RestoreOutcome outcome, std::optional<Error> error) mutable {
+            // The router follows a redirect only if it gets the refusal as an error.
+            if (outcome == RestoreOutcome::Refused && error && !error->serverCode.isEmpty() && !isQuorum)
+                replied(fail(*error));
+            else
+                replied(NodeRestore { name, outcome, std::move(error) });
+        });
+}
+
+void RestoreTask::takeReply(qsizetype node, const Result<NodeRestore>& reply, const WriteCheck& check)
+{
+    NodeRestore& result = m_result.nodes[node];
+    if (!reply) {
+        result = { result.node, RestoreOutcome::Refused, reply.error() };
+    } else if (check.isConfirmed()) {
+        result = *reply;
+    } else if (check.isProvablyLost) {
+        result = { result.node, RestoreOutcome::Refused,
+            makeError(ErrorKind::NotHeld,
+                RestoreText::tr("a failover discarded the restore before it reached the new master. You can restore "
+                                "the lock again")) };
+    } else {
+        // The holder may have released the restored lock on the new master, so the restore must not be repeated.
+        result = { result.node, RestoreOutcome::OutcomeUnknown, check.error() };
+    }
+}
+
+bool RestoreTask::isRestoredIn(const LockInspection& seen) const
+{
+    if (!m_ttlChange)
+        return tokenWithFingerprint(seen, m_result.tokenFingerprint).has_value();
+
+    const qint64 ttlMs = describeHolder(seen, m_ttlChange->token).ttlMs;
+    return seen.exists && isHeldWith(seen, m_ttlChange->token) && (ttlMs < 0 || ttlMs > m_ttlChange->ttlMs);
+}
+
+/// Writing the saved value to a master that did not have it could create a quorum that no client has ever had.
+void RestoreTask::limitToReleasedMasters()
+{
+    const QList<AuditNodeResult>& former = m_old.entry.nodes;
+    if (former.isEmpty() || !takesLockAway(m_old.entry))
         return;
 
-    for (qsizetype i = m_result.nodes.size() - 1; i >= 0; --i) {
-        if (!released.contains(m_result.nodes.at(i).node)) {
-            m_result.nodes.removeAt(i);
-            m_target.servers.masters.removeAt(i);
-        }
-    }
-    m_result.server = released.join(u',');
+    // With RestoreRequest::onOtherServer, the masters can have other names.
+    const bool hadQuorum = std::ranges::count_if(former, mayHaveRemovedSavedValue) >= quorumOf(former.size());
+    m_result.nodes.removeIf([&](const NodeRestore& node) {
+        const auto same = std::ranges::find(former, node.node, &AuditNodeResult::node);
+        return same == former.end() ? !hadQuorum : !mayHaveRemovedSavedValue(*same);
+    });
+
+    QStringList names;
+    for (const NodeRestore& node : std::as_const(m_result.nodes))
+        names += node.node;
+    m_result.server = names.join(u',');
 }
 
 void RestoreTask::look()
 {
-    limitToReleasedMinority();
+    limitToReleasedMasters();
     if (m_result.nodes.isEmpty())
         return finish(fail(ErrorKind::Usage,
             RestoreText::tr(
@@ -237,7 +314,7 @@ Error RestoreTask::notReached() const
 void RestoreTask::onLook()
 {
     m_result.ttlMs = remaining();
-    m_result.outcome = restoreVerdict(m_result.nodes);
+    m_result.outcome = restoreVerdict(m_result.nodes, m_target.servers.masters.size());
     if (m_result.outcome == RestoreOutcome::Refused)
         return finish(fail(notReached()));
     if (m_result.outcome == RestoreOutcome::Possible && m_result.ttlMs == 0)
@@ -313,6 +390,10 @@ void RestoreTask::send(qint64 intentId)
         return complete();
     }
     auto restore = [this](Connection& master, auto answered) {
+        // Redirects and reconnections take time, too. For RESTORE, a TTL of 0 means none.
+        if (m_result.ttlMs > 0)
+            m_result.ttlMs = std::max<qint64>(remaining(), 1);
+
         if (m_ttlChange)
             return sendTtlRestore(master, m_old.entry, *m_ttlChange, m_result.ttlMs, std::move(answered));
         if (m_holder)
@@ -325,7 +406,7 @@ void RestoreTask::send(qint64 intentId)
 
 void RestoreTask::onSent()
 {
-    m_result.outcome = restoreVerdict(m_result.nodes);
+    m_result.outcome = restoreVerdict(m_result.nodes, m_target.servers.masters.size());
     if (m_result.outcome == RestoreOutcome::Refused || m_result.outcome == RestoreOutcome::OutcomeUnknown)
         m_result.error = notReached();
     if (m_result.outcome == RestoreOutcome::Restored && !m_ttlChange)
@@ -333,7 +414,44 @@ void RestoreTask::onSent()
     Q_EMIT keyTouched(m_result.key, m_target.place);
     if (m_result.outcome == RestoreOutcome::OutcomeUnknown)
         return lookAfterwards();
+    if (m_result.outcome != RestoreOutcome::Restored && !m_ttlChange)
+        return rollBack(0);
     complete();
+}
+
+/// A restore that has missed its quorum must not block the masters that accepted it. Starts at this master.
+void RestoreTask::rollBack(qsizetype node)
+{
+    while (node < m_result.nodes.size() && m_result.nodes.at(node).outcome != RestoreOutcome::Restored)
+        ++node;
+    if (node == m_result.nodes.size())
+        return complete();
+
+    const LockLocation place { m_target.place.database, m_result.nodes.at(node).node };
+    const auto released = [self = QPointer(this), node](const Status& status) {
+        if (self)
+            self->onRolledBack(node, status);
+    };
+    m_router.inspect(
+        { m_result.key, place }, [self = QPointer(this), place, released](const Result<LockInspection>& seen) {
+            const auto token
+                = self && seen ? tokenWithFingerprint(*seen, self->m_result.tokenFingerprint) : std::nullopt;
+            if (token)
+                writeRelease(self->m_writer,
+                    { .key = seen->key, .token = *token, .place = place, .asItsLibrary = true }, released);
+            else
+                released(seen ? Status() : fail(seen.error()));
+        });
+}
+
+void RestoreTask::onRolledBack(qsizetype node, const Status& released)
+{
+    if (released) {
+        m_result.nodes[node].outcome = RestoreOutcome::Refused;
+        m_result.nodes[node].error
+            = makeError(ErrorKind::NoQuorum, RestoreText::tr("the restore was rolled back on this master"));
+    }
+    rollBack(node + 1);
 }
 
 Announcement RestoreTask::announcement() const
@@ -386,6 +504,8 @@ QString RestoreTask::caution() const
     const bool mayBeBack = isBack || m_result.outcome == RestoreOutcome::OutcomeUnknown;
 
     QStringList sentences;
+    if (mayBeBack)
+        sentences += m_laterHolderCaution;
     if (mayBeBack && isUnconfirmedRelease(m_old.entry))
         sentences += unconfirmedReleaseCaution();
     if (isBack && !m_ttlChange && m_result.ttlMs >= 0)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/async/completion.h"
-#include "operations/execute/lockrouter.h"
+#include "operations/execute/lockwriter.h"
 #include "operations/inspect/savedholder.h"
 #include "operations/model/actcontext.h"
 #include "operations/model/restorerequest.h"
@@ -25,8 +25,8 @@ public:
         ActContext here; ///< the same for the log
         FormerServers servers; ///< the one master that has the place, or all of a quorum
     };
-    /// `router` and `steps` outlive it.
-    RestoreTask(LockRouter& router, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
+    /// `writer` and `steps` outlive it.
+    RestoreTask(LockWriter& writer, SharedRestoreSteps& steps, Target target, const RestoreRequest& request,
         AuditOldValue old, Completion<RestoreResult> answer, QObject* parent);
     void start();
 
@@ -39,7 +39,8 @@ private:
     using Send = std::function<void(Connection&, UniqueFunction<void(RestoreOutcome, std::optional<Error>)>)>;
 
     void onCompared(bool isOurs);
-    void limitToReleasedMinority();
+    void findLaterHolders();
+    void limitToReleasedMasters();
     void look();
     void lookAt(Connection& master, HolderRestoreHandler handler);
     void onLook();
@@ -47,8 +48,13 @@ private:
     void claim(qint64 intentId);
     void send(qint64 intentId);
     void onSent();
-    /// The same to every master; `next` once all have answered.
+    /// Calls `send` for each master of the lock, and then `next`.
     void askAll(const Send& send, void (RestoreTask::*next)());
+    void ask(qsizetype node, const Send& send, LockTarget& target, LockRouter::Handler<NodeRestore> replied) const;
+    void takeReply(qsizetype node, const Result<NodeRestore>& reply, const WriteCheck& check);
+    [[nodiscard]] bool isRestoredIn(const LockInspection& seen) const;
+    void rollBack(qsizetype node);
+    void onRolledBack(qsizetype node, const Status& released);
     void lookAfterwards();
     void complete();
     void finish(Result<RestoreResult> result);
@@ -60,6 +66,7 @@ private:
     /// What is left of the TTL, less the time that an answer takes; 0: nothing.
     [[nodiscard]] qint64 remaining() const;
 
+    LockWriter& m_writer;
     LockRouter& m_router;
     SharedRestoreSteps& m_steps;
     Target m_target;
@@ -70,6 +77,7 @@ private:
     const QByteArray m_excludingKey; ///< LockFamily::excludingKey(); must not exist
     Completion<RestoreResult> m_answer;
     RestoreResult m_result;
+    QString m_laterHolderCaution;
     qsizetype m_awaited = 0;
     qint64 m_roundTripMs = 0;
 };

@@ -94,6 +94,14 @@ void SharedRestoreSteps::compare(
     });
 }
 
+void SharedRestoreSteps::findLaterHolders(const AuditEntry& entry, UniqueFunction<void(LaterHolders)> handler)
+{
+    if (m_laterHolders)
+        m_laterHolders->add(entry, std::move(handler));
+    else
+        handler({});
+}
+
 void SharedRestoreSteps::recordIntent(AuditIntent intent, UniqueFunction<void(Result<qint64>)> handler)
 {
     m_intents.add(std::move(intent), std::move(handler));

@@ -6,6 +6,7 @@
 #include "operations/execute/lockrouter.h"
 #include "operations/restore/formerservers.h"
 #include "operations/restore/groupedcalls.h"
+#include "operations/restore/laterholders.h"
 
 #include <list>
 
@@ -29,6 +30,9 @@ public:
     void readOldValue(qint64 id, UniqueFunction<void(Result<AuditOldValue>)> handler);
     /// FormerServers::compare(). Joins an identical comparison that is under way; no result is cached.
     void compare(const FormerServers& servers, const AuditEntry& entry, UniqueFunction<void(bool isOurs)> handler);
+    /// Without a source, findLaterHolders() finds none.
+    void setLaterHolderSource(LaterHolderSource source) { m_laterHolders.emplace(std::move(source)); }
+    void findLaterHolders(const AuditEntry& entry, UniqueFunction<void(LaterHolders)> handler);
     /// `handler` gets the ID of the intent once it is on disk.
     void recordIntent(AuditIntent intent, UniqueFunction<void(Result<qint64>)> handler);
     /// Announces the restore and writes its outcome.
@@ -44,6 +48,7 @@ private:
     GroupedCalls<qint64, Result<AuditOldValue>> m_reads;
     GroupedCalls<AuditIntent, Result<qint64>> m_intents;
     GroupedCalls<Ending, Status> m_endings;
+    std::optional<GroupedCalls<AuditEntry, LaterHolders>> m_laterHolders;
     std::list<Comparison> m_comparisons;
     QObject m_context; // the parent of the comparisons' own objects
 };

@@ -176,6 +176,16 @@ void ClusterTopology::refresh()
         m_timer.start(busyInterval);
 }
 
+bool ClusterTopology::confirmSince(SteadyTime since)
+{
+    if (m_confirmedAt >= since || error() || !m_running)
+        return true;
+
+    if (m_connection && m_connection->isReady())
+        ask();
+    return false;
+}
+
 bool ClusterTopology::isUnsettled() const { return steadyNow() < m_unsettledUntil || !map().movingSlots.isEmpty(); }
 
 void ClusterTopology::connectNext()
@@ -237,6 +247,7 @@ void ClusterTopology::ask()
     if (std::exchange(m_asking, true))
         return;
     m_fresh.reset();
+    m_askedAt = steadyNow();
     m_connection->send({ "CLUSTER", "SLOTS" }, [this](const Result<ReplyView>& reply) { readSlots(reply); });
     m_connection->send({ "CLUSTER", "NODES" }, [this](const Result<ReplyView>& reply) { readNodes(reply); });
 }
@@ -298,9 +309,11 @@ void ClusterTopology::readNodes(const Result<ReplyView>& reply)
     } else {
         setError(std::nullopt);
         m_fruitless = fresh == map() ? m_fruitless + 1 : 0;
+        m_confirmedAt = m_askedAt;
         setMap(std::move(fresh));
     }
     schedule();
+    Q_EMIT replied();
 }
 
 void ClusterTopology::schedule()

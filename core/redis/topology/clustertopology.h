@@ -22,6 +22,7 @@ public:
     void start() override;
     void stop() override;
     void refresh() override;
+    [[nodiscard]] bool confirmSince(SteadyTime since) override;
 
 private:
     void connectNext();
@@ -46,6 +47,8 @@ private:
     std::optional<TopologyMap> m_fresh; ///< of the round under way
     QTimer m_timer;
     SteadyTime m_unsettledUntil {};
+    SteadyTime m_askedAt {};
+    SteadyTime m_confirmedAt {}; ///< when the request for the present map was sent
     int m_fruitless = 0; ///< rounds of an unsettled time that brought nothing new
     int m_failures = 0; ///< nodes in a row that could not be asked
     SteadyTime m_openedAt = SteadyTime::max(); ///< when m_connection was, until it is ready

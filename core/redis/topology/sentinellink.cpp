@@ -121,8 +121,9 @@ void SentinelLink::handleLost(const Error& error)
 
 void SentinelLink::ask()
 {
-    if (m_asking || !m_connection->isReady())
+    if (m_asking || !m_connection || !m_connection->isReady())
         return;
+    m_askedAt = steadyNow();
     m_asking = true;
     m_connection->send({ "SENTINEL", "GET-MASTER-ADDR-BY-NAME", m_name },
         [this](const Result<ReplyView>& reply) { readMaster(reply); });
@@ -167,6 +168,11 @@ void SentinelLink::readEpoch(const Result<ReplyView>& reply)
         m_epoch = fieldOf(*reply, "config-epoch").toLongLong();
         m_isMasterDown = fieldOf(*reply, "flags").contains("_down");
     }
+
+    // During the last phase of a failover, only SENTINEL MASTER still names the old master.
+    m_isReplacingMaster = reply && fieldOf(*reply, "flags").contains("failover_in_progress")
+        && endpointOf(fieldOf(*reply, "ip"), fieldOf(*reply, "port"), m_endpoint) == m_master;
+    m_confirmedAt = m_askedAt;
     Q_EMIT told();
 }
 

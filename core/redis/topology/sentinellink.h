@@ -23,6 +23,10 @@ public:
     [[nodiscard]] const std::optional<Endpoint>& master() const { return m_master; } ///< as it said last
     [[nodiscard]] qint64 epoch() const { return m_epoch; } ///< of the configuration that says so
     [[nodiscard]] bool isMasterDown() const { return m_isMasterDown; } ///< as this Sentinel sees it
+    /// Whether this Sentinel leads a failover, and still names the master that is being replaced.
+    [[nodiscard]] bool isReplacingMaster() const { return m_isReplacingMaster; }
+    /// When the request was sent whose reply these values are from.
+    [[nodiscard]] SteadyTime confirmedAt() const { return m_confirmedAt; }
     [[nodiscard]] bool hasAnswered() const { return m_answered; }
     /// Why it cannot tell; nothing while it can, and before the first answer.
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
@@ -54,6 +58,9 @@ private:
     qint64 m_epoch = -1;
     std::optional<Error> m_error;
     QList<Endpoint> m_others;
+    SteadyTime m_askedAt {};
+    SteadyTime m_confirmedAt {};
+    bool m_isReplacingMaster = false;
     bool m_asking = false;
     bool m_isSwitching = false; ///< to the alternative, in the next turn of the event loop
     bool m_answered = false;

@@ -35,6 +35,7 @@ SentinelTopology::SentinelTopology(
             m_candidate->send({ "ROLE" }, [this](const Result<ReplyView>& reply) { handleRole(reply); });
     });
     connect(&m_judgeSoon, &QTimer::timeout, this, &SentinelTopology::judge);
+    connect(&m_judgeSoon, &QTimer::timeout, this, &ServerTopology::replied);
 }
 
 SentinelTopology::~SentinelTopology()
@@ -64,6 +65,27 @@ void SentinelTopology::refresh()
 {
     for (const auto& sentinel : m_sentinels)
         sentinel->ask();
+}
+
+// Only the leader knows of a running failover, and the URI need not name the leader.
+bool SentinelTopology::confirmSince(SteadyTime since)
+{
+    bool isConfirmed = !m_judgeSoon.isActive();
+    for (const auto& sentinel : m_sentinels) {
+        if (!sentinel->error() && sentinel->confirmedAt() < since) {
+            sentinel->ask();
+            isConfirmed = false;
+        }
+    }
+    return isConfirmed;
+}
+
+bool SentinelTopology::isFailingOver() const
+{
+    const auto replacesMaster = [this](const auto& sentinel) {
+        return !sentinel->error() && sentinel->isReplacingMaster() && sentinel->master() == m_master;
+    };
+    return m_candidatePlace || std::ranges::any_of(m_sentinels, replacesMaster);
 }
 
 void SentinelTopology::addSentinel(const Endpoint& endpoint)

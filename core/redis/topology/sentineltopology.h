@@ -24,6 +24,8 @@ public:
     void start() override;
     void stop() override;
     void refresh() override;
+    [[nodiscard]] bool confirmSince(SteadyTime since) override;
+    [[nodiscard]] bool isFailingOver() const override;
 
 private:
     void addSentinel(const Endpoint& endpoint);

@@ -47,6 +47,11 @@ public:
     virtual void stop() = 0;
     /// Somebody met a sign that the map is out of date. Cheap to call often.
     virtual void refresh() { }
+    /// Whether every reachable source of the map has replied to a request that was sent after `since`. If not, the
+    /// requests are sent now, and `replied` follows each reply. A source that denies the request is ignored.
+    [[nodiscard]] virtual bool confirmSince(SteadyTime /*since*/) { return true; }
+    /// Whether the latest replies say that a master in the map is being replaced, or has been.
+    [[nodiscard]] virtual bool isFailingOver() const { return false; }
 
     [[nodiscard]] const TopologyMap& map() const { return m_map; }
     /// Why the masters cannot be asked for at present; the map stays as it was last known.
@@ -54,6 +59,7 @@ public:
 
 Q_SIGNALS:
     void changed(); ///< map() is another one; the first time: it is known
+    void replied(); ///< see confirmSince()
     void errorChanged(); ///< error() is another one
     void failed(const lockscope::Error& error); ///< permanent (authentication, permission, an unknown master's name)
 

@@ -1,0 +1,407 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/lease/ownlease.h"
+#include "support/await.h"
+#include "support/clusterfixture.h"
+#include "support/deploymentfixture.h"
+#include "support/sentinelfixture.h"
+#include "support/tcpproxy.h"
+#include "support/testsupport.h"
+
+#include <QSignalSpy>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+
+/// A state is `free`, or a token and its TTL: `forever`, `long` (an hour) or `short` (ten minutes).
+struct WriteKind {
+    const char* name;
+    const char* before;
+    const char* after;
+    const char* afterFailover; ///< the result if the new master has missed the write
+    LockAct act = LockAct::Release;
+
+    [[nodiscard]] QByteArray key() const { return QByteArray("lock:").append(name); }
+    [[nodiscard]] bool is(const char* other) const { return qstrcmp(name, other) == 0; }
+};
+constexpr WriteKind writeKinds[] = {
+    { "acquire", "free", "web-1:11 long", "success" },
+    { "extend", "web-1:11 short", "web-1:11 long", "success" },
+    { "release", "web-1:11 long", "free", "success" },
+    { "force-release", "web-1:11 long", "free", "unknown" },
+    { "shorten", "web-1:11 long", "web-1:11 short", "unknown", LockAct::Shorten },
+    { "add-ttl", "web-1:11 forever", "web-1:11 short", "unknown", LockAct::AddTtl },
+    { "take-over", "web-1:11 long", "web-2:22 short", "unknown", LockAct::TakeOver },
+    { "hand-back", "web-1:11 long", "web-2:22 short", "unknown", LockAct::HandBack },
+    { "undo", "free", "web-1:11 long", "failure" },
+};
+
+/// One lock on one server, which may be importing its slot.
+struct StoredLock {
+    GroupFixture& servers;
+    int node;
+    QByteArray key;
+
+    BlockingClient::Answer run(const QByteArrayList& command) const
+    {
+        servers.run(node, { "ASKING" });
+        return servers.run(node, command);
+    }
+
+    void set(const QByteArray& state) const
+    {
+        const QByteArrayList words = state.split(' ');
+        if (state == "free")
+            run({ "DEL", key });
+        else if (words.at(1) == "forever")
+            run({ "SET", key, words.at(0) });
+        else
+            run({ "SET", key, words.at(0), "EX", words.at(1) == "long" ? "3600" : "600" });
+    }
+
+    [[nodiscard]] QByteArray state() const
+    {
+        const qint64 ttl = run({ "TTL", key }).number;
+        if (ttl == -2)
+            return "free";
+        return run({ "GET", key }).text + (ttl < 0 ? " forever" : ttl > 600 ? " long" : " short");
+    }
+};
+
+QByteArray verdict(bool isSuccess, bool isUnknown) { return isSuccess ? "success" : isUnknown ? "unknown" : "failure"; }
+
+template <typename T> QByteArray verdictOf(const Result<T>& result)
+{
+    return verdict(result.has_value(), !result && result.error().kind == ErrorKind::OutcomeUnknown);
+}
+
+QByteArray verdictOf(const Result<QList<ForceReleaseResult>>& results)
+{
+    const ReleaseOutcome outcome = results ? results->first().outcome : ReleaseOutcome::Refused;
+    return verdict(outcome == ReleaseOutcome::Released || outcome == ReleaseOutcome::Done,
+        outcome == ReleaseOutcome::OutcomeUnknown);
+}
+
+QByteArray verdictOf(const Result<RestoreResult>& result)
+{
+    const RestoreOutcome outcome = result ? result->outcome : RestoreOutcome::Refused;
+    return verdict(outcome == RestoreOutcome::Restored, outcome == RestoreOutcome::OutcomeUnknown);
+}
+
+/// Waits for the write, and returns its verdict.
+using RunningWrite = std::function<QByteArray()>;
+
+template <typename T> RunningWrite running(const QFuture<Result<T>>& future)
+{
+    return [future] { return verdictOf(await(future)); };
+}
+
+/// A Sentinel that the URI does not name leads this failover, which lasts until finishFailover().
+bool beginFailover(SentinelFixture& sentinels, bool cutsReplication = true)
+{
+    GroupFixture& servers = sentinels.servers();
+    servers.run(0, { "SET", "replicated", "1" });
+    if (!QTest::qWaitFor([&] { return servers.run(1, { "EXISTS", "replicated" }).number == 1; }, patienceMs))
+        return false;
+
+    servers.run(1, { "ACL", "SETUSER", "default", "-slaveof", "-replicaof" });
+    const auto awaitsPromotion = [&] {
+        sentinels.ask(1, "SENTINEL FAILOVER mymaster"); // refused while a failover is in progress
+        return sentinels.ask(1, "SENTINEL MASTER mymaster").contains("wait_promotion");
+    };
+    if (!QTest::qWaitFor(awaitsPromotion, patienceMs))
+        return false;
+
+    if (cutsReplication) {
+        servers.run(0, { "ACL", "SETUSER", "default", "-psync", "-sync" });
+        servers.run(0, { "CLIENT", "KILL", "TYPE", "replica" });
+    }
+    return true;
+}
+
+void finishFailover(SentinelFixture& sentinels)
+{
+    sentinels.servers().run(1, { "ACL", "SETUSER", "default", "+replicaof" });
+    sentinels.servers().run(1, { "REPLICAOF", "NO", "ONE" });
+}
+
+bool settleWithoutFailover(SentinelFixture& sentinels)
+{
+    for (int i = 0; i < 3; ++i)
+        sentinels.ask(i, "SENTINEL SET mymaster failover-timeout 600000 down-after-milliseconds 600000");
+    return sentinels.waitUntilSettled();
+}
+
+} // namespace
+
+#define COMPARE_WRITE(actual, expected)                                                                                \
+    QCOMPARE(QByteArray(kind.key() + ": " + (actual)), QByteArray(kind.key() + ": " + (expected)))
+
+/// Sends each kind of write through each fault. A write is a success only if the current master shows it.
+class WriteFaultsTest : public QObject, protected DeploymentFixture {
+    Q_OBJECT
+private Q_SLOTS:
+    void init() { begin(); }
+    void cleanup() { m_deployment.reset(); }
+    void changedHolder();
+    void lostReply();
+    void redirect_data();
+    void redirect();
+    void replacedMaster_data();
+    void replacedMaster();
+    void anEndlessFailoverLeavesNoLock();
+    void aFailoverIsNoticedAfterTheWrite();
+    void anUndoThatMayHaveArrivedIsNotRepeated();
+    void aUselessSentinelFailsNoWrite();
+
+private:
+    void open(const ConnectionSpec& spec, Milliseconds timeout = 60s);
+    void prepare(const WriteKind& kind, const StoredLock& lock);
+    RunningWrite send(const WriteKind& kind);
+
+    std::unique_ptr<LiveDeployment> m_deployment;
+    qint64 m_releaseEntry = 0;
+};
+
+void WriteFaultsTest::open(const ConnectionSpec& spec, Milliseconds timeout)
+{
+    DeploymentOptions options;
+    options.specs = { spec };
+    options.watchLocks = false;
+    options.watch.follow = spec.topology != Topology::Cluster; // an outdated slot map causes MOVED
+    options.timeout = timeout;
+    m_deployment = start(options);
+    VERIFY_RESULT(await(m_deployment->inspect({ "lock:none" })));
+}
+
+void WriteFaultsTest::prepare(const WriteKind& kind, const StoredLock& lock)
+{
+    if (!kind.is("undo"))
+        return lock.set(kind.before);
+
+    lock.set(kind.after);
+    const auto results
+        = await(m_deployment->forceRelease({ { { lock.key, FamilyId::None, "web-1:11" } }, QStringLiteral("test") }));
+    VERIFY_RESULT(results);
+    m_releaseEntry = results->first().auditId;
+}
+
+RunningWrite WriteFaultsTest::send(const WriteKind& kind)
+{
+    if (kind.is("acquire"))
+        return running(m_deployment->acquire({ kind.key(), "web-1:11", 1h }));
+    if (kind.is("extend"))
+        return running(m_deployment->extend({ kind.key(), "web-1:11", 1h }));
+    if (kind.is("release"))
+        return running(m_deployment->release({ kind.key(), "web-1:11" }));
+    if (kind.is("undo"))
+        return running(m_deployment->restore({ m_releaseEntry, {} }));
+
+    const ForceReleaseTarget target { kind.key(), FamilyId::None, "web-1:11", false, kind.act, 600'000, "web-2:22" };
+    return running(m_deployment->forceRelease({ { target }, QStringLiteral("test") }));
+}
+
+void WriteFaultsTest::changedHolder()
+{
+    GroupFixture servers(1);
+    open(servers.server(0).spec());
+    for (const WriteKind& kind : writeKinds) {
+        const StoredLock lock { servers, 0, kind.key() };
+        prepare(kind, lock);
+        lock.set("web-3:33 forever");
+
+        COMPARE_WRITE(send(kind)(), "failure");
+        COMPARE_WRITE(lock.state(), "web-3:33 forever");
+    }
+}
+
+void WriteFaultsTest::lostReply()
+{
+    GroupFixture servers(1);
+    for (const WriteKind& kind : writeKinds) {
+        TcpProxy link(servers.server(0).socketPath());
+        open(link.spec());
+        const StoredLock lock { servers, 0, kind.key() };
+        prepare(kind, lock);
+
+        // The proxy holds each reply back for longer than one turn of this loop.
+        link.setDelay(100ms);
+        const RunningWrite write = send(kind);
+        for (const QDeadlineTimer limit(patienceMs); lock.state() != kind.after && !limit.hasExpired();) {
+            QCoreApplication::processEvents();
+            QTest::qSleep(5);
+        }
+        lock.set(kind.before); // a second attempt would change the lock again
+        link.cut();
+        link.setDelay(0ms);
+
+        COMPARE_WRITE(write(), "unknown");
+        COMPARE_WRITE(lock.state(), kind.before);
+    }
+}
+
+void WriteFaultsTest::redirect_data()
+{
+    QTest::addColumn<bool>("isMoved");
+    QTest::newRow("MOVED") << true;
+    QTest::newRow("ASK") << false;
+}
+
+void WriteFaultsTest::redirect()
+{
+    QFETCH(const bool, isMoved);
+    ClusterFixture cluster(2, false);
+    cluster.servers().runAll({ "CONFIG", "SET", "cluster-node-timeout", "15000" });
+    QVERIFY(cluster.waitUntilOk());
+    for (const WriteKind& kind : writeKinds) {
+        open(cluster.spec());
+        const int slot = clusterSlotOf(kind.key());
+        const int source = cluster.ownerOf(kind.key());
+        const StoredLock moved { cluster.servers(), 1 - source, kind.key() };
+        prepare(kind, { cluster.servers(), source, kind.key() });
+
+        cluster.beginMove(slot, source, moved.node);
+        cluster.moveKeys(slot, source, moved.node);
+        if (isMoved)
+            cluster.finishMove(slot, moved.node);
+
+        COMPARE_WRITE(send(kind)(), "success");
+        COMPARE_WRITE(moved.state(), kind.after);
+    }
+}
+
+void WriteFaultsTest::replacedMaster_data()
+{
+    QTest::addColumn<bool>("isLost");
+    QTest::newRow("lost") << true;
+    QTest::newRow("replicated") << false;
+}
+
+void WriteFaultsTest::replacedMaster()
+{
+    QFETCH(const bool, isLost);
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    const auto lockOn = [&](int node, const WriteKind& kind) {
+        return StoredLock { sentinels.servers(), node, kind.key() };
+    };
+    open(sentinels.spec());
+    for (const WriteKind& kind : writeKinds)
+        prepare(kind, lockOn(0, kind));
+
+    QVERIFY(beginFailover(sentinels, isLost));
+    QList<RunningWrite> writes;
+    for (const WriteKind& kind : writeKinds) {
+        writes += send(kind);
+        QTRY_COMPARE_WITH_TIMEOUT(lockOn(isLost ? 0 : 1, kind).state(), kind.after, patienceMs);
+    }
+    finishFailover(sentinels);
+
+    for (const WriteKind& kind : writeKinds) {
+        const QByteArray expected = isLost ? kind.afterFailover : "success";
+        COMPARE_WRITE(writes.takeFirst()(), expected);
+        COMPARE_WRITE(lockOn(1, kind).state(), expected == "success" ? kind.after : kind.before);
+        if (kind.is("undo"))
+            COMPARE_WRITE(send(kind)(), isLost ? "success" : "failure");
+    }
+}
+
+void WriteFaultsTest::anEndlessFailoverLeavesNoLock()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    QVERIFY(beginFailover(sentinels));
+    open(sentinels.spec(), 5s);
+
+    AcquireRequest request { "lock:a", {}, 1h };
+    request.audit = QStringLiteral("test");
+    const auto future = m_deployment->acquire(request);
+    QTRY_COMPARE_WITH_TIMEOUT(sentinels.servers().run(0, { "EXISTS", "lock:a" }).number, 1, patienceMs);
+    const QString token = QString::fromUtf8(sentinels.servers().run(0, { "GET", "lock:a" }).text);
+
+    const Result<AcquireGrant> grant = await(future);
+    QCOMPARE(verdictOf(grant), "unknown");
+    QVERIFY(grant.error().detail.contains(token));
+    QCOMPARE(sentinels.servers().run(0, { "EXISTS", "lock:a" }).number, 0);
+    QTRY_VERIFY_WITH_TIMEOUT(entries().value(0).error.contains(u"failover"), patienceMs);
+    QVERIFY(!entries().value(0).error.contains(token));
+}
+
+void WriteFaultsTest::aFailoverIsNoticedAfterTheWrite()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    GroupFixture& servers = sentinels.servers();
+    open(sentinels.spec());
+    servers.run(0, { "SET", "lock:released", "web-1:11" });
+    QVERIFY(beginFailover(sentinels));
+    servers.run(0, { "DEL", "lock:released" });
+    servers.run(0, { "SET", "lock:own", "web-2:22" });
+    const auto following = m_deployment->follow({ { { "lock:released", "web-1:11", {} } }, 80s, steadyNow() });
+
+    const auto extend = [this](const ExtendRequest& request) { return m_deployment->extend(request); };
+    OwnLease lease({ "lock:own", "web-2:22", 1h, 1h, steadyNow() + 1h }, false, extend, SystemClock::instance());
+    connect(m_deployment.get(), &Deployment::mastersChanged, &lease, &OwnLease::verify);
+    const QSignalSpy changes(&lease, &OwnLease::changed);
+    const QSignalSpy losses(&lease, &OwnLease::lost);
+    lease.setRenews(true);
+    QTRY_COMPARE_WITH_TIMEOUT(changes.size(), 2, patienceMs);
+    QVERIFY(!lease.renewalError());
+
+    finishFailover(sentinels);
+    QTRY_COMPARE_WITH_TIMEOUT(losses.size(), 1, patienceMs);
+    const auto next = await(following);
+    VERIFY_RESULT(next);
+    QVERIFY(next->first().metFailover);
+}
+
+void WriteFaultsTest::anUndoThatMayHaveArrivedIsNotRepeated()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    open(sentinels.spec());
+    const WriteKind& undo = *std::rbegin(writeKinds);
+    const StoredLock onMaster { sentinels.servers(), 0, undo.key() };
+    const StoredLock onReplica { sentinels.servers(), 1, undo.key() };
+    prepare(undo, onMaster);
+    QVERIFY(beginFailover(sentinels, false));
+
+    const RunningWrite write = send(undo);
+    QTRY_COMPARE_WITH_TIMEOUT(onReplica.state(), undo.after, patienceMs);
+    onMaster.set("free"); // the holder has finished
+    QTRY_COMPARE_WITH_TIMEOUT(onReplica.state(), "free", patienceMs);
+    finishFailover(sentinels);
+
+    QCOMPARE(write(), "unknown");
+    QCOMPARE(send(undo)(), "failure");
+    QCOMPARE(onReplica.state(), "free");
+}
+
+void WriteFaultsTest::aUselessSentinelFailsNoWrite()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    sentinels.ask(0, "ACL SETUSER default -sentinel|master");
+    sentinels.killSentinel(1);
+    TcpProxy silent(m_server->socketPath());
+    silent.setStalled(true);
+    ConnectionSpec spec = sentinels.spec();
+    spec.endpoints += silent.spec().endpoint();
+    open(spec);
+
+    const Result<AcquireGrant> grant = await(m_deployment->acquire({ "lock:a", {}, 1h }));
+    VERIFY_RESULT(grant);
+    constexpr auto withoutDrift = 1h - 36s;
+    QVERIFY(grant->validity < withoutDrift - 1s);
+
+    for (const WriteKind& kind : writeKinds) {
+        prepare(kind, { sentinels.servers(), 0, kind.key() });
+        COMPARE_WRITE(send(kind)(), "success");
+    }
+}
+
+QTEST_GUILESS_MAIN(WriteFaultsTest)
+#include "tst_writefaults.moc"

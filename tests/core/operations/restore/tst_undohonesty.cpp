@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/bytetext.h"
+#include "families/familyregistry.h"
+#include "operations/model/restorable.h"
+#include "support/await.h"
+#include "support/buildpaths.h"
+#include "support/clifixture.h"
+#include "support/deploymentfixture.h"
+#include "support/groupfixture.h"
+#include "support/testsupport.h"
+
+#include <QJsonArray>
+#include <QSqlDatabase>
+#include <QSqlQuery>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 60'000;
+
+/// Keeps an action between its reads and its write, because the audit entry comes between them.
+class AuditBlock {
+public:
+    explicit AuditBlock(const QString& file)
+    {
+        QSqlDatabase database = QSqlDatabase::addDatabase(u"QSQLITE"_s, u"block"_s);
+        database.setDatabaseName(file);
+        if (!database.open() || !QSqlQuery(database).exec(u"BEGIN IMMEDIATE"_s))
+            qFatal("cannot lock the audit log");
+    }
+    ~AuditBlock() { QSqlDatabase::removeDatabase(u"block"_s); }
+    Q_DISABLE_COPY_MOVE(AuditBlock)
+};
+
+} // namespace
+
+/// An undo writes only what its release has removed, and names the holders since then.
+class UndoHonestyTest : public QObject, protected DeploymentFixture {
+    Q_OBJECT
+private Q_SLOTS:
+    void init() { begin(); }
+    void cleanup() { m_deployment.reset(); }
+    void aLaterHolderIsNamed_data();
+    void aLaterHolderIsNamed();
+    void aRecordedHolderIsNamed();
+    void onlyTheRemovedValueIsOffered_data();
+    void onlyTheRemovedValueIsOffered();
+    void eachMasterGetsOnlyItsOwnValue();
+    void aRestoreWithoutQuorumIsRolledBack();
+    void librariesThatStopRenewingAreKnown();
+
+private:
+    void open(const QList<ConnectionSpec>& specs = {}, bool watches = false)
+    {
+        DeploymentOptions options;
+        options.specs = specs;
+        options.watchLocks = watches;
+        m_deployment = start(options);
+    }
+    auto startRelease(FamilyId family = FamilyId::None)
+    {
+        return m_deployment->forceRelease({ { { "lock:a", family, {}, true } }, u"test"_s });
+    }
+    qint64 release() { return await(startRelease()).value_or(QList<ForceReleaseResult>()).value(0).auditId; }
+    bool hasListed(const QByteArray& token)
+    {
+        const std::optional<LockDelta> delta = m_deployment->takeDelta();
+        return delta
+            && std::ranges::any_of(delta->changed, [&](const SharedLock& lock) { return lock->token == token; });
+    }
+
+    std::unique_ptr<LiveDeployment> m_deployment;
+};
+
+void UndoHonestyTest::aLaterHolderIsNamed_data()
+{
+    QTest::addColumn<QByteArray>("source");
+    for (const char* source : { "nobody", "next holder", "later action", "watch" })
+        QTest::newRow(source) << QByteArray(source);
+}
+
+void UndoHonestyTest::aLaterHolderIsNamed()
+{
+    QFETCH(const QByteArray, source);
+    ask({ "SET", "lock:a", "web-1:11", "EX", "600" });
+    open({}, source == "watch" || source == "nobody");
+    const qint64 entry = release();
+
+    if (source != "nobody")
+        ask({ "SET", "lock:a", "web-2:22", "EX", "600" });
+    if (source == "next holder")
+        VERIFY_RESULT(await(m_deployment->follow({ { { "lock:a", "web-1:11", {}, entry } }, 60s, steadyNow() })));
+    else if (source == "later action")
+        QVERIFY(release() > entry);
+    else if (source == "watch")
+        QVERIFY(QTest::qWaitFor([this] { return hasListed("web-2:22"); }, patienceMs));
+    ask({ "DEL", "lock:a" });
+
+    for (const bool isPlan : { true, false }) {
+        const Result<RestoreResult> result = await(m_deployment->restore({ entry, {}, false, isPlan }));
+        VERIFY_RESULT(result);
+        QCOMPARE(result->outcome, isPlan ? RestoreOutcome::Possible : RestoreOutcome::Restored);
+        QCOMPARE(result->hasLaterHolder, source != "nobody");
+        QCOMPARE(result->caution.contains(tokenFingerprint("web-2:22")), source != "nobody");
+    }
+}
+
+void UndoHonestyTest::aRecordedHolderIsNamed()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "MSET", "lock:a", "web-1:11", "lock:b", "web-1:11" });
+    const auto recorder = cli.startWithProgress({ u"record"_s });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    const CliResult released
+        = cli.run(u"force-release lock:a lock:b --any-token --yes --json --reason test"_s.split(u' '));
+    const QJsonArray results = released.json().value(u"results").toArray();
+    QCOMPARE(results.size(), 2);
+
+    cli.ask({ "SET", "lock:a", "web-2:22", "EX", "600" });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    cli.ask({ "DEL", "lock:a" });
+
+    for (const auto& result : results) {
+        const CliResult restored = cli.run({ u"restore"_s, QString::number(result[u"audit_id"].toInt()), u"--yes"_s });
+        QCOMPARE(restored.status, 0);
+        const bool wasHeld = result[u"key"].toString() == u"lock:a";
+        QVERIFY2(restored.out.contains("held by") == wasHeld && restored.out.contains("web-2") == wasHeld,
+            restored.out.constData());
+    }
+    recorder->terminate();
+    QVERIFY(recorder->waitForFinished(patienceMs));
+}
+
+void UndoHonestyTest::onlyTheRemovedValueIsOffered_data()
+{
+    QTest::addColumn<bool>("isHash");
+    QTest::newRow("string") << false;
+    QTest::newRow("Redisson hash") << true;
+}
+
+void UndoHonestyTest::onlyTheRemovedValueIsOffered()
+{
+    QFETCH(const bool, isHash);
+    const auto hold = [&](const QByteArray& thread) {
+        const QByteArray token = "8743c9c0-0795-4907-87fd-6c719a6b4586:" + thread;
+        ask({ "DEL", "lock:a" });
+        ask(isHash ? QByteArrayList { "HSET", "lock:a", token, "1" } : QByteArrayList { "SET", "lock:a", token });
+        ask({ "EXPIRE", "lock:a", "600" });
+    };
+    open();
+    QVERIFY(release() > 0); // creates the audit log
+    hold("1");
+
+    auto block = std::make_unique<AuditBlock>(m_auditFile);
+    const auto future = startRelease(isHash ? FamilyRegistry::instance().byName("redisson") : FamilyId::None);
+    QTRY_VERIFY_WITH_TIMEOUT(ask({ "INFO", "commandstats" }).contains("cmdstat_dump"), patienceMs);
+    hold("2");
+    block.reset();
+
+    const auto results = await(future);
+    VERIFY_RESULT(results);
+    QCOMPARE(results->first().outcome, ReleaseOutcome::Released);
+    QVERIFY(!results->first().canRestore);
+    const auto restored = await(m_deployment->restore({ results->first().auditId, {} }));
+    QVERIFY(!restored && restored.error().detail.contains(u"changed hands"));
+}
+
+void UndoHonestyTest::eachMasterGetsOnlyItsOwnValue()
+{
+    GroupFixture masters(5);
+    const QByteArrayList tokens { "web-2:22", "web-1:11", "web-1:11", "web-3:33" };
+    for (int i = 0; i < tokens.size(); ++i)
+        masters.run(i, { "SET", "lock:a", tokens.at(i), "EX", "600" });
+    open(masters.specs());
+
+    const auto restored = await(m_deployment->restore({ release(), {} }));
+    VERIFY_RESULT(restored);
+    QCOMPARE(restored->tokenFingerprint, tokenFingerprint("web-1:11"));
+    for (int i = 0; i < masters.serverCount(); ++i)
+        QCOMPARE(masters.run(i, { "EXISTS", "lock:a" }).number == 1, tokens.value(i) == "web-1:11");
+}
+
+void UndoHonestyTest::aRestoreWithoutQuorumIsRolledBack()
+{
+    GroupFixture masters(3);
+    masters.runAll({ "SET", "lock:a", "web-1:11", "EX", "600" });
+    open(masters.specs());
+    const qint64 entry = release();
+    masters.runAll({ "CONFIG", "RESETSTAT" });
+
+    auto block = std::make_unique<AuditBlock>(m_auditFile);
+    const auto future = m_deployment->restore({ entry, {} });
+    for (const int master : { 1, 2 }) {
+        QTRY_VERIFY_WITH_TIMEOUT(
+            masters.run(master, { "INFO", "commandstats" }).text.contains("cmdstat_exists"), patienceMs);
+        masters.run(master, { "SET", "lock:a", "web-2:22" });
+    }
+    block.reset();
+
+    const auto restored = await(future);
+    VERIFY_RESULT(restored);
+    QCOMPARE(restored->outcome, RestoreOutcome::KeyExists);
+    QVERIFY(masters.run(0, { "INFO", "commandstats" }).text.contains("cmdstat_restore"));
+    QCOMPARE(masters.run(0, { "EXISTS", "lock:a" }).number, 0);
+}
+
+void UndoHonestyTest::librariesThatStopRenewingAreKnown()
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    for (const char* name :
+        { "redisson", "spring-integration", "python-redis-lock", "distributedlock", "redis-semaphore" })
+        QVERIFY2(restoreCaution(registry.byName(name)).contains(u"stops renewing"), name);
+    QVERIFY(restoreCaution(registry.byName("redsync")).isEmpty());
+}
+
+QTEST_GUILESS_MAIN(UndoHonestyTest)
+#include "tst_undohonesty.moc"
