@@ -310,7 +310,8 @@ void RestoreTest::aQuorumGetsBackWhatItsHolderHad()
     const auto restored = await(deployment->restore({ released->auditId, {}, false, false }));
     VERIFY_RESULT(restored);
     QCOMPARE(restored->outcome, RestoreOutcome::Restored);
-    for (int master = 0; master < 3; ++master) {
+    QCOMPARE(masters.run(0, { "EXISTS", "lock:q" }).number, 0);
+    for (int master = 1; master < 3; ++master) {
         QCOMPARE(masters.run(master, { "GET", "lock:q" }).text, QByteArray("ours"));
         QVERIFY(masters.run(master, { "PTTL", "lock:q" }).number <= 20000);
     }
