@@ -153,7 +153,7 @@ void AlertFileParser::beginSection(const QString& line)
     const QString name = match.captured(2);
     const QString section = kind + QLatin1Char(' ') + name;
     if (const int earlier = m_seen.value(section); earlier > 0)
-        return fault(AlertText::tr("[%1] is already defined on line %2").arg(section).arg(earlier));
+        return fault(AlertText::tr("[%1] is already defined on line %2").arg(section, QString::number(earlier)));
     m_seen.insert(section, m_line);
     m_saysSomething = false;
     if (kind == QLatin1StringView("hook")) {
@@ -247,7 +247,7 @@ void AlertFileParser::readEntry(const ConfLine<QStringView>& line)
     // The quotes of a command belong to its words.
     const QString value = QString::fromUtf8(m_section == Section::Hook ? plain : withoutQuotes(plain)).trimmed();
     if (const int earlier = m_seen.value(key); earlier > 0)
-        return fault(AlertText::tr("'%1' is already set on line %2").arg(key).arg(earlier));
+        return fault(AlertText::tr("'%1' is already set on line %2").arg(key, QString::number(earlier)));
     m_seen.insert(key, m_line);
     if (value.isEmpty())
         return fault(AlertText::tr("'%1' has no value").arg(key));

@@ -288,9 +288,8 @@ void NoticeWriter::writeCause()
         m_troubles, [this](const NoticedTrouble& one) { return one.finding->rule == m_leading; });
     const QString who = isOne ? displayText(ofLeading->subject->key, longestNoticedKey)
                               : QLocale::c().toString(qulonglong(m_leadingCount));
-    QString what = AlertText::tr(isOne ? words.one : words.many).arg(who);
-    if (what.contains(QLatin1StringView("%2")))
-        what = what.arg(leading().name);
+    const QString format = AlertText::tr(isOne ? words.one : words.many);
+    QString what = format.contains(u"%2") ? format.arg(who, leading().name) : format.arg(who);
     if (m_notice.keyCount > m_leadingCount)
         what = AlertText::tr("%1; %n more locks are affected", nullptr, int(m_notice.keyCount - m_leadingCount))
                    .arg(what);

@@ -38,8 +38,7 @@ public:
     {
         return fail(ErrorKind::Timeout,
             ConnectionText::tr("the password command %1 did not finish within %2 s")
-                .arg(m_name)
-                .arg(double(timeout.count()) / 1000));
+                .arg(m_name, QString::number(double(timeout.count()) / 1000)));
     }
     /// Valid once the program has exited or has failed to start.
     [[nodiscard]] Result<Secret> password() const

@@ -305,7 +305,8 @@ QString incidentNote(const IncidentFacts& facts)
         line(NoteText::tr("Connection:"), markdownCode(facts.connectionName));
     if (facts.environment != Environment::Unspecified)
         line(NoteText::tr("Environment:"), QString(environmentName(facts.environment)));
-    line(NoteText::tr("Server:"), NoteText::tr("%1, database %2").arg(markdownCode(seen.node)).arg(seen.database));
+    line(NoteText::tr("Server:"),
+        NoteText::tr("%1, database %2").arg(markdownCode(seen.node), QString::number(seen.database)));
     note += cardNoteLines(facts);
     for (const NodeLook& node : seen.nodes)
         line(NoteText::tr("Master:"),

@@ -138,7 +138,7 @@ void AuditDetails::showEntry(const AuditEntry* entry, const NextHolders& names)
             own(fingerprints(*entry)), auditOutcomesText(*entry), own(shown(entry->error)), own(nodesText(*entry)),
             own(aftermathText(*entry, names)), shown(entry->reason), shown(entry->ticket),
             shown(entry->osUser + QLatin1Char('@') + entry->host), shown(entry->redisUser),
-            QStringLiteral("%1, db %2").arg(shown(entry->server)).arg(entry->database),
+            QStringLiteral("%1, db %2").arg(shown(entry->server), QString::number(entry->database)),
             environmentWord(environmentByName(entry->environment).value_or(Environment::Unspecified)),
             own(oldValueText(*entry)), own(relatedText(*entry)) }) {
         m_values[line]->setText(text);

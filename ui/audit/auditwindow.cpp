@@ -290,23 +290,14 @@ void AuditWindow::followNodes()
         reload();
 }
 
-void AuditWindow::showEntry(qint64 id)
-{
-    m_wantedId = id;
-    m_batch = 0;
-    m_text->clear();
-    m_typing->stop();
-    for (QComboBox* combo : { m_action, m_outcome, m_since }) {
-        const QSignalBlocker blocker(combo);
-        combo->setCurrentIndex(0);
-    }
-    applyFilters();
-}
+bool AuditWindow::hasSelectedEntry() const { return m_view->selectionModel()->hasSelection(); }
 
-void AuditWindow::restoreEntry(qint64 id)
+void AuditWindow::restoreSelected()
 {
-    m_restoreWanted = true;
-    showEntry(id);
+    if (m_restore->isEnabled())
+        openRestore();
+    else
+        m_message->showMessage(Tone::Info, m_restore->toolTip());
 }
 
 RestoreDialog* AuditWindow::restoreDialog() const { return m_restoreDialog; }
@@ -357,8 +348,6 @@ void AuditWindow::selectWanted()
     m_wantedId = 0;
     m_view->selectRow(row);
     m_view->scrollTo(m_model->index(row, 0));
-    if (std::exchange(m_restoreWanted, false) && m_restore->isEnabled())
-        openRestore();
 }
 
 void AuditWindow::updateState()
@@ -426,8 +415,7 @@ void AuditWindow::showVerdict(const Result<AuditVerdict>& verdict)
                             : tr("The hash chain is broken."),
         tr("Problem: %1. The preceding %2 rows are intact. Preserve the file and find out who had access to it.",
             nullptr, pluralCount(verdict->rows))
-            .arg(verdict->fault)
-            .arg(verdict->rows));
+            .arg(verdict->fault, QString::number(verdict->rows)));
 }
 
 void AuditWindow::chooseExport()

@@ -49,6 +49,7 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     , m_strip(new EnvironmentStrip(this))
     , m_message(new MessageStrip(this))
     , m_elsewhere(new QCheckBox(this))
+    , m_despiteLaterHolder(new QCheckBox(tr("Restore &although the lock has had another holder"), this))
     , m_reason(new QLineEdit(this))
     , m_missing(new QLabel(this))
     , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("Re&store"), this))
@@ -57,6 +58,7 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     build(entry);
     connect(m_reason, &QLineEdit::textChanged, this, &RestoreDialog::updateButtons);
     connect(m_elsewhere, &QCheckBox::toggled, this, &RestoreDialog::look);
+    connect(m_despiteLaterHolder, &QCheckBox::toggled, this, &RestoreDialog::updateButtons);
     connect(m_restore, &QPushButton::clicked, this, &RestoreDialog::restore);
     connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_deployment, &Deployment::writeAccessChanged, this, &RestoreDialog::updateButtons);
@@ -77,6 +79,8 @@ void RestoreDialog::build(const AuditEntry& entry)
     m_reason->setText(undoReason(entry.reason));
     m_reason->selectAll();
     m_elsewhere->hide();
+    m_despiteLaterHolder->setObjectName(QStringLiteral("despiteLaterHolder"));
+    m_despiteLaterHolder->hide();
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);
     auto* form = new QFormLayout;
@@ -89,10 +93,12 @@ void RestoreDialog::build(const AuditEntry& entry)
                 .arg(wallTimeText(entry.atMs), displayText(entry.osUser.toUtf8()), displayText(entry.reason.toUtf8())),
             this));
     form->addRow(tr("Server:"),
-        textLabel(QStringLiteral("%1, db %2").arg(displayText(entry.server.toUtf8())).arg(entry.database), this));
+        textLabel(QStringLiteral("%1, db %2").arg(displayText(entry.server.toUtf8()), QString::number(entry.database)),
+            this));
     form->addRow(tr("&Reason (required):"), m_reason);
     auto* buttons = addParts(new QHBoxLayout, { { m_missing, 1 }, m_restore, m_close });
-    addParts(new QVBoxLayout(this), { m_strip, explanation, form, m_message, m_elsewhere, boxStretch(), buttons });
+    addParts(new QVBoxLayout(this),
+        { m_strip, explanation, form, m_message, m_elsewhere, m_despiteLaterHolder, boxStretch(), buttons });
     m_reason->setFocus();
 }
 
@@ -130,6 +136,8 @@ void RestoreDialog::showPlan(const Result<RestoreResult>& plan)
             m_possible && plan->caution.isEmpty() ? Tone::Info : Tone::Warning, restoreOutcomeText(*plan));
     if (!plan && plan.error().kind == ErrorKind::Usage && m_elsewhere->isHidden())
         offerElsewhere();
+    m_despiteLaterHolder->setVisible(m_possible && plan->hasLaterHolder);
+    growWindow(*this);
     updateButtons();
 }
 
@@ -142,8 +150,7 @@ void RestoreDialog::offerElsewhere()
         if (!plan || plan->outcome != RestoreOutcome::Possible)
             return;
         m_elsewhere->setText(tr("Restore on &this server anyway: %1, db %2")
-                                 .arg(displayText(plan->server.toUtf8()))
-                                 .arg(plan->database));
+                                 .arg(displayText(plan->server.toUtf8()), QString::number(plan->database)));
         m_elsewhere->show();
         growWindow(*this);
     });
@@ -196,11 +203,13 @@ void RestoreDialog::updateButtons()
 {
     const bool refused = !m_deployment || m_deployment->isReadOnly();
     const bool reasoned = !m_reason->text().trimmed().isEmpty();
+    const bool isAccepted = m_despiteLaterHolder->isHidden() || m_despiteLaterHolder->isChecked();
     // While it only looks, the operator may type: taking the focus away would leave it on a button.
     m_reason->setEnabled(!m_finished && !(m_busy && m_possible));
     m_elsewhere->setEnabled(!m_busy && !m_finished);
+    m_despiteLaterHolder->setEnabled(!m_busy && !m_finished);
     m_restore->setVisible(!m_finished);
-    m_restore->setEnabled(!m_busy && !m_finished && m_possible && !refused && reasoned);
+    m_restore->setEnabled(!m_busy && !m_finished && m_possible && !refused && reasoned && isAccepted);
     QString missing;
     if (m_busy)
         missing = tr("Waiting for the server's reply");

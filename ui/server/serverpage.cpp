@@ -286,7 +286,7 @@ void ServerPage::refresh()
         nodes.append(node.name);
     const QString address = nodes.isEmpty() ? unknownFigure() : nodes.join(QStringLiteral(", "));
     m_title->setText(m_session.deployment() ? m_session.serverTitle() : tr("Not connected"));
-    set(Address, tr("%1, db %2").arg(address).arg(status.database));
+    set(Address, tr("%1, db %2").arg(address, QString::number(status.database)));
     set(Name, serverNameText(status, m_report));
     set(Role, serverRoleText(status, m_report));
     set(Policy, m_report ? memoryPolicyText(*m_report) : unknownFigure());

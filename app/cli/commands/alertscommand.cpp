@@ -170,8 +170,8 @@ Result<int> AlertsCommand::checkRules(Session& session) const
         return faultyRulesStatus;
     const auto on = std::count_if(
         contents->rules.begin(), contents->rules.end(), [](const AlertRule& rule) { return rule.isOn; });
-    session.note(
-        Cli::tr("%1 has no errors (enabled rules: %2, hooks: %3)").arg(path).arg(on).arg(contents->hooks.size()));
+    session.note(Cli::tr("%1 has no errors (enabled rules: %2, hooks: %3)")
+                     .arg(path, QString::number(on), QString::number(contents->hooks.size())));
     return 0;
 }
 

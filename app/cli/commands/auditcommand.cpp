@@ -89,8 +89,7 @@ QString verdictText(const AuditVerdict& verdict, const QString& file)
 {
     if (!verdict.whole)
         return Cli::tr("BROKEN: %1 (%2); the preceding %3 rows are intact", nullptr, pluralCount(verdict.rows))
-            .arg(verdict.fault, file)
-            .arg(verdict.rows);
+            .arg(verdict.fault, file, QString::number(verdict.rows));
     return Cli::tr("whole: %1 in %2 (file %3); last hash %4")
         .arg(Cli::tr("%1 entries", nullptr, pluralCount(verdict.entries)).arg(verdict.entries))
         .arg(Cli::tr("%1 rows", nullptr, pluralCount(verdict.rows)).arg(verdict.rows))

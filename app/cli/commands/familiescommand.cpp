@@ -259,7 +259,7 @@ Result<int> FamiliesCommand::markKey(Session& session) const
             invocation().json ? QByteArray() : QByteArray(groupDeclaration(*m_markedKey, role).toUtf8() + '\n'));
         return 0;
     }
-    session.note(Cli::tr(text).arg(displayText(*m_markedKey)).arg(database).arg(server));
+    session.note(Cli::tr(text).arg(displayText(*m_markedKey), QString::number(database), server));
     return 0;
 }
 
@@ -299,8 +299,7 @@ Result<int> FamiliesCommand::run(Session& session)
     } else if (overview->doubts.isEmpty() && (!m_checkFile.isEmpty() || m_preview)) {
         session.note(Cli::tr(
             "%1: %2 families declared, no errors", nullptr, pluralCount(overview->registry->declaredIds().size()))
-                         .arg(overview->file)
-                         .arg(overview->registry->declaredIds().size()));
+                         .arg(overview->file, QString::number(overview->registry->declaredIds().size())));
         if (const size_t groups = overview->registry->groups().size(); groups > 0)
             session.note(Cli::tr("lock groups declared: %1").arg(groups));
     }

@@ -219,8 +219,7 @@ void Watch::followFamilies()
             m_session.complain(fault);
         m_session.note(file.isGood()
                 ? Cli::tr("%1 was reloaded: %2 lock families declared", nullptr, pluralCount(file.families()))
-                      .arg(file.path())
-                      .arg(file.families())
+                      .arg(file.path(), QString::number(file.families()))
                 : Cli::tr("%1 has errors: the previously loaded lock families remain in use").arg(file.path()));
     });
     file.follow();
@@ -491,6 +490,8 @@ public:
         invocation().remarks += filterRemarks(choice.typedFilter);
         if (m_wishes.printsActions && !m_wishes.recording.isEmpty())
             return usage(Cli::tr("--actions cannot be used with --in. Use history --actions instead"));
+        if (!m_wishes.snapshotFile.isEmpty() && !m_wishes.recording.isEmpty())
+            return usage(Cli::tr("--snapshot-at-end cannot be used with --in. Use list --at instead"));
         return invocation().json && (choice.sort || !choice.columns.empty())
             ? usage(Cli::tr("--sort and --columns cannot be used with --json, which prints events instead of a table"))
             : Status();

@@ -130,6 +130,12 @@ int ownStream(const struct stat& file)
 
 } // namespace
 
+bool isOwnStream(const QString& path)
+{
+    struct stat found { };
+    return ::stat(QFile::encodeName(path).constData(), &found) == 0 && ownStream(found) >= 0;
+}
+
 SaveFile::SaveFile(const QString& path)
     : m_path(path)
 {
@@ -307,7 +313,8 @@ Status FileLock::take(std::chrono::milliseconds patience)
                 m_path + QStringLiteral(": ") + SavingText::tr("the file is locked by another program"));
         return fail(ErrorKind::Storage,
             m_path + QStringLiteral(": ")
-                + SavingText::tr("the file is locked by %1 (process %2 on %3)").arg(program).arg(process).arg(host));
+                + SavingText::tr("the file is locked by %1 (process %2 on %3)")
+                      .arg(program, QString::number(process), host));
     }
     // A lock needs place on the disk, too.
     if (const Status possible = canSaveFile(m_path); !possible)

@@ -52,10 +52,8 @@ private:
         const qint64 failing = infoNumber(info, "cluster_slots_fail", 0) + infoNumber(info, "cluster_slots_pfail", 0);
         const QString evidence
             = DoctorText::tr("cluster_state is %1; %2 of %3 slots are assigned, with %4 on failing nodes")
-                  .arg(serverText(state))
-                  .arg(assigned)
-                  .arg(clusterSlotCount)
-                  .arg(failing);
+                  .arg(serverText(state), QString::number(assigned), QString::number(clusterSlotCount),
+                      QString::number(failing));
         if (state == "ok" && assigned == clusterSlotCount && failing == 0) {
             findings.add(Severity::Ok, DoctorText::tr("The cluster serves all slots"), evidence);
             return;

@@ -62,8 +62,8 @@ private:
                 continue; // the cluster's check has it
             findings.addTrouble(Severity::Serious, trouble,
                 DoctorText::tr("role is %1 and master_link_status is %2; the last contact with the master was %3 s ago")
-                    .arg(serverText(node.info("role")), serverText(node.info("master_link_status")))
-                    .arg(node.infoNumber("master_last_io_seconds_ago")),
+                    .arg(serverText(node.info("role")), serverText(node.info("master_link_status")),
+                        QString::number(node.infoNumber("master_last_io_seconds_ago"))),
                 DoctorText::tr("Locks cannot be acquired on a replica. A replica lags behind its master and relies on "
                                "the master to expire locks."));
         }
@@ -155,11 +155,11 @@ private:
         QStringList late;
         for (const Replica& replica : replicas) {
             if (replica.isLate())
-                late.append(DoctorText::tr("%1: %2, replication lag %3 s, %4 behind the master")
-                                .arg(replica.address,
-                                    replica.isOnline ? DoctorText::tr("online") : DoctorText::tr("not online"))
-                                .arg(replica.lagSeconds)
-                                .arg(sizeText(std::max<qint64>(0, replica.lagBytes))));
+                late.append(
+                    DoctorText::tr("%1: %2, replication lag %3 s, %4 behind the master")
+                        .arg(replica.address,
+                            replica.isOnline ? DoctorText::tr("online") : DoctorText::tr("not online"),
+                            QString::number(replica.lagSeconds), sizeText(std::max<qint64>(0, replica.lagBytes))));
         }
         if (late.isEmpty())
             return;

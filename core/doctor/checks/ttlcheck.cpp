@@ -48,7 +48,8 @@ public:
             locks += proposal.count;
             endless += proposal.noTtl;
             if (proposal.noTtl > 0 && patterns.size() < mostPatterns)
-                patterns.append(QStringLiteral("%1 (%2)").arg(displayText(proposal.match, 60)).arg(proposal.noTtl));
+                patterns.append(
+                    QStringLiteral("%1 (%2)").arg(displayText(proposal.match, 60), QString::number(proposal.noTtl)));
         }
         // A lock need not belong to any proposed pattern.
         quint64 counted = 0;

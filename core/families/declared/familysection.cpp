@@ -173,7 +173,7 @@ FamilySection::FamilySection(Kind kind, const QByteArray& name, int line, QStrin
 
 QByteArray FamilySection::ruleOf(const char* text, int line) const
 {
-    return FamilyFileText::tr(text).arg(m_fileName).arg(line).toUtf8();
+    return FamilyFileText::tr(text).arg(m_fileName, QString::number(line)).toUtf8();
 }
 
 void FamilySection::addFault(int line, const QString& message) { m_faults.append({ line, message }); }

@@ -57,14 +57,11 @@ SafetySettings SafetySettings::read(const QString& file)
             limit = std::min(limit.value_or(*said), *said);
         else if (isLimit)
             safety.faults += SafetyText::tr("%1:%2: maximum-locks-per-act must be a number, 1 or greater")
-                                 .arg(path)
-                                 .arg(entry.line);
+                                 .arg(path, QString::number(entry.line));
         else if (entry.name.startsWith(QLatin1StringView("safety/"), Qt::CaseInsensitive)
             || closestWord(names, QStringView(key)) != names.end())
             safety.faults += SafetyText::tr("%1:%2: unknown limit '%3' (expected maximum-locks-per-act)")
-                                 .arg(path)
-                                 .arg(entry.line)
-                                 .arg(key.left(40));
+                                 .arg(path, QString::number(entry.line), key.left(40));
     }
     safety.maximumLocksPerAct = safety.faults.isEmpty() ? limit.value_or(safety.maximumLocksPerAct) : 1;
     safety.isLimitSet = limit || !safety.faults.isEmpty();

@@ -130,8 +130,7 @@ void RestoreTask::onCompared(bool isOurs)
             RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (its run_id "
                             "and replication ID have changed), so the lock may never have existed there. To restore "
                             "the lock anyway, allow restoring on another server (--on-other-server)")
-                .arg(entry.server)
-                .arg(entry.id)));
+                .arg(entry.server, QString::number(entry.id))));
     const Error mismatch = makeError(ErrorKind::Usage,
         RestoreText::tr("entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the "
                         "original server, or use --on-other-server to restore the lock here")

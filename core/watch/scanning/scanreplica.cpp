@@ -94,8 +94,7 @@ void ScanReplica::readMaster(const Result<ReplyView>& reply)
             m_candidates.append(replica);
         else if (replica.online)
             why = tr("%1 has not responded to its master for %2 s")
-                      .arg(replica.endpoint.text())
-                      .arg(replica.lagSeconds);
+                      .arg(replica.endpoint.text(), QString::number(replica.lagSeconds));
     }
     // Who has served already goes on; of others the one that is least behind.
     const auto isOurs = [this](const ReplicationFacts::Replica& replica) {
@@ -277,7 +276,8 @@ void ScanReplica::compareWith(const ReplicationFacts& master)
         if (const QString fault = faultOf(replica); !fault.isEmpty())
             reject(fault);
         else if (m_source.lagSeconds.value_or(0) > m_limits.lagSeconds)
-            reject(tr("%1 has not responded to its master for %2 s").arg(name()).arg(*m_source.lagSeconds));
+            reject(
+                tr("%1 has not responded to its master for %2 s").arg(name(), QString::number(*m_source.lagSeconds)));
         else if (m_source != before)
             Q_EMIT changed();
     };

@@ -278,6 +278,7 @@ private Q_SLOTS:
     void aRestartWhilePollingIsHiddenResolvesNothing();
     void aRefusedListOrCountResolvesNothing();
     void stormOfOneHolderIsOneNotice();
+    void aKeyIsNoFormat();
     void conditionWithTimeIsPendingFirst();
     void shortTroubleIsNotTold();
     void lostLinkResolvesNothing();
@@ -570,6 +571,15 @@ void TestAlertJudge::stormOfOneHolderIsOneNotice()
     QCOMPARE(notice.mend.count(u"orders:"), notice.locks.size());
     QVERIFY2(notice.diagnose.startsWith(u"lockscope-cli diagnose") && !notice.diagnose.contains(u"orders:"),
         qPrintable(notice.diagnose));
+}
+
+void TestAlertJudge::aKeyIsNoFormat()
+{
+    AlertRule rule = ruleOf("orders:*");
+    rule.wait = 1s;
+    ToldWatch watch({ rule });
+    watch.change(watch.lock("orders:a%2Fb%20c%1"));
+    QCOMPARE(watch.wait(1min).value(0).cause, QStringLiteral("worker-7: orders:a%2Fb%20c%1 matches the rule mine"));
 }
 
 void TestAlertJudge::conditionWithTimeIsPendingFirst()
