@@ -92,6 +92,9 @@ QString errorMessage(const Error& error)
 {
     const Diagnosis diagnosis = diagnose(error);
     QString text = diagnosis.what.isEmpty() ? errorTitle(error.kind) : diagnosis.what;
+    // Lockscope's own type check has the kind and the exit code of the server's error, but no endpoint.
+    if (error.serverCode == "WRONGTYPE" && error.endpoint.isEmpty())
+        text = translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "unexpected key type"));
     if (!error.endpoint.isEmpty())
         text += QStringLiteral(" [") + error.endpoint + QLatin1Char(']');
     if (!error.detail.isEmpty())

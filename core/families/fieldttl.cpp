@@ -16,6 +16,7 @@ bool isLockHash(const QByteArray& key, const StructureReading& hash)
     sample.type = KeyType::Hash;
     sample.elements = hash.elements;
     sample.size = hash.size;
+    sample.ttlMs = hash.ttlMs;
     return !sample.elements.empty() && FamilyRegistry::instance().recognise(sample).id != FamilyId::None;
 }
 
@@ -24,7 +25,16 @@ bool isLockHash(const QByteArray& key, const StructureReading& hash)
 void readFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
     UniqueFunction<void(StructureReading)> handler)
 {
-    if (connection.hasRefused("HPTTL") || !isLockHash(key, hash)) {
+    if (connection.hasRefused("HPTTL") || !isLockHash(key, hash))
+        handler(std::move(hash));
+    else
+        readLockFieldTtls(connection, key, std::move(hash), asking, std::move(handler));
+}
+
+void readLockFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
+    UniqueFunction<void(StructureReading)> handler)
+{
+    if (connection.hasRefused("HPTTL") || hash.elements.empty()) {
         handler(std::move(hash));
         return;
     }
@@ -56,9 +66,11 @@ void applyFieldTtls(const LockFamily& family, const KeySample& sample, LockReadi
     if (std::none_of(sample.elements.begin(), sample.elements.end(), expires))
         return;
     for (LockHolder& holder : reading.holders) {
-        const QByteArray name = family.holderStorage(holder.token).names.value(0, holder.token);
-        const auto field = std::find_if(sample.elements.begin(), sample.elements.end(),
-            [&name](const KeyElement& element) { return element.name == name; });
+        // A holder that owns the whole hash has its token in the value of a field.
+        const QByteArrayList names = family.holderStorage(holder.token).names;
+        const auto field = std::find_if(sample.elements.begin(), sample.elements.end(), [&](const KeyElement& element) {
+            return names.isEmpty() ? element.value == holder.token : element.name == names.first();
+        });
         if (field != sample.elements.end() && expires(*field) && (holder.ttlMs < 0 || field->ttlMs < holder.ttlMs))
             holder.ttlMs = field->ttlMs;
     }

@@ -13,6 +13,9 @@ namespace lockscope {
 /// function returns. `asking`: as in readStructure().
 void readFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
     UniqueFunction<void(StructureReading)> handler);
+/// The same for fields that are known to belong to a lock.
+void readLockFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
+    UniqueFunction<void(StructureReading)> handler);
 
 /// Gives each holder the TTL of its field, if that ends before the holder's own deadline.
 void applyFieldTtls(const LockFamily& family, const KeySample& sample, LockReading& reading);

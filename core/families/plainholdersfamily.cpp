@@ -2,6 +2,7 @@
 #include "families/declared/declaredfamily.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownerfield.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
@@ -123,6 +124,12 @@ public:
     [[nodiscard]] QLatin1StringView name() const override { return QLatin1StringView(m_name); }
     [[nodiscard]] std::optional<KeyType> keyType() const override { return m_type; }
     [[nodiscard]] bool hasAuxiliaries() const override { return false; }
+    [[nodiscard]] bool isPlainCollection() const override { return true; }
+    [[nodiscard]] bool hasOwnerFields() const override { return m_type == KeyType::Hash; }
+    [[nodiscard]] OwnerFieldsByToken ownerFields(const KeySample& sample) const override
+    {
+        return hasOwnerFields() ? ownersInValues(sample) : OwnerFieldsByToken();
+    }
     [[nodiscard]] FamilyFacts facts() const override
     {
         return { "Custom shared locks and semaphores", m_keys, "any; its format may show host, process or time",
@@ -165,7 +172,7 @@ public:
         LockReading reading;
         const bool isSingle = m_type == KeyType::Hash && sample.size == 1;
         reading.mode = isSingle ? LockMode::Exclusive : m_type == KeyType::Set ? LockMode::Read : LockMode::Semaphore;
-        if (lockWordIn(sample.key) == LockWord::Semaphore)
+        if (sample.isMarked || lockWordIn(sample.key) == LockWord::Semaphore)
             reading.mode = LockMode::Semaphore;
         for (const KeyElement& element : sample.elements) {
             // A past score is either the time of acquisition or a missed deadline, so the member stays listed.

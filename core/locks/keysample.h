@@ -35,6 +35,7 @@ struct KeySample {
     bool renewed = false; ///< this holder's lease was seen to be prolonged
     /// Whether the key is there that says what this one is (FamilyRegistry::tellingKey()); no value: nobody has asked.
     std::optional<bool> hasTellingKey {};
+    bool isMarked = false; ///< FamilyRegistry::recogniseMarked() has matched this set or sorted set
 };
 /// Longer values are no tokens: they are shown without one and only released by --any-token.
 inline constexpr qsizetype maximumTokenBytes = 1024;

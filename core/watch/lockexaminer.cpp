@@ -93,6 +93,21 @@ void LockExaminer::examineMarked(LockLook& look) const
     look.deadline = leaseEndOf(look.reading, leaseTimes(sample.ttlMs, look.lock.holders));
 }
 
+bool LockExaminer::examineMembers(LockLook& look) const
+{
+    KeySample sample = look.reading.sample;
+    const std::optional<FamilyMatch> match
+        = m_registry->recogniseMarked(sample, m_registry->recognise(sample, m_served));
+    if (!match)
+        return false;
+
+    sample.isMarked = true;
+    look.match = *match;
+    look.lock = m_registry->read(match->id, sample);
+    look.deadline = leaseEndOf(look.reading, leaseTimes(sample.ttlMs, look.lock.holders));
+    return true;
+}
+
 bool LockExaminer::examine(LockLook& look, const LockRecord* known) const
 {
     if (!known || !isStill(look, *known)) {

@@ -45,6 +45,9 @@ public:
     [[nodiscard]] bool examine(LockLook& look, const LockRecord* known) const;
     /// Completes a look at a key that is a lock because somebody said so, whatever it holds.
     void examineMarked(LockLook& look) const;
+    /// Completes a look at a key that the operator has marked, with its members as the holders. Returns false and
+    /// changes nothing unless FamilyRegistry::recogniseMarked() matches.
+    [[nodiscard]] bool examineMembers(LockLook& look) const;
     /// `known`: its habits count as evidence.
     [[nodiscard]] FamilyMatch recognise(const KeyReading& reading, const LockRecord* known) const;
     /// The same for a key that is not known, and also if it lacks only a TTL.

@@ -406,7 +406,10 @@ void TargetCard::showLook()
 void TargetCard::showChange()
 {
     QString newHolder = tokenText(m_candidate.found.token, maximumCardToken);
-    if (const QString owner = ownerText(m_candidate.found.owner); !owner.isEmpty())
+    const QList<OwnerField> fields = m_candidate.found.ownerFields.value(m_candidate.seen.token);
+    if (fields.size() == 1 && fields.first().name == m_candidate.seen.token)
+        newHolder = tokenText(fields.first().value, maximumCardToken); // the token is only the name of the field
+    else if (const QString owner = ownerText(m_candidate.found.owner); !owner.isEmpty())
         newHolder += QStringLiteral(" (") + owner + QLatin1Char(')');
     m_badge->setState(Tone::Warning, QStringLiteral("warning"), tr("Holder changed"));
     if (isWithoutHold(m_candidate.seen) && !m_anyToken) {

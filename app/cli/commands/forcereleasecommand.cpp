@@ -14,6 +14,7 @@
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
+#include "deployment/followedaddress.h"
 #include "deployment/lockrelease.h"
 #include "deployment/restorebatch.h"
 #include "memory/markfile.h"
@@ -61,6 +62,18 @@ Status lookAtLocks(Session& session, LockRelease& release)
     }
     if (!awaitRelease(session, release, [&] { return release.review().allLooked(); }))
         return fail(ErrorKind::Cancelled);
+    return {};
+}
+
+/// Of several keys, one that cannot be read is only reported. If the address leads to a cluster or a Sentinel's master,
+/// however, the command must fail before it writes, so that it is repeated there.
+Status checkReads(const ReleaseReview& review, const Invocation& invocation)
+{
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const std::optional<Error>& error = review.at(i).error;
+        if (error && (invocation.arguments.size() == 1 || followedAddress(invocation.deployment.specs, *error)))
+            return fail(*error);
+    }
     return {};
 }
 
@@ -184,7 +197,7 @@ void useListedLocks(Session& session, ReleaseReview& review, const LockSnapshot&
     QList<FamilyId> assessed;
     for (qsizetype i = 0; i < review.count(); ++i) {
         const LockRecord lock = review.at(i).seen;
-        if (!review.isGuarded(i))
+        if (!review.needsRead(i))
             review.setLook(i, inspectionOf(lock, snapshot.status, snapshot.takenAt));
         if (assessed.contains(lock.family))
             continue;
@@ -242,7 +255,7 @@ private:
     [[nodiscard]] Result<int> showPlan(Session& session, const Selection& selection) const;
     void send(Session& session, LockRelease& release) const;
     [[nodiscard]] int conclude(Session& session, const Selection& selection) const;
-    void writeReport(Session& session, const QList<ForceReleaseResult>& results) const;
+    [[nodiscard]] bool writeReport(Session& session, const QList<ForceReleaseResult>& results) const;
 
     std::optional<LockFilter> m_filter;
     QString m_typedFilter;
@@ -444,14 +457,14 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
     named.release = releaseOf(session, std::move(unread));
     if (const Status looked = lookAtLocks(session, *named.release); !looked)
         return fail(looked.error());
-    if (const ReleaseCandidate& first = named.release->review().at(0); first.error && keys.size() == 1)
-        return fail(*first.error);
+    if (const Status read = checkReads(named.release->review(), invocation()); !read)
+        return fail(read.error());
     named.release->decide([server = MarkFile::serverName(invocation().deployment.specs)](ReleaseReview& review) {
         for (qsizetype i = 0; i < review.count(); ++i) {
             const ReleaseCandidate lock = review.at(i);
             if (lock.isTokenGiven)
                 review.expect(i, heldTokenMeant(lock.found, lock.seen.token));
-            else if (lock.found.holders.size() > 1)
+            else if (lock.found.holders.size() > 1 && !lock.found.isMarkedCollection)
                 review.choose(i, holderTokens(lock.found.holders));
             if (const std::optional<KeyMark> mark = MarkFile().markOf(server, lock.found))
                 review.setMark(i, *mark);
@@ -520,10 +533,11 @@ void ForceReleaseCommand::send(Session& session, LockRelease& release) const
 }
 
 /// What was done is done: a report that fails now is said, and leaves the status to the act.
-void ForceReleaseCommand::writeReport(Session& session, const QList<ForceReleaseResult>& results) const
+/// Returns false if the requested report was not saved.
+bool ForceReleaseCommand::writeReport(Session& session, const QList<ForceReleaseResult>& results) const
 {
     if (m_reportFile.isEmpty())
-        return;
+        return true;
     const ForceReleaseRequest request { {}, invocation().reason, m_ticket };
     const bool isJson = m_reportFile.endsWith(QLatin1StringView(".json"));
     const Status written = saveFile(
@@ -531,6 +545,7 @@ void ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
     if (!written)
         session.complain(Cli::tr("the actions above were completed, but the report was not saved: %1")
                              .arg(errorMessage(written.error())));
+    return written.has_value();
 }
 
 int ForceReleaseCommand::conclude(Session& session, const Selection& selection) const
@@ -540,12 +555,12 @@ int ForceReleaseCommand::conclude(Session& session, const Selection& selection) 
         invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
     if (restorableLocks(results).size() > 1 && !invocation().json)
         session.note(Cli::tr("to undo the whole batch, add --batch to one of these commands"));
-    writeReport(session, results);
+    const bool isReported = writeReport(session, results);
     // With --yes, the release has not waited for the search.
     if (!asks() && selection.release->review().finished())
         noteCounters(session, *selection.release);
     noteMissingKeys(session, selection.release->review());
-    return session.exitStatus(statusOf(results, selection.holds));
+    return session.exitStatus(isReported ? statusOf(results, selection.holds) : exitStatus(ErrorKind::Storage));
 }
 
 Status ForceReleaseCommand::checkWritable() const
@@ -583,6 +598,8 @@ Result<int> ForceReleaseCommand::showPlan(Session& session, const Selection& sel
             session.writeLine(counters.text);
     }
     noteMissingKeys(session, review);
+    if (!m_reportFile.isEmpty())
+        session.complain(Cli::tr("a dry run does not write the report %1").arg(m_reportFile));
     // A dry run is allowed where writes are not, so it has to mention this refusal itself.
     if (const Status writable = checkWritable(); !writable)
         session.note(Cli::tr("without --dry-run, this command would be refused: %1").arg(errorNote(writable.error())));

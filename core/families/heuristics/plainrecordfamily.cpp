@@ -2,6 +2,7 @@
 #include "base/text/letters.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownerfield.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namewords.h"
 
@@ -29,6 +30,8 @@ constexpr QByteArrayView recordDetailFields
     = " acquired acquiredat acquiretime at count created createdat deadline depth expire expireat expires expiresat "
       "expiry heartbeat host hostname lease locked lockedat locktime mode reason renewedat since startedat thread "
       "threadid time timeout timestamp ts ttl until updatedat ";
+/// The details that name the owner. A process ID, for example, identifies a holder only together with its host.
+constexpr QByteArrayView recordOwnerDetailFields = " host hostname thread threadid ";
 constexpr QByteArrayView recordRetryFields = " attempts attemptsmade failures maxattempts ";
 
 // ARGV[3] and ARGV[4] are the two lists. The key is deleted only if it contains nothing but the lock.
@@ -145,6 +148,20 @@ public:
             reading.holders.push_back({ holder->value, holder->ttlMs, 1, LockMode::Exclusive });
         reading.held = !reading.holders.empty();
         return reading;
+    }
+
+    [[nodiscard]] bool hasOwnerFields() const override { return true; }
+    [[nodiscard]] OwnerFieldsByToken ownerFields(const KeySample& sample) const override
+    {
+        const KeyElement* holder = holderFieldOf(sample);
+        OwnerFieldsByToken owners;
+        for (const KeyElement& field : sample.elements) {
+            const QByteArray word = listedFormOf(field.name);
+            const bool namesOwner = recordHolderFields.contains(word) || recordOwnerDetailFields.contains(word);
+            if (holder && &field != holder && namesOwner)
+                owners[holder->value].append(exactOwnerField(field));
+        }
+        return owners;
     }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArrayList>
+#include <QHash>
 
 namespace lockscope {
 
@@ -19,5 +20,14 @@ struct HolderStorage {
     QByteArray numberedPrefix {}; ///< Limited: elements named with this prefix and a number belong to the holder, too
     QByteArray blocker {}; ///< Independent: the element that marks the lock as exclusively held; empty if there is none
 };
+
+/// A hash field whose value identifies a hold together with the token, as in `HSETNX locks RESOURCE OWNER`.
+struct OwnerField {
+    QByteArray name;
+    QByteArray value {}; ///< as it was read; confidential like a token
+    /// `value`, split at the numbers that change during a hold. Empty if the field did not exist.
+    QByteArrayList fixedParts {};
+};
+using OwnerFieldsByToken = QHash<QByteArray, QList<OwnerField>>;
 
 } // namespace lockscope

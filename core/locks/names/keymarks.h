@@ -22,6 +22,9 @@ public:
     struct Entry {
         std::optional<KeyMark> mark;
         QString takenWith; ///< fingerprint of the token that Lockscope itself wrote; empty: it did not
+        bool isDiscovered = false; ///< `mark` comes from a trace, not from the operator; never stored
+
+        [[nodiscard]] bool isMarkedAsLock() const { return mark == KeyMark::Lock && !isDiscovered; }
 
         friend bool operator==(const Entry&, const Entry&) = default;
     };

@@ -2,6 +2,7 @@
 #include "operations/execute/actcontinuity.h"
 
 #include "assessment/holdidentity.h"
+#include "families/model/ownerfield.h"
 
 #include <algorithm>
 
@@ -18,6 +19,19 @@ constexpr const char* ttlCheckScript = R"(do
     if left ~= -2 and (left < tonumber(ARGV[#ARGV - 1]) or left > tonumber(ARGV[#ARGV])) then return {'retaken'} end
 end
 local ARGV = {unpack(ARGV, 1, #ARGV - 2)}
+)";
+
+// The additional arguments are pairs of a field and a pattern, and then their number. The family's script reports a
+// missing key, a key of another type, and a holder whose own field is gone.
+constexpr const char* ownerCheckScript = R"(local own_arguments = #ARGV - 1 - 2 * tonumber(ARGV[#ARGV])
+if redis.call('TYPE', KEYS[1]).ok == 'hash' then
+    for i = own_arguments + 1, #ARGV - 1, 2 do
+        local value = redis.call('HGET', KEYS[1], ARGV[i])
+        if value and not string.find(value, ARGV[i + 1]) then return {'new owner'} end
+        if not value and ARGV[i] ~= ARGV[1] then return {'new owner'} end
+    end
+end
+local ARGV = {unpack(ARGV, 1, own_arguments)}
 )";
 
 /// The least and the greatest PTTL.
@@ -48,6 +62,18 @@ ActCall ActContinuity::guarded(ActCall call, SteadyTime now) const
     const auto [least, greatest] = ttlRangeOf(*keyDeadline, now);
     call.source.prepend(QByteArray(ttlCheckScript).replace("%1", QByteArray::number(maximumTtlMs)));
     call.arguments << QByteArray::number(least) << QByteArray::number(greatest);
+    return call;
+}
+
+ActCall withOwnerCheck(ActCall call, const QList<OwnerField>& fields)
+{
+    if (fields.isEmpty())
+        return call;
+
+    call.source.prepend(ownerCheckScript);
+    for (const OwnerField& field : fields)
+        call.arguments << field.name << ownerLuaPattern(field);
+    call.arguments << QByteArray::number(fields.size());
     return call;
 }
 

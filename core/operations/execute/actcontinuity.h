@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "families/model/holderstorage.h"
 #include "families/model/lockact.h"
 #include "redis/link/connection.h"
 
@@ -18,5 +19,8 @@ struct ActContinuity {
     /// `call`, whose script first replies ["retaken"] if the key has another deadline. It must be sent at `now`.
     [[nodiscard]] ActCall guarded(ActCall call, SteadyTime now) const;
 };
+
+/// `call`, whose script first replies ["new owner"] if one of these fields names another owner.
+[[nodiscard]] ActCall withOwnerCheck(ActCall call, const QList<OwnerField>& fields);
 
 } // namespace lockscope

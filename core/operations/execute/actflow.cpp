@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/actflow.h"
 
+#include "families/model/ownerfield.h"
 #include "operations/execute/transactionrelease.h"
 #include "operations/inspect/lockinspector.h"
 #include "operations/inspect/outcomelink.h"
@@ -71,7 +72,9 @@ void ActFlow::send(bool otherSlots)
 {
     if (m_result.target.withoutScript)
         return sendTransaction(otherSlots);
-    const ActCall call = m_continuity.guarded(actCall(m_family, m_result.target, otherSlots), m_clock.now());
+    const ActCall call
+        = withOwnerCheck(m_continuity.guarded(actCall(m_family, m_result.target, otherSlots), m_clock.now()),
+            m_result.target.ownerFields);
     // EXEC ends a WATCH, and a reconnection or a redirect loses it.
     if (Connection* watcher = std::exchange(m_continuity.watcher, nullptr); watcher && watcher->isReady()
         && watcher->traffic().reconnects == 0 && watcher->spec().endpoint() == m_connection.spec().endpoint())
@@ -206,7 +209,9 @@ void ActFlow::lookBeforeKill()
             if (!self)
                 return;
             ForceReleaseResult& result = self->m_result;
-            if (seen && seen->exists && isHeldWith(*seen, result.target.expectedToken))
+            const QByteArray& token = result.target.expectedToken;
+            if (seen && seen->exists && isHeldWith(*seen, token)
+                && haveSameOwner(result.target.ownerFields, seen->ownerFields.value(token)))
                 return self->sendKill();
             if (!seen) {
                 setActFailure(result, seen.error());

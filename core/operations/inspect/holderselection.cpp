@@ -24,7 +24,13 @@ bool needsNamedHolders(const LockInspection& lock)
         return false;
     if (lock.holders.size() > 1 || lock.mode == LockMode::Read || lock.mode == LockMode::Semaphore)
         return true;
-    const HolderStorage storage = actingFamily(FamilyRegistry::instance(), lock.family).holderStorage(lock.token);
+
+    // Another field may be another resource's lock, and only a named holder is saved with the TTL of its field.
+    const LockFamily& family = actingFamily(FamilyRegistry::instance(), lock.family);
+    if (family.hasOwnerFields() || (lock.type == "hash" && lock.holders.front().ttlMs >= 0))
+        return true;
+
+    const HolderStorage storage = family.holderStorage(lock.token);
     return storage.sharing != HolderStorage::Sharing::Limited && storage.blocker.isEmpty();
 }
 

@@ -4,6 +4,7 @@
 #include "families/fieldttl.h"
 #include "families/model/elements.h"
 #include "families/model/lockholders.h"
+#include "families/model/ownerfield.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/savedholder.h"
 #include "operations/model/actanswer.h"
@@ -23,6 +24,7 @@ public:
         , m_clock(clock)
         , m_family(family)
         , m_token(target.expectedToken)
+        , m_ownerFields(target.ownerFields)
         , m_storage(family.holderStorage(target.expectedToken))
         , m_handler(std::move(handler))
     {
@@ -35,6 +37,7 @@ private:
     void save();
     [[nodiscard]] bool owns(const QByteArray& name) const;
     [[nodiscard]] SavedHolder savedHolder(const LockReading& reading) const;
+    [[nodiscard]] bool needsWholeKey(const SavedHolder& saved, const LockReading& reading) const;
     void saveWholeKey() { readOldValue(m_connection, m_clock, m_sample.key, std::move(m_handler)); }
     void finish(OldValueState state)
     {
@@ -46,6 +49,7 @@ private:
     const Clock& m_clock;
     const LockFamily& m_family;
     QByteArray m_token;
+    QList<OwnerField> m_ownerFields;
     HolderStorage m_storage;
     UniqueFunction<void(Result<OldValue>)> m_handler;
     KeySample m_sample;
@@ -54,7 +58,8 @@ private:
 
 void HolderSnapshot::start()
 {
-    if (m_storage.names.isEmpty()) {
+    const bool mayHaveFieldTtls = m_family.keyType() == KeyType::Hash && !m_connection.hasRefused("HPTTL");
+    if (m_storage.names.isEmpty() && !mayHaveFieldTtls) {
         saveWholeKey();
         return;
     }
@@ -74,6 +79,10 @@ void HolderSnapshot::start()
 
 void HolderSnapshot::takeContext(Result<HolderContext> context)
 {
+    if (m_storage.names.isEmpty() && (!context || !context->isComplete)) {
+        saveWholeKey();
+        return;
+    }
     if (!context) {
         if (isNoAnswer(context.error()))
             m_handler(fail(context.error()));
@@ -92,8 +101,10 @@ void HolderSnapshot::takeContext(Result<HolderContext> context)
     if (!context->isComplete) {
         finish(OldValueState::TooLarge);
     } else if (m_sample.type == KeyType::Hash) {
-        readFieldTtls(m_connection, m_sample.key, { m_sample.size, m_sample.elements, -1, {} }, false,
+        readLockFieldTtls(m_connection, m_sample.key, { m_sample.size, m_sample.elements, -1, {} }, false,
             [self = shared_from_this()](StructureReading hash) {
+                if (hash.error)
+                    return self->m_handler(fail(*hash.error));
                 self->m_sample.elements = std::move(hash.elements);
                 self->save();
             });
@@ -105,46 +116,63 @@ void HolderSnapshot::takeContext(Result<HolderContext> context)
 bool HolderSnapshot::owns(const QByteArray& name) const
 {
     const QByteArray& prefix = m_storage.numberedPrefix;
-    return m_storage.names.contains(name)
+    return m_storage.names.isEmpty() || m_storage.names.contains(name)
         || (!prefix.isEmpty() && name.startsWith(prefix) && isDigits(name.sliced(prefix.size())));
 }
 
 SavedHolder HolderSnapshot::savedHolder(const LockReading& reading) const
 {
     SavedHolder saved { m_sample.type, m_storage.sharing, m_storage.blocker };
+    saved.keyTtlMs = m_sample.ttlMs;
     saved.keyExpires = m_sample.ttlMs >= 0;
     const QByteArrayList tokens = holderTokens(reading.holders);
     for (const KeyElement& element : m_sample.elements) {
         // A release removes one element of a list, even if the token is in it several times.
         if (owns(element.name) && (m_sample.type != KeyType::List || saved.elements.empty())) {
-            saved.elements.push_back({ element.name, element.value });
+            saved.elements.push_back({ element.name, element.value, 0, element.ttlMs });
             saved.fieldExpires = saved.fieldExpires || element.ttlMs >= 0;
             continue;
         }
         saved.otherDigests.append(elementDigest(element.name));
         if (m_sample.type == KeyType::Hash && !tokens.contains(element.name))
-            saved.sharedFields.push_back({ element.name, element.value });
+            saved.sharedFields.push_back({ element.name, element.value, 0, element.ttlMs });
     }
     return saved;
+}
+
+bool HolderSnapshot::needsWholeKey(const SavedHolder& saved, const LockReading& reading) const
+{
+    // Of an independent holder, the only other element that was read is the mark of an exclusive lock.
+    if (m_storage.sharing == HolderStorage::Sharing::Independent)
+        return !saved.otherDigests.isEmpty();
+    // A dump does not reveal the TTL of a field.
+    if (saved.fieldExpires)
+        return false;
+    if (m_storage.names.isEmpty())
+        return true;
+    // A dump is a later read, and can contain elements that the release leaves in place.
+    if (m_family.isPlainCollection() || m_family.hasOwnerFields())
+        return false;
+
+    const bool isOnlyHolder = m_storage.sharing == HolderStorage::Sharing::Limited && reading.holders.size() < 2;
+    return isOnlyHolder || saved.elements.empty();
 }
 
 void HolderSnapshot::save()
 {
     LockReading reading = m_family.read(m_sample);
     applyFieldTtls(m_family, m_sample, reading);
-    const SavedHolder saved = savedHolder(reading);
-    const bool isIndependent = m_storage.sharing == HolderStorage::Sharing::Independent;
-    const bool isOnlyHolder = m_storage.sharing == HolderStorage::Sharing::Limited && reading.holders.size() < 2;
-    // Of an independent holder, the only other element that was read is the mark of an exclusive lock.
-    const bool ownsWholeKey = isIndependent ? !saved.otherDigests.isEmpty() : isOnlyHolder || saved.elements.empty();
-    if (ownsWholeKey) {
+    SavedHolder saved = savedHolder(reading);
+    if (needsWholeKey(saved, reading)) {
         saveWholeKey();
         return;
     }
+
     std::erase_if(reading.holders, [this](const LockHolder& holder) { return holder.token != m_token; });
-    m_value.ttlMs = leaseTimes(m_sample.ttlMs, reading.holders).ttlMs;
+    m_value.ttlMs = saved.ttlMs = leaseTimes(m_sample.ttlMs, reading.holders).ttlMs;
     const QByteArray payload = encodeSavedHolder(saved);
-    if (saved.elements.empty()) {
+    const bool isConfirmedHold = haveSameOwner(m_ownerFields, m_family.ownerFields(m_sample).value(m_token));
+    if (saved.elements.empty() || !isConfirmedHold) {
         finish(OldValueState::None);
     } else if (payload.size() > maximumOldValueBytes) {
         finish(OldValueState::TooLarge);

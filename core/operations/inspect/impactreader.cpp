@@ -241,7 +241,8 @@ void ImpactReader::answered()
 } // namespace
 
 void readImpact(Connection& connection, const Clock& clock, const QByteArray& key,
-    UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry, bool findsOtherKeys)
+    UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry, bool findsOtherKeys,
+    const QByteArrayList& holders)
 {
     auto reader = std::make_shared<ImpactReader>(connection, clock, registry, std::move(handler));
     inspectLock(
@@ -252,7 +253,7 @@ void readImpact(Connection& connection, const Clock& clock, const QByteArray& ke
             else
                 reader->fail(seen.error());
         },
-        registry);
+        registry, holders);
 }
 
 } // namespace lockscope

@@ -13,6 +13,6 @@ namespace lockscope {
 /// beside the lock is left unknown. Errors: those of the look at the lock. `registry` outlives it.
 void readImpact(Connection& connection, const Clock& clock, const QByteArray& key,
     UniqueFunction<void(Result<ReleaseImpact>)> handler, const FamilyRegistry& registry = FamilyRegistry::instance(),
-    bool findsOtherKeys = true);
+    bool findsOtherKeys = true, const QByteArrayList& holders = {});
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "families/fingerprintprobe.h"
 #include "families/model/countednumber.h"
+#include "families/model/elements.h"
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
@@ -43,7 +44,7 @@ public:
         m_seen.database = connection.spec().database;
         m_seen.node = connection.spec().endpoint().text();
     }
-    void readKey();
+    void readKey(const QByteArrayList& holders = {});
 
 private:
     void sendReads();
@@ -78,6 +79,7 @@ private:
     void takeHolders(const LockReading& lock);
     void takeAge(qint64 sinceMs);
     void readAround();
+    void readOwnerFields(const LockFamily& family);
     void ask(const Command& command, void (*reader)(LockInspection&, qsizetype, ReplyView), qsizetype index = 0);
     void answered();
     void readAuxiliary(const AuxiliaryKey& auxiliary);
@@ -90,6 +92,7 @@ private:
     const SteadyTime m_startedAt;
     LockInspection m_seen;
     KeySample m_sample;
+    QByteArrayList m_wantedHolders;
     FamilySet m_served;
     int m_awaited = 0; ///< answers about what is beside the key
     bool m_isValueShared = true; ///< by OBJECT REFCOUNT
@@ -97,8 +100,9 @@ private:
     std::optional<Error> m_error;
 };
 
-void Inspection::readKey()
+void Inspection::readKey(const QByteArrayList& holders)
 {
+    m_wantedHolders = holders;
     identifyServer(m_connection, [self = shared_from_this()] { self->sendReads(); });
 }
 
@@ -246,6 +250,11 @@ void Inspection::recognise()
     if (!isReadable)
         return m_handler(std::move(m_seen));
     FamilyMatch match = m_registry.recognise(m_sample, m_served);
+    if (m_registry.marks().entryOf(m_seen.database, m_seen.key).isMarkedAsLock()) {
+        const std::optional<FamilyMatch> marked = m_registry.recogniseMarked(m_sample, match);
+        m_seen.isMarkedCollection = m_sample.isMarked = marked.has_value();
+        match = marked.value_or(match);
+    }
     if (match.id == FamilyId::None) {
         // Somebody asked for this very key: that is evidence, too, but the weakest.
         m_sample.explicitMatch = true;
@@ -337,6 +346,7 @@ void Inspection::readAround()
     if (m_seen.hasToken)
         m_seen.fence = fenceOfToken(m_seen.token);
     ++m_awaited; // until all is asked
+    readOwnerFields(family);
     for (const AuxiliaryKey& auxiliary : family.auxiliaryKeys(m_seen.key))
         readAuxiliary(auxiliary);
     if (const QByteArray counter = family.fencingCounter(m_seen.key); !counter.isEmpty()) {
@@ -369,6 +379,35 @@ void Inspection::readAround()
     answered();
 }
 
+void Inspection::readOwnerFields(const LockFamily& family)
+{
+    m_seen.ownerFields = family.ownerFields(m_sample);
+    const bool hasUnreadHolders = m_seen.holderCount > m_seen.holders.size();
+    if (!family.hasOwnerFields() || !hasUnreadHolders)
+        return;
+
+    for (const QByteArray& token : std::as_const(m_wantedHolders)) {
+        if (findElement(m_sample, token))
+            continue;
+
+        ++m_awaited;
+        announceRead();
+        m_connection.send(
+            { "HGET", m_seen.key, token }, [self = shared_from_this(), &family, token](const Result<ReplyView>& reply) {
+                if (!reply) {
+                    self->m_error = reply.error();
+                } else if (reply->isNil()) {
+                    self->m_seen.ownerFields[token].append(OwnerField { token });
+                } else {
+                    KeySample field = self->m_sample;
+                    field.elements = { { token, reply->toByteArray() } };
+                    self->m_seen.ownerFields.insert(family.ownerFields(field));
+                }
+                self->answered();
+            });
+    }
+}
+
 void Inspection::readAuxiliary(const AuxiliaryKey& auxiliary)
 {
     AuxiliaryFound found;
@@ -396,6 +435,9 @@ void Inspection::answered()
 
 void Inspection::finish()
 {
+    if (m_error)
+        return m_handler(tl::unexpected(*m_error));
+
     // What did not answer is not shown as if it were there.
     m_seen.auxiliary.removeIf(
         [](const AuxiliaryFound& found) { return found.type.isEmpty() || found.type == "none" || found.ttlMs == -2; });
@@ -405,9 +447,9 @@ void Inspection::finish()
 } // namespace
 
 void inspectLock(Connection& connection, const Clock& clock, const QByteArray& key,
-    UniqueFunction<void(Result<LockInspection>)> handler, const FamilyRegistry& registry)
+    UniqueFunction<void(Result<LockInspection>)> handler, const FamilyRegistry& registry, const QByteArrayList& holders)
 {
-    std::make_shared<Inspection>(connection, clock, registry, key, std::move(handler))->readKey();
+    std::make_shared<Inspection>(connection, clock, registry, key, std::move(handler))->readKey(holders);
 }
 
 } // namespace lockscope

@@ -122,6 +122,7 @@ void NextHolderWatch::takeInspection(Master& master, const Result<LockInspection
         master.newHolders = seen->holders.empty() ? QByteArrayList { seen->token } : holderTokens(seen->holders);
     master.newHolders.removeIf([this](const QByteArray& token) { return m_lock.others.contains(token); });
     master.family = seen->family;
+    master.isTokenAmbiguous = seen->ownerFields.contains(m_lock.released);
     master.hasOtherWriter = master.hasOtherWriter || master.newHolders.isEmpty();
 }
 
@@ -161,7 +162,8 @@ std::optional<NextHolder> NextHolderWatch::identifiedHolder() const
 
         NextHolder next;
         next.kind = *token == m_lock.released ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
-        if (actingFamily(m_registry, master.family).isSharedToken(*token))
+        const bool mayBeOtherOwner = *token == m_lock.released && master.isTokenAmbiguous;
+        if (mayBeOtherOwner || actingFamily(m_registry, master.family).isSharedToken(*token))
             next.kind = NextHolder::Kind::Unidentified;
         next.token = *token;
         next.afterMs = elapsedMs();

@@ -37,6 +37,7 @@ private:
         std::optional<Error> error {}; ///< of the last read
         QByteArrayList newHolders {}; ///< found by the last read
         FamilyId family = FamilyId::None;
+        bool isTokenAmbiguous = false; ///< the released token names a holder only together with its owner fields
         bool hasOtherWriter = false; ///< the key has existed without a new holder
     };
 

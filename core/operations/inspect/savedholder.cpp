@@ -21,11 +21,11 @@ using HolderSharing = HolderStorage::Sharing;
 constexpr QByteArrayView savedHolderHeader = "lockscope-holder 1\n";
 constexpr const char* holderSharingNames[] = { "limited", "independent", "exclusive" };
 
-// ARGV: type, sharing, blocker, digests of the other elements, TTL, key expires, field expires, number of the holder's
-// elements; then pairs of name and value, first the holder's and then the shared fields.
+// ARGV: type, sharing, blocker, digests of the other elements, the holder's TTL, the key's TTL, number of the holder's
+// elements; then triples of name, value and TTL, first the holder's and then the shared fields.
 constexpr const char* holderRestoreSource
     = R"(local key, kind, sharing, ttl = KEYS[1], ARGV[1], ARGV[2], tonumber(ARGV[5])
-local last = 8 + 2 * tonumber(ARGV[8])
+local last = 7 + 3 * tonumber(ARGV[7])
 local function call(commands, ...) return redis.call(commands[kind], key, ...) end
 local function has(name)
     local reply = call({hash = 'HGET', set = 'SISMEMBER', zset = 'ZSCORE', list = 'LPOS'}, name)
@@ -48,14 +48,18 @@ elseif sharing == 'limited' then
     end
 else
     if ARGV[3] ~= '' and has(ARGV[3]) then return 0 end
-    for i = 9, last, 2 do
+    for i = 8, last, 3 do
         if has(ARGV[i]) then return 0 end
     end
 end
-for i = 9, last, 2 do
+-- A script is not rolled back, so a denied HPEXPIRE must fail while the field does not exist yet.
+for i = 8, last, 3 do
+    if ARGV[i + 2] ~= '-1' then redis.call('HPEXPIRE', key, ARGV[i + 2], 'FIELDS', 1, ARGV[i]) end
+end
+for i = 8, last, 3 do
     if kind == 'hash' then
         redis.call('HSET', key, ARGV[i], ARGV[i + 1])
-        if ARGV[7] == '1' and ttl > 0 then redis.call('HPEXPIRE', key, ARGV[5], 'FIELDS', 1, ARGV[i]) end
+        if ARGV[i + 2] ~= '-1' then redis.call('HPEXPIRE', key, ARGV[i + 2], 'FIELDS', 1, ARGV[i]) end
     elseif kind == 'zset' then
         redis.call('ZADD', key, ARGV[i + 1], ARGV[i])
     else
@@ -63,8 +67,8 @@ for i = 9, last, 2 do
     end
 end
 local left = redis.call('PTTL', key)
-if ARGV[6] == '1' and ttl > 0 and (found == 'none' or (left >= 0 and left < ttl)) then
-    redis.call('PEXPIRE', key, ARGV[5])
+if ARGV[6] ~= '-1' and (found == 'none' or (left >= 0 and left < ttl)) then
+    redis.call('PEXPIRE', key, found == 'none' and ARGV[6] or ARGV[5])
 end
 return 1
 )";
@@ -73,8 +77,10 @@ QJsonArray savedElementsToJson(const std::vector<KeyElement>& elements)
 {
     QJsonArray pairs;
     for (const KeyElement& element : elements) {
-        pairs.append(
-            QJsonArray { QString::fromLatin1(element.name.toBase64()), QString::fromLatin1(element.value.toBase64()) });
+        QJsonArray pair { QString::fromLatin1(element.name.toBase64()), QString::fromLatin1(element.value.toBase64()) };
+        if (element.ttlMs >= 0)
+            pair.append(element.ttlMs);
+        pairs.append(pair);
     }
     return pairs;
 }
@@ -85,7 +91,8 @@ std::vector<KeyElement> savedElementsFromJson(const QJsonArray& pairs)
 {
     std::vector<KeyElement> elements;
     for (const auto& pair : pairs)
-        elements.push_back({ savedBytes(pair.toArray().at(0)), savedBytes(pair.toArray().at(1)) });
+        elements.push_back({ savedBytes(pair.toArray().at(0)), savedBytes(pair.toArray().at(1)), 0,
+            pair.toArray().at(2).toInteger(-1) });
     return elements;
 }
 
@@ -120,7 +127,7 @@ QByteArray elementDigest(const QByteArray& name)
 
 QByteArray encodeSavedHolder(const SavedHolder& holder)
 {
-    const QJsonObject object { { QStringLiteral("type"), QString(keyTypeName(holder.type)) },
+    QJsonObject object { { QStringLiteral("type"), QString(keyTypeName(holder.type)) },
         { QStringLiteral("sharing"), QString::fromLatin1(holderSharingNames[size_t(holder.sharing)]) },
         { QStringLiteral("blocker"), QString::fromLatin1(holder.blocker.toBase64()) },
         { QStringLiteral("elements"), savedElementsToJson(holder.elements) },
@@ -128,6 +135,10 @@ QByteArray encodeSavedHolder(const SavedHolder& holder)
         { QStringLiteral("others"), QString::fromLatin1(holder.otherDigests.join(',')) },
         { QStringLiteral("key_expires"), holder.keyExpires },
         { QStringLiteral("field_expires"), holder.fieldExpires } };
+    if (holder.ttlMs >= 0) {
+        object.insert(QStringLiteral("ttl_ms"), holder.ttlMs);
+        object.insert(QStringLiteral("key_ttl_ms"), holder.keyTtlMs);
+    }
     return savedHolderHeader.toByteArray() + QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
@@ -152,6 +163,8 @@ std::optional<SavedHolder> decodeSavedHolder(const QByteArray& payload)
     holder.otherDigests.removeAll(QByteArray());
     holder.keyExpires = field("key_expires").toBool();
     holder.fieldExpires = field("field_expires").toBool();
+    holder.ttlMs = field("ttl_ms").toInteger(-1);
+    holder.keyTtlMs = field("key_ttl_ms").toInteger(-1);
     return holder;
 }
 
@@ -176,12 +189,22 @@ void sendHolderRestore(Connection& connection, const QByteArray& key, qint64 ttl
     HolderRestoreHandler handler, const QByteArray& excludingKey)
 {
     static const LuaScript script(holderRestoreSource);
+
+    // Older entries say only whether the key and the fields expire, so these get the holder's TTL.
+    const bool hasSavedTtls = holder.ttlMs >= 0 || ttlMs < 0;
+    const qint64 elapsedMs = ttlMs < 0 ? 0 : holder.ttlMs - ttlMs;
+    const auto remaining = [=](qint64 savedMs, bool expires) {
+        if (!hasSavedTtls)
+            return QByteArray::number(expires ? ttlMs : -1);
+        return QByteArray::number(savedMs < 0 ? -1 : std::max<qint64>(savedMs - elapsedMs, 1));
+    };
+
     QByteArrayList arguments { QString(keyTypeName(holder.type)).toLatin1(), holderSharingNames[size_t(holder.sharing)],
-        holder.blocker, holder.otherDigests.join(','), QByteArray::number(ttlMs), holder.keyExpires ? "1" : "0",
-        holder.fieldExpires ? "1" : "0", QByteArray::number(qsizetype(holder.elements.size())) };
+        holder.blocker, holder.otherDigests.join(','), QByteArray::number(ttlMs),
+        remaining(holder.keyTtlMs, holder.keyExpires), QByteArray::number(qsizetype(holder.elements.size())) };
     for (const std::vector<KeyElement>* elements : { &holder.elements, &holder.sharedFields }) {
         for (const KeyElement& element : *elements)
-            arguments << element.name << element.value;
+            arguments << element.name << element.value << remaining(element.ttlMs, holder.fieldExpires);
     }
     const QByteArrayList keys = excludingKey.isEmpty() ? QByteArrayList { key } : QByteArrayList { key, excludingKey };
     runScript(

@@ -12,12 +12,15 @@ struct SavedHolder {
     KeyType type = KeyType::Hash;
     HolderStorage::Sharing sharing = HolderStorage::Sharing::Limited;
     QByteArray blocker {}; ///< HolderStorage::blocker
-    std::vector<KeyElement> elements {}; ///< name, and value or score
+    std::vector<KeyElement> elements {}; ///< name, value or score, and a hash field's own TTL
     /// Hash fields that belong to no holder, such as a mode. They are written only if the key no longer exists.
     std::vector<KeyElement> sharedFields {};
     QByteArrayList otherDigests {}; ///< elementDigest() of every other element at the time of the release
     bool keyExpires = false;
     bool fieldExpires = false; ///< the holder's hash field had a TTL of its own
+    /// The TTLs of the holder and of the key when they were saved, in ms; -1 if there was none, and in older entries.
+    qint64 ttlMs = -1;
+    qint64 keyTtlMs = -1;
 
     friend bool operator==(const SavedHolder&, const SavedHolder&) = default;
 };

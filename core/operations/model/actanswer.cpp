@@ -54,6 +54,12 @@ Error retakenError()
         OperationText::tr("the lock was reacquired or renewed with the same token after you selected it"));
 }
 
+Error newOwnerError()
+{
+    return makeError(
+        ErrorKind::Taken, OperationText::tr("the hash field no longer names the holder that you selected"));
+}
+
 QString partOfLockText()
 {
     return OperationText::tr("this key only stores auxiliary data for a lock. Release the lock itself, and Lockscope "
@@ -94,6 +100,9 @@ void readActOutcome(ForceReleaseResult& result, const ReplyView& reply)
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (word == QByteArrayView("retaken")) {
         setRetaken(result);
+    } else if (word == QByteArrayView("new owner")) {
+        setRetaken(result);
+        result.error = newOwnerError();
     } else if (word == QByteArrayView("counts")) {
         refuseAct(result, ErrorKind::NotSupported,
             OperationText::tr("this key is not a lock: its name or related keys indicate that its value (%1) is a "

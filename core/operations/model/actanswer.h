@@ -30,6 +30,8 @@ void refuseAct(ForceReleaseResult& result, ErrorKind kind, const QString& detail
 [[nodiscard]] Error scriptRequiredError();
 /// Why a lock was not released although it has the expected token.
 [[nodiscard]] Error retakenError();
+/// Why a hold counts as changed although its token has not: one of its owner fields has.
+[[nodiscard]] Error newOwnerError();
 /// HolderChanged, with retakenError().
 void setRetaken(ForceReleaseResult& result);
 /// Why a key that lies beside a lock is not ended by itself.

@@ -2,6 +2,7 @@
 #include "operations/release/releasecandidate.h"
 
 #include "assessment/holdidentity.h"
+#include "families/model/ownerfield.h"
 
 #include <algorithm>
 
@@ -38,6 +39,11 @@ bool ReleaseCandidate::isStale(SteadyTime now) const
 {
     const bool read = look != Look::Pending && look != Look::Failed;
     return !read || now - found.at > oldestLook;
+}
+
+bool ReleaseCandidate::hasNewOwner(const QByteArray& token) const
+{
+    return !haveSameOwner(ownerFields.value(token), found.ownerFields.value(token));
 }
 
 void ReleaseCandidate::setResults(const QList<ForceReleaseResult>& results)

@@ -57,6 +57,8 @@ struct ReleaseCandidate {
     bool isUnmatched = false; ///< the newest read does not meet `condition`
     std::optional<SteadyTime> expectedDeadline {}; ///< as the operator specified it, or noDeadline
     QHash<QByteArray, HoldGuard> guards {}; ///< by token, as each selected hold was first read
+    OwnerFieldsByToken ownerFields {}; ///< as each selected hold was first read
+    bool isPicked = false; ///< the operator set `chosen` after seeing the holders
     WatchTicket watch {};
     std::optional<ForceReleaseResult> result; ///< of several holders, the one that needs attention most
     QList<ForceReleaseResult> holderResults; ///< one for each target
@@ -73,6 +75,8 @@ struct ReleaseCandidate {
     [[nodiscard]] FamilyId family() const { return found.family != FamilyId::None ? found.family : seen.family; }
     /// Whether the selected token cannot tell one holder from another.
     [[nodiscard]] bool hasSharedToken() const { return tokenCheck.isShared(seen.token, seen.type, family()); }
+    /// Whether the newest read shows another owner in the fields of this selected hold.
+    [[nodiscard]] bool hasNewOwner(const QByteArray& token) const;
     /// Stores the results of the lock's targets, at least one, and their summary.
     void setResults(const QList<ForceReleaseResult>& results);
     /// The results of the lock's targets, with what was added to the summary since.

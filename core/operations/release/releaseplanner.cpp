@@ -6,6 +6,7 @@
 #include "families/familyfilewatcher.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
+#include "families/model/ownerfield.h"
 #include "locks/verdict.h"
 #include "operations/execute/quorumverdict.h"
 #include "operations/model/actanswer.h"
@@ -49,14 +50,28 @@ QString clientsText(const ReleaseCandidate& candidate)
 std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
 {
     const LockInspection& found = candidate.found;
-    if (candidate.family() != FamilyId::None || found.type.isEmpty() || found.type == "string")
+    // A set that was listed because of a mark is ordinary data again when the mark is removed.
+    const bool isUnknown = candidate.family() == FamilyId::None
+        || (found.family == FamilyId::None
+            && FamilyRegistry::instance().family(candidate.family()).isPlainCollection());
+    if (!isUnknown || found.type.isEmpty() || found.type == "string")
         return std::nullopt;
     Error error = wrongTypeError(found.type);
     error.detail
         = ReviewText::tr("Lockscope does not recognize this %1 as a lock and cannot identify its holder. If it "
                          "is a lock, declare its layout in %2")
               .arg(displayText(found.type), standardFamilyFile());
+    if (found.type == "set" || found.type == "zset")
+        error.detail += ReviewText::tr(". If its members are the holders, you can mark the key as a lock instead");
     return error;
+}
+
+Error noHolderSelectedError(const LockInspection& found)
+{
+    return makeError(ErrorKind::Usage,
+        found.isMarkedCollection ? ReviewText::tr(
+            "A member of a marked set is released only if you select it, or name it with --expect-token.")
+                                 : ReviewText::tr("No holder is selected."));
 }
 
 QString tooManyKeysText(qsizetype keys, qsizetype limit)
@@ -79,7 +94,10 @@ std::optional<Error> changeErrorOf(const ReleaseCandidate& candidate)
                 "the lock does not expire at the expected time. Either it was reacquired or renewed with the "
                 "same token, or this computer's clock differs from that of the computer that printed the "
                 "command. Run diagnose here to get a current command"));
-    return isRetaken ? std::optional(retakenError()) : std::nullopt;
+    if (isRetaken)
+        return retakenError();
+    return candidate.hasNewOwner(token) && isHeldWith(candidate.found, token) ? std::optional(newOwnerError())
+                                                                              : std::nullopt;
 }
 
 bool isUnneeded(const LockInspection& found, const ReleaseAct& act)
@@ -96,6 +114,7 @@ QList<ForceReleaseTarget> otherKeyTargets(
     target.expectedToken = token;
     target.anyToken = false;
     target.guard.reset();
+    target.ownerFields.clear();
     for (const QByteArray& key : keys) {
         target.key = key;
         targets.append(target);
@@ -122,7 +141,8 @@ void predictOutcome(ForceReleaseResult& result, const LockInspection& found, con
             result.nodes.append({ node.look.node, node.outcome, node.look.token, node.look.error });
         sumUpAct(result);
     } else if (target.isOneOfSeveral && !target.anyToken
-        && (!mayBeHeldWith(found, target.expectedToken) || (target.guard && target.guard->isBroken))) {
+        && (!mayBeHeldWith(found, target.expectedToken) || (target.guard && target.guard->isBroken)
+            || !haveSameOwner(target.ownerFields, found.ownerFields.value(target.expectedToken)))) {
         result.outcome = ReleaseOutcome::HolderChanged;
     } else if (isUnneeded(describeHolder(found, target.expectedToken), act)) {
         result.outcome = ReleaseOutcome::Unneeded;
@@ -269,7 +289,7 @@ ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) cons
     if (std::optional<Error> unknown = unknownStructureError(candidate))
         return { ReleaseOutcome::Refused, std::move(unknown) };
     if (candidate.chosen && candidate.chosen->isEmpty())
-        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, ReviewText::tr("No holder is selected.")) };
+        return { ReleaseOutcome::Refused, noHolderSelectedError(candidate.found) };
     if (lacksConnection())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, clientsText(candidate)) };
     const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
@@ -348,8 +368,11 @@ QList<ForceReleaseTarget> ReleasePlanner::targetsOf(const ReleaseCandidate& cand
     // One compared release for each holder: a holder that arrives in between keeps its part of the lock.
     target.isOneOfSeveral = target.isOneOfSeveral || tokens.size() > 1;
     QList<ForceReleaseTarget> targets(tokens.size(), target);
+    const bool meansLatestHolders = m_aim == ReleaseAim::Whoever && !candidate.chosen;
+    const OwnerFieldsByToken& owners = meansLatestHolders ? candidate.found.ownerFields : candidate.ownerFields;
     for (qsizetype i = 0; i < tokens.size(); ++i) {
         targets[i].expectedToken = tokens.at(i);
+        targets[i].ownerFields = owners.value(tokens.at(i));
         if (isGuarded(candidate)) {
             targets[i].guard = candidate.guards.value(tokens.at(i));
             targets[i].guard->watch = candidate.watch;

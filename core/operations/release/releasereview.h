@@ -41,8 +41,8 @@ public:
         return m_holders.groups().isEmpty() ? holderStateOf(at(index)) : m_holders.stateAt(index);
     }
 
-    /// Whether the token alone cannot identify the selected hold, so that the lock must be read before the action.
-    [[nodiscard]] bool isGuarded(qsizetype index) const { return m_planner.isGuarded(at(index)); }
+    /// Whether a listing says too little about the selected hold, so that the lock must be read before the action.
+    [[nodiscard]] bool needsRead(qsizetype index) const;
     /// Whether the next read of the lock has to start watching its key.
     [[nodiscard]] bool lacksWatch(qsizetype index) const;
     /// The request for the next read of the lock.
@@ -72,7 +72,8 @@ public:
     void setExcluded(qsizetype index, bool excluded);
     /// What somebody has said of this key counts more than what it looks like.
     void setMark(qsizetype index, KeyMark mark) { m_candidates[index].mark = mark; }
-    /// Restricts the action to these holders. With an empty list the lock is refused.
+    /// Restricts the action to these holders. With an empty list the lock is refused. The members of a marked set can
+    /// be chosen only after the set has been read, so that no pattern or filter selects them.
     void choose(qsizetype index, const QByteArrayList& tokens);
     /// The holders that the action affects; empty if none is selected, or if no token is compared.
     [[nodiscard]] QByteArrayList holdersAt(qsizetype index) const { return m_planner.meantTokens(at(index)); }

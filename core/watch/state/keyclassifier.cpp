@@ -294,7 +294,9 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     // The registry recognizes every declared string, but no structure that it cannot read.
     else if (!mark && type != KeyType::String && wantsAllFamilies() && registry().isDeclaredAsLock(key, type))
         mark = KeyMark::Lock;
-    bool isLock = mark != KeyMark::None && m_examiner.examine(look, known);
+    const bool hasMarkedMembers = mark == KeyMark::Lock && m_options.marks.entryOf(m_database, key).isMarkedAsLock()
+        && m_examiner.examineMembers(look);
+    bool isLock = hasMarkedMembers || (mark != KeyMark::None && m_examiner.examine(look, known));
     if (mark == KeyMark::Lock && (!isLock || verdictAt(look.match.recognition.confidence) != Verdict::Lock)) {
         m_examiner.examineMarked(look);
         isLock = look.lock.held;
