@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/announcedhistory.h"
 
+#include "recording/restoredholds.h"
+
 #include <QCoreApplication>
 #include <QSet>
 
@@ -111,6 +113,18 @@ void noteAnnouncedEnds(LockHistory& history, const QList<Announcement>& announce
         match.nearest->act = quint32(history.acts.size());
         history.acts.append(match.entry);
     }
+}
+
+void noteAnnouncedRestores(LockHistory& history, const QList<Announcement>& announcements)
+{
+    QList<AuditEntry> entries;
+    for (const Announcement& announcement : announcements) {
+        if (announcement.action != AnnouncedAction::Restore)
+            continue;
+        for (const AnnouncedLock& lock : announcement.locks)
+            entries += announcedEntry(announcement, lock);
+    }
+    noteRestores(history, entries);
 }
 
 void noteAnnouncedActions(RecordedIncident& incident, const QList<Announcement>& announcements)

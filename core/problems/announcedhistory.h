@@ -12,6 +12,8 @@ namespace lockscope {
 
 /// Call it after noteForcedEnds(), because an entry of the audit log takes precedence. It may be called repeatedly.
 void noteAnnouncedEnds(LockHistory& history, const QList<Announcement>& announcements);
+/// As noteRestores(), for the restores of other operators.
+void noteAnnouncedRestores(LockHistory& history, const QList<Announcement>& announcements);
 /// Adds the announcements about the incident's holds to its actions, unless these already have them from the audit log.
 void noteAnnouncedActions(RecordedIncident& incident, const QList<Announcement>& announcements);
 /// The announcements about one lock as entries, oldest first.

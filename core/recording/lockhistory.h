@@ -86,6 +86,14 @@ struct HistoryHolder {
     QByteArray tokenPrefix {};
 };
 
+/// A hold that began with the undo of a force-release.
+struct RestoredHold {
+    qint32 database = 0;
+    TokenPrint holder = 0;
+    qint64 fromMs = 0; ///< as HeldInterval::fromMs
+    QString by {}; ///< `user@host`
+};
+
 /// What a recording tells of a time.
 struct LockHistory {
     std::vector<RecordedName> locks;
@@ -99,6 +107,7 @@ struct LockHistory {
     std::vector<ServerPeriod> periods; ///< in order; the first one also covers the time before it
     QStringList nodes; ///< by RecordedName::node
     QList<AuditEntry> acts { {} }; ///< the first: none
+    QMultiHash<QByteArray, RestoredHold> restores {}; ///< by key; see noteRestores()
     qint64 firstMs = 0; ///< what is told begins here; 0: nothing is known
     qint64 lastMs = 0;
     QList<RecordedFilter> filters; ///< of the recording; each may have left out locks that were asked for

@@ -36,10 +36,9 @@ public:
     void setServers(const QList<ConnectionSpec>& masters);
     /// While a period is set, it replaces the time filter.
     void setPeriod(const SelectedPeriod& period);
-    /// Reads again and selects this entry, where the filters let it through.
-    void showEntry(qint64 id);
-    /// The same, and asks whether it shall be put back.
-    void restoreEntry(qint64 id);
+    [[nodiscard]] bool hasSelectedEntry() const;
+    /// Opens the restore dialog for the selected entry, or says why it cannot be restored.
+    void restoreSelected();
     void reload();
     /// Writes what the filters let through; the dialog for the file's name ends here.
     void exportTo(const QString& file);
@@ -99,7 +98,6 @@ private:
     bool m_hasMovingMasters = false; // Sentinel or Cluster: entries may name a former master
     qint64 m_batch = 0; // whose entries are listed; 0: all entries, with one row for each batch
     qint64 m_wantedId = 0; // to be selected when it has come
-    bool m_restoreWanted = false; // and then to be restored
     int m_fittedWidth = 0; // of the page, when the columns last followed it
 };
 

@@ -39,6 +39,7 @@ BatchRestoreDialog::BatchRestoreDialog(const Session& session, const QList<Resto
     , m_model(m_batch)
     , m_list(new QTableView(this))
     , m_unconfirmed(new MessageStrip(this))
+    , m_laterHolders(new MessageStrip(this))
     , m_message(new MessageStrip(this))
     , m_reason(new QLineEdit(this))
     , m_obstacle(textLabel({}, this))
@@ -88,15 +89,18 @@ void BatchRestoreDialog::buildList()
     header->setStretchLastSection(true);
 
     m_unconfirmed->setObjectName(QStringLiteral("unconfirmedReleases"));
-    QPushButton* checkAll = m_unconfirmed->addButton(tr("Select &all"));
-    checkAll->setAutoDefault(false);
-    connect(checkAll, &QPushButton::clicked, &m_model, &RestoreListModel::checkAll);
+    for (MessageStrip* strip : { m_unconfirmed, m_laterHolders }) {
+        QPushButton* checkAll = strip->addButton(tr("Select &all"));
+        checkAll->setAutoDefault(false);
+        connect(checkAll, &QPushButton::clicked, &m_model, &RestoreListModel::checkAll);
+    }
 }
 
 void BatchRestoreDialog::build()
 {
     setWindowTitle(tr("Restore %n locks", nullptr, m_model.rowCount()));
     buildList();
+    m_laterHolders->setObjectName(QStringLiteral("laterHolders"));
     m_message->setObjectName(QStringLiteral("restoreSummary"));
     m_progress->setRange(0, m_model.rowCount());
     m_progress->setTextVisible(false);
@@ -119,7 +123,7 @@ void BatchRestoreDialog::build()
         textLabel(tr("Restores each lock with its previous value and remaining TTL, unless another client has acquired "
                      "the lock. The original holders are not notified and may no longer be running."),
             this));
-    addParts(layout, { { m_list, 1 }, m_unconfirmed, m_message, form, m_progress, buttons });
+    addParts(layout, { { m_list, 1 }, m_unconfirmed, m_laterHolders, m_message, form, m_progress, buttons });
     m_reason->setFocus();
     resize(fitToScreen(*this, batchRestoreSize));
 }
@@ -161,6 +165,15 @@ void BatchRestoreDialog::showMessages()
             Tone::Warning, tr("%n releases are unconfirmed.", nullptr, int(unconfirmed)), unconfirmedReleaseCaution());
     else
         m_unconfirmed->clear();
+
+    const auto hasLaterHolder
+        = [](const RestoreItem& item) { return item.result && item.result->hasLaterHolder && item.canSend(); };
+    if (std::ranges::any_of(m_batch.items(), hasLaterHolder) && !m_batch.isBusy())
+        m_laterHolders->showMessage(Tone::Warning,
+            tr("Locks that have had another holder since the release start unchecked."),
+            tr("Restore such a lock only if its original holder is still running and can safely continue."));
+    else
+        m_laterHolders->clear();
 
     const bool isComplete = m_batch.count(RestoreOutcome::Restored) == m_batch.items().size();
     if (isFinished())

@@ -43,6 +43,7 @@ private:
     RestoreListModel m_model;
     QTableView* m_list;
     MessageStrip* m_unconfirmed;
+    MessageStrip* m_laterHolders;
     MessageStrip* m_message;
     QLineEdit* m_reason;
     QLabel* m_obstacle;

@@ -50,6 +50,7 @@ private:
     EnvironmentStrip* m_strip;
     MessageStrip* m_message;
     QCheckBox* m_elsewhere; ///< hidden where it makes no difference
+    QCheckBox* m_despiteLaterHolder; ///< hidden without a later holder
     QLineEdit* m_reason;
     QLabel* m_missing;
     QPushButton* m_restore;

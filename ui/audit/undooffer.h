@@ -19,13 +19,14 @@ public:
     UndoOffer(MessageStrip& strip, const Session& session, QWidget* window, QObject* parent = nullptr);
     /// Replaces the offer, or adds to it if `selection` is nonzero and the same as in the previous call.
     void offer(const QList<ForceReleaseResult>& results, quint64 selection);
+    [[nodiscard]] bool hasLocks() const { return !m_locks.isEmpty(); }
+    void take(); ///< as a click on Restore does
 
 Q_SIGNALS:
     /// The user wants to restore the only lock. For several locks, the offer opens a dialog itself.
     void taken(qint64 auditId);
 
 private:
-    void take();
     void withdraw();
     void drop(qint64 auditId);
     void dropRestored(const QList<qint64>& auditIds);

@@ -82,6 +82,10 @@ constexpr ActionEntry actionTable[actionCount] = {
     { ActionId::ForceRelease, Group::Lock, "forceRelease",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Force-release…"), "force-release", "Del, Ctrl+Shift+R",
         QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Review and force-release the selected locks") },
+    { ActionId::Undo, Group::Lock, "undo", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "&Undo force-release…"),
+        "restore", "Ctrl+Z",
+        QT_TRANSLATE_NOOP("lockscope::ActionRegistry",
+            "Restore the locks of the last force-release, or of the selected audit entry") },
     { ActionId::Trace, Group::Lock, "trace", QT_TRANSLATE_NOOP("lockscope::ActionRegistry", "Trac&e this lock"),
         "trace", "F6",
         QT_TRANSLATE_NOOP(

@@ -30,6 +30,7 @@ enum class ActionId : quint8 {
     Quit,
     Acquire,
     ForceRelease,
+    Undo,
     Trace,
     Diagnose,
     FocusProblems,

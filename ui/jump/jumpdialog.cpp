@@ -29,6 +29,8 @@ int nearness(const JumpPlace& place, const QString& typed)
         return 1;
     if (place.title.startsWith(typed, Qt::CaseInsensitive))
         return place.title.size() == typed.size() ? exactly : beginsSo;
+    if (place.synonym.startsWith(typed, Qt::CaseInsensitive))
+        return beginsSo;
     const QStringList words = typed.split(QLatin1Char(' '), Qt::SkipEmptyParts);
     const auto areIn = [&words](const QString& text) {
         return std::ranges::all_of(

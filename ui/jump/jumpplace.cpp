@@ -68,6 +68,8 @@ QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry&
     for (JumpPlace& place : places) {
         if (place.title == actionTitle(preferences))
             place.detail = preferences->statusTip();
+        if (place.title == actionTitle(registry.action(ActionId::Undo)))
+            place.synonym = QCoreApplication::translate("lockscope::Guide", "Restore locks");
     }
     return places;
 }

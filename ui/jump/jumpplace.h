@@ -23,6 +23,7 @@ struct JumpPlace {
     QIcon icon {};
     bool isEnabled = true;
     std::function<void()> go {};
+    QString synonym {}; ///< another title that finds it; not displayed
 };
 
 [[nodiscard]] JumpPlace placeOfSaved(const SavedConnection& saved, std::function<void()> open);

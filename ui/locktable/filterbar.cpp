@@ -244,6 +244,9 @@ bool FilterBar::eventFilter(QObject* watched, QEvent* event)
         return true;
     }
     if (key == Qt::Key_Down && event->type() == QEvent::KeyPress && m_returnFocusTo) {
+        if (m_debounce.isActive())
+            publish();
+        Q_EMIT downPressed();
         m_returnFocusTo->setFocus(Qt::OtherFocusReason);
         return true;
     }

@@ -51,6 +51,7 @@ public:
     void openViewsMenu();
 
 Q_SIGNALS:
+    void downPressed(); ///< in the search field; the filter is current, and the table gets the focus next
     void filterChanged(const lockscope::LockFilter& filter); ///< once typing pauses
     void possibleToggled(bool shown);
 

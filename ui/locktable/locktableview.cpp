@@ -620,6 +620,17 @@ void LockTableView::keyboardSearch(const QString& search)
         Q_EMIT typed(search);
 }
 
+// Unless the mouse gave the focus, Qt makes the first row current, which selects it. A return from another window or
+// from a menu must not choose a lock.
+void LockTableView::focusInEvent(QFocusEvent* event)
+{
+    const Qt::FocusReason reason = event->reason();
+    const bool isReturn
+        = reason == Qt::ActiveWindowFocusReason || reason == Qt::PopupFocusReason || reason == Qt::MenuBarFocusReason;
+    QFocusEvent asClick(QEvent::FocusIn, Qt::MouseFocusReason);
+    QTableView::focusInEvent(isReturn ? &asClick : event);
+}
+
 void LockTableView::keyPressEvent(QKeyEvent* event)
 {
     const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;

@@ -81,6 +81,7 @@ public Q_SLOTS:
 protected:
     void keyboardSearch(const QString& search) override;
     void setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command) override;
+    void focusInEvent(QFocusEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;

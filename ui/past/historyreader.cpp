@@ -5,6 +5,7 @@
 #include "memory/auditbook.h"
 #include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
+#include "recording/restoredholds.h"
 
 #include <QElapsedTimer>
 
@@ -41,24 +42,29 @@ void HistoryReader::follow()
 
 Result<SharedHistory> HistoryReader::answer(Job& job)
 {
-    const auto noteForced = [&job](LockHistory& history) {
-        AuditQuery forced;
-        forced.action = QString::fromLatin1(auditaction::forceRelease);
-        forced.sinceMs = history.firstMs;
-        // Where the log can't be read, such a hold was released, as far as anybody knows.
-        const Result<QList<AuditEntry>> entries
-            = history.intervals.empty() ? QList<AuditEntry>() : AuditBook(job.auditFile).entriesNow(forced);
-        if (entries)
-            noteForcedEnds(history, *entries);
-        noteAnnouncedEnds(history, announcementsBeside(job.file));
+    const auto noteActions = [&job](LockHistory& history) {
+        // If the log cannot be read, the holds keep what the recording says about them.
+        const auto audited = [&job, &history](const char* action) {
+            AuditQuery query;
+            query.action = QString::fromLatin1(action);
+            query.sinceMs = history.firstMs;
+            return history.intervals.empty() ? QList<AuditEntry>()
+                                             : AuditBook(job.auditFile).entriesNow(query).value_or(QList<AuditEntry>());
+        };
+        noteForcedEnds(history, audited(auditaction::forceRelease));
+        noteRestores(history, audited(auditaction::restore));
+
+        const QList<Announcement> announcements = announcementsBeside(job.file);
+        noteAnnouncedEnds(history, announcements);
+        noteAnnouncedRestores(history, announcements);
     };
     if (job.follower)
-        return job.follower->read(noteForced);
+        return job.follower->read(noteActions);
     Result<Recording> recording = Recording::open(job.file);
     if (!recording)
         return fail(recording.error());
     auto history = std::make_shared<LockHistory>(historyOf(*recording, job.query));
-    noteForced(*history);
+    noteActions(*history);
     return SharedHistory(std::move(history));
 }
 

@@ -118,7 +118,8 @@ void SearchResults::refresh()
     if (!isFinal)
         return;
     m_progress.stop();
-    if (std::exchange(m_choosesFirst, false) && !answer.matches.isEmpty())
+    if (std::exchange(m_choosesFirst, false) && !answer.matches.isEmpty()
+        && !namesAnotherKey(m_text, answer.matches.constFirst().key))
         choose(answer.matches.constFirst());
 }
 

@@ -47,6 +47,7 @@
 #include "tab/operationcontrol.h"
 #include "tab/pagebar.h"
 #include "tab/pagelist.h"
+#include "tab/pagesubject.h"
 #include "tab/pastcontrol.h"
 #include "tab/presentationswitch.h"
 #include "tab/problemcontrol.h"
@@ -105,12 +106,13 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     m_table = new TableControl(context);
     m_past = new PastControl(*m_session, *m_registry, m_settings, { m_options.records, m_options.auditFile }, this);
     m_details = new DetailsControl(context, m_connection->connector(), *m_table, m_past->keeper());
-    m_operations = new OperationControl(context, *m_heldLocks, *m_table, *details());
+    PageSubject& subject = m_details->subject();
+    m_operations = new OperationControl(context, subject, *m_heldLocks, *m_table, *details());
     m_guide = new Guide(*m_session, m_connection->connector(), *m_table, *details(), *m_notice, *m_linkQuestion, this);
     auto* serverWindows = new ServerWindows(context, m_connection->connector());
     connect(serverWindows, &ServerWindows::recordingRequested, this, &DeploymentTab::recordingRequested);
-    m_story = new StoryControl(context, *m_table, *details(), *m_past);
-    new RequestControl(context, *m_table, *m_guide, *m_operations, *m_story);
+    m_story = new StoryControl(context, *m_table, subject, *m_past);
+    new RequestControl(context, subject, *m_table, *m_guide, *m_operations, *m_story);
     buildLocksPage(context);
     buildCentre();
     buildStatusBar();
@@ -383,6 +385,7 @@ void DeploymentTab::wireSession()
 
 void DeploymentTab::wirePast()
 {
+    m_past->followSubject(m_details->subject());
     connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) {
         m_pages->open(ActionId::FocusTable);
         showLocks(std::move(all));
@@ -541,7 +544,6 @@ void DeploymentTab::showCurrentLock()
     details()->showLock(*record);
     if (model()->isGhost(current.row()))
         details()->updateLock(nullptr);
-    m_past->setLock(LockName { record->key, record->database });
     tellVisibleLocks();
 }
 
@@ -596,10 +598,9 @@ bool DeploymentTab::event(QEvent* event)
     }
     // The shortcut of a disabled action does nothing, so the user would not learn why.
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
-        && (view()->hasFocus() || m_monitor->problems()->hasFocus())
-        && (m_table->hasLiveSelection() || details()->unlisted())
+        && (view()->hasFocus() || m_monitor->problems()->hasFocus()) && m_details->subject().summary().canRelease
         && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
-        sendLockRequest(*m_table, LockRequest::Action::Release, m_operations->selection());
+        sendLockRequest(*m_table, LockRequest::Action::Release, m_details->subject().all());
         event->accept();
         return true;
     }

@@ -86,7 +86,7 @@ public:
 
     /// Shows the Locks page and selects this lock.
     void showLock(LockId id);
-    /// Shows the Locks page, enters this text into its search field, and selects the first match.
+    /// Shows the Locks page, enters this text into its search field, and acts as Enter does there.
     void search(const QString& text);
     /// Opens Go to with the commands of this tab and whatever `scope` adds.
     void openGoTo(JumpScope scope);

@@ -7,6 +7,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
 #include "lockdetails/lockcopy.h"
 #include "lockdetails/lockdetailspanel.h"
@@ -16,7 +17,7 @@
 #include "locktable/locktableview.h"
 #include "past/recordingkeeper.h"
 #include "tab/lockshare.h"
-#include "tab/pagelist.h"
+#include "tab/pagesubject.h"
 #include "tab/tablecontrol.h"
 
 #include <QDialogButtonBox>
@@ -32,6 +33,12 @@ constexpr qsizetype mostPromptlyShownLocks = 20;
 constexpr Milliseconds largeSelectionRest { 250 };
 constexpr Milliseconds selectionRefreshInterval { 1000 };
 
+/// The other actions need only the key.
+bool describesHold(ActionId id)
+{
+    return id != ActionId::ShowValue && id != ActionId::CopyLink && id != ActionId::CopyRedisCli;
+}
+
 } // namespace
 
 DetailsControl::DetailsControl(
@@ -43,13 +50,15 @@ DetailsControl::DetailsControl(
     , m_share(new LockShare(context.session, connector, context.auditFile, context.notice, this))
     , m_copyMenu(new QMenu(tr("&Copy as"), context.window))
     , m_panel(makePanel())
+    , m_subject(new PageSubject(context, table, *m_panel))
 {
     wireActions();
     wireCopying();
     wireSelection();
-    connect(m_panel, &LockDetailsPanel::lockChanged, this, &DetailsControl::updateActions);
+    connect(m_subject, &PageSubject::changed, this, &DetailsControl::updateActions);
     connect(&context.session, &Session::statusChanged, this, &DetailsControl::updateActions);
     // Beside a search, the details would be mistaken for its result.
+    connect(&table, &TableControl::searchResultDeselected, m_panel, &LockDetailsPanel::showNothing);
     connect(table.filterBar(), &FilterBar::filterChanged, this, [this](const LockFilter& filter) {
         if (const std::optional<LockRecord>& lock = m_panel->lock();
             lock && filter.errors().isEmpty() && !filter.accepts(*lock, m_table.model()->now()))
@@ -69,50 +78,61 @@ LockDetailsPanel* DetailsControl::makePanel()
         m_context.window);
 }
 
-template <typename Function> void DetailsControl::withLock(ActionId id, Function text)
+template <typename Function> void DetailsControl::withLock(ActionId id, Function use)
 {
-    connect(m_context.registry.action(id), &QAction::triggered, this, [this, text] {
-        if (const std::optional<LockRecord>& shown = m_panel->lock())
-            text(*shown);
+    connect(m_context.registry.action(id), &QAction::triggered, this, [this, id, use] {
+        const std::optional<SubjectLock> lock = m_subject->one();
+        if (lock && (lock->hasHold || !describesHold(id)))
+            use(*lock);
+        else
+            m_context.notice.showMessage(Tone::Info, tr("The selected hold was not found in the lock list."));
     });
 }
 
 void DetailsControl::wireActions()
 {
     connect(m_context.registry.action(ActionId::Look), &QAction::triggered, m_panel, &LockDetailsPanel::look);
-    withLock(ActionId::Why, [this](const LockRecord& lock) { explain(lock); });
-    connect(m_context.registry.action(ActionId::ShowValue), &QAction::triggered, this, &DetailsControl::openValue);
-    withLock(ActionId::ShowHolder, [this](const LockRecord& lock) {
-        if (lock.hasToken)
-            m_table.showAllOf(lock);
+    withLock(ActionId::Why, [this](const SubjectLock& lock) { explain(lock); });
+    withLock(ActionId::ShowValue, [this](const SubjectLock& lock) { openValue(lock); });
+    withLock(ActionId::ShowHolder, [this](const SubjectLock& lock) {
+        if (lock.record.hasToken)
+            m_table.showAllOf(lock.record);
     });
+}
+
+void DetailsControl::copyKeys() const
+{
+    QStringList keys;
+    for (const LockSubject subject = m_subject->all(); const LockSubject::Lock& lock : subject.locks)
+        keys += pasteableText(lock.key);
+    if (!keys.isEmpty())
+        copyText(keys.join(u'\n'));
 }
 
 void DetailsControl::wireCopying()
 {
-    withLock(ActionId::CopyKey, [this](const LockRecord& lock) {
-        if (m_table.selectedLocks().size() > 1)
-            m_table.view()->copyKeys();
-        else
-            copyBytes(lock.key);
+    connect(m_context.registry.action(ActionId::CopyKey), &QAction::triggered, this, &DetailsControl::copyKeys);
+    withLock(ActionId::CopyToken, [](const SubjectLock& lock) { copyBytes(presentable(lock.record).token); });
+    withLock(ActionId::CopyJson, [this](const SubjectLock& lock) {
+        copyText(lockJsonText(presentable(lock.record), m_context.session.status(), SystemClock::instance()));
     });
-    withLock(ActionId::CopyToken, [](const LockRecord& lock) { copyBytes(presentable(lock).token); });
-    withLock(ActionId::CopyJson, [this](const LockRecord& lock) {
-        copyText(lockJsonText(presentable(lock), m_context.session.status(), SystemClock::instance()));
-    });
-    // What only works with host and token says that they are hidden.
-    const auto copyWhole = [this](ActionId id, auto text) {
-        withLock(id, [text](const LockRecord& lock) {
+
+    // These texts are useless without the host and the token.
+    const auto copyWhole = [this](ActionId id, auto copy) {
+        withLock(id, [copy](const SubjectLock& lock) {
             if (Presentation::isOn())
                 copyText(tr("Tokens and hosts are hidden in presentation mode."));
             else
-                text(lock);
+                copy(lock);
         });
     };
-    copyWhole(ActionId::CopyRedisCli,
-        [this](const LockRecord& lock) { copyText(lockRedisCliText(lock, m_context.session.status())); });
-    copyWhole(ActionId::CopyLink, [this](const LockRecord& lock) { m_share->copyLink(lock); });
-    copyWhole(ActionId::CopyNote, [this](const LockRecord& lock) { m_share->copyNote(lock, m_recordings.file()); });
+    // The commands include a release, which must not pass to the next holder.
+    copyWhole(ActionId::CopyRedisCli, [this](const SubjectLock& lock) {
+        copyText(lockRedisCliText(lock.selected ? *lock.selected : lock.record, m_context.session.status()));
+    });
+    copyWhole(ActionId::CopyLink, [this](const SubjectLock& lock) { m_share->copyLink(lock.record); });
+    copyWhole(
+        ActionId::CopyNote, [this](const SubjectLock& lock) { m_share->copyNote(lock.record, m_recordings.file()); });
 }
 
 // The list can report a change on every frame, and reading 10,000 selected rows takes milliseconds.
@@ -150,27 +170,29 @@ void DetailsControl::showSelection()
 
 void DetailsControl::updateActions()
 {
-    const std::optional<LockRecord>& lock = m_panel->lock();
-    const bool isShown = lock.has_value();
-    const bool isPresent = isShown && !m_context.session.past();
+    const PageSubject::Summary lock = m_subject->summary();
+    const bool isPresent = lock.key && !m_context.session.past();
+    const bool canRead = isPresent && m_context.session.status().link == LinkState::Ready;
+
     const auto enable = [this](std::initializer_list<ActionId> ids, bool enabled) {
         for (const ActionId id : ids)
             m_context.registry.action(id)->setEnabled(enabled);
     };
-    enable({ ActionId::Why, ActionId::CopyKey, ActionId::CopyLink }, isShown);
-    // They would say what is no more.
-    enable({ ActionId::CopyJson, ActionId::CopyRedisCli, ActionId::CopyNote }, isPresent);
-    enable({ ActionId::ShowLockHistory }, lock.has_value());
-    enable({ ActionId::CopyToken, ActionId::ShowHolder }, isShown && lock->hasToken);
-    enable({ ActionId::Look, ActionId::ShowValue }, isPresent && m_context.session.status().link == LinkState::Ready);
+    enable({ ActionId::CopyKey, ActionId::CopyLink, ActionId::ShowLockHistory }, lock.key.has_value());
+    enable({ ActionId::Why }, lock.hasHold);
+    enable({ ActionId::CopyToken, ActionId::ShowHolder }, lock.hasToken);
+    enable({ ActionId::CopyRedisCli }, isPresent);
+    enable({ ActionId::CopyJson, ActionId::CopyNote }, isPresent && lock.hasHold);
+    enable({ ActionId::ShowValue }, canRead);
+    enable({ ActionId::Look }, canRead && m_subject->isList()); // its result appears in the details
 }
 
-void DetailsControl::explain(const LockRecord& record)
+void DetailsControl::explain(const SubjectLock& shown)
 {
     constexpr int longestKey = 200;
-    const LockRecord lock = presentable(record);
+    const LockRecord lock = presentable(shown.record);
     const SteadyTime now = m_context.session.clock().now();
-    const QString state = m_panel->isGone() ? tr("The lock is no longer held. This was its last state.") : QString();
+    const QString state = shown.isGone ? tr("The lock is no longer held. This was its last state.") : QString();
     QStringList paragraphs { displayText(lock.key, longestKey), state };
     paragraphs += lockWhyText(lock, m_context.session.shownStatus().link, now).split(u'\n');
     paragraphs += suspicionText(lock, now).split(u'\n');
@@ -188,14 +210,16 @@ void DetailsControl::explain(const LockRecord& record)
     dialog->open();
 }
 
-void DetailsControl::openValue()
+void DetailsControl::openValue(const SubjectLock& shown)
 {
     Deployment* deployment = m_context.session.deployment();
-    const std::optional<LockRecord>& shown = m_panel->lock();
-    if (!deployment || !shown)
+    if (!deployment)
         return;
-    auto* viewer = new ValueViewer(deployment, shown->key, m_context.window, shown->database,
-        shown->extras->votes ? QString() : m_context.session.status().nodeName(shown->node));
+
+    const LockRecord& lock = shown.record;
+    const bool isOnKnownNode = shown.hasHold && !lock.extras->votes;
+    auto* viewer = new ValueViewer(deployment, lock.key, m_context.window, lock.database,
+        isOnKnownNode ? m_context.session.status().nodeName(lock.node) : QString());
     viewer->setAttribute(Qt::WA_DeleteOnClose);
     // Its value is that of this server, and must not stand there under the name of the next one.
     connect(&m_context.session, &Session::deploymentChanged, viewer, &QWidget::close);

@@ -13,11 +13,12 @@ namespace lockscope {
 class Connector;
 class LockDetailsPanel;
 class LockShare;
+class PageSubject;
 class RecordingKeeper;
 class TableControl;
+struct SubjectLock;
 
-/// Gives the details the list's selection. Looks their lock up, leads to its value and its holder, and copies what is
-/// asked for. GUI thread.
+/// Gives the details the list's selection, and runs the actions that inspect or copy the page's subject. GUI thread.
 class DetailsControl final : public QObject {
     Q_OBJECT
 public:
@@ -29,6 +30,8 @@ public:
     [[nodiscard]] LockDetailsPanel* panel() const { return m_panel; }
     [[nodiscard]] QMenu* copyMenu() const { return m_copyMenu; }
 
+    [[nodiscard]] PageSubject& subject() const { return *m_subject; } ///< owned by the tab
+
 private:
     [[nodiscard]] LockDetailsPanel* makePanel();
     void wireActions();
@@ -36,10 +39,11 @@ private:
     void wireSelection();
     void showSelection();
     void updateActions();
-    void explain(const LockRecord& record);
-    void openValue();
-    /// `text` gets the shown lock: it is on screen, tokens included, even where its row has just gone.
-    template <typename Function> void withLock(ActionId id, Function text);
+    void explain(const SubjectLock& shown);
+    void openValue(const SubjectLock& shown);
+    void copyKeys() const;
+    /// Calls `use` with the SubjectLock when the action is triggered.
+    template <typename Function> void withLock(ActionId id, Function use);
 
     const WindowContext m_context;
     TableControl& m_table;
@@ -47,6 +51,7 @@ private:
     LockShare* m_share;
     QMenu* m_copyMenu;
     LockDetailsPanel* m_panel;
+    PageSubject* m_subject;
     QTimer m_nextSelection;
     SteadyTime m_selectionShownAt {};
     qsizetype m_selectedCount = 0; // at that time

@@ -108,9 +108,15 @@ void Guide::showTyped()
     const auto firstRow = int(model->rows().firstResultRow());
     if (typed.isEmpty())
         return m_table.view()->setFocus(Qt::OtherFocusReason);
-    if (const LockRecord* first = model->recordAt(firstRow);
-        first && !model->isGhost(firstRow) && !model->isArranging())
-        return m_table.hasLiveSelection() ? m_table.view()->setFocus(Qt::OtherFocusReason) : showLock(first->id);
+
+    const LockRecord* first = model->recordAt(firstRow);
+    if (first && !model->isGhost(firstRow) && !model->isArranging()) {
+        if (m_table.hasLiveSelection())
+            return m_table.view()->setFocus(Qt::OtherFocusReason);
+        if (!namesAnotherKey(typed, first->key))
+            return showLock(first->id);
+        m_table.view()->setFocus(Qt::MouseFocusReason); // any other reason makes the first row current
+    }
 
     if (queryOfFilter(typed) || !LockFilter::parse(typed).errors().isEmpty()) {
         showKey(readingsOf(typed.toUtf8()));

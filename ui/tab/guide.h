@@ -28,7 +28,7 @@ public:
 
     /// Opens Go to.
     void ask(const JumpScope& scope);
-    /// Selects the first lock that the search field's text matches. If there is none, looks the text up as a key.
+    /// Selects the first match of a job name or a condition. Any other search text is looked up as an exact key.
     void showTyped();
     void showLock(LockId id);
     /// The next hold of the lock that the details show, which has a row of its own; invalid: none of these.

@@ -47,7 +47,7 @@ QList<QMenu*> makeMainMenus(const ActionRegistry& registry, const SharedMenus& s
         { { Id::Connect, Id::Connections, Id::SaveConnection, Id::ArmWrites },
             { Id::OpenRecording, Id::ExportIncident }, { Id::Preferences, Id::Quit } });
     QMenu* lock = withActions(new QMenu(DeploymentTab::tr("&Lock"), owner), registry,
-        { { Id::Diagnose, Id::Acquire, Id::ForceRelease }, { Id::ShowHolder, Id::ShowLockHistory } });
+        { { Id::Diagnose, Id::Acquire, Id::ForceRelease, Id::Undo }, { Id::ShowHolder, Id::ShowLockHistory } });
     if (shared.copy) {
         lock->addSeparator();
         lock->addMenu(shared.copy);

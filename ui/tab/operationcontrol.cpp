@@ -2,9 +2,10 @@
 #include "tab/operationcontrol.h"
 
 #include "audit/auditwindow.h"
+#include "audit/restoredialog.h"
 #include "audit/undooffer.h"
 #include "base/errortext.h"
-#include "common/lockactionbar.h"
+#include "common/presentation.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
@@ -18,21 +19,21 @@
 #include "recording/recordedlock.h"
 #include "tab/ownlockcontrol.h"
 #include "tab/pagelist.h"
+#include "tab/pagesubject.h"
 #include "tab/tablecontrol.h"
 
 #include <QApplication>
-#include <QStackedWidget>
 #include <QTimer>
 
 namespace lockscope {
 
-OperationControl::OperationControl(
-    const WindowContext& context, HeldLocks& held, const TableControl& table, LockDetailsPanel& details)
+OperationControl::OperationControl(const WindowContext& context, const PageSubject& subject, HeldLocks& held,
+    const TableControl& table, LockDetailsPanel& details)
     : QObject(context.window)
     , m_context(context)
     , m_held(held)
     , m_table(table)
-    , m_details(details)
+    , m_subject(subject)
     , m_forceRelease(new ForceReleaseController(context.session, context.window))
     , m_ownLocks(new OwnLockControl(context, held, table, details))
     , m_undo(new MessageStrip(context.window))
@@ -46,11 +47,9 @@ OperationControl::OperationControl(
 void OperationControl::wireReleases()
 {
     connect(m_context.registry.action(ActionId::ForceRelease), &QAction::triggered, this,
-        [this] { sendLockRequest(*this, LockRequest::Action::Release, selection()); });
-    connect(&m_context.pages, &PageList::currentChanged, this, &OperationControl::updateActions);
+        [this] { sendLockRequest(*this, LockRequest::Action::Release, m_subject.all()); });
+    connect(&m_subject, &PageSubject::changed, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
-    connect(&m_table, &TableControl::selectionChanged, this, &OperationControl::updateActions);
-    connect(&m_details, &LockDetailsPanel::lockChanged, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
         [this](const QList<ForceReleaseResult>& results) {
             m_context.notice.showMessage(
@@ -115,17 +114,48 @@ void OperationControl::noteForced(const QList<ForceReleaseResult>& results, qsiz
 
 void OperationControl::wireUndo()
 {
-    auto* undo = new UndoOffer(*m_undo, m_context.session, m_context.window, this);
+    auto* offer = new UndoOffer(*m_undo, m_context.session, m_context.window, this);
     connect(m_forceRelease, &ForceReleaseController::finished, this,
-        [this, undo](const QList<ForceReleaseResult>& results, quint64 selection) {
+        [this, offer](const QList<ForceReleaseResult>& results, quint64 selection) {
             noteForced(results, 0);
-            undo->offer(results, selection);
+            offer->offer(results, selection);
             if (auto* audit = m_context.window->findChild<AuditWindow*>())
                 audit->reload();
         });
-    connect(undo, &UndoOffer::taken, this, [this](qint64 id) {
-        auto* audit = qobject_cast<AuditWindow*>(m_context.pages.open(ActionId::ShowAudit));
-        audit->restoreEntry(id);
+    connect(offer, &UndoOffer::taken, this, &OperationControl::openRestore);
+    connect(m_context.registry.action(ActionId::Undo), &QAction::triggered, this, [this, offer] { undo(*offer); });
+}
+
+void OperationControl::undo(UndoOffer& offer)
+{
+    auto* audit = m_context.window->findChild<AuditWindow*>();
+    if (m_context.pages.current() == ActionId::ShowAudit && audit->hasSelectedEntry())
+        return audit->restoreSelected();
+    if (offer.hasLocks())
+        return offer.take();
+
+    audit = qobject_cast<AuditWindow*>(m_context.pages.open(ActionId::ShowAudit));
+    audit->message()->showMessage(Tone::Info, tr("Select the entry that you want to undo."));
+}
+
+void OperationControl::openRestore(qint64 auditId)
+{
+    AuditQuery query;
+    query.id = auditId;
+    auto* book = new AuditBook(m_context.auditFile, this);
+    book->entries(query, [this, book, tag = deploymentTagOf(*this)](const Result<QList<AuditEntry>>& entries) {
+        book->deleteLater();
+        if (tag != deploymentTagOf(*this) || Presentation::isOn())
+            return;
+        if (!entries)
+            return m_context.notice.showError(entries.error());
+        if (entries->isEmpty())
+            return m_context.notice.showMessage(Tone::Warning, tr("The audit log no longer has this force-release."));
+
+        auto* dialog = new RestoreDialog(m_context.session, entries->constFirst(), m_context.window);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(&m_context.session, &Session::deploymentChanged, dialog, &QDialog::reject);
+        dialog->open();
     });
 }
 
@@ -134,41 +164,17 @@ void OperationControl::updateActions()
     const QString refusal = m_forceRelease->refusal();
     // Why a button is grey must be findable: the reason takes the place of the explanation.
     QAction* release = m_context.registry.action(ActionId::ForceRelease);
-    release->setEnabled(refusal.isEmpty() && hasSelection());
+    release->setEnabled(refusal.isEmpty() && m_subject.summary().canRelease);
     release->setToolTip(!refusal.isEmpty() ? refusal
             : release->isEnabled()         ? tr("Review and force-release the selected locks (%1)")
                                          .arg(release->shortcut().toString(QKeySequence::NativeText))
                                    : tr("Select a lock first"));
+    m_context.registry.action(ActionId::Undo)->setEnabled(m_context.session.deployment() && !m_context.session.past());
     QAction* acquire = m_context.registry.action(ActionId::Acquire);
     acquire->setEnabled(refusal.isEmpty());
     acquire->setToolTip(refusal.isEmpty()
             ? tr("Acquire a lock manually (%1)").arg(acquire->shortcut().toString(QKeySequence::NativeText))
             : refusal);
-}
-
-bool OperationControl::showsList() const { return m_context.pages.current() == ActionId::FocusTable; }
-
-bool OperationControl::hasSelection() const
-{
-    if (showsList())
-        return m_table.hasLiveSelection() || m_details.unlisted();
-    const LockSubject subject = selection();
-    return !subject.locks.isEmpty() && subject.mostReleased != 0;
-}
-
-LockSubject OperationControl::selection() const
-{
-    if (!showsList()) {
-        const LockActionBar* bar = LockActionBar::selectedIn(*m_context.pages.stack());
-        return bar ? bar->subject() : LockSubject();
-    }
-
-    if (LockSubject subject = m_table.selection(); !subject.locks.isEmpty())
-        return subject;
-
-    // Acquire proposes the key of a lock that has ended.
-    const std::optional<LockRecord>& shown = m_details.lock();
-    return shown ? LockSubject { .locks = { { shown->key, shown->database } } } : LockSubject();
 }
 
 QWidget* OperationControl::makeAcquireDialog()
@@ -177,7 +183,8 @@ QWidget* OperationControl::makeAcquireDialog()
     if (!deployment)
         return nullptr;
     const WatchStatus& status = m_context.session.status();
-    const LockSubject::Lock lock = (m_toAcquire ? *m_toAcquire : selection()).locks.value(0, { {}, status.database });
+    const LockSubject::Lock lock
+        = (m_toAcquire ? *m_toAcquire : m_subject.all()).locks.value(0, { {}, status.database });
     const AcquireDialog::Start start { lock.key, status.databases, lock.database };
     auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

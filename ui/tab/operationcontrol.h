@@ -11,7 +11,9 @@ struct ForceReleaseResult;
 class HeldLocks;
 class LockDetailsPanel;
 class OwnLockControl;
+class PageSubject;
 class TableControl;
+class UndoOffer;
 
 /// What the operator does to locks: takes and holds them, ends those of others, puts them back. Leads there from the
 /// actions, and says how it went. GUI thread.
@@ -19,8 +21,8 @@ class OperationControl final : public QObject {
     Q_OBJECT
 public:
     /// All outlive it.
-    OperationControl(
-        const WindowContext& context, HeldLocks& held, const TableControl& table, LockDetailsPanel& details);
+    OperationControl(const WindowContext& context, const PageSubject& subject, HeldLocks& held,
+        const TableControl& table, LockDetailsPanel& details);
 
     // Widgets for the window to place.
     [[nodiscard]] MessageStrip* undoStrip() const { return m_undo; } ///< offers to put back what was force-released
@@ -31,27 +33,25 @@ public:
     void release(const LockSubject& subject);
     /// Opens the acquire dialog with the key and the database of the subject's first lock, if it has one.
     void acquire(const LockSubject& subject);
-    /// What the window's shortcuts act on: the selection of the page that is visible.
-    [[nodiscard]] LockSubject selection() const;
-    void updateActions();
 
 private:
+    void updateActions();
     void wireReleases();
     void wireUndo();
+    void undo(UndoOffer& offer);
+    void openRestore(qint64 auditId);
     void noteForced(const QList<ForceReleaseResult>& results, qsizetype first);
     [[nodiscard]] QWidget* makeAcquireDialog();
-    [[nodiscard]] bool hasSelection() const;
-    [[nodiscard]] bool showsList() const;
 
     const WindowContext m_context;
     HeldLocks& m_held;
     const TableControl& m_table;
-    const LockDetailsPanel& m_details;
+    const PageSubject& m_subject;
     ForceReleaseController* m_forceRelease;
     OwnLockControl* m_ownLocks;
     MessageStrip* m_undo;
     QMetaObject::Connection m_afterArming;
-    std::optional<LockSubject> m_toAcquire; ///< during acquire(); otherwise the dialog starts from selection()
+    std::optional<LockSubject> m_toAcquire; ///< during acquire(); otherwise the dialog starts from m_subject
 };
 
 } // namespace lockscope

@@ -11,6 +11,7 @@
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
+#include "tab/pagesubject.h"
 
 #include <QPushButton>
 #include <QTimer>
@@ -226,6 +227,18 @@ void PastControl::showWords()
                                   : m_omitted);
 }
 
+void PastControl::followSubject(const PageSubject& subject)
+{
+    connect(
+        &subject, &PageSubject::changed, this, [this, source = &subject, last = std::optional<LockName>()]() mutable {
+            const PageSubject::Summary shown = source->summary();
+            const auto lock = shown.key ? std::optional(LockName { *shown.key, shown.database }) : std::nullopt;
+            m_isLockOfList = source->isList();
+            if (std::exchange(last, lock) != lock)
+                setLock(lock);
+        });
+}
+
 void PastControl::setLock(const std::optional<LockName>& lock)
 {
     const bool isChosen = lock && lock != m_lock && !m_wantedLock;
@@ -256,7 +269,10 @@ void PastControl::goToChange(bool next)
     if (!at)
         return next ? goToPresent() : void();
     m_change = settled(*at);
-    go(m_change->shownMs);
+    if (m_lock && !m_isLockOfList)
+        goToLock(m_change->shownMs, *m_lock);
+    else
+        go(m_change->shownMs);
 }
 
 void PastControl::goToOverlap(bool next)

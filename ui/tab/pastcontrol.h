@@ -12,6 +12,7 @@ namespace lockscope {
 
 class ActionRegistry;
 class MessageStrip;
+class PageSubject;
 class RecordingKeeper;
 class RecordingSign;
 class Session;
@@ -48,8 +49,8 @@ public:
     /// To the next time, or the previous, in which several held a lock that is for one; behind the last one comes the
     /// first. Those of one millisecond come one by one.
     void goToOverlap(bool next);
-    /// The lock that previous and next change are about.
-    void setLock(const std::optional<LockName>& lock);
+    /// Previous change and Next change step through the changes of this subject, which outlives the control.
+    void followSubject(const PageSubject& subject);
     /// Whether this delta of the deployment is not for the table: the past is shown.
     [[nodiscard]] bool holdsBack(const LockDelta& delta);
 
@@ -72,6 +73,7 @@ private:
     void takeHistory(const SharedHistory& history);
     void show(const PastLocks& past);
     void showWords();
+    void setLock(const std::optional<LockName>& lock);
     void askForChange(bool next);
     void goToChange(bool next);
     // Overlaps are indices into m_history; nothing: none at the shown moment.
@@ -94,6 +96,7 @@ private:
     QTimer* m_words; // how long ago the moment was
     QString m_openedFile;
     std::optional<LockName> m_lock;
+    bool m_isLockOfList = true; // false: m_lock comes from another page
     SharedHistory m_history;
     std::optional<Change> m_change;
     std::optional<size_t> m_overlap; // that was gone to

@@ -18,8 +18,8 @@ namespace {
 /// What shows tokens, hosts or accounts, or needs them to be seen.
 constexpr std::initializer_list<ActionId> resting { ActionId::SaveConnection, ActionId::FindLocks,
     ActionId::LockFamilies, ActionId::ArmWrites, ActionId::ShowAudit, ActionId::Acquire, ActionId::ForceRelease,
-    ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor, ActionId::ShowStressLab,
-    ActionId::AlertOnFilter, ActionId::ExportIncident };
+    ActionId::Undo, ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowServer, ActionId::ShowDoctor,
+    ActionId::ShowStressLab, ActionId::AlertOnFilter, ActionId::ExportIncident };
 
 } // namespace
 

@@ -8,6 +8,7 @@ namespace lockscope {
 
 class Guide;
 class OperationControl;
+class PageSubject;
 class StoryControl;
 class TableControl;
 
@@ -16,8 +17,8 @@ class RequestControl final : public QObject {
     Q_OBJECT
 public:
     /// All arguments outlive it.
-    RequestControl(const WindowContext& context, TableControl& table, Guide& guide, OperationControl& operations,
-        StoryControl& story);
+    RequestControl(const WindowContext& context, PageSubject& subject, TableControl& table, Guide& guide,
+        OperationControl& operations, StoryControl& story);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -25,13 +26,11 @@ protected:
 private:
     void show(const LockSubject& subject);
     void release(LockSubject subject);
-    [[nodiscard]] bool findTracedHolds(LockSubject& subject) const;
     /// Tells the user if the selection was made in an earlier deployment of the tab.
     [[nodiscard]] bool isOfThisDeployment(const LockSubject& subject) const;
-    /// The listed locks of the subject in its order, including those that the table's filter hides.
-    [[nodiscard]] QList<LockRecord> listedLocks(const LockSubject& subject) const;
 
     const WindowContext m_context;
+    PageSubject& m_subject;
     TableControl& m_table;
     Guide& m_guide;
     OperationControl& m_operations;

@@ -5,7 +5,6 @@
 #include "base/text/bytetext.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
-#include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
@@ -16,6 +15,7 @@
 #include "story/searchresults.h"
 #include "story/storypage.h"
 #include "tab/pagelist.h"
+#include "tab/pagesubject.h"
 #include "tab/pastcontrol.h"
 #include "tab/tablecontrol.h"
 
@@ -42,11 +42,11 @@ void focusUnlistedMatch(const TableControl& table, const QByteArray& key, qint32
 } // namespace
 
 StoryControl::StoryControl(
-    const WindowContext& context, TableControl& table, const LockDetailsPanel& details, PastControl& past)
+    const WindowContext& context, TableControl& table, const PageSubject& subject, PastControl& past)
     : QObject(context.window)
     , m_context(context)
     , m_table(table)
-    , m_details(details)
+    , m_subject(subject)
     , m_past(past)
     , m_traceTip(context.registry.action(ActionId::Trace)->toolTip())
     , m_results(new SearchResults(context.session, *table.model(), context.window))
@@ -55,13 +55,8 @@ StoryControl::StoryControl(
         = [this](ActionId id, auto slot) { connect(m_context.registry.action(id), &QAction::triggered, this, slot); };
     context.pages.addPage(ActionId::ShowHistory, [this] { return makePage(); });
     on(ActionId::ShowHistory, [this] { show({}); });
-    on(ActionId::ShowLockHistory, [this] { show(selectedLock()); });
-    on(ActionId::Trace, [this] {
-        // On the page itself, the trace is about the locks that the page shows.
-        const bool isOneLock = m_table.selectedLocks().size() == 1 || m_details.unlisted();
-        const bool isShown = m_context.pages.current() == ActionId::ShowHistory;
-        (isShown ? m_page : show(isOneLock ? selectedLock() : LockSubject()))->showTrace();
-    });
+    on(ActionId::ShowLockHistory, [this] { show(historySubject()); });
+    on(ActionId::Trace, &StoryControl::showTrace);
     connect(&past, &PastControl::fileChanged, this, &StoryControl::followRecording);
     connect(&past, &PastControl::overlapReached, this, [this](const LockName& lock, qint64 ms) {
         show({ .locks = { { lock.key, lock.database } }, .atMs = ms });
@@ -105,13 +100,26 @@ QWidget* StoryControl::makePage()
     return m_page;
 }
 
-LockSubject StoryControl::selectedLock() const
+LockSubject StoryControl::historySubject() const
 {
-    const std::optional<LockRecord>& lock = m_details.lock();
+    const std::optional<SubjectLock> lock = m_subject.one();
     if (!lock)
         return {};
-    const bool isHeld = !m_details.isGone() && !m_context.session.past();
-    return { { { lock->key, lock->database, isHeld ? SharedLock(*lock) : SharedLock() } } };
+    if (!m_subject.isList())
+        return m_subject.all();
+
+    const bool isHeld = lock->hasHold && !lock->isGone && !m_context.session.past();
+    return { { { lock->record.key, lock->record.database, isHeld ? SharedLock(lock->record) : SharedLock() } } };
+}
+
+void StoryControl::showTrace()
+{
+    // On the page itself, the trace is about the locks that the page shows.
+    if (m_context.pages.current() == ActionId::ShowHistory)
+        return m_page->showTrace();
+
+    const bool hasSeveralRows = m_subject.isList() && m_subject.all().locks.size() > 1;
+    show(hasSeveralRows ? LockSubject() : historySubject())->showTrace();
 }
 
 StoryPage* StoryControl::show(const LockSubject& subject)

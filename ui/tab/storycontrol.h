@@ -9,7 +9,7 @@
 
 namespace lockscope {
 
-class LockDetailsPanel;
+class PageSubject;
 class PastControl;
 class SearchResults;
 class StoryPage;
@@ -20,7 +20,7 @@ class StoryControl final : public QObject {
     Q_OBJECT
 public:
     /// All arguments outlive it.
-    StoryControl(const WindowContext& context, TableControl& table, const LockDetailsPanel& details, PastControl& past);
+    StoryControl(const WindowContext& context, TableControl& table, const PageSubject& subject, PastControl& past);
 
     [[nodiscard]] SearchResults* results() const { return m_results; } ///< for the tab to place
     /// A subject without keys or a pattern means all locks. Null in presentation mode.
@@ -29,14 +29,15 @@ public:
 
 private:
     [[nodiscard]] QWidget* makePage();
-    [[nodiscard]] LockSubject selectedLock() const;
+    [[nodiscard]] LockSubject historySubject() const;
+    void showTrace();
     void wireSearch();
     void followRecording();
     void updateTraceAction();
 
     const WindowContext m_context;
     TableControl& m_table;
-    const LockDetailsPanel& m_details;
+    const PageSubject& m_subject;
     PastControl& m_past;
     const QString m_traceTip;
     SearchResults* m_results;

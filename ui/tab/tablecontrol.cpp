@@ -109,10 +109,13 @@ void TableControl::wireFilter()
         m_model->setSearching(queryOfFilter(m_filterBar->text()).has_value());
         deselectOwnLocksOutside(filter);
         m_isNewFilter = !filter.isEmpty();
-        selectFirstMatch(); // unless a worker has to arrange the rows first
+        deselectEarlierMatch();
+        selectExactMatch(); // unless a worker has to arrange the rows first
         refresh();
     });
-    connect(m_model, &LockTableModel::structureChanged, this, &TableControl::selectFirstMatch);
+    connect(m_model, &LockTableModel::structureChanged, this, &TableControl::selectExactMatch);
+    connect(m_view, &LockTableView::rowChosen, this, [this] { m_searchedKey.reset(); });
+    connect(m_filterBar, &FilterBar::downPressed, this, &TableControl::selectFirstResult);
     connect(m_model, &LockTableModel::countsChanged, this, &TableControl::refresh);
     connect(m_model, &LockTableModel::structureChanged, this, &TableControl::refresh);
     connect(m_model, &LockTableModel::arrangingChanged, this, [this](bool arranging) {
@@ -143,15 +146,53 @@ void TableControl::deselectOwnLocksOutside(const LockFilter& filter)
     }
 }
 
-/// The details must not show a lock that the filter has just hidden: whoever types one key wants to read of that.
-void TableControl::selectFirstMatch()
+/// Null unless exactly one row has the typed key. Several databases can have it.
+const LockRecord* TableControl::exactMatch() const
+{
+    constexpr int mostComparedRows = 10'000; // a frame must not wait for more; Enter searches all rows
+    const QByteArrayList keys = keysTypedIn(m_filterBar->text());
+    const int end = std::min(m_model->rowCount(), mostComparedRows);
+
+    const LockRecord* match = nullptr;
+    for (int row = 0; row < end; ++row) {
+        const LockRecord* lock = m_model->recordAt(row);
+        if (lock && keys.contains(lock->key) && !m_model->isGhost(row) && std::exchange(match, lock))
+            return nullptr;
+    }
+    return match;
+}
+
+/// The row of `lock:job:123` stays visible when the text changes to `lock:job:12`, but the user never chose it.
+void TableControl::deselectEarlierMatch()
+{
+    const bool isTyped = m_isNewFilter && m_filterBar->searchBox()->hasFocus();
+    if (!isTyped || !m_searchedKey || keysTypedIn(m_filterBar->text()).contains(*m_searchedKey))
+        return;
+
+    m_searchedKey.reset();
+    m_view->selectionModel()->clear();
+    Q_EMIT searchResultDeselected();
+}
+
+void TableControl::selectExactMatch()
 {
     if (m_model->isArranging() || !std::exchange(m_isNewFilter, false) || !m_filterBar->searchBox()->hasFocus())
         return;
-    const auto row = int(m_model->rows().firstResultRow());
-    const LockRecord* first = m_model->recordAt(row);
-    if (first && !m_model->isGhost(row) && m_model->rowOf(m_view->currentLock()) < 0)
-        m_view->selectLock(first->id);
+
+    // Selecting a row again would replace the selected hold with that of the next holder.
+    const LockRecord* match = exactMatch();
+    if (!match || m_view->selectedHolds().lockRows() == QList { match->id })
+        return;
+
+    QByteArray key = match->key;
+    m_view->selectLock(match->id);
+    m_searchedKey = std::move(key);
+}
+
+void TableControl::selectFirstResult()
+{
+    if (!m_view->selectionModel()->hasSelection() && !m_model->isArranging())
+        m_view->selectRow(int(m_model->rows().firstResultRow()));
 }
 
 void TableControl::wireViews()
@@ -218,7 +259,11 @@ void TableControl::applyView(const SavedView& view)
 }
 
 // The rest of the filter would hide some of the holder's locks, so the term replaces it.
-void TableControl::showAllOf(const LockRecord& holder) { m_filterBar->setText(sameHolderTerm(holder)); }
+void TableControl::showAllOf(const LockRecord& holder)
+{
+    m_searchedKey.reset();
+    m_filterBar->setText(sameHolderTerm(holder));
+}
 
 void TableControl::wireSelection()
 {

@@ -50,6 +50,7 @@ public:
 
 Q_SIGNALS:
     void selectionChanged();
+    void searchResultDeselected(); ///< the search text no longer names the lock that it had selected
 
 private:
     void buildOffers();
@@ -61,7 +62,10 @@ private:
     void markSelected(std::optional<KeyMark> mark) const;
     void applyView(const SavedView& view);
     void deselectOwnLocksOutside(const LockFilter& filter);
-    void selectFirstMatch();
+    [[nodiscard]] const LockRecord* exactMatch() const;
+    void deselectEarlierMatch();
+    void selectExactMatch();
+    void selectFirstResult();
     void refresh();
     void showCounts();
     void showEmptyText();
@@ -76,6 +80,7 @@ private:
     QMenu* m_markMenu;
     QList<QToolButton*> m_offers; // in the empty table, by offeredActions
     QString m_user;
+    std::optional<QByteArray> m_searchedKey; // of the selected row, if the search has selected it
     QList<SharedLock> m_wantedHolds; // until a worker has arranged their rows
     qsizetype m_mostReleased = -1;
     qsizetype m_otherHeldMatches = 0;

@@ -2,6 +2,7 @@
 #include "deployment/search/filtersearch.h"
 
 #include "assessment/search/queryanswer.h"
+#include "base/config/typedbytes.h"
 #include "recording/search/recentevents.h"
 #include "reports/diagnosis/answerreport.h"
 #include "reports/diagnosis/matchreport.h"
@@ -10,6 +11,8 @@
 #include "table/lockrows.h"
 
 #include <QCoreApplication>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -50,6 +53,26 @@ std::optional<LockQuery> queryOfFilter(const QString& filter)
     }
     const QByteArray text = words.join(u' ').toUtf8();
     return text.size() < shortestSearchText ? std::nullopt : std::optional(LockQuery::ofArgument(text));
+}
+
+QByteArrayList keysTypedIn(const QString& filter)
+{
+    QByteArrayList keys = readingsOf(filter.trimmed().toUtf8());
+    if (const std::optional<LockQuery> query = queryOfFilter(filter))
+        keys += readingsOf(query->text());
+    return keys;
+}
+
+bool namesAnotherKey(const QString& filter, const QByteArray& key)
+{
+    const std::optional<LockQuery> query = queryOfFilter(filter);
+    const QByteArray text = query ? query->text() : filter.trimmed().toUtf8();
+    const bool isCondition = !query && !key.contains(text);
+    if (isCondition || text.contains('*') || keysTypedIn(filter).contains(key))
+        return false;
+
+    const auto isKeySyntax = [](char c) { return c == ':' || c == '/' || (c >= '0' && c <= '9'); };
+    return key.startsWith(text) || std::ranges::any_of(text, isKeySyntax);
 }
 
 void findExcludedLocks(ExcludedLockSearch& job)

@@ -9,6 +9,12 @@ namespace lockscope {
 /// The key, pattern or name that a filter consists of; nothing if it has other conditions, or is too short to search.
 [[nodiscard]] std::optional<LockQuery> queryOfFilter(const QString& filter);
 
+/// The keys that the whole filter can spell out, with or without quotes and escapes.
+[[nodiscard]] QByteArrayList keysTypedIn(const QString& filter);
+/// Whether the filter looks like a key other than `key`, as `lock:job:12` does for `lock:job:123`. Such a match must
+/// not be taken for the result of the search. False for a job name, a pattern or a condition.
+[[nodiscard]] bool namesAnotherKey(const QString& filter, const QByteArray& key);
+
 /// A filter compares text literally, because it also selects locks to release. A name ignores separators, so it can
 /// fit held locks that the filter excludes. A value, for a worker.
 struct ExcludedLockSearch {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/evidence/lockstory.h"
 
+#include "locks/evidence/storyrestore.h"
+
 #include <QHash>
 
 #include <algorithm>
@@ -77,8 +79,8 @@ LockStory eventsOutsideOf(StoryWindows& windows, const LockStory& all)
         if (window != windows.end() && window->follows(event)) {
             followOpenHolds(window->openHolds, story, event);
         } else if (window != windows.end() && event.atMs <= window->untilMs + storyLagMs
-            && event.step != StoryStep::Forced) {
-            continue; // only the audit log knows that a deletion was a force-release
+            && event.step != StoryStep::Forced && !isRestore(event)) {
+            continue; // only the audit log identifies a force-release or a restore
         }
         // A lock may have changed hands in a gap.
         for (auto known = windows.begin(); event.step == StoryStep::Gap && known != windows.end(); ++known) {
@@ -97,6 +99,14 @@ bool isForcedIn(const LockStory& story, const StoryEvent& event)
     return isRemoval && std::ranges::any_of(story, [&event](const StoryEvent& forced) {
         return forced.step == StoryStep::Forced && forced.key == event.key
             && std::abs(forced.atMs - event.atMs) <= storyLagMs;
+    });
+}
+
+bool isRestoredIn(const LockStory& story, const StoryEvent& event)
+{
+    return event.step <= StoryStep::Acquired && std::ranges::any_of(story, [&event](const StoryEvent& restore) {
+        return isRestore(restore) && restore.database == event.database && restore.key == event.key
+            && std::abs(restore.atMs - event.atMs) <= storyLagMs;
     });
 }
 
@@ -138,6 +148,9 @@ LockStory mergedStory(const LockStory& other, const LockStory& preferred, qint64
     LockStory story = eventsOutsideOf(windows, other);
     for (const StoryEvent& event : preferred) {
         const qsizetype open = takeOpenHold(windows[{ event.database, event.key }].openHolds, event);
+        if (isRestoredIn(other, event))
+            continue;
+
         const bool isSameHold
             = open >= 0 && (event.step == StoryStep::Found || event.atMs - story[open].atMs <= storySkewMs);
         if (isSameHold && event.step == StoryStep::Acquired)

@@ -2,6 +2,7 @@
 #include "recording/search/recordedstory.h"
 
 #include "recording/historytext.h"
+#include "recording/restoredholds.h"
 #include "recording/search/recentevents.h"
 
 #include <algorithm>
@@ -19,6 +20,10 @@ void addRecordedHold(LockStory& story, const LockHistory& history, const HeldInt
         .key = name.key,
         .client = holderText(history.holderOf(held)) };
     story.append(event);
+    if (const QString restorer = restorerOf(history, held); !restorer.isEmpty()) {
+        story.last().step = StoryStep::Acquired;
+        story.last().other = restorer;
+    }
     if (held.renewals > 0) {
         // The history counts renewals, but does not date them.
         StoryEvent& renewals = story.emplace_back(event);

@@ -217,6 +217,9 @@ qint64 ChronicleWriter::latestRecordedMishapMs(qint64 afterMs) const
                 : held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost)
             latestMs = std::max(latestMs, held.untilMs);
     }
+    // A force-release that was undone is not the end of the story.
+    for (const RestoredHold& restored : history->restores)
+        latestMs = std::max(latestMs, restored.fromMs);
     return latestMs > afterMs ? latestMs : 0;
 }
 
@@ -240,6 +243,7 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
     part.tokenPrefixes = history.tokenPrefixes;
     part.gaps = history.gaps;
     part.acts = history.acts;
+    part.restores = history.restores;
     for (const auto& [distance, index] : nearest) {
         HeldInterval held = history.intervals[size_t(-index)];
         part.locks.push_back(history.locks[std::exchange(held.lock, quint32(part.locks.size()))]);

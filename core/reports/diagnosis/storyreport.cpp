@@ -6,6 +6,7 @@
 #include "base/text/cellwidth.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
+#include "locks/evidence/storyrestore.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -52,7 +53,8 @@ QString storyStepText(const StoryEvent& event)
     case StoryStep::Found:
         return StoryText::tr("already held the lock");
     case StoryStep::Acquired:
-        return StoryText::tr("acquired");
+        return isRestore(event) ? StoryText::tr("restored by %1").arg(storyClientText(event.other))
+                                : StoryText::tr("acquired");
     case StoryStep::Refused:
         return count == 1 ? StoryText::tr("refused") : StoryText::tr("refused %1 times").arg(event.count);
     case StoryStep::Renewed:
@@ -86,7 +88,7 @@ QString storyStepText(const StoryEvent& event)
     return StoryText::tr("gap: events are unknown");
 }
 
-bool isOrdinaryStep(const StoryEvent& event) { return event.step <= StoryStep::Released; }
+bool isOrdinaryStep(const StoryEvent& event) { return event.step <= StoryStep::Released && !isRestore(event); }
 
 /// Where the shown part of a run of ordinary events begins; `first` if the run is short.
 qsizetype startOfLatestHolds(const LockStory& story, qsizetype first, qsizetype end)

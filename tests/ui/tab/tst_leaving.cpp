@@ -201,10 +201,8 @@ void LeavingTest::aRestoreIsAwaited()
     QPushButton* undo = buttonIn(*m_window, QStringLiteral("Restore"));
     QVERIFY(undo);
     undo->click();
-    auto* audit = m_window->findChild<AuditWindow*>();
-    QVERIFY(audit);
-    QTRY_VERIFY_WITH_TIMEOUT(audit->restoreDialog(), 10000);
-    RestoreDialog* dialog = audit->restoreDialog();
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<RestoreDialog*>(), 10000);
+    auto* dialog = m_window->findChild<RestoreDialog*>();
     dialog->findChild<QLineEdit*>()->setText(QStringLiteral("it was alive"));
     QPushButton* restore = buttonIn(*dialog, QStringLiteral("Restore"));
     QTRY_VERIFY_WITH_TIMEOUT(restore->isEnabled(), 10000);

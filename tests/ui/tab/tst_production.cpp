@@ -331,9 +331,8 @@ void ProductionTest::aForceReleaseIsPutBackFromTheNotice()
     QVERIFY(undo);
     QTRY_VERIFY(undo->isVisible());
     QTest::mouseClick(undo, Qt::LeftButton);
-    QVERIFY(window.findChild<AuditWindow*>());
-    QTRY_VERIFY_WITH_TIMEOUT(window.findChild<AuditWindow*>()->restoreDialog(), 10000);
-    RestoreDialog* restore = window.findChild<AuditWindow*>()->restoreDialog();
+    QTRY_VERIFY_WITH_TIMEOUT(window.findChild<RestoreDialog*>(), 10000);
+    RestoreDialog* restore = window.findChild<RestoreDialog*>();
     QTRY_VERIFY_WITH_TIMEOUT(restore->message()->text().contains(QStringLiteral("key is free")), 10000);
     QTest::keyClicks(restore->findChild<QLineEdit*>(), QStringLiteral("it was alive"));
     QTest::mouseClick(buttonIn(*restore, QStringLiteral("Restore")), Qt::LeftButton);

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditmodel.h"
+#include "audit/auditwindow.h"
+#include "audit/batchrestoredialog.h"
+#include "audit/restoredialog.h"
+#include "audit/undooffer.h"
+#include "common/lockrequest.h"
+#include "common/style/theme.h"
+#include "jump/jumpdialog.h"
+#include "locktable/locktableview.h"
+#include "support/buildpaths.h"
+#include "tab/pagelist.h"
+#include "ui/livewindow.h"
+#include "ui/operations/livereleases.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTableView>
+#include <QTreeWidget>
+
+namespace lockscope {
+
+using namespace Qt::StringLiterals;
+
+/// Finding Undo, confirming it, and reading about it afterwards, against a real server.
+class WindowUndoTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup() { m_live.reset(); }
+    void goToFindsUndo();
+    void historyCallsItARestore();
+    void onTheAuditPageUndoTakesTheSelectedEntry();
+    void aLaterHolderNeedsConsent();
+    void aLockWithALaterHolderStartsUnchecked();
+
+private:
+    /// Acquires the locks for `holder`, and force-releases them.
+    QList<ForceReleaseResult> release(const QByteArrayList& keys, const QByteArray& holder = "worker-7:41");
+    void undo(const QList<ForceReleaseResult>& results) const;
+    [[nodiscard]] RestoreDialog* dialog() const { return m_live->part<RestoreDialog>(); }
+    [[nodiscard]] QPushButton* restoreButton() const { return buttonIn(*dialog(), u"Restore"_s); }
+    static void keepPictures(QWidget& widget, const QString& name);
+
+    std::unique_ptr<LiveWindow> m_live;
+};
+
+void WindowUndoTest::init()
+{
+    m_live = std::make_unique<LiveWindow>(cliPath());
+    QVERIFY(m_live->waitForScan());
+}
+
+void WindowUndoTest::keepPictures(QWidget& widget, const QString& name)
+{
+    for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
+        applyTheme(mode);
+        QCoreApplication::processEvents();
+        keepPicture(widget, name + u'-' + themeModeName(mode));
+    }
+}
+
+QList<ForceReleaseResult> WindowUndoTest::release(const QByteArrayList& keys, const QByteArray& holder)
+{
+    QList<ForceReleaseTarget> targets;
+    for (const QByteArray& key : keys) {
+        m_live->hold(key, processToken(holder, 1));
+        targets.append({ key, FamilyId::None, processToken(holder, 1) });
+    }
+    if (!m_live->settle())
+        return {};
+
+    const auto results = await(m_live->window->deployment()->forceRelease({ targets, u"stuck"_s }));
+    return results && m_live->settle() ? *results : QList<ForceReleaseResult>();
+}
+
+void WindowUndoTest::undo(const QList<ForceReleaseResult>& results) const
+{
+    m_live->part<UndoOffer>()->offer(results, 0);
+    m_live->action(ActionId::Undo)->trigger();
+}
+
+void WindowUndoTest::goToFindsUndo()
+{
+    for (const QString& word : { u"undo"_s, u"restore"_s }) {
+        m_live->window->pages().open(ActionId::FocusTable);
+        m_live->action(ActionId::GoTo)->trigger();
+        auto* jump = m_live->part<JumpDialog>();
+        jump->findChild<QLineEdit*>()->setText(word);
+        QCOMPARE(jump->findChild<QTreeWidget*>()->currentItem()->text(0), u"Undo force-release");
+        keepPictures(*jump, u"undo-go-to"_s);
+
+        // Without a recent release, the user chooses an entry.
+        QTest::keyClick(jump->findChild<QLineEdit*>(), Qt::Key_Return);
+        QTRY_VERIFY(m_live->window->pages().current() == ActionId::ShowAudit && !m_live->part<JumpDialog>());
+    }
+}
+
+void WindowUndoTest::historyCallsItARestore()
+{
+    undo(release({ "lock:a" }));
+    QTRY_VERIFY_WITH_TIMEOUT(dialog() && restoreButton()->isEnabled(), releasePatience);
+    restoreButton()->click();
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "1", releasePatience);
+    dialog()->close();
+    QVERIFY(m_live->settle());
+    QCOMPARE(m_live->window->pages().current(), ActionId::FocusTable);
+
+    sendLockRequest(*m_live->window->view(), LockRequest::Action::History, { .locks = { { "lock:a" } } });
+    const auto* events = m_live->part<QTreeWidget>("storyEvents");
+    const auto count = [events](const QString& text) {
+        return events->findItems(text, Qt::MatchStartsWith, events->columnCount() - 1).size();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(count(u"restored by "_s), 1, releasePatience);
+    QCOMPARE(count(u"acquired"_s), 1);
+    QCOMPARE(count(u"force-released"_s), 1);
+    QVERIFY(events->topLevelItem(2)->text(events->columnCount() - 1).startsWith(u"restored"));
+    QVERIFY(m_live->part<MessageStrip>("storySentence")->text().contains(u"restored by"));
+    keepPictures(m_live->host->shell, u"undo-history"_s);
+}
+
+void WindowUndoTest::onTheAuditPageUndoTakesTheSelectedEntry()
+{
+    const qint64 earlier = release({ "lock:earlier" }).value(0).auditId;
+    const QList<ForceReleaseResult> latest = release({ "lock:latest" });
+    auto* audit = qobject_cast<AuditWindow*>(m_live->window->pages().open(ActionId::ShowAudit));
+    QTRY_COMPARE_WITH_TIMEOUT(audit->model()->rowCount(), 2, releasePatience);
+    audit->view()->selectRow(audit->model()->rowOf(earlier));
+
+    undo(latest);
+    QVERIFY(dialog() && visibleText(*dialog()).contains(u"lock:earlier"));
+}
+
+void WindowUndoTest::aLaterHolderNeedsConsent()
+{
+    const QList<ForceReleaseResult> released = release({ "lock:a" });
+    release({ "lock:a" }, "worker-9:52");
+    undo(released);
+    const auto consent = [this] { return m_live->part<QCheckBox>("despiteLaterHolder"); };
+    QTRY_VERIFY_WITH_TIMEOUT(consent() && consent()->isVisible(), releasePatience);
+    QVERIFY(!consent()->isChecked() && !restoreButton()->isEnabled());
+    keepPictures(*dialog(), u"undo-one"_s);
+
+    consent()->click();
+    restoreButton()->click();
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "GET", "lock:a" }), processToken("worker-7:41", 1), releasePatience);
+}
+
+void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
+{
+    const QList<ForceReleaseResult> released = release({ "lock:a", "lock:b" });
+    m_live->hold("lock:b", processToken("worker-9:52", 2));
+    QVERIFY(m_live->settle());
+    m_live->cli.ask({ "DEL", "lock:b" });
+    QVERIFY(m_live->settle());
+
+    undo(released);
+    auto* batch = m_live->part<BatchRestoreDialog>();
+    auto* restore = m_live->part<QPushButton>("restoreAll");
+    QTRY_VERIFY_WITH_TIMEOUT(restore->isEnabled(), releasePatience);
+    QAbstractItemModel* rows = batch->findChild<QTableView*>()->model();
+    QCOMPARE(rows->index(1, RestoreListModel::Key).data(Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
+    const auto plan = await(m_live->window->deployment()->restore({ released.at(1).auditId, {}, false, true }));
+    QVERIFY(plan && !plan->caution.isEmpty());
+    QCOMPARE(rows->index(1, RestoreListModel::State).data().toString(), plan->caution);
+    keepPictures(*batch, u"undo-batch"_s);
+
+    restore->click();
+    QTRY_VERIFY_WITH_TIMEOUT(batch->isFinished(), releasePatience);
+    QCOMPARE(m_live->cli.ask({ "KEYS", "*" }), "lock:a");
+
+    rows->setData(rows->index(1, RestoreListModel::Key), int(Qt::Checked), Qt::CheckStateRole);
+    restore->click();
+    QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "2", releasePatience);
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::WindowUndoTest)
+#include "common/widgets/messagestrip.h"
+#include "tst_windowundo.moc"
