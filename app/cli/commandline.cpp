@@ -148,6 +148,8 @@ Status checkValues(const QCommandLineParser& parser, const Command& command, con
         for (const QString& value : takesBytes ? QStringList() : parser.values(name)) {
             if (value.startsWith(dashDash) && known.contains(value.mid(dashDash.size())))
                 return usage(Cli::tr("--%1 requires a value, but the next argument is the option %2").arg(name, value));
+            if (name == u"db" && value.trimmed().isEmpty())
+                return usage(Cli::tr("%1 requires a value").arg(u"--db"));
         }
     }
     if (command.name() != u"force-release")

@@ -83,8 +83,6 @@ bool followAddress(Session& session, const Error& error)
         return false;
     session.complain(followedText(*followed, error));
     deployment.specs = { *followed };
-    if (followed->topology == Topology::Cluster)
-        deployment.watch.databases = {}; // it has one
     return true;
 }
 
@@ -144,6 +142,15 @@ int runCommand(Command& command, const Streams& streams)
     return status ? *status : session.report(withUserNote(withKeychainNote(status.error(), invocation), invocation));
 }
 
+/// Prints help or the version. Returns the exit code.
+int printText(const QString& text, const Streams& streams)
+{
+    Invocation invocation;
+    Session session(invocation, streams);
+    session.write(text.toUtf8());
+    return session.outputError() ? session.report(*session.outputError()) : 0;
+}
+
 } // namespace
 
 int run(const QStringList& arguments, const Streams& streams)
@@ -167,14 +174,11 @@ int run(const QStringList& arguments, const Streams& streams)
     }
     switch (parsed->kind) {
     case ParsedCommandLine::Kind::Help:
-        streams.out->write((parsed->command ? commandHelp(*parsed->command) : generalHelp()).toUtf8());
-        return 0;
+        return printText(parsed->command ? commandHelp(*parsed->command) : generalHelp(), streams);
     case ParsedCommandLine::Kind::Topic:
-        streams.out->write(parsed->topic.toUtf8());
-        return 0;
+        return printText(parsed->topic, streams);
     case ParsedCommandLine::Kind::Version:
-        streams.out->write(QByteArray("lockscope-cli " + productVersion().toLatin1() + '\n'));
-        return 0;
+        return printText(QStringLiteral("lockscope-cli %1\n").arg(productVersion()), streams);
     case ParsedCommandLine::Kind::Run:
         break;
     }

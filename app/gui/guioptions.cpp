@@ -367,6 +367,15 @@ Status readEnvironment(GuiOptions& options, const QCommandLineParser& parser)
     return {};
 }
 
+/// An empty value, as from an unset shell variable, must not select the default database.
+Result<DatabaseChoice> typedDatabases(const QCommandLineParser& parser)
+{
+    const QString name = QStringLiteral("db");
+    if (parser.isSet(name) && parser.value(name).trimmed().isEmpty())
+        return fail(ErrorKind::Usage, QCoreApplication::translate("lockscope::GuiOptions", "--db requires a value"));
+    return parseDatabaseChoice(parser.value(name));
+}
+
 Status readSwitches(GuiOptions& options, const QCommandLineParser& parser)
 {
     options.choice.readOnly = parser.isSet(QStringLiteral("read-only"));
@@ -382,7 +391,7 @@ Status readSwitches(GuiOptions& options, const QCommandLineParser& parser)
         return fail(allowed.error());
     for (const QString& match : parser.values(QStringLiteral("match")))
         options.choice.matches.append(match.toUtf8());
-    const Result<DatabaseChoice> databases = parseDatabaseChoice(parser.value(QStringLiteral("db")));
+    const Result<DatabaseChoice> databases = typedDatabases(parser);
     if (!databases)
         return fail(databases.error());
     options.choice.databases = *databases;

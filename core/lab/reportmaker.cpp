@@ -133,8 +133,10 @@ void ReportMaker::complete(StressReport& report, const std::atomic<bool>& endChe
     addHistory(report, history);
     if (!m_plan.config.recordingFile.isEmpty()) {
         const Status recorded = recordRun(m_plan, m_referee.sections(), report.startedAt, report.elapsed);
-        if (!recorded)
+        if (!recorded) {
             report.notes.append(StressText::tr("The recording was not written: %1").arg(recorded.error().detail));
+            report.fileError = recorded.error();
+        }
     }
     cutLanes(report);
     if (m_plan.config.recording)
@@ -269,8 +271,10 @@ void ReportMaker::addHistory(StressReport& report, std::vector<LockOperation>& h
             for (const LockOperation& operation : history)
                 file.write(json(operation) + '\n');
         }
-        if (const Status written = file.commit(); !written)
+        if (const Status written = file.commit(); !written) {
             report.notes.append(StressText::tr("The history was not written: %1").arg(written.error().detail));
+            report.fileError = written.error();
+        }
     }
     size_t centre = history.size();
     if (!report.violations.empty()) {

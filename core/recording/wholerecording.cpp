@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/wholerecording.h"
 
+#include "base/files/savefile.h"
+
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
@@ -13,15 +15,17 @@ namespace lockscope {
 Status replaceRecording(
     const QString& file, qint64 beginMs, const std::function<Status(std::unique_ptr<SegmentWriter>)>& write)
 {
-    // The rename would destroy a link, a pipe or a device, such as /dev/stdout.
-    if (const QFileInfo old(file); old.isSymbolicLink() || (old.exists() && !old.isFile())) {
+    // The rename would destroy a pipe, a device, or the file that /dev/stdout is redirected to.
+    const QFileInfo old(file);
+    const bool isOccupied = old.exists() || old.isSymbolicLink();
+    if (isOccupied && (!old.isFile() || isOwnStream(file))) {
         return fail(ErrorKind::Storage,
-            QCoreApplication::translate("lockscope::Recording", "%1 is a symbolic link or not a regular file")
-                .arg(file));
+            QCoreApplication::translate("lockscope::Recording", "%1 is not a regular file or a link to one").arg(file));
     }
 
-    // Beside the old one, and in its place when it is whole.
-    const QString beside = file + QStringLiteral(".part");
+    // The new file replaces the link's target once it is complete.
+    const QString target = old.isSymbolicLink() ? old.canonicalFilePath() : file;
+    const QString beside = target + QStringLiteral(".part");
     QFile::remove(beside);
     const auto leave = [&beside](Error error) {
         QFile::remove(beside);
@@ -32,7 +36,7 @@ Status replaceRecording(
         return leave(segments.error());
     if (const Status written = write(std::move(*segments)); !written)
         return leave(written.error());
-    if (std::rename(QFile::encodeName(beside).constData(), QFile::encodeName(file).constData()) != 0)
+    if (std::rename(QFile::encodeName(beside).constData(), QFile::encodeName(target).constData()) != 0)
         return leave(makeError(ErrorKind::Storage, file + QStringLiteral(": ") + qt_error_string(errno)));
     return {};
 }

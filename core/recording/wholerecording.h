@@ -8,7 +8,7 @@
 namespace lockscope {
 
 /// Replaces `file`, mode 0600, with the segments that `write` writes, or leaves it unchanged if `write` fails. `write`
-/// must destroy the writer before it returns.
+/// must destroy the writer before it returns. A symbolic link stays, and its target is replaced.
 [[nodiscard]] Status replaceRecording(
     const QString& file, qint64 beginMs, const std::function<Status(std::unique_ptr<SegmentWriter>)>& write);
 

@@ -380,9 +380,9 @@ void SharingTest::aSilenceThatNobodyReadsSaysSo()
 {
     Team team;
     const QString silence = u"alerts silence lock:* --for 1h --reason test"_s;
-    const QByteArray unreachable = team.ask(u"a"_s, silence).err;
-    VERIFY_CONTAINS(unreachable, "is unreachable");
-    VERIFY_CONTAINS(unreachable, "no running recorder");
+    const CliResult unreachable = team.ask(u"a"_s, silence);
+    VERIFY_CONTAINS(unreachable.err, "is unreachable");
+    QCOMPARE(unreachable.status, 3);
     QVERIFY(team.startRecorder({}));
     const CliResult refused = team.ask(u"a"_s, silence);
     VERIFY_CONTAINS(refused.err, "runs without --alerts");

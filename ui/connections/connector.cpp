@@ -134,8 +134,6 @@ void Connector::followOrFail(const Error& error)
         return Q_EMIT failed(error);
     ConnectionChoice choice = m_choice;
     choice.spec = *followed;
-    if (followed->topology == Topology::Cluster)
-        choice.databases = {}; // it has one
     const auto goOn = [this, choice, text = followedText(*followed, error), before = m_deployment.get()] {
         if (before != m_deployment.get())
             return; // the operator has chosen another one

@@ -161,8 +161,6 @@ void RecordedDeployment::handleFailure(const Error& error)
     if (const std::optional<ConnectionSpec> followed = followedAddress(m_specs, error)) {
         m_job.complain(followedText(*followed, error));
         m_specs = { *followed };
-        if (followed->topology == Topology::Cluster)
-            m_target.invocation.deployment.watch.databases = {}; // a cluster has only one
         return m_retry.start(0);
     }
     m_job.reportFailure(error);

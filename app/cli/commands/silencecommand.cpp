@@ -71,7 +71,8 @@ Status resolveSilence(Session& session, Silence& silence, QList<AlertRule> rules
 
 Result<int> runSilence(Session& session, Milliseconds length, const QList<AlertRule>& rules)
 {
-    const Invocation& invocation = session.invocation();
+    Invocation& invocation = session.invocation();
+    invocation.needsRecorder = !invocation.dryRun;
     const bool ends = length == Milliseconds(0);
     Silence silence;
     silence.match = invocation.arguments.first().trimmed();
@@ -103,8 +104,6 @@ Result<int> runSilence(Session& session, Milliseconds length, const QList<AlertR
         session.complain(Cli::tr("no running recorder or window reads %1. To silence the alerts of a service, name its "
                                  "socket with --recorder")
                              .arg(files.silences));
-    else if (!*isShared && invocation.typed.recorder)
-        session.complain(Cli::tr("the silence applies only to this account; the shared recorder has not received it"));
     return 0;
 }
 

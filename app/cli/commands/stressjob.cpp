@@ -77,6 +77,10 @@ Result<int> runStressJob(
             : stressReportText(report, outputs.expectation, session.invocation().verbose).toUtf8());
     for (const QString& note : report.notes)
         session.note(note);
+    if (report.fileError)
+        return fail(*report.fileError);
+    if (like && !like->isRunnable && !(config.historyFile.isEmpty() && config.recordingFile.isEmpty()))
+        return fail(ErrorKind::NotSupported, Cli::tr("no load was run, so there is no history or recording to save"));
 
     const int code = stressExitCode(StressOutcome::of(report), outputs.expectation);
     if (code == 1 && outputs.expectation.verdict == StressVerdict::Violated && report.verdict() == StressVerdict::Held)

@@ -78,7 +78,7 @@ public:
 private:
     [[nodiscard]] bool takesValue(const QString& name) const;
     [[nodiscard]] bool isHelpAt(qsizetype at) const;
-    [[nodiscard]] bool lacksHost(qsizetype at) const;
+    [[nodiscard]] bool lacksHost() const;
     [[nodiscard]] bool isForClient(const QString& name) const;
     Status take(const QString& name, const QString& value);
     void takeText(const QString& name, const QString& value);
@@ -122,19 +122,43 @@ bool ArgumentTranslator::isHelpAt(qsizetype at) const
             || (m_command.isEmpty() && m_words.commands.contains(m_typed[at + 1])));
 }
 
-/// `-h $HOST -p 6379` with an unset variable. The exit code 0 of the help would tell a script that the lock is free,
-/// or that it was changed.
-bool ArgumentTranslator::lacksHost(qsizetype at) const
+/// Whether a bare `-h` is `-h $HOST` with an unset variable, because the line has more than a command. The exit code 0
+/// of the help would tell a script that the lock is free, or that it was changed.
+bool ArgumentTranslator::lacksHost() const
 {
-    const auto isAddressPart = [](const QString& argument) {
-        const QString name = splitOption(argument).name;
-        return name != u"-h" && name != u"-o" && findClientOption(name);
-    };
-    static const QStringList lockCommands { QStringLiteral("wait"), QStringLiteral("acquire"), QStringLiteral("extend"),
-        QStringLiteral("release"), QStringLiteral("ask"), QStringLiteral("force-release"), QStringLiteral("restore") };
+    static const QStringList subcommands { QStringLiteral("alerts silence"), QStringLiteral("connections add"),
+        QStringLiteral("connections remove") };
+    static const QStringList commandsWithArgument { QStringLiteral("show"), QStringLiteral("wait"),
+        QStringLiteral("acquire"), QStringLiteral("extend"), QStringLiteral("release"), QStringLiteral("ask"),
+        QStringLiteral("force-release"), QStringLiteral("restore") };
 
-    return lockCommands.contains(m_command) && m_typed[at] == u"-h"
-        && std::ranges::any_of(m_typed.mid(0, m_typed.indexOf(u"--")), isAddressPart);
+    QStringList words;
+    bool hasOptions = m_typed.contains(u"--");
+    bool hasJson = false;
+    for (qsizetype at = 0; at < m_typed.size() && m_typed[at] != u"--"; ++at) {
+        if (isHelpAt(at))
+            continue;
+        const TypedOption option = splitOption(m_typed[at]);
+        if (option.name == u"--help")
+            return false;
+
+        // A shell alias may add the server to every line.
+        const bool namesServer
+            = option.name == u"--uri" || option.name == u"-u" || option.name == u"--connection" || option.name == u"-h";
+        if (!option.name.startsWith(u'-'))
+            words += m_typed[at];
+        else if (option.name == u"--json")
+            hasJson = true;
+        else if (!namesServer)
+            hasOptions = true;
+        if (!option.value && takesValue(option.name))
+            ++at;
+    }
+
+    if (words.isEmpty() || words.constFirst() == u"help")
+        return false;
+    const bool hasArguments = words.size() > 1 && !subcommands.contains(words.join(u' '));
+    return hasOptions || hasArguments || (hasJson && !commandsWithArgument.contains(words.constFirst()));
 }
 
 /// `--user` and `--key` are Lockscope's options too.
@@ -150,8 +174,8 @@ Result<NativeArguments> ArgumentTranslator::translate()
     QStringList& arguments = m_native.arguments;
     qsizetype at = 0;
     for (; at < m_typed.size() && m_typed[at] != u"--"; ++at) {
-        if (isHelpAt(at) && lacksHost(at))
-            return usage(Cli::tr("%1 requires a value").arg(m_typed[at]));
+        if (isHelpAt(at) && lacksHost())
+            return usage(Cli::tr("-h requires a value: specify a host, or use --help for help"));
         if (isHelpAt(at)) {
             arguments += QStringLiteral("--help");
             continue;

@@ -44,6 +44,7 @@ struct Invocation {
     bool isForOwnLock = false; ///< its family is plain or redlock
     bool worksInOneDatabase = false; ///< nobody has to guess which lock of that name was meant
     bool scansDatabases = false; ///< the databases and key patterns of a saved connection apply
+    bool needsRecorder = false; ///< the command fails if a recorder is named and cannot be used
     bool needsGoodFamilies = true; ///< a families file with faults is told, and one that was named ends the command
 
     TypedTargets typed;

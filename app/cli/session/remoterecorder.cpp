@@ -17,7 +17,7 @@ RemoteRecorder::RemoteRecorder(Session& session)
         return;
     const Result<RecorderAddress> address = parseRecorderAddress(*invocation.typed.recorder);
     if (!address) {
-        session.complain(Cli::tr("%1. The command continues without the recorder").arg(address.error().detail));
+        noteFailure(address.error().detail);
         return;
     }
     m_client = std::make_unique<RecorderClient>(*address, invocation.deployment.timeout);
@@ -62,10 +62,16 @@ bool RemoteRecorder::check(const Status& status)
     if (status)
         return true;
     if (status.error().kind != ErrorKind::Cancelled)
-        m_session.complain(
-            Cli::tr("%1. The command continues without the recorder").arg(m_client->explain(status.error())));
+        noteFailure(m_client->explain(status.error()));
     m_client.reset();
     return false;
+}
+
+void RemoteRecorder::noteFailure(const QString& cause)
+{
+    m_failure = cause;
+    if (!m_session.invocation().needsRecorder)
+        m_session.complain(Cli::tr("%1. The command continues without the recorder").arg(cause));
 }
 
 QString RemoteRecorder::recording(const MirrorPeriod& period)
@@ -142,8 +148,14 @@ std::optional<RecorderClient::Alerts> RemoteRecorder::alerts()
 
 Result<bool> RemoteRecorder::addSilence(const Silence& silence)
 {
-    if (!m_client)
+    const auto undelivered = [](const QString& cause) {
+        return fail(ErrorKind::Connect, Cli::tr("%1. No silence was changed").arg(cause));
+    };
+    if (!m_session.invocation().typed.recorder)
         return false;
+    if (!m_client)
+        return m_session.interrupted() ? fail(ErrorKind::Cancelled) : undelivered(m_failure);
+
     const Status added = await<void>([&](auto done) { m_client->addSilence(silence, std::move(done)); });
     if (added)
         return true;
@@ -152,7 +164,7 @@ Result<bool> RemoteRecorder::addSilence(const Silence& silence)
     if (added.error().kind == ErrorKind::OutcomeUnknown || added.error().kind == ErrorKind::Cancelled)
         return fail(ErrorKind::OutcomeUnknown,
             Cli::tr("the recorder did not confirm the silence. Run the alerts command to see whether it was saved"));
-    return check(added);
+    return undelivered(m_client->explain(added.error()));
 }
 
 } // namespace lockscope::cli

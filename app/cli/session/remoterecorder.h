@@ -9,7 +9,8 @@
 namespace lockscope::cli {
 
 /// The recorder of `--recorder` for one run of a command. Its first failure is reported on standard error; the command
-/// then continues with what this computer knows.
+/// then continues with what this computer knows. With Invocation::needsRecorder, addSilence() returns the failure
+/// instead.
 class RemoteRecorder {
 public:
     /// Connects, and checks that the recorder watches the command's server. `session` outlives this object.
@@ -28,7 +29,8 @@ public:
     [[nodiscard]] RecorderCopy copyFor(const RecallQuery& query, std::optional<Milliseconds> period);
     /// No value without a recorder.
     [[nodiscard]] std::optional<RecorderClient::Alerts> alerts();
-    /// Whether the recorder has saved the silence. Errors: it has refused the silence, or its reply was lost.
+    /// False if no recorder is named. Errors: the recorder was not reached, it has refused the silence, or its reply
+    /// was lost.
     [[nodiscard]] Result<bool> addSilence(const Silence& silence);
 
 private:
@@ -46,9 +48,11 @@ private:
     [[nodiscard]] Status open();
     /// Whether `status` is a success. If not, reports it and gives the recorder up.
     bool check(const Status& status);
+    void noteFailure(const QString& cause);
 
     Session& m_session;
     std::unique_ptr<RecorderClient> m_client;
+    QString m_failure; // translated; why there is no client
     bool m_hasHoldTimes = false;
 };
 

@@ -51,6 +51,9 @@ private:
 /// Changes nothing. Errors: as SaveFile::commit().
 [[nodiscard]] Status canSaveFile(const QString& path);
 
+/// Whether the path leads to this program's standard output or standard error.
+[[nodiscard]] bool isOwnStream(const QString& path);
+
 /// Makes the folder of a file of our own, mode 0700, with those above it. Errors: Storage.
 [[nodiscard]] Status makeFolderOf(const QString& path);
 

@@ -266,6 +266,7 @@ struct StressReport {
     qint64 keysLeft = 0; ///< keys of ours after the clean-up; -1: could not be checked
     bool interrupted = false; ///< stopped before its time
     QStringList notes; ///< what the reader of the figures has to know
+    std::optional<Error> fileError {}; ///< why the history file or the recording of the config was not written
     QString adapterName; ///< the library, as the adapter named it; may be empty
     QList<LockHabit> habits; ///< adapter runs only
     QList<LockCheck> checks; ///< in a fixed order; empty without StressConfig::runsChecks

@@ -159,6 +159,12 @@ void CliHabitsTest::misuseIsExplained_data()
     row("acquire k --tls -h", "-h requires a value");
     row("extend k -h -p 6379 --token t --ttl 1m", "-h requires a value");
     row("release k -h -p 6379 --token t", "-h requires a value");
+    for (const char* line : { "-h wait k", "wait k -h", "wait -h --for 1s k", "-h acquire k -- true", "-h list --json",
+             "list -h -p 6379", "-h diagnose --fail-on-findings", "-h alerts silence k --for 1h" })
+        row(line, "-h requires a value");
+    for (const char* line : { "wait k --db ", "list --db=", "list --database=\t", "force-release k --db  --any-token" })
+        row(line, "--db requires a value");
+    row("watch --in a --snapshot-at-end b", "cannot be used with --in");
     row("ask k -h -p 6379", "-h requires a value");
     row("restore 3 -h -p 6379", "-h requires a value");
     row("list -A", "--db all");
@@ -186,11 +192,11 @@ void CliHabitsTest::misuseIsExplained()
 void CliHabitsTest::dashHWithoutHostIsHelp()
 {
     const QByteArray help = run(QStringLiteral("help wait")).out;
-    for (const char* line :
-        { "wait -h", "-h wait", "-h wait k", "wait k -h", "wait -h --for 1s k", "-h --json wait" }) {
+    for (const char* line : { "wait -h", "-h wait", "wait k -h --help", "--uri sandbox: wait -h", "-h --json wait" }) {
         const CliResult result = run(QString::fromLatin1(line));
         QVERIFY2(result.status == 0 && result.out == help, line);
     }
+    QCOMPARE(run(QStringLiteral("alerts silence -h")).out, run(QStringLiteral("help alerts")).out);
     QCOMPARE(run(QStringLiteral("help unlock")).out, run(QStringLiteral("help force-release")).out);
 }
 

@@ -57,6 +57,7 @@ void ProgramTest::refusesWithAWord_data()
     const auto add = [](const char* name, const QStringList& arguments, const QByteArray& word) {
         QTest::newRow(name) << arguments << word;
     };
+    add("empty databases", { QStringLiteral("--db"), QString() }, "--db requires a value");
     add("bad databases", { QStringLiteral("--db"), QStringLiteral("x") }, "numbers and ranges");
     add("URI and sandbox", { QStringLiteral("--sandbox"), QStringLiteral("--uri"), QStringLiteral("redis://b") },
         "cannot be used together");
