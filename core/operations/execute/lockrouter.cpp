@@ -178,8 +178,8 @@ void LockRouter::onTripEnded(Trip* trip)
 
 void LockRouter::inspect(const InspectRequest& request, Handler<LockInspection> done)
 {
-    const Act<LockInspection> look = [key = request.key](LockTarget& target, Handler<LockInspection> seen) {
-        target.inspect(key, std::move(seen));
+    const Act<LockInspection> look = [request](LockTarget& target, Handler<LockInspection> seen) {
+        target.inspect(request.key, std::move(seen), request.holders);
     };
     perform<LockInspection>(routeTo(request.key, request.place), look, std::move(done));
 }
