@@ -189,7 +189,7 @@ QString omittedActionsText(const RecordedIncident& incident)
     if (incident.actions.isEmpty() || named >= incident.keyCount)
         return {};
     return PastIncidentText::tr("Only the actions on %1 of %2 locks are listed. See the audit log for the others.")
-        .arg(named, QString::number(incident.keyCount));
+        .arg(QString::number(named), QString::number(incident.keyCount));
 }
 
 QList<std::pair<QString, QString>> pastIncidentLines(const RecordedIncident& incident)
