@@ -48,6 +48,7 @@ Attribution attributionOf(const OwnLockRule& rule, const OwnLockEvidence& eviden
 AttributedFamily attributeKey(const FamilyRegistry& registry, const OwnLockWish& wish, const OwnLockEvidence& evidence)
 {
     AttributedFamily best;
+    AttributedFamily refusing;
     for (const FamilyId id : registry.ids()) {
         const bool isHolder = evidence.hold && evidence.hold->family == id;
         if (!isHolder && !wish.usesName)
@@ -64,10 +65,16 @@ AttributedFamily attributeKey(const FamilyRegistry& registry, const OwnLockWish&
             && evidence.hold->type != KeyType::String;
         if (isHolder && !isGeneric)
             candidate.by = Attribution::Hold;
+
+        if (candidate.rule.obstacle && candidate.by >= Attribution::Name)
+            refusing = candidate;
         if (candidate.by != Attribution::None && candidate.rank() > best.rank())
             best = std::move(candidate);
     }
-    return best;
+
+    // A broad declaration, such as `*:lock`, also matches the keys of a library that ignores a string.
+    const bool isMoreSpecific = refusing.rule.literalBytes == 0 || refusing.rule.literalBytes > best.rule.literalBytes;
+    return best.acceptsAnyString() && refusing.id != FamilyId::None && isMoreSpecific ? refusing : best;
 }
 
 QString heldTypeConflict(const OwnLockEvidence& evidence)
@@ -211,7 +218,7 @@ Result<OwnLockPlan> planOwnLock(
     if (!isKnown || !rule.format)
         return planStringInDoubt(registry, library, wish, evidence);
     if (const QString conflict = structureConflict(registry, library, wish); !conflict.isEmpty())
-        return refuseOwnLock(conflict, wish);
+        return refuseOwnLock(QStringLiteral("%1; %2").arg(conflict, OwnLockText::tr(ownLockOfWrongType)), wish);
     return OwnLockPlan { rule.format, rule.doubt ? OwnLockText::tr(rule.doubt) : QString() };
 }
 

@@ -86,7 +86,7 @@ void LibraryClientsTest::enqueue(const QByteArrayList& waiters)
 void LibraryClientsTest::acquireWritesNoStringAfterAHash()
 {
     holdAsRedisson("300000");
-    const CliResult refused = run("acquire invoices --wait 20s");
+    const CliResult refused = run("acquire invoices --wait 20s --token mine");
     QVERIFY2(refused.status == 2 && refused.err.contains("WRONGTYPE"), refused.err.constData());
 
     m_cli->ask({ "SET", "lock:plain", "worker-7", "PX", "700" });

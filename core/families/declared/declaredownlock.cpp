@@ -62,7 +62,7 @@ QByteArray newDeclaredToken(const DeclaredTokenCheck& hasForm)
     const QByteArray uuid = markedOperatorUuid();
     const QByteArrayList candidates { "lockscope-" + signature + ':' + randomToken().first(16), uuid,
         QByteArray(uuid).replace("-", ""), markedOperatorBytes(20).toHex(), markedOperatorBytes(32).toHex(),
-        markedOperatorBytes(18).toBase64(), uuid + ":0" };
+        markedOperatorBytes(18).toBase64(), uuid + ":1" };
     const auto fitting = std::find_if(candidates.begin(), candidates.end(), hasForm);
     return fitting == candidates.end() ? candidates.first() : *fitting;
 }
@@ -151,10 +151,10 @@ int declaredOwnLockFit(const FamilyDeclaration& declared, const QByteArray& key,
     if (declared.type == KeyType::String)
         return literalBytes > 0 || declared.auxiliary.empty() ? literalBytes + 1 : 0;
 
-    // A declared name outranks a token that happens to have the form of another library.
+    // This outranks a declared string, but not the token of a format that `--family` has chosen.
     if (declaredOwnLockObstacle(declared) || !isOperatorToken(token))
         return 0;
-    return literalBytes > 0 ? fitByToken + literalBytes : fitByToken - 1;
+    return fitByToken / 2 + literalBytes;
 }
 
 } // namespace lockscope

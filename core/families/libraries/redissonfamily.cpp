@@ -217,7 +217,7 @@ public:
 
     [[nodiscard]] int ownLockFit(const QByteArray& /*key*/, const QByteArray& token) const override
     {
-        return isRedissonHolder(token) && isOperatorToken(token) ? fitByToken : 0;
+        return token.endsWith(":0") && isRedissonHolder(token) && isOperatorToken(token) ? fitByToken : 0;
     }
 };
 

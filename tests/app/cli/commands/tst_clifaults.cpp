@@ -202,6 +202,10 @@ void CliFaultsTest::aLostReleaseIsSettledByLooking()
     server.addConnection(ScriptedServer::handshake()
                              .expect("EVALSHA")
                              .send(":0\r\n")
+                             .expect("TYPE")
+                             .send("+none\r\n")
+                             .expect("TYPE")
+                             .send("+none\r\n")
                              .expect("SCRIPT EXISTS")
                              .send("*0\r\n")
                              .expect("SET")
@@ -268,7 +272,14 @@ void CliFaultsTest::anInterruptedWriteIsOutcomeUnknown()
 void CliFaultsTest::anInterruptedAcquireNamesItsToken()
 {
     ScriptedServer server;
-    server.addConnection(ScriptedServer::handshake().expect("SCRIPT EXISTS").send("*0\r\n").expect("SET"));
+    server.addConnection(ScriptedServer::handshake()
+                             .expect("TYPE")
+                             .send("+none\r\n")
+                             .expect("TYPE")
+                             .send("+none\r\n")
+                             .expect("SCRIPT EXISTS")
+                             .send("*0\r\n")
+                             .expect("SET"));
     const auto process = m_cli->start({ QStringLiteral("acquire"), QStringLiteral("lock:a"), QStringLiteral("--uri"),
         server.spec().redactedUri(), QStringLiteral("--timeout"), QStringLiteral("20000") });
     QTRY_VERIFY_WITH_TIMEOUT(server.commandsSeen().contains("SET"), 10'000);

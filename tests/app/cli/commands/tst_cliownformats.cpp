@@ -50,6 +50,8 @@ type = list
 key = slots:*
 type = zset
 mode = semaphore
+[family broad]
+key = *:8:lock
 [family timed]
 key = timed:*
 deadline = value-ms
@@ -128,6 +130,7 @@ void CliOwnFormatsTest::theFamilyDecides_data()
     row("minority key", "rueidislock:2:a", "none", "rueidislock:0");
     row("Bull", "bull:mail:7:lock", "none", "Pause");
     row("Bull's queue", "app:mail:repeat:a:1:lock", "none", "Pause", { "SET app:mail:id 7", "LPUSH app:mail:wait 7" });
+    row("Bull despite a broad declaration", "bull:mail:8:lock", "none", "Pause");
     row("possibly Bull", "app_bull:mail:7:lock", "string", "may belong");
     row("queued locks", "rql:lock:a", "hash");
 
@@ -144,6 +147,7 @@ void CliOwnFormatsTest::theFamilyDecides_data()
     row("declared field", "import:7", "hash");
     row("declared field as plain", "import:7 --family plain", "string");
     row("declared fields", "entered:7", "hash");
+    row("declared fields as Redisson", "entered:7 --family redisson", "hash");
     row("declared resources", "resources", "hash", "separate lock");
     row("declared set", "members:7", "set");
     row("declared sorted set", "scored:7", "zset");
