@@ -222,6 +222,16 @@ bool isConfirmed(Session& session, LockRelease& release)
     return prompt.ask(session, session.environmentPrefix() + last.question, TerminalPrompt::Echo::On) == last.expected;
 }
 
+/// The review selects no member of a marked set by itself. This says how to select one on the command line.
+void explainMarkedSets(ReleaseReview& review)
+{
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        if (review.at(i).found.isMarkedCollection && review.holdersAt(i).isEmpty())
+            review.skip(
+                i, Cli::tr("a member of a marked set is released only if you pass its KEY and --expect-token MEMBER"));
+    }
+}
+
 void acceptAll(LockRelease& release)
 {
     release.decide([](ReleaseReview& review) {
@@ -617,6 +627,7 @@ Result<int> ForceReleaseCommand::run(Session& session)
     if (!selection)
         return fail(selection.error());
     LockRelease& release = *selection->release;
+    release.decide(explainMarkedSets);
     noteOmissions(session, selection->holds);
     if (!takesMany()) // a scan reports a replica itself
         noteIfReplica(session);

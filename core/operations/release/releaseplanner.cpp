@@ -66,14 +66,6 @@ std::optional<Error> unknownStructureError(const ReleaseCandidate& candidate)
     return error;
 }
 
-Error noHolderSelectedError(const LockInspection& found)
-{
-    return makeError(ErrorKind::Usage,
-        found.isMarkedCollection ? ReviewText::tr(
-            "A member of a marked set is released only if you select it, or name it with --expect-token.")
-                                 : ReviewText::tr("No holder is selected."));
-}
-
 QString tooManyKeysText(qsizetype keys, qsizetype limit)
 {
     return ReviewText::tr("%1 keys share this token and expiry time, but the limit is %2 keys per action. To release "
@@ -289,7 +281,7 @@ ReleaseForecast ReleasePlanner::forecast(const ReleaseCandidate& candidate) cons
     if (std::optional<Error> unknown = unknownStructureError(candidate))
         return { ReleaseOutcome::Refused, std::move(unknown) };
     if (candidate.chosen && candidate.chosen->isEmpty())
-        return { ReleaseOutcome::Refused, noHolderSelectedError(candidate.found) };
+        return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, ReviewText::tr("No holder is selected.")) };
     if (lacksConnection())
         return { ReleaseOutcome::Refused, makeError(ErrorKind::Usage, clientsText(candidate)) };
     const bool isLeftover = candidate.isTokenGiven && isOnSomeMaster(candidate.found, candidate.seen.token);
