@@ -4,6 +4,7 @@
 #include "deployment/problemwatch.h"
 #include "deployment/watchsession.h"
 #include "problems/incidentfile.h"
+#include "redis/connectionuri.h"
 #include "support/fakedeployment.h"
 
 #include <QSignalSpy>
