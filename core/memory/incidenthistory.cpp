@@ -14,6 +14,8 @@
 #include "problems/incidentstate.h"
 #include "recording/announcements/announcementfile.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -93,6 +95,21 @@ bool isActionOfIncident(const AuditEntry& entry, const RecordedIncident& inciden
         && wasSentTo(entry, incident.servers);
 }
 
+/// A force-release usually ends its incident, so its undo comes too late for isActionOfIncident().
+void addLaterRestores(RecordedIncident& incident, const QList<AuditEntry>& entries)
+{
+    QSet<qint64> missing;
+    for (const AuditEntry& action : std::as_const(incident.actions))
+        missing.insert(action.restoredBy);
+    for (const AuditEntry& action : std::as_const(incident.actions))
+        missing.remove(action.id);
+
+    for (const AuditEntry& entry : entries) {
+        if (missing.contains(entry.id))
+            incident.actions.append(entry);
+    }
+}
+
 void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entries)
 {
     for (const AuditEntry& entry : entries) {
@@ -105,6 +122,7 @@ void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entr
                 incident.actions.append(shifted);
         }
     }
+    addLaterRestores(incident, entries);
 }
 
 /// An incident keeps the entries of only some of its locks, so each entry gets the totals of its batch.

@@ -28,6 +28,7 @@ public:
     /// The widget is hidden without a lock, and while the window shows the past. If the lock comes without a hold, the
     /// first one that is shown becomes the target.
     void setLock(const std::optional<LockSubject::Lock>& lock);
+    [[nodiscard]] const std::optional<LockSubject::Lock>& lock() const { return m_target; } ///< also while hidden
     /// Whether the card is visible and advises what to do about a problem.
     [[nodiscard]] bool advisesOnProblem() const;
 

@@ -385,7 +385,7 @@ void DeploymentTab::wireSession()
 
 void DeploymentTab::wirePast()
 {
-    m_past->followSubject(m_details->subject());
+    m_past->setSubject(m_details->subject());
     connect(m_past, &PastControl::momentRead, this, [this](LockDelta all) {
         m_pages->open(ActionId::FocusTable);
         showLocks(std::move(all));
@@ -544,6 +544,7 @@ void DeploymentTab::showCurrentLock()
     details()->showLock(*record);
     if (model()->isGhost(current.row()))
         details()->updateLock(nullptr);
+    m_past->setLock(LockName { record->key, record->database });
     tellVisibleLocks();
 }
 

@@ -4,6 +4,7 @@
 #include "common/lockactionbar.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/locktablemodel.h"
+#include "story/currenthold.h"
 #include "tab/pagelist.h"
 #include "tab/subjectholds.h"
 #include "tab/tablecontrol.h"
@@ -11,6 +12,21 @@
 #include <QStackedWidget>
 
 namespace lockscope {
+
+namespace {
+
+/// In the past, the history of a lock has neither a card nor buttons, but is still about that lock.
+LockSubject subjectOfPastHistory(const PageList& pages)
+{
+    if (pages.current() != ActionId::ShowHistory)
+        return {};
+
+    const auto* card = pages.stack()->currentWidget()->findChild<CurrentHold*>();
+    const std::optional<LockSubject::Lock> lock = card ? card->lock() : std::nullopt;
+    return lock ? LockSubject { .locks = { { lock->key, lock->database } }, .mostReleased = 0 } : LockSubject();
+}
+
+} // namespace
 
 PageSubject::PageSubject(const WindowContext& context, const TableControl& table, const LockDetailsPanel& details)
     : QObject(context.window)
@@ -31,7 +47,7 @@ LockSubject PageSubject::all() const
 {
     if (!isList()) {
         const LockActionBar* bar = LockActionBar::selectedIn(*m_context.pages.stack());
-        return bar ? bar->subject() : LockSubject();
+        return bar ? bar->subject() : subjectOfPastHistory(m_context.pages);
     }
 
     if (LockSubject subject = m_table.selection(); !subject.locks.isEmpty())

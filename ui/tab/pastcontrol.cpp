@@ -227,18 +227,6 @@ void PastControl::showWords()
                                   : m_omitted);
 }
 
-void PastControl::followSubject(const PageSubject& subject)
-{
-    connect(
-        &subject, &PageSubject::changed, this, [this, source = &subject, last = std::optional<LockName>()]() mutable {
-            const PageSubject::Summary shown = source->summary();
-            const auto lock = shown.key ? std::optional(LockName { *shown.key, shown.database }) : std::nullopt;
-            m_isLockOfList = source->isList();
-            if (std::exchange(last, lock) != lock)
-                setLock(lock);
-        });
-}
-
 void PastControl::setLock(const std::optional<LockName>& lock)
 {
     const bool isChosen = lock && lock != m_lock && !m_wantedLock;
@@ -254,6 +242,9 @@ void PastControl::setLock(const std::optional<LockName>& lock)
 // The history of a server may be older than its last change.
 void PastControl::askForChange(bool next)
 {
+    const PageSubject::Summary shown = m_subject ? m_subject->summary() : PageSubject::Summary();
+    m_steppedLock = shown.key ? std::optional(LockName { *shown.key, shown.database }) : std::nullopt;
+
     if (m_history && (isFileOpened() || (m_session.past() && !next)))
         return goToChange(next);
     m_wantedChange = next;
@@ -269,8 +260,8 @@ void PastControl::goToChange(bool next)
     if (!at)
         return next ? goToPresent() : void();
     m_change = settled(*at);
-    if (m_lock && !m_isLockOfList)
-        goToLock(m_change->shownMs, *m_lock);
+    if (m_steppedLock && !m_subject->isList())
+        goToLock(m_change->shownMs, *m_steppedLock);
     else
         go(m_change->shownMs);
 }
@@ -352,7 +343,7 @@ std::optional<qint64> PastControl::changeBeside(qint64 atMs, bool next) const
     };
     for (const HeldInterval& held : m_history->intervals) {
         const RecordedName& name = m_history->locks[held.lock];
-        if (m_lock && (name.key != m_lock->key || name.database != m_lock->database))
+        if (m_steppedLock && (name.key != m_steppedLock->key || name.database != m_steppedLock->database))
             continue;
         consider(held.fromMs);
         if (held.ended != HoldEnd::StillHeld)

@@ -50,7 +50,9 @@ public:
     /// first. Those of one millisecond come one by one.
     void goToOverlap(bool next);
     /// Previous change and Next change step through the changes of this subject, which outlives the control.
-    void followSubject(const PageSubject& subject);
+    void setSubject(const PageSubject& subject) { m_subject = &subject; }
+    /// The banner prefers the violations of this lock.
+    void setLock(const std::optional<LockName>& lock);
     /// Whether this delta of the deployment is not for the table: the past is shown.
     [[nodiscard]] bool holdsBack(const LockDelta& delta);
 
@@ -73,7 +75,6 @@ private:
     void takeHistory(const SharedHistory& history);
     void show(const PastLocks& past);
     void showWords();
-    void setLock(const std::optional<LockName>& lock);
     void askForChange(bool next);
     void goToChange(bool next);
     // Overlaps are indices into m_history; nothing: none at the shown moment.
@@ -96,7 +97,8 @@ private:
     QTimer* m_words; // how long ago the moment was
     QString m_openedFile;
     std::optional<LockName> m_lock;
-    bool m_isLockOfList = true; // false: m_lock comes from another page
+    const PageSubject* m_subject = nullptr;
+    std::optional<LockName> m_steppedLock; // the subject when a change was requested; no value: all locks
     SharedHistory m_history;
     std::optional<Change> m_change;
     std::optional<size_t> m_overlap; // that was gone to

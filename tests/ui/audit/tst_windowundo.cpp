@@ -6,8 +6,11 @@
 #include "audit/undooffer.h"
 #include "common/lockrequest.h"
 #include "common/style/theme.h"
+#include "common/widgets/messagestrip.h"
 #include "jump/jumpdialog.h"
 #include "locktable/locktableview.h"
+#include "memory/incidenthistory.h"
+#include "problems/incidentfile.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "ui/livewindow.h"
@@ -32,6 +35,7 @@ private Q_SLOTS:
     void goToFindsUndo();
     void historyCallsItARestore();
     void onTheAuditPageUndoTakesTheSelectedEntry();
+    void anEndedIncidentListsItsRestore();
     void aLaterHolderNeedsConsent();
     void aLockWithALaterHolderStartsUnchecked();
 
@@ -132,6 +136,25 @@ void WindowUndoTest::onTheAuditPageUndoTakesTheSelectedEntry()
     QVERIFY(dialog() && visibleText(*dialog()).contains(u"lock:earlier"));
 }
 
+void WindowUndoTest::anEndedIncidentListsItsRestore()
+{
+    RecordedIncident incident;
+    incident.keys = { "lock:a" };
+    incident.keyCount = 1;
+    incident.servers = { { m_live->cli.server().socketPath() } };
+    incident.startedMs = QDateTime::currentMSecsSinceEpoch();
+    const qint64 released = release(incident.keys).value(0).auditId;
+    incident.endedMs = incident.lastSeenMs = QDateTime::currentMSecsSinceEpoch() - 1;
+    const QString recording = m_live->cli.path(u"other.lockrec"_s);
+    QVERIFY(saveIncidents(incidentFileOf(recording), { incident }, mostIncidentFileBytes));
+
+    QVERIFY(await(m_live->window->deployment()->restore({ released, {} })));
+    const auto read = recordedIncidents(recording, {}, m_live->cli.auditFile());
+    QVERIFY(read && read->size() == 1);
+    QCOMPARE(read->constFirst().actions.size(), 2);
+    QCOMPARE(read->constFirst().actions.constLast().outcome, u"restored");
+}
+
 void WindowUndoTest::aLaterHolderNeedsConsent()
 {
     const QList<ForceReleaseResult> released = release({ "lock:a" });
@@ -178,5 +201,4 @@ void WindowUndoTest::aLockWithALaterHolderStartsUnchecked()
 } // namespace lockscope
 
 QTEST_MAIN(lockscope::WindowUndoTest)
-#include "common/widgets/messagestrip.h"
 #include "tst_windowundo.moc"

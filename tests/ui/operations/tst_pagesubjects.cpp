@@ -15,6 +15,9 @@
 #include <QPlainTextEdit>
 #include <QStackedWidget>
 
+#include <algorithm>
+#include <array>
+
 namespace lockscope {
 
 using namespace Qt::StringLiterals;
@@ -22,12 +25,12 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Each of them must name the page's lock, or its holder.
-const QList<ActionId> lockActions { ActionId::Acquire, ActionId::ForceRelease, ActionId::Trace, ActionId::Why,
+constexpr std::array lockActions { ActionId::Acquire, ActionId::ForceRelease, ActionId::Trace, ActionId::Why,
     ActionId::ShowValue, ActionId::ShowHolder, ActionId::ShowLockHistory, ActionId::CopyKey, ActionId::CopyToken,
     ActionId::CopyJson, ActionId::CopyRedisCli, ActionId::CopyLink, ActionId::CopyNote };
 
 /// They close or leave the tab.
-const QList<ActionId> leavingActions { ActionId::Connect, ActionId::Connections, ActionId::NewWindow,
+constexpr std::array leavingActions { ActionId::Connect, ActionId::Connections, ActionId::NewWindow,
     ActionId::TrySandbox, ActionId::CloseTab, ActionId::Quit, ActionId::NextTab, ActionId::PreviousTab };
 
 } // namespace
@@ -158,7 +161,7 @@ void PageSubjectsTest::everyActionTakesTheSubjectOfItsPage()
     for (int i = 0; i < actionCount && !QTest::currentTestFailed(); ++i) {
         const auto id = ActionId(i);
         // A step into the past ends later than its action, so it has its own test.
-        if (leavingActions.contains(id) || id == ActionId::PreviousChange)
+        if (std::ranges::count(leavingActions, id) > 0 || id == ActionId::PreviousChange)
             continue;
         reset();
         openPage(page, hasSubject);
@@ -167,12 +170,13 @@ void PageSubjectsTest::everyActionTakesTheSubjectOfItsPage()
         const bool opensHistory
             = page != ActionId::ShowHistory || id == ActionId::Trace || id == ActionId::ShowLockHistory;
         const auto describe = [&] { return QString(action->objectName() + u": "_s + effects(opensHistory)).toUtf8(); };
-        const bool needsLock = lockActions.contains(id) && id != ActionId::Acquire && id != ActionId::Trace;
+        const bool needsLock
+            = std::ranges::count(lockActions, id) > 0 && id != ActionId::Acquire && id != ActionId::Trace;
         QVERIFY2(!needsLock || action->isEnabled() == hasSubject, describe().constData());
         QVERIFY(id != ActionId::Look || action->isEnabled() == (page == ActionId::FocusTable));
 
         action->trigger();
-        if (hasSubject && lockActions.contains(id))
+        if (hasSubject && std::ranges::count(lockActions, id) > 0)
             QTRY_VERIFY2_WITH_TIMEOUT(describe().contains("zebra"), describe().constData(), releasePatience);
         QVERIFY2(!describe().contains("walrus"), describe().constData());
         if (action->isCheckable())
@@ -190,6 +194,10 @@ void PageSubjectsTest::previousChangeTakesTheSubjectOfItsPage()
     m_live->action(ActionId::PreviousChange)->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(tab().pages().current() == ActionId::FocusTable, releasePatience);
     QTRY_COMPARE_WITH_TIMEOUT(copied(ActionId::CopyKey), u"lock:zebra", releasePatience);
+
+    // A history keeps its subject in the past.
+    sendLockRequest(*tab().view(), LockRequest::Action::History, { .locks = { { "lock:walrus" } } });
+    QTRY_COMPARE_WITH_TIMEOUT(copied(ActionId::CopyKey), u"lock:walrus", releasePatience);
 }
 
 QString PageSubjectsTest::copied(ActionId id) const

@@ -261,7 +261,7 @@ void DeploymentTabTest::detailsFollowTheFilter()
     fixture.window.activateWindow();
     fixture.window.filterBar()->focusSearch();
     QTRY_VERIFY(fixture.window.filterBar()->searchBox()->hasFocus());
-    QTest::keyClicks(fixture.window.filterBar()->searchBox(), QStringLiteral("second"));
+    QTest::keyClicks(fixture.window.filterBar()->searchBox(), QStringLiteral("lock:second"));
     QTRY_COMPARE(fixture.window.details()->lock().value_or(LockRecord()).key, QByteArray("lock:second"));
     QVERIFY(fixture.window.view()->hasLiveSelection());
 }
