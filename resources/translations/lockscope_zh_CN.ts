@@ -627,12 +627,20 @@
         <translation>大多数锁组件会等待普通字符串锁。Redisson 只会等待采用其自身格式的锁。</translation>
     </message>
     <message>
-        <source>plain, unless Redisson uses this server</source>
-        <translation>plain（除非 Redisson 在使用此服务器）</translation>
-    </message>
-    <message>
         <source>F&amp;ormat:</source>
         <translation>格式(&amp;O)：</translation>
+    </message>
+    <message>
+        <source>Detect automatically</source>
+        <translation>自动检测</translation>
+    </message>
+    <message>
+        <source>You hold the lock, but it may not keep the application out.</source>
+        <translation>你已持有此锁，但它可能无法阻止应用。</translation>
+    </message>
+    <message>
+        <source>Reason: %1.</source>
+        <translation>原因：%1。</translation>
     </message>
 </context>
 <context>
@@ -1251,6 +1259,14 @@
     <message>
         <source>Show current and past incidents, with their alerts and actions</source>
         <translation>显示当前和过去的事故，及其告警和操作</translation>
+    </message>
+    <message>
+        <source>&amp;Undo force-release…</source>
+        <translation>撤销强制释放(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Restore the locks of the last force-release, or of the selected audit entry</source>
+        <translation>恢复上一次强制释放或所选审计条目的锁</translation>
     </message>
 </context>
 <context>
@@ -4225,6 +4241,10 @@
         <source>Batch of %L1: %2, …</source>
         <translation>批量（%L1 条）：%2 等</translation>
     </message>
+    <message>
+        <source>The lock changed hands after its value was saved</source>
+        <translation>保存锁的值之后持有者发生了变化</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AuditDetails</name>
@@ -4680,6 +4700,14 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>Select the locks to restore</source>
         <translation>请选择要恢复的锁</translation>
+    </message>
+    <message>
+        <source>Locks that have had another holder since the release start unchecked.</source>
+        <translation>释放后有过其他持有者的锁默认不勾选。</translation>
+    </message>
+    <message>
+        <source>Restore such a lock only if its original holder is still running and can safely continue.</source>
+        <translation>仅当原持有者仍在运行且可以安全继续时，才恢复这样的锁。</translation>
     </message>
 </context>
 <context>
@@ -8750,10 +8778,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>没有正在运行的录制器或窗口读取 %1。要静默某个服务的告警，请用 --recorder 指定其套接字</translation>
     </message>
     <message>
-        <source>the silence applies only to this account; the shared recorder has not received it</source>
-        <translation>此静默规则仅对当前账户生效；共享录制器没有收到它</translation>
-    </message>
-    <message>
         <source>%1. The command continues without the recorder</source>
         <translation>%1。命令将在不使用录制器的情况下继续</translation>
     </message>
@@ -9387,6 +9411,38 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Tracing</source>
         <translation>正在追踪</translation>
+    </message>
+    <message>
+        <source>a member of a marked set is released only if you pass its KEY and --expect-token MEMBER</source>
+        <translation>只有指定 KEY 和 --expect-token MEMBER，才会释放已标记集合的成员</translation>
+    </message>
+    <message>
+        <source>a dry run does not write the report %1</source>
+        <translation>试运行不会写入报告 %1</translation>
+    </message>
+    <message>
+        <source>no load was run, so there is no history or recording to save</source>
+        <translation>未运行负载，因此没有可保存的历史或记录</translation>
+    </message>
+    <message>
+        <source>--snapshot-at-end cannot be used with --in. Use list --at instead</source>
+        <translation>--snapshot-at-end 不能与 --in 同时使用。请改用 list --at</translation>
+    </message>
+    <message>
+        <source>-h requires a value: specify a host, or use --help for help</source>
+        <translation>-h 需要一个值：请指定主机，或使用 --help 查看帮助</translation>
+    </message>
+    <message>
+        <source>the command has ended; keeping the lock while waiting for its worker processes (PID %1). To end them, press Ctrl+C or send the signal again</source>
+        <translation>命令已结束；继续持有锁并等待其工作进程（PID %1）。如要终止这些进程，请按 Ctrl+C 或再次发送信号</translation>
+    </message>
+    <message>
+        <source>ending the worker processes: sending SIGTERM now and SIGKILL in five seconds</source>
+        <translation>正在终止工作进程：现在发送 SIGTERM，五秒后发送 SIGKILL</translation>
+    </message>
+    <message>
+        <source>%1. No silence was changed</source>
+        <translation>%1。未更改任何静默</translation>
     </message>
 </context>
 <context>
@@ -10859,6 +10915,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>State: %1</source>
         <translation>状态：%1</translation>
+    </message>
+    <message>
+        <source>The selected hold was not found in the lock list.</source>
+        <translation>锁列表中未找到所选的持有。</translation>
     </message>
 </context>
 <context>
@@ -13097,6 +13157,10 @@ To declare what is normal for some keys, add lines like these to
         <source>use a development or staging environment</source>
         <translation>请使用开发或预发布环境</translation>
     </message>
+    <message>
+        <source>unexpected key type</source>
+        <translation>键类型不符合预期</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Facts</name>
@@ -14682,6 +14746,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Show the history of a shared recorder: a socket, ssh:// or kube://.</source>
         <translation>显示共享录制器的历史：套接字、ssh:// 或 kube://。</translation>
     </message>
+    <message>
+        <source>--db requires a value</source>
+        <translation>--db 需要一个值</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Guide</name>
@@ -14724,6 +14792,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Selected row</source>
         <translation>所选行</translation>
+    </message>
+    <message>
+        <source>Restore locks</source>
+        <translation>恢复锁</translation>
     </message>
 </context>
 <context>
@@ -18054,6 +18126,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Acquire is not available.</source>
         <translation>无法获取锁。</translation>
     </message>
+    <message>
+        <source>Select the entry that you want to undo.</source>
+        <translation>请选择要撤销的条目。</translation>
+    </message>
+    <message>
+        <source>The audit log no longer has this force-release.</source>
+        <translation>审计日志中已没有这次强制释放。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Operations</name>
@@ -18274,28 +18354,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1:%2：announce-actions 必须为 yes 或 no。此操作未通告。</translation>
     </message>
     <message>
-        <source>%1. To write a string anyway, choose the format plain (--family)</source>
-        <translation>%1。如果仍要写入字符串，请选择 plain 格式（--family）</translation>
-    </message>
-    <message>
-        <source>%1. Choose the format of the lock (--family): %2</source>
-        <translation>%1。请选择锁的格式（--family）：%2</translation>
-    </message>
-    <message>
-        <source>the holder&apos;s library stores this lock as a %1, but acquire writes a string, so that library&apos;s clients would fail with WRONGTYPE instead of waiting. To keep them out, take the lock over from its holder, or choose its format (--family) if it is one of these: %2</source>
-        <translation>持有者的锁组件以 %1 类型存储此锁，而 acquire 写入的是字符串，因此该锁组件的客户端会因 WRONGTYPE 而失败，而不是等待。要阻止这些客户端，请从持有者处接管此锁；如果锁的格式是以下之一，也可以选择该格式（--family）：%2</translation>
-    </message>
-    <message>
-        <source>a %1 lock needs a single master, and cannot have a fencing token or a token of your choice</source>
-        <translation>%1 锁只能用于单个主节点，且不能使用防护令牌或自定义令牌</translation>
-    </message>
-    <message>
         <source>the key does not exist</source>
         <translation>该键不存在</translation>
     </message>
     <message>
         <source>No subscriber to %1 was seen, but the count is incomplete.</source>
         <translation>未发现 %1 的订阅者，但统计不完整。</translation>
+    </message>
+    <message>
+        <source>the master that confirmed this action was replaced in a failover, and the new master does not show the change</source>
+        <translation>确认此操作的主节点已在故障转移中被替换，新主节点上没有此变更</translation>
+    </message>
+    <message>
+        <source>the request was canceled during the check for a failover</source>
+        <translation>请求在检查故障转移期间被取消</translation>
+    </message>
+    <message>
+        <source>the hash field no longer names the holder that you selected</source>
+        <translation>该哈希字段记录的已不是你选择的持有者</translation>
     </message>
 </context>
 <context>
@@ -18527,6 +18603,70 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Redisson uses this server. If this is one of its locks, a string makes its clients fail with WRONGTYPE instead of waiting</source>
         <translation>Redisson 正在使用此服务器。如果这是 Redisson 的锁，字符串会使其客户端因 WRONGTYPE 而失败，而不是等待</translation>
+    </message>
+    <message>
+        <source>this lock admits several holders, so one more would keep nobody out, and a string would make its clients fail with WRONGTYPE</source>
+        <translation>此锁允许多个持有者，再增加一个无法阻止其他客户端，而写入字符串会使其客户端因 WRONGTYPE 而失败</translation>
+    </message>
+    <message>
+        <source>if each field of this hash is a separate lock, clients will ignore your field, and its TTL will also apply to their locks</source>
+        <translation>如果此哈希的每个字段都是独立的锁，客户端会忽略你的字段，而且其 TTL 也会作用于它们的锁</translation>
+    </message>
+    <message>
+        <source>rueidislock needs only the first two of its three keys, so its clients would ignore this one. Acquire rueidislock:0:NAME instead</source>
+        <translation>rueidislock 只需要三个键中的前两个，其客户端会忽略此键。请改为获取 rueidislock:0:NAME</translation>
+    </message>
+    <message>
+        <source>sidekiq-unique-jobs keeps its holders in DIGEST:LOCKED, so its jobs may ignore this key</source>
+        <translation>sidekiq-unique-jobs 将持有者保存在 DIGEST:LOCKED 中，其任务可能忽略此键</translation>
+    </message>
+    <message>
+        <source>the library does not store this lock as a string, so a string would make its clients fail with WRONGTYPE</source>
+        <translation>该锁组件不以字符串存储此锁，写入字符串会使其客户端因 WRONGTYPE 而失败</translation>
+    </message>
+    <message>
+        <source>the library stores only a deadline in this lock, so its clients would misread a token instead of waiting</source>
+        <translation>该锁组件在此锁中只存储到期时间，其客户端会误读令牌，而不会等待</translation>
+    </message>
+    <message>
+        <source>the application stores a time in this lock, so its clients may mistake a token for an expired lock</source>
+        <translation>应用在此锁中存储时间，其客户端可能把令牌误认为已过期的锁</translation>
+    </message>
+    <message>
+        <source>the library stores a count in this key, so its clients may fail when they read a token</source>
+        <translation>该锁组件在此键中存储计数，其客户端读到令牌时可能失败</translation>
+    </message>
+    <message>
+        <source>the holder&apos;s library stores this lock as a %1, so a string would make its clients fail with WRONGTYPE instead of waiting</source>
+        <translation>持有者的锁组件以 %1 存储此锁，写入字符串会使其客户端因 WRONGTYPE 而失败，而不会等待</translation>
+    </message>
+    <message>
+        <source>%1. To write a string anyway, choose the format plain (--family)</source>
+        <translation>%1。如仍要写入字符串，请选择 plain 格式（--family）</translation>
+    </message>
+    <message>
+        <source>a %1 lock needs a single master, and cannot have a fencing token or a token of your choice</source>
+        <translation>%1 锁需要单个主节点，且不能使用 fencing 令牌或自选令牌</translation>
+    </message>
+    <message>
+        <source>the formats %1 and %2 both apply to this key, so the lock could not be released. Make the key patterns in the families file more specific</source>
+        <translation>格式 %1 和 %2 都适用于此键，锁将无法释放。请在锁组件文件中使用更具体的键模式</translation>
+    </message>
+    <message>
+        <source>this key may belong to %1. If so, %2</source>
+        <translation>此键可能属于 %1。若是如此，%2</translation>
+    </message>
+    <message>
+        <source>this key may belong to %1, whose clients wait only for a lock in their own format (--family)</source>
+        <translation>此键可能属于 %1，其客户端只会等待自身格式的锁（--family）</translation>
+    </message>
+    <message>
+        <source>%1. Choose the format of the lock (--family): %2</source>
+        <translation>%1。请选择锁的格式（--family）：%2</translation>
+    </message>
+    <message>
+        <source>%1. To keep them out, take the lock over from its holder</source>
+        <translation>%1。如要阻止这些客户端，请从持有者处接管此锁</translation>
     </message>
 </context>
 <context>
@@ -19325,10 +19465,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::Recording</name>
     <message>
-        <source>%1 is a symbolic link or not a regular file</source>
-        <translation>%1 是符号链接，或者不是普通文件</translation>
-    </message>
-    <message>
         <source>server %1</source>
         <translation>服务器 %1</translation>
     </message>
@@ -19543,6 +19679,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the recording covers only database %1</source>
         <translation>录制内容仅涵盖数据库 %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file or a link to one</source>
+        <translation>%1 不是普通文件，也不是指向普通文件的链接</translation>
     </message>
 </context>
 <context>
@@ -20350,6 +20490,10 @@ To declare what is normal for some keys, add lines like these to
         <source>The holder may still be running.</source>
         <translation>持有者可能仍在运行。</translation>
     </message>
+    <message>
+        <source>. If its members are the holders, you can mark the key as a lock instead</source>
+        <translation>。如果其成员就是持有者，也可以将该键标记为锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
@@ -20553,6 +20697,26 @@ To declare what is normal for some keys, add lines like these to
         <source>the lock of entry %1 had no quorum, so it can be restored only on the masters that released it</source>
         <translation>条目 %1 的锁未达到法定数量，因此只能在释放过它的主节点上恢复</translation>
     </message>
+    <message>
+        <source>the lock changed hands after its value was saved, so the removed value is unknown</source>
+        <translation>保存锁的值之后持有者发生了变化，因此被删除的值未知</translation>
+    </message>
+    <message>
+        <source>an unidentified client</source>
+        <translation>身份不明的客户端</translation>
+    </message>
+    <message>
+        <source>Since its release, the lock has been held by %1. The original hold was interrupted, and a restore hides that from its holder.</source>
+        <translation>该锁释放后曾被 %1 持有。原来的持有已中断，恢复后其持有者将无法察觉这一点。</translation>
+    </message>
+    <message>
+        <source>a failover discarded the restore before it reached the new master. You can restore the lock again</source>
+        <translation>恢复操作在到达新主节点之前因故障转移而丢失。你可以再次恢复该锁</translation>
+    </message>
+    <message>
+        <source>the restore was rolled back on this master</source>
+        <translation>已在此主节点上回滚恢复操作</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RestoreBatch</name>
@@ -20648,6 +20812,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Re&amp;store</source>
         <translation>恢复(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Restore &amp;although the lock has had another holder</source>
+        <translation>即使该锁有过其他持有者也恢复(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -21667,6 +21835,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>a number in the token that looks like a timestamp</source>
         <translation>令牌中形似时间戳的数字</translation>
+    </message>
+    <message>
+        <source>the key is marked as a lock, so its members are its holders</source>
+        <translation>该键已标记为锁，因此其成员就是持有者</translation>
     </message>
 </context>
 <context>
@@ -23123,6 +23295,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Lock group %1: %2</source>
         <translation>锁组 %1：%2</translation>
+    </message>
+    <message>
+        <source>restored by %1</source>
+        <translation>由 %1 恢复</translation>
     </message>
 </context>
 <context>
