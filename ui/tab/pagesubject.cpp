@@ -86,7 +86,7 @@ SubjectLock PageSubject::resolve(const LockSubject::Lock& lock) const
     }
 
     // The page does not show the present holder, so only the location of the key comes from the list.
-    const LockRecord listed = listedLocks(model, { .locks = { lock } }).value(0);
+    const LockRecord listed = locksOfSubject(model, { .locks = { lock } }).value(0);
     LockRecord record;
     record.key = lock.key;
     record.database = lock.database;

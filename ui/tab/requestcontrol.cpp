@@ -88,7 +88,7 @@ void RequestControl::show(const LockSubject& subject)
 {
     m_context.pages.open(ActionId::FocusTable);
     const LockTableModel* model = m_table.model();
-    QList<LockRecord> locks = listedLocks(*model, subject);
+    QList<LockRecord> locks = locksOfSubject(*model, subject);
     locks.removeIf([model](const LockRecord& lock) { return !model->record(lock.id); });
     if (locks.isEmpty() && subject.locks.isEmpty())
         return m_table.filterBar()->setText(subject.filter);

@@ -34,7 +34,7 @@ constexpr qsizetype mostRequestedLocks = 10'000; // that Show selects for a filt
 
 } // namespace
 
-QList<LockRecord> listedLocks(const LockTableModel& model, const LockSubject& subject)
+QList<LockRecord> locksOfSubject(const LockTableModel& model, const LockSubject& subject)
 {
     QHash<std::pair<qint32, QByteArray>, SharedLock> named;
     for (const LockSubject::Lock& lock : subject.locks) {
@@ -66,7 +66,7 @@ bool findTracedHolds(const LockTableModel& model, LockSubject& subject)
     if (std::ranges::none_of(subject.locks, isTraced))
         return true;
 
-    const QList<LockRecord> listed = listedLocks(model, subject);
+    const QList<LockRecord> listed = locksOfSubject(model, subject);
     for (LockSubject::Lock& lock : subject.locks) {
         const auto found = std::ranges::find_if(
             listed, [&lock](const LockRecord& one) { return one.key == lock.key && one.database == lock.database; });
@@ -85,7 +85,8 @@ void findRecordedHolds(const LockTableModel& model, LockSubject& subject)
     for (LockSubject::Lock& lock : subject.locks) {
         // Any other holder remains unselected, so the dialog asks for a new choice.
         const bool isRecorded = !lock.hold && lock.recordedToken != 0;
-        const QList<LockRecord> listed = isRecorded ? listedLocks(model, { .locks = { lock } }) : QList<LockRecord>();
+        const QList<LockRecord> listed
+            = isRecorded ? locksOfSubject(model, { .locks = { lock } }) : QList<LockRecord>();
         if (!listed.isEmpty() && isRecordedHold(listed.constFirst(), lock.recordedToken))
             lock.hold = listed.constFirst();
     }

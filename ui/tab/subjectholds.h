@@ -9,7 +9,7 @@ namespace lockscope {
 class LockTableModel;
 
 /// The listed locks of the subject in its order, including those that the table's filter hides.
-[[nodiscard]] QList<LockRecord> listedLocks(const LockTableModel& model, const LockSubject& subject);
+[[nodiscard]] QList<LockRecord> locksOfSubject(const LockTableModel& model, const LockSubject& subject);
 /// Adds the holds that a trace knows only by their token IDs, and removes those that are no longer listed. Returns
 /// false if a holder has changed.
 [[nodiscard]] bool findTracedHolds(const LockTableModel& model, LockSubject& subject);
