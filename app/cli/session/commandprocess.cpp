@@ -59,7 +59,11 @@ void CommandProcess::onExit()
     if (m_grace.isActive())
         return lookWhatIsLeft();
 
-    const bool isBySignal = m_process.exitStatus() == QProcess::CrashExit || !m_signalEffect.hasExpired();
+    // By convention, a program that handles a signal before it ends exits with 128 plus the signal's number.
+    const int reported = m_process.exitCode() - 128;
+    const bool reportsSignal = reported == SIGHUP || reported == SIGINT || reported == SIGQUIT || reported == SIGTERM;
+    const bool isBySignal
+        = m_process.exitStatus() == QProcess::CrashExit || reportsSignal || !m_signalEffect.hasExpired();
     const bool wasKilledByUs = m_look.isActive();
     if (!isBySignal || wasKilledByUs)
         return finish();

@@ -42,6 +42,7 @@ private Q_SLOTS:
     void signalsReachItsWholeGroup();
     void theLockOutlastsTheWorkers_data();
     void theLockOutlastsTheWorkers();
+    void anExitCodeCanReportTheSignal();
     void aSecondCtrlCEndsTheWorkers();
     void daemonsAndLeftoversDoNotKeepTheLock();
     void aSignalWhileWaitingLeavesNothingBehind_data();
@@ -156,6 +157,19 @@ void CliLockedChildTest::theLockOutlastsTheWorkers()
     QCOMPARE(CliFixture::finish(*process).status, status);
     QTRY_VERIFY_WITH_TIMEOUT(isOver(worker), longWait);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+}
+
+void CliLockedChildTest::anExitCodeCanReportTheSignal()
+{
+    const auto process = startShell(QStringLiteral("trap 'exit 129' HUP; sleep 100 & echo $!; kill -HUP $$; wait"));
+    const qint64 worker = firstNumber(*process);
+    QVERIFY(worker > 0);
+
+    QByteArray said;
+    QTRY_VERIFY_WITH_TIMEOUT((said += process->readAllStandardError()).contains("keeping the lock"), longWait);
+    QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("1"));
+    ::kill(pid_t(worker), SIGKILL);
+    QCOMPARE(CliFixture::finish(*process).status, 128 + SIGHUP);
 }
 
 void CliLockedChildTest::aSecondCtrlCEndsTheWorkers()
