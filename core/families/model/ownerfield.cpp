@@ -5,6 +5,7 @@
 #include "families/model/elements.h"
 #include "families/model/valuekind.h"
 
+#include <QDateTime>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -15,6 +16,8 @@ namespace lockscope {
 namespace {
 
 constexpr double farthestRenewedTimeMs = 30 * 24 * 3600 * 1000.0;
+/// An older time is not being renewed, so a change of it means another hold.
+constexpr double oldestRenewedTimeMs = 60 * 1000.0;
 
 bool isPartOfNumber(char c) { return isDigit(c) || c == '.'; }
 
@@ -25,11 +28,23 @@ bool isEpochBetween(double number, double fromMs, double toMs)
         [=](double unit) { return number * unit > fromMs && number * unit < toMs; });
 }
 
+/// The number in `text`, or the milliseconds since the epoch of an ISO date, by default in UTC. Otherwise 0.
+double numberOrDateIn(const QString& text)
+{
+    bool isNumber = false;
+    if (const double number = text.toDouble(&isNumber); isNumber)
+        return number;
+
+    QDateTime date = QDateTime::fromString(text, Qt::ISODateWithMs);
+    if (date.timeSpec() == Qt::LocalTime)
+        date = QDateTime::fromString(text + u'Z', Qt::ISODateWithMs);
+    return date.isValid() ? double(date.toMSecsSinceEpoch()) : 0;
+}
+
 /// In doubt a value names an owner, because a needless refusal is safer than deleting another client's lock.
 bool valueNamesOwner(const KeyElement& field, double nowMs)
 {
     constexpr qsizetype longestUndeclaredCount = 2; // a longer number may be a process ID
-    constexpr qsizetype shortestGeneratedId = 15;
     const QByteArray& value = field.value;
 
     switch (valueSenseOf(value).kind) {
@@ -39,12 +54,10 @@ bool valueNamesOwner(const KeyElement& field, double nowMs)
     case ValueKind::State:
         return false;
     case ValueKind::Time:
-        // A random number or a Snowflake ID can look like a time in microseconds or nanoseconds.
-        return isDigits(value) && value.size() >= shortestGeneratedId
-            && !isEpochBetween(value.toDouble(), nowMs - farthestRenewedTimeMs, nowMs + farthestRenewedTimeMs);
     case ValueKind::Number:
         return value.size() > longestUndeclaredCount
-            && !isEpochBetween(value.toDouble(), nowMs - farthestRenewedTimeMs, nowMs + farthestRenewedTimeMs);
+            && !isEpochBetween(
+                numberOrDateIn(QString::fromLatin1(value)), nowMs - oldestRenewedTimeMs, nowMs + farthestRenewedTimeMs);
     default:
         return true;
     }
@@ -55,10 +68,12 @@ bool valueNamesOwner(const KeyElement& field, double nowMs)
 QByteArrayList fixedPartsOf(const QByteArray& value, double nowMs)
 {
     static const QRegularExpression changing(
-        QStringLiteral(R"((?:(?<!ac|dis)count|depth|holds|reentr|ttl|\bexp|expir[a-z]*|deadline|until|\blease|)"
+        QStringLiteral(R"((?:(?<!ac|dis)count|depth|holds|reentr|ttl|\bexp|expir[a-z]*|deadline|until|)"
+                       R"(\blease(?=\w)|)"
                        R"(heartbeat|renew|refresh|updated|last_?seen)(?:ed|als?|ies|ancy|s)?(?:_?(?:at|time|ms|ts))*)"
                        R"((?:["']\s*:|=)\s*["']?(?<labeled>\d{4}-\d\d-\d\d[T ][\d:.]+|\d[\d.]*+(?![\w-])))"
-                       R"(|(?<![a-z\d.])(?<bare>\d{10}[\d.]*+)(?![a-z]))"),
+                       R"(|(?<![a-z\d.])(?<bare>\d{10}[\d.]*+(?![a-z])|)"
+                       R"(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:\d\d)?))"),
         QRegularExpression::CaseInsensitiveOption);
     if (value.size() > maximumTokenBytes)
         return { value };
@@ -68,7 +83,7 @@ QByteArrayList fixedPartsOf(const QByteArray& value, double nowMs)
     for (auto matches = changing.globalMatch(QString::fromLatin1(value)); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
         const QStringView bare = match.capturedView(u"bare");
-        if (!bare.isEmpty() && !isEpochBetween(bare.toDouble(), nowMs, nowMs + farthestRenewedTimeMs))
+        if (!bare.isEmpty() && !isEpochBetween(numberOrDateIn(bare.toString()), nowMs, nowMs + farthestRenewedTimeMs))
             continue;
 
         // A date consists of several numbers.

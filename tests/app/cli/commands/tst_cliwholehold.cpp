@@ -121,6 +121,14 @@ void CliWholeHoldTest::aValueIsComparedIfItNamesTheOwner_data()
     add("renewed record", "leases", R"({"pid":7,"count":9,"expires_at":"2027-01-02T10:00:00Z"})",
         R"({"pid":7,"count":10,"expires_at":"2027-01-02T10:05:30.5Z"})", true);
     add("other record", "leases", R"({"account":7,"count":1})", R"({"account":8,"count":1})", false);
+    add("ID that looks like a time", "leases", "1500000001", "1612345678", false);
+    add("time of acquisition", "leases", QByteArray::number(now - 3'600'000), QByteArray::number(now), false);
+    add("lease ID", "leases", R"({"lease":1234})", R"({"lease":5678})", false);
+    const auto inHours = [](int hours) {
+        return QDateTime::currentDateTimeUtc().addSecs(hours * 3600).toString(Qt::ISODate).toLatin1();
+    };
+    add("date", "leases", inHours(1), inHours(2), true);
+    add("owner with a date", "leases", "web-1|" + inHours(1), "web-1|" + inHours(2), true);
     add("permit", "SEMAPHORE:a:GRABBED", "1700000000.00001", "1700000000.00002", false);
 }
 
