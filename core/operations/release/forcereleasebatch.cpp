@@ -128,7 +128,8 @@ bool removedUnsavedValue(ReleaseOutcome outcome, const QByteArray& token, const 
     return outcome == ReleaseOutcome::Released && isComparable && std::ranges::none_of(saved.tokens, isSame);
 }
 
-AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId, const OldValue& saved)
+AuditOutcome outcomeOf(
+    const ForceReleaseResult& result, qint64 intentId, const OldValue& saved, const QStringList& holdingMasters)
 {
     AuditOutcome outcome;
     outcome.intentId = intentId;
@@ -145,6 +146,8 @@ AuditOutcome outcomeOf(const ForceReleaseResult& result, qint64 intentId, const 
             { node.node, QByteArray(ended.data(), ended.size()), node.error ? errorMessage(*node.error) : QString() });
         if (removedUnsavedValue(node.outcome, node.token, saved))
             outcome.nodes.last().error = unsavedValueNote;
+        else if (node.outcome == ReleaseOutcome::OutcomeUnknown && !holdingMasters.contains(node.node))
+            outcome.nodes.last().error += QStringLiteral("; if the action ran, ") + unsavedValueNote;
     }
     return outcome;
 }
@@ -208,7 +211,12 @@ void ForceReleaseBatch::readNext()
         const qsizetype index = m_read++;
         ++m_inFlight;
         const ForceReleaseTarget& target = m_request.targets.at(index);
-        const LockRouter::Act<OldValue> read = std::bind_front(&readValueForUndo, target);
+        const LockRouter::Act<OldValue> read
+            = [self = QPointer(this), index, target](LockTarget& there, LockRouter::Handler<OldValue> saved) {
+                  if (self && there.isQuorum())
+                      self->findHoldingMasters(index, there);
+                  readValueForUndo(target, there, std::move(saved));
+              };
         auto done = [self = QPointer(this), index](Result<OldValue> old) {
             if (self)
                 self->onOldValue(index, std::move(old));
@@ -217,6 +225,22 @@ void ForceReleaseBatch::readNext()
     }
     m_sending = false;
     recordWhenKnown();
+}
+
+/// If a master's reply to the action is lost, only this read says whether an undo may write to that master.
+void ForceReleaseBatch::findHoldingMasters(qsizetype index, LockTarget& quorum)
+{
+    quorum.inspect(m_request.targets.at(index).key, [self = QPointer(this), index](const Result<LockInspection>& seen) {
+        if (!self || !seen)
+            return;
+
+        const ForceReleaseTarget& target = self->m_request.targets.at(index);
+        const QByteArray& token = target.anyToken ? seen->token : target.expectedToken;
+        for (const NodeLook& master : seen->nodes) {
+            if (master.exists && (master.token == token || master.holders.contains(token)))
+                self->m_holdingMasters[index] += master.node;
+        }
+    });
 }
 
 void ForceReleaseBatch::onOldValue(qsizetype index, Result<OldValue> old)
@@ -370,7 +394,7 @@ void ForceReleaseBatch::complete()
     announceResults();
     QList<AuditOutcome> outcomes;
     for (qsizetype i = 0; i < m_results.size(); ++i)
-        outcomes.append(outcomeOf(m_results.at(i), m_intentIds.value(i), m_oldValues.at(i)));
+        outcomes.append(outcomeOf(m_results.at(i), m_intentIds.value(i), m_oldValues.at(i), m_holdingMasters.value(i)));
     m_audit.appendOutcomes(outcomes, [self = QPointer(this)](const Status& written) {
         // What was done is done, and the intents are on disk: the operator hears the outcomes in any case.
         if (!written)

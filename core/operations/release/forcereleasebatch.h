@@ -39,6 +39,7 @@ Q_SIGNALS:
 
 private:
     void readNext();
+    void findHoldingMasters(qsizetype index, LockTarget& quorum);
     void onOldValue(qsizetype index, Result<OldValue> old);
     void recordWhenKnown();
     void record();
@@ -59,6 +60,7 @@ private:
     QList<AuditIntent> m_intents;
     QList<OldValue> m_oldValues; ///< in the order of the targets; the payloads move to the intents
     QHash<qsizetype, Error> m_unanswered; ///< why no old value came, where that was the server's silence
+    QHash<qsizetype, QStringList> m_holdingMasters; ///< of a Redlock, by target
     QList<qint64> m_intentIds;
     QList<ForceReleaseResult> m_results; // in the order of the targets
     qsizetype m_read = 0;

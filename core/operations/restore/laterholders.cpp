@@ -38,8 +38,9 @@ LaterHolders auditedLaterHolders(const AuditOldValue& released, bool hadOtherHol
     for (const AuditEntry& later : released.laterEntries) {
         const QString fingerprint = fingerprintActedOn(later);
         const bool isAcquisition = later.outcome == u"acquired";
+        const bool mayBeEarlierHolder = hadOtherHolders && fingerprint != fingerprintActedOn(entry);
         const bool foundNewHolder
-            = !hadOtherHolders && !fingerprint.isEmpty() && outcomesWithHolder.contains(later.outcome);
+            = !mayBeEarlierHolder && !fingerprint.isEmpty() && outcomesWithHolder.contains(later.outcome);
         if ((isAcquisition || foundNewHolder) && isOfSameDeployment(entry, later))
             holders.append({ fingerprint });
     }

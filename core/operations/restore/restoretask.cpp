@@ -5,6 +5,7 @@
 #include "base/logging.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/model/ownerfield.h"
 #include "operations/execute/lockwrites.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
@@ -37,10 +38,28 @@ std::optional<QByteArray> tokenWithFingerprint(const LockInspection& seen, const
     return std::nullopt;
 }
 
+/// Successive holders of a hash field share its name.
+bool hasSavedOwner(const QList<OwnerField>& fields, const SavedHolder& saved)
+{
+    return std::ranges::all_of(fields, [&saved](const OwnerField& field) {
+        const auto element = std::ranges::find(saved.elements, field.name, &KeyElement::name);
+        return element == saved.elements.end() || namesSameOwner(field, element->value);
+    });
+}
+
+/// Whether the present holder of a Redlock has a master that was free at the release.
+bool hasTakenFreeMaster(const LockInspection& seen, const AuditEntry& entry)
+{
+    return std::ranges::any_of(seen.nodes, [&](const NodeLook& now) {
+        const auto then = std::ranges::find(entry.nodes, now.node, &AuditNodeResult::node);
+        return now.exists && now.token == seen.token && then != entry.nodes.end() && then->outcome == "already_gone";
+    });
+}
+
 bool mayHaveRemovedSavedValue(const AuditNodeResult& node)
 {
     const bool mayHaveRun = node.outcome == "released" || node.outcome == "done" || node.outcome == "outcome_unknown";
-    return mayHaveRun && node.error != unsavedValueNote;
+    return mayHaveRun && !node.error.endsWith(unsavedValueNote);
 }
 
 } // namespace
@@ -153,10 +172,26 @@ void RestoreTask::findLaterHolders()
     m_steps.findLaterHolders(m_old.entry, [self = QPointer(this)](const LaterHolders& observed) {
         if (!self)
             return;
-        self->m_laterHolderCaution = laterHolderCaution(self->m_old, observed);
-        self->m_result.hasLaterHolder = !self->m_laterHolderCaution.isEmpty();
-        self->look();
+        if (self->m_old.entry.nodes.isEmpty())
+            return self->takeLaterHolders(observed);
+
+        // The restore itself reads only the masters that it writes to.
+        self->m_router.inspect({ self->m_result.key, self->m_target.place },
+            [self, holders = observed](const Result<LockInspection>& seen) mutable {
+                if (!self)
+                    return;
+                if (seen && hasTakenFreeMaster(*seen, self->m_old.entry))
+                    holders.append({ tokenFingerprint(seen->token) });
+                self->takeLaterHolders(holders);
+            });
     });
+}
+
+void RestoreTask::takeLaterHolders(const LaterHolders& observed)
+{
+    m_laterHolderCaution = laterHolderCaution(m_old, observed);
+    m_result.hasLaterHolder = !m_laterHolderCaution.isEmpty();
+    look();
 }
 
 void RestoreTask::askAll(const Send& send, void (RestoreTask::*next)())
@@ -225,8 +260,10 @@ void RestoreTask::takeReply(qsizetype node, const Result<NodeRestore>& reply, co
 
 bool RestoreTask::isRestoredIn(const LockInspection& seen) const
 {
-    if (!m_ttlChange)
-        return tokenWithFingerprint(seen, m_result.tokenFingerprint).has_value();
+    if (!m_ttlChange) {
+        const std::optional<QByteArray> token = tokenWithFingerprint(seen, m_result.tokenFingerprint);
+        return token && (!m_holder || hasSavedOwner(seen.ownerFields.value(*token), *m_holder));
+    }
 
     const qint64 ttlMs = describeHolder(seen, m_ttlChange->token).ttlMs;
     return seen.exists && isHeldWith(seen, m_ttlChange->token) && (ttlMs < 0 || ttlMs > m_ttlChange->ttlMs);

@@ -40,6 +40,7 @@ private:
 
     void onCompared(bool isOurs);
     void findLaterHolders();
+    void takeLaterHolders(const LaterHolders& observed);
     void limitToReleasedMasters();
     void look();
     void lookAt(Connection& master, HolderRestoreHandler handler);

@@ -155,6 +155,7 @@ private Q_SLOTS:
     void anEndlessFailoverLeavesNoLock();
     void aFailoverIsNoticedAfterTheWrite();
     void anUndoThatMayHaveArrivedIsNotRepeated();
+    void anotherOwnerOfAFieldIsNoRestore();
     void aUselessSentinelFailsNoWrite();
 
 private:
@@ -378,6 +379,28 @@ void WriteFaultsTest::anUndoThatMayHaveArrivedIsNotRepeated()
     QCOMPARE(write(), "unknown");
     QCOMPARE(send(undo)(), "failure");
     QCOMPARE(onReplica.state(), "free");
+}
+
+void WriteFaultsTest::anotherOwnerOfAFieldIsNoRestore()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    GroupFixture& servers = sentinels.servers();
+    open(sentinels.spec());
+    servers.run(0, { "HSET", "locks", "order:17", "7f9c2ba4e88f827d616045507605853e" });
+    const auto seen = await(m_deployment->inspect({ "locks" }));
+    VERIFY_RESULT(seen);
+    const auto released
+        = await(m_deployment->forceRelease({ { { "locks", seen->family, "order:17" } }, QStringLiteral("test") }));
+    VERIFY_RESULT(released);
+
+    servers.run(0, { "HSET", "locks", "order:17", "4e4b6916fb79b98d65062312ee52f2e6" });
+    QVERIFY(beginFailover(sentinels));
+    servers.run(0, { "DEL", "locks" });
+    const RunningWrite undo = running(m_deployment->restore({ released->first().auditId, {} }));
+    QTRY_COMPARE_WITH_TIMEOUT(servers.run(0, { "EXISTS", "locks" }).number, 1, patienceMs);
+    finishFailover(sentinels);
+    QCOMPARE(undo(), "failure");
 }
 
 void WriteFaultsTest::aUselessSentinelFailsNoWrite()

@@ -7,6 +7,7 @@
 #include "support/clifixture.h"
 #include "support/deploymentfixture.h"
 #include "support/groupfixture.h"
+#include "support/tcpproxy.h"
 #include "support/testsupport.h"
 
 #include <QJsonArray>
@@ -50,6 +51,8 @@ private Q_SLOTS:
     void onlyTheRemovedValueIsOffered();
     void eachMasterGetsOnlyItsOwnValue();
     void aRestoreWithoutQuorumIsRolledBack();
+    void aLostReplyCreatesNoQuorum();
+    void aLaterOwnerOfAFieldIsReported();
     void librariesThatStopRenewingAreKnown();
 
 private:
@@ -205,6 +208,49 @@ void UndoHonestyTest::aRestoreWithoutQuorumIsRolledBack()
     QCOMPARE(restored->outcome, RestoreOutcome::KeyExists);
     QVERIFY(masters.run(0, { "INFO", "commandstats" }).text.contains("cmdstat_restore"));
     QCOMPARE(masters.run(0, { "EXISTS", "lock:a" }).number, 0);
+}
+
+void UndoHonestyTest::aLostReplyCreatesNoQuorum()
+{
+    GroupFixture masters(3);
+    TcpProxy third(masters.server(2).socketPath());
+    const QList<ConnectionSpec> specs { masters.server(0).spec(), masters.server(1).spec(), third.spec() };
+    open(specs);
+    VERIFY_RESULT(await(m_deployment->inspect({ "lock:a", { -1, third.spec().endpoint().text() } })));
+    QVERIFY(release() > 0); // creates the audit log
+    masters.run(0, { "SET", "lock:a", "web-1:11", "EX", "600" });
+
+    auto block = std::make_unique<AuditBlock>(m_auditFile);
+    const auto future = startRelease();
+    QTRY_VERIFY_WITH_TIMEOUT(masters.run(0, { "INFO", "commandstats" }).text.contains("cmdstat_dump"), patienceMs);
+    third.setStalled(true);
+    block.reset();
+    QTRY_COMPARE_WITH_TIMEOUT(masters.run(0, { "EXISTS", "lock:a" }).number, 0, patienceMs);
+    third.cut();
+    third.setStalled(false);
+
+    const auto results = await(future);
+    VERIFY_RESULT(results);
+    QCOMPARE(results->first().nodes.at(2).outcome, ReleaseOutcome::OutcomeUnknown);
+    const qint64 entry = results->first().auditId;
+
+    open(specs);
+    masters.run(1, { "SET", "lock:a", "web-2:22", "EX", "600" });
+    const auto restored = await(m_deployment->restore({ entry, {} }));
+    VERIFY_RESULT(restored);
+    QVERIFY(restored->hasLaterHolder);
+    QCOMPARE(masters.run(0, { "GET", "lock:a" }).text, "web-1:11");
+    QCOMPARE(masters.run(2, { "EXISTS", "lock:a" }).number, 0);
+}
+
+void UndoHonestyTest::aLaterOwnerOfAFieldIsReported()
+{
+    CliFixture cli(cliPath());
+    for (const char* owner : { "7f9c2ba4e88f827d616045507605853e", "4e4b6916fb79b98d65062312ee52f2e6" }) {
+        cli.ask({ "HSET", "locks", "order:17", owner });
+        QCOMPARE(cli.run(u"force-release locks --expect-token order:17 --yes --reason test"_s.split(u' ')).status, 0);
+    }
+    QVERIFY(cli.run(u"restore 1 --yes"_s.split(u' ')).out.contains("held by"));
 }
 
 void UndoHonestyTest::librariesThatStopRenewingAreKnown()
