@@ -390,6 +390,7 @@ Result<QHash<qint64, AuditOldValue>> AuditReader::oldValues(const QList<qint64>&
         idsByKey.insert(value.entry.key, value.entry.id);
 
     if (!rows.exec(QStringLiteral("SELECT %1, 0%2 WHERE i.kind = 'intent' AND i.id NOT IN (%3) AND "
+                                  "i.action <> 'restore' AND "
                                   "i.id > (SELECT min(id) FROM entries WHERE id IN (%3)) AND "
                                   "i.key IN (SELECT key FROM entries WHERE id IN (%3)) ORDER BY i.id")
                        .arg(entryColumns(), joined(source), numbers.join(u','))))

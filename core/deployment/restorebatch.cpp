@@ -143,7 +143,13 @@ void RestoreBatch::takeResult(qsizetype index, const Result<RestoreResult>& resu
 {
     RestoreItem& item = m_items[index];
     item.wasAttempted = m_step == Step::Sending;
-    item.result = result ? *result : failedRestore(item.lock, result.error());
+    const std::optional<RestoreResult> checked
+        = std::exchange(item.result, result ? *result : failedRestore(item.lock, result.error()));
+    if (checked && checked->hasLaterHolder && item.has(RestoreOutcome::Restored)) {
+        item.result->hasLaterHolder = true;
+        item.result->caution = checked->caution;
+    }
+
     if (--m_awaited == 0)
         finishPart();
 }

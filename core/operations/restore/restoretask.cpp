@@ -169,6 +169,10 @@ void RestoreTask::onCompared(bool isOurs)
 
 void RestoreTask::findLaterHolders()
 {
+    // RestoreBatch keeps the holders that its check has found, so that each part need not read the recordings again.
+    if (m_request.batch != 0 && !m_request.planOnly)
+        return takeLaterHolders({});
+
     m_steps.findLaterHolders(m_old.entry, [self = QPointer(this)](const LaterHolders& observed) {
         if (!self)
             return;

@@ -126,12 +126,13 @@ void UndoHonestyTest::aRecordedHolderIsNamed()
     QVERIFY(CliFixture::waitUntilRecorded(*recorder));
     cli.ask({ "DEL", "lock:a" });
 
-    for (const auto& result : results) {
-        const CliResult restored = cli.run({ u"restore"_s, QString::number(result[u"audit_id"].toInt()), u"--yes"_s });
-        QCOMPARE(restored.status, 0);
-        const bool wasHeld = result[u"key"].toString() == u"lock:a";
-        QVERIFY2(restored.out.contains("held by") == wasHeld && restored.out.contains("web-2") == wasHeld,
-            restored.out.constData());
+    const CliResult restored = cli.run(u"restore 1 --batch --yes --json"_s.split(u' '));
+    QCOMPARE(restored.status, 0);
+    const QByteArrayList lines = restored.out.trimmed().split('\n');
+    QCOMPARE(lines.size(), 2);
+    for (const QByteArray& line : lines) {
+        const bool wasHeld = line.contains("lock:a");
+        QVERIFY2(line.contains("held by") == wasHeld && line.contains("web-2") == wasHeld, line.constData());
     }
     recorder->terminate();
     QVERIFY(recorder->waitForFinished(patienceMs));
