@@ -337,7 +337,7 @@ void LiveDeploymentTest::theTokenOfALostAcquireIsNotInTheAuditLog()
     m_server->resume();
     QVERIFY(!lost);
     QCOMPARE(lost.error().kind, ErrorKind::OutcomeUnknown);
-    const auto token = QRegularExpression(QStringLiteral("[0-9a-f]{40}")).match(lost.error().detail);
+    const auto token = QRegularExpression(QStringLiteral("[^ ]*[0-9a-f]{40}[^ ]*")).match(lost.error().detail);
     QVERIFY2(token.hasMatch(), qPrintable(lost.error().detail));
     AuditEntry entry;
     const auto isWritten = [&] {

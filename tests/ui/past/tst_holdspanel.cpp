@@ -70,6 +70,7 @@ void HoldsPanelTest::listsWhoHeldWhat()
     const auto cell = [&](int column) { return page->model()->index(mine, column).data().toString(); };
     QVERIFY2(cell(HistoryModel::Ended).startsWith(QStringLiteral("released")), qPrintable(cell(HistoryModel::Ended)));
     QVERIFY2(cell(HistoryModel::Holder).startsWith(QStringLiteral("worker-1")), qPrintable(cell(HistoryModel::Holder)));
+    fixture.action(ActionId::FocusTable)->trigger();
     fixture.window.view()->selectLock(fixture.row("lock:other")->id);
     fixture.action(ActionId::ShowLockHistory)->trigger();
     fixture.window.findChild<StoryPage*>()->showHoldsOf({});
