@@ -9,6 +9,22 @@
 
 namespace lockscope {
 
+namespace {
+
+/// An ended hold and its successor can both be selected. Null if no hold has the key of `lock`.
+SharedLock latestHoldOfKey(const QHash<LockId, SharedLock>& holds, const LockRecord& lock)
+{
+    SharedLock latest;
+    for (const SharedLock& hold : holds) {
+        const bool isOfKey = hold->key == lock.key && hold->database == lock.database;
+        if (isOfKey && (!latest || hold->firstSeen > latest->firstSeen))
+            latest = hold;
+    }
+    return latest;
+}
+
+} // namespace
+
 QList<int> SelectedHolds::rows() const
 {
     QList<int> rows;
@@ -61,14 +77,10 @@ void SelectedHolds::followRows()
         const LockRecord* lock = m_model.recordAt(row);
         if (!lock)
             continue;
-        auto hold = locks.constFind(lock->id);
-        if (hold == locks.cend()) { // the next hold of the key may have taken the row
-            hold = std::find_if(locks.cbegin(), locks.cend(), [lock](const SharedLock& known) {
-                return known->key == lock->key && known->database == lock->database;
-            });
-        }
-        if (hold != locks.cend())
-            m_locks.insert(lock->id, *hold);
+        // The next hold of the key may have taken the row.
+        const SharedLock known = locks.value(lock->id);
+        if (const SharedLock hold = known ? known : latestHoldOfKey(locks, *lock))
+            m_locks.insert(lock->id, hold);
     }
     if (m_locks.isEmpty() && locks.size() == 1)
         m_rowless = *locks.cbegin();
