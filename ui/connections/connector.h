@@ -4,6 +4,7 @@
 #include "common/style/theme.h"
 #include "connections/connectionchoice.h"
 
+#include <QObject>
 #include <QPointer>
 
 namespace lockscope {
