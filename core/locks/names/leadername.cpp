@@ -4,6 +4,8 @@
 #include "locks/names/namevocabulary.h"
 #include "locks/names/wordset.h"
 
+#include <QByteArray>
+
 namespace lockscope {
 
 namespace {
