@@ -37,24 +37,28 @@ bool isClusterNode(QByteArrayView nodes, const QString& server, const QString& v
     });
 }
 
-/// SENTINEL REPLICAS: a list of field, value, field, value each. A master that was replaced is one of them.
+/// The address in a Sentinel's description of one server, which alternates between fields and values.
+QByteArray monitoredServerName(const ReplyView& fields, const QString& via)
+{
+    Endpoint place;
+    place.via = via;
+    for (auto part = fields.begin(); part != fields.end(); ++part) {
+        const QByteArrayView field = (*part).bytes();
+        if (++part == fields.end())
+            break;
+        if (field == "ip")
+            place.host = QString::fromUtf8((*part).bytes());
+        else if (field == "port")
+            place.port = quint16((*part).toInteger());
+    }
+    return place.text().toUtf8();
+}
+
 QByteArray replicaNames(const ReplyView& replicas, const QString& via)
 {
     QByteArrayList names;
-    for (const ReplyView replica : replicas) {
-        Endpoint place;
-        place.via = via;
-        for (auto part = replica.begin(); part != replica.end(); ++part) {
-            const QByteArrayView field = (*part).bytes();
-            if (++part == replica.end())
-                break;
-            if (field == "ip")
-                place.host = QString::fromUtf8((*part).bytes());
-            else if (field == "port")
-                place.port = quint16((*part).toInteger());
-        }
-        names.append(place.text().toUtf8());
-    }
+    for (const ReplyView replica : replicas)
+        names.append(monitoredServerName(replica, via));
     return names.join('\n');
 }
 
@@ -91,18 +95,36 @@ void compareWithinKubeTarget(const AuditEntry& entry, Connection& server, Unique
     });
 }
 
-void askSentinels(const FormerServers& now, const QString& server, QObject* parent, UniqueFunction<void(bool)> handler)
+/// A Sentinel lists a replaced master as a replica only once it has learned of the failover. That can happen between
+/// two questions, so the first question is repeated.
+QList<SentinelInquiry::Question> formerMasterQuestions(const QString& via)
 {
-    const SentinelInquiry::Question question { "REPLICAS",
-        [via = now.sentinels->endpoint().via](const ReplyView& replicas) { return replicaNames(replicas, via); } };
-    auto* inquiry = new SentinelInquiry(*now.sentinels, question, now.gate, now.timeout, parent);
-    auto judge = [inquiry, server = server.toUtf8(),
+    const SentinelInquiry::Question replicas { "REPLICAS",
+        [via](const ReplyView& reply) { return replicaNames(reply, via); } };
+    const SentinelInquiry::Question master { "MASTER",
+        [via](const ReplyView& reply) { return monitoredServerName(reply, via); } };
+    return { replicas, master, replicas };
+}
+
+/// Asks one question after the other, until a reply names `server`.
+void askSentinels(const FormerServers& now, QList<SentinelInquiry::Question> questions, const QString& server,
+    QObject* parent, UniqueFunction<void(bool)> handler)
+{
+    if (questions.isEmpty() || !now.sentinels)
+        return handler(false);
+
+    auto* inquiry = new SentinelInquiry(*now.sentinels, questions.takeFirst(), now.gate, now.timeout, parent);
+    auto judge = [inquiry, now, questions, server, parent,
                      handler = std::make_shared<UniqueFunction<void(bool)>>(std::move(handler))] {
         inquiry->deleteLater();
-        const std::vector<SentinelAnswer>& answers = inquiry->answers();
-        (*handler)(std::any_of(answers.begin(), answers.end(), [&server](const SentinelAnswer& answer) {
-            return answer.words && answer.words->split('\n').contains(server);
-        }));
+        const bool isNamed = std::ranges::any_of(inquiry->answers(), [&server](const SentinelAnswer& answer) {
+            return answer.words && answer.words->split('\n').contains(server.toUtf8());
+        });
+
+        if (isNamed)
+            (*handler)(true);
+        else
+            askSentinels(now, questions, server, parent, std::move(*handler));
     };
     QObject::connect(inquiry, &SentinelInquiry::finished, parent, std::move(judge));
     inquiry->start();
@@ -123,7 +145,8 @@ void FormerServers::compare(const AuditEntry& entry, QObject* parent, UniqueFunc
             [then = entry.servers, handler = std::move(handler)](
                 const Result<QList<ServerIdentity>>& now) mutable { handler(!haveBeenReplaced(then, *now)); });
     if (sentinels)
-        return askSentinels(*this, entry.server, parent, std::move(handler));
+        return askSentinels(
+            *this, formerMasterQuestions(sentinels->endpoint().via), entry.server, parent, std::move(handler));
     if (links.size() != 1)
         return handler(false);
     if (links.first()->spec().memberOf != Topology::Cluster)

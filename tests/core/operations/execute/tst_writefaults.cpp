@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/lease/ownlease.h"
+#include "operations/restore/formerservers.h"
 #include "support/await.h"
 #include "support/clusterfixture.h"
 #include "support/deploymentfixture.h"
@@ -156,6 +157,7 @@ private Q_SLOTS:
     void aFailoverIsNoticedAfterTheWrite();
     void anUndoThatMayHaveArrivedIsNotRepeated();
     void anotherOwnerOfAFieldIsNoRestore();
+    void aLaggingSentinelKnowsTheFormerMaster();
     void aUselessSentinelFailsNoWrite();
 
 private:
@@ -401,6 +403,28 @@ void WriteFaultsTest::anotherOwnerOfAFieldIsNoRestore()
     QTRY_COMPARE_WITH_TIMEOUT(servers.run(0, { "EXISTS", "locks" }).number, 1, patienceMs);
     finishFailover(sentinels);
     QCOMPARE(undo(), "failure");
+}
+
+/// Lockscope can learn of the new master from the leader, before the Sentinels in the URI do.
+void WriteFaultsTest::aLaggingSentinelKnowsTheFormerMaster()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    const auto gate = std::make_shared<CommandGate>();
+    Connection promoted(sentinels.servers().server(1).spec(), gate);
+    const FormerServers servers { { &promoted }, sentinels.spec(), gate, 60s };
+
+    const quint16 formerPort = sentinels.servers().server(0).port();
+    for (const quint16 port : { formerPort, sentinels.sentinelPort(0) }) {
+        AuditEntry entry;
+        entry.server = QStringLiteral("127.0.0.1:%1").arg(port);
+        std::optional<bool> isOurs;
+        QObject context;
+        servers.compare(entry, &context, [&isOurs](bool answer) { isOurs = answer; });
+
+        QTRY_VERIFY_WITH_TIMEOUT(isOurs.has_value(), patienceMs);
+        QCOMPARE(isOurs, std::optional(port == formerPort));
+    }
 }
 
 void WriteFaultsTest::aUselessSentinelFailsNoWrite()
