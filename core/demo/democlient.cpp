@@ -43,6 +43,13 @@ QByteArray newToken(const DemoRole& role)
 
 } // namespace
 
+// The first slowdown comes early, and the last two minutes always contain one afterwards.
+Milliseconds DemoRole::holdAt(SteadyTime::duration elapsed) const
+{
+    const auto phase = elapsed % 100s;
+    return slowHold > 0ms && phase >= 20s && phase < 35s ? slowHold : hold;
+}
+
 DemoClient::DemoClient(QList<Connection*> servers, DemoRole role, QObject* parent)
     : QObject(parent)
     , m_servers(std::move(servers))
@@ -107,7 +114,7 @@ void DemoClient::onAnswer(bool taken)
         return m_next.start(varied(300ms));
     }
     m_state = State::Holding;
-    m_next.start(varied(m_role.hold));
+    m_next.start(varied(m_role.holdAt(steadyNow() - m_created)));
     if (m_role.renews)
         m_renewal.start(m_role.ttl / 3);
 }

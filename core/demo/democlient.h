@@ -23,6 +23,10 @@ struct DemoRole {
     bool renews = false; ///< at a third of the TTL, as a watchdog does
     Milliseconds shift { 0 }; ///< how long it works before each `rest`
     Milliseconds rest { 0 }; ///< 0: it never rests
+    Milliseconds slowHold { 0 }; ///< replaces `hold` during a recurring slowdown; 0: there is none
+
+    /// The typical length of a hold that begins so long after the start of the demo.
+    [[nodiscard]] Milliseconds holdAt(SteadyTime::duration elapsed) const;
 };
 
 /// One client of the demo workload, with the behaviour of a real lock library: takes by SET NX PX, renews and releases
@@ -55,6 +59,7 @@ private:
     const DemoRole m_role;
     State m_state = State::Away;
     QByteArray m_token;
+    const SteadyTime m_created = steadyNow();
     SteadyTime m_shiftStart = steadyNow();
     QTimer m_next; // the end of what it does now
     QTimer m_renewal;

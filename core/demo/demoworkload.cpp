@@ -35,6 +35,20 @@ void addFastOnes(Roles& roles)
             { numbered("lock:stock:sku-", 100 + i), Token::Hex, numbered("stock-", 1 + i), 2s, 250ms, 250ms });
 }
 
+void addBusyLock(Roles& roles)
+{
+    // Its database is slow now and then. The holds stay far below the TTL, so only the activity shows it.
+    for (int i = 0; i < 3; ++i) {
+        roles.push_back({ .key = "lock:inventory",
+            .token = Token::WorkerName,
+            .worker = numbered("checkout-", 1 + i),
+            .ttl = 5s,
+            .hold = 20ms,
+            .pause = 200ms,
+            .slowHold = 240ms });
+    }
+}
+
 void addRenewing(Roles& roles)
 {
     for (int i = 0; i < 4; ++i) {
@@ -83,6 +97,7 @@ Roles allRoles()
     Roles roles;
     addOrders(roles);
     addFastOnes(roles);
+    addBusyLock(roles);
     addRenewing(roles);
     addContended(roles);
     addLongHeld(roles);

@@ -64,8 +64,8 @@ QString groupRowName(const GroupTrend& group)
     return group.place.first == 0 ? name : OutlineText::tr("%1 (db %2)").arg(name, QString::number(group.place.first));
 }
 
-QString groupRowStatus(
-    const GroupTrend& group, std::optional<qint64> standbys, const QString& hold, const QString& rate)
+QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& hold,
+    const QString& rate, qint64 recentHoldMs)
 {
     if (group.activity.seconds().empty() || !group.activity.seconds().back().isObserved)
         return OutlineText::tr("Not observed");
@@ -75,7 +75,7 @@ QString groupRowStatus(
         parts += OutlineText::tr("%1 waiting")
                      .arg(waiterCountNumber(group.holds.waiters, group.holds.isWaiterCountExact));
     parts += rate;
-    if (const qint64 ms = group.usualHoldMs; ms >= 0) {
+    if (const qint64 ms = recentHoldMs >= 0 ? recentHoldMs : group.usualHoldMs; ms >= 0) {
         parts += OutlineText::tr("usually %1")
                      .arg(ms < 1000 ? OutlineText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)));
     }
@@ -95,7 +95,7 @@ QString laneSentence(const ActivityTrend& activity, qsizetype span)
         unobserved += second.isObserved ? 0 : 1;
     }
     const auto time = [](qint64 seconds) { return wholeSecondsText(Milliseconds(seconds * 1000)); };
-    return OutlineText::tr("In the last %1: in use for %2, a problem for %3, not observed for %4.")
+    return OutlineText::tr("In the last %1: active for %2, a problem for %3, not observed for %4.")
         .arg(time(known), time(active), time(troubled), time(unobserved));
 }
 

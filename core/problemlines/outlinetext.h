@@ -15,8 +15,9 @@ namespace lockscope {
 [[nodiscard]] QString groupRowName(const GroupTrend& group);
 /// `semaphore · 9 held · 2.7/s · usually 4.0 s`. `hold` describes the held locks; it and `rate` may be empty.
 /// `standbys` is set for a leader whose standbys retry.
-[[nodiscard]] QString groupRowStatus(
-    const GroupTrend& group, std::optional<qint64> standbys, const QString& hold, const QString& rate);
+/// Unless it is -1, `recentHoldMs` replaces the group's usual hold time.
+[[nodiscard]] QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& hold,
+    const QString& rate, qint64 recentHoldMs = -1);
 /// What the last `span` seconds of a lane show, as a sentence.
 [[nodiscard]] QString laneSentence(const ActivityTrend& activity, qsizetype span);
 

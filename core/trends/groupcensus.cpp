@@ -37,6 +37,7 @@ void addGroupHold(GroupCensus& census, const SharedLock& shared)
         group.isSemaphore = lock.mode == LockMode::Semaphore;
     }
     noteOldGroupHold(group.oldest, shared);
+    group.lasting += holdStartOf(lock) <= census.now - GroupHolds::lastingAge ? 1 : 0;
     group.hasLeader = group.hasLeader || (lock.renewals > 0 && isLeaderName(lock.key));
     if (!mayHaveProblem(lock))
         return;
@@ -47,6 +48,13 @@ void addGroupHold(GroupCensus& census, const SharedLock& shared)
 }
 
 } // namespace
+
+bool GroupCensus::isQuick() const
+{
+    constexpr qsizetype mostLocks = 500;
+    constexpr quint32 mostSlots = 10'000; // slots stay after their locks have ended
+    return rows->count() <= mostLocks && rows->slotEnd() <= mostSlots;
+}
 
 void countGroupHolds(GroupCensus& census)
 {

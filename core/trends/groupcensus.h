@@ -17,6 +17,8 @@ struct GroupHolds {
     bool isSemaphore = false;
     static constexpr qsizetype mostOldest = 16;
     QList<SharedLock> oldest {}; ///< the locks that have been held for longest, the oldest first
+    static constexpr Milliseconds lastingAge { 1000 };
+    qint64 lasting = 0; ///< how many have been held for at least `lastingAge`
 };
 
 /// Counts the held locks by group. The group with an empty pattern has those beyond LockAccount::mostGroups.
@@ -24,6 +26,11 @@ struct GroupCensus {
     std::shared_ptr<const LockRows> rows;
     SteadyTime now {};
     QHash<LockPlace, GroupHolds> groups {}; ///< the result
+
+    /// Whether there are so few locks that counting them is faster than starting a worker.
+    [[nodiscard]] bool isQuick() const;
+    /// The earliest time for the next census that keeps counting below 2% of a core, however many locks there are.
+    [[nodiscard]] SteadyTime nextDue(SteadyTime finished) const { return now + (finished - now) * 50; }
 };
 /// For any thread, while the owner of the rows continues to write them. Possible locks do not count.
 void countGroupHolds(GroupCensus& census);

@@ -50,9 +50,8 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
     QHash<LockPlace, Current> current;
     const LockAccount& account = reading.account;
     for (const QList<GroupSummary> all = account.groups({}, nullptr, reading.now); const GroupSummary& summary : all) {
-        const auto named = account.totals().constFind({ summary.database, summary.pattern });
-        const LockAccount::Totals* totals
-            = named != account.totals().cend() ? &*named : account.totalsOf(summary.database, summary.pattern);
+        const auto named = account.totals().constFind({ summary.database, summary.glob });
+        const LockAccount::Totals* totals = named != account.totals().cend() ? &*named : nullptr;
         const QByteArray& key = totals ? totals->firstKey : summary.pattern;
         const FamilyId family = totals ? totals->family : FamilyId::None;
         // A new declaration can join groups that were counted separately.
@@ -62,8 +61,8 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
         one.group.hasOtherKeys = one.group.hasOtherKeys || (totals && totals->hasOtherKeys);
         one.group.role = summary.role;
         one.group.usualHoldMs = summary.holdP50Ms >= 0 ? summary.holdP50Ms : one.group.usualHoldMs;
-        const qint64 before = std::exchange(m_counted[{ summary.database, key }], summary.acquisitions);
-        one.acquisitions += std::max<qint64>(summary.acquisitions - before, 0);
+        const ActivitySums sums = totals ? ActivitySums::of(*totals) : ActivitySums();
+        one.sums.add(sums.since(std::exchange(m_counted[{ summary.database, key }], sums)));
     }
     for (auto holds = reading.holds.cbegin(); holds != reading.holds.cend(); ++holds) {
         GroupTrend& group = current[holds.key()].group;
@@ -97,6 +96,10 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
 
 void LockTrends::placeGroups(const QHash<LockPlace, Current>& current)
 {
+    for (const GroupTrend& group : m_groups) {
+        if (!current.contains(group.place))
+            std::ranges::for_each(m_logs, [&group](ActivityLog& log) { log.remove(group.place); });
+    }
     std::erase_if(m_groups, [&current](const GroupTrend& group) { return !current.contains(group.place); });
     if (qsizetype(m_groups.size()) == current.size())
         return;
@@ -124,6 +127,7 @@ void LockTrends::sample(const TrendReading& reading)
         return;
     m_sampledUntil = from + seconds(elapsed);
     m_endMs = reading.wallMs;
+    m_missesHolds = reading.missesHolds || reading.health == Health::Partial;
     const bool isObserved = isCurrent(reading.health) && elapsed <= longestSampleGap;
     // Until a scan is complete, a watch cannot tell a new hold from one that it has not listed yet.
     const bool isCounted = reading.health == Health::Live || reading.health == Health::Partial;
@@ -151,16 +155,39 @@ void LockTrends::sample(const TrendReading& reading)
             next.role = group.role;
         else if (isNewThrottle || (next.isDeclared && !group.isDeclared))
             next.activity.forgetVerdicts(); // that behavior has just turned out to be normal
-        append(next.activity, now.acquisitions, next.urgency, next.holds.held > 0);
+        append(next.activity, now.sums.acquisitions, next.urgency, next.holds.held > 0);
         group = std::move(next);
-        acquisitions += now.acquisitions;
+        acquisitions += now.sums.acquisitions;
     }
     append(m_activity, acquisitions, reading.tally.worst, reading.held > 0);
+    logSample(current, isObserved && isCounted ? elapsed : 0);
     DeploymentSecond totals;
     if (isObserved && reading.tally.isKnown())
         totals.blocked = float(reading.tally.blocked);
     m_totals.insert(m_totals.end(), size_t(count), totals);
     m_totals.erase(m_totals.begin(), m_totals.end() - qsizetype(m_activity.seconds().size()));
+}
+
+void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds)
+{
+    if (m_countedSinceMs == 0 && countedSeconds > 0)
+        m_countedSinceMs = m_endMs - countedSeconds * 1000;
+    for (ActivityLog& log : m_logs) {
+        log.moveTo(m_endMs);
+        log.observe(log.lastBar(), { countedSeconds * 1000, m_missesHolds });
+    }
+
+    for (const GroupTrend& trend : m_groups) {
+        ActivitySums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : ActivitySums();
+        // A census misses brief holds, and a long hold must count before it ends. Each hold's first second therefore
+        // comes from its length, and the rest from the census.
+        sums.heldMs = sums.lengths.sumMs(GroupHolds::lastingAge.count()) + trend.holds.lasting * countedSeconds * 1000;
+
+        const ActivityGroup group { trend.place, trend.firstKey, trend.hasOtherKeys, trend.role,
+            trend.holds.isSemaphore, trend.holds.held };
+        for (ActivityLog& log : m_logs)
+            log.add(group, log.lastBar(), sums);
+    }
 }
 
 void LockTrends::setHolds(const QHash<LockPlace, GroupHolds>& holds)

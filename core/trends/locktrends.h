@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "trends/activitylog.h"
 #include "trends/groupcensus.h"
 #include "trends/recordedtrends.h"
 
@@ -41,9 +42,10 @@ struct TrendReading {
     Health health = Health::Disconnected;
     SteadyTime now {};
     qint64 wallMs = 0;
+    bool missesHolds = false; ///< the watch polls, or has dropped events
 };
 
-/// The last 15 minutes of a deployment and of its lock groups. It samples totals that the watch keeps anyway, so it
+/// The recent past of a deployment and of its lock groups. It samples totals that the watch keeps anyway, so it
 /// adds no work for a lock or an event. No I/O and no clock; one thread.
 class LockTrends {
 public:
@@ -65,23 +67,35 @@ public:
     /// The same for totals() and activity(), which a recording does not extend: up to 15 minutes.
     [[nodiscard]] qsizetype totalsSpan() const;
     [[nodiscard]] qsizetype quietGroupCount() const;
+    /// The rates, hold times, use and expiries of the groups.
+    [[nodiscard]] const ActivityLog& log(ActivityPeriod period) const { return m_logs[size_t(period)]; }
+    /// The wall time at which the logs begin; 0 until the first scan is complete.
+    [[nodiscard]] qint64 countedSinceMs() const { return m_countedSinceMs; }
+    /// Whether the current rates are only lower bounds.
+    [[nodiscard]] bool missesHolds() const { return m_missesHolds; }
 
 private:
     struct Current {
         GroupTrend group {}; ///< without its activity
-        qint64 acquisitions = 0; ///< since the previous sample
+        ActivitySums sums {}; ///< since the previous sample
     };
     [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading);
     void placeGroups(const QHash<LockPlace, Current>& current);
+    void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds);
     void addRecordingTo(GroupTrend& group) const;
 
     std::vector<GroupTrend> m_groups;
-    QHash<LockPlace, qint64> m_counted; // acquisitions at the previous sample, by the first key of a group
+    QHash<LockPlace, ActivitySums> m_counted; // the totals at the previous sample, by the first key of a group
     RecordedTrends m_recorded;
     ActivityTrend m_activity;
     std::deque<DeploymentSecond> m_totals;
     std::optional<SteadyTime> m_sampledUntil;
     qint64 m_endMs = 0;
+    std::array<ActivityLog, activityPeriodCount> m_logs { ActivityLog(ActivityPeriod::TwoMinutes),
+        ActivityLog(ActivityPeriod::QuarterHour), ActivityLog(ActivityPeriod::TwoHours),
+        ActivityLog(ActivityPeriod::Day) };
+    qint64 m_countedSinceMs = 0;
+    bool m_missesHolds = false;
 };
 
 } // namespace lockscope

@@ -2,12 +2,12 @@
 #include "locktable/grouprows.h"
 
 #include "base/text/bytetext.h"
+#include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/widgets/plaintip.h"
 #include "families/model/ownerhints.h"
 #include "problemlines/outlinetext.h"
-#include "trends/holdertrends.h"
-#include "trends/trendpaint.h"
+#include "trends/activitytext.h"
 
 namespace lockscope {
 
@@ -38,8 +38,6 @@ const GroupTrend* GroupRows::trendOf(const ListGroup& group) const
 
 const ActivityTrend* GroupRows::activityOf(const ListGroup& group) const
 {
-    if (group.kind == ListGroup::Kind::Holder)
-        return m_trends && m_holders ? m_holders->activityOf(group.name) : nullptr;
     const GroupTrend* trend = trendOf(group);
     return trend ? &trend->activity : nullptr;
 }
@@ -57,6 +55,8 @@ QString GroupRows::name(const ListSection& section) const
     case ListGroup::Kind::Holder:
         if (Presentation::isOn())
             return tr("Holder %1").arg(section.number);
+        if (!section.tracedName.isEmpty())
+            return displayText(section.tracedName.toUtf8(), longestName);
         return displayText(
             group.name.mid(group.name.startsWith(processKeyPrefix) ? processKeyPrefix.size() : 0), longestName);
     case ListGroup::Kind::SeveralHolders:
@@ -71,6 +71,9 @@ QString GroupRows::name(const ListSection& section) const
 
 QString GroupRows::verdict(const ListSection& section) const
 {
+    if (section.worst)
+        return lockStanding(*section.worst).word;
+
     const GroupTrend* trend = trendOf(section.group);
     const bool hasProblem = trend && trend->problem && trend->urgency > Urgency::WorthChecking;
     return hasProblem ? problemTitle(*trend->problem, trend->urgency).toLower() : QString();
@@ -82,24 +85,21 @@ QString GroupRows::rateText(const ActivityTrend& activity) const
         ? activity.currentRate()
         : activity.rate(std::max<qint64>((m_period.untilMs - m_period.fromMs) / 1000, 1),
             std::max<qint64>((m_trends->endMs() - m_period.untilMs) / 1000, 0));
-    return rate.value_or(0) > 0 ? acquisitionRateText(rate) : QString();
+    if (rate.value_or(0) <= 0)
+        return {};
+    return (m_trends->missesHolds() ? u"\u2265 " : u"") + acquisitionRateText(rate);
 }
 
 QString GroupRows::status(const ListSection& section) const
 {
     const QString held = tr("%L1 held").arg(section.held);
     const GroupTrend* trend = trendOf(section.group);
-    if (!trend) {
-        const ActivityTrend* holder = activityOf(section.group);
-        const QString rate = holder ? rateText(*holder) : QString();
-        if (rate.isEmpty())
-            return held;
-        return held + (m_holders->areRatesExact() ? u" \u00b7 " : u" \u00b7 \u2265 ") + rate;
-    }
+    if (!trend)
+        return held;
 
     const auto standbys = m_standbys.constFind(trend->place);
     return groupRowStatus(*trend, standbys == m_standbys.cend() ? std::nullopt : std::optional(*standbys), held,
-        rateText(trend->activity));
+        rateText(trend->activity), m_trends->log(ActivityPeriod::TwoMinutes).totalOf(trend->place).lengths.medianMs());
 }
 
 QString GroupRows::details(const ListSection& section) const
@@ -110,6 +110,8 @@ QString GroupRows::details(const ListSection& section) const
             paragraphs += tr("Current finding: %1").arg(problemTitle(*trend->problem, trend->urgency));
         paragraphs += laneSentence(trend->activity, m_trends->span());
     }
+    if (section.worst)
+        paragraphs += tr("Current finding: %1").arg(verdict(section));
     if (section.group.kind == ListGroup::Kind::UnknownHolder)
         paragraphs += tr("These tokens do not name a process, so the locks may belong to different holders.");
     return paragraphs.join(u"\n\n");
@@ -124,7 +126,7 @@ QVariant GroupRows::data(const ListSection& section, LockColumn column, int role
         return plainTip(details(section));
     case Qt::AccessibleTextRole:
         return (section.isExpanded ? tr("expanded group %1, %2") : tr("collapsed group %1, %2"))
-            .arg(name(section), status(section));
+            .arg(name(section), section.worst ? QString(verdict(section) + u", " + status(section)) : status(section));
     default:
         return {};
     }

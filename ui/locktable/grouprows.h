@@ -10,9 +10,7 @@
 
 namespace lockscope {
 
-class HolderTrends;
-
-/// The texts of the list's group rows, with the rates and timelines of lock groups and processes. GUI thread.
+/// The texts of the list's group rows, with the rates and timelines of lock groups. GUI thread.
 class GroupRows {
     Q_DECLARE_TR_FUNCTIONS(lockscope::GroupRows)
 
@@ -20,7 +18,6 @@ public:
     /// Call it after every sample. `trends` must stay valid until the next call; null while the list shows the past.
     /// Returns the groups that have a trend.
     QList<ListGroup> setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys);
-    void setHolderTrends(const HolderTrends* holders) { m_holders = holders; } ///< used only while there are trends
     /// While it is set, the rates are those of this period.
     void setPeriod(const SelectedPeriod& period) { m_period = period; }
 
@@ -39,7 +36,6 @@ private:
     [[nodiscard]] QString rateText(const ActivityTrend& activity) const;
 
     const LockTrends* m_trends = nullptr;
-    const HolderTrends* m_holders = nullptr;
     QHash<LockPlace, size_t> m_indexes; // into LockTrends::groups()
     QHash<LockPlace, qint64> m_standbys;
     SelectedPeriod m_period;

@@ -11,11 +11,6 @@ namespace lockscope {
 
 namespace {
 
-/// Keeps the census below 2% of a core, however many locks there are.
-constexpr int restAfterCensus = 50;
-/// So few locks are counted faster than a worker could be started.
-constexpr qsizetype mostForegroundCensusLocks = 500;
-constexpr quint32 mostForegroundCensusSlots = 10'000; // slots stay after their locks have ended
 constexpr std::chrono::seconds droppedEventsMatter { 10 };
 /// The recording must reach the oldest second that the trends keep themselves.
 constexpr std::chrono::seconds recordingRereadInterval { ActivityTrend::mostSeconds * 2 / 3 };
@@ -26,7 +21,6 @@ TrendSampler::TrendSampler(const Session& session, const LockTableModel& table, 
     : QObject(parent)
     , m_session(session)
     , m_table(table)
-    , m_holderCount(this, &countHolderAcquisitions, [this](const HolderCensus& census) { m_holders.add(census); })
     , m_reading(this, &TrendSampler::summarize, [this](const RecordingRead& read) {
         if (read.trends)
             m_trends.setRecorded(*read.trends);
@@ -77,9 +71,6 @@ void TrendSampler::restart()
     ++m_generation;
     m_trends = {};
     m_holds.clear();
-    m_holders = {};
-    m_uncounted = {};
-    m_holderCount.forget();
     m_nextCensus = {};
     if (m_session.deployment())
         m_timer.start(std::chrono::seconds(1));
@@ -107,7 +98,7 @@ void TrendSampler::countHolds()
 {
     const SteadyTime start = steadyNow();
     GroupCensus census { m_table.census().rows, start };
-    if (census.rows->count() <= mostForegroundCensusLocks && census.rows->slotEnd() <= mostForegroundCensusSlots) {
+    if (census.isQuick()) {
         countGroupHolds(census);
         m_holds = census.groups;
         return;
@@ -116,12 +107,12 @@ void TrendSampler::countHolds()
         return;
     m_isCounting = true;
     runInPool<GroupCensus>(
-        this, census, &countGroupHolds, [this, start, generation = m_generation](const GroupCensus& counted) {
+        this, census, &countGroupHolds, [this, generation = m_generation](const GroupCensus& counted) {
             m_isCounting = false;
             if (generation != m_generation || m_session.past())
                 return;
             m_holds = counted.groups;
-            m_nextCensus = start + (steadyNow() - start) * restAfterCensus;
+            m_nextCensus = counted.nextDue(steadyNow());
             if (m_trends.totals().empty())
                 sample();
         });
@@ -135,34 +126,8 @@ void TrendSampler::sample()
     if (!isCurrent(health) && m_trends.totals().empty())
         return;
     m_trends.sample({ trace.problems().account(), m_holds, trace.problems().diagnosis(), trace.tally(),
-        qint64(status.locks), health, steadyNow(), QDateTime::currentMSecsSinceEpoch() });
-    sampleHolders();
+        qint64(status.locks), health, steadyNow(), QDateTime::currentMSecsSinceEpoch(), !isRateExact() });
     Q_EMIT sampled();
-}
-
-// Counting by holder parses every token, so only a list that shows the result pays for it.
-bool TrendSampler::followsHolders() const { return m_table.grouping() == ListGrouping::Holder && !m_session.past(); }
-
-void TrendSampler::takeEvents(const std::shared_ptr<const std::vector<LockEvent>>& events)
-{
-    if (followsHolders() && !events->empty() && !m_trends.totals().empty())
-        m_uncounted.events.push_back(events);
-}
-
-void TrendSampler::sampleHolders()
-{
-    HolderCensus uncounted = std::exchange(m_uncounted, {});
-    if (!followsHolders()) {
-        m_holderCount.forget();
-        m_holders = {};
-        return;
-    }
-
-    if (!isRateExact())
-        m_holders.noteMissedAcquisitions();
-    m_holders.sample(m_table.rows().sections().sections(), m_trends.activity(), m_trends.endMs());
-    if (!uncounted.events.empty())
-        m_holderCount.start(std::move(uncounted));
 }
 
 } // namespace lockscope

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "past/newestjob.h"
-#include "trends/holdertrends.h"
 #include "trends/locktrends.h"
 
 #include <QObject>
@@ -21,9 +20,6 @@ public:
     TrendSampler(const Session& session, const LockTableModel& table, QObject* parent);
 
     [[nodiscard]] const LockTrends& trends() const { return m_trends; }
-    /// Empty unless the list is grouped by holder.
-    [[nodiscard]] const HolderTrends& holders() const { return m_holders; }
-    void takeEvents(const std::shared_ptr<const std::vector<LockEvent>>& events);
     /// Updates the holds of the groups at once, if there are few locks.
     void recount();
     /// The watch has dropped events, so the current rate is a lower bound.
@@ -45,16 +41,11 @@ private:
     void tick();
     void countHolds();
     void sample();
-    void sampleHolders();
-    [[nodiscard]] bool followsHolders() const;
 
     const Session& m_session;
     const LockTableModel& m_table;
     LockTrends m_trends;
     QHash<LockPlace, GroupHolds> m_holds;
-    HolderTrends m_holders;
-    HolderCensus m_uncounted;
-    NewestJob<HolderCensus> m_holderCount;
     QTimer m_timer;
     QString m_recording;
     NewestJob<RecordingRead> m_reading;

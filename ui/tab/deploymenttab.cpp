@@ -36,6 +36,7 @@
 #include "problems/problempanel.h"
 #include "problems/withheldproblems.h"
 #include "story/searchresults.h"
+#include "tab/activitycontrol.h"
 #include "tab/announcementstrip.h"
 #include "tab/bannerarea.h"
 #include "tab/connectioncontrol.h"
@@ -217,9 +218,10 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     auto* rows = new RowControl(context,
         { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector(),
             m_operations->ownLocks() });
+    const auto* activity = new ActivityControl(context, *m_table, m_monitor->sampler(), *m_past);
     auto* page = new LocksPage(context,
         { m_problems->panel(), filterBar(), m_monitor->strip(), problems, view(), details(), m_story->results(),
-            rows->menu(), rows->normalAction() });
+            rows->menu(), rows->normalAction(), activity->pane() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);
@@ -230,6 +232,11 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(page, &LocksPage::detailsClosed, this, [this, rows] {
         view()->setFocus(Qt::OtherFocusReason);
         rows->clear();
+    });
+    connect(page, &LocksPage::listHidden, rows, &RowControl::clear);
+    connect(view()->selectionModel(), &QItemSelectionModel::selectionChanged, page, [this, page] {
+        if (view()->selectionModel()->hasSelection())
+            page->showList();
     });
     leaveCopyKeyToText(*this);
 }
@@ -477,8 +484,7 @@ void DeploymentTab::showDelta(LockDelta&& delta)
         m_monitor->sampler().noteDroppedEvents();
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     details()->appendEvents(events);
-    m_monitor->sampler().takeEvents(events);
-    m_story->results()->takeEvents(*events);
+    m_story->take(delta, events);
     // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
     std::ranges::copy_if(
         *events, std::back_inserter(delta.events), [](const LockEvent& event) { return holdEndOf(event).has_value(); });

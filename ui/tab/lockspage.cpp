@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/lockspage.h"
 
+#include "common/session.h"
 #include "common/settings.h"
 #include "common/style/icons.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/separatorline.h"
 #include "locktable/filterbar.h"
 #include "tab/pagelist.h"
+#include "trends/activitypane.h"
+#include "trends/activitysplitter.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -81,6 +84,7 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
     restorePanels();
+    wireActivity();
     connect(context.registry.action(ActionId::ShowDetails), &QAction::toggled, this, &LocksPage::showPanels);
     connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::showGrouping);
     showGrouping();
@@ -175,7 +179,8 @@ void LocksPage::buildSplitters()
     column->addWidget(m_parts.matches);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 
-    m_tableAndSide = splitterOf(Qt::Horizontal, { locks, m_details }, 0);
+    m_listAndActivity = new ActivitySplitter(locks, m_parts.activity);
+    m_tableAndSide = splitterOf(Qt::Horizontal, { m_listAndActivity, m_details }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.
     auto* area = new QScrollArea(this);
@@ -244,6 +249,7 @@ void LocksPage::restorePanels()
     const QJsonObject stored = QJsonDocument::fromJson(m_context.settings.bytes(Setting::Panels)).object();
     if (stored.value(u"groupBy").toString() == u"holder")
         m_lastGrouping = ListGrouping::Holder;
+    m_listAndActivity->setChoices(stored.value(u"activity").toObject());
     const QByteArray docks = m_context.settings.bytes(Setting::WindowState);
     for (const StoredPanel& panel : storedPanels) {
         QAction* action = m_context.registry.action(panel.id);
@@ -259,14 +265,42 @@ void LocksPage::savePanels()
         stored.insert(QLatin1StringView(panel.name), m_context.registry.action(panel.id)->isChecked());
     if (m_lastGrouping == ListGrouping::Holder)
         stored.insert(u"groupBy", QStringLiteral("holder"));
+    if (const QJsonObject activity = m_listAndActivity->choices(); !activity.isEmpty())
+        stored.insert(u"activity", activity);
     m_context.settings.setValue(Setting::Panels, QJsonDocument(stored).toJson(QJsonDocument::Compact));
 }
 
 void LocksPage::setHasLock(bool hasLock)
 {
+    if (hasLock)
+        showList();
     if (std::exchange(m_hasLock, hasLock) != hasLock)
         showPanels();
 }
+
+void LocksPage::wireActivity()
+{
+    connect(m_listAndActivity, &ActivitySplitter::choicesChanged, this, &LocksPage::savePanels);
+    connect(m_listAndActivity, &ActivitySplitter::expandedChanged, this, [this](bool isExpanded) {
+        if (isExpanded)
+            Q_EMIT listHidden();
+        else if (m_parts.activity->isAncestorOf(focusWidget()))
+            m_parts.table->setFocus(Qt::MouseFocusReason); // any other reason would select the first row
+    });
+
+    connect(m_context.registry.action(ActionId::FocusTable), &QAction::triggered, this, &LocksPage::showList);
+    connect(&m_context.session, &Session::momentChanged, this, &LocksPage::showList);
+    connect(m_parts.filter, &FilterBar::downPressed, this, &LocksPage::showList);
+}
+
+void LocksPage::expandActivity()
+{
+    m_context.pages.open(ActionId::FocusTable);
+    m_listAndActivity->setExpanded(true);
+    m_parts.activity->focusRows();
+}
+
+void LocksPage::showList() { m_listAndActivity->setExpanded(false); }
 
 void LocksPage::showPanels()
 {

@@ -14,6 +14,8 @@ class QToolButton;
 
 namespace lockscope {
 
+class ActivityPane;
+class ActivitySplitter;
 class FilterBar;
 
 /// Lays out the Locks page: the toolbar, the problems, the list, and the panels beside them. In a narrow window, the
@@ -32,6 +34,7 @@ public:
         QWidget* matches; ///< where the search has looked
         QMenu* rowMenu; ///< of the selected row; not owned
         QAction* normalAction; ///< not owned
+        ActivityPane* activity;
     };
     LocksPage(const WindowContext& context, const Parts& parts);
 
@@ -39,11 +42,15 @@ public:
     void setNewProblemsBanner(QWidget* banner);
     /// The details are visible only while there is a lock to show.
     void setHasLock(bool hasLock);
+    /// Opens this page, with the Activity pane in the place of the list.
+    void expandActivity();
+    void showList(); ///< ends expandActivity()
     [[nodiscard]] ListGrouping grouping() const;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void detailsClosed(); ///< by the panel's button
+    void listHidden(); ///< clear the selection, so that no command acts on a lock that is not shown
     void groupingChanged(lockscope::ListGrouping grouping);
 
 protected:
@@ -57,6 +64,7 @@ private:
     [[nodiscard]] QWidget* buildPanel(ActionId id, QWidget* content);
     void buildAlertButton(FilterBar& filter);
     void buildSplitters();
+    void wireActivity();
     void restorePanels();
     void savePanels();
     void showPanels();
@@ -73,6 +81,7 @@ private:
     QToolButton* m_alertButton = nullptr;
     int m_alertTextWidth = 0; // what its text adds to its width
     QSplitter* m_tableAndSide = nullptr;
+    ActivitySplitter* m_listAndActivity = nullptr;
     QComboBox* m_grouping = nullptr;
     ListGrouping m_lastGrouping = ListGrouping::LockGroup; // what the shortcut turns on
     QWidget* m_details = nullptr;

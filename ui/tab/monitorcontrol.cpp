@@ -30,7 +30,6 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_periodStrip(new MessageStrip(context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
-    table.model()->groupRows().setHolderTrends(&m_sampler->holders());
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
     // The brief holds of the latest sample have ended by now, and others have begun.
     connect(&context.session.trace().problems(), &ProblemWatch::changed, m_sampler, &TrendSampler::recount);

@@ -1,20 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/trendpaint.h"
 
-#include "common/figure.h"
 #include "trends/laneruns.h"
 
-#include <QCoreApplication>
-#include <QLocale>
 #include <QPainter>
 
 namespace lockscope {
 
 namespace {
-
-struct TrendText {
-    Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
-};
 
 constexpr qsizetype sparklineBars = 15; // divides every span
 
@@ -86,15 +79,6 @@ void paintVerdictTimeline(
 {
     for (const QList<LaneRun> runs = laneRuns(trend, span, area.width(), showsVerdicts); const LaneRun& run : runs)
         paintTrendMark(painter, { area.x() + run.left, area.y(), run.width, area.height() }, run.mark);
-}
-
-QString acquisitionRateText(std::optional<double> perSecond)
-{
-    if (!perSecond)
-        return unknownFigure();
-    const auto number = [](double rate) { return QLocale().toString(rate, 'f', rate > 0 && rate < 10 ? 1 : 0); };
-    return *perSecond > 0 && *perSecond < 0.1 ? TrendText::tr("%1/min").arg(number(*perSecond * 60))
-                                              : TrendText::tr("%1/s").arg(number(*perSecond));
 }
 
 } // namespace lockscope

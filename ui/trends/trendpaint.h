@@ -23,7 +23,4 @@ void paintSparkline(QPainter& painter, const QRect& area, qsizetype span,
 void paintVerdictTimeline(
     QPainter& painter, const QRect& area, qsizetype span, const ActivityTrend& trend, bool showsVerdicts);
 
-/// `7.1/s`, `4.0/min`, or a dash if the rate is unknown.
-[[nodiscard]] QString acquisitionRateText(std::optional<double> perSecond);
-
 } // namespace lockscope

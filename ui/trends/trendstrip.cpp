@@ -3,6 +3,7 @@
 
 #include "common/figure.h"
 #include "common/urgencytone.h"
+#include "trends/activitytext.h"
 #include "trends/trendpaint.h"
 
 #include <QHBoxLayout>

@@ -11,6 +11,13 @@ constexpr int menuPage = 10;
 
 } // namespace
 
+void BoardMenu::update(const QString& title, const QStringList& lines, int chosen)
+{
+    m_title = title;
+    m_lines = lines;
+    m_chosen = chosen;
+}
+
 bool BoardMenu::take(const TerminalInput& input)
 {
     using Kind = TerminalInput::Kind;

@@ -16,6 +16,8 @@ public:
         , m_chosen(chosen)
     {
     }
+    /// Replaces the content, and keeps the scroll position.
+    void update(const QString& title, const QStringList& lines, int chosen);
     /// Whether the key moved the choice.
     bool take(const TerminalInput& input);
     void draw(Terminal& terminal, const QString& keys);

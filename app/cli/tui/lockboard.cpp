@@ -11,9 +11,9 @@
 #include "cli/output/locktext.h"
 #include "cli/session/pastoptions.h"
 #include "cli/tui/boardtexts.h"
-#include "cli/tui/groupactivity.h"
 #include "cli/tui/pastplayer.h"
 #include "cli/tui/problemlines.h"
+#include "cli/tui/trendlines.h"
 #include "locks/status/health.h"
 #include "locks/status/omissiontext.h"
 #include "table/lockorder.h"
@@ -67,6 +67,7 @@ LockBoard::LockBoard(const TableChoice& choice, Deployment* deployment, PastPlay
     m_tick.start(drawnAnyway);
     connect(&m_terminal, &Terminal::pressed, this, &LockBoard::onPressed);
     connect(&m_table, &BoardTable::changed, this, &LockBoard::draw);
+    connect(&m_trends, &BoardTrends::sampled, this, &LockBoard::refreshActivity);
     m_trace.setDeployment(deployment);
     m_problems.followDeployment();
     connect(&m_trace, &TraceFlow::changed, this, &LockBoard::draw);
@@ -103,8 +104,10 @@ void LockBoard::take(LockDelta&& delta)
         if (!isOwnAnnouncement(announcement))
             m_notice = Cli::tr("Announced: %1").arg(announcementText(announcement));
     }
-    if (m_deployment)
+    if (m_deployment) {
         m_problems.take(delta);
+        m_trends.take(delta);
+    }
     m_table.take(std::move(delta), now());
     if (!m_soon.isActive())
         m_soon.start();
@@ -446,18 +449,23 @@ void LockBoard::openGroups(LockGrouping grouping)
 
 void LockBoard::openActivity()
 {
-    GroupActivityJob job;
-    job.account = m_problems.account();
-    job.rows = m_table.view().rows();
-    if (const TraceReport* trace = m_problems.traceOfAllLocks(); trace && trace->stop != TraceStop::MonitorRefused)
-        job.trace = *trace;
-    job.now = now();
-    runInPool<GroupActivityJob>(this, std::move(job), listGroupActivity, [this](const GroupActivityJob& done) {
-        m_groupWords = done.filters;
-        m_menuKind = MenuKind::Activity;
-        m_menu.emplace(done.header.isEmpty() ? Cli::tr("No locks have been seen yet.") : done.header, done.lines);
-        draw();
-    });
+    m_menuKind = MenuKind::Activity;
+    m_menuGroups.clear();
+    m_menu.emplace(QString(), QStringList());
+    refreshActivity();
+}
+
+void LockBoard::refreshActivity()
+{
+    if (!m_menu || m_menuKind != MenuKind::Activity)
+        return;
+
+    const TrendLines menu = trendLines(m_trends.table(), m_menuGroups, m_terminal.size().width());
+    const qsizetype chosen = m_menu->isEmpty() ? 0 : menu.places.indexOf(m_menuGroups.at(m_menu->chosen()));
+    m_menu->update(menu.header, menu.lines, std::max(int(chosen), 0));
+    m_menuGroups = menu.places;
+    m_groupWords = menu.filters;
+    draw();
 }
 
 void LockBoard::takeForMenu(const TerminalInput& input)

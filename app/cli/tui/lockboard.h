@@ -6,6 +6,7 @@
 #include "cli/tui/boardmenu.h"
 #include "cli/tui/boardselection.h"
 #include "cli/tui/boardtable.h"
+#include "cli/tui/boardtrends.h"
 #include "cli/tui/lineeditor.h"
 #include "cli/tui/lockpage.h"
 #include "cli/tui/tracescreen.h"
@@ -69,6 +70,7 @@ private:
     void openSort();
     void openGroups(LockGrouping grouping);
     void openActivity();
+    void refreshActivity();
     void chooseFromMenu();
     void sortBy(LockColumn column);
 
@@ -106,6 +108,8 @@ private:
     std::unique_ptr<LockPage> m_undoable; // the last closed page that has locks to restore
     TraceFlow m_trace;
     ProblemWatch m_problems { m_trace };
+    BoardTrends m_trends { m_table, m_problems, m_status };
+    QList<LockPlace> m_menuGroups; // as the activity menu shows them
     std::vector<Problem> m_menuProblems; // as the menu shows them
     bool m_wasDiagnosed = false; // the operator has asked for an answer
     int m_problemLines = 0; // as last drawn

@@ -178,7 +178,6 @@ private Q_SLOTS:
     void aNewLineLeavesNoBlankFrame();
     void aLongHolderIsNotCutBesideAWideToken();
     void holdersAreReadableBesideTheDetails();
-    void aHolderHasARateAndATimeline();
     void enterInAnEmptySearchFocusesTheList();
     void theMenuHasEachActionOnce();
     void groupingAndColumnsAreRemembered();
@@ -607,7 +606,7 @@ void LockListTest::anUnattendedListShowsNewLocks()
 {
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
-    ui.action(ActionId::FoldBrief)->setChecked(false);
+    ui.window.model()->foldBrief(false);
     ui.click(u"lock:order:10"_s);
     const int pointed = ui.rowOf(u"lock:order:10"_s);
     pointAt(*ui.view, cellCenter(*ui.view, pointed));
@@ -814,22 +813,6 @@ void LockListTest::holdersAreReadableBesideTheDetails()
         = [&](const QString& other) { return shortenedHolder(address, differingPositions(address, { other }), fits); };
     QCOMPARE(beside(u"10.241.72.24:40331"_s), u"10.240.72.24:…"_s);
     QCOMPARE(beside(u"10.240.72.24:40332"_s), u"…72.24:40331"_s);
-}
-
-void LockListTest::aHolderHasARateAndATimeline()
-{
-    const ListWindow ui;
-    QVERIFY(ui.waitForRows());
-    groupList(ui.window, ListGrouping::Holder);
-    ui.fake->put("lock:mail:1", "mail-2:77:0badcafe", 1h);
-    const auto status = [&ui](const QString& name) { return ui.cell(ui.rowOf(name), LockColumn::State); };
-    QTRY_VERIFY2_WITH_TIMEOUT(status(u"mail-2:77"_s).contains(u'/'), qPrintable(status(u"mail-2:77"_s)), listPatience);
-    QCOMPARE(status(u"render-3:4121"_s), u"30 held"_s);
-
-    const ListGroup idle { ListGroup::Kind::Holder, "process/render-3:4121" };
-    const ActivityTrend* activity = ui.model->groupRows().activityOf(idle);
-    QVERIFY(activity && activity->seconds().back().isHeld);
-    ui.keepPictures(u"list-holder-rates"_s);
 }
 
 void LockListTest::enterInAnEmptySearchFocusesTheList()

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdlengths.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace lockscope {
+
+namespace {
+
+/// A maximum cannot be subtracted, so a running total forgets it once every sampler has seen it.
+constexpr quint32 longestHoldMemorySeconds = 6;
+
+/// The position of the highest bit, and the two bits after it.
+qint32 holdLengthBucket(qint64 lengthMs)
+{
+    const int shift = std::max(int(std::bit_width(quint64(lengthMs))) - 3, 0);
+    return shift * 4 + qint32(lengthMs >> shift);
+}
+
+} // namespace
+
+HoldLengths::Bucket& HoldLengths::bucketAt(qint32 index)
+{
+    const Bucket* first = m_buckets.constData();
+    const qsizetype at = std::ranges::lower_bound(first, first + m_buckets.size(), index, {}, &Bucket::index) - first;
+    if (at == m_buckets.size() || first[at].index != index)
+        m_buckets.insert(at, Bucket { .index = index });
+    return m_buckets[at];
+}
+
+void HoldLengths::add(qint64 lengthMs, qint64 endedMs)
+{
+    if (lengthMs < 0)
+        return;
+
+    Bucket& bucket = bucketAt(holdLengthBucket(lengthMs));
+    ++bucket.count;
+    bucket.sumMs += lengthMs;
+
+    const auto second = quint32(endedMs / 1000);
+    if (lengthMs >= bucket.longestMs || second > bucket.longestSecond + longestHoldMemorySeconds) {
+        bucket.longestMs = lengthMs;
+        bucket.longestSecond = second;
+    }
+}
+
+void HoldLengths::add(const HoldLengths& other)
+{
+    for (const Bucket& added : other.m_buckets) {
+        Bucket& bucket = bucketAt(added.index);
+        bucket.count += added.count;
+        bucket.sumMs += added.sumMs;
+        bucket.longestMs = std::max(bucket.longestMs, added.longestMs);
+    }
+}
+
+HoldLengths HoldLengths::since(const HoldLengths& earlier) const
+{
+    HoldLengths added;
+    if (m_buckets.constData() == earlier.m_buckets.constData())
+        return added;
+
+    auto before = earlier.m_buckets.cbegin();
+    for (Bucket bucket : m_buckets) {
+        if (before != earlier.m_buckets.cend() && before->index == bucket.index) {
+            bucket.count -= before->count;
+            bucket.sumMs -= before->sumMs;
+            ++before;
+        }
+        if (bucket.count <= 0)
+            continue;
+
+        bucket.longestMs = std::max(std::min(bucket.longestMs, bucket.sumMs), bucket.sumMs / bucket.count);
+        added.m_buckets.append(bucket);
+    }
+    return added;
+}
+
+qint64 HoldLengths::count() const
+{
+    qint64 holds = 0;
+    for (const Bucket& bucket : m_buckets)
+        holds += bucket.count;
+    return holds;
+}
+
+qint64 HoldLengths::medianMs() const
+{
+    qint64 rank = (count() + 1) / 2;
+    for (const Bucket& bucket : m_buckets) {
+        rank -= bucket.count;
+        if (rank <= 0)
+            return (bucket.sumMs + bucket.count / 2) / bucket.count;
+    }
+    return -1;
+}
+
+qint64 HoldLengths::longestMs() const { return m_buckets.isEmpty() ? -1 : m_buckets.constLast().longestMs; }
+
+qint64 HoldLengths::sumMs(qint64 limitMs) const
+{
+    qint64 sum = 0;
+    for (const Bucket& bucket : m_buckets)
+        sum += std::min(bucket.sumMs, bucket.count * limitMs);
+    return sum;
+}
+
+} // namespace lockscope

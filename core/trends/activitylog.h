@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "assessment/lockaccount.h"
+
+#include <QHash>
+#include <QMap>
+
+namespace lockscope {
+
+/// How far back the activity is shown. Settings store these numbers.
+enum class ActivityPeriod : quint8 { TwoMinutes, QuarterHour, TwoHours, Day };
+inline constexpr int activityPeriodCount = int(ActivityPeriod::Day) + 1;
+/// Every period is divided into this many bars.
+inline constexpr int activityBarCount = 60;
+[[nodiscard]] qint64 activityBarMs(ActivityPeriod period);
+
+/// What one lock group did during some time. A hold's length counts when the hold ends. A value.
+struct ActivitySums {
+    qint64 acquisitions = 0;
+    qint64 endings = 0;
+    qint64 expiries = 0; ///< without those that a holder brought about by shortening the TTL
+    qint64 heldMs = 0; ///< summed over the locks
+    qint64 estimates = 0; ///< how many of `lengths` could not be timed exactly
+    HoldLengths lengths {};
+
+    /// The running totals of a watch, without `heldMs`.
+    [[nodiscard]] static ActivitySums of(const LockAccount::Totals& totals);
+    [[nodiscard]] ActivitySums since(const ActivitySums& earlier) const;
+    void add(const ActivitySums& other);
+    [[nodiscard]] bool hasEvents() const { return acquisitions > 0 || endings > 0; }
+};
+
+/// Describes a lock group. A value.
+struct ActivityGroup {
+    LockPlace place {}; ///< an empty pattern stands for all groups beyond LockAccount::mostGroups
+    QByteArray firstKey {};
+    bool hasOtherKeys = false;
+    LockRole role = LockRole::Mutex;
+    bool isSemaphore = false;
+    qint64 held = 0; ///< at present
+};
+
+/// How much of one bar was observed.
+struct ObservedTime {
+    qint64 ms = 0;
+    bool isIncomplete = false; ///< holds may have been missed, as with polling
+};
+
+/// The activity of every lock group during one period. Bars are numbered from the epoch, so a finished bar never
+/// changes. It keeps activityBarCount bars, whatever the traffic. An implicitly shared value; times are wall clock.
+class ActivityLog {
+public:
+    struct Entry {
+        ActivityGroup group {};
+        QMap<qint64, ActivitySums> bars {}; ///< by number, without the empty ones
+    };
+
+    explicit ActivityLog(ActivityPeriod period = ActivityPeriod::TwoMinutes)
+        : m_period(period)
+    {
+    }
+
+    /// Makes `endMs` the end of the period, and drops the bars outside it.
+    void moveTo(qint64 endMs);
+    void observe(qint64 bar, const ObservedTime& time);
+    /// Also updates the description of the group.
+    void add(const ActivityGroup& group, qint64 bar, const ActivitySums& sums);
+    /// Adds a log of the same period that ended before this one began to observe.
+    void addEarlier(const ActivityLog& earlier);
+    void remove(const LockPlace& place) { m_entries.remove(place); }
+
+    [[nodiscard]] ActivityPeriod period() const { return m_period; }
+    [[nodiscard]] qint64 endMs() const { return m_endMs; }
+    [[nodiscard]] qint64 lastBar() const { return (m_endMs - 1) / activityBarMs(m_period); }
+    [[nodiscard]] qint64 firstBar() const { return lastBar() - activityBarCount + 1; }
+    [[nodiscard]] ObservedTime observed(qint64 bar) const { return m_observed.value(bar); }
+    [[nodiscard]] const QHash<LockPlace, Entry>& entries() const { return m_entries; }
+    [[nodiscard]] ActivitySums totalOf(const LockPlace& place) const;
+
+private:
+    [[nodiscard]] bool covers(qint64 bar) const { return bar >= firstBar() && bar <= lastBar(); }
+
+    ActivityPeriod m_period;
+    qint64 m_endMs = 0;
+    QMap<qint64, ObservedTime> m_observed;
+    QHash<LockPlace, Entry> m_entries;
+};
+
+} // namespace lockscope

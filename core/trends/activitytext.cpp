@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trends/activitytext.h"
+
+#include "base/durationtext.h"
+#include "base/text/bytetext.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+QString unknownActivityFigure() { return QStringLiteral("\u2013"); }
+
+QString activityNumberText(double number)
+{
+    return QLocale().toString(number, 'f', number > 0 && number < 9.95 ? 1 : 0);
+}
+
+} // namespace
+
+QString acquisitionRateText(std::optional<double> perSecond)
+{
+    if (!perSecond)
+        return unknownActivityFigure();
+    if (*perSecond <= 0 || *perSecond >= 0.1)
+        return ActivityRowText::tr("%1/s").arg(activityNumberText(*perSecond));
+    return *perSecond * 60 >= 0.1
+        ? ActivityRowText::tr("%1/min").arg(activityNumberText(*perSecond * 60))
+        : ActivityRowText::tr("%1/h").arg(activityNumberText(std::max(*perSecond * 3600, 0.1)));
+}
+
+QString ActivityRowText::length(qint64 ms)
+{
+    if (ms < 0)
+        return unknownActivityFigure();
+    if (ms == 0)
+        return u"< " + tr("%1 ms").arg(1);
+    return ms < 1000 ? tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
+}
+
+QString ActivityRowText::atLeast(const QString& figure) const
+{
+    return m_table.isIncomplete ? QString(u"\u2265 " + figure) : figure;
+}
+
+QString ActivityRowText::measured(qint64 ms) const
+{
+    return m_row.isEstimated && ms >= 0 ? QString(u"\u2248 " + length(std::max<qint64>(ms, 1))) : length(ms);
+}
+
+QString ActivityRowText::timeOf(int index) const
+{
+    return QDateTime::fromMSecsSinceEpoch(std::min(m_table.startOf(index), m_table.endMs)).toString(u"HH:mm:ss");
+}
+
+QString ActivityRowText::name() const
+{
+    constexpr int longestName = 120;
+    const ActivityGroup& group = m_row.group;
+    if (group.place.second.isEmpty())
+        return tr("(other groups)");
+
+    const QString shown = displayText(group.hasOtherKeys ? group.place.second : group.firstKey, longestName);
+    return group.place.first == 0 ? shown : tr("%1 (db %2)").arg(shown, QString::number(group.place.first));
+}
+
+QString ActivityRowText::rate() const
+{
+    return m_row.rate < 0 ? unknownActivityFigure() : atLeast(acquisitionRateText(m_row.rate));
+}
+
+QString ActivityRowText::acquisitions() const
+{
+    return m_row.rate < 0 ? unknownActivityFigure() : atLeast(QLocale().toString(m_row.total.acquisitions));
+}
+
+QString ActivityRowText::median() const { return measured(m_row.total.lengths.medianMs()); }
+
+QString ActivityRowText::longest() const { return measured(m_row.total.lengths.longestMs()); }
+
+QString ActivityRowText::use() const
+{
+    if (m_row.use < 0)
+        return unknownActivityFigure();
+
+    const bool isOneKey = !m_row.group.hasOtherKeys;
+    const double least = isOneKey ? 0.01 : 0.1;
+    const bool isTiny = m_row.use < least / 2;
+    if (isTiny && m_table.isIncomplete)
+        return unknownActivityFigure();
+
+    const double shown = std::max(m_row.use, least);
+    const QString text = isOneKey ? tr("%1% of the time").arg(qRound(std::min(shown, 1.0) * 100))
+                                  : tr("%1 at a time").arg(activityNumberText(shown));
+    return (isTiny ? u"< " : m_row.isEstimated ? u"\u2248 " : u"") + text;
+}
+
+QString ActivityRowText::expired() const
+{
+    if (m_row.rate < 0)
+        return unknownActivityFigure();
+
+    const QString count = QLocale().toString(m_row.total.expiries);
+    return atLeast(
+        m_row.total.expiries == 0 ? count : tr("%1 of %2").arg(count, QLocale().toString(m_row.total.endings)));
+}
+
+QString ActivityRowText::waited() const
+{
+    return m_row.waitTotalMs == 0 ? QLocale().toString(0) : length(m_row.waitTotalMs);
+}
+
+QString ActivityRowText::waitDetails() const
+{
+    if (m_row.waitTotalMs <= 0)
+        return {};
+    return tr("During the trace, clients waited for %1 in total. The longest wait was %2.")
+        .arg(waited(), length(m_row.waitMaxMs));
+}
+
+QString ActivityRowText::slowdown() const
+{
+    const std::optional<Slowdown>& slow = m_row.slowdown;
+    if (!slow)
+        return {};
+    return tr("%1× slower, %2–%3")
+        .arg(QString::number(qRound64(slow->factor())), timeOf(slow->firstBar), timeOf(slow->lastBar + 1));
+}
+
+QString ActivityRowText::slowdownSentence() const
+{
+    const std::optional<Slowdown>& slow = m_row.slowdown;
+    if (!slow)
+        return {};
+    return tr("%1 was held for %2 instead of %3 from %4 to %5.")
+        .arg(name(), measured(slow->medianMs), measured(slow->usualMs), timeOf(slow->firstBar),
+            timeOf(slow->lastBar + 1));
+}
+
+QString ActivityRowText::withGaps(QStringList sentences) const
+{
+    if (std::ranges::count(m_table.hasGap, true) > 0) {
+        const Milliseconds unobserved(m_table.endMs - m_table.fromMs - m_table.observedMs);
+        sentences += tr("Not observed for %1.").arg(wholeSecondsText(unobserved));
+    }
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
+}
+
+QString ActivityRowText::rateChart() const
+{
+    QList<int> observed;
+    for (int index = 0; index < activityBarCount; ++index) {
+        if (!m_table.hasGap[size_t(index)])
+            observed += index;
+    }
+
+    QStringList sentences { tr("Acquisitions since %1: %2.").arg(timeOf(0), acquisitions()) };
+    if (observed.size() > 1) {
+        observed.removeOne(activityBarCount - 1); // unfinished
+        const auto rateAt = [this](int index) { return m_row.bars[index].rate; };
+        const auto [lowest, highest] = std::ranges::minmax(observed, {}, rateAt);
+        sentences += tr("The rate ranged from %1 at %2 to %3 at %4.")
+                         .arg(atLeast(acquisitionRateText(rateAt(lowest))), timeOf(lowest),
+                             atLeast(acquisitionRateText(rateAt(highest))), timeOf(highest));
+    }
+    return withGaps(sentences);
+}
+
+QString ActivityRowText::holdChart() const
+{
+    if (m_row.total.lengths.count() == 0)
+        return withGaps({ tr("No hold was observed from start to end.") });
+
+    const auto longestBar = std::ranges::max_element(m_row.bars, {}, &ActivityBar::longestMs);
+    return withGaps({ tr("The median hold time was %1, and the longest was %2 at %3.")
+                          .arg(median(), longest(), timeOf(int(longestBar - m_row.bars.begin()))),
+        slowdownSentence() });
+}
+
+QString ActivityRowText::bar(int index) const
+{
+    const ActivityBar& shown = m_row.bars[index];
+    const bool hasGap = m_table.hasGap[size_t(index)];
+
+    QStringList lines { QString(timeOf(index) + u'\u2013' + timeOf(index + 1)) };
+    if (shown.rate > 0 || !hasGap)
+        lines += tr("Rate: %1").arg(atLeast(acquisitionRateText(shown.rate)));
+    if (shown.medianMs >= 0)
+        lines += tr("Median: %1, longest: %2").arg(measured(shown.medianMs), measured(shown.longestMs));
+    if (shown.expiries > 0)
+        lines += tr("Expired: %1").arg(shown.expiries);
+    if (hasGap)
+        lines += tr("Some or all of this time was not observed.");
+    return lines.join(u'\n');
+}
+
+} // namespace lockscope

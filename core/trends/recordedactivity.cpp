@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trends/recordedactivity.h"
+
+#include "locks/expirykind.h"
+#include "recording/lockhistory.h"
+
+#include <map>
+
+namespace lockscope {
+
+namespace {
+
+/// Sums the recorded holds by group and bar.
+class RecordedBars {
+public:
+    RecordedBars(const LockHistory& history, const ActivityLog& log)
+        : m_history(history)
+        , m_barMs(activityBarMs(log.period()))
+        , m_fromMs(log.firstBar() * m_barMs)
+        , m_endMs(log.endMs())
+        , m_byLock(history.locks.size(), nullptr)
+    {
+    }
+
+    void add(const HeldInterval& hold)
+    {
+        if (hold.untilMs < m_fromMs || hold.fromMs >= m_endMs)
+            return;
+
+        auto& bars = groupOf(hold.lock).bars;
+        const qint64 startMs = hold.isFromKnown ? hold.untilMs - hold.lengthMs() : hold.fromMs;
+        forEachBar(startMs, hold.untilMs, [&bars](size_t bar, qint64 ms) { bars[bar].heldMs += ms; });
+        if (hold.isFromKnown && hold.fromMs >= m_fromMs)
+            ++bars[barAt(hold.fromMs)].acquisitions;
+        if (hold.ended == HoldEnd::StillHeld || hold.untilMs >= m_endMs)
+            return;
+
+        ActivitySums& last = bars[barAt(hold.untilMs)];
+        ++last.endings;
+        if (expiryKindOf(hold.ended, !hold.isPartlyUnobserved(), hold.wasShortened) == ExpiryKind::Lapsed)
+            ++last.expiries;
+        if (hold.isFromKnown && !hold.isPartlyUnobserved()) {
+            last.lengths.add(hold.lengthMs());
+            last.estimates += hold.isLengthEstimated || hold.measuredMs < 0 ? 1 : 0;
+        }
+    }
+
+    void writeTo(ActivityLog& log)
+    {
+        std::array<qint64, activityBarCount> recorded {};
+        forEachBar(m_history.firstMs, m_history.lastMs, [&recorded](size_t bar, qint64 ms) { recorded[bar] += ms; });
+        std::array<qint64, activityBarCount> observed = recorded;
+        for (const RecordedGap& gap : m_history.gaps) {
+            const qint64 untilMs = gap.untilMs == 0 ? m_history.lastMs : std::min(gap.untilMs, m_history.lastMs);
+            forEachBar(gap.sinceMs, untilMs, [&observed](size_t bar, qint64 ms) { observed[bar] -= ms; });
+        }
+
+        for (size_t bar = 0; bar < observed.size(); ++bar) {
+            if (observed[bar] <= 0)
+                continue;
+            log.observe(log.firstBar() + qint64(bar), { observed[bar], m_history.wasPolled });
+            for (auto& [place, sums] : m_groups) {
+                // Holds continue across a gap, but their use is compared with the observed time.
+                qint64& heldMs = sums.bars[bar].heldMs;
+                heldMs
+                    = std::min(heldMs, (heldMs / recorded[bar] + (heldMs % recorded[bar] > 0 ? 1 : 0)) * observed[bar]);
+                log.add(sums.group, log.firstBar() + qint64(bar), sums.bars[bar]);
+            }
+        }
+    }
+
+private:
+    struct Sums {
+        ActivityGroup group {};
+        std::array<ActivitySums, activityBarCount> bars {};
+    };
+
+    [[nodiscard]] size_t barAt(qint64 ms) const { return size_t((ms - m_fromMs) / m_barMs); }
+
+    template <typename Visit> void forEachBar(qint64 fromMs, qint64 untilMs, Visit visit) const
+    {
+        const qint64 end = std::min(untilMs, m_endMs);
+        for (qint64 at = std::max(fromMs, m_fromMs); at < end;) {
+            const qint64 next = std::min(end, m_fromMs + qint64(barAt(at) + 1) * m_barMs);
+            visit(barAt(at), next - at);
+            at = next;
+        }
+    }
+
+    Sums& groupOf(quint32 lock)
+    {
+        if (m_byLock[lock])
+            return *m_byLock[lock];
+
+        const RecordedName& name = m_history.locks[lock];
+        LockPlace place(name.database, groupPatternOf(name.key));
+        if (qsizetype(m_groups.size()) >= LockAccount::mostGroups && !m_groups.contains(place))
+            place = {};
+
+        Sums& sums = m_groups[place];
+        if (sums.group.firstKey.isEmpty())
+            sums.group = { place, name.key, false, knownRoleOf(name.key, FamilyId::None).role };
+        sums.group.hasOtherKeys = sums.group.hasOtherKeys || name.key != sums.group.firstKey;
+        m_byLock[lock] = &sums;
+        return sums;
+    }
+
+    const LockHistory& m_history;
+    const qint64 m_barMs;
+    const qint64 m_fromMs;
+    const qint64 m_endMs;
+    std::map<LockPlace, Sums> m_groups; // a map keeps the addresses of its values
+    std::vector<Sums*> m_byLock;
+};
+
+} // namespace
+
+ActivityLog recordedActivityLog(const LockHistory& history, ActivityPeriod period, qint64 endMs)
+{
+    ActivityLog log(period);
+    log.moveTo(endMs);
+    if (history.firstMs == 0)
+        return log;
+
+    RecordedBars bars(history, log);
+    for (const HeldInterval& hold : history.intervals)
+        bars.add(hold);
+    bars.writeTo(log);
+    return log;
+}
+
+} // namespace lockscope

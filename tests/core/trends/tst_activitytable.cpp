@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "demo/democlient.h"
+#include "support/busyshop.h"
+#include "trends/activitysearch.h"
+#include "trends/activitytext.h"
+#include "trends/recordedactivity.h"
+
+#include <QDateTime>
+#include <QRandomGenerator>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+class ActivityTableTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aGroupHasItsRateHoldTimesUseAndExpiries();
+    void aLongHoldIsInUseBeforeItEnds();
+    void aSlowdownIsDescribedButIsNoWarning();
+    void randomHoldTimesAreNoSlowdown();
+    void unobservedTimeDoesNotLowerTheRate();
+    void pollingAndEstimatesAreMarked();
+    void memoryIsBounded();
+    void theClockMayBeSetBack();
+    void aTraceAddsItsWaits();
+    void aRecordingSuppliesTheEarlierTime();
+    void groupsFollowTheSearch();
+    void theDemoSlowsDownRepeatedly();
+
+private:
+    static QString timeAt(int second)
+    {
+        return QDateTime::fromMSecsSinceEpoch(BusyShop::startMs + second * 1000LL).toString(u"HH:mm:ss");
+    }
+};
+
+void ActivityTableTest::aGroupHasItsRateHoldTimesUseAndExpiries()
+{
+    BusyShop shop;
+    shop.use("lock:export:1", 9, 4100);
+    shop.use("lock:export:2", 3, 6000, LockEventKind::Expired);
+    shop.work(120);
+    const ActivityTable table = shop.table();
+    const auto cells = [&table](int row) {
+        const ActivityRowText text(table, table.rows.at(row));
+        return QStringList { text.name(), text.rate(), text.median(), text.longest(), text.expired(), text.use() }.join(
+            u'|');
+    };
+
+    QCOMPARE(cells(0), u"lock:cart:*|30/s|10 ms|10 ms|0|0.3 at a time"_s);
+    QCOMPARE(cells(1), u"lock:inventory|18/s|20 ms|320 ms|0|47% of the time"_s);
+    QCOMPARE(cells(2).section(u'|', 0, 4), u"lock:export:*|0.1/s|4.1 s|6.0 s|3 of 12"_s);
+    QCOMPARE(table.rows.at(2).bars.first().expiries, 3);
+}
+
+void ActivityTableTest::aLongHoldIsInUseBeforeItEnds()
+{
+    BusyShop shop;
+    shop.holds.insert({ 0, "lock:import" }, { .firstKey = "lock:import", .held = 1, .lasting = 1 });
+    shop.tick(29);
+    QCOMPARE(shop.table().rows.at(0).use, 1.0);
+    QVERIFY(!shop.table().rows.at(0).isActive());
+
+    shop.holds.clear();
+    shop.use("lock:import", 1, 30'000);
+    shop.tick(31);
+    QCOMPARE(shop.table().rows.at(0).use, 0.5);
+}
+
+void ActivityTableTest::aSlowdownIsDescribedButIsNoWarning()
+{
+    BusyShop shop;
+    shop.work(120);
+    const ActivityTable table = shop.table();
+    const ActivityRowText text(table, table.rows.at(1));
+    QVERIFY(!table.rows.at(0).slowdown);
+    QCOMPARE(text.slowdown(), u"16× slower, %1–%2"_s.arg(timeAt(44), timeAt(60)));
+    QVERIFY(text.holdChart().endsWith(u"320 ms instead of 20 ms from %1 to %2."_s.arg(timeAt(44), timeAt(60))));
+    QVERIFY(text.rateChart().contains(u"from 3.0/s at %1 to 20/s"_s.arg(timeAt(44))));
+    QCOMPARE(std::ranges::count(shop.trends.groups(), Urgency::None, &GroupTrend::urgency), 2);
+
+    shop.work(60);
+    QCOMPARE(shop.table().rows.at(1).total.lengths.longestMs(), 20);
+    QVERIFY(!shop.table().rows.at(1).slowdown);
+    QVERIFY(shop.table(ActivityPeriod::QuarterHour).rows.at(1).slowdown);
+}
+
+void ActivityTableTest::randomHoldTimesAreNoSlowdown()
+{
+    BusyShop shop;
+    QRandomGenerator random(1);
+    for (int second = 0; second < 120; ++second) {
+        shop.use("lock:report", 1, second == 50 ? 9000 : 10LL << random.bounded(5));
+        shop.tick();
+    }
+    QVERIFY(!shop.table().rows.at(0).slowdown);
+    QCOMPARE(shop.table().rows.at(0).total.lengths.longestMs(), 9000);
+}
+
+void ActivityTableTest::unobservedTimeDoesNotLowerTheRate()
+{
+    BusyShop shop;
+    shop.work(20);
+    shop.health = Health::Unreachable;
+    shop.tick(40);
+    shop.health = Health::Live;
+    shop.work(20);
+
+    const ActivityTable table = shop.table();
+    for (size_t bar = 0; bar < table.hasGap.size(); ++bar)
+        QCOMPARE(table.hasGap[bar], bar < 20 || (bar >= 30 && bar < 50));
+    QCOMPARE(table.rows.at(0).rate, 30.0);
+    QVERIFY(ActivityRowText(table, table.rows.at(0)).rateChart().endsWith(u"Not observed for 1 m 20 s."));
+    QVERIFY(shop.table(ActivityPeriod::TwoHours).hasGap.back());
+}
+
+void ActivityTableTest::pollingAndEstimatesAreMarked()
+{
+    BusyShop shop;
+    const auto cells = [&shop] {
+        const ActivityTable table = shop.table();
+        const ActivityRowText text(table, table.rows.at(0));
+        return QStringList { text.rate(), text.median(), text.expired() }.join(u'|');
+    };
+
+    shop.polls = true;
+    shop.work(2);
+    shop.polls = false;
+    shop.work(2);
+    QCOMPARE(cells(), u"≥ 30/s|≈ 10 ms|≥ 0"_s);
+    shop.work(120);
+    QCOMPARE(cells(), u"30/s|10 ms|0"_s);
+    shop.isAmbiguous = true;
+    shop.work(20);
+    QCOMPARE(cells(), u"30/s|≈ 10 ms|0"_s);
+}
+
+void ActivityTableTest::memoryIsBounded()
+{
+    BusyShop shop;
+    for (int second = 0; second < 1000; ++second) {
+        shop.use("lock:job:" + QByteArray::number(second), 1, second);
+        shop.tick();
+    }
+    for (const ActivityPeriod period : { ActivityPeriod::TwoMinutes, ActivityPeriod::QuarterHour })
+        QCOMPARE(shop.trends.log(period).entries().value({ 0, "lock:job:*" }).bars.size(), activityBarCount);
+
+    for (int database = 1; database <= 1500; ++database) {
+        LockEvent event;
+        event.kind = LockEventKind::Acquired;
+        event.database = database;
+        event.key = "lock:job";
+        shop.account.take(event);
+    }
+    shop.tick();
+    const ActivityTable table = shop.table();
+    QCOMPARE(table.rows.size(), LockAccount::mostGroups + 1);
+    QCOMPARE(ActivityRowText(table, table.rows.at(0)).name(), u"(other groups)"_s);
+    QCOMPARE(table.rows.at(0).total.acquisitions, 501);
+}
+
+void ActivityTableTest::theClockMayBeSetBack()
+{
+    BusyShop shop;
+    shop.work(20);
+    ActivityLog log = shop.trends.log(ActivityPeriod::TwoMinutes);
+    log.moveTo(shop.wallMs - 10'000);
+    QCOMPARE(activityTableOf(log).rows.at(0).total.acquisitions, 300);
+}
+
+void ActivityTableTest::aTraceAddsItsWaits()
+{
+    BusyShop shop;
+    shop.work(10);
+    TraceReport trace;
+    trace.startedMs = shop.wallMs;
+    trace.isFinal = true;
+    trace.groups += TracedGroup { .pattern = "lock:inventory", .waitTotalMs = 2500, .waitMaxMs = 400 };
+
+    ActivityTable table = shop.table();
+    addTracedWaits(table, shop.account, trace);
+    QVERIFY(table.hasWaits);
+    QCOMPARE(table.rows.at(0).waitTotalMs, 0);
+    QCOMPARE(ActivityRowText(table, table.rows.at(1)).waited(), u"2.5 s"_s);
+
+    shop.tick(130);
+    table = shop.table();
+    addTracedWaits(table, shop.account, trace);
+    QVERIFY(!table.hasWaits);
+}
+
+void ActivityTableTest::aRecordingSuppliesTheEarlierTime()
+{
+    LockHistory history;
+    history.locks.emplace_back().key = "lock:inventory";
+    history.firstMs = BusyShop::startMs - 20'000;
+    history.lastMs = BusyShop::startMs + 10'000;
+    for (qint64 ms = history.firstMs; ms < history.lastMs; ms += 50)
+        history.intervals.push_back(
+            { .fromMs = ms, .untilMs = ms + 20, .ended = HoldEnd::Released, .isFromKnown = true });
+
+    BusyShop shop;
+    shop.work(10);
+    ActivityLog log = shop.trends.log(ActivityPeriod::TwoMinutes);
+    log.addEarlier(recordedActivityLog(history, log.period(), shop.trends.countedSinceMs()));
+    const ActivityTable table = activityTableOf(log);
+    QCOMPARE(table.observedMs, 30'000);
+    QCOMPARE(table.rows.at(0).total.acquisitions, 600);
+    QCOMPARE(table.rows.at(0).use, 0.4);
+}
+
+void ActivityTableTest::groupsFollowTheSearch()
+{
+    const ActivityGroup carts { { 0, "lock:cart:*" }, "lock:cart:1", true };
+    for (const QString& text : { QString(), u"CART"_s, u"lock:cart:4711"_s, u"lock:cart:*"_s, u"key==lock:cart:*"_s })
+        QVERIFY2(ActivitySearch(text).accepts(carts), qPrintable(text));
+    for (const QString& text : { u"order"_s, u"-cart"_s, u"ttl>1s"_s, u"web-1"_s })
+        QVERIFY2(!ActivitySearch(text).accepts(carts), qPrintable(text));
+
+    LockRecord lock;
+    lock.key = "lock:cart:7";
+    lock.token = "web-1:201:0badcafe";
+    ActivitySearch byHolder(u"web-1"_s);
+    byHolder.consider(lock, {});
+    QVERIFY(byHolder.accepts(carts));
+}
+
+void ActivityTableTest::theDemoSlowsDownRepeatedly()
+{
+    DemoRole role;
+    QCOMPARE(role.holdAt(25s), role.hold);
+    role.slowHold = 9s;
+    for (const auto cycle : { 0s, 100s, 200s }) {
+        QCOMPARE(role.holdAt(cycle + 10s), role.hold);
+        QCOMPARE(role.holdAt(cycle + 25s), role.slowHold);
+    }
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::ActivityTableTest)
+#include "tst_activitytable.moc"

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "trends/activitytable.h"
+#include "trends/locktrends.h"
+
+namespace lockscope {
+
+/// Lock traffic on a virtual clock, with the trends that a watch makes of it.
+struct BusyShop {
+    static constexpr qint64 startMs = 1'800'000'000'000; ///< the start of a bar in every period
+
+    /// Completes `count` holds in the current second.
+    void use(const QByteArray& key, int count, qint64 heldMs, LockEventKind ending = LockEventKind::Released)
+    {
+        for (int i = 0; i < count; ++i) {
+            LockEvent event;
+            event.atMs = wallMs;
+            event.key = key;
+            event.kind = LockEventKind::Acquired;
+            account.take(event);
+            event.kind = ending;
+            event.hold = { .heldMs = heldMs, .isStartKnown = true, .isAmbiguous = isAmbiguous };
+            account.take(event);
+        }
+    }
+
+    void tick(int seconds = 1)
+    {
+        for (int i = 0; i < seconds; ++i) {
+            wallMs += 1000;
+            trends.sample(
+                { account, holds, report, {}, 0, health, SteadyTime(Milliseconds(wallMs - startMs)), wallMs, polls });
+        }
+    }
+
+    /// Carts are steady, and lock:inventory is 16 times slower from second 44 to 60.
+    void work(int seconds)
+    {
+        for (int i = 0; i < seconds; ++i) {
+            const bool isSlow = wallMs >= startMs + 44'000 && wallMs < startMs + 60'000;
+            use("lock:cart:" + QByteArray::number(i), 30, 10);
+            use("lock:inventory", isSlow ? 3 : 20, isSlow ? 320 : 20);
+            tick();
+        }
+    }
+
+    [[nodiscard]] ActivityTable table(ActivityPeriod period = ActivityPeriod::TwoMinutes) const
+    {
+        return activityTableOf(trends.log(period));
+    }
+
+    LockAccount account;
+    QHash<LockPlace, GroupHolds> holds;
+    ProblemReport report;
+    LockTrends trends;
+    qint64 wallMs = startMs;
+    Health health = Health::Live;
+    bool polls = false;
+    bool isAmbiguous = false;
+};
+
+} // namespace lockscope

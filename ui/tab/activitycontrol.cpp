@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tab/activitycontrol.h"
+
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "locktable/filterbar.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "locktable/trendsampler.h"
+#include "past/recordingkeeper.h"
+#include "tab/pastcontrol.h"
+#include "tab/tablecontrol.h"
+#include "trends/activitypane.h"
+#include "trends/recordedactivity.h"
+
+namespace lockscope {
+
+ActivityControl::ActivityControl(
+    const WindowContext& context, const TableControl& table, const TrendSampler& sampler, const PastControl& past)
+    : QObject(context.window)
+    , m_session(context.session)
+    , m_table(table)
+    , m_sampler(sampler)
+    , m_past(past)
+    , m_pane(new ActivityPane(context.window))
+    , m_reading(this, &ActivityControl::read,
+          [this](const Reading& job) {
+              m_recorded = job;
+              refresh();
+          })
+    , m_summing(this, &ActivityControl::sum, [this](const Summing& job) {
+        matchHeldLocks();
+        m_pane->setTable(job.table, m_search);
+    })
+{
+    connect(&sampler, &TrendSampler::sampled, this, [this] {
+        if (!m_table.view()->isPaused() && !m_session.past())
+            refresh();
+    });
+    connect(&m_session, &Session::deploymentChanged, this, &ActivityControl::restart);
+    connect(&m_session, &Session::momentChanged, this, &ActivityControl::refresh);
+    connect(&past.keeper(), &RecordingKeeper::sharedExtended, this, [this] { m_requested = {}; });
+    for (const auto signal : { &ActivityPane::periodChanged, &ActivityPane::shown })
+        connect(m_pane, signal, this, &ActivityControl::refresh);
+
+    connect(table.filterBar(), &FilterBar::filterChanged, this, [this] {
+        m_search = ActivitySearch(m_table.filterBar()->text());
+        matchHeldLocks();
+        m_pane->setSearch(m_search);
+    });
+}
+
+void ActivityControl::read(Reading& job)
+{
+    HistoryQuery query;
+    query.sinceMs = job.part.endMs - activityBarMs(job.part.period) * activityBarCount;
+    query.untilMs = job.part.endMs;
+
+    // The time of a recording that cannot be read is shown as unobserved.
+    Result<Recording> recording = Recording::open(job.part.file);
+    job.log = recordedActivityLog(
+        recording ? historyOf(*recording, query) : LockHistory(), job.part.period, job.part.endMs);
+}
+
+void ActivityControl::sum(Summing& job)
+{
+    if (job.earlier)
+        job.log.addEarlier(*job.earlier);
+    job.table = activityTableOf(job.log);
+    if (job.trace)
+        addTracedWaits(job.table, job.account, *job.trace);
+}
+
+void ActivityControl::restart()
+{
+    m_reading.forget();
+    m_summing.forget();
+    m_requested = {};
+    m_recorded = {};
+    m_pane->setTable({}, m_search);
+}
+
+ActivityControl::RecordedPart ActivityControl::wantedPart() const
+{
+    const ActivityPeriod period = m_pane->period();
+    if (m_session.past())
+        return { m_past.file(), period, m_session.past()->atMs + 1 };
+
+    const LockTrends& trends = m_sampler.trends();
+    const bool isPeriodObserved = trends.countedSinceMs() <= trends.log(period).firstBar() * activityBarMs(period);
+    if (trends.countedSinceMs() == 0 || isPeriodObserved)
+        return {};
+    return { m_past.file(), period, trends.countedSinceMs() };
+}
+
+void ActivityControl::followRecording()
+{
+    const RecordedPart wanted = wantedPart();
+    if (std::exchange(m_requested, wanted) != wanted && !wanted.file.isEmpty())
+        m_reading.start({ wanted });
+}
+
+void ActivityControl::refresh()
+{
+    if (!m_pane->isVisible())
+        return;
+
+    followRecording();
+    const bool hasRecording = !m_requested.file.isEmpty() && m_recorded.part == m_requested;
+    if (m_session.past()) {
+        if (hasRecording)
+            m_summing.start({ m_recorded.log });
+        return;
+    }
+
+    Summing job { m_sampler.trends().log(m_pane->period()) };
+    if (hasRecording)
+        job.earlier = m_recorded.log;
+    if (const ProblemWatch& problems = m_session.trace().problems(); problems.traceOfAllLocks()) {
+        job.account = problems.account();
+        job.trace = *problems.traceOfAllLocks();
+    }
+    m_summing.start(std::move(job));
+}
+
+/// The list has the matches of a narrow search. A broad search also matches the oldest lock of most groups.
+void ActivityControl::matchHeldLocks()
+{
+    constexpr int mostListedLocks = 500;
+    if (m_search.isEmpty())
+        return;
+
+    const LockTableModel& model = *m_table.model();
+    const SteadyTime now = model.now();
+    for (int row = 0; row < std::min(model.rowCount(), mostListedLocks); ++row) {
+        if (const LockRecord* lock = model.recordAt(row))
+            m_search.consider(*lock, now);
+    }
+    for (const GroupTrend& group : m_sampler.trends().groups()) {
+        if (!group.holds.oldest.isEmpty() && !m_session.past())
+            m_search.consider(*group.holds.oldest.constFirst(), now);
+    }
+}
+
+} // namespace lockscope

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "past/newestjob.h"
+#include "tab/windowcontext.h"
+#include "trends/activitysearch.h"
+#include "trends/activitytable.h"
+
+#include <QObject>
+
+namespace lockscope {
+
+class ActivityPane;
+class PastControl;
+class TableControl;
+class TrendSampler;
+
+/// Fills the Activity pane from the tab's trends, its trace and its search. The recording supplies the past, and the
+/// time before the tab connected. Workers do the summing. GUI thread.
+class ActivityControl final : public QObject {
+    Q_OBJECT
+public:
+    /// All arguments outlive it.
+    ActivityControl(
+        const WindowContext& context, const TableControl& table, const TrendSampler& sampler, const PastControl& past);
+
+    [[nodiscard]] ActivityPane* pane() const { return m_pane; } ///< for the tab to place
+
+private:
+    struct RecordedPart {
+        QString file {}; ///< empty: none is needed
+        ActivityPeriod period = ActivityPeriod::TwoMinutes;
+        qint64 endMs = 0;
+
+        friend bool operator==(const RecordedPart&, const RecordedPart&) = default;
+    };
+    struct Reading {
+        RecordedPart part {};
+        ActivityLog log = ActivityLog();
+    };
+    struct Summing {
+        ActivityLog log;
+        std::optional<ActivityLog> earlier {};
+        LockAccount account {};
+        std::optional<TraceReport> trace {};
+        ActivityTable table {};
+    };
+
+    static void read(Reading& job);
+    static void sum(Summing& job);
+    void restart();
+    void refresh();
+    void followRecording();
+    void matchHeldLocks();
+    [[nodiscard]] RecordedPart wantedPart() const;
+
+    const Session& m_session;
+    const TableControl& m_table;
+    const TrendSampler& m_sampler;
+    const PastControl& m_past;
+    ActivityPane* m_pane;
+    ActivitySearch m_search;
+    RecordedPart m_requested;
+    Reading m_recorded;
+    NewestJob<Reading> m_reading;
+    NewestJob<Summing> m_summing;
+};
+
+} // namespace lockscope
