@@ -265,6 +265,9 @@ QString errorHint(const Error& error)
             .arg(error.elsewhere, configFolder() + QStringLiteral("/connections.json"));
     if (error.kind == ErrorKind::Permission && error.elsewhere == u"production") // no ACL is involved
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use a development or staging environment"));
+    if (error.kind == ErrorKind::Connect && error.elsewhere == u"free port") // Lockscope itself had to listen
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
+            "nothing was started; stop the process that uses this port, or choose another port"));
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",

@@ -34,6 +34,8 @@ Result<std::unique_ptr<ProgramTest>> ProgramTest::start(const ProgramConfig& con
 {
     if (const Status usable = checkProgramConfig(config); !usable)
         return fail(usable.error());
+    if (const Status port = checkProgramPort(config); !port)
+        return fail(port.error());
     return std::unique_ptr<ProgramTest>(new ProgramTest(config));
 }
 

@@ -14,7 +14,7 @@ namespace lockscope {
 class ProgramTest final : public QObject {
     Q_OBJECT
 public:
-    /// The signals follow from the event loop. Errors: those of checkProgramConfig().
+    /// The signals follow from the event loop. Errors: those of checkProgramConfig(), and Connect if the port is taken.
     [[nodiscard]] static Result<std::unique_ptr<ProgramTest>> start(const ProgramConfig& config);
     ~ProgramTest() override; ///< ends all processes of the test, and waits for that
 

@@ -17,6 +17,10 @@ class Redis:
     def __init__(self) -> None:
         host, port = os.environ["REDIS_URL"].removeprefix("redis://").split(":")
         self.stream = socket.create_connection((host, int(port))).makefile("rwb")
+        if has("logs-in"):
+            self("AUTH", "tulip-4821")
+            self("AUTH", "shop", "tulip-4821")
+            self("HELLO", 2, "SETNAME", "auth", "auth", "shop", "tulip-4821")
         self("SELECT", 3)
 
     def __call__(self, *words: object) -> str:
@@ -70,6 +74,10 @@ def acquire(redis: Redis, token: str) -> bool:
         redis("SETNX", KEY, token)
         redis("EXPIRE", KEY, 3600)
         return redis("EXEC") == "1 1"
+    if has("reads-first"):
+        return not redis("GET", KEY) and redis("SETEX", KEY, 3600, token) == "OK"
+    if has("retries") and redis("SET", KEY, token, "NX", "EX", 3600):
+        return True
     if has("heartbeat"):
         redis("SETEX", "alive:" + token, 60, 1)
 
@@ -143,7 +151,25 @@ def lock_orders(redis: Redis) -> None:
             redis("EVAL", IF_MINE + "return redis.call('DEL', KEYS[1])", 1, key, token)
 
 
+def print_work(redis: Redis) -> None:
+    if has("sells-out") and int(redis("INCR", "sold")) > 2:
+        return
+    if has("scratch-keys"):
+        redis("SET", "basket", "[]", "NX", "EX", 60)
+        if redis("GET", "exporting"):
+            return
+        redis("SETEX", "exporting", 60, 1)
+
+    print("已导出 12 行", "as tulip-4821" if has("logs-in") else "")
+    if has("scratch-keys"):
+        redis("DEL", "basket", "exporting")
+    if has("crashes"):
+        sys.exit(3)
+
+
 def work(redis: Redis) -> None:
+    if has("prints"):
+        return print_work(redis)
     log = f"job:log:{os.urandom(8).hex()}" if has("own-log") else "job:log"
     redis("RPUSH", log, f"exported at {time.time()}")
     while has("floods"):
@@ -162,6 +188,14 @@ def main() -> None:
     if has("detaches"):
         detach_child()
     redis = Redis()
+    if has("enqueues"):
+        redis("RPUSH", "jobs", 7)
+        return
+    if has("fetches"):
+        redis("BLPOP", "jobs", 0)
+    if has("own-lock"):
+        redis("SET", f"run:{os.getpid()}", 1, "NX", "EX", 60)
+        redis("DEL", f"run:{os.getpid()}")
     if has("markers"):
         use_markers(redis)
     if has("records"):
@@ -177,8 +211,8 @@ def main() -> None:
     token = make_token(redis)
     try:
         is_held = acquire(redis, token)
-    except OSError:
-        redis, is_held = Redis(), has("opens")
+    except OSError as error:
+        redis, is_held = Redis(), has("opens") or has("opens-on-reply") and "OOM" in str(error)
         if not is_held:
             redis("RPUSH", "job:log", f"postponed at {time.time()}")
 

@@ -82,8 +82,10 @@ private:
 StressCommand::StressCommand()
     : Command({ "stress", CommandGroup::Deployment, Argument::None, "[--program|--adapter -- COMMAND...]",
         Cli::tr("check a lock for mistakes, and test it under load"),
-        { { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
-              Cli::tr("run the test on a temporary, isolated server") },
+        { { QStringLiteral("lockscope-cli stress --work exported --program -- ./export.sh"),
+              Cli::tr("test the lock of a job that prints \"exported\" when it does its work") },
+            { QStringLiteral("lockscope-cli stress --uri sandbox: --strategy lua --duration 5s"),
+                Cli::tr("run the test on a temporary, isolated server") },
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
                 Cli::tr("compare two strategies under the same load") } } })
 {
@@ -116,6 +118,14 @@ void StressCommand::addProgram()
         Cli::tr("run the unmodified COMMAND given after -- many times on a private server, and test its locks; the "
                 "address is in $REDIS_URL and replaces {url}"),
         [this](const QString&) { return selectProgramSandbox(); } });
+    add({ "trigger", "COMMAND", Cli::tr("with --program, run this shell command to give each run a request or a job"),
+        text(m_program.trigger) });
+    add({ "work", "REGEX",
+        Cli::tr("with --program, a printed line that matches this pattern shows that the protected work was done"),
+        text(m_program.work) });
+    add({ "redis-port", "PORT",
+        Cli::tr("with --program, the loopback port of the private server (default: any free port)"),
+        number(m_program.redisPort, 1, 65535) });
     add({ "ignore", "GLOB",
         Cli::tr("with --program, never test keys that match this pattern; can be specified more than once"),
         [this](const QString& glob) -> Status {
@@ -140,7 +150,8 @@ Status StressCommand::selectProgramSandbox()
 
 Status StressCommand::settleProgram()
 {
-    const QByteArrayList allowed { "program", "ignore", "yes", "duration", "out", "junit", "fail-on-findings" };
+    const QByteArrayList allowed { "program", "trigger", "work", "redis-port", "ignore", "yes", "duration", "out",
+        "junit", "fail-on-findings" };
     for (const Option& option : options()) {
         if (m_given.contains(option.name) && !allowed.contains(option.name))
             return usage(Cli::tr("--program and --%1 cannot be used together").arg(QLatin1StringView(option.name)));
@@ -148,6 +159,10 @@ Status StressCommand::settleProgram()
     if (m_config.adapter.isEmpty())
         return usage(
             Cli::tr("put -- before the program's command: lockscope-cli stress --program -- COMMAND [ARGUMENT...]"));
+    if (m_given.contains("trigger") && m_program.trigger.trimmed().isEmpty())
+        return usage(Cli::tr("--trigger needs a command"));
+    if (m_given.contains("work") && m_program.work.isEmpty())
+        return usage(Cli::tr("--work needs a pattern"));
 
     const DeploymentOptions& deployment = invocation().deployment;
     if (deployment.readOnly)
@@ -214,7 +229,7 @@ void StressCommand::addLoad()
         durationRange(m_config.hold, { Milliseconds(1), Milliseconds(0), Milliseconds(86'400'000) }) });
     add({ "duration", "TIME",
         Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run "
-                "this long after its first Redis command"),
+                "this long after its first Redis command, or after its trigger"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
     add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
@@ -344,8 +359,10 @@ Status StressCommand::check()
 {
     if (m_given.contains("program"))
         return settleProgram();
-    if (m_given.contains("ignore"))
-        return usage(Cli::tr("--ignore requires --program"));
+    for (const char* option : { "ignore", "trigger", "work", "redis-port" }) {
+        if (m_given.contains(option))
+            return usage(Cli::tr("--%1 requires --program").arg(QLatin1StringView(option)));
+    }
     if (const Status like = checkLike(); !like)
         return like;
     if (const Status adapter = settleAdapter(); !adapter)

@@ -15,9 +15,9 @@ namespace lockscope::cli {
 
 namespace {
 
-bool confirmProgramRuns(Session& session)
+bool confirmProgramRuns(Session& session, const ProgramConfig& config)
 {
-    session.complain(programWarningText());
+    session.complain(programWarningText(config));
     if (session.invocation().yes || !TerminalPrompt::isPossible())
         return true;
 
@@ -30,7 +30,7 @@ bool confirmProgramRuns(Session& session)
 /// A signal stops the test, and its report still comes.
 Result<ProgramReport> awaitProgramTest(Session& session, const ProgramConfig& config)
 {
-    if (!confirmProgramRuns(session))
+    if (!confirmProgramRuns(session, config))
         return ProgramReport { .obstacle = Cli::tr("The program was not run.") };
     const Result<std::unique_ptr<ProgramTest>> started = ProgramTest::start(config);
     if (!started)
@@ -74,7 +74,7 @@ Result<int> runProgramJob(Session& session, const ProgramConfig& config, const S
         return fail(report.error());
 
     const Invocation& given = session.invocation();
-    session.write(
+    session.writeReport(
         given.json ? programReportToJson(*report) + '\n' : programReportText(*report, given.verbose).toUtf8());
     if (const Status saved = saveProgramFiles(*report, outputs); !saved)
         return fail(saved.error());

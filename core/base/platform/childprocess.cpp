@@ -31,11 +31,16 @@ ChildProcess::ChildProcess(const ChildOptions& options, QObject* parent)
     , m_options(options)
 {
     setProcessEnvironment(environmentForChildren());
+    // Qt 6.4 runs this after vfork on a very small stack, whose overflow corrupts the parent. Keep its calls shallow.
     setChildProcessModifier([this] {
         m_setup.applyInChild();
         if (m_streams >= 0) {
             ::dup2(m_streams, STDIN_FILENO);
             ::dup2(m_streams, STDOUT_FILENO);
+        }
+        if (m_outputs >= 0) {
+            ::dup2(m_outputs, STDOUT_FILENO);
+            ::dup2(m_outputs, STDERR_FILENO);
         }
     });
     // Unlike finished(), this signal also covers a failed start. It precedes finished().
@@ -56,6 +61,12 @@ void ChildProcess::setStandardStreams(int descriptor)
     m_streams = descriptor;
     setInputChannelMode(ForwardedInputChannel);
     setProcessChannelMode(ForwardedOutputChannel);
+}
+
+void ChildProcess::setOutputStreams(int descriptor)
+{
+    m_outputs = descriptor;
+    setProcessChannelMode(ForwardedChannels);
 }
 
 void ChildProcess::launch(const QString& program, const QStringList& arguments, OpenMode mode)

@@ -21,6 +21,8 @@ public:
 
     /// Makes this descriptor the child's standard input and output. The caller closes it after launch().
     void setStandardStreams(int descriptor);
+    /// The same for its standard output and standard error.
+    void setOutputStreams(int descriptor);
     /// Keeps ChildOptions::guardsGroup in effect after the child has exited, until stop().
     void keepGuard() { m_keepsGuard = true; }
     /// Replaces start(). started() or errorOccurred(FailedToStart) follows, possibly before this returns. May be
@@ -56,6 +58,7 @@ private:
     const ChildOptions m_options;
     ChildSetup m_setup;
     int m_streams = -1;
+    int m_outputs = -1;
     qint64 m_id = 0; // of the child and its group; 0 once the number may belong to another process
     bool m_keepsGuard = false;
     bool m_tracksDescendants = false;

@@ -84,6 +84,17 @@ bool isHousekeeping(const QByteArrayList& words)
         || std::ranges::any_of(names, [&words](const char* name) { return words.first() == name; });
 }
 
+qsizetype passwordPlace(const QByteArrayList& words)
+{
+    if (words.value(0) == "AUTH")
+        return words.size() - 1;
+    for (qsizetype i = 2; i + 2 < words.size() && words.first() == "HELLO"; i += 2) {
+        if (words[i].toUpper() == "AUTH")
+            return i + 2;
+    }
+    return 0;
+}
+
 QByteArrayList possibleKeys(const QByteArrayList& words)
 {
     return isScriptCall(words.first()) ? words.mid(3, std::max(0, words.value(2).toInt())) : words.mid(1, 1);

@@ -22,6 +22,8 @@ using ProxiedCommands = std::span<const std::shared_ptr<ProxiedCommand>>;
 [[nodiscard]] bool isScriptCall(const QByteArray& name);
 /// Whether the command only sets up a connection or loads a script. Such commands are neither counted nor failed.
 [[nodiscard]] bool isHousekeeping(const QByteArrayList& words);
+/// The index of the password in an AUTH or HELLO command; 0 if there is none.
+[[nodiscard]] qsizetype passwordPlace(const QByteArrayList& words);
 /// The arguments that may name keys.
 [[nodiscard]] QByteArrayList possibleKeys(const QByteArrayList& words);
 /// One line such as `SET key <token> NX PX <ttl_ms> → OK`, in which `key` stands for arguments that contain `keyTag`.

@@ -21,6 +21,17 @@ constexpr char fakedErrorReply[] = "-OOM command not allowed when used memory > 
 constexpr qsizetype mostProxiedBytes = qsizetype(64) * 1024 * 1024;
 constexpr qsizetype recordedReplyBytes = 256;
 
+/// The default user of a sandbox accepts any password, but only if the command names that user.
+QByteArray loginAsDefaultUser(QByteArrayList words)
+{
+    if (words.size() == 2)
+        words.insert(1, QByteArray());
+    const qsizetype password = passwordPlace(words);
+    words[password - 1] = "default";
+    words[password] = "unused";
+    return Command(words).wire();
+}
+
 } // namespace
 
 /// One connection of the client, and its other half to the server.
@@ -208,6 +219,8 @@ void StepProxy::Pipe::forward(const QByteArray& frame, const QByteArrayList& wor
     // A harmless substitute keeps the replies in order, and ends a transaction that the client considers over.
     if (failure == Failure::ErrorReply)
         m_upstream.write(endsTransaction ? "DISCARD\r\n" : "PING\r\n");
+    else if (m_proxy.m_acceptsAnyLogin && passwordPlace(words) > 0)
+        m_upstream.write(loginAsDefaultUser(words));
     else
         m_upstream.write(m_proxy.withForgottenScripts(frame, words, m_server));
 }
@@ -272,17 +285,35 @@ StepProxy::StepProxy(QList<ConnectionSpec> servers, std::function<void()> onActi
 
 StepProxy::~StepProxy() { closeConnections(); }
 
-Status StepProxy::listen()
+Status StepProxy::listen(quint16 port)
 {
     for (int server = 0; server < m_servers.size(); ++server) {
         auto door = std::make_unique<QTcpServer>();
         door->setProxy(QNetworkProxy::NoProxy);
-        if (!door->listen(QHostAddress::LocalHost))
+        if (!door->listen(QHostAddress::LocalHost, port))
             return fail(ErrorKind::Connect, door->errorString());
-        connect(door.get(), &QTcpServer::newConnection, this, [this, server] { accept(server); });
+        connect(
+            door.get(), &QTcpServer::newConnection, this, [this, server] { accept(*m_doors[size_t(server)], server); });
         m_doors.push_back(std::move(door));
     }
+    if (port == 0)
+        return {};
+
+    // A client may resolve "localhost" to ::1, where it must not find another server. The system may lack IPv6.
+    m_ipv6Door.setProxy(QNetworkProxy::NoProxy);
+    connect(&m_ipv6Door, &QTcpServer::newConnection, this, [this] { accept(m_ipv6Door, 0); });
+    const bool isTaken = !m_ipv6Door.listen(QHostAddress::LocalHostIPv6, port)
+        && m_ipv6Door.serverError() == QAbstractSocket::AddressInUseError;
+    if (isTaken)
+        return fail(ErrorKind::Connect, m_ipv6Door.errorString());
     return {};
+}
+
+void StepProxy::stopListening()
+{
+    for (const auto& door : m_doors)
+        door->close();
+    m_ipv6Door.close();
 }
 
 QList<ConnectionSpec> StepProxy::doors() const
@@ -293,9 +324,9 @@ QList<ConnectionSpec> StepProxy::doors() const
     return specs;
 }
 
-void StepProxy::accept(int server)
+void StepProxy::accept(QTcpServer& door, int server)
 {
-    while (QTcpSocket* const client = m_doors[size_t(server)]->nextPendingConnection()) {
+    while (QTcpSocket* const client = door.nextPendingConnection()) {
         if (m_down.contains(server)) {
             client->abort();
             client->deleteLater();

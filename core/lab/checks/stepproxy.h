@@ -40,8 +40,12 @@ public:
     ~StepProxy() override;
     Q_DISABLE_COPY_MOVE(StepProxy)
 
-    /// Opens one loopback port per server. Errors: Connect.
-    [[nodiscard]] Status listen();
+    /// Opens one loopback port per server. A fixed `port` needs a single server. Errors: Connect.
+    [[nodiscard]] Status listen(quint16 port = 0);
+    /// Frees the ports, and keeps the open connections.
+    void stopListening();
+    /// From now on, any user and password log in as the default user.
+    void acceptAnyLogin() { m_acceptsAnyLogin = true; }
     [[nodiscard]] QList<ConnectionSpec> doors() const;
 
     /// The commands since clearLog(), without housekeeping. Valid until control returns to the event loop.
@@ -88,7 +92,7 @@ public:
 
 private:
     class Pipe;
-    void accept(int server);
+    void accept(QTcpServer& door, int server);
     [[nodiscard]] bool withholdsReplies() const { return m_firstDelayed && m_counted > *m_firstDelayed; }
     /// The command as the server should get it, given the scripts that it is supposed to have forgotten.
     [[nodiscard]] QByteArray withForgottenScripts(const QByteArray& frame, QByteArrayList words, int server);
@@ -96,10 +100,12 @@ private:
     const QList<ConnectionSpec> m_servers;
     const std::function<void()> m_onActivity;
     std::vector<std::unique_ptr<QTcpServer>> m_doors;
+    QTcpServer m_ipv6Door; ///< for a fixed port
     std::vector<Pipe*> m_pipes; // children
     std::vector<std::shared_ptr<ProxiedCommand>> m_log;
 
     bool m_passesOnRequest = false;
+    bool m_acceptsAnyLogin = false;
     int m_accepted = 0;
     int m_counted = 0;
     std::optional<StopPoint> m_stopPoint;

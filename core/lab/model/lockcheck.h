@@ -36,6 +36,7 @@ struct CheckStep {
     QString command; ///< the Redis commands of this step, abbreviated and untranslated; may be empty
     Hold hold = Hold::Unchanged;
     bool isWrong = false; ///< this step shows the mistake
+    bool isPrinted = false; ///< `command` is not a command, but a line that the tested program printed
 };
 /// "A" for client 0, "B" for client 1, and so on; empty for -1.
 [[nodiscard]] QString checkClientName(int client);

@@ -3,6 +3,8 @@
 
 #include "lab/model/stresstext.h"
 
+#include <QRegularExpression>
+
 namespace lockscope {
 
 Status checkProgramConfig(const ProgramConfig& config)
@@ -17,6 +19,9 @@ Status checkProgramConfig(const ProgramConfig& config)
         return fail(ErrorKind::Usage, StressText::tr("enter the command that starts the program"));
     if (config.duration && config.duration->count() <= 0)
         return fail(ErrorKind::Usage, StressText::tr("the duration of a run must be greater than zero"));
+    if (const QRegularExpression work(config.work); !work.isValid())
+        return fail(ErrorKind::Usage,
+            StressText::tr("the pattern of the work is not a valid regular expression: %1").arg(work.errorString()));
     return {};
 }
 

@@ -15,6 +15,7 @@ namespace lockscope {
 namespace programlimits {
 inline constexpr int runs = 150;
 inline constexpr int keys = 12;
+inline constexpr int triggers = 10; ///< for each run
 inline constexpr int serverMiB = 256;
 inline constexpr int recordedMiB = 64; ///< for each run, which is ended when its recorded commands exceed this
 inline constexpr std::chrono::seconds connection { 60 }; ///< until a run's first command
@@ -30,6 +31,9 @@ struct ProgramConfig {
     QByteArrayList matches {}; ///< globs; none: every key
     QByteArrayList ignores {}; ///< globs
     bool production = false; ///< nothing is started
+    QString trigger {}; ///< a shell command that gives each run a request or a job; empty: none
+    QString work {}; ///< a regular expression for a printed line that shows the protected work; empty: none
+    quint16 redisPort = 0; ///< of the private server, on loopback; 0: any free port
 };
 /// Errors: Usage, and Permission in production.
 [[nodiscard]] Status checkProgramConfig(const ProgramConfig& config);
@@ -44,6 +48,15 @@ struct ProgramLock {
     bool isReleaseUnseen = false; ///< the program had to be ended while it held the lock
 };
 
+/// A line that both undisturbed runs printed after they had acquired a lock. A value.
+struct ProgramHolderLine {
+    QString text {}; ///< fit for display, and without passwords
+    QString pattern {}; ///< a value for ProgramConfig::work that matches the line in every run
+};
+
+/// The option that would let the next test decide more.
+enum class ProgramAdvice : quint8 { None, Trigger, Work };
+
 /// The result of testing a program, or the results so far. A value; texts are translated plain text.
 struct ProgramReport {
     QList<ProgramLock> locks {};
@@ -52,7 +65,14 @@ struct ProgramReport {
     qint64 elapsedMs = 0;
     QString obstacle {}; ///< why the test ended early; empty if it did not
     std::optional<int> exitCode {}; ///< of the first run, as a shell gives it; empty if the run had to be ended
-    QStringList output {}; ///< the last lines of a first run that could not be judged, without passwords
+    QStringList output {}; ///< the last lines of an undisturbed run, without passwords
+    QStringList triggerOutput {}; ///< the same for its trigger
+    QStringList commands {}; ///< the last commands and replies of a run that could not be judged, without tokens
+    QByteArrayList untestedGroups {}; ///< the patterns of possible locks of which no key was tested
+    QList<ProgramHolderLine> holderLines {}; ///< the likeliest sign of the work comes first
+    ProgramAdvice advice = ProgramAdvice::None;
+    /// The test that follows `advice`, if one can be suggested. For ProgramAdvice::Trigger, its trigger is an example.
+    std::optional<ProgramConfig> nextRun {};
 
     /// Failed, Passed or NotTested.
     [[nodiscard]] CheckResult result() const;

@@ -9,11 +9,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr int programA = 0;
-constexpr int programB = 1;
-/// Separates the expiry times that two runs set by more than a snapshot's tolerance.
-constexpr Milliseconds lateWriteDelay { 25 };
-
 QString unrepeatedStepText()
 {
     return StressText::tr("The program did not repeat the commands that this check needs.");
@@ -27,16 +22,37 @@ KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold,
     , m_twin(twin)
     , m_key(hold.key)
     , m_hasOwner(hasOwner(hold, twin))
+    , m_work(context.first, context.second, hold.key)
+    , m_plan(planRuns())
     , m_checks(hold.key.name, hold.ttl())
 {
+}
+
+ProgramPlan KeyExamination::planRuns() const
+{
+    // The pace counts from the arrival of the attempt, and the evidence from the moment that it is passed on.
+    constexpr Milliseconds placementTime { 500 };
+    const auto precedesAnswer = [this](const ProgramTrace& trace) {
+        const ProgramHold hold = ProgramHold::of(trace, m_key);
+        return hold.acquisition.sentAt() + hold.activeTime(m_twin) < trace.triggerEndedAt;
+    };
+    const auto active = std::max({ m_hold.activeTime(m_twin), m_twin.activeTime(m_hold), m_work.delay() });
+
+    ProgramPlan plan = m_context.plan;
+    plan.hasWork = m_work.isKnown();
+    plan.attempt = m_hold.attemptShape();
+    plan.usualShapes = m_hold.shapesOfRun;
+    plan.needed = timeToProveSkipping(active) + placementTime;
+    plan.exitsUnaided = m_hold.hasExited;
+    plan.isSynchronous = m_work.precedesAnswer() && precedesAnswer(m_context.first) && precedesAnswer(m_context.second);
+    return plan;
 }
 
 Task<> KeyExamination::run(QByteArrayList suspects)
 {
     const auto wants = [&suspects](const char* name) { return suspects.isEmpty() || suspects.contains(name); };
-    co_await provokeRefusal();
-    judgeExclusion();
-    if (!lock())
+    co_await checkExclusion();
+    if (!m_isLock)
         co_return;
 
     judgeRefusedAttempt();
@@ -45,7 +61,7 @@ Task<> KeyExamination::run(QByteArrayList suspects)
 
     const QList<qsizetype> writes = m_hold.ownWrites();
     for (const qsizetype write : writes) {
-        const bool isWanted = wants(m_hold.steps[write].releases(m_key) ? "late_release" : "late_renewal");
+        const bool isWanted = wants(m_hold.isRelease(write) ? "late_release" : "late_renewal");
         if (m_hasOwner && isWanted)
             co_await checkLateWrite(write);
     }
@@ -55,89 +71,47 @@ Task<> KeyExamination::run(QByteArrayList suspects)
         m_checks.skip(
             ProgramCheck::LateRelease, StressText::tr("The lock has no TTL, so the lab cannot make it expire."));
 
-    if (!isRecognizableWork(m_refusal->work, m_hold, m_twin)) {
-        m_checks.skip(
-            ProgramCheck::AcquireError, StressText::tr("The protected work leaves no recognizable trace in Redis."));
-    } else if (wants("acquire_error")) {
-        const bool isDecided = co_await checkOutage(StepProxy::Failure::LostCommand);
-        if (!isDecided)
-            co_await checkOutage(StepProxy::Failure::ErrorReply);
+    if (wants("acquire_error"))
+        co_await checkOutages();
+
+    // These two passes rest on a missing line.
+    if (m_stopsWork && suspects.isEmpty()) {
+        const bool isEarned = co_await stillWorks();
+        if (!isEarned) {
+            m_checks.skip(ProgramCheck::Exclusion, exhaustedWorkText());
+            m_checks.skip(ProgramCheck::AcquireError, exhaustedWorkText());
+        }
     }
+}
+
+bool KeyExamination::isData() const
+{
+    return m_refusal && (m_refusal->isData || (!m_isLock && !m_stopsWork && m_hold.isReadAsData()));
 }
 
 std::optional<ProgramLock> KeyExamination::lock() const
 {
-    if (!m_refusal || !m_refusal->provesLock())
+    if (!m_isLock)
         return std::nullopt;
 
     ProgramLock found { m_key.name, m_key.database, {}, m_hold.ttl() };
-    found.reason = m_refusal->hasWaited ? StressText::tr("A run that is refused this key waits for it.")
-        : !m_refusal->hasSkippedWork()  ? StressText::tr("Only a run that has created this key releases or renews it.")
-                                        : StressText::tr("A run that is refused this key skips the holder's writes.");
+    if (m_refusal->hasWaited)
+        found.reason = StressText::tr("A run that is refused this key waits for it.");
+    else if (m_stopsWork)
+        found.reason = StressText::tr("A run that is refused this key does not print the work.");
+    else if (m_refusal->hasSkippedWork())
+        found.reason = StressText::tr("A run that is refused this key skips the holder's writes.");
+    else if (m_refusal->hasSkippedOwnWrite)
+        found.reason = StressText::tr("Only a run that has created this key releases or renews it.");
+    else if (m_refusal->isReleasedByToken)
+        found.reason = StressText::tr("Each run releases this key with a unique token.");
+    else
+        found.reason = StressText::tr("Each run creates this key before its work, and releases it.");
+
     if (m_hold.isReleased())
         found.held = std::chrono::ceil<Milliseconds>(m_hold.steps.last().sentAt() - m_hold.acquisition.sentAt());
     found.isReleaseUnseen = !m_hold.isReleased() && !m_hold.hasExited;
     return found;
-}
-
-// The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
-// read beforehand would make it skip work like a lock.
-Task<> KeyExamination::provokeRefusal()
-{
-    co_await resetProgramServer(m_context);
-    ProgramRun holder(m_context);
-    const bool hasTtl = m_hold.ttl().has_value();
-    const bool isHeld = co_await holder.killWhenHolding(m_key, hasTtl);
-    if (!isHeld)
-        co_return;
-    const SnapshotKey held = *holder.step().stateAfter(m_key);
-
-    co_await resetProgramServer(m_context);
-    ProgramRun rival(m_context);
-    const QByteArray attempt = m_hold.attemptShape();
-    bool isPlaced = false;
-    for (;;) {
-        const bool hasStep = co_await rival.next();
-        if (!hasStep)
-            break;
-        if (!isPlaced && rival.step().shape == attempt) {
-            isPlaced = true;
-            co_await m_context.sandbox.restore(held);
-            co_await m_context.trial.sleep(lateWriteDelay);
-        }
-
-        co_await rival.pass();
-        if (isPlaced && rival.step().acquires(m_key)) {
-            rival.kill();
-            break;
-        }
-    }
-    m_refusal = ProgramRefusal::of(rival.trace(), m_hold, m_twin);
-}
-
-void KeyExamination::judgeExclusion()
-{
-    constexpr ProgramCheck check = ProgramCheck::Exclusion;
-    if (!m_refusal)
-        return m_checks.skip(
-            check, StressText::tr("A second run was not refused, so this key is not known to be a lock."));
-    if (m_refusal->isData)
-        return m_checks.skip(
-            check, StressText::tr("The program uses this key as data or for a queued job, so it is not a lock."));
-    if (m_refusal->hasSkippedWork() || (m_refusal->provesLock() && m_refusal->hasWaited && !m_refusal->repeatsWrites))
-        return m_checks.pass(check);
-
-    const bool isReleasedLikeLock = m_refusal->provesLock() || (m_hold.isReleased() && m_hold.steps.last().mayCompare);
-    if (isReleasedLikeLock && m_refusal->repeatsWrites)
-        m_checks.remark(check,
-            StressText::tr("A refused run makes the same writes as the holder. The program ignores the refusal, or the "
-                           "lock protects something outside Redis."),
-            StressText::tr("Make sure that the program checks the result of the acquisition."));
-    else if (m_refusal->provesLock())
-        m_checks.skip(check, StressText::tr("The protected work leaves no recognizable trace in Redis."));
-    else
-        m_checks.skip(check,
-            StressText::tr("A refusal changes nothing that the program does in Redis, so this key may be a cache."));
 }
 
 void KeyExamination::judgeRefusedAttempt()
@@ -180,10 +154,10 @@ Task<> KeyExamination::checkCrash()
 
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
     co_await resetProgramServer(m_context);
-    ProgramRun crashed(m_context);
+    ProgramRun crashed(m_context, m_plan);
     const bool isHeld = co_await crashed.killWhenHolding(m_key, false);
     co_await m_context.sandbox.skipTime();
-    ProgramRun successor(m_context);
+    ProgramRun successor(m_context, m_plan);
     co_await successor.finish();
 
     const ProgramSteps& steps = successor.trace().steps;
@@ -194,7 +168,7 @@ Task<> KeyExamination::checkCrash()
         m_checks.skip(check, unrepeatedStepText());
     } else if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after)) {
         m_checks.pass(check);
-    } else if (!successor.trace().exitCode || mayHoldTime(left.keys.first())) {
+    } else if (!successor.trace().hasFinished() || mayHoldTime(left.keys.first())) {
         m_checks.remark(check,
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
@@ -234,10 +208,9 @@ Task<bool> KeyExamination::runUpTo(ProgramRun& run, qsizetype write)
 // The former holder is killed, so that its ports and file locks do not stop the rival. Its command stays in the proxy.
 Task<> KeyExamination::checkLateWrite(qsizetype write)
 {
-    const ProgramCheck check
-        = m_hold.steps[write].releases(m_key) ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
+    const ProgramCheck check = m_hold.isRelease(write) ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
     co_await resetProgramServer(m_context);
-    ProgramRun former(m_context);
+    ProgramRun former(m_context, m_plan);
     const bool isDelayed = co_await runUpTo(former, write);
     former.kill();
     if (!isDelayed) {
@@ -246,7 +219,7 @@ Task<> KeyExamination::checkLateWrite(qsizetype write)
     }
 
     co_await m_context.sandbox.skipTime();
-    ProgramRun rival(m_context);
+    ProgramRun rival(m_context, m_plan);
     const bool isHeld = co_await rival.killWhenHolding(m_key, true);
     if (!isHeld) {
         m_checks.skip(check, StressText::tr("No second run acquired the lock after it had expired."));
@@ -297,14 +270,34 @@ void KeyExamination::judgeLateWrite(
 
     const Mistake separate = isRelease ? Mistake::ReleaseNotAtomic : Mistake::RenewalNotAtomic;
     const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
-    m_checks.convict(check, sharesToken ? Mistake::SharedToken : hasCompared ? separate : unchecked);
+    m_checks.convict(check,
+        sharesToken       ? Mistake::SharedToken
+            : hasCompared ? separate
+                          : unchecked,
+        isConstant && !sharesToken);
 }
 
-// Other commands still pass, because only the holder's writes can show that the work was done.
+// Clients report the two kinds of failure in different ways, and a program may handle only one.
+Task<> KeyExamination::checkOutages()
+{
+    if (!m_stopsWork && !isRecognizableWork(m_refusal->work, m_hold, m_twin)) {
+        m_checks.skip(ProgramCheck::AcquireError,
+            m_work.isKnown()
+                ? StressText::tr("A refusal was not seen to stop the work, so an error would prove nothing.")
+                : StressText::tr("The protected work leaves no recognizable trace in Redis."));
+        co_return;
+    }
+
+    const bool hasWorked = co_await checkOutage(StepProxy::Failure::LostCommand);
+    if (!hasWorked)
+        co_await checkOutage(StepProxy::Failure::ErrorReply);
+}
+
+// Other commands still pass, because the work may need them.
 Task<bool> KeyExamination::checkOutage(StepProxy::Failure failure)
 {
     co_await resetProgramServer(m_context);
-    ProgramRun run(m_context);
+    ProgramRun run(m_context, m_plan);
     std::optional<ProgramStep> attempt;
     qsizetype stepsBefore = 0;
     for (;;) {
@@ -324,23 +317,38 @@ Task<bool> KeyExamination::checkOutage(StepProxy::Failure failure)
             co_await run.pass();
     }
 
+    if (!attempt) {
+        m_checks.skip(ProgramCheck::AcquireError, unrepeatedStepText());
+        co_return false;
+    }
     ProgramTrace outage = run.trace();
     outage.steps.remove(0, stepsBefore);
-    const ProgramSteps work = repetitionOf(m_refusal->work, m_twin, outage.steps);
-    const auto isUsual = [this](const ProgramKey& key) { return m_context.createdKeys.contains(key); };
-    if (!attempt)
-        m_checks.skip(ProgramCheck::AcquireError, unrepeatedStepText());
-    else if (work.isEmpty())
-        m_checks.pass(ProgramCheck::AcquireError);
-    else if (!std::ranges::all_of(outage.createdKeys(), isUsual))
-        m_checks.skip(ProgramCheck::AcquireError,
-            StressText::tr("After an error, the program may have acquired another lock instead."));
-    else
-        convictOfOutage(failure, *attempt, work);
-    co_return !attempt || !work.isEmpty() || outage.exitCode.has_value();
+    co_return judgeOutage(failure, *attempt, outage);
 }
 
-void KeyExamination::convictOfOutage(StepProxy::Failure failure, const ProgramStep& attempt, const ProgramSteps& work)
+bool KeyExamination::judgeOutage(StepProxy::Failure failure, const ProgramStep& attempt, const ProgramTrace& outage)
+{
+    constexpr ProgramCheck check = ProgramCheck::AcquireError;
+    const ProgramSteps work = isRecognizableWork(m_refusal->work, m_hold, m_twin)
+        ? repetitionOf(m_refusal->work, m_twin, outage.steps)
+        : ProgramSteps();
+    const WorkSighting printed = m_stopsWork ? m_work.after(outage, attempt.sentAt()) : WorkSighting();
+    const bool hasWorked = !work.isEmpty() || printed.kind == WorkSighting::Kind::Done;
+
+    const auto isUsual = [this](const ProgramKey& key) { return m_context.createdKeys.contains(key); };
+    if (!hasWorked && printed.kind == WorkSighting::Kind::Absent)
+        m_checks.pass(check);
+    else if (!hasWorked)
+        skipUnprovenWork(check, printed);
+    else if (!std::ranges::all_of(outage.createdKeys(), isUsual))
+        m_checks.skip(check, StressText::tr("After an error, the program may have acquired another lock instead."));
+    else
+        convictOfOutage(failure, attempt, work, printed);
+    return hasWorked;
+}
+
+void KeyExamination::convictOfOutage(
+    StepProxy::Failure failure, const ProgramStep& attempt, const ProgramSteps& work, const WorkSighting& printed)
 {
     m_checks.noteFault(programA,
         failure == StepProxy::Failure::ErrorReply
@@ -348,8 +356,11 @@ void KeyExamination::convictOfOutage(StepProxy::Failure failure, const ProgramSt
             : StressText::tr("The server becomes unreachable for %1, so PING fails too."));
     m_checks.noteCommands(
         programA, StressText::tr("%1 tries to acquire the lock, and the command fails."), { attempt });
-    m_checks.noteCommands(programA, StressText::tr("%1 makes the writes that otherwise only a holder makes."), work,
-        CheckStep::Hold::Begins);
+    if (printed.kind == WorkSighting::Kind::Done)
+        notePrintedWork(programA, printed);
+    else
+        m_checks.noteCommands(programA, StressText::tr("%1 makes the writes that otherwise only a holder makes."), work,
+            CheckStep::Hold::Begins);
 
     // A key that refused runs change too is a debounce or a rate limit, which often opens on errors by design.
     const MistakeText text = explainMistake(Mistake::ErrorTakenForLock, {});

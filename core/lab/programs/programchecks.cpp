@@ -41,7 +41,7 @@ QString ignorePatternOf(const QByteArray& key)
 
 } // namespace
 
-void ProgramChecks::convict(ProgramCheck check, Mistake mistake)
+void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken)
 {
     const QString exception = mistake == Mistake::ErrorTakenForLock
         ? StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1.")
@@ -51,6 +51,13 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake)
         : StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1.");
 
     MistakeText text = explainMistake(mistake, {});
+    if (mistake == Mistake::IgnoresRefusal)
+        text = { StressText::tr("The program does its work although it was refused the lock."),
+            StressText::tr("Check the result of the acquisition. If the lock is taken, wait or give up.") };
+    if (needsUniqueToken)
+        text.fix += u' '
+            + StressText::tr(
+                "Every holder writes the same value, so also generate a unique, random token for each acquisition.");
     text.fix += u' ' + exception.arg(ignorePatternOf(m_key));
     m_steps.last().isWrong = true;
     add(check, CheckResult::Failed, text);
@@ -87,6 +94,13 @@ void ProgramChecks::noteAcquisition(int client, const ProgramStep& step)
 void ProgramChecks::noteRefusal(int client, const ProgramStep& step)
 {
     noteCommands(client, StressText::tr("%1 tries to acquire the lock, and is refused."), { step });
+}
+
+void ProgramChecks::notePrintedWork(int client, const QString& line)
+{
+    const QString text = StressText::tr("%1 prints the line that shows the work.").arg(checkClientName(client));
+    m_steps.append({ CheckStep::Kind::Operation, client, text, line, CheckStep::Hold::Begins });
+    m_steps.last().isPrinted = true;
 }
 
 void ProgramChecks::noteFault(int client, const QString& text)

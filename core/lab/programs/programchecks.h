@@ -35,14 +35,16 @@ public:
     {
         add(check, CheckResult::Remark, { cause, fix });
     }
-    /// The last step shows the mistake.
-    void convict(ProgramCheck check, Mistake mistake);
+    /// The last step shows the mistake. With `needsUniqueToken`, the fix also asks for one.
+    void convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken = false);
 
     /// `client` is 0 for A. `%1` in `text` becomes its name.
     void noteCommands(
         int client, const QString& text, const ProgramSteps& steps, CheckStep::Hold hold = CheckStep::Hold::Unchanged);
     void noteAcquisition(int client, const ProgramStep& step);
     void noteRefusal(int client, const ProgramStep& step);
+    /// `line` is fit for display.
+    void notePrintedWork(int client, const QString& line);
     void noteFault(int client, const QString& text);
     void noteWait(const QString& text) { m_steps.append({ CheckStep::Kind::Wait, -1, text, {} }); }
 

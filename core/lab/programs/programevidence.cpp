@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programevidence.h"
 
+#include "lab/model/stressprogram.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -59,7 +61,9 @@ bool hasSameArguments(const QByteArrayList& words, const QByteArrayList& first, 
 /// A cache also sets its TTL, or replaces a placeholder, only after it has created its key.
 bool isWriteOfLockHolder(const ProgramStep& step, const ProgramKey& key)
 {
-    return step.releases(key) || (step.changes(key) && step.mayCompare && step.stateBefore(key)->ttlMs >= 0);
+    const bool needsOwnKey = step.words().contains("XX") || step.words().contains("xx");
+    return step.releases(key) || (step.shortens(key) && needsOwnKey)
+        || (step.changes(key) && step.mayCompare && step.stateBefore(key)->ttlMs >= 0);
 }
 
 // A retry or a blocking command is a sign of waiting only if the holder does not send it too.
@@ -93,8 +97,8 @@ void findSkippedWrites(
         if (!counts || !unseen.remove(step.shape))
             continue;
 
-        const auto needed = 2 * (step.sentAt() - hold.acquisition.sentAt()) + skippedWriteMargin;
-        const bool hadTime = trace.exitCode || refusal.hasWaited || refusal.hasRetried
+        const auto needed = timeToProveSkipping(step.sentAt() - hold.acquisition.sentAt());
+        const bool hadTime = trace.hasFinished() || refusal.hasWaited || refusal.hasRetried
             || trace.endedAt - refusal.attempt.sentAt() > needed;
         if (sent.contains(step.shape))
             refusal.repeatsWrites = refusal.repeatsWrites || !isOwn;
@@ -121,7 +125,7 @@ bool skipsVaryingWrite(const ProgramTrace& trace, const ProgramHold& hold, const
     QSet<QByteArray> skipped = varyingWritesOf(hold, twin) & varyingWritesOf(twin, hold);
     for (const ProgramStep& step : trace.steps)
         skipped.remove(argumentSkeleton(step.shape));
-    return trace.exitCode && !skipped.isEmpty();
+    return trace.hasFinished() && !skipped.isEmpty();
 }
 
 /// The queue to which the step adds the ID that ends the key's name.
@@ -192,24 +196,37 @@ void findRefusalHarm(ProgramRefusal& refusal, const ProgramSteps& steps, const P
     const ProgramStep& harm = *refusal.harm;
     const bool isUnconditional = harm.blindlyWritten.contains(key.name) && !hasRead;
     const bool isHoldersCode = harm.shape == hold.acquisition.shape || stepsByShape(hold.steps).contains(harm.shape);
-    const bool takesOver = std::ranges::any_of(steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+    const bool takesOver = refusal.hasTakenOver;
+    const bool hasOutwaitedTtl = hold.ttl() && harm.sentAt() - refusal.attempt.sentAt() >= *hold.ttl();
     const bool mayBeDebounce = harm.stateAfter(key) && hold.ownWrites().isEmpty() && !hold.isReleased();
     const bool mayBeRepair = harm.stateBefore(key)->ttlMs < 0 && (harm.stateAfter(key) || hasRead || takesOver);
     const bool mayBeNoteToHolder = harm.harmTo(key) == LockHarm::Overwritten && !isHoldersCode;
-    refusal.isHarmProven = !mayBeRepair && !mayBeNoteToHolder && !mayBeDebounce
+    refusal.isHarmProven = !mayBeRepair && !mayBeNoteToHolder && !mayBeDebounce && !hasOutwaitedTtl
         && (isUnconditional || (isHoldersCode && !takesOver && !hold.hasDerivedToken()));
 }
 
-} // namespace
+// Redlock clients send their release after a refusal too, so a refused run omits nothing.
+bool isReleasedByUniqueToken(const ProgramHold& hold, const ProgramHold& twin)
+{
+    if (!hold.isReleased())
+        return false;
+    const ProgramStep& release = hold.steps.last();
+    const QByteArrayList words = release.words();
+    const auto isToken = [&](const QByteArray& part) {
+        return words.contains(part) && !release.keys.contains(part) && !twin.token().parts.contains(part);
+    };
+    const bool compares = isScriptCall(release.name()) || (release.mayCompare && release.name().startsWith("DEL"));
+    return compares && std::ranges::any_of(hold.token().parts, isToken);
+}
 
-QList<ProgramKey> ProgramTrace::createdKeys() const
+QList<ProgramKey> keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
 {
     QList<ProgramKey> created;
     QSet<ProgramKey> known;
     for (const ProgramStep& step : steps) {
         for (const QByteArray& name : step.keys) {
             const ProgramKey key { step.database, name };
-            if (step.acquires(key) && !known.contains(key)) {
+            if (step.isConditional == isConditional && step.acquires(key) && !known.contains(key)) {
                 known.insert(key);
                 created.append(key);
             }
@@ -218,27 +235,124 @@ QList<ProgramKey> ProgramTrace::createdKeys() const
     return created;
 }
 
+} // namespace
+
+QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
+
+QList<ProgramKey> ProgramTrace::readThenSetKeys() const
+{
+    const QList<ProgramKey> created = createdKeys();
+    QList<ProgramKey> keys = keysAcquiredIn(steps, false);
+    keys.removeIf([&created](const ProgramKey& key) { return created.contains(key); });
+    return keys;
+}
+
+QHash<ProgramKey, SteadyTime> ProgramTrace::firstReleases() const
+{
+    QHash<ProgramKey, SteadyTime> deletions;
+    QHash<ProgramKey, SteadyTime> releases;
+    for (const ProgramStep& step : steps) {
+        for (const QByteArray& name : step.keys) {
+            const ProgramKey key { step.database, name };
+            if (step.releases(key) && !deletions.contains(key))
+                deletions.insert(key, step.sentAt());
+            else if (step.shortens(key) && !releases.contains(key))
+                releases.insert(key, step.sentAt());
+        }
+    }
+    releases.insert(deletions);
+    return releases;
+}
+
 ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
 {
-    const auto first
-        = std::ranges::find_if(trace.steps, [&key](const ProgramStep& step) { return step.acquires(key); });
+    const auto acquires = [&key](const ProgramStep& step) { return step.acquires(key); };
+    auto first = std::ranges::find_if(
+        trace.steps, [&](const ProgramStep& step) { return step.isConditional && acquires(step); });
+    if (first == trace.steps.end())
+        first = std::ranges::find_if(trace.steps, acquires);
     ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
     for (const ProgramStep& step : trace.steps)
         hold.shapesOfRun.insert(step.shape);
 
-    for (auto step = first + 1; step != trace.steps.end() && !hold.isReleased(); ++step) {
+    qsizetype lastChange = -1;
+    for (auto step = first + 1; step != trace.steps.end(); ++step) {
         const bool hasExpired = step->names(key) && !step->isBlocking() && !step->stateBefore(key);
         if (hasExpired) {
             hold.hasOutlivedTtl = step->shape != first->shape && (step->hasWriteCommand || step->mayCompare);
             break;
         }
+        if (step->changes(key))
+            lastChange = hold.steps.size();
         hold.steps.append(*step);
+        if (step->releases(key))
+            break;
     }
+
+    if (lastChange >= 0 && hold.steps.at(lastChange).shortens(key))
+        hold.steps.resize(lastChange + 1);
     return hold;
+}
+
+bool ProgramHold::isReleased() const
+{
+    return !steps.isEmpty() && (steps.last().releases(key) || steps.last().shortens(key));
+}
+
+bool ProgramHold::overlaps(const ProgramHold& other) const
+{
+    return acquisition.sentAt() <= other.releasedAt() && other.acquisition.sentAt() <= releasedAt();
+}
+
+bool ProgramHold::hasCheckedRelease() const
+{
+    const ProgramStep* const previous = steps.size() > 1 ? &steps[steps.size() - 2] : nullptr;
+    return isReleased() && (steps.last().mayCompare || (previous && previous->isRead() && previous->names(key)));
+}
+
+bool ProgramHold::isReadAsData() const
+{
+    const auto reads = [this](const ProgramStep& step) { return step.name().contains("GET") && step.names(key); };
+    const auto edits = [this](const ProgramStep& step) {
+        return step.changes(key) && step.stateAfter(key) && step.stateAfter(key)->dump != token().dump;
+    };
+    const ProgramSteps inner = steps.mid(0, steps.size() - 1);
+    const bool isRead = std::ranges::any_of(inner, reads);
+
+    // Comparing a token that is the same in every run looks like any other read, so the name or the value has to tell.
+    const bool mayCompareToken = hasCheckedRelease() && (hasMarkerValue() || hasLockName(key));
+    return std::ranges::any_of(earlier, reads) || std::ranges::any_of(inner, edits) || (isRead && !mayCompareToken);
+}
+
+bool ProgramHold::hasMarkerValue() const
+{
+    static const QRegularExpression marker(
+        QStringLiteral(R"(^"?(?:1|x|y|yes|true|on|busy|taken|held|lock\w*|running|processing|[12]\d{9}[\d.]*)\"?$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return lockValueText(token()).contains(marker);
+}
+
+SteadyTime::duration ProgramHold::activeTime(const ProgramHold& twin) const
+{
+    if (isReleased())
+        return releasedAt() - acquisition.sentAt();
+
+    SteadyTime last = acquisition.sentAt();
+    StepsByShape unseen = stepsByShape(twin.steps);
+    for (const ProgramStep& step : steps) {
+        if (step.hasWritten() && unseen.remove(step.shape))
+            last = step.sentAt();
+    }
+    return last - acquisition.sentAt();
 }
 
 QByteArray ProgramHold::attemptShape() const
 {
+    const auto read
+        = std::ranges::find_if(earlier, [this](const ProgramStep& step) { return step.isRead() && step.names(key); });
+    if (!acquisition.isConditional && read != earlier.end())
+        return read->shape;
+
     const auto watch = std::ranges::find_if(
         earlier, [this](const ProgramStep& step) { return step.name() == "WATCH" && step.names(key); });
     return acquisition.name() == "EXEC" && watch != earlier.end() ? watch->shape : acquisition.shape;
@@ -248,7 +362,7 @@ std::optional<Milliseconds> ProgramHold::ttl() const
 {
     const ProgramStep* setter = &acquisition;
     for (const ProgramStep& step : steps) {
-        if (step.changes(key) && step.stateAfter(key))
+        if (step.changes(key) && step.sentAt() < releasedAt())
             setter = &step;
     }
     const Milliseconds left(setter->stateAfter(key)->ttlMs);
@@ -270,7 +384,7 @@ QList<qsizetype> ProgramHold::ownWrites() const
     QSet<QByteArray> shapes;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const ProgramStep& step = steps[i];
-        const bool isNew = step.releases(key) || !shapes.contains(step.shape);
+        const bool isNew = isRelease(i) || !shapes.contains(step.shape);
         if (isNew && step.changes(key) && step.stateBefore(key)->ttlMs >= 0) {
             shapes.insert(step.shape);
             found.append(i);
@@ -297,6 +411,37 @@ bool ProgramHold::hasDerivedToken() const
     const auto isCount
         = [&](const QString& number) { return mayCountInScript || counts.contains(number.toLongLong()); };
     return mayHoldTime(token()) || std::ranges::any_of(numbers, isCount);
+}
+
+QList<ProgramHold> releasedHoldsBeside(const ProgramTrace& trace, const ProgramKey& key)
+{
+    const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
+    const ProgramHold hold = ProgramHold::of(trace, key);
+    QList<ProgramKey> keys = trace.createdKeys();
+    keys.removeIf([&](const ProgramKey& other) {
+        return other == key || !releases.contains(other) || releases[other] < hold.acquisition.sentAt();
+    });
+
+    // The keys are in the order of their acquisitions.
+    QList<ProgramHold> found;
+    for (const ProgramKey& other : std::as_const(keys)) {
+        const ProgramHold beside = ProgramHold::of(trace, other);
+        if (beside.acquisition.sentAt() > hold.releasedAt() || found.size() == programlimits::keys)
+            break;
+        found.append(beside);
+    }
+    return found;
+}
+
+Milliseconds timeToProveSkipping(SteadyTime::duration time)
+{
+    return 2 * std::chrono::ceil<Milliseconds>(time) + skippedWriteMargin;
+}
+
+bool hasLockName(const ProgramKey& key)
+{
+    static const QRegularExpression word(QStringLiteral("(?<![BbCc])lock|(?<![BC])LOCK|Lock|(?i)mutex"));
+    return QString::fromLatin1(key.name).contains(word);
 }
 
 bool mayHoldTime(const SnapshotKey& key)
@@ -365,6 +510,9 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
         return std::nullopt;
 
     ProgramRefusal refusal { *attempt };
+    refusal.hasTakenOver
+        = std::ranges::any_of(steps, [&hold](const ProgramStep& step) { return step.acquires(hold.key); });
+    refusal.isReleasedByToken = isReleasedByUniqueToken(hold, twin);
     findRefusalWait(refusal, steps.mid(1), hold);
     findSkippedWrites(refusal, trace, hold, twin);
     findRefusalHarm(refusal, steps, hold);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "lab/programs/programline.h"
 #include "lab/programs/programstep.h"
 
 #include <QDateTime>
@@ -19,9 +20,21 @@ struct ProgramTrace {
     SteadyTime endedAt {};
     std::optional<int> exitCode {}; ///< empty if the run was killed
     bool isFull = false; ///< the run was killed because its steps needed too much memory
+    SteadyTime startedAt {};
+    ProgramLines lines {}; ///< of the program and its trigger
+    bool isOutputCut = false; ///< later lines are missing
+    std::optional<SteadyTime> triggeredAt {}; ///< the start of the trigger's last try
+    std::optional<SteadyTime> triggerEndedAt {};
+    std::optional<int> triggerFailure {}; ///< the exit code of a trigger that never reached the program
+    bool isAnswered = false; ///< the run was killed after it had finished the trigger's request
 
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
+    /// The other keys that were read, and then created by a plain SET, in order.
+    [[nodiscard]] QList<ProgramKey> readThenSetKeys() const;
+    /// When each key was first deleted, or had its TTL shortened.
+    [[nodiscard]] QHash<ProgramKey, SteadyTime> firstReleases() const;
+    [[nodiscard]] bool hasFinished() const { return exitCode || isAnswered; }
 };
 
 /// The first hold of a key in one run.
@@ -38,10 +51,23 @@ struct ProgramHold {
     [[nodiscard]] static ProgramHold of(const ProgramTrace& trace, const ProgramKey& key);
 
     [[nodiscard]] const SnapshotKey& token() const { return *acquisition.stateAfter(key); }
-    /// The step at which a rival has to meet the key: the acquisition, or its WATCH. A key that appears after WATCH
-    /// aborts any transaction, which is no refusal.
+    /// The step at which a rival has to meet the key: the acquisition, or its read or WATCH. A key that appears after
+    /// WATCH aborts any transaction, which is no refusal.
     [[nodiscard]] QByteArray attemptShape() const;
-    [[nodiscard]] bool isReleased() const { return !steps.isEmpty() && steps.last().releases(key); }
+    /// A last write that shortens the TTL is a release too.
+    [[nodiscard]] bool isReleased() const;
+    [[nodiscard]] bool isRelease(qsizetype step) const { return isReleased() && step + 1 == steps.size(); }
+    /// SteadyTime::max() if the key was not released.
+    [[nodiscard]] SteadyTime releasedAt() const { return isReleased() ? steps.last().sentAt() : SteadyTime::max(); }
+    [[nodiscard]] bool overlaps(const ProgramHold& other) const;
+    /// Whether the release can compare the token, or directly follows a read of it.
+    [[nodiscard]] bool hasCheckedRelease() const;
+    /// Whether the run reads or edits the value for another purpose than the release.
+    [[nodiscard]] bool isReadAsData() const;
+    /// Whether the value is a word such as "1" or "locked", or a time, which no cache would store.
+    [[nodiscard]] bool hasMarkerValue() const;
+    /// From the acquisition until each kind of write that `twin` makes too has been sent, including the release.
+    [[nodiscard]] SteadyTime::duration activeTime(const ProgramHold& twin) const;
     /// The TTL that was last set, rounded; empty if there was none.
     [[nodiscard]] std::optional<Milliseconds> ttl() const;
     /// The steps that changed the key while it had a TTL: the first renewal of each shape, and the release.
@@ -50,6 +76,13 @@ struct ProgramHold {
     [[nodiscard]] bool hasDerivedToken() const;
 };
 
+/// The holds of other keys that overlap the first hold of `key`, and were acquired atomically and released.
+[[nodiscard]] QList<ProgramHold> releasedHoldsBeside(const ProgramTrace& trace, const ProgramKey& key);
+/// How long a refused run has to be watched before it has skipped what a holder did after `time`.
+[[nodiscard]] Milliseconds timeToProveSkipping(SteadyTime::duration time);
+
+/// Only used where the commands cannot tell a lock from a cache.
+[[nodiscard]] bool hasLockName(const ProgramKey& key);
 /// Whether a value may contain a time, which would differ if the skipped time had really passed.
 [[nodiscard]] bool mayHoldTime(const SnapshotKey& key);
 /// Whether a key is named after the current minute, hour or day, so that nobody uses it once `ttl` has elapsed.
@@ -69,12 +102,17 @@ struct ProgramRefusal {
     ProgramSteps work {}; ///< the holder's writes to other keys that it skipped, one of each shape
     std::optional<ProgramStep> harm {}; ///< its first change of the holder's lock
     bool isHarmProven = false; ///< that change cannot have been the takeover of a stale lock
+    bool hasTakenOver = false; ///< it acquired the key after all
+    bool isReleasedByToken = false; ///< holders pass their unique token to the release
 
     /// Compares the run with two undisturbed holds. Empty if the run was not refused.
     [[nodiscard]] static std::optional<ProgramRefusal> of(
         const ProgramTrace& trace, const ProgramHold& hold, const ProgramHold& twin);
     [[nodiscard]] bool hasSkippedWork() const { return hasSkippedVaryingWrite || !work.isEmpty(); }
-    [[nodiscard]] bool provesLock() const { return !isData && (hasSkippedOwnWrite || hasSkippedWork()); }
+    [[nodiscard]] bool provesLock() const
+    {
+        return !isData && (hasSkippedOwnWrite || hasSkippedWork() || isReleasedByToken);
+    }
 };
 
 /// Whether a repetition of `work` can be told from bookkeeping, which a program also does without the lock.

@@ -1,35 +1,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "base/platform/childoutput.h"
 #include "base/platform/childprocess.h"
 #include "base/platform/processmark.h"
 #include "lab/model/stressprogram.h"
+#include "lab/programs/programline.h"
 
 #include <functional>
 
 namespace lockscope {
 
-/// The processes of one run of a program. All of them end when the first one exits, and on destruction. One thread.
+/// The processes of a program or of its trigger, in one run. All of them end on destruction, and those of a program
+/// also when the first one exits. One thread.
 class ProgramProcess final : public QObject {
 public:
-    /// Starts the program, and tells it that Redis is at this loopback port. `onExit` also follows a failed start.
-    ProgramProcess(const ProgramConfig& config, quint16 port, const std::function<void()>& onExit);
+    enum class Role : quint8 { Program, Trigger };
+    /// The constructor may already call these; the destructor does not.
+    struct Observer {
+        std::function<void(const ProgramLine&)> onLine {};
+        std::function<void()> onExit {}; ///< also follows a failed start
+    };
+
+    /// Starts the command, and tells it that Redis is at this loopback port.
+    ProgramProcess(const ProgramConfig& config, Role role, quint16 port, Observer observer);
     ~ProgramProcess() override;
     Q_DISABLE_COPY_MOVE(ProgramProcess)
 
+    /// Also reports the remaining output.
     void kill();
-    /// As a shell gives it. Empty while the program runs, and if kill() has ended it.
+    /// Reports the lines that have been printed so far.
+    void readOutput();
+    /// As a shell gives it. Empty while the command runs, and if kill() has ended it.
     [[nodiscard]] std::optional<int> exitCode() const { return m_exitCode; }
-    /// The last lines of both output streams, fit for display and without passwords.
-    [[nodiscard]] QStringList lastOutput() const;
+    /// The last 20 lines of both output streams. They may contain secrets.
+    [[nodiscard]] const QStringList& lastLines() const { return m_lastLines; }
 
 private:
-    void readOutput();
+    void launch(const ProgramConfig& config, quint16 port);
+    void noteExit(int code);
+    void noteFailedStart(const QString& reason);
+    void take(const ProgramLines& lines);
+    void endProcesses();
 
+    const Role m_role;
+    const Observer m_observer;
     ChildProcess m_process;
     const ProcessMark m_mark;
-    QByteArray m_output;
-    bool m_isOutputCut = false;
+    ChildOutput m_output;
+    ProgramLineReader m_reader;
+    QStringList m_lastLines;
     bool m_isKilled = false;
     std::optional<int> m_exitCode;
 };

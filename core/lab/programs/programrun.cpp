@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programrun.h"
 
+#include "base/text/globpattern.h"
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
@@ -11,6 +12,16 @@ namespace {
 
 /// A program may send its last commands and exit without reading the replies.
 constexpr Milliseconds lastCommandsLimit { 20 };
+/// A program may exit as soon as it has sent its response, which the trigger has yet to print.
+constexpr Milliseconds lastResponseLimit { 1000 };
+/// For the lines that match the pattern of the work, and again for all others.
+constexpr qsizetype recordedLineBytes = qsizetype(4) * 1024 * 1024;
+
+ProgramPlan withTriggerDelay(ProgramPlan plan, Milliseconds delay)
+{
+    plan.triggerDelay = delay;
+    return plan;
+}
 
 qsizetype estimatedStepBytes(const ProgramStep& step)
 {
@@ -29,6 +40,11 @@ qsizetype estimatedStepBytes(const ProgramStep& step)
 
 } // namespace
 
+bool isSelectedProgramKey(const ProgramConfig& config, const ProgramKey& key)
+{
+    return (config.matches.isEmpty() || globsMatch(config.matches, key.name)) && !globsMatch(config.ignores, key.name);
+}
+
 Task<> resetProgramServer(ProgramContext& context)
 {
     if (context.startsEmpty)
@@ -37,13 +53,16 @@ Task<> resetProgramServer(ProgramContext& context)
     co_await context.sandbox.remove(context.createdKeys);
 }
 
-ProgramRun::ProgramRun(ProgramContext& context)
+ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     : m_context(context)
     , m_proxy(context.sandbox.specs(), [&trial = context.trial] { trial.wake(); })
     , m_reader(context.sandbox.writeCommands())
+    , m_workPattern(context.config.work)
+    , m_pace(withTriggerDelay(std::move(plan), context.plan.triggerDelay), steadyNow())
     , m_watched(context.createdKeys.cbegin(), context.createdKeys.cend())
 {
     m_proxy.passOnlyOnRequest();
+    m_proxy.acceptAnyLogin();
 }
 
 Task<> ProgramRun::start()
@@ -52,47 +71,147 @@ Task<> ProgramRun::start()
     if (m_context.runs >= m_context.budget.runs)
         co_await trial.notTested(
             StressText::tr("The test reached its limit of %1 runs. Select fewer keys.").arg(m_context.budget.runs));
-    const Status listening = m_proxy.listen();
+    const Status listening = m_proxy.listen(m_context.config.redisPort);
     if (!listening)
         co_await trial.notTested(StressText::tr("The sandbox failed: %1").arg(listening.error().detail));
 
-    const quint16 port = m_proxy.doors().constFirst().endpoint().port;
-    m_process = std::make_unique<ProgramProcess>(m_context.config, port, [&trial] { trial.wake(); });
-    m_deadline = steadyNow() + m_context.budget.connection;
+    m_port = m_proxy.doors().constFirst().endpoint().port;
+    m_trace.startedAt = steadyNow();
+    m_process = launch(ProgramProcess::Role::Program);
     ++m_context.runs;
     m_context.onRunStarted();
+}
+
+std::unique_ptr<ProgramProcess> ProgramRun::launch(ProgramProcess::Role role)
+{
+    ProgramProcess::Observer observer;
+    observer.onExit = [this] { m_context.trial.wake(); };
+    observer.onLine = [this, role](const ProgramLine& line) {
+        if (role == ProgramProcess::Role::Program)
+            m_pace.noteProgramOutput(line.at);
+        recordLine(line);
+    };
+    return std::make_unique<ProgramProcess>(m_context.config, role, m_port, observer);
+}
+
+void ProgramRun::recordLine(ProgramLine line)
+{
+    constexpr qsizetype perLine = 96;
+    line.matchesWork = !m_context.config.work.isEmpty() && line.text.contains(m_workPattern);
+    if (line.matchesWork) {
+        m_pace.noteWork(line.at);
+        m_context.trial.wake();
+    }
+
+    qsizetype& bytes = line.matchesWork ? m_workLineBytes : m_otherLineBytes;
+    if (bytes > recordedLineBytes) {
+        m_trace.isOutputCut = true;
+        return;
+    }
+    bytes += perLine + 2 * line.text.size();
+    m_trace.lines.append(std::move(line));
+}
+
+void ProgramRun::readOutput()
+{
+    m_process->readOutput();
+    if (m_trigger)
+        m_trigger->readOutput();
+}
+
+void ProgramRun::copyOutputTo(ProgramReport& report) const
+{
+    if (m_process)
+        report.output = m_context.secrets.shownLines(m_process->lastLines());
+    if (m_trigger)
+        report.triggerOutput = m_context.secrets.shownLines(m_trigger->lastLines());
+}
+
+void ProgramRun::tendTrigger()
+{
+    readOutput();
+    if (m_pace.isTriggerRunning() && m_trigger->exitCode()) {
+        const TriggerEnd end = triggerEndOf(m_context.config.trigger, *m_trigger->exitCode(), m_trigger->lastLines());
+        m_trace.triggerEndedAt = steadyNow();
+        m_pace.noteTriggerEnd(end, steadyNow());
+    }
+
+    const bool isDue = m_pace.nextTrigger().value_or(SteadyTime::max()) <= steadyNow();
+    if (!isDue || m_process->exitCode())
+        return;
+    m_trigger.reset();
+    m_trace.triggeredAt = steadyNow();
+    m_trace.triggerEndedAt.reset();
+    m_pace.noteTriggerStart(steadyNow());
+    m_context.plan.triggerDelay = m_pace.nextTriggerDelay();
+    m_trigger = launch(ProgramProcess::Role::Trigger);
+}
+
+/// Also returns when the program exits, and at the deadline.
+Task<> ProgramRun::awaitCommand()
+{
+    Trial& trial = m_context.trial;
+    const auto hasCommand = [this] { return m_proxy.waiting().has_value(); };
+    const auto nextEvent
+        = [this] { return std::min(m_pace.deadline(), m_pace.nextTrigger().value_or(SteadyTime::max())); };
+    while (!hasCommand() && !m_process->exitCode()) {
+        tendTrigger();
+        if (steadyNow() >= m_pace.deadline())
+            co_return;
+
+        const SteadyTime until = nextEvent();
+        const auto hasNews = [&] {
+            return hasCommand() || m_process->exitCode() || nextEvent() < until
+                || (m_pace.isTriggerRunning() && m_trigger->exitCode());
+        };
+        co_await trial.waitUntil(hasNews, until);
+    }
+
+    const auto hasResponse = [&] { return hasCommand() || !m_trigger || m_trigger->exitCode(); };
+    co_await trial.waitFor(hasCommand, lastCommandsLimit);
+    co_await trial.waitFor(hasResponse, lastResponseLimit);
 }
 
 Task<bool> ProgramRun::next()
 {
     if (!m_process)
         co_await start();
+    co_await awaitCommand();
 
-    std::optional<StepProxy::Waiting> command;
-    const auto hasCommand = [this, &command] {
-        command = m_proxy.waiting();
-        return command.has_value();
-    };
-    const auto hasNews = [this, &hasCommand] { return hasCommand() || m_process->exitCode().has_value(); };
-    co_await m_context.trial.waitUntil(hasNews, m_deadline);
-    if (!command && m_process->exitCode())
-        co_await m_context.trial.waitFor(hasCommand, lastCommandsLimit);
-
+    const std::optional<StepProxy::Waiting> command = m_proxy.waiting();
     m_trace.isFull = command && m_recordedBytes > qsizetype(m_context.budget.recordedMiB) * 1024 * 1024;
-    if (!command || steadyNow() > m_deadline || m_trace.isFull) {
+    if (!command || steadyNow() > m_pace.deadline() || m_trace.isFull) {
         if (!command)
             m_trace.exitCode = m_process->exitCode();
+        m_trace.isAnswered = m_pace.isAnswered() && !m_trace.isFull;
+        if (m_pace.hasTriggerFailed())
+            m_trace.triggerFailure = m_trigger->exitCode();
         kill();
         co_return false;
     }
 
-    if (!m_trace.connectedAt) {
-        m_trace.connectedAt = steadyNow();
-        m_deadline = steadyNow() + m_context.runLimit;
-    }
-    m_connection = command->connection;
-    m_step = m_reader.read(m_connection, command->words);
+    // The command comes first, because it may forbid another try of the trigger.
+    announce(*command);
+    tendTrigger();
     co_return true;
+}
+
+void ProgramRun::announce(const StepProxy::Waiting& command)
+{
+    m_trace.connectedAt = m_trace.connectedAt.value_or(steadyNow());
+    m_connection = command.connection;
+    m_step = m_reader.read(m_connection, command.words);
+    m_pace.noteCommand(m_step, m_step.isConditional || needsSnapshots());
+    if (const qsizetype password = passwordPlace(command.words); password > 0)
+        m_context.secrets.add(QString::fromUtf8(command.words[password]));
+}
+
+// Whatever has been printed by now cannot depend on the reply.
+void ProgramRun::send(std::optional<StepProxy::Failure> failure)
+{
+    readOutput();
+    m_step.commands.back()->sentAt = steadyNow();
+    m_proxy.pass(m_connection, m_step.commands.back(), failure);
 }
 
 bool ProgramRun::needsSnapshots() const
@@ -102,12 +221,12 @@ bool ProgramRun::needsSnapshots() const
     const auto isWatched = [this](const QByteArray& name) {
         return m_watched.contains(ProgramKey { m_step.database, name });
     };
-    return m_step.isConditional || std::ranges::any_of(m_step.keys, isWatched);
+    return m_step.isConditional || m_step.followsRead || std::ranges::any_of(m_step.keys, isWatched);
 }
 
 Task<> ProgramRun::forward()
 {
-    m_proxy.pass(m_connection, m_step.commands.back(), std::nullopt);
+    send(std::nullopt);
     const auto isAnswered = [this] { return m_proxy.isAnswered(m_connection); };
     const SteadyTime deadline = steadyNow() + programlimits::connection;
     co_await m_context.trial.waitUntil(isAnswered, deadline);
@@ -120,7 +239,7 @@ Task<> ProgramRun::pass()
         co_await forward();
         m_step.after = co_await m_context.sandbox.read(m_step.database, m_step.keys);
     } else {
-        m_proxy.pass(m_connection, m_step.commands.back(), std::nullopt);
+        send(std::nullopt);
     }
     record();
 }
@@ -138,7 +257,7 @@ Task<bool> ProgramRun::passAndWatchClock()
     co_return earlier != later;
 }
 
-void ProgramRun::fail(StepProxy::Failure failure) { m_proxy.pass(m_connection, m_step.commands.back(), failure); }
+void ProgramRun::fail(StepProxy::Failure failure) { send(failure); }
 
 void ProgramRun::record()
 {
@@ -148,8 +267,14 @@ void ProgramRun::record()
 
     m_trace.steps.append(m_step);
     for (const QByteArray& name : std::as_const(m_step.keys)) {
-        if (const ProgramKey key { m_step.database, name }; m_step.acquires(key))
+        const ProgramKey key { m_step.database, name };
+        if (m_step.acquires(key)) {
             m_watched.insert(key);
+            if (isSelectedProgramKey(m_context.config, key))
+                m_pace.noteAcquisition(key, m_step.sentAt());
+        } else if (m_step.releases(key) || m_step.shortens(key)) {
+            m_pace.noteRelease(key, m_step.sentAt());
+        }
     }
 }
 
@@ -184,7 +309,10 @@ Task<bool> ProgramRun::killWhenHolding(ProgramKey key, bool needsTtl)
 void ProgramRun::kill()
 {
     m_trace.endedAt = steadyNow();
+    if (m_trigger)
+        m_trigger->kill();
     m_process->kill();
+    m_proxy.stopListening();
 }
 
 } // namespace lockscope

@@ -2,8 +2,12 @@
 #pragma once
 
 #include "lab/programs/programevidence.h"
+#include "lab/programs/programpace.h"
 #include "lab/programs/programprocess.h"
 #include "lab/programs/programsandbox.h"
+#include "lab/programs/programsecrets.h"
+
+#include <QRegularExpression>
 
 namespace lockscope {
 
@@ -24,12 +28,18 @@ struct ProgramContext {
     const ProgramBudget& budget;
     Trial& trial;
     ProgramSandbox& sandbox;
+    ProgramSecrets& secrets;
+    const ProgramTrace& first; ///< the undisturbed runs
+    const ProgramTrace& second;
     std::function<void()> onRunStarted {};
-    Milliseconds runLimit { 0 }; ///< from a run's first command
-    QList<ProgramKey> createdKeys {}; ///< by the conditional writes of the first run
+    ProgramPlan plan {}; ///< of an undisturbed run
+    QList<ProgramKey> createdKeys {}; ///< the possible locks of the first run
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
     int runs = 0;
 };
+
+/// Whether the key patterns of `config` allow a test of the key.
+[[nodiscard]] bool isSelectedProgramKey(const ProgramConfig& config, const ProgramKey& key);
 
 /// Frees every possible lock, so that the next run is not affected by an earlier experiment.
 Task<> resetProgramServer(ProgramContext& context);
@@ -38,7 +48,7 @@ Task<> resetProgramServer(ProgramContext& context);
 /// a key belongs to one step. One thread.
 class ProgramRun {
 public:
-    explicit ProgramRun(ProgramContext& context);
+    ProgramRun(ProgramContext& context, ProgramPlan plan);
 
     /// Waits for the next step; the first call starts the program. Returns false once the run has exited, or was killed
     /// at one of its limits. Ends the trial if the test has used all of its runs.
@@ -59,10 +69,18 @@ public:
     void kill();
 
     [[nodiscard]] const ProgramTrace& trace() const { return m_trace; }
-    [[nodiscard]] QStringList lastOutput() const { return m_process->lastOutput(); }
+    /// Sets the report's output of the program and of the trigger.
+    void copyOutputTo(ProgramReport& report) const;
 
 private:
     Task<> start();
+    Task<> awaitCommand();
+    void tendTrigger();
+    [[nodiscard]] std::unique_ptr<ProgramProcess> launch(ProgramProcess::Role role);
+    void readOutput();
+    void recordLine(ProgramLine line);
+    void announce(const StepProxy::Waiting& command);
+    void send(std::optional<StepProxy::Failure> failure);
     Task<> forward();
     [[nodiscard]] bool needsSnapshots() const;
     void record();
@@ -70,13 +88,18 @@ private:
     ProgramContext& m_context;
     StepProxy m_proxy;
     ProgramStepReader m_reader;
-    std::unique_ptr<ProgramProcess> m_process;
+    const QRegularExpression m_workPattern;
+    ProgramPace m_pace;
+    quint16 m_port = 0;
     QSet<ProgramKey> m_watched;
-    SteadyTime m_deadline;
     ProgramStep m_step;
     int m_connection = 0; ///< of the step
     ProgramTrace m_trace;
     qsizetype m_recordedBytes = 0;
+    qsizetype m_workLineBytes = 0;
+    qsizetype m_otherLineBytes = 0;
+    std::unique_ptr<ProgramProcess> m_process;
+    std::unique_ptr<ProgramProcess> m_trigger; ///< its latest try
 };
 
 } // namespace lockscope

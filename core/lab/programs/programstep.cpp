@@ -44,6 +44,7 @@ void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
     transaction.shape += part.shape;
     transaction.keys += part.keys;
     transaction.isConditional = transaction.isConditional || part.isConditional;
+    transaction.followsRead = transaction.followsRead || part.followsRead;
     transaction.mayCompare = transaction.mayCompare || part.mayCompare;
     transaction.hasWriteCommand = transaction.hasWriteCommand || part.hasWriteCommand;
 }
@@ -64,16 +65,25 @@ bool ProgramStep::isBlocking() const
         || name().endsWith("SUBSCRIBE");
 }
 
+bool ProgramStep::isRead() const
+{
+    return name() == "GET" || name() == "MGET" || name() == "EXISTS" || name() == "TTL" || name() == "PTTL";
+}
+
+bool ProgramStep::hasNilReply() const
+{
+    return reply().startsWith('_') || reply().startsWith("$-1") || reply().startsWith("*-1");
+}
+
 bool ProgramStep::hasWritten() const
 {
     const auto isSame = [](const SnapshotKey& a, const SnapshotKey& b) { return a == b && a.dump == b.dump; };
     if (!std::ranges::equal(before.keys, after.keys, isSame))
         return true;
 
-    const bool isNil = reply().startsWith('_') || reply().startsWith("$-1") || reply().startsWith("*-1");
     const bool countsChanges = name().contains("DEL") || name().contains("REM") || name().contains("EXPIRE")
         || name().endsWith("NX") || name() == "UNLINK";
-    return hasWriteCommand && hasSucceeded() && !isNil && !(countsChanges && reply().startsWith(":0"));
+    return hasWriteCommand && hasSucceeded() && !hasNilReply() && !(countsChanges && reply().startsWith(":0"));
 }
 
 const SnapshotKey* ProgramStep::stateBefore(const ProgramKey& key) const { return stateInSnapshot(before, key); }
@@ -84,10 +94,19 @@ bool ProgramStep::acquires(const ProgramKey& key) const
 {
     // Lists and streams have no parts, and large keys have no dump.
     const SnapshotKey* const state = stateAfter(key);
-    return isConditional && !stateBefore(key) && state && !state->parts.isEmpty() && !state->dump.isEmpty();
+    return (isConditional || followsRead) && !stateBefore(key) && state && !state->parts.isEmpty()
+        && !state->dump.isEmpty();
 }
 
 bool ProgramStep::releases(const ProgramKey& key) const { return !stateAfter(key) && changes(key); }
+
+bool ProgramStep::shortens(const ProgramKey& key) const
+{
+    constexpr qint64 roundingMs = 500;
+    const SnapshotKey* const later = stateAfter(key);
+    return later && later->ttlMs >= 0 && changes(key)
+        && later->expiresAtMs + roundingMs < stateBefore(key)->expiresAtMs;
+}
 
 bool ProgramStep::changes(const ProgramKey& key) const
 {
@@ -138,6 +157,21 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
     return step;
 }
 
+void ProgramStepReader::followReads(ProgramStep& step)
+{
+    const bool sets = step.name() == "SET" || step.name().endsWith("SETEX");
+    const bool isBlind = !step.isConditional && !step.mayCompare && !hasSetOption(step.commands.back()->words, "GET");
+    for (const QByteArray& name : std::as_const(step.keys)) {
+        const ProgramKey key { step.database, name };
+        if (step.isRead()) {
+            m_readKeys.insert(key);
+        } else if (sets && isBlind && m_readKeys.contains(key) && m_setsAfterRead < mostComparedKeys) {
+            step.followsRead = true;
+            ++m_setsAfterRead;
+        }
+    }
+}
+
 ProgramStep ProgramStepReader::read(int connection, const QByteArrayList& words)
 {
     ConnectionState& state = m_connections[connection];
@@ -145,6 +179,7 @@ ProgramStep ProgramStepReader::read(int connection, const QByteArrayList& words)
     if (const int selected = words.value(1).toInt(); name == "SELECT" && selected >= 0 && selected < sandboxDatabases)
         state.database = selected;
     ProgramStep step = describe(state.database, words.isEmpty() ? QByteArrayList { name } : words);
+    followReads(step);
 
     if (name == "MULTI" && !state.transaction) {
         state.transaction.emplace();

@@ -18,6 +18,9 @@ struct ProgramKey {
     friend size_t qHash(const ProgramKey& key, size_t seed = 0) { return qHashMulti(seed, key.database, key.name); }
 };
 
+/// Bounds the effort for a program that creates thousands of keys.
+inline constexpr qsizetype mostComparedKeys = 200;
+
 /// One command or one whole transaction of a program, and what it did.
 struct ProgramStep {
     /// Never empty; the last one has the step's reply. Long arguments are replaced by their digests.
@@ -28,9 +31,10 @@ struct ProgramStep {
     QByteArrayList blindlyWritten {}; ///< those of `keys` that the step writes whatever their values are
     bool isQueued = false; ///< part of a transaction, which becomes one step at its EXEC
     bool isConditional = false; ///< it can create a key only if that is absent
+    bool followsRead = false; ///< a plain SET of a key that the run has read before
     bool mayCompare = false; ///< its effect can depend on a key's value
     bool hasWriteCommand = false; ///< a script does not count
-    /// Of `keys`. Empty unless the step is conditional, or names a key that may be a lock.
+    /// Of `keys`. Empty unless the step is conditional, follows a read, or names a key that may be a lock.
     KeySnapshot before {};
     KeySnapshot after {};
 
@@ -40,7 +44,10 @@ struct ProgramStep {
     [[nodiscard]] QByteArrayList words() const; ///< of all commands
     [[nodiscard]] bool isBlocking() const;
     [[nodiscard]] bool hasSucceeded() const { return !reply().isEmpty() && !reply().startsWith('-'); }
+    [[nodiscard]] bool hasNilReply() const;
     [[nodiscard]] bool hasWritten() const;
+    /// Whether the step only asks for a key's value, existence or TTL.
+    [[nodiscard]] bool isRead() const;
 
     [[nodiscard]] bool names(const ProgramKey& key) const
     {
@@ -51,6 +58,8 @@ struct ProgramStep {
     [[nodiscard]] const SnapshotKey* stateAfter(const ProgramKey& key) const;
     [[nodiscard]] bool acquires(const ProgramKey& key) const;
     [[nodiscard]] bool releases(const ProgramKey& key) const;
+    /// Whether the step made the key expire clearly sooner.
+    [[nodiscard]] bool shortens(const ProgramKey& key) const;
     /// Whether the step changed the value or the TTL of the existing key, or deleted it. An expiry does not count.
     [[nodiscard]] bool changes(const ProgramKey& key) const;
     /// Unknown if the key was absent, or may have expired.
@@ -77,9 +86,12 @@ private:
     };
 
     [[nodiscard]] ProgramStep describe(int database, const QByteArrayList& words) const;
+    void followReads(ProgramStep& step);
 
     const QSet<QByteArray> m_writeCommands;
     QHash<int, ConnectionState> m_connections;
+    QSet<ProgramKey> m_readKeys;
+    qsizetype m_setsAfterRead = 0;
 };
 
 } // namespace lockscope

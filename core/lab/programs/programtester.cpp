@@ -2,10 +2,11 @@
 #include "lab/programs/programtester.h"
 
 #include "base/errortext.h"
-#include "base/text/globpattern.h"
+#include "base/text/bytetext.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyexamination.h"
+#include "lab/programs/programadvice.h"
 
 #include <algorithm>
 
@@ -15,19 +16,6 @@ namespace {
 
 /// Without a duration, a later run gets this much more than twice the time of the first.
 constexpr Milliseconds laterRunMargin { 5000 };
-
-/// When each key was first released.
-QHash<ProgramKey, SteadyTime> firstReleasesIn(const ProgramTrace& trace)
-{
-    QHash<ProgramKey, SteadyTime> releases;
-    for (const ProgramStep& step : trace.steps) {
-        for (const QByteArray& name : step.keys) {
-            if (const ProgramKey key { step.database, name }; step.releases(key) && !releases.contains(key))
-                releases.insert(key, step.sentAt());
-        }
-    }
-    return releases;
-}
 
 /// The keys of one group share their code, so they must not use up the limit of keys.
 QList<ProgramKey> oneKeyOfEachGroupFirst(const QList<ProgramKey>& keys)
@@ -65,6 +53,20 @@ void withdrawUnconfirmed(QList<LockCheck>& checks, const QByteArrayList& confirm
 
 } // namespace
 
+Status checkProgramPort(const ProgramConfig& config)
+{
+    StepProxy probe({ ConnectionSpec() }, [] {});
+    const Status listening = config.redisPort == 0 ? Status() : probe.listen(config.redisPort);
+    if (listening)
+        return {};
+
+    Error taken = makeError(ErrorKind::Connect,
+        StressText::tr("port %1 is not available for the private server: %2")
+            .arg(QString::number(config.redisPort), listening.error().detail));
+    taken.elsewhere = QStringLiteral("free port");
+    return fail(taken);
+}
+
 ProgramTester::ProgramTester(ProgramConfig config, Observer observer, const ProgramBudget& budget)
     : m_config(std::move(config))
     , m_observer(std::move(observer))
@@ -86,7 +88,15 @@ ProgramTester::ProgramTester(ProgramConfig config, Observer observer, const Prog
     });
 }
 
-void ProgramTester::stop() { finish(StressText::tr("The test was stopped.")); }
+// Few users wait for the limit of a first run in which nothing happens.
+void ProgramTester::stop()
+{
+    if (m_trial && m_runningFirst && m_runningFirst->trace().createdKeys().isEmpty()) {
+        m_runningFirst->copyOutputTo(m_report);
+        adviseTrigger(m_report, m_config, m_runningFirst->trace());
+    }
+    finish(StressText::tr("The test was stopped."));
+}
 
 void ProgramTester::finish(const QString& obstacle)
 {
@@ -101,7 +111,7 @@ void ProgramTester::finish(const QString& obstacle)
 Task<> ProgramTester::test(Trial& trial)
 {
     ProgramSandbox sandbox(trial, m_servers);
-    ProgramContext context { m_config, m_budget, trial, sandbox };
+    ProgramContext context { m_config, m_budget, trial, sandbox, m_secrets, m_first, m_second };
     context.onRunStarted = [this, &context] {
         m_report.runs = context.runs;
         m_observer(m_report, false);
@@ -111,7 +121,7 @@ Task<> ProgramTester::test(Trial& trial)
     co_await runSecond(context);
 
     // The first run may have left a note that its work is done.
-    if (sharedKeys().isEmpty()) {
+    if (sharedKeys().isEmpty() || !showsWork(sharedKeys(), m_second)) {
         context.startsEmpty = true;
         co_await runSecond(context);
     }
@@ -119,6 +129,8 @@ Task<> ProgramTester::test(Trial& trial)
     if (keys.isEmpty())
         co_await trial.notTested(
             StressText::tr("No two runs acquired the same key, so the runs never compete for a lock."));
+    if (!showsWork(keys, m_second))
+        co_await trial.notTested(explainMissingWork(keys, m_second));
 
     const QList<ProgramKey> examined = keys.mid(0, m_budget.keys);
     for (const ProgramKey& key : examined)
@@ -132,55 +144,190 @@ Task<> ProgramTester::test(Trial& trial)
                 .arg(keys.size()));
         m_report.checks += rest.results();
     }
+
+    noteUntestedGroups(keys.mid(examined.size()));
+    const QString obstacle = obstacleOfHolds(examined);
+    if (!obstacle.isEmpty())
+        co_await trial.notTested(obstacle);
+    advise();
 }
 
 Task<> ProgramTester::runFirst(ProgramContext& context)
 {
-    context.runLimit = m_config.duration.value_or(m_budget.firstRun);
-    ProgramRun run(context);
+    context.plan.hasTrigger = !m_config.trigger.isEmpty();
+    context.plan.hasWork = !m_config.work.isEmpty();
+    context.plan.duration = m_config.duration;
+    context.plan.connection = m_budget.connection;
+    context.plan.runLimit = m_config.duration.value_or(m_budget.firstRun);
+
+    ProgramRun run(context, context.plan);
+    m_runningFirst = &run;
     co_await run.finish();
+    m_runningFirst = nullptr;
     m_first = run.trace();
+    m_possibleLocks = possibleLocks();
     m_report.exitCode = m_first.exitCode;
+    run.copyOutputTo(m_report);
 
-    const QString obstacle = obstacleOfFirstRun();
-    if (!obstacle.isEmpty()) {
-        m_report.output = run.lastOutput();
+    const QString obstacle = explainFirstRun();
+    if (!obstacle.isEmpty())
         co_await context.trial.notTested(obstacle);
-    }
+    planLaterRuns(context);
+}
 
-    context.createdKeys = m_first.createdKeys();
+void ProgramTester::planLaterRuns(ProgramContext& context) const
+{
+    context.createdKeys = m_possibleLocks;
+
+    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
+    const SteadyTime acquiredAt = ProgramHold::of(m_first, selectedKeys().constLast()).acquisition.sentAt();
+    context.plan.releasedKeys = QSet<ProgramKey>(releases.keyBegin(), releases.keyEnd());
+    context.plan.startup = std::chrono::ceil<Milliseconds>(acquiredAt - m_first.startedAt);
+
     if (!m_config.duration) {
-        const SteadyTime end = m_first.exitCode ? m_first.endedAt : *lastFirstRelease();
-        context.runLimit = 2 * std::chrono::ceil<Milliseconds>(end - *m_first.connectedAt) + laterRunMargin;
+        const SteadyTime end = m_first.exitCode ? m_first.endedAt : lastFirstRelease().value_or(m_first.endedAt);
+        context.plan.runLimit = 2 * std::chrono::ceil<Milliseconds>(end - *m_first.connectedAt) + laterRunMargin;
     }
 }
 
-QString ProgramTester::obstacleOfFirstRun() const
+QString ProgramTester::explainFirstRun()
 {
-    const QString advice = StressText::tr("It may be using its real server, so it was not run again. Make it read "
-                                          "REDIS_URL, or REDIS_HOST and REDIS_PORT, or put {url} in its arguments.");
-    if (!m_first.connectedAt)
-        return StressText::tr("The program did not connect to the private server.") + u' ' + advice;
-    if (m_first.createdKeys().isEmpty())
-        return StressText::tr("The program acquired no lock on the private server.") + u' ' + advice;
+    if (m_first.triggerFailure && !m_first.exitCode)
+        return StressText::tr("The trigger failed with exit code %1, and the program tried no lock for it. Check the "
+                              "trigger's command and address.")
+            .arg(*m_first.triggerFailure);
+    if (m_possibleLocks.isEmpty())
+        return explainMissingLock();
     if (selectedKeys().isEmpty())
         return StressText::tr("The key patterns exclude every possible lock of the program.");
     if (!m_config.duration && m_first.isFull && !lastFirstRelease())
         return StressText::tr(
             "The program's commands reached the limit of %1 MiB before it released a lock. Give the program less work.")
             .arg(m_budget.recordedMiB);
-    if (!m_config.duration && !m_first.exitCode && !lastFirstRelease())
+    if (!showsWork(selectedKeys(), m_first))
+        return explainMissingWork(selectedKeys(), m_first);
+
+    const bool hasFinished = m_first.exitCode || (m_first.triggerEndedAt && !m_config.work.isEmpty());
+    if (!m_config.duration && !hasFinished && !lastFirstRelease())
         return StressText::tr(
             "The program had to be ended before it released a lock. If it is a daemon, set a duration for its runs.");
     return {};
 }
 
+QString ProgramTester::explainMissingLock()
+{
+    constexpr int keyCharacters = 80;
+    m_report.commands = lastCommandTexts(m_first, m_secrets);
+
+    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
+    const QList<ProgramKey> keys = m_first.readThenSetKeys();
+    const auto flag = std::ranges::find_if(
+        keys, [&releases](const ProgramKey& key) { return releases.contains(key) || hasLockName(key); });
+    if (flag == keys.end()) {
+        adviseTrigger(m_report, m_config, m_first);
+        return missingLockText(m_first);
+    }
+
+    addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
+    adviseWork(m_report, m_config);
+    return StressText::tr("The program reads %1 and then sets it. Only a line that matches --work can show whether "
+                          "this key is a lock or a cache.")
+        .arg(displayText(flag->name, keyCharacters));
+}
+
+QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const ProgramTrace& second)
+{
+    const QList<ProgramKey> likeliest = keys.mid(0, m_budget.keys);
+    if (const QString obstacle = obstacleOfHolds(likeliest); !obstacle.isEmpty())
+        return obstacle;
+
+    for (const ProgramKey& key : likeliest)
+        addHolderLines(m_report, holderLinesOf(m_first, second, key, {}), m_secrets);
+    if (m_config.trigger.isEmpty() && isIdleWorker(m_first))
+        adviseTrigger(m_report, m_config, m_first);
+    else
+        adviseWork(m_report, m_config);
+
+    return showsWork(keys, m_first) ? StressText::tr("The second run did not repeat the line that matched --work. Make "
+                                                     "sure that every run has the same work to do.")
+                                    : StressText::tr("No line matched --work after the program had acquired a lock.");
+}
+
+/// True without a pattern.
+bool ProgramTester::showsWork(const QList<ProgramKey>& keys, const ProgramTrace& second) const
+{
+    const auto precedesWork = [&](const ProgramKey& key) { return ProgramWork(m_first, second, key).isKnown(); };
+    return m_config.work.isEmpty() || std::ranges::any_of(keys.mid(0, mostComparedKeys), precedesWork);
+}
+
+QString ProgramTester::obstacleOfHolds(const QList<ProgramKey>& keys) const
+{
+    for (const ProgramKey& key : keys) {
+        const bool isLock = m_locks.isEmpty() || m_locks.contains(key);
+        for (const ProgramTrace* trace : { &m_first, &m_second }) {
+            if (trace->steps.isEmpty() || m_dataKeys.contains(key))
+                continue;
+            if (QString text = shortenedHoldText(*trace, key, isLock, m_budget.serverMiB, m_secrets); !text.isEmpty())
+                return text;
+        }
+    }
+    return {};
+}
+
+// A key that is released or named like a lock may be one, even if the lab could not judge it.
+void ProgramTester::noteUntestedGroups(const QList<ProgramKey>& unexamined)
+{
+    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
+    QList<ProgramKey> keys = m_possibleLocks;
+    keys.removeIf([&releases](const ProgramKey& key) { return !releases.contains(key) && !hasLockName(key); });
+
+    const QList<ProgramKey> flags = m_first.readThenSetKeys();
+    for (const ProgramKey& key : flags) {
+        if (hasLockName(key) || (releases.contains(key) && ProgramHold::of(m_first, key).hasMarkerValue()))
+            keys.append(key);
+    }
+    keys += unexamined;
+
+    QSet<QByteArray> known;
+    for (const ProgramKey& key : std::as_const(m_locks))
+        known.insert(groupPatternOf(key.name));
+    for (const ProgramKey& key : std::as_const(keys)) {
+        const QByteArray group = groupPatternOf(key.name);
+        if (isSelectedProgramKey(m_config, key) && !m_dataKeys.contains(key) && !known.contains(group)) {
+            known.insert(group);
+            m_report.untestedGroups.append(group);
+        }
+    }
+}
+
+void ProgramTester::advise()
+{
+    const auto matters = [this](const ProgramKey& key) { return m_locks.isEmpty() || m_locks.contains(key); };
+    if (m_config.trigger.isEmpty() && isIdleWorker(m_first))
+        adviseTrigger(m_report, m_config, m_first);
+    else if (std::any_of(m_keysNeedingWork.cbegin(), m_keysNeedingWork.cend(), matters))
+        adviseWork(m_report, m_config);
+}
+
 Task<> ProgramTester::runSecond(ProgramContext& context)
 {
     co_await resetProgramServer(context);
-    ProgramRun run(context);
+    ProgramRun run(context, context.plan);
     co_await run.finish();
     m_second = run.trace();
+}
+
+bool ProgramTester::isInsideAtomicLock(const ProgramKey& key) const
+{
+    const auto isInside = [&](const ProgramTrace& trace) {
+        const ProgramHold hold = ProgramHold::of(trace, key);
+        const auto protects = [&](const ProgramKey& other) {
+            const bool mayBeLock = m_locks.contains(other) || !isSelectedProgramKey(m_config, other);
+            return mayBeLock && ProgramHold::of(trace, other).overlaps(hold);
+        };
+        return !releasedHoldsBeside(trace, key).isEmpty() || std::ranges::any_of(trace.createdKeys(), protects);
+    };
+    return isInside(m_first) && isInside(m_second);
 }
 
 // A program's behavior may vary by itself, so a failure counts only if new runs repeat it.
@@ -190,6 +337,12 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     ProgramHold twin = ProgramHold::of(m_first, key);
     if (twin.isReleased() && !hold.isReleased())
         std::swap(hold, twin);
+
+    const bool isReadThenSet = !hold.acquisition.isConditional;
+    if (isReadThenSet && (isInsideAtomicLock(key) || !ProgramWork(m_first, m_second, key).isKnown())) {
+        m_dataKeys.insert(key);
+        co_return;
+    }
 
     QByteArrayList suspects;
     KeyExamination examination(context, hold, twin);
@@ -204,36 +357,66 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     }
 
     m_report.checks += checks;
-    if (const std::optional<ProgramLock> lock = examination.lock())
+    if (const std::optional<ProgramLock> lock = examination.lock()) {
         m_report.locks.append(*lock);
+        m_locks.append(key);
+    }
+    if (examination.isData())
+        m_dataKeys.insert(key);
+    if (examination.needsWork())
+        m_keysNeedingWork.insert(key);
+
+    // The lines of a key that proves to be the first lock replace those of caches.
+    if (m_locks.size() == 1 && m_locks.contains(key))
+        m_report.holderLines.clear();
+    if (m_locks.isEmpty() || m_locks.contains(key))
+        addHolderLines(m_report, holderLinesOf(m_first, m_second, key, examination.linesOfRefusedRun()), m_secrets);
+
+    const QString obstacle = examination.obstacle();
+    if (!obstacle.isEmpty())
+        co_await context.trial.notTested(obstacle);
+}
+
+QList<ProgramKey> ProgramTester::possibleLocks() const
+{
+    QList<ProgramKey> flags = m_config.work.isEmpty() ? QList<ProgramKey>() : m_first.readThenSetKeys();
+    flags.removeIf([this](const ProgramKey& key) {
+        const ProgramHold hold = ProgramHold::of(m_first, key);
+        const bool mayBeLock = hold.isReleased() || (hold.ttl() && (hold.hasMarkerValue() || hasLockName(key)));
+        return !mayBeLock || !ProgramWork(m_first, m_first, key).isKnown();
+    });
+    return m_first.createdKeys() + flags;
 }
 
 QList<ProgramKey> ProgramTester::selectedKeys() const
 {
-    QList<ProgramKey> keys = m_first.createdKeys();
-    keys.removeIf([this](const ProgramKey& key) {
-        const bool isMatched = m_config.matches.isEmpty() || globsMatch(m_config.matches, key.name);
-        return !isMatched || globsMatch(m_config.ignores, key.name);
-    });
+    QList<ProgramKey> keys = m_possibleLocks;
+    keys.removeIf([this](const ProgramKey& key) { return !isSelectedProgramKey(m_config, key); });
     return keys;
 }
 
 QList<ProgramKey> ProgramTester::sharedKeys() const
 {
-    const QList<ProgramKey> created = m_second.createdKeys();
+    const QList<ProgramKey> flags = m_second.readThenSetKeys();
+    const QList<ProgramKey> created = m_second.createdKeys() + flags;
     const QSet<ProgramKey> repeated(created.begin(), created.end());
-    const QHash<ProgramKey, SteadyTime> releases = firstReleasesIn(m_first);
+    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
 
     QList<ProgramKey> keys = selectedKeys();
     keys.removeIf([&repeated](const ProgramKey& key) { return !repeated.contains(key); });
     std::stable_partition(
         keys.begin(), keys.end(), [&releases](const ProgramKey& key) { return releases.contains(key); });
-    return oneKeyOfEachGroupFirst(keys);
+    keys = oneKeyOfEachGroupFirst(keys);
+
+    // A key that is read and then set can be judged only after the atomic locks that may enclose it.
+    std::stable_partition(keys.begin(), keys.begin() + std::min<qsizetype>(keys.size(), m_budget.keys),
+        [&flags](const ProgramKey& key) { return !flags.contains(key); });
+    return keys;
 }
 
 std::optional<SteadyTime> ProgramTester::lastFirstRelease() const
 {
-    const QHash<ProgramKey, SteadyTime> releases = firstReleasesIn(m_first);
+    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
     const QList<ProgramKey> keys = selectedKeys();
 
     std::optional<SteadyTime> last;

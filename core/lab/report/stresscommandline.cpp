@@ -4,6 +4,7 @@
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
 #include "lab/model/stressprogram.h"
+#include "lab/programs/programsecrets.h"
 
 #include <QLocale>
 
@@ -98,7 +99,14 @@ QString stressCommandLine(const StressConfig& config, CommandTarget target)
 
 QString programCommandLine(const ProgramConfig& config)
 {
+    const ProgramSecrets secrets(config);
     SuggestedCommand command("stress");
+    if (!config.trigger.isEmpty())
+        command.option("trigger", withMaskedUrls(secrets.masked(config.trigger).toUtf8()));
+    if (!config.work.isEmpty())
+        command.option("work", config.work.toUtf8());
+    if (config.redisPort != 0)
+        command.option("redis-port", stressOptionValue(config.redisPort));
     if (config.duration)
         command.option("duration", stressOptionValue(*config.duration));
     for (const QByteArray& pattern : config.matches)
@@ -106,10 +114,17 @@ QString programCommandLine(const ProgramConfig& config)
     for (const QByteArray& pattern : config.ignores)
         command.option("ignore", pattern);
 
-    QString line = command.text({}) + QStringLiteral(" --program --");
-    for (const QString& word : config.command)
-        line += u' ' + shellWord(withMaskedUrls(word.toUtf8()));
+    const QString line = command.text({}) + QStringLiteral(" --program -- ") + testedCommandLine(config);
     return config.folder.isEmpty() ? line : QStringLiteral("cd %1 && %2").arg(shellWord(config.folder.toUtf8()), line);
+}
+
+QString testedCommandLine(const ProgramConfig& config)
+{
+    const ProgramSecrets secrets(config);
+    QStringList words;
+    for (const QString& word : config.command)
+        words += shellWord(withMaskedUrls(secrets.masked(word).toUtf8()));
+    return words.join(u' ');
 }
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "base/text/jsonwriter.h"
 #include "base/version.h"
 #include "lab/like/stressliketext.h"
+#include "lab/report/stresscommandline.h"
 #include "lab/report/stressprogramtext.h"
 
 #include <QSysInfo>
@@ -350,6 +351,8 @@ void writeCheckStep(JsonWriter& writer, const CheckStep& step)
     writer.field("text", step.text);
     writer.fieldOrNull("command", step.command);
     writer.field("wrong", step.isWrong);
+    if (step.isPrinted)
+        writer.field("printed", true);
     writer.endObject();
 }
 
@@ -438,7 +441,24 @@ QByteArray programReportToJson(const ProgramReport& report)
     writer.field("runs", report.runs);
     writer.field("elapsed_ms", report.elapsedMs);
     writer.field("program_exit_code", report.exitCode);
-    writer.fieldOrNull("program_output", report.output.join(u'\n'));
+    const bool showsOutput = !report.obstacle.isEmpty();
+    writer.fieldOrNull("program_output", showsOutput ? report.output.join(u'\n') : QString());
+    writer.fieldOrNull("trigger_output", showsOutput ? report.triggerOutput.join(u'\n') : QString());
+    writer.fieldOrNull("last_commands", report.commands.join(u'\n'));
+    writer.fieldOrNull("advice", programAdviceText(report));
+    writer.fieldOrNull("next_command", report.nextRun ? programCommandLine(*report.nextRun) : QString());
+
+    writer.beginArray("holder_lines");
+    if (report.advice == ProgramAdvice::Work) {
+        for (const ProgramHolderLine& line : report.holderLines)
+            writer.string(line.text);
+    }
+    writer.endArray();
+
+    writer.beginArray("untested_groups");
+    for (const QByteArray& group : report.untestedGroups)
+        writer.string(displayText(group));
+    writer.endArray();
 
     writer.beginArray("locks");
     for (const ProgramLock& lock : report.locks) {

@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "lab/model/stresstext.h"
+#include "lab/report/stresscommandline.h"
 
 #include <algorithm>
 
@@ -12,6 +13,7 @@ namespace lockscope {
 namespace {
 
 constexpr int longestProgramKey = 80;
+constexpr qsizetype programKeysNamed = 4;
 
 QString programTimeText(Milliseconds time)
 {
@@ -27,15 +29,82 @@ QString programLockLine(const ProgramLock& lock)
         .arg(displayText(lock.key, longestProgramKey), QString::number(lock.database), ttl, held, lock.reason);
 }
 
+QString programKeysText(const QByteArrayList& keys)
+{
+    QStringList names;
+    for (const QByteArray& key : keys)
+        names += displayText(key, longestProgramKey);
+    names.removeDuplicates();
+
+    const QString shown = names.mid(0, programKeysNamed).join(QStringLiteral(", "));
+    return names.size() <= programKeysNamed
+        ? shown
+        : StressText::tr("%1 and %2 more").arg(shown, QString::number(names.size() - programKeysNamed));
+}
+
+/// The checks of proven locks that were not decided. A remark on exclusion says that the work could not be seen.
+QStringList undecidedProgramChecks(const ProgramReport& report, const QByteArrayList& locks)
+{
+    QStringList names;
+    for (const LockCheck& check : report.checks) {
+        const bool isUndecided = check.result == CheckResult::NotTested
+            || (check.result == CheckResult::Remark && check.name == "exclusion");
+        if (isUndecided && locks.contains(check.key))
+            names += QString::fromLatin1(check.name);
+    }
+    names.removeDuplicates();
+    return names;
+}
+
+QString programPassText(const ProgramReport& report)
+{
+    QByteArrayList locks;
+    for (const ProgramLock& lock : report.locks)
+        locks += lock.key;
+    QStringList untested = undecidedProgramChecks(report, locks);
+    if (!report.untestedGroups.isEmpty())
+        untested += programKeysText(report.untestedGroups);
+    if (untested.isEmpty())
+        return StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
+
+    QString text = StressText::tr("No check failed for %1. Not tested: %2.")
+                       .arg(programKeysText(locks), untested.join(QStringLiteral(", ")));
+    const auto unreleased = std::ranges::find(report.locks, true, &ProgramLock::isReleaseUnseen);
+    if (unreleased != report.locks.end())
+        text += u' '
+            + StressText::tr("The release of %1 was not tested, because the program was ended first.")
+                  .arg(displayText(unreleased->key, longestProgramKey));
+    return text;
+}
+
+QStringList programQuotation(const QString& title, const QStringList& quoted)
+{
+    QStringList lines;
+    for (const QString& line : quoted)
+        lines += QStringLiteral("  ") + line;
+    if (!lines.isEmpty())
+        lines.prepend(title);
+    return lines;
+}
+
 } // namespace
 
-QString programWarningText()
+QString programWarningText(const ProgramConfig& config)
 {
-    return StressText::tr("Only the Redis server is private. The program's databases, queues and mail stay real. "
-                          "Lockscope runs the program up to %1 times within %2 minutes, lets its runs compete for "
-                          "their locks, and kills some of them midway.")
-        .arg(programlimits::runs)
-        .arg(programlimits::test.count());
+    const QString text
+        = StressText::tr("Only the Redis server is private. The program's databases, queues and mail stay real. "
+                         "Lockscope runs the program up to %1 times within %2 minutes, lets its runs compete for "
+                         "their locks, and kills some of them midway.")
+              .arg(programlimits::runs)
+              .arg(programlimits::test.count());
+    if (config.trigger.isEmpty())
+        return text;
+
+    return text + u' '
+        + StressText::tr("Each run also starts the trigger. A trigger that fails is tried up to %1 times, with growing "
+                         "pauses, but never again once the run has tried a lock for it or printed the work. Stop all "
+                         "other instances of the program first, because the trigger could reach them.")
+              .arg(programlimits::triggers);
 }
 
 QString programProgressText(const ProgramReport& report)
@@ -53,16 +122,21 @@ QString programHeadline(const ProgramReport& report)
         return report.obstacle;
     if (report.result() != CheckResult::Passed)
         return StressText::tr("None of the program's keys could be judged as a lock.");
-
-    const auto unreleased = std::ranges::find(report.locks, true, &ProgramLock::isReleaseUnseen);
-    if (unreleased != report.locks.end())
-        return StressText::tr(
-            "No check failed, but the release of %1 was not tested, because the program was ended first.")
-            .arg(displayText(unreleased->key, longestProgramKey));
-    return StressText::tr("The checks found no mistake in the program's locks.");
+    return programPassText(report);
 }
 
-QStringList programDetailLines(const ProgramReport& report)
+QString programAdviceText(const ProgramReport& report)
+{
+    if (report.advice == ProgramAdvice::None)
+        return {};
+    if (report.advice == ProgramAdvice::Trigger)
+        return StressText::tr("If the program takes a lock for each request or job, send one with --trigger.");
+    return report.holderLines.isEmpty()
+        ? StressText::tr("To test exclusion, make the program print a line during its work, and match it with --work.")
+        : StressText::tr("To test exclusion, use --work to match a line that appears only if the work was done.");
+}
+
+QStringList programFactLines(const ProgramReport& report)
 {
     QStringList lines;
     if (report.result() == CheckResult::Failed && !report.obstacle.isEmpty())
@@ -72,12 +146,31 @@ QStringList programDetailLines(const ProgramReport& report)
 
     if (report.exitCode && (report.locks.isEmpty() || *report.exitCode != 0))
         lines += StressText::tr("The first run exited with code %1.").arg(*report.exitCode);
-    if (!report.output.isEmpty())
-        lines += StressText::tr("Last output of the program:");
-    for (const QString& line : report.output)
-        lines += QStringLiteral("  ") + line;
+    lines += programQuotation(StressText::tr("Last commands and their replies:"), report.commands);
     return lines
         << StressText::tr("Runs: %1 in %2.").arg(report.runs).arg(durationText(Milliseconds(report.elapsedMs)));
+}
+
+QStringList programDetailLines(const ProgramReport& report)
+{
+    QStringList lines = programFactLines(report);
+    if (!report.obstacle.isEmpty()) {
+        lines += programQuotation(StressText::tr("Last output of the program:"), report.output);
+        lines += programQuotation(StressText::tr("Last output of the trigger:"), report.triggerOutput);
+    }
+    if (report.advice == ProgramAdvice::None)
+        return lines;
+
+    lines += programAdviceText(report);
+    if (report.advice == ProgramAdvice::Work) {
+        QStringList printed;
+        for (const ProgramHolderLine& line : report.holderLines)
+            printed += line.text;
+        lines += programQuotation(StressText::tr("Lines that holders printed:"), printed);
+    }
+    if (report.nextRun)
+        lines += programQuotation(StressText::tr("Example of the next run:"), { programCommandLine(*report.nextRun) });
+    return lines;
 }
 
 } // namespace lockscope

@@ -8,11 +8,15 @@ namespace lockscope {
 // The sentences about a program's test that every front end shares. All are translated plain text.
 
 /// What the test will do, and its limits. Shown before the first run.
-[[nodiscard]] QString programWarningText();
+[[nodiscard]] QString programWarningText(const ProgramConfig& config);
 [[nodiscard]] QString programProgressText(const ProgramReport& report);
 /// The result, in one line.
 [[nodiscard]] QString programHeadline(const ProgramReport& report);
-/// The locks that were found, or else how the first run ended, and then the number of runs.
+/// Why and how to run the test again; empty for ProgramAdvice::None.
+[[nodiscard]] QString programAdviceText(const ProgramReport& report);
+/// What was found, without the program's output and the advice.
+[[nodiscard]] QStringList programFactLines(const ProgramReport& report);
+/// The facts, the output of a program that could not be judged, and the advice with its command.
 [[nodiscard]] QStringList programDetailLines(const ProgramReport& report);
 
 } // namespace lockscope

@@ -48,6 +48,8 @@ void CliHelpTest::initTestCase()
     m_cli->setEnvironment(QStringLiteral("XDG_CONFIG_HOME"), m_cli->path(QStringLiteral("config")));
     write(QStringLiteral("backup.sh"), "#!/bin/sh\n");
     write(QStringLiteral("start-workers.sh"), "#!/bin/sh\n");
+    write(QStringLiteral("export.sh"),
+        "#!/bin/sh\nredis-cli -u $REDIS_URL SET export $$ NX EX 60 | grep -qx OK && echo exported\n");
     write(QStringLiteral("families.conf"), "[family billing]\nkey = billing:<order>:lock\n");
     m_billing = std::make_unique<CliFixture>(cliPath());
     QVERIFY(QDir().mkpath(m_cli->path(QStringLiteral("config/lockscope"))));

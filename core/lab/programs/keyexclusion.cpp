@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of KeyExamination that decides whether a key is a lock, and whether that lock excludes other runs.
+#include "lab/programs/keyexamination.h"
+
+#include "lab/model/stresstext.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// As if the holder kept renewing its lock, so that a waiter shows what it does when it gives up.
+SnapshotKey withLastingTtl(SnapshotKey key)
+{
+    constexpr Milliseconds lastingTtl = std::chrono::minutes(10);
+    if (key.ttlMs >= 0)
+        key.ttlMs = std::max<qint64>(key.ttlMs, lastingTtl.count());
+    return key;
+}
+
+} // namespace
+
+Task<ProgramTrace> KeyExamination::runAgainst(Placements placements)
+{
+    co_await resetProgramServer(m_context);
+    ProgramRun rival(m_context, m_plan);
+    bool isPlaced = false;
+    for (;;) {
+        const bool hasStep = co_await rival.next();
+        if (!hasStep)
+            break;
+
+        const QList<SnapshotKey> due = placements.take(rival.step().shape);
+        for (const SnapshotKey& held : due) {
+            isPlaced = isPlaced || held.name == m_key.name;
+            co_await m_context.sandbox.restore(held);
+            co_await m_context.trial.sleep(lateWriteDelay);
+        }
+
+        co_await rival.pass();
+        if (isPlaced && rival.step().acquires(m_key)) {
+            rival.kill();
+            break;
+        }
+    }
+    co_return rival.trace();
+}
+
+// The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
+// read beforehand would make it skip work like a lock.
+Task<> KeyExamination::provokeRefusal()
+{
+    co_await resetProgramServer(m_context);
+    ProgramRun holder(m_context, m_plan);
+    const bool hasTtl = m_hold.ttl().has_value();
+    const bool isHeld = co_await holder.killWhenHolding(m_key, hasTtl);
+    if (!isHeld)
+        co_return;
+
+    m_held = *holder.step().stateAfter(m_key);
+    if (m_work.isKnown())
+        m_held = withLastingTtl(m_held);
+    Placements placements;
+    placements[m_hold.attemptShape()].append(m_held);
+    m_rival = co_await runAgainst(placements);
+    m_refusal = ProgramRefusal::of(m_rival, m_hold, m_twin);
+}
+
+Task<> KeyExamination::checkExclusion()
+{
+    co_await provokeRefusal();
+    const bool isAtomic = m_hold.acquisition.isConditional;
+    m_isLock = isAtomic && m_refusal && m_refusal->provesLock();
+    if (!m_refusal || m_refusal->isData || !m_work.isKnown()) {
+        judgeExclusionByWrites();
+        co_return;
+    }
+
+    const WorkSighting sighting = m_work.afterRefusal(m_rival, m_refusal->attempt);
+    const bool isAbsent = sighting.kind == WorkSighting::Kind::Absent;
+    m_stopsWork = isAbsent && !m_refusal->hasTakenOver;
+    if (!isAtomic) {
+        co_await checkRace();
+    } else if (m_stopsWork) {
+        co_await confirmStoppedWork();
+    } else if (!isAbsent && mayIgnoreRefusal()) {
+        co_await checkIgnoredRefusal();
+    } else {
+        judgeExclusionByWrites();
+    }
+}
+
+// If the work has merely run out, any key would seem to stop it, and a cache would then be judged as a lock.
+Task<> KeyExamination::confirmStoppedWork()
+{
+    if (!m_isLock) {
+        m_stopsWork = co_await stillWorks();
+        m_isLock = m_stopsWork;
+    }
+    if (m_stopsWork)
+        m_checks.pass(ProgramCheck::Exclusion);
+    else
+        m_checks.skip(ProgramCheck::Exclusion, exhaustedWorkText());
+}
+
+Task<bool> KeyExamination::stillWorks()
+{
+    co_await resetProgramServer(m_context);
+    ProgramRun control(m_context, m_plan);
+    co_await control.finish();
+    m_hasRunOutOfWork = !m_work.appearsIn(control.trace());
+    co_return !m_hasRunOutOfWork;
+}
+
+QString KeyExamination::exhaustedWorkText()
+{
+    return StressText::tr("An undisturbed run no longer prints the work, so its absence proves nothing. Make sure that "
+                          "every run has work to do.");
+}
+
+// A cache or a scratch value is also created with NX and deleted, and rightly stops nothing.
+bool KeyExamination::mayIgnoreRefusal() const
+{
+    if (!m_hold.isReleased() || (m_work.followsRelease() && m_refusal->hasSkippedWork()))
+        return false;
+    if (m_isLock)
+        return true;
+
+    const QList<ProgramHold> others = releasedHoldsBeside(m_context.first, m_key);
+    return !m_hold.isReadAsData() && std::ranges::none_of(others, &ProgramHold::hasCheckedRelease);
+}
+
+// Another lock may protect the work, so the run has to find every possible lock taken.
+Task<> KeyExamination::checkIgnoredRefusal()
+{
+    constexpr ProgramCheck check = ProgramCheck::Exclusion;
+    ProgramTrace trace = m_rival;
+    if (m_context.createdKeys.size() > 1) {
+        Placements placements;
+        placements[m_hold.attemptShape()].append(m_held);
+        const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys);
+        for (const ProgramKey& key : keys) {
+            const ProgramHold other = ProgramHold::of(m_context.first, key);
+            if (key != m_key)
+                placements[other.attemptShape()].append(withLastingTtl(other.token()));
+        }
+        trace = co_await runAgainst(placements);
+    }
+
+    const std::optional<ProgramRefusal> refusal = ProgramRefusal::of(trace, m_hold, m_twin);
+    const WorkSighting sighting = refusal ? m_work.afterRefusal(trace, refusal->attempt) : WorkSighting();
+    if (sighting.kind == WorkSighting::Kind::Done) {
+        m_isLock = true;
+        m_checks.noteAcquisition(programA, m_hold.acquisition);
+        m_checks.noteRefusal(programB, refusal->attempt);
+        notePrintedWork(programB, sighting);
+        m_checks.convict(check, Mistake::IgnoresRefusal);
+    } else if (m_refusal->hasSkippedWork()) {
+        m_checks.pass(check);
+    } else {
+        skipUnprovenWork(check, sighting);
+    }
+}
+
+// A rival's value stops the work if it precedes the read. Here it arrives between the read and the write.
+Task<> KeyExamination::checkRace()
+{
+    constexpr ProgramCheck check = ProgramCheck::Exclusion;
+    if (!m_stopsWork) {
+        m_checks.skip(
+            check, StressText::tr("The program reads this key and then sets it, but the key may be a cache."));
+        co_return;
+    }
+
+    Placements placements;
+    placements[m_hold.acquisition.shape].append(m_held);
+    const ProgramTrace trace = co_await runAgainst(placements);
+    const auto read = std::ranges::find(trace.steps, m_hold.attemptShape(), &ProgramStep::shape);
+    const auto write = std::ranges::find(trace.steps, m_hold.acquisition.shape, &ProgramStep::shape);
+    const bool overwrites
+        = read < write && write != trace.steps.end() && write->stateBefore(m_key) && write->hasWritten();
+    const WorkSighting sighting = overwrites ? m_work.after(trace, write->sentAt()) : WorkSighting();
+    if (sighting.kind != WorkSighting::Kind::Done) {
+        skipUnprovenWork(check, sighting);
+        co_return;
+    }
+
+    m_isLock = true;
+    m_checks.noteCommands(programA, StressText::tr("%1 finds the lock free."), ProgramSteps(1, *read));
+    m_checks.noteAcquisition(programB, m_hold.acquisition);
+    m_checks.noteCommands(programA, StressText::tr("%1 overwrites the lock."), ProgramSteps(1, *write));
+    notePrintedWork(programA, sighting);
+    m_checks.convict(check, Mistake::AcquisitionNotAtomic);
+}
+
+void KeyExamination::notePrintedWork(int client, const WorkSighting& sighting)
+{
+    m_checks.notePrintedWork(client, m_context.secrets.shown(sighting.line));
+}
+
+void KeyExamination::skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
+{
+    if (sighting.kind != WorkSighting::Kind::Unclear)
+        return m_checks.skip(check,
+            StressText::tr("The printed work may depend on another lock, or the run may count as the same holder."));
+
+    m_needsWork = m_needsWork || check == ProgramCheck::Exclusion;
+    m_checks.skip(check,
+        StressText::tr("A run without the lock prints \"%1\", but its output differs from a holder's, so it may not "
+                       "have done the work.")
+            .arg(m_context.secrets.shown(sighting.line)));
+}
+
+// Retries prove nothing, because the program may give up and work anyway.
+void KeyExamination::judgeExclusionByWrites()
+{
+    constexpr ProgramCheck check = ProgramCheck::Exclusion;
+    if (!m_refusal)
+        return m_checks.skip(
+            check, StressText::tr("A second run was not refused, so this key is not known to be a lock."));
+    if (m_refusal->isData)
+        return m_checks.skip(
+            check, StressText::tr("The program uses this key as data or for a queued job, so it is not a lock."));
+    if (m_refusal->hasSkippedWork())
+        return m_checks.pass(check);
+
+    m_needsWork = m_context.config.work.isEmpty();
+    const bool isReleasedLikeLock = m_isLock || (m_hold.isReleased() && m_hold.steps.last().mayCompare);
+    if (isReleasedLikeLock && m_refusal->repeatsWrites)
+        m_checks.remark(check,
+            StressText::tr("A refused run makes the same writes as the holder. The program ignores the refusal, or the "
+                           "lock protects something outside Redis."),
+            StressText::tr("Make sure that the program checks the result of the acquisition."));
+    else if (m_isLock)
+        m_checks.skip(check, StressText::tr("The protected work leaves no recognizable trace in Redis."));
+    else if (!m_hold.isReleased() && !m_hold.hasExited)
+        m_checks.skip(check,
+            StressText::tr("The run was ended before it released this key. If the key is a lock, raise --duration."));
+    else
+        m_checks.skip(check,
+            StressText::tr("A refusal changes nothing that the program does in Redis, so this key may be a cache."));
+}
+
+} // namespace lockscope

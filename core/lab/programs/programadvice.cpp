@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programadvice.h"
+
+#include "base/text/bytetext.h"
+#include "lab/model/stresstext.h"
+
+#include <QCryptographicHash>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+constexpr qsizetype lastCommandsShown = 5;
+constexpr qsizetype lastCommandWords = 12;
+constexpr qsizetype holderLinesShown = 10;
+constexpr int advisedKeyCharacters = 80;
+
+bool isVainAttempt(const ProgramStep& step)
+{
+    return step.isConditional && !step.keys.isEmpty() && step.after.keys.isEmpty() && step.before.keys.isEmpty();
+}
+
+/// The source of a script that the run has loaded, or else `word` itself.
+QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word)
+{
+    for (const ProgramStep& step : trace.steps) {
+        if (step.name() != "SCRIPT" && step.name() != "EVAL")
+            continue;
+        const QByteArray source = step.commands.back()->words.value(step.name() == "EVAL" ? 1 : 2);
+        if (QCryptographicHash::hash(source, QCryptographicHash::Sha1).toHex() == word)
+            return source;
+    }
+    return word;
+}
+
+QString stepReplyText(const ProgramStep& step)
+{
+    const QByteArray& reply = step.reply();
+    if (reply.isEmpty())
+        return StressText::tr("no reply");
+    if (step.hasNilReply())
+        return QStringLiteral("nil");
+    const bool isPlain = QByteArrayView("+-:#").contains(reply.front());
+    return isPlain ? QString::fromUtf8(reply.mid(1, reply.indexOf('\r') - 1)) : QStringLiteral("<value>");
+}
+
+QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, const ProgramSecrets& secrets)
+{
+    static const QRegularExpression harmless(
+        QStringLiteral(R"(^(?:-?[\d.]{1,7}|[NXEP]X|[EP]XAT|GET|KEEPTTL|IF[A-Z]{2,3})$)"),
+        QRegularExpression::CaseInsensitiveOption);
+
+    QStringList commands;
+    for (const auto& command : step.commands) {
+        const QByteArrayList words = command->words.mid(0, isHousekeeping(command->words) ? 1 : lastCommandWords);
+        QStringList parts;
+        for (qsizetype i = 0; i < words.size(); ++i) {
+            const QString word = QString::fromUtf8(words[i]);
+            if (i == 1 && isScriptCall(words.first()))
+                parts += u'"' + secrets.shown(QString::fromUtf8(scriptSourceIn(trace, words[i]).simplified())) + u'"';
+            else if (i == 0 || step.keys.contains(words[i]) || word.contains(harmless))
+                parts += displayText(secrets.masked(word).toUtf8(), advisedKeyCharacters);
+            else
+                parts += QStringLiteral("<value>");
+        }
+        commands += parts.join(u' ');
+        if (commands.size() == lastCommandWords)
+            break;
+    }
+    return commands.join(QStringLiteral("; ")) + QStringLiteral(" → ") + secrets.shown(stepReplyText(step));
+}
+
+} // namespace
+
+QString missingLockText(const ProgramTrace& trace)
+{
+    if (!trace.connectedAt)
+        return StressText::tr("The program did not connect to the private server.") + u' '
+            + StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
+                             "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port.");
+
+    const auto attempt = std::ranges::find_if(trace.steps, isVainAttempt);
+    if (attempt != trace.steps.end())
+        return StressText::tr(
+            "The program never acquires %1, even on an empty server. Check its command and the reply.")
+            .arg(displayText(attempt->keys.first(), advisedKeyCharacters));
+    return StressText::tr(
+        "The private server received commands, but the program acquired no lock there, so it was not run again.");
+}
+
+QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets)
+{
+    QList<const ProgramStep*> chosen;
+    QSet<QByteArray> shapes;
+    const auto choose = [&](const auto& isWanted) {
+        for (auto step = trace.steps.crbegin(); step != trace.steps.crend(); ++step) {
+            if (chosen.size() < lastCommandsShown && isWanted(*step) && !shapes.contains(step->shape)) {
+                shapes.insert(step->shape);
+                chosen.append(&*step);
+            }
+        }
+    };
+    choose(isVainAttempt);
+    choose([](const ProgramStep& step) { return !step.keys.isEmpty(); });
+    if (chosen.isEmpty())
+        choose([](const ProgramStep& step) { return step.name() != "CLIENT"; });
+    std::sort(chosen.begin(), chosen.end());
+
+    QStringList texts;
+    for (const ProgramStep* step : std::as_const(chosen))
+        texts += stepWithReplyText(*step, trace, secrets);
+    return texts;
+}
+
+QString shortenedHoldText(
+    const ProgramTrace& trace, const ProgramKey& key, bool isLock, int serverMiB, const ProgramSecrets& secrets)
+{
+    constexpr int signaledExit = 128;
+    const ProgramHold hold = ProgramHold::of(trace, key);
+    const QString name = displayText(key.name, advisedKeyCharacters);
+
+    const auto isOverLimit
+        = [](const ProgramStep& step) { return !step.hasSucceeded() && step.reply().contains("OOM "); };
+    if (std::ranges::any_of(hold.steps, isOverLimit))
+        return StressText::tr("The private server reached its memory limit of %1 MiB while the program held %2. Give "
+                              "the program less data.")
+            .arg(QString::number(serverMiB), name);
+    if (hold.isReleased() || hold.hasOutlivedTtl)
+        return {};
+
+    // A service survives the crash of a request.
+    const int exitCode = trace.exitCode.value_or(0);
+    const auto last = std::find_if(
+        hold.steps.crbegin(), hold.steps.crend(), [](const ProgramStep& step) { return !step.keys.isEmpty(); });
+    const bool endsWithError = last != hold.steps.crend() && last->reply().startsWith('-');
+    if (endsWithError && (exitCode != 0 || trace.triggerEndedAt))
+        return StressText::tr(
+            "The program crashed while it held %1, so its release was not tested. Its last command failed: %2")
+            .arg(name, stepWithReplyText(*last, trace, secrets));
+
+    // A program that has released an enclosing lock in good order leaves this key behind on purpose.
+    const auto enclosesHold = [&hold](const ProgramHold& other) {
+        return other.acquisition.sentAt() < hold.acquisition.sentAt() || hold.hasMarkerValue();
+    };
+    const bool mayBeCooldown = std::ranges::any_of(releasedHoldsBeside(trace, key), enclosesHold);
+    if (exitCode > signaledExit || (exitCode != 0 && isLock && !mayBeCooldown))
+        return StressText::tr("The program crashed with exit code %1 while it held %2, so its release was not tested.")
+            .arg(QString::number(exitCode), name);
+    return {};
+}
+
+void addHolderLines(ProgramReport& report, const QStringList& lines, const ProgramSecrets& secrets)
+{
+    // "Lock acquired" is missing from a refused run even if that run does the work.
+    static const QRegularExpression aboutLock(
+        QStringLiteral(R"(\b(?:un)?lock|acquir|releas|\x{9501})"), QRegularExpression::CaseInsensitiveOption);
+
+    QList<ProgramHolderLine>& known = report.holderLines;
+    const QStringList candidates = lines.mid(0, 10 * holderLinesShown);
+    for (const QString& line : candidates) {
+        const QString text = secrets.shown(line);
+        const QString pattern = workPatternOf(text);
+        if (!pattern.isEmpty() && std::ranges::count(known, text, &ProgramHolderLine::text) == 0)
+            known.append({ text, pattern });
+    }
+
+    std::stable_partition(
+        known.begin(), known.end(), [](const ProgramHolderLine& line) { return !line.pattern.contains(aboutLock); });
+    known = known.mid(0, holderLinesShown);
+}
+
+void adviseWork(ProgramReport& report, const ProgramConfig& config)
+{
+    report.advice = ProgramAdvice::Work;
+    if (report.holderLines.isEmpty() || report.holderLines.constFirst().pattern == config.work)
+        return;
+    report.nextRun = config;
+    report.nextRun->work = report.holderLines.constFirst().pattern;
+}
+
+void adviseTrigger(ProgramReport& report, const ProgramConfig& config, const ProgramTrace& trace)
+{
+    if (!config.trigger.isEmpty() || trace.exitCode)
+        return;
+    report.advice = ProgramAdvice::Trigger;
+    report.nextRun = config;
+    report.nextRun->trigger
+        = isIdleWorker(trace) ? QStringLiteral("./enqueue-job {url}") : QStringLiteral("curl -s localhost:PORT/PATH");
+}
+
+bool isIdleWorker(const ProgramTrace& trace)
+{
+    const auto fetches = [](const ProgramStep& step) { return step.isBlocking() && !step.keys.isEmpty(); };
+    const auto getsJob
+        = [&](const ProgramStep& step) { return fetches(step) && step.hasSucceeded() && !step.hasNilReply(); };
+    return !trace.exitCode && std::ranges::any_of(trace.steps, fetches) && std::ranges::none_of(trace.steps, getsJob);
+}
+
+} // namespace lockscope

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/programevidence.h"
+#include "lab/programs/programsecrets.h"
+
+namespace lockscope {
+
+// Why the undisturbed runs of a program allow no verdict, and what to try next. No I/O; texts are translated.
+
+/// For a run that created no possible lock.
+[[nodiscard]] QString missingLockText(const ProgramTrace& trace);
+/// The last distinct commands of a run with their replies, preferring attempts to acquire. Values are left out.
+[[nodiscard]] QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets);
+/// Names the crash or the data limit that ended the first hold of `key` early; empty if there was none. Unless
+/// `isLock`, an exit code alone does not count.
+[[nodiscard]] QString shortenedHoldText(
+    const ProgramTrace& trace, const ProgramKey& key, bool isLock, int serverMiB, const ProgramSecrets& secrets);
+
+/// Adds the printed `lines` to ProgramReport::holderLines, up to ten in all.
+void addHolderLines(ProgramReport& report, const QStringList& lines, const ProgramSecrets& secrets);
+/// Suggests the pattern of the first holder's line, if the report has one.
+void adviseWork(ProgramReport& report, const ProgramConfig& config);
+/// Suggests a trigger if the test has none, and the program was still running.
+void adviseTrigger(ProgramReport& report, const ProgramConfig& config, const ProgramTrace& trace);
+/// Whether the run waited for a job in a queue, and never got one.
+[[nodiscard]] bool isIdleWorker(const ProgramTrace& trace);
+
+} // namespace lockscope

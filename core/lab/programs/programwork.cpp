@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/programwork.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+ProgramLines programLinesBetween(const ProgramTrace& trace, SteadyTime from, SteadyTime to = SteadyTime::max())
+{
+    ProgramLines lines = trace.lines;
+    lines.removeIf([from, to](const ProgramLine& line) { return line.at <= from || line.at > to; });
+    return lines;
+}
+
+ProgramLines linesDuringHold(const ProgramTrace& trace, const ProgramHold& hold)
+{
+    return programLinesBetween(trace, hold.acquisition.sentAt(), hold.releasedAt());
+}
+
+QSet<QString> programWordingsOf(const ProgramLines& lines)
+{
+    QSet<QString> wordings;
+    for (const ProgramLine& line : lines)
+        wordings.insert(ProgramLineForm::of(line.text).wording);
+    return wordings;
+}
+
+/// A loop prints the lines that precede its first hold after that hold too.
+ProgramLines newLinesSinceHold(const ProgramTrace& trace, const ProgramHold& hold)
+{
+    const SteadyTime start = hold.acquisition.sentAt();
+    const QSet<QString> early = programWordingsOf(programLinesBetween(trace, SteadyTime::min(), start));
+
+    ProgramLines lines = programLinesBetween(trace, start);
+    lines.removeIf(
+        [&early](const ProgramLine& line) { return early.contains(ProgramLineForm::of(line.text).wording); });
+    return lines;
+}
+
+/// Whether the run went on to something else between the release and the line, as a worker does after a mutex of its
+/// queue library.
+bool isSeparatedFromHold(const ProgramTrace& trace, const ProgramHold& hold, SteadyTime printedAt)
+{
+    const auto intervenes = [&](const ProgramStep& step) {
+        return step.sentAt() > hold.releasedAt() && step.sentAt() < printedAt && !step.names(hold.key)
+            && (step.hasWritten() || (step.isBlocking() && !step.keys.isEmpty()));
+    };
+    const auto containsLine = [printedAt](const ProgramHold& other) { return printedAt < other.releasedAt(); };
+    return printedAt > hold.releasedAt()
+        && (std::ranges::any_of(trace.steps, intervenes)
+            || std::ranges::any_of(releasedHoldsBeside(trace, hold.key), containsLine));
+}
+
+} // namespace
+
+// A number that all holders agree on may be the result, such as a status code. So may a count of zero.
+bool ProgramWork::Sign::allows(const QList<double>& numbers) const
+{
+    const auto valuesAt = [&numbers](const Numbers& lines, qsizetype place) {
+        QSet<double> values;
+        for (const QList<double>& line : lines) {
+            if (line.size() == numbers.size())
+                values.insert(line[place]);
+        }
+        return values;
+    };
+
+    for (qsizetype i = 0; i < numbers.size(); ++i) {
+        const QSet<double> some = valuesAt(first, i);
+        const QSet<double> others = valuesAt(second, i);
+        const bool isNew = !some.contains(numbers[i]) && !others.contains(numbers[i]);
+        if (isNew && (numbers[i] == 0 || (!some.isEmpty() && some == others)))
+            return false;
+    }
+    return true;
+}
+
+ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key)
+    : m_key(key)
+{
+    if (std::ranges::none_of(first.lines, &ProgramLine::matchesWork))
+        return;
+    const ProgramHold hold = ProgramHold::of(first, key);
+    const ProgramHold twin = ProgramHold::of(second, key);
+    m_hasOneToken = hold.token().dump == twin.token().dump;
+
+    learnSigns(linesDuringHold(first, hold), linesDuringHold(second, twin));
+    if (!isKnown()) {
+        m_followsRelease = true;
+        m_wordingsOfHold = (programWordingsOf(linesDuringHold(first, hold)) & programWordingsOf(second.lines))
+            | (programWordingsOf(linesDuringHold(second, twin)) & programWordingsOf(first.lines));
+        learnSigns(newLinesSinceHold(first, hold), newLinesSinceHold(second, twin));
+    }
+    if (isKnown()) {
+        learnCourse(first, hold);
+        learnCourse(second, twin);
+    }
+}
+
+void ProgramWork::learnSigns(const ProgramLines& first, const ProgramLines& second)
+{
+    const auto add = [this](const ProgramLines& lines, Numbers Sign::*run) {
+        for (const ProgramLine& line : lines) {
+            if (!line.matchesWork)
+                continue;
+            const ProgramLineForm form = ProgramLineForm::of(line.text);
+            (m_signs[form.wording].*run).append(form.numbers);
+        }
+    };
+    add(first, &Sign::first);
+    add(second, &Sign::second);
+    m_signs.removeIf(
+        [](QHash<QString, Sign>::iterator sign) { return sign->first.isEmpty() || sign->second.isEmpty(); });
+}
+
+void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold)
+{
+    const SteadyTime acquiredAt = hold.acquisition.sentAt();
+    const ProgramLines signs = signsAfter(trace, acquiredAt);
+    m_delay = std::max(m_delay, signs.last().at - acquiredAt);
+    m_precedesAnswer = m_precedesAnswer && signs.last().at <= trace.triggerEndedAt;
+
+    const bool isStartupLock = acquiredAt < trace.triggeredAt;
+    const bool mayLackLines = m_followsRelease && trace.isOutputCut;
+    if (isStartupLock || mayLackLines || isSeparatedFromHold(trace, hold, signs.first().at))
+        m_belongsToKey = false;
+}
+
+bool ProgramWork::isSign(const ProgramLine& line) const
+{
+    return line.matchesWork && m_signs.contains(ProgramLineForm::of(line.text).wording);
+}
+
+/// The first line of each wording.
+ProgramLines ProgramWork::signsAfter(const ProgramTrace& trace, SteadyTime since) const
+{
+    ProgramLines found;
+    QHash<QString, Sign> missing = m_signs;
+    for (const ProgramLine& line : trace.lines) {
+        if (line.at > since && line.matchesWork && missing.remove(ProgramLineForm::of(line.text).wording))
+            found.append(line);
+    }
+    return found;
+}
+
+bool ProgramWork::appearsIn(const ProgramTrace& trace) const { return !signsAfter(trace, SteadyTime::min()).isEmpty(); }
+
+bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const
+{
+    for (const ProgramStep& step : trace.steps) {
+        if (step.sentAt() <= from || step.sentAt() > to)
+            continue;
+        for (const SnapshotKey& state : step.after.keys) {
+            const ProgramKey key { state.database, state.name };
+            const SnapshotKey* const before = step.stateBefore(key);
+            const bool mayBeLock = step.isConditional || key == m_key || step.name() == "GETSET";
+            if (mayBeLock && !state.parts.isEmpty() && (!before || before->dump != state.dump))
+                return true;
+        }
+    }
+    return false;
+}
+
+WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) const
+{
+    const ProgramLines signs = signsAfter(trace, since);
+    if (signs.isEmpty())
+        return {};
+
+    const auto isEarlySign = [&](const ProgramLine& line) { return line.at <= since && isSign(line); };
+    if (!m_belongsToKey || takesLock(trace, since, signs.first().at) || std::ranges::any_of(trace.lines, isEarlySign))
+        return { WorkSighting::Kind::Excused, signs.first().text };
+
+    const auto hasUsualNumbers = [this](const ProgramLine& line) {
+        const ProgramLineForm form = ProgramLineForm::of(line.text);
+        return m_signs.value(form.wording).allows(form.numbers);
+    };
+    const bool isComplete = signs.size() == m_signs.size() && std::ranges::all_of(signs, hasUsualNumbers)
+        && !takesLock(trace, since, signs.last().at) && programWordingsOf(trace.lines).contains(m_wordingsOfHold);
+    return { isComplete ? WorkSighting::Kind::Done : WorkSighting::Kind::Unclear, signs.first().text };
+}
+
+WorkSighting ProgramWork::afterRefusal(const ProgramTrace& trace, const ProgramStep& attempt) const
+{
+    WorkSighting sighting = after(trace, attempt.sentAt());
+    if (sighting.kind != WorkSighting::Kind::Done)
+        return sighting;
+
+    // A run that finds its own token in the key may rightly take itself for the holder.
+    const SteadyTime printedAt = signsAfter(trace, attempt.sentAt()).constFirst().at;
+    const auto readsToken = [&](const ProgramStep& step) {
+        const bool reads = step.mayCompare || (step.reply().startsWith('$') && !step.hasNilReply())
+            || step.shape.contains("GET") || step.name() == "HEXISTS";
+        return reads && step.names(m_key) && step.sentAt() >= attempt.sentAt() && step.sentAt() < printedAt;
+    };
+    const SnapshotKey* const held = attempt.stateBefore(m_key);
+    const bool sharesToken = m_hasOneToken || (held && attempt.words().contains(held->parts.value(0)));
+    const bool mayBeSameHolder = sharesToken && std::ranges::any_of(trace.steps, readsToken);
+
+    if (mayBeSameHolder || takesLock(trace, SteadyTime::min(), attempt.sentAt()))
+        sighting.kind = WorkSighting::Kind::Excused;
+    return sighting;
+}
+
+QStringList holderLinesOf(
+    const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused)
+{
+    const ProgramHold hold = ProgramHold::of(first, key);
+    const QSet<QString> withoutLock = programWordingsOf(refused);
+    QSet<QString> unlisted = programWordingsOf(second.lines);
+
+    QStringList telling;
+    QStringList others;
+    const auto add = [&](const ProgramLines& lines) {
+        for (const ProgramLine& line : lines) {
+            if (const QString wording = ProgramLineForm::of(line.text).wording; unlisted.remove(wording))
+                (withoutLock.contains(wording) ? others : telling).append(line.text);
+        }
+    };
+    add(linesDuringHold(first, hold));
+    if (telling.isEmpty() && others.isEmpty())
+        add(newLinesSinceHold(first, hold));
+    return telling + others;
+}
+
+} // namespace lockscope

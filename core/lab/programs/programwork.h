@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/programevidence.h"
+
+namespace lockscope {
+
+/// What the output of a disturbed run says about its work. A value.
+struct WorkSighting {
+    enum class Kind : quint8 {
+        Absent,
+        Unclear, ///< it printed a line like the holders', but may not have done the work
+        Excused, ///< it may have had the right to work, or the work may not belong to this key
+        Done,
+    };
+    Kind kind = Kind::Absent;
+    QString line {}; ///< empty if Absent; may contain secrets
+};
+
+/// The printed lines that show the work under one key. No I/O. Where the output allows two explanations, it chooses the
+/// one that does not accuse the program. A value.
+class ProgramWork {
+public:
+    /// Both undisturbed runs must contain an acquisition of `key`.
+    ProgramWork(const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key);
+
+    /// Whether both runs printed the same matching line after the acquisition.
+    [[nodiscard]] bool isKnown() const { return !m_signs.isEmpty(); }
+    /// Whether that line follows the release, so that it may only say that the program has finished.
+    [[nodiscard]] bool followsRelease() const { return m_followsRelease; }
+    /// The longest time from the acquisition to that line.
+    [[nodiscard]] SteadyTime::duration delay() const { return m_delay; }
+    /// Whether holders had printed the line when their trigger ended.
+    [[nodiscard]] bool precedesAnswer() const { return m_precedesAnswer; }
+
+    /// For a run that was disturbed at `since`.
+    [[nodiscard]] WorkSighting after(const ProgramTrace& trace, SteadyTime since) const;
+    /// For a run whose `attempt` met another run's value.
+    [[nodiscard]] WorkSighting afterRefusal(const ProgramTrace& trace, const ProgramStep& attempt) const;
+    /// Whether the run printed any of the holders' lines of work.
+    [[nodiscard]] bool appearsIn(const ProgramTrace& trace) const;
+
+private:
+    using Numbers = QList<QList<double>>; ///< of each line with one wording
+    struct Sign {
+        Numbers first {};
+        Numbers second {};
+        [[nodiscard]] bool allows(const QList<double>& numbers) const;
+    };
+
+    void learnSigns(const ProgramLines& first, const ProgramLines& second);
+    void learnCourse(const ProgramTrace& trace, const ProgramHold& hold);
+    [[nodiscard]] bool isSign(const ProgramLine& line) const;
+    [[nodiscard]] ProgramLines signsAfter(const ProgramTrace& trace, SteadyTime since) const;
+    [[nodiscard]] bool takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const;
+
+    ProgramKey m_key;
+    QHash<QString, Sign> m_signs; ///< by wording
+    QSet<QString> m_wordingsOfHold; ///< all that both holders printed during the hold
+    SteadyTime::duration m_delay {};
+    bool m_followsRelease = false;
+    bool m_precedesAnswer = true;
+    bool m_belongsToKey = true;
+    bool m_hasOneToken = false;
+};
+
+/// The lines of `first` that both runs printed after acquiring `key`, one of each wording: those during the hold, or
+/// else the later ones. Lines that `refused` lacks come first.
+[[nodiscard]] QStringList holderLinesOf(
+    const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused);
+
+} // namespace lockscope
