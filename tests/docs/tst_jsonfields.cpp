@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "docs/jsontypes.h"
 #include "reports/audittext.h"
 #include "reports/lockjson.h"
 #include "support/buildpaths.h"
 #include "support/clifixture.h"
+#include "support/testfiles.h"
 #include "support/testsupport.h"
 
 #include <QFile>
@@ -11,6 +13,7 @@
 #include <QRegularExpression>
 #include <QSet>
 
+#include <algorithm>
 #include <csignal>
 
 #include <sys/types.h>
@@ -107,6 +110,8 @@ QJsonObject without(QJsonObject object, const QStringList& fields)
     return object;
 }
 
+QString jsonReferenceText() { return QString::fromUtf8(fileContents(sourceDir("/docs/reference/json.md"))); }
+
 } // namespace
 
 /// The tables of docs/reference/json.md and what the program prints: no field without its row, and no row without its
@@ -117,6 +122,8 @@ private Q_SLOTS:
     void initTestCase();
     void tableAndOutputAgree_data();
     void tableAndOutputAgree();
+    void fieldsHaveTheirDocumentedTypes();
+    void samplesShowPrintedFields();
 
 private:
     QJsonObject ask(const QString& line, const QStringList& more = {}) { return lines(line, more).value(0); }
@@ -127,12 +134,14 @@ private:
     void actOnAGroup();
     void watch();
     void record();
+    void analyze();
 
     std::unique_ptr<CliFixture> m_cli;
     std::vector<std::unique_ptr<SandboxServer>> m_masters;
     QStringList m_group; ///< the options that name all masters
     QMap<QString, JsonTable> m_tables;
     QMap<QString, QList<QJsonObject>> m_printed; ///< by the heading of the table
+    QList<TypedField> m_fields; ///< of everything that was printed
 };
 
 QList<QJsonObject> JsonFieldsTest::lines(const QString& line, const QStringList& more)
@@ -140,7 +149,11 @@ QList<QJsonObject> JsonFieldsTest::lines(const QString& line, const QStringList&
     const CliResult result = m_cli->run(line.split(u' ') + QStringList { QStringLiteral("--json") } + more);
     // What is pretty is one document.
     const QJsonObject whole = result.json();
-    return whole.isEmpty() ? result.lines() : QList<QJsonObject> { whole };
+    QList<QJsonObject> documents = whole.isEmpty() ? result.lines() : QList<QJsonObject> { whole };
+
+    for (const QJsonObject& document : std::as_const(documents))
+        m_fields += typedFieldsOf(line.section(u' ', 0, 0), document);
+    return documents;
 }
 
 void JsonFieldsTest::look()
@@ -216,6 +229,8 @@ void JsonFieldsTest::watch()
     ::kill(pid_t(watch->processId()), SIGINT);
     (void)CliFixture::finish(*watch);
     m_printed[QStringLiteral("watch")] = CliResult { 0, out, {} }.lines();
+    for (const QJsonObject& event : std::as_const(m_printed[QStringLiteral("watch")]))
+        m_fields += typedFieldsOf(QStringLiteral("watch"), event);
 }
 
 void JsonFieldsTest::record()
@@ -238,6 +253,27 @@ void JsonFieldsTest::record()
     (void)CliFixture::finish(*recorder);
 }
 
+/// In the capture, one client waits for a minute for a lock without a TTL.
+void JsonFieldsTest::analyze()
+{
+    QFile capture(m_cli->path(QStringLiteral("monitor.txt")));
+    QVERIFY(capture.open(QIODevice::WriteOnly));
+    for (int second = 0; second < 60; ++second) {
+        const QString line = QStringLiteral(R"(%1.000000 [0 10.0.0.%2:4000] "SET" "lock:b" "web-%2:7" "NX")");
+        capture.write(line.arg(1'800'000'000 + second).arg(second == 0 ? 1 : 2).toUtf8().append('\n'));
+    }
+    capture.close();
+
+    ask(QStringLiteral("trace"), { QStringLiteral("--in"), capture.fileName() });
+
+    // This hold has been idle for a day.
+    m_cli->ask({ "SET", "lock:old", "web-1:7" });
+    m_cli->ask({ "RESTORE", "lock:old", "0", m_cli->ask({ "DUMP", "lock:old" }), "REPLACE", "IDLETIME", "86400" });
+    ask(QStringLiteral("diagnose --no-trace --duration 1s"));
+
+    ask(QStringLiteral("stress --duration 1s --clients 2"));
+}
+
 void JsonFieldsTest::initTestCase()
 {
     m_tables = readTables();
@@ -253,6 +289,7 @@ void JsonFieldsTest::initTestCase()
     record();
     actOnOne();
     actOnAGroup();
+    analyze();
 }
 
 void JsonFieldsTest::tableAndOutputAgree_data()
@@ -290,6 +327,40 @@ void JsonFieldsTest::tableAndOutputAgree()
     QStringList sorted = faults.values();
     sorted.sort();
     QVERIFY2(faults.isEmpty(), qPrintable(sorted.join(QStringLiteral("; "))));
+}
+
+void JsonFieldsTest::fieldsHaveTheirDocumentedTypes()
+{
+    const DocumentedTypes documented(jsonReferenceText());
+    QStringList faults;
+    for (const TypedField& field : std::as_const(m_fields)) {
+        if (!field.type.isEmpty() && field.type != documented.typeOf(field.path))
+            faults += QStringLiteral("%1 has the type %2").arg(field.path, field.type);
+    }
+
+    faults.removeDuplicates();
+    QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+}
+
+void JsonFieldsTest::samplesShowPrintedFields()
+{
+    static const QRegularExpression block(QStringLiteral("```json sample=(\\S+)\n([^`]*)```"));
+    const QString page = jsonReferenceText();
+    const DocumentedTypes documented(page);
+
+    auto samples = block.globalMatch(page);
+    QVERIFY(samples.hasNext());
+    while (samples.hasNext()) {
+        const QRegularExpressionMatch sample = samples.next();
+        const QJsonObject document = QJsonDocument::fromJson(sample.captured(2).toUtf8()).object();
+        const QList<TypedField> fields = typedFieldsOf(sample.captured(1), document);
+        QVERIFY2(!fields.isEmpty(), qPrintable(sample.captured(1)));
+
+        for (const TypedField& field : fields) {
+            QVERIFY2(std::ranges::count(m_fields, field.path, &TypedField::path) > 0, qPrintable(field.path));
+            QVERIFY2(field.type.isEmpty() || field.type == documented.typeOf(field.path), qPrintable(field.path));
+        }
+    }
 }
 
 QTEST_GUILESS_MAIN(JsonFieldsTest)
