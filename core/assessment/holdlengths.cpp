@@ -18,6 +18,12 @@ qint32 holdLengthBucket(qint64 lengthMs)
     return shift * 4 + qint32(lengthMs >> shift);
 }
 
+qint64 shortestInHoldBucket(qint32 index)
+{
+    const int shift = std::max(index / 4 - 1, 0);
+    return qint64(index - shift * 4) << shift;
+}
+
 } // namespace
 
 HoldLengths::Bucket& HoldLengths::bucketAt(qint32 index)
@@ -89,9 +95,16 @@ qint64 HoldLengths::medianMs() const
 {
     qint64 rank = (count() + 1) / 2;
     for (const Bucket& bucket : m_buckets) {
-        rank -= bucket.count;
-        if (rank <= 0)
-            return (bucket.sumMs + bucket.count / 2) / bucket.count;
+        if (rank > bucket.count) {
+            rank -= bucket.count;
+            continue;
+        }
+
+        // The holds of a bucket are assumed to be spread evenly around their mean.
+        const double mean = double(bucket.sumMs) / double(bucket.count);
+        const double spread
+            = std::min(double(bucket.longestMs) - mean, mean - double(shortestInHoldBucket(bucket.index)));
+        return qRound64(mean + spread * (double(2 * rank - 1) / double(bucket.count) - 1));
     }
     return -1;
 }

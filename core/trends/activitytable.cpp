@@ -35,6 +35,15 @@ qint64 usualHoldOfRow(const ActivityRow& row)
     return std::max<qint64>(std::min(*middle, row.total.lengths.medianMs()), 1);
 }
 
+/// In the bars in which a slowdown begins and ends, the many fast holds decide the median.
+Slowdown withPartlySlowBars(Slowdown slowdown, const QList<ActivityBar>& bars)
+{
+    const auto isPartlySlow = [&](int bar) { return bars.value(bar).longestMs >= slowdown.medianMs * 3 / 4; };
+    slowdown.firstBar -= isPartlySlow(slowdown.firstBar - 1) ? 1 : 0;
+    slowdown.lastBar += isPartlySlow(slowdown.lastBar + 1) ? 1 : 0;
+    return slowdown;
+}
+
 std::optional<Slowdown> slowdownOfRow(const ActivityRow& row, const ActivityLog::Entry& entry, qint64 firstBar)
 {
     const qint64 usualMs = usualHoldOfRow(row);
@@ -63,7 +72,7 @@ std::optional<Slowdown> slowdownOfRow(const ActivityRow& row, const ActivityLog:
             worstCostMs = costMs;
         }
     }
-    return worst;
+    return worst ? std::optional(withPartlySlowBars(*worst, row.bars)) : worst;
 }
 
 ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& log, const ActivityTable& table)
@@ -100,7 +109,7 @@ double ActivityRow::rateScale() const
 qint64 ActivityRow::holdScaleMs() const
 {
     const qint64 highest = std::ranges::max(bars, {}, &ActivityBar::medianMs).medianMs;
-    return std::max(highest, usualHoldOfRow(*this) * holdChartHeadroom);
+    return std::max({ highest, usualHoldOfRow(*this) * holdChartHeadroom, leastSlowdownMs });
 }
 
 ActivityTable activityTableOf(const ActivityLog& log)

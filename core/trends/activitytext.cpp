@@ -136,7 +136,7 @@ QString ActivityRowText::slowdownSentence() const
     const std::optional<Slowdown>& slow = m_row.slowdown;
     if (!slow)
         return {};
-    return tr("%1 was held for %2 instead of %3 from %4 to %5.")
+    return tr("Holds of %1 took %2 instead of %3 from %4 to %5.")
         .arg(name(), measured(slow->medianMs), measured(slow->usualMs), timeOf(slow->firstBar),
             timeOf(slow->lastBar + 1));
 }

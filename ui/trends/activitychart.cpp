@@ -24,6 +24,14 @@ QColor activityBarColor() { return fadedChartColor(currentColors().info, 0.68F);
 /// The light theme's warning color is made for text, and looks brown as an area.
 QColor expiryBarColor() { return themeColors(true).warning.darker(112); }
 
+/// The longest of many holds is always well above their median, and drawing each would bury the real outliers.
+bool hasOutlyingHold(const ActivityBar& bar)
+{
+    constexpr qint64 leastFactor = 3;
+    constexpr qint64 leastExcessMs = 100;
+    return bar.longestMs >= std::max(bar.medianMs * leastFactor, bar.medianMs + leastExcessMs);
+}
+
 } // namespace
 
 QFont chartNoteFont(QFont font)
@@ -133,10 +141,10 @@ void ActivityChart::paintHolds(QPainter& painter, const ActivityRow& row) const
         const ActivityBar& holds = row.bars[bar];
         const bool hasLapsed = holds.expiries > 0 && row.shouldRelease();
         const QColor color = hasLapsed ? expiryBarColor() : usual;
-        if (holds.medianMs >= 0) {
-            paintBar(painter, bar, double(holds.longestMs) / scale, fadedChartColor(color, 0.16F));
+        if (hasOutlyingHold(holds))
+            paintBar(painter, bar, double(holds.longestMs) / scale, fadedChartColor(color, 0.25F));
+        if (holds.medianMs >= 0)
             paintBar(painter, bar, double(holds.medianMs) / scale, color);
-        }
         if (hasLapsed)
             painter.fillRect(
                 leftOf(bar), m_area.bottom() + 2, std::max(barRect(bar).width() - 1, 2), 2, currentColors().warning);

@@ -30,7 +30,7 @@ constexpr std::array<MetricHeading, metricColumnCount> metricHeadings { {
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "The longest hold that ended in this period") },
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Hold time"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel",
-            "A bar shows the median, and its pale part shows the longest hold. A dot marks an expiry.") },
+            "A bar shows the median, and a pale bar shows a much longer hold. A dot marks an expiry.") },
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "In use"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel",
             "The share of the time that a lock was held, or the average number of held locks in a group") },

@@ -18,6 +18,7 @@ class ActivityTableTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aGroupHasItsRateHoldTimesUseAndExpiries();
+    void theMedianIsAccurateAtTheEdgeOfABucket();
     void aLongHoldIsInUseBeforeItEnds();
     void aSlowdownIsDescribedButIsNoWarning();
     void randomHoldTimesAreNoSlowdown();
@@ -54,6 +55,15 @@ void ActivityTableTest::aGroupHasItsRateHoldTimesUseAndExpiries()
     QCOMPARE(cells(1), u"lock:inventory|18/s|20 ms|320 ms|0|47% of the time"_s);
     QCOMPARE(cells(2).section(u'|', 0, 4), u"lock:export:*|0.1/s|4.1 s|6.0 s|3 of 12"_s);
     QCOMPARE(table.rows.at(2).bars.first().expiries, 3);
+}
+
+void ActivityTableTest::theMedianIsAccurateAtTheEdgeOfABucket()
+{
+    HoldLengths lengths;
+    for (qint64 ms = 256; ms <= 382; ++ms)
+        lengths.add(ms);
+    QCOMPARE(lengths.medianMs(), 319);
+    QCOMPARE(lengths.longestMs(), 382);
 }
 
 void ActivityTableTest::aLongHoldIsInUseBeforeItEnds()

@@ -126,6 +126,7 @@ private Q_SLOTS:
     void theKeyboardReachesAGroupAndKeepsTheSelection();
     void historyExpandsThePaneWhichFollowsTheSearch();
     void pollingIsMarkedInThePaneAndTheGroupedList();
+    void thePaneSendsNoRequests();
     void aRealServerIsMeasuredTracedAndRecorded();
 };
 
@@ -162,7 +163,7 @@ void ActivityPaneTest::chartsHaveATextAlternative()
     const QAccessibleTableInterface* table = QAccessible::queryAccessibleInterface(host.ui.view)->tableInterface();
     const auto spoken = [table](MetricColumn column) { return table->cellAt(1, int(column))->text(QAccessible::Name); };
     QVERIFY(spoken(MetricColumn::RateChart).contains(u"The rate ranged from 3.0/s at "));
-    QVERIFY(spoken(MetricColumn::HoldChart).contains(u"lock:inventory was held for 320 ms instead of 20 ms from "));
+    QVERIFY(spoken(MetricColumn::HoldChart).contains(u"lock:inventory took 320 ms instead of 20 ms from "));
     QVERIFY(spoken(MetricColumn::HoldChart).endsWith(u"Not observed for 20 s."));
     QVERIFY(table->cellAt(1, 0)->text(QAccessible::Description).contains(u"Longest: 320 ms"));
 }
@@ -328,6 +329,22 @@ void ActivityPaneTest::pollingIsMarkedInThePaneAndTheGroupedList()
         return model->index(listRowOf(*model, u"lock:basket:*"_s), int(LockColumn::State)).data().toString();
     };
     QTRY_VERIFY2_WITH_TIMEOUT(status().contains(u"≥ "), qPrintable(status()), panePatience);
+}
+
+void ActivityPaneTest::thePaneSendsNoRequests()
+{
+    const ShellFixture fixture;
+    const DeploymentTab* tab = openActiveTab(fixture, u"shop"_s);
+    QVERIFY(tab && fixture.click("activityExpand"));
+    const PaneParts ui(*tab);
+    for (int period = 0; period < activityPeriodCount; ++period) {
+        ui.pane->setPeriod(ActivityPeriod(period));
+        QTRY_COMPARE_WITH_TIMEOUT(ui.model->table().barMs, activityBarMs(ActivityPeriod(period)), panePatience);
+        QVERIFY(ui.names().contains(u"lock:shelf"));
+    }
+
+    const auto* fake = static_cast<FakeDeployment*>(tab->deployment());
+    QCOMPARE(fake->inspections() + fake->refreshes() + fake->serverInspections() + fake->valueRequests().size(), 0);
 }
 
 void ActivityPaneTest::aRealServerIsMeasuredTracedAndRecorded()
