@@ -31,12 +31,18 @@ enum class LossCause : quint8 { None, Eviction, Restart, Failover, Flush };
 
 /// What is known about a hold at its end.
 struct HoldSummary {
-    qint64 heldMs = -1; ///< a lower bound; -1: unknown
+    /// From the message that announced the hold to the one that announced its end, so that the network delay cancels
+    /// out. A lower bound unless `isStartKnown`; -1: unknown.
+    qint64 heldMs = -1;
     LeaseLength lease {};
-    bool isStartKnown = false; ///< `heldMs` is exact to a round trip
+    bool isStartKnown = false; ///< the acquisition was observed, or the lock stores its time
     bool wasRenewed = false;
     bool wasShortened = false; ///< the holder reduced the TTL, which is how some libraries release a lock
+    /// `heldMs` is an estimate: the start or the end had no message, or the messages may belong to another hold.
+    bool isAmbiguous = false;
+    qint32 endLagMs = 0; ///< how long before LockEvent::atMs the hold ended
 
+    [[nodiscard]] bool isExact() const { return heldMs >= 0 && isStartKnown && !isAmbiguous; }
     [[nodiscard]] static HoldSummary of(const LockRecord& record, SteadyTime now)
     {
         const Milliseconds longest = record.lease;
@@ -72,6 +78,9 @@ struct LockEvent {
     bool inGap = false; ///< the hold ended at an unknown time while changes could not be received
     HoldSummary hold; ///< if the event ends a hold of a live watch; not recorded
     QString forcedBy; ///< `user@host` if `forced`; empty in a replay
+
+    /// When the hold that this event ends was over; wall clock. It began `hold.heldMs` earlier.
+    [[nodiscard]] qint64 holdEndMs() const { return atMs - hold.endLagMs; }
 };
 
 } // namespace lockscope

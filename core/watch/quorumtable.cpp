@@ -128,7 +128,7 @@ void QuorumTable::applyEvent(const LockEvent& event)
     }
     vote.isDue = false;
     touch(entry);
-    judge(entry, event.source);
+    judge(entry, event.source, event.hold);
 }
 
 /// A hold that a quorum of masters announced at about the same time, and that none of them could be read for.
@@ -160,7 +160,8 @@ void QuorumTable::applyUnread(const LockEvent& event)
     acquired.kind = LockEventKind::Acquired;
     acquired.certain = false;
     acquired.loss = LossCause::None;
-    acquired.sinceMs = endings.front().atMs;
+    acquired.sinceMs = ended.holdEndMs() - ended.hold.heldMs;
+    acquired.hold = {};
     m_out.events->push(std::move(acquired));
     m_out.events->push(std::move(ended));
 }
@@ -272,7 +273,7 @@ quint32 QuorumTable::quorumRenewals(const Group& group, const Count& votes) cons
 }
 
 /// Tells what has become of the quorum.
-void QuorumTable::judge(Entry& entry, LockEventSource source)
+void QuorumTable::judge(Entry& entry, LockEventSource source, const HoldSummary& ended)
 {
     Group& group = entry.second;
     const Count votes = count(group);
@@ -281,7 +282,7 @@ void QuorumTable::judge(Entry& entry, LockEventSource source)
         if (votes.best >= 0 && group.holder && mostVotesFor(*group.holder, group) >= m_quorum)
             return;
         if (const std::optional<LockVote> last = std::exchange(group.holder, std::nullopt))
-            tell(entry, group.lastEnd.kind, source, *last);
+            tell(entry, group.lastEnd.kind, source, *last, std::nullopt, ended);
         group.renewals = 0;
         group.wasNoTtl = false;
         return;
@@ -295,7 +296,7 @@ void QuorumTable::judge(Entry& entry, LockEventSource source)
     if (!group.holder) {
         tell(entry, group.wasFound ? LockEventKind::Found : LockEventKind::Acquired, source, holder);
     } else if (!sameHolder(*group.holder, holder)) {
-        tell(entry, LockEventKind::HolderChanged, source, holder, group.holder);
+        tell(entry, LockEventKind::HolderChanged, source, holder, group.holder, ended);
     } else {
         if (renewals > group.renewals)
             tell(entry, LockEventKind::Renewed, source, holder);
@@ -308,7 +309,7 @@ void QuorumTable::judge(Entry& entry, LockEventSource source)
 }
 
 void QuorumTable::tell(const Entry& entry, LockEventKind kind, LockEventSource source, const LockVote& holder,
-    const std::optional<LockVote>& previous)
+    const std::optional<LockVote>& previous, const HoldSummary& ended)
 {
     if (!m_keepEvents)
         return;
@@ -321,6 +322,11 @@ void QuorumTable::tell(const Entry& entry, LockEventKind kind, LockEventSource s
         event.loss = ending.loss;
         event.inGap = ending.inGap;
     }
+    // The master that broke the quorum times the hold. Its lease says nothing about the other masters.
+    if (ended.isStartKnown && (kind == LockEventKind::Released || kind == LockEventKind::HolderChanged))
+        event.hold = {
+            .heldMs = ended.heldMs, .isStartKnown = true, .isAmbiguous = ended.isAmbiguous, .endLagMs = ended.endLagMs
+        };
     event.database = entry.first.database;
     event.key = entry.first.key;
     event.id = entry.second.row;

@@ -88,9 +88,10 @@ private:
     [[nodiscard]] Count count(const Group& group) const;
     [[nodiscard]] int mostVotesFor(const LockVote& holder, const Group& group) const;
     [[nodiscard]] quint32 quorumRenewals(const Group& group, const Count& votes) const;
-    void judge(Entry& entry, LockEventSource source);
+    /// `ended`: the hold that has just ended on one master, if any.
+    void judge(Entry& entry, LockEventSource source, const HoldSummary& ended = {});
     void tell(const Entry& entry, LockEventKind kind, LockEventSource source, const LockVote& holder,
-        const std::optional<LockVote>& previous = std::nullopt);
+        const std::optional<LockVote>& previous = std::nullopt, const HoldSummary& ended = {});
     /// False while the row has to wait.
     [[nodiscard]] bool show(Entry& entry);
     [[nodiscard]] bool isSettled(Group& group, const Count& votes);

@@ -52,12 +52,16 @@ ObservedHolds::Hold& ObservedHolds::add(FamilyId family, const QByteArray* token
 
 void ObservedHolds::take(const LockEvent& event)
 {
-    const bool isHeld = std::ranges::count(m_holds, HoldEnd::StillHeld, &Hold::ended) > 0;
+    const auto held = std::ranges::count(m_holds, HoldEnd::StillHeld, &Hold::ended);
+    // An event has the time of a read, which is a round trip later than the server's message.
+    const bool isTimed = held == 1 && event.hold.isStartKnown && event.hold.heldMs >= 0;
     const std::optional<HoldEnd> ending = holdEndOf(event);
     for (Hold& hold : m_holds) {
         if (ending && hold.ended == HoldEnd::StillHeld) {
             hold.ended = *ending;
-            hold.untilMs = event.atMs;
+            hold.untilMs = isTimed ? event.holdEndMs() : event.atMs;
+            if (isTimed)
+                hold.fromMs = hold.isFromKnown ? hold.untilMs - event.hold.heldMs : std::min(hold.fromMs, hold.untilMs);
             hold.forcedBy = event.forcedBy;
             hold.isEndCertain = event.certain && !event.inGap;
         }
@@ -69,7 +73,7 @@ void ObservedHolds::take(const LockEvent& event)
     }
     m_changedMs = event.atMs;
     const bool isFound = event.kind == LockEventKind::Found;
-    if (event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged || (isFound && !isHeld)) {
+    if (event.kind == LockEventKind::Acquired || event.kind == LockEventKind::HolderChanged || (isFound && held == 0)) {
         Hold& hold = add(
             event.family, hasPublicToken(event) ? &event.token : nullptr, event.unread ? event.sinceMs : event.atMs);
         hold.isFromKnown = !isFound;

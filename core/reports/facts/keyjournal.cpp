@@ -12,11 +12,25 @@ constexpr qint64 journalCounterSeconds = 600;
 /// The probes of every Lockscope process cause errors with these codes, and the counters do not name the client.
 bool isAlsoCausedByProbes(const QByteArray& code) { return code == "ERR" || code == "NOPERM"; }
 
+/// The samples exclude the probes of this process, but neither those of another Lockscope process nor replies in
+/// transit. Those raise a count once, so errors count only if they recur. A count that falls starts again.
+qint64 recurringErrors(const QList<ErrorCounts>& samples, const QByteArray& code)
+{
+    qint64 count = 0;
+    int rises = 0;
+    for (qsizetype i = 1; i < samples.size(); ++i) {
+        const qint64 added = samples.at(i).byCode.value(code) - samples.at(i - 1).byCode.value(code);
+        count = added < 0 ? 0 : count + added;
+        rises = added < 0 ? 0 : rises + int(added > 0);
+    }
+    return rises > 1 ? count : 0;
+}
+
 /// CONFIG RESETSTAT, like a restart, makes earlier samples useless.
 bool wereCountersReset(const ErrorCounts& before, const ErrorCounts& now)
 {
     for (auto it = before.byCode.begin(); it != before.byCode.end(); ++it) {
-        if (now.byCode.value(it.key()) < *it)
+        if (now.byCode.value(it.key()) < *it && !isAlsoCausedByProbes(it.key()))
             return true;
     }
     return now.uptimeSeconds < before.uptimeSeconds || now.evictedKeys < before.evictedKeys;
@@ -50,7 +64,7 @@ void KeyJournal::takeEvent(const LockEvent& event)
     const bool hasLength = event.hold.heldMs >= 0 && !event.inGap;
     // A token that application data has replaced was not released.
     holds.append({ event.overwritten ? HoldEnd::Unknown : *ending, event.atMs,
-        hasLength ? std::optional(event.hold.heldMs) : std::nullopt, hasLength && event.hold.isStartKnown,
+        hasLength ? std::optional(event.hold.heldMs) : std::nullopt, hasLength && event.hold.isExact(),
         event.overwritten || (event.certain && !event.inGap) });
 }
 
@@ -107,11 +121,11 @@ std::optional<ServerEvents> KeyJournal::serverEvents() const
             *events.evictions += last.evictedKeys - first.evictedKeys;
 
         for (auto it = last.byCode.begin(); it != last.byCode.end(); ++it) {
-            const qint64 added = *it - first.byCode.value(it.key());
-            const bool mayBeOwn = isAlsoCausedByProbes(it.key());
+            const qint64 added = isAlsoCausedByProbes(it.key()) ? recurringErrors(samples, it.key())
+                                                                : *it - first.byCode.value(it.key());
             // The first call of a script fails once before the client sends its text. Lockscope's actions do that too.
             const bool isScriptLoading = it.key() == "NOSCRIPT" && added <= last.scripts - first.scripts;
-            if (added > 0 && !mayBeOwn && !isScriptLoading && it.key() != "ERRORSTATS_DISABLED")
+            if (added > 0 && !isScriptLoading && it.key() != "ERRORSTATS_DISABLED")
                 events.errors[it.key()] += added;
         }
     }

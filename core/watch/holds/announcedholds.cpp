@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/holds/announcedholds.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -10,8 +12,28 @@ constexpr qsizetype mostAnnouncedKeysPerPart = 4000;
 constexpr size_t rememberedNames = 4096;
 /// How long the invalidation for a release may lag behind the read that found the key missing.
 constexpr Milliseconds invalidationLag { 10 };
+/// How much earlier than a reply the invalidation for a later write may arrive, on its own socket.
+constexpr Milliseconds invalidationLead { 2 };
+/// Per key, between two reads. The times of further touches are interpolated.
+constexpr qsizetype mostTimedTouches = 128;
 
 } // namespace
+
+SteadyTime AnnouncedHolds::Entry::touchAt(quint32 index) const
+{
+    const auto timed = quint32(touchTimes.size());
+    if (index < timed)
+        return touchTimes[index];
+    return touchTimes.back() + (lastTouch - touchTimes.back()) / (touches - timed) * (index - timed + 1);
+}
+
+void AnnouncedHolds::Entry::clearTouches(bool keepsLast)
+{
+    touches = keepsLast ? 1 : 0;
+    touchTimes.clear();
+    if (keepsLast)
+        touchTimes.append(lastTouch);
+}
 
 const AnnouncedHolds::Entry* AnnouncedHolds::find(QByteArrayView key) const
 {
@@ -36,9 +58,9 @@ AnnouncedHolds::Entry& AnnouncedHolds::entryOf(QByteArrayView key)
 void AnnouncedHolds::noteTouch(Entry& entry, SteadyTime now)
 {
     if (std::exchange(entry.isLeftOver, false) && now - entry.lastTouch > invalidationLag)
-        entry.touches = 0;
-    if (entry.touches++ == 0)
-        entry.firstTouch = now;
+        entry.clearTouches(false);
+    if (entry.touches++ < mostTimedTouches)
+        entry.touchTimes.append(now);
     entry.lastTouch = now;
 }
 
@@ -48,10 +70,13 @@ void AnnouncedHolds::note(QByteArrayView key, KeyVerb verb, Known known, SteadyT
         return noteTouch(entryOf(key), now);
     Entry* entry = find(key);
     if (isFinal(verb)) {
-        if (entry && entry->openedAt)
-            entry->ended.push_back({ *std::exchange(entry->openedAt, std::nullopt), verb });
-        else if (known != Known::Nothing && !(entry && entry->endOfKnown))
-            entryOf(key).endOfKnown = verb;
+        if (entry && entry->openedAt) {
+            entry->ended.push_back({ *std::exchange(entry->openedAt, std::nullopt), verb, now });
+        } else if (known != Known::Nothing && !(entry && entry->endOfKnown)) {
+            Entry& ended = entryOf(key);
+            ended.endOfKnown = verb;
+            ended.endOfKnownAt = now;
+        }
     } else if (verb == KeyVerb::ExpireSet && entry) {
         entry->hasTtl = true;
     } else if (verb == KeyVerb::Set || verb == KeyVerb::ElementSet) {
@@ -82,7 +107,27 @@ bool AnnouncedHolds::isEndAmbiguous(QByteArrayView key) const
 std::optional<SteadyTime> AnnouncedHolds::firstTouch(QByteArrayView key) const
 {
     const Entry* entry = find(key);
-    return entry && entry->touches > 0 ? std::optional(entry->firstTouch) : std::nullopt;
+    return entry && entry->touches > 0 ? std::optional(entry->touchAt(0)) : std::nullopt;
+}
+
+std::optional<HoldTiming> AnnouncedHolds::timingOfKnown(
+    QByteArrayView key, SteadyTime sentAt, SteadyTime receivedAt, bool isReplaced) const
+{
+    const Entry* entry = find(key);
+    if (entry && entry->endOfKnown.value_or(KeyVerb::Ignored) != KeyVerb::Ignored)
+        return HoldTiming { entry->endOfKnownAt, isEndAmbiguous(key) };
+    if (!entry || countOf(*entry) == 0)
+        return std::nullopt;
+
+    // The read accounts for the end, and for the acquisition by a new holder.
+    const qsizetype explained = isReplaced ? 2 : 1;
+    const qsizetype touches = std::ranges::upper_bound(entry->touchTimes, receivedAt) - entry->touchTimes.begin();
+    // If a later touch prompted the read, the carried one was part of the acquisition, like EXPIRE after SETNX.
+    const bool endsWithCarry = entry->hasCarry
+        && (entry->touches == 0 || (entry->touchAt(0) > sentAt && (touches + 1) % 2 == explained % 2));
+    if (endsWithCarry)
+        return HoldTiming { entry->endOfKnownAt, true, entry->carriedFrom };
+    return HoldTiming { entry->touchAt(0), entry->hasCarry || touches > explained };
 }
 
 bool AnnouncedHolds::hasUnread(QByteArrayView key, bool countsTouches) const
@@ -91,12 +136,14 @@ bool AnnouncedHolds::hasUnread(QByteArrayView key, bool countsTouches) const
     return entry && (!entry->ended.empty() || (countsTouches && countOf(*entry) >= 4));
 }
 
-/// With client tracking, a hold is two touches: its acquisition and its end.
-std::vector<UnreadHold> AnnouncedHolds::take(Entry& entry, quint32 unexplainedTouches)
+/// With client tracking, a hold is two touches: its acquisition and its end. Among more than two, any touch may be a
+/// renewal instead, or several writes that the server has merged into one message.
+std::vector<UnreadHold> AnnouncedHolds::take(Entry& entry, quint32 firstTouch, quint32 pairs)
 {
     std::vector<UnreadHold> holds = std::exchange(entry.ended, {});
-    holds.insert(holds.end(), unexplainedTouches / 2, UnreadHold { entry.firstTouch, KeyVerb::Ignored });
-    entry.touches = 0;
+    for (quint32 touch = firstTouch; touch < firstTouch + 2 * pairs; touch += 2)
+        holds.push_back({ entry.touchAt(touch), KeyVerb::Ignored, entry.touchAt(touch + 1), countOf(entry) > 2 });
+
     entry.hasCarry = entry.isReadOvertaken = entry.isEndEarly = false;
     entry.endOfKnown.reset();
     return holds;
@@ -113,11 +160,10 @@ std::vector<UnreadHold> AnnouncedHolds::takeAfterEnd(QByteArrayView key, bool co
     Entry* entry = find(key);
     if (!entry)
         return {};
-    // An even count includes the acquisition of the next hold.
-    const quint32 next = countsTouches && entry->touches > 0 && countOf(*entry) % 2 == 0 ? 1 : 0;
-    std::vector<UnreadHold> holds = take(*entry, countsTouches && entry->touches > 0 ? countOf(*entry) - 1 : 0);
-    entry->touches = next;
-    entry->firstTouch = entry->lastTouch;
+
+    const quint32 count = countsTouches && entry->touches > 0 ? countOf(*entry) : 1;
+    std::vector<UnreadHold> holds = take(*entry, entry->hasCarry ? 0 : 1, (count - 1) / 2);
+    entry->clearTouches(count % 2 == 0); // an even count includes the acquisition of the next hold
     dropIfEmpty(key, *entry);
     return holds;
 }
@@ -127,17 +173,17 @@ std::vector<UnreadHold> AnnouncedHolds::takeBeforeHolder(QByteArrayView key, boo
     Entry* entry = find(key);
     if (!entry)
         return {};
-    entry->openedAt.reset(); // the hold that was read
-    const bool isAhead = countsTouches && countOf(*entry) > 0 && countOf(*entry) % 2 == 0;
-    std::vector<UnreadHold> holds = takeAfterEnd(key, countsTouches);
-    if (isAhead) {
+
+    const quint32 count = countsTouches && entry->touches > 0 ? countOf(*entry) : 1;
+    std::vector<UnreadHold> holds = take(*entry, 0, (count - 1) / 2);
+    if (count % 2 == 0)
+        *entry = withCarriedTouch(*entry);
+    else
         forget(key);
-        carryTouch(key);
-    }
     return holds;
 }
 
-std::vector<UnreadHold> AnnouncedHolds::takeOfMissing(QByteArrayView key, bool isKnownName)
+std::vector<UnreadHold> AnnouncedHolds::takeOfMissing(QByteArrayView key, bool isKnownName, SteadyTime now)
 {
     Entry* entry = find(key);
     if (!entry)
@@ -147,11 +193,14 @@ std::vector<UnreadHold> AnnouncedHolds::takeOfMissing(QByteArrayView key, bool i
         return {};
     }
     const bool isLock = isKnownName || entry->hasTtl || entry->touches > 0;
-    const quint32 next = entry->touches % 2;
-    std::vector<UnreadHold> holds = take(*entry, entry->touches);
-    entry->touches = next;
-    entry->firstTouch = entry->lastTouch;
-    entry->isLeftOver = next > 0;
+    const bool isOdd = entry->touches % 2 != 0;
+    std::vector<UnreadHold> holds = take(*entry, 0, entry->touches / 2);
+    // The key is missing, so a touch that clearly preceded the reply was an end and not the next acquisition.
+    if (isOdd && now - entry->lastTouch > invalidationLead)
+        holds.back().until = entry->lastTouch;
+
+    entry->clearTouches(isOdd);
+    entry->isLeftOver = isOdd;
     dropIfEmpty(key, *entry);
     return isLock ? holds : std::vector<UnreadHold>();
 }
@@ -168,15 +217,21 @@ quint32 AnnouncedHolds::confirmHolder(QByteArrayView key, bool isAfterEnd)
 }
 
 /// One touch more than the reading explains is usually the end of the hold that was just read.
-void AnnouncedHolds::carryTouch(QByteArrayView key) { entryOf(key).hasCarry = true; }
+AnnouncedHolds::Entry AnnouncedHolds::withCarriedTouch(const Entry& entry)
+{
+    Entry next;
+    next.hasCarry = true;
+    next.carriedFrom = entry.touchAt(std::max(entry.touches, 2U) - 2);
+    next.endOfKnownAt = entry.lastTouch;
+    return next;
+}
 
 void AnnouncedHolds::noteHandover(QByteArrayView key)
 {
-    const Entry* entry = find(key);
-    const bool isAhead = entry && countOf(*entry) == 3;
-    forget(key);
-    if (isAhead)
-        carryTouch(key);
+    if (Entry* entry = find(key); entry && countOf(*entry) == 3)
+        *entry = withCarriedTouch(*entry);
+    else
+        forget(key);
 }
 
 void AnnouncedHolds::forget(QByteArrayView key)

@@ -6,6 +6,7 @@
 #include "watch/listening/keyevent.h"
 
 #include <QHash>
+#include <QVarLengthArray>
 
 #include <array>
 #include <optional>
@@ -17,6 +18,15 @@ namespace lockscope {
 struct UnreadHold {
     SteadyTime from {};
     KeyVerb verb = KeyVerb::Ignored; ///< how it ended; Ignored with client tracking, which does not say
+    SteadyTime until {};
+    bool isAmbiguous = false; ///< the two messages may not be the start and the end of one hold
+};
+
+/// When a hold that was read has ended, by the arrival of the server's messages.
+struct HoldTiming {
+    SteadyTime until {};
+    bool isAmbiguous = false; ///< see HoldSummary
+    SteadyTime from = unknownTime; ///< set only if the hold began before its LockRecord::acquiredAt
 };
 
 /// What the server announced for each key since the key was last read. A read returns only the current holder, so this
@@ -40,6 +50,11 @@ public:
     /// When client tracking first named the key.
     [[nodiscard]] std::optional<SteadyTime> firstTouch(QByteArrayView key) const;
 
+    /// When the known holder's end was announced; empty if it was not. `sentAt` and `receivedAt` are those of the read
+    /// that found the key missing or, if `isReplaced`, with another holder.
+    [[nodiscard]] std::optional<HoldTiming> timingOfKnown(
+        QByteArrayView key, SteadyTime sentAt, SteadyTime receivedAt, bool isReplaced) const;
+
     /// Whether other holds lie between the known holder and a new one.
     [[nodiscard]] bool hasUnread(QByteArrayView key, bool countsTouches) const;
     /// The known holder is gone. Returns the holds that came and went after it. `countsTouches`: every write of this
@@ -48,7 +63,7 @@ public:
     /// A new holder was read. Returns the holds that came and went before it.
     [[nodiscard]] std::vector<UnreadHold> takeBeforeHolder(QByteArrayView key, bool countsTouches);
     /// A key that is not in the table does not exist. Returns its holds; without `isKnownName` only those with a TTL.
-    [[nodiscard]] std::vector<UnreadHold> takeOfMissing(QByteArrayView key, bool isKnownName);
+    [[nodiscard]] std::vector<UnreadHold> takeOfMissing(QByteArrayView key, bool isKnownName, SteadyTime now);
     /// The known holder was read again. `isAfterEnd`: the read was sent after the announced end.
     /// Returns how many announced holds this leaves unexplained.
     [[nodiscard]] quint32 confirmHolder(QByteArrayView key, bool isAfterEnd);
@@ -64,16 +79,21 @@ public:
 private:
     struct Entry {
         std::optional<KeyVerb> endOfKnown;
+        SteadyTime endOfKnownAt {}; ///< of that notification, or of the carried touch
+        SteadyTime carriedFrom {}; ///< the touch before the carried one
         std::optional<SteadyTime> openedAt; ///< of the announced hold that has not ended
         std::vector<UnreadHold> ended;
         bool hasTtl = false;
         bool isLeftOver = false; ///< the only touch was followed by a read that found nothing
-        bool hasCarry = false; ///< see carryTouch()
+        bool hasCarry = false; ///< see withCarriedTouch()
         bool isReadOvertaken = false;
         bool isEndEarly = false;
         quint32 touches = 0;
-        SteadyTime firstTouch {};
+        QVarLengthArray<SteadyTime, 2> touchTimes; ///< of the first touches
         SteadyTime lastTouch {};
+
+        [[nodiscard]] SteadyTime touchAt(quint32 index) const; ///< `index` is below `touches`
+        void clearTouches(bool keepsLast);
     };
     struct Name {
         quint32 hash = 0;
@@ -87,9 +107,9 @@ private:
     [[nodiscard]] Entry* find(QByteArrayView key) { return const_cast<Entry*>(std::as_const(*this).find(key)); }
     [[nodiscard]] Entry& entryOf(QByteArrayView key);
     [[nodiscard]] static quint32 countOf(const Entry& entry) { return entry.touches + (entry.hasCarry ? 1 : 0); }
-    void carryTouch(QByteArrayView key);
+    [[nodiscard]] static Entry withCarriedTouch(const Entry& entry);
     static void noteTouch(Entry& entry, SteadyTime now);
-    [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 unexplainedTouches);
+    [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 firstTouch, quint32 pairs);
     void dropIfEmpty(QByteArrayView key, const Entry& entry);
 
     // Growing or clearing one table of all keys would block the thread for a tenth of a second.

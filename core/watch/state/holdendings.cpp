@@ -11,6 +11,8 @@ using namespace std::chrono_literals;
 constexpr auto invalidationAge = 250ms;
 /// Tolerance for an acquisition time that is derived from the remaining TTL.
 constexpr auto derivedStartTolerance = 50ms;
+/// The length of an expired hold counts as exact if it is this many times the uncertainty of its deadline.
+constexpr int exactExpiryFactor = 20;
 
 } // namespace
 
@@ -102,6 +104,33 @@ EndEvidence HoldEndings::evidenceOf(
     if (!isDue && (fresh || isKeyGone(reading)))
         evidence.loss = m_losses.verdictOn(disappearanceOf(slot, reading, hints));
     return evidence;
+}
+
+HoldTiming HoldEndings::timingOf(
+    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const EndEvidence& evidence) const
+{
+    HoldTiming timing { reading.receivedAt, true };
+    if (evidence.isStale)
+        return timing;
+
+    // A deadline is not delayed as the message for the start was, so half a round trip is missing from the length.
+    if (decideEnding(evidence).kind == LockEventKind::Expired) {
+        const std::chrono::microseconds error(slot.uncertaintyUs);
+        const auto length = std::min(slot.deadline, timing.until) - slot.record().surelyHeldSince();
+        timing.isAmbiguous = !m_hearsChanges || evidence.isVerbAmbiguous || length < exactExpiryFactor * error;
+        return timing;
+    }
+
+    if (const std::optional<HoldTiming> announced
+        = m_announced.timingOfKnown(reading.sample.key, reading.sentAt, reading.receivedAt, evidence.isReplaced))
+        timing = *announced;
+    else if (hints.byEvent && hints.written)
+        timing = { hints.writtenAt, hints.touched || !evidence.isReplaced };
+
+    timing.until = std::min(std::max(timing.until, slot.verifiedAt), reading.receivedAt);
+    // A flush names no key, so the first message after a loss is the next holder's.
+    timing.isAmbiguous = timing.isAmbiguous || evidence.loss.isLikely;
+    return timing;
 }
 
 /// Replies and announcements travel on different sockets. If the first read of this holder overtook the announcements

@@ -24,6 +24,9 @@ public:
     /// What is known about the end of the hold in `slot`. `fresh`: the lease of a new holder; null if there is none.
     [[nodiscard]] EndEvidence evidenceOf(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;
+    /// When the hold in `slot` ended. Call it before the key's announcements are taken.
+    [[nodiscard]] HoldTiming timingOf(const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints,
+        const EndEvidence& evidence) const;
     /// If the reading shows that the hold ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;

@@ -7,12 +7,23 @@ namespace lockscope {
 
 namespace {
 
-/// The key of a shared lock outlives its holders, so the hold that ends is that of the oldest remaining holder.
-HoldSummary endedHoldOf(const LockRecord& record, SteadyTime now)
+qint32 holdEndLagMs(SteadyTime end, SteadyTime now)
 {
-    HoldSummary hold = HoldSummary::of(record, now);
+    return qint32(std::clamp<qint64>(std::chrono::duration_cast<Milliseconds>(now - end).count(), 0, INT32_MAX));
+}
+
+HoldSummary endedHoldOf(const LockRecord& record, const HoldTiming& timing, SteadyTime now)
+{
+    const SteadyTime end = std::min(timing.until, record.deadline);
+    HoldSummary hold = HoldSummary::of(record, end);
+    hold.isAmbiguous = timing.isAmbiguous || record.isAcquiredAtEarliest;
+    hold.endLagMs = holdEndLagMs(end, now);
+
+    // The key of a shared lock outlives its holders, so the hold that ends is that of the oldest remaining holder.
     if (record.extras->holders)
-        hold.heldMs = oldestHolderAge(record, std::min(now, record.deadline)).count();
+        hold.heldMs = oldestHolderAge(record, end).count();
+    else if (timing.from != unknownTime && timing.from < end)
+        hold.heldMs = std::chrono::duration_cast<Milliseconds>(end - timing.from).count();
     return hold;
 }
 
@@ -53,7 +64,6 @@ LockEventWriter::LockEventWriter(const Clock& clock, WatchedLocks table, bool is
 LockEvent LockEventWriter::endingOf(const LockRecord& record, const HoldEnding& ending, LockEventSource source) const
 {
     LockEvent event = lockEventOf(record, ending.kind, source, m_clock);
-    event.hold = endedHoldOf(record, m_clock.now());
     event.certain = ending.certain;
     event.loss = ending.loss;
     event.inGap = ending.inGap;
@@ -67,16 +77,16 @@ void LockEventWriter::add(const LockRecord& record, LockEventKind kind, LockEven
         m_table.events->push(lockEventOf(record, kind, source, m_clock));
 }
 
-void LockEventWriter::addEnding(
-    const LockRecord& record, const HoldEnding& ending, LockEventSource source, const LockRecord* previous)
+void LockEventWriter::addEnding(const LockRecord& record, const HoldEnding& ending, const HoldTiming& timing,
+    LockEventSource source, const LockRecord* previous)
 {
     if (!m_isOn)
         return;
     LockEvent event = endingOf(record, ending, source);
+    event.hold = endedHoldOf(previous ? *previous : record, timing, m_clock.now());
     if (previous) {
         event.previousToken = previous->hasToken ? previous->token : QByteArray();
         event.hasPreviousToken = previous->hasToken;
-        event.hold = endedHoldOf(*previous, m_clock.now());
     }
     m_table.events->push(std::move(event));
 }
@@ -99,14 +109,17 @@ void LockEventWriter::addUnread(
         LockEvent acquired = lockEventOf(slot.record(), LockEventKind::Acquired, source, m_clock);
         acquired.certain = false;
         acquired.unread = true;
-        const qint64 lengthMs = std::chrono::duration_cast<Milliseconds>(m_clock.now() - hold.from).count();
-        acquired.sinceMs = acquired.atMs - lengthMs;
+        const HoldSummary summary { .heldMs = std::chrono::round<Milliseconds>(hold.until - hold.from).count(),
+            .isStartKnown = true,
+            .isAmbiguous = hold.isAmbiguous,
+            .endLagMs = holdEndLagMs(hold.until, m_clock.now()) };
+        acquired.sinceMs = acquired.atMs - summary.endLagMs - summary.heldMs;
         m_table.events->push(std::move(acquired));
         EndEvidence evidence;
         evidence.verb = hold.verb;
         LockEvent ended = endingOf(slot.record(), decideEnding(evidence), source);
         ended.unread = true;
-        ended.hold = { .heldMs = lengthMs, .isStartKnown = true };
+        ended.hold = summary;
         m_table.events->push(std::move(ended));
         m_table.store->remove(slot);
     }

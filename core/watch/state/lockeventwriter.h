@@ -23,7 +23,7 @@ public:
 
     void add(const LockRecord& record, LockEventKind kind, LockEventSource source);
     /// `previous`: if `record` already describes the next holder, the hold that ended.
-    void addEnding(const LockRecord& record, const HoldEnding& ending, LockEventSource source,
+    void addEnding(const LockRecord& record, const HoldEnding& ending, const HoldTiming& timing, LockEventSource source,
         const LockRecord* previous = nullptr);
     /// An acquisition and an ending for each hold. Does nothing while the key is in the table.
     void addUnread(WatchedPlace place, QByteArrayView key, FamilyId family, const std::vector<UnreadHold>& holds);

@@ -489,19 +489,20 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
 {
     const EndEvidence evidence = m_endings.evidenceOf(slot, look.reading, look.hints, &look.deadline);
     const HoldEnding ending = decideEnding(evidence);
+    const HoldTiming timing = m_endings.timingOf(slot, look.reading, look.hints, evidence);
     const bool countsTouches = slot.record().type == KeyType::String && slot.record().renewals == 0;
     if (ending.kind != LockEventKind::HolderChanged
         || m_endings.announced().hasUnread(slot.record().key, countsTouches)) {
         // The key was free in between, so this is another lock.
         const HoldEnding released { LockEventKind::Released, false, ending.loss, ending.inGap };
-        remove(slot, ending.kind == LockEventKind::HolderChanged ? released : ending,
+        remove(slot, ending.kind == LockEventKind::HolderChanged ? released : ending, timing,
             evidence.verb == KeyVerb::Ignored ? eventSourceOf(look.hints) : LockEventSource::Notification);
         insert(look);
         return;
     }
     const LockRecord previous = slot.record();
     if (m_options.keepDeadlines)
-        m_reviewer.noteEnding(slot.record(), ending, look.reading.receivedAt);
+        m_reviewer.noteEnding(slot.record(), ending, timing.until);
     m_deadlines.renewals().forget(slot.record());
     LockRecord& record = m_store.edit(slot);
     setHolder(record, look);
@@ -516,7 +517,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     m_endings.announced().noteHandover(slot.record().key);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(slot.record().key);
-    m_events.addEnding(slot.record(), ending, eventSourceOf(look.hints), &previous);
+    m_events.addEnding(slot.record(), ending, timing, eventSourceOf(look.hints), &previous);
 }
 
 void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
@@ -549,7 +550,8 @@ void LockTracker::reportMissing(QByteArrayView key)
 {
     const FamilyId remembered = m_endings.announced().familyOfName(key);
     const bool isTouched = m_endings.announced().firstTouch(key).has_value();
-    const std::vector<UnreadHold> holds = m_endings.announced().takeOfMissing(key, remembered != FamilyId::None);
+    const std::vector<UnreadHold> holds
+        = m_endings.announced().takeOfMissing(key, remembered != FamilyId::None, m_clock.now());
     if (holds.empty())
         return;
     // Client tracking does not name the database.
@@ -580,7 +582,7 @@ void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, c
     HoldEnding ending = decideEnding(evidence);
     ending.overwritten = evidence.verb == KeyVerb::Ignored && ending.kind == LockEventKind::Released
         && isReplacedByData(slot.record(), reading);
-    remove(slot, ending, source);
+    remove(slot, ending, m_endings.timingOf(slot, reading, hints, evidence), source);
 }
 
 /// `verb`: the latest notification that the key is gone.
@@ -592,21 +594,24 @@ void LockTracker::removeAnnounced(LockStore::Slot& slot, KeyVerb verb)
     ChangeHints hints;
     hints.finalVerb = verb;
     hints.byEvent = true;
-    remove(slot, decideEnding(m_endings.evidenceOf(slot, missing, hints, nullptr)), LockEventSource::Notification);
+    const EndEvidence evidence = m_endings.evidenceOf(slot, missing, hints, nullptr);
+    remove(slot, decideEnding(evidence), m_endings.timingOf(slot, missing, hints, evidence),
+        LockEventSource::Notification);
 }
 
-void LockTracker::remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source)
+void LockTracker::remove(
+    LockStore::Slot& slot, const HoldEnding& ending, const HoldTiming& timing, LockEventSource source)
 {
     const LockRecord& record = slot.record();
     const QByteArray key = record.key;
     const FamilyId family = record.family;
     const bool countsTouches = record.type == KeyType::String && record.renewals == 0;
     m_endings.noteEnding(ending, m_clock.now());
-    m_events.addEnding(record, ending, source);
+    m_events.addEnding(record, ending, timing, source);
     if (m_options.keepEvents && verdictAt(record.confidence) == Verdict::Lock)
         m_endings.announced().rememberName(key, family);
     if (m_options.keepDeadlines)
-        m_reviewer.noteEnding(record, ending, m_clock.now());
+        m_reviewer.noteEnding(record, ending, timing.until);
     drop(slot);
     m_events.addUnread(m_place, key, family, m_endings.announced().takeAfterEnd(key, countsTouches));
 }

@@ -173,7 +173,7 @@ private:
     [[nodiscard]] QString ownerOf(const LockRecord& record) const;
     void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void removeAnnounced(LockStore::Slot& slot, KeyVerb verb);
-    void remove(LockStore::Slot& slot, const HoldEnding& ending, LockEventSource source);
+    void remove(LockStore::Slot& slot, const HoldEnding& ending, const HoldTiming& timing, LockEventSource source);
     void drop(LockStore::Slot& slot);
     void reportMissing(QByteArrayView key);
 

@@ -122,6 +122,8 @@ void QuorumWatchTest::eventsAreThoseOfTheQuorum()
     QVERIFY(!fixture.lock("lock:a"));
     QCOMPARE(fixture.mirror().kindsOf("lock:a"),
         (QList<Kind> { Kind::Acquired, Kind::Renewed, Kind::HolderChanged, Kind::Released }));
+    for (const LockEvent& event : fixture.mirror().events())
+        QCOMPARE(event.hold.heldMs >= 0, event.kind == Kind::HolderChanged || event.kind == Kind::Released);
     QCOMPARE(fixture.mirror().kindsOf("lock:before"), QList<Kind> { Kind::Found });
     QVERIFY(fixture.isConsistent());
 }

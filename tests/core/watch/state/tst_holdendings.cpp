@@ -3,6 +3,7 @@
 #include "support/sentinelfixture.h"
 #include "support/tcpproxy.h"
 #include "support/testsupport.h"
+#include "watch/holds/lossevidence.h"
 
 #include <algorithm>
 
@@ -67,6 +68,9 @@ private Q_SLOTS:
     void aRestartLosesALockThatIsTakenAgain();
     void aFailoverLosesOnlyWhatWasNotReplicated();
     void holdsShorterThanARoundTripAreCounted();
+    void aHoldEndsWithItsMessageAndNotWithTheRead();
+    void aRestartLosesOnlyWhatItsSnapshotLacks();
+    void aSnapshotWithEveryKeyIsComplete();
 
 private:
     void watch(const ConnectionSpec& spec);
@@ -240,6 +244,70 @@ void HoldEndingsTest::holdsShorterThanARoundTripAreCounted()
     QVERIFY(infoCalls(*m_servers) - callsBefore < holds);
     QVERIFY(m_servers->isConsistent());
     m_servers->stopWatching();
+}
+
+// A loaded machine can only lengthen the lag. tst_holdtimes checks the exact lengths.
+void HoldEndingsTest::aHoldEndsWithItsMessageAndNotWithTheRead()
+{
+    if (m_listen != ListenChoice::Tracking)
+        QSKIP("only client tracking needs a read after its message");
+    TcpProxy link(m_servers->server(0).socketPath());
+    watch(link.spec());
+    link.setDelay(100ms);
+
+    // A routine read that is already in flight can find a lock missing at once, but hardly every time.
+    qint32 lagMs = 0;
+    for (int attempt = 0; attempt < 10 && lagMs < 50; ++attempt) {
+        const QByteArray key = "lock:stock:" + QByteArray::number(attempt);
+        take(key);
+        QTRY_VERIFY_WITH_TIMEOUT(m_servers->lock(key), endingPatience);
+        m_servers->run(0, { "DEL", key });
+        QTRY_COMPARE_WITH_TIMEOUT(endingName(*m_servers, key), QStringLiteral("released"), endingPatience);
+        lagMs = firstEnding(*m_servers, key).hold.endLagMs;
+    }
+    QCOMPARE_GE(lagMs, 50);
+    m_servers->stopWatching();
+}
+
+void HoldEndingsTest::aRestartLosesOnlyWhatItsSnapshotLacks()
+{
+    if (!m_servers->run(0, { "INFO", "persistence" }).text.contains("rdb_last_load_keys_loaded"))
+        QSKIP("this server does not report what it has loaded");
+    if (m_listen == ListenChoice::Poll)
+        QSKIP("polling does not observe the order of acquisitions");
+    take("lock:released");
+    watch(m_servers->server(0).spec());
+    take("lock:kept");
+    QTRY_VERIFY_WITH_TIMEOUT(m_servers->lock("lock:kept"), endingPatience);
+
+    // The number of keys changes, as in a busy cache.
+    m_servers->run(0, { "MSET", "page:1", "a", "page:2", "b", "page:3", "c" });
+    m_servers->run(0, { "SAVE" });
+    m_servers->run(0, { "DEL", "page:1", "page:2", "page:3" });
+    take("lock:unsaved");
+    QTRY_VERIFY_WITH_TIMEOUT(m_servers->lock("lock:unsaved"), endingPatience);
+
+    // The event loop does not run here, so the holder reconnects before the watch does.
+    m_servers->server(0).kill();
+    QVERIFY(m_servers->server(0).restart());
+    QCOMPARE(BlockingClient(m_servers->server(0).socketPath()).run({ "DEL", "lock:released" }).number, 1);
+    QTRY_COMPARE_WITH_TIMEOUT(endingName(*m_servers, "lock:unsaved"), QStringLiteral("lost/restart"), endingPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(!endingName(*m_servers, "lock:released").isEmpty(), endingPatience);
+    QCOMPARE(firstEnding(*m_servers, "lock:released").loss, LossCause::None);
+}
+
+void HoldEndingsTest::aSnapshotWithEveryKeyIsComplete()
+{
+    const auto isLoss = [](const QByteArray& info) {
+        LossEvidence losses;
+        losses.noteCounters(countersIn("run_id:a\ndb0:keys=20,expires=2\ndb1:keys=2,expires=0\n"), SteadyTime(10s));
+        losses.setServerChange(LossCause::Restart);
+        losses.noteCounters(countersIn(QByteArray("run_id:b\n" + info)), SteadyTime(20s));
+        return losses.verdictOn({ .firstSeen = SteadyTime(5s), .isStale = true }).isLikely;
+    };
+    QVERIFY(!isLoss("rdb_last_load_keys_loaded:22\ncmdstat_del:calls=1,usec=1\n"));
+    QVERIFY(isLoss("rdb_last_load_keys_loaded:21\ncmdstat_del:calls=1,usec=1\n"));
+    QVERIFY(isLoss("rdb_last_load_keys_loaded:22\ncmdstat_get:calls=1,usec=1\n"));
 }
 
 QTEST_GUILESS_MAIN(HoldEndingsTest)

@@ -21,8 +21,8 @@ void LockEventWriterTest::eachUnreadHoldHasItsOwnId()
 {
     TrackedTable table;
     LockEventWriter writer(table.clock, table.locks, true);
-    const UnreadHold released { table.clock.now() - 3ms, KeyVerb::Deleted };
-    const UnreadHold expired { table.clock.now(), KeyVerb::Expired };
+    const UnreadHold released { table.clock.now() - 3ms, KeyVerb::Deleted, table.clock.now() - 1ms };
+    const UnreadHold expired { table.clock.now(), KeyVerb::Expired, table.clock.now() };
     writer.addUnread({ 2, 1 }, "lock", FamilyId::None, { released, expired });
     const std::deque<LockEvent> events = table.locks.events->take();
     QCOMPARE(events.size(), size_t(4));
@@ -43,8 +43,8 @@ void LockEventWriterTest::aHandoverNamesThePreviousToken()
     LockRecord previous;
     previous.token = "old";
     previous.firstSeen = table.clock.now() - std::chrono::seconds(7);
-    writer.addEnding(
-        table.add("lock").record(), { LockEventKind::HolderChanged, false }, LockEventSource::Pass, &previous);
+    writer.addEnding(table.add("lock").record(), { LockEventKind::HolderChanged, false }, { table.clock.now() },
+        LockEventSource::Pass, &previous);
     const LockEvent event = table.locks.events->take().at(0);
     QVERIFY(event.hasPreviousToken && !event.certain);
     QCOMPARE(event.previousToken, QByteArray("old"));
@@ -58,7 +58,7 @@ void LockEventWriterTest::aWriterThatIsOffWritesNothing()
     LockEventWriter writer(table.clock, table.locks, false);
     const LockRecord record = table.add("lock").record();
     writer.add(record, LockEventKind::Found, LockEventSource::Pass);
-    writer.addEnding(record, { LockEventKind::Released, true }, LockEventSource::Pass);
+    writer.addEnding(record, { LockEventKind::Released, true }, { table.clock.now() }, LockEventSource::Pass);
     writer.addUnread({}, "other", FamilyId::None, { UnreadHold() });
     writer.addGap({}, 1);
     QVERIFY(table.locks.events->isEmpty());
@@ -72,7 +72,7 @@ void LockEventWriterTest::theLastPermitHasItsOwnHoldTime()
     table.clock.advance(10min);
     const LockHolder permit { .token = "token", .mode = LockMode::Semaphore, .since = table.clock.now() - 2s };
     record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(1, permit));
-    writer.addEnding(record, { LockEventKind::Released, true }, LockEventSource::Pass);
+    writer.addEnding(record, { LockEventKind::Released, true }, { table.clock.now() }, LockEventSource::Pass);
     QCOMPARE(table.locks.events->take().at(0).hold.heldMs, 2000);
 }
 

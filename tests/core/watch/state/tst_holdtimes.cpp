@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "locks/holdend.h"
+#include "support/steppedclock.h"
+#include "watch/state/locktracker.h"
+
+#include <QTest>
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The token of the key after each write, by the millisecond in which the write's message arrives. Empty: deleted.
+using KeyWrites = QMap<int, QByteArray>;
+
+/// Watches one key over a delayed connection, on a virtual clock. Like VerifyQueue, it has one read in flight, and
+/// reads again if a message has arrived meanwhile. A reply includes the writes whose messages precede it.
+class DelayedWatch {
+public:
+    DelayedWatch(ListenMode mode, int roundTripMs)
+        : m_mode(mode)
+        , m_roundTrip(roundTripMs)
+    {
+        m_tracker.setHearsChanges(mode != ListenMode::Polling);
+        m_tracker.completePass();
+    }
+
+    void run(const KeyWrites& writes, int untilMs)
+    {
+        for (; m_ms <= untilMs; ++m_ms, m_clock.advance(1ms)) {
+            // The two sockets race: this message overtakes a reply that does not include its write.
+            const QByteArray readToken = m_token;
+            if (writes.contains(m_ms))
+                announce(writes.value(m_ms));
+            if (m_inFlight && m_clock.now() == m_sentAt + m_roundTrip)
+                reply(readToken);
+            if (!m_inFlight && (m_next.byEvent || m_mode == ListenMode::Polling)) {
+                m_inFlight = true;
+                m_sent = std::exchange(m_next, {});
+                m_sentAt = m_clock.now();
+            }
+        }
+    }
+
+    /// `START+LENGTH` of each ended hold in milliseconds, followed by `?` unless it is exact.
+    [[nodiscard]] QString endedHolds()
+    {
+        LockDelta delta;
+        m_tracker.takeEvents(delta);
+        QStringList holds;
+        for (const LockEvent& event : delta.events) {
+            const qint64 startMs = event.holdEndMs() - event.hold.heldMs - m_startMs;
+            if (holdEndOf(event))
+                holds += u"%1+%2"_s.arg(startMs).arg(event.hold.heldMs) + (event.hold.isExact() ? u""_s : u"?"_s);
+        }
+        return holds.join(u' ');
+    }
+    [[nodiscard]] qint64 provenAgeMs()
+    {
+        return m_tracker.find(key)->record().surelyHeldFor(m_clock.now() - 1ms).count();
+    }
+
+private:
+    static constexpr const char* key = "lock:stock";
+
+    void announce(const QByteArray& token)
+    {
+        m_token = token;
+        m_writtenMs = m_ms;
+        if (m_mode == ListenMode::Polling)
+            return;
+
+        const bool isTracking = m_mode == ListenMode::Tracking;
+        const KeyVerb verb = isTracking ? KeyVerb::Touched : token.isEmpty() ? KeyVerb::Deleted : KeyVerb::Set;
+        m_tracker.noteAnnouncement(key, verb, true);
+        if (verb == KeyVerb::Set)
+            m_tracker.noteAnnouncement(key, KeyVerb::ExpireSet, true);
+
+        if (!isFinal(verb)) {
+            m_next.merge({ .byEvent = true,
+                .written = true,
+                .extended = true,
+                .touched = isTracking,
+                .writtenAt = m_clock.now() });
+        } else if (m_tracker.removeByEvent(key, verb) == LockTracker::Removal::Doubtful) {
+            m_next.merge({ .finalVerb = verb, .byEvent = true });
+        } else {
+            m_next = {};
+            m_inFlight = false;
+        }
+    }
+
+    void reply(const QByteArray& token)
+    {
+        KeyReading reading;
+        reading.outcome = token.isEmpty() ? KeyReading::Outcome::Missing : KeyReading::Outcome::Present;
+        reading.sample.key = key;
+        reading.sample.value = token;
+        reading.sample.ttlMs = token.isEmpty() ? -2 : 5000 - (m_ms - m_writtenMs);
+        reading.sentAt = m_sentAt;
+        reading.receivedAt = m_clock.now();
+        m_sent.merge(m_next);
+        m_inFlight = false;
+        m_tracker.apply(reading, m_sent);
+    }
+
+    SteppedClock m_clock;
+    LockTracker m_tracker { m_clock, { .explicitMatch = true } };
+    qint64 m_startMs = m_clock.wallNow().toMSecsSinceEpoch();
+    ListenMode m_mode;
+    Milliseconds m_roundTrip;
+    QByteArray m_token;
+    ChangeHints m_sent;
+    ChangeHints m_next;
+    SteadyTime m_sentAt {};
+    int m_ms = 0;
+    int m_writtenMs = 0;
+    bool m_inFlight = false;
+};
+
+} // namespace
+
+/// Hold times come from the server's messages, and not from the reads that follow them.
+class HoldTimesTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theDelayIsExcluded();
+    void messagesArePaired_data();
+    void messagesArePaired();
+    void aLongBurstKeepsItsCount();
+    void pollingIsNeverExact();
+    void theAgeOfAHeldLockStartsAtItsLastMessage();
+};
+
+void HoldTimesTest::theDelayIsExcluded()
+{
+    for (const ListenMode mode : { ListenMode::Tracking, ListenMode::Notifications }) {
+        for (const int roundTripMs : { 1, 30, 150 }) {
+            for (const int lengthMs : { 4, 29, 31, 45, 200, 1500 }) {
+                DelayedWatch watch(mode, roundTripMs);
+                watch.run({ { 10, "a" }, { 10 + lengthMs, "" } }, 2000);
+                QCOMPARE(watch.endedHolds(), u"10+%1"_s.arg(lengthMs));
+            }
+        }
+    }
+}
+
+void HoldTimesTest::messagesArePaired_data()
+{
+    QTest::addColumn<KeyWrites>("writes");
+    QTest::addColumn<QString>("tracked");
+    QTest::addColumn<QString>("notified");
+
+    QTest::newRow("handover") << KeyWrites { { 0, "a" }, { 100, "" }, { 110, "b" }, { 300, "" } } << "0+100 110+190"
+                              << "0+100 110+190";
+    QTest::newRow("overwrite") << KeyWrites { { 0, "a" }, { 100, "b" }, { 300, "" } } << "0+100 100+200"
+                               << "0+100 100+200";
+    QTest::newRow("renewal") << KeyWrites { { 0, "a" }, { 200, "a" }, { 400, "" } } << "0+400"
+                             << "0+400";
+    QTest::newRow("two in a round trip") << KeyWrites { { 0, "a" }, { 4, "" }, { 10, "b" }, { 17, "" } } << "0+4? 10+7?"
+                                         << "0+4 10+7";
+    QTest::newRow("before a read hold") << KeyWrites { { 0, "a" }, { 4, "" }, { 10, "b" }, { 200, "" } }
+                                        << "0+4? 10+190"
+                                        << "0+4 10+190";
+    QTest::newRow("after a read hold") << KeyWrites { { 0, "a" }, { 100, "" }, { 105, "b" }, { 112, "" } }
+                                       << "0+100? 105+7?"
+                                       << "0+100 105+7";
+    QTest::newRow("SETNX and EXPIRE") << KeyWrites { { 0, "a" }, { 1, "a" }, { 12, "" } } << "0+12?"
+                                      << "0+12";
+    QTest::newRow("release overtakes the reply") << KeyWrites { { 0, "a" }, { 30, "" } } << "0+30?"
+                                                 << "0+30";
+}
+
+void HoldTimesTest::messagesArePaired()
+{
+    QFETCH(const KeyWrites, writes);
+    DelayedWatch tracking(ListenMode::Tracking, 30);
+    tracking.run(writes, 500);
+    QTEST(tracking.endedHolds(), "tracked");
+
+    DelayedWatch notifications(ListenMode::Notifications, 30);
+    notifications.run(writes, 500);
+    QTEST(notifications.endedHolds(), "notified");
+}
+
+void HoldTimesTest::aLongBurstKeepsItsCount()
+{
+    KeyWrites writes;
+    for (int i = 0; i < 400; ++i)
+        writes.insert(2 * i, i % 2 == 0 ? QByteArray::number(i) : QByteArray());
+
+    DelayedWatch watch(ListenMode::Tracking, 1000);
+    watch.run(writes, 1000);
+    QCOMPARE(watch.endedHolds().count(u"+2?"), 200);
+}
+
+void HoldTimesTest::pollingIsNeverExact()
+{
+    DelayedWatch watch(ListenMode::Polling, 30);
+    watch.run({ { 10, "a" }, { 100, "" } }, 200);
+    QCOMPARE(watch.endedHolds(), u"30+90?"_s);
+}
+
+// A release can depend on this age, so an earlier message, which may be another holder's, must not raise it.
+void HoldTimesTest::theAgeOfAHeldLockStartsAtItsLastMessage()
+{
+    for (const KeyWrites& writes : { KeyWrites { { 20, "b" } }, KeyWrites { { 0, "a" }, { 20, "b" } },
+             KeyWrites { { 0, "a" }, { 4, "" }, { 20, "b" } } }) {
+        DelayedWatch watch(ListenMode::Tracking, 30);
+        watch.run(writes, 100);
+        QCOMPARE(watch.provenAgeMs(), 80);
+    }
+}
+
+QTEST_GUILESS_MAIN(HoldTimesTest)
+#include "tst_holdtimes.moc"
