@@ -110,6 +110,12 @@ void FactRows::addLine()
     const Line line { mutedLabel({}, this), new FactLabel(this), keyWrappingLabel(this),
         new QBoxLayout(QBoxLayout::TopToBottom) };
     line.title->setTextFormat(Qt::PlainText);
+
+    // The hidden row of a button still counts as expanding. If no other row did, it would limit the column to no width.
+    QSizePolicy policy = line.text->sizePolicy();
+    policy.setHorizontalPolicy(QSizePolicy::Expanding);
+    line.text->setSizePolicy(policy);
+
     line.box->addWidget(line.text);
     line.box->addWidget(line.remark, 1);
 
