@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockrecord.h"
+#include "locks/lockevent.h"
 
 #include <QHash>
 
@@ -14,7 +14,7 @@ namespace lockscope {
 
 /// Names whose locks come and go within seconds. Immutable; thread-safe.
 struct BriefNames {
-    /// Younger than this, a lock of such a name needs no row of its own.
+    /// Younger than this, a lock of such a name is listed by BriefRows, outside the sort order.
     static constexpr Milliseconds youth { 5000 };
 
     QHash<QByteArray, SteadyTime> since; ///< by groupPatternOf(): when that became known. Earlier locks keep their rows
@@ -23,56 +23,47 @@ struct BriefNames {
     [[nodiscard]] bool folds(const LockRecord& lock, SteadyTime now) const;
 };
 
-/// Finds the names whose locks come and go within seconds, and counts these locks: where dozens begin and end each
-/// second, a row for each would hide those that matter. Costs nothing for a lock that stays. One thread.
+/// Finds the lock groups whose holds last only seconds, and keeps track of their current holds. In the sort order,
+/// these holds would keep moving the other rows. Costs nothing for a lock that stays. One thread.
 class BriefLocks {
 public:
-    /// The locks of one pattern of names, as one row tells of them.
-    struct Group {
-        QByteArray pattern;
-        qsizetype held = 0; ///< at present, of those that are young
-        double perSecond = 0; ///< that begin, over the last seconds
-
-        friend bool operator==(const Group&, const Group&) = default;
-    };
-    static constexpr qsizetype maximumGroups = 1000; ///< further patterns are not folded
+    static constexpr qsizetype maximumGroups = 1000; ///< the holds of further groups stay in the sort order
 
     /// A lock is new, or another; `before` is null for a new one.
     void changed(const LockRecord* before, const LockRecord& lock, SteadyTime now);
     void ended(const LockRecord& lock, SteadyTime now);
-    /// A hold of this key has ended. Holds that are shorter than a delta never reach changed().
-    void countHold(const QByteArray& key, SteadyTime now);
-    /// Once a second: counts, and forgets patterns that have fallen silent.
+    /// Call it for every event that ends a hold. Holds that are shorter than a delta never reach changed().
+    void ended(const LockEvent& event, SteadyTime now);
+    /// Call it once a second. Forgets the groups that have fallen silent.
     void review(SteadyTime now);
-    /// Those that have grown too old to go without a row, each once.
+    /// The holds that are no longer brief, each once.
     [[nodiscard]] std::vector<LockId> takeGrown(SteadyTime now);
+    /// The current holds that takeGrown() has not returned yet, in any order.
+    [[nodiscard]] std::vector<LockId> young() const;
     /// Null: there are none.
     [[nodiscard]] const std::shared_ptr<const BriefNames>& names() const { return m_names; }
-    /// In the order in which they were found.
-    [[nodiscard]] std::vector<Group> groups() const;
     void clear() { *this = BriefLocks(); }
 
 private:
-    struct Counted {
-        Group group;
+    struct Group {
         SteadyTime since {};
-        SteadyTime lastBegan {};
-        int began = 0; // since the last review
-        int ended = 0; // since the last review, including the holds that had no record
+        SteadyTime lastActive {};
     };
-    struct Young {
-        LockId id;
-        SteadyTime firstSeen {};
-        QByteArray pattern;
+    /// A hold can have a record, an event or both, so they are counted separately.
+    struct Candidate {
+        int records = 0;
+        int events = 0;
     };
-    void learn(const LockRecord& lock, SteadyTime now);
+    using Young = std::pair<LockId, SteadyTime>; ///< with its LockRecord::firstSeen
+
+    void learn(const QByteArray& key, int Candidate::*count, SteadyTime now);
     void publishNames();
 
-    QHash<QByteArray, Counted> m_groups; // by pattern
-    QHash<QByteArray, int> m_candidates; // brief holds of other patterns, since m_candidatesSince
+    QHash<QByteArray, Group> m_groups; // by pattern
+    QHash<QByteArray, Candidate> m_candidates; // brief holds of other patterns, since m_candidatesSince
     SteadyTime m_candidatesSince {};
-    std::unordered_map<quint32, Young> m_young; // by slot: those that the groups count
-    std::deque<std::pair<LockId, SteadyTime>> m_order; // the oldest first; some have ended
+    std::unordered_map<quint32, Young> m_young; // by slot
+    std::deque<Young> m_order; // the oldest first; some have ended
     std::shared_ptr<const BriefNames> m_names;
 };
 

@@ -7,8 +7,8 @@ namespace lockscope {
 
 bool ExtraRow::isAboutSame(const ExtraRow& other) const
 {
-    return kind == other.kind && brief.pattern == other.brief.pattern && match.key == other.match.key
-        && match.database == other.match.database && (kind != Kind::Newcomer || lock.last.id == other.lock.last.id);
+    return kind == other.kind && match.key == other.match.key && match.database == other.match.database
+        && (kind != Kind::Newcomer || lock.last.id == other.lock.last.id);
 }
 
 void ListRows::placePinned()
@@ -28,6 +28,7 @@ void ListRows::update()
 void ListRows::clear()
 {
     m_extras.clear();
+    m_brief.clear();
     update();
 }
 
@@ -54,8 +55,6 @@ QList<ExtraRow> ListRows::refreshExtras(ExtraRow::Kind kind, const QList<ExtraRo
             missing.cbegin(), missing.cend(), [&shown](const ExtraRow& row) { return row.isAboutSame(shown); });
         if (same != missing.cend())
             shown = missing.takeAt(same - missing.cbegin());
-        else
-            shown.brief = { shown.brief.pattern };
     }
     return missing;
 }
@@ -158,7 +157,7 @@ QList<ExtraRow> ListRows::admitWaiting(const Vacancies& vacancies, bool mayAppen
         return ExtraRow { .lock = { *m_view.record(id), LockEnd::Unknown, now } };
     };
     const auto fill = [&](qsizetype row, bool isSameKeyOnly) {
-        const LockRecord* ended = isGhost(row) && !m_pinned.contains(row) ? recordAt(row) : nullptr;
+        const LockRecord* ended = isGhost(row) && !m_pinned.contains(row) && !briefAt(row) ? recordAt(row) : nullptr;
         const ListSection* section = m_sections.sectionAt(row);
         const auto fits = std::find_if(waiting.cbegin(), waiting.cend(), [&](const LockView::Pending::Lock& next) {
             const LockRecord* lock = m_view.record(next.id);
@@ -223,6 +222,8 @@ const LockRecord* ListRows::recordAt(qsizetype row) const
 {
     if (m_pinned.contains(row))
         return &m_pinned.recordAt(row);
+    if (const BriefRows::Row* sampled = briefAt(row))
+        return &*sampled->hold;
     const ExtraRow* extra = extraAt(row);
     if (!extra)
         return m_view.recordAt(m_sections.lockAt(row));
@@ -236,6 +237,8 @@ bool ListRows::isGhost(qsizetype row) const
 {
     if (m_pinned.contains(row))
         return m_pinned.ending(row) != nullptr;
+    if (const BriefRows::Row* sampled = briefAt(row))
+        return !m_view.record(sampled->id);
     const ExtraRow* extra = extraAt(row);
     return extra ? extra->lock.last.id.isValid() && !m_view.record(extra->lock.last.id)
                  : m_view.isGhost(m_sections.lockAt(row));
@@ -245,6 +248,8 @@ const LockEnding* ListRows::ending(qsizetype row) const
 {
     if (m_pinned.contains(row))
         return m_pinned.ending(row);
+    if (const BriefRows::Row* sampled = briefAt(row))
+        return sampled->ending.get();
     const ExtraRow* extra = extraAt(row);
     if (!extra)
         return m_view.ending(m_sections.lockAt(row));
@@ -319,7 +324,11 @@ qsizetype ListRows::rowOf(LockId id) const
             return tenant.key();
     }
     const auto extra = std::ranges::find_if(m_extras, [id](const ExtraRow& row) { return row.lock.last.id == id; });
-    return extra == m_extras.end() ? -1 : m_sections.rowCount() + (extra - m_extras.begin());
+    if (extra != m_extras.end())
+        return m_sections.rowCount() + (extra - m_extras.begin());
+
+    const qsizetype sampled = m_brief.indexOf(id);
+    return sampled < 0 ? -1 : firstBriefRow() + sampled;
 }
 
 } // namespace lockscope

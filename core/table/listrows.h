@@ -2,6 +2,7 @@
 #pragma once
 
 #include "locks/names/lockquery.h"
+#include "table/briefrows.h"
 #include "table/listsections.h"
 #include "table/pinnedrows.h"
 
@@ -12,22 +13,20 @@ namespace lockscope {
 /// A row that is not in the sort order. A value.
 struct ExtraRow {
     enum class Kind : quint8 {
-        Brief, ///< the short-lived locks of one pattern
         Match, ///< a result of the search that the filter does not list
         Newcomer, ///< a lock that was acquired while the rows were held still
     };
 
     Kind kind = Kind::Newcomer;
     LockEnding lock {}; ///< the latest reading; its id is invalid if the row has no lock
-    BriefLocks::Group brief {};
     LockMatch match {};
     QString text {}; ///< what is known about a match
 
     [[nodiscard]] bool isAboutSame(const ExtraRow& other) const;
 };
 
-/// All rows of the lock list: the pinned rows, the groups and locks of a LockView, and the extra rows. While no row may
-/// move, new locks take the rows of ended locks or are appended. One thread.
+/// All rows of the lock list: the pinned rows, the groups and locks of a LockView, the extra rows, and the brief
+/// holds. While no row may move, new locks take the rows of ended locks or are appended. One thread.
 class ListRows {
 public:
     static constexpr qsizetype mostNewcomers = 500;
@@ -49,6 +48,7 @@ public:
         : m_view(view)
         , m_pinned(view)
         , m_sections(view)
+        , m_brief(view)
     {
     }
 
@@ -58,6 +58,8 @@ public:
     void placePinned();
     [[nodiscard]] ListSections& sections() { return m_sections; }
     [[nodiscard]] const ListSections& sections() const { return m_sections; }
+    [[nodiscard]] BriefRows& brief() { return m_brief; }
+    [[nodiscard]] const BriefRows& brief() const { return m_brief; }
     /// Call it after every plan that the view has carried out. The newcomers now have rows of their own.
     void update();
     void clear();
@@ -81,8 +83,9 @@ public:
     /// Whether holding the rows still has left some of them out of the sort order.
     [[nodiscard]] bool isOutOfOrder() const { return m_view.hasPendingMoves() || hasNewcomers(); }
 
-    [[nodiscard]] qsizetype count() const { return m_sections.rowCount() + m_extras.size(); }
-    /// The held locks that pass the filter, whether their rows are shown or not.
+    [[nodiscard]] qsizetype count() const { return firstBriefRow() + m_brief.count(); }
+    [[nodiscard]] qsizetype firstBriefRow() const { return m_sections.rowCount() + m_extras.size(); }
+    /// The held locks that pass the filter, whether their rows are shown or not. Excludes brief holds.
     [[nodiscard]] qsizetype heldCount() const;
     /// The first held locks that have a row and pass the filter, which leaves out the results of a search.
     [[nodiscard]] QList<LockRecord> firstListedLocks() const;
@@ -94,6 +97,7 @@ public:
     [[nodiscard]] const LockEnding* ending(qsizetype row) const;
     [[nodiscard]] const ListSection* groupAt(qsizetype row) const;
     [[nodiscard]] const ExtraRow* extraAt(qsizetype row) const;
+    [[nodiscard]] const BriefRows::Row* briefAt(qsizetype row) const { return m_brief.at(row - firstBriefRow()); }
     [[nodiscard]] bool isGhost(qsizetype row) const;
     [[nodiscard]] RecentChange cue(qsizetype row, SteadyTime now) const;
     [[nodiscard]] QList<SharedLock> locksOf(const ListSection& section) const; ///< the held ones
@@ -111,6 +115,7 @@ private:
     const LockView& m_view;
     PinnedRows m_pinned;
     ListSections m_sections;
+    BriefRows m_brief;
     QList<ExtraRow> m_extras;
     QHash<qsizetype, ExtraRow> m_tenants; // newcomers in the rows of ended locks, by row
     LockView::Pending m_pending;

@@ -1,11 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/listsections.h"
 
+#include "assessment/assessmenttext.h"
+#include "families/model/ownerhints.h"
+
 #include <QSet>
 
 #include <algorithm>
 
 namespace lockscope {
+
+namespace {
+
+/// Bounds the time that one update spends on the locks of all holders.
+constexpr qsizetype mostDescribedHolderLocks = 2000;
+
+QString tracedProcessName(const ListGroup& group, const LockRecord& lock)
+{
+    constexpr qsizetype shownIdLength = 8;
+    const HoldEvidence* evidence = lock.extras->evidence.get();
+    if (!evidence || evidence->holders.isEmpty() || !group.name.startsWith(processKeyPrefix))
+        return {};
+
+    const QString id = QString::fromUtf8(group.name.mid(processKeyPrefix.size()));
+    const bool namesHost = id.contains(u':');
+    return namesHost ? QString() : tracedOwnerText(evidence->holders.first(), id.left(shownIdLength));
+}
+
+} // namespace
 
 qsizetype ListSections::endOfGroup(qsizetype first) const
 {
@@ -25,16 +47,49 @@ int ListSections::problemRankOf(const ListSection& section) const
 {
     if (section.group.kind == ListGroup::Kind::Pattern)
         return m_problemRanks.value(section.group);
+    return section.worst && m_view.sort().column == LockColumn::State ? lockSeverity(*section.worst) : 0;
+}
 
-    // Problems are not reported by holder, but in the order of states a holder's worst lock is its first.
-    const bool isWorstFirst = m_view.sort() == LockSort { LockColumn::State, Qt::AscendingOrder };
-    const LockRecord* first = isWorstFirst && section.lockRows > 0 ? m_view.recordAt(section.firstLock) : nullptr;
-    return first && isProbablyStuck(*first) ? 1 : 0;
+// Problems are not reported by holder, so they are read from the locks. In the default order, the worst come first.
+void ListSections::describeHolders(QList<ListSection>& sections) const
+{
+    if (m_view.grouper()->grouping() != ListGrouping::Holder || sections.isEmpty())
+        return;
+
+    const qsizetype mostLocks = m_view.rowCount() <= mostDescribedHolderLocks
+        ? m_view.rowCount()
+        : std::max<qsizetype>(mostDescribedHolderLocks / sections.size(), 1);
+    for (ListSection& section : sections) {
+        section.worst = {};
+        section.tracedName.clear();
+        int worstScore = -1;
+        for (qsizetype i = 0; i < std::min(section.lockRows, mostLocks); ++i) {
+            const LockRecord& lock = *m_view.recordAt(section.firstLock + i);
+            const bool isNotable = lock.extras->evidence || isProbablyStuck(lock);
+            // While the rows are held still, a lock that has changed hands remains below its former holder.
+            if (!isNotable || listGroupOf(lock, ListGrouping::Holder) != section.group)
+                continue;
+
+            if (section.tracedName.isEmpty())
+                section.tracedName = tracedProcessName(section.group, lock);
+            const bool hasProblem
+                = !m_view.isGhost(section.firstLock + i) && (isProbablyStuck(lock) || lockProblem(lock));
+            if (const int score = hasProblem ? stuckScore(lock) : -1; score > worstScore) {
+                worstScore = score;
+                section.worst = lock;
+            }
+        }
+    }
 }
 
 void ListSections::sort(QList<ListSection>& sections) const
 {
-    std::ranges::sort(sections, isListedBefore, &ListSection::group);
+    std::ranges::sort(sections, isListedBefore, [](const ListSection& section) {
+        ListGroup shown = section.group;
+        if (!section.tracedName.isEmpty())
+            shown.name.insert(processKeyPrefix.size(), section.tracedName.toUtf8());
+        return shown;
+    });
 
     const LockColumn nameColumn
         = m_view.grouper()->grouping() == ListGrouping::Holder ? LockColumn::Owner : LockColumn::Key;
@@ -74,6 +129,7 @@ void ListSections::update()
     for (const ListGroup& group : std::as_const(idle))
         sections.append({ group });
 
+    describeHolders(sections);
     sort(sections);
     for (ListSection& section : sections)
         append(std::move(section));
@@ -112,6 +168,7 @@ QList<ListSection> ListSections::recount(const LockView::Pending& pending)
         if (const auto number = quint16(section.number); section.number >= 0)
             section.held = section.lockRows - ghosts.value(number) + pending.growth.value(number);
     }
+    describeHolders(m_sections);
     return missing;
 }
 

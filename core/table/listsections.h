@@ -14,6 +14,9 @@ struct ListSection {
     qsizetype held = 0;
     bool isExpanded = false;
     qsizetype row = 0; ///< of the list
+    // Only in a list by holder.
+    SharedLock worst {}; ///< the lock with the most severe problem; null if none has one
+    QString tracedName {}; ///< of a process that its tokens identify only by a random ID; empty without a trace
 };
 
 /// Maps the rows of the list to the groups and the rows of a LockView. Without groups, they differ by firstRow(). The
@@ -58,6 +61,7 @@ public:
 private:
     [[nodiscard]] qsizetype endOfGroup(qsizetype first) const;
     [[nodiscard]] int problemRankOf(const ListSection& section) const;
+    void describeHolders(QList<ListSection>& sections) const;
     void sort(QList<ListSection>& sections) const;
 
     const LockView& m_view;

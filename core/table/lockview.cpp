@@ -60,6 +60,7 @@ LockView::LockView()
 
 LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
 {
+    m_absorbedAt = now;
     std::vector<quint32> values;
     const auto guard = m_rows->lockForWriting();
     for (size_t i = 0; i < delta.removed.size(); ++i) {
@@ -78,8 +79,8 @@ LockView::ChangedRows LockView::absorb(LockDelta&& delta, SteadyTime now)
     }
     for (const LockEvent& event : delta.events) {
         m_traces.explain(event);
-        if (holdEndOf(event))
-            m_brief.countHold(event.key, now);
+        if (m_isBriefFolded && holdEndOf(event))
+            m_brief.ended(event, now);
     }
     // Under heavy traffic, a whole second's worth of these would take longer than a frame to place.
     if (!m_isFrozen)
@@ -136,9 +137,12 @@ SharedLock LockView::pinnedLock(const HoldName& hold) const
 
 bool LockView::isListed(const LockRecord& record, SteadyTime now) const
 {
-    if (!m_filter.accepts(record, now))
-        return false;
-    return m_pins.isEmpty() || !record.hasToken || !m_pins.contains({ record.key, record.database, record.token });
+    return m_filter.accepts(record, now) && !isPinned(record);
+}
+
+bool LockView::isPinned(const LockRecord& record) const
+{
+    return !m_pins.isEmpty() && record.hasToken && m_pins.contains({ record.key, record.database, record.token });
 }
 
 bool LockView::takeRemoved(LockId id, SteadyTime now)
@@ -278,6 +282,28 @@ void LockView::reviewBrief(SteadyTime now)
     m_brief.review(now);
     unfoldGrown(now);
     useBriefNames(m_filter);
+}
+
+std::vector<SharedLock> LockView::briefHolds(SteadyTime now) const
+{
+    const LockOrder& order = m_order.order();
+    std::vector<std::pair<quint64, quint32>> ranked; // with the slot
+    for (const LockId& id : omitsBrief() ? m_brief.young() : std::vector<LockId>()) {
+        const LockRecord* lock = m_rows->find(id);
+        const bool awaitsRow = lock && (m_flags[id.slot] & Dirty) && isListed(*lock, now);
+        if (lock && !awaitsRow && rowOf(id) < 0 && !isPinned(*lock))
+            ranked.emplace_back(sort().order == Qt::AscendingOrder ? order.rank(*lock) : ~order.rank(*lock), id.slot);
+    }
+    std::ranges::sort(ranked, [&](const auto& one, const auto& other) {
+        const bool needsText = one.first == other.first && order.isText();
+        return needsText ? order.less(*m_rows->at(one.second), *m_rows->at(other.second)) : one < other;
+    });
+
+    std::vector<SharedLock> holds;
+    holds.reserve(ranked.size());
+    for (const auto& [rank, slot] : ranked)
+        holds.push_back(m_rows->shared(slot));
+    return holds;
 }
 
 void LockView::unfoldGrown(SteadyTime now)

@@ -57,12 +57,15 @@ public:
     void unpin(const HoldName& hold);
     [[nodiscard]] SharedLock pinnedLock(const HoldName& hold) const; ///< null while the watch does not list the hold
 
-    /// Whether locks that come and go within seconds go without rows where no filter is in force; brief() tells of
-    /// them. In force with the next arrangement.
+    /// Whether brief holds are left out of the order while there is no filter. In force with the next arrangement.
     void foldBrief(bool fold);
     /// Call once per second. Folded locks that have grown old get a row with the next plan, as they do in absorb().
     void reviewBrief(SteadyTime now);
-    [[nodiscard]] const BriefLocks& brief() const { return m_brief; }
+    /// Whether brief holds are being left out, even if none is held at this instant.
+    [[nodiscard]] bool omitsBrief() const { return m_filter.isEmpty() && m_brief.names(); }
+    /// The current holds that are left out, sorted like the rows.
+    [[nodiscard]] std::vector<SharedLock> briefHolds(SteadyTime now) const;
+    [[nodiscard]] SteadyTime absorbedAt() const { return m_absorbedAt; } ///< of the latest delta
 
     // Structure.
     [[nodiscard]] bool hasPendingStructure() const { return !m_dirty.empty(); }
@@ -124,6 +127,7 @@ private:
     using KeyInDatabase = std::pair<qint32, QByteArray>;
 
     [[nodiscard]] bool isListed(const LockRecord& record, SteadyTime now) const; ///< by the filter and the pins
+    [[nodiscard]] bool isPinned(const LockRecord& record) const;
     bool takeRemoved(LockId id, SteadyTime now); ///< whether a row on screen became a ghost
     [[nodiscard]] bool isWorthAGhost(const LockRecord& record, SteadyTime now) const;
     [[nodiscard]] Milliseconds ghostTime() const;
@@ -154,6 +158,7 @@ private:
     std::vector<quint32> m_touched; // slots changed since the last arrangement began
     RecentChanges m_traces;
     BriefLocks m_brief;
+    SteadyTime m_absorbedAt {};
     bool m_isBriefFolded = false;
     std::deque<LockId> m_resting; // ghosts that are kept, oldest first; some have gone already
     QHash<KeyInDatabase, LockId> m_betweenHolds; // the ghosts that a search keeps

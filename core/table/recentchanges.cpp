@@ -73,6 +73,7 @@ void RecentChanges::explain(const LockEvent& event)
     if (found != m_endings.end() && found->second.last.id == event.id && found->second.how == LockEnd::Unknown) {
         found->second.how = how;
         found->second.certain = event.certain;
+        found->second.hold = event.inGap ? HoldSummary() : event.hold;
     }
 }
 

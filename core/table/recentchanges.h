@@ -20,6 +20,7 @@ struct LockEnding {
     LockEnd how = LockEnd::Unknown;
     SteadyTime at {}; ///< when we took it in
     bool certain = true; ///< false: `how` is concluded from its deadline, nobody said so
+    HoldSummary hold {}; ///< from the event that ended it, unless that was during a gap
 };
 
 /// What has just happened to a lock, for a mark in its row.

@@ -48,7 +48,7 @@ enum class ActionId : quint8 {
     CopyNote,
     Filter,
     PauseTable,
-    FoldBrief,
+    ShowBrief,
     OpenViews,
     SaveView,
     AlertOnFilter,

@@ -27,6 +27,7 @@ struct SettingEntry {
     Setting setting;
     const char* key;
     QMetaType::Type type;
+    bool isOnByDefault = false;
 };
 
 constexpr SettingEntry settingTable[settingCount] = {
@@ -41,7 +42,7 @@ constexpr SettingEntry settingTable[settingCount] = {
     { Setting::Listen, "connections/listen", QMetaType::QString },
     { Setting::VerifyRate, "connections/budget", QMetaType::Int },
     { Setting::Environments, "connections/environments", QMetaType::QStringList },
-    { Setting::ShowBrief, "table/showBrief", QMetaType::Bool },
+    { Setting::ShowBrief, "table/showBrief", QMetaType::Bool, true },
     { Setting::StressLab, "lab/run", QMetaType::QByteArray },
     { Setting::RecordingOff, "recording/off", QMetaType::Bool },
     { Setting::RecordingExcept, "recording/except", QMetaType::QStringList },
@@ -192,7 +193,9 @@ QVariant Settings::value(Setting setting) const
         && type.id() != QMetaType::QStringList)
         value = QString::fromUtf8(withoutComment(value.toString().toUtf8()).trimmed());
     if (value.typeId() == QMetaType::QString && type.id() == QMetaType::Bool)
-        return truthOf(value.toString()).value_or(false);
+        return truthOf(value.toString()).value_or(entryOf(setting).isOnByDefault);
+    if (!value.isValid() && entryOf(setting).isOnByDefault)
+        return true;
     if (!value.isValid() || !value.canConvert(type) || !value.convert(type))
         return QVariant(type);
     return value;

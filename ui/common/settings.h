@@ -25,7 +25,7 @@ enum class Setting : quint8 {
     Listen, ///< as listenChoiceName() says
     VerifyRate, ///< keys a second; 0: the default
     Environments,
-    ShowBrief, ///< short-lived locks one by one
+    ShowBrief, ///< short-lived locks have rows; true by default
     StressLab, ///< what the last run was told, as JSON; without addresses
     RecordingOff, ///< nothing is recorded, whatever is watched
     RecordingExcept, ///< names of the recordings of those connections that are not recorded

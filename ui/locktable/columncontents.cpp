@@ -80,7 +80,7 @@ bool ColumnContents::measureRow(int row)
     }
 
     // The text of a search result spans all columns.
-    if (!model->recordAt(row) && !model->briefAt(row))
+    if (!model->recordAt(row))
         return false;
 
     bool hasGrown = false;

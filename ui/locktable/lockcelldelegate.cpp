@@ -82,7 +82,6 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     paintCurrentRow(*painter, option, index);
     painter->setFont(option.font);
     if (!lock) {
-        paintBrief(*painter, option, index);
         painter->restore();
         return;
     }
@@ -91,29 +90,15 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
     QColor text = option.palette.color(group, isSelected ? QPalette::HighlightedText : QPalette::Text);
     if (!isSelected && lock->state == LockState::Stale)
         text = currentColors().muted;
-    if (ending && !isOwn)
+    const BriefRows::Row* brief = model->rows().briefAt(index.row());
+    if (ending && !isOwn && !brief)
         painter->setOpacity(endedRowOpacity(std::chrono::duration_cast<Milliseconds>(model->now() - ending->at)));
     // A lock that ended is not held any longer.
-    const Cell cell { *lock, ending ? ending->at : model->now(), option.rect.adjusted(margin, 0, -margin, 0), text,
-        tone, isSelected, ending, isOwn };
+    const SteadyTime time = ending ? ending->at : brief ? brief->at : model->now();
+    const Cell cell { *lock, time, option.rect.adjusted(margin, 0, -margin, 0), text, tone, isSelected, ending, isOwn };
     painter->setPen(text);
     paintCell(*painter, option, index, cell);
     painter->restore();
-}
-
-void LockCellDelegate::paintBrief(QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
-{
-    const BriefLocks::Group* group = static_cast<const LockTableModel*>(index.model())->briefAt(index.row());
-    if (!group)
-        return;
-    const auto column = LockColumn(index.column());
-    QRect text = option.rect.adjusted(margin, 0, -margin, 0);
-    painter.setPen(currentColors().muted);
-    if (column == LockColumn::State) { // it can be opened
-        drawCellText(painter, option, { QStringLiteral("▸"), text, Qt::AlignLeading | Qt::AlignVCenter });
-        text.setLeft(text.left() + glyphSpace);
-    }
-    drawCellText(painter, option, { briefCellText(*group, column), text, lockColumnAlignment(column) });
 }
 
 void LockCellDelegate::paintCell(
@@ -124,10 +109,10 @@ void LockCellDelegate::paintCell(
     const bool isToken = column == LockColumn::Token;
     if (isToken && !cell.isSelected && !cell.ending) // muted text that also fades would be unreadable
         painter.setPen(currentColors().muted);
-    const QString node = column == LockColumn::Node
-        ? static_cast<const LockTableModel*>(index.model())->nodeName(cell.lock)
-        : QString();
-    const QString text = listCellText(cell.lock, column, cell.now, node);
+    const auto* model = static_cast<const LockTableModel*>(index.model());
+    const QString node = column == LockColumn::Node ? model->nodeName(cell.lock) : QString();
+    const bool isFixedAge = column == LockColumn::Held && (cell.ending || model->rows().briefAt(index.row()));
+    const QString text = isFixedAge ? index.data().toString() : listCellText(cell.lock, column, cell.now, node);
     const bool isName = isToken || isHolder || column == LockColumn::Key;
     drawCellText(
         painter, option, { text, cell.rect, lockColumnAlignment(column), isToken, isName ? index : QModelIndex() });

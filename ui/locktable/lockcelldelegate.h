@@ -59,8 +59,6 @@ protected:
         QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index, const Cell& cell) const;
 
 private:
-    void paintBrief(QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index) const;
-
     struct TextKey {
         QString text;
         int width = 0;

@@ -66,6 +66,8 @@ QVariant LockCells::ofEnded(const LockEnding& ending, LockColumn column, int rol
             return lockEndText(ending);
         if (column == LockColumn::Remaining)
             return QStringLiteral("–");
+        if (column == LockColumn::Held && ending.hold.isStartKnown)
+            return endedHoldText(ending.hold);
         break;
     case Qt::ToolTipRole:
         return plainTip(lockEndSentence(ending, now));
@@ -77,20 +79,18 @@ QVariant LockCells::ofEnded(const LockEnding& ending, LockColumn column, int rol
     return ofRecord(ending.last, column, role, ending.at);
 }
 
-QVariant LockCells::ofBrief(const BriefLocks::Group& group, LockColumn column, int role)
+QVariant LockCells::ofBrief(const BriefRows::Row& row, LockColumn column, int role, SteadyTime now) const
 {
-    switch (role) {
-    case Qt::DisplayRole:
-        return briefCellText(group, column);
-    case Qt::ToolTipRole:
-        return plainTip(briefSentence(group));
-    case Qt::AccessibleTextRole:
-        return briefSentence(group);
-    case Qt::TextAlignmentRole:
-        return QVariant::fromValue(lockColumnAlignment(column));
-    default:
-        return {};
+    if (role == Qt::DisplayRole && column == LockColumn::Held)
+        return briefAgeText(*row.hold, row.at, row.ending != nullptr);
+    if (row.ending)
+        return ofEnded(*row.ending, column, role, now);
+
+    if (role == Qt::ToolTipRole && column == LockColumn::State) {
+        return plainTip(QCoreApplication::translate("lockscope::LockTableModel",
+            "Short-lived locks are refreshed once a second, so this hold may have ended."));
     }
+    return ofRecord(*row.hold, column, role, row.at);
 }
 
 QVariant LockCells::ofMatch(const ExtraRow& match, LockColumn column, int role)

@@ -25,7 +25,7 @@ public:
 
     [[nodiscard]] QVariant ofLock(const LockRecord& lock, LockColumn column, int role, SteadyTime now) const;
     [[nodiscard]] QVariant ofEnded(const LockEnding& ending, LockColumn column, int role, SteadyTime now) const;
-    [[nodiscard]] static QVariant ofBrief(const BriefLocks::Group& group, LockColumn column, int role);
+    [[nodiscard]] QVariant ofBrief(const BriefRows::Row& row, LockColumn column, int role, SteadyTime now) const;
     [[nodiscard]] static QVariant ofMatch(const ExtraRow& match, LockColumn column, int role);
     [[nodiscard]] static QVariant ofHeader(LockColumn column, int role);
 

@@ -53,6 +53,13 @@ QString whyTip(const LockRecord& lock, LinkState link, SteadyTime now)
 
 QString translated(const char* text) { return QCoreApplication::translate("lockscope::LockColumns", text); }
 
+QString fineHoldTimeText(Milliseconds length)
+{
+    if (length >= std::chrono::seconds(1))
+        return calmDurationText(length);
+    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "%1 ms")).arg(std::max<qint64>(length.count(), 0));
+}
+
 QString holderText(const LockRecord& lock)
 {
     if (!lock.hasToken)
@@ -160,28 +167,16 @@ QString lockSentence(const LockRecord& record, SteadyTime now)
             heldText(lock, now));
 }
 
-QString briefCellText(const BriefLocks::Group& group, LockColumn column)
+QString briefAgeText(const LockRecord& lock, SteadyTime time, bool hasEnded)
 {
-    switch (column) {
-    case LockColumn::State:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "short-lived"));
-    case LockColumn::Key:
-        return displayText(group.pattern, paintedTextLimit);
-    case LockColumn::Owner:
-        return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "%1 held, %2 per second"))
-            .arg(group.held)
-            .arg(group.perSecond, 0, 'f', group.perSecond < 10 ? 1 : 0);
-    default:
-        return {};
-    }
+    const QString text = fineHoldTimeText(lock.surelyHeldFor(time));
+    return hasEnded || lock.heldBound(time) != HeldBound::Exact ? QString(u"≥ " + text) : text;
 }
 
-QString briefSentence(const BriefLocks::Group& group)
+QString endedHoldText(const HoldSummary& hold)
 {
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns",
-                          "Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to "
-                          "show the individual locks."))
-        .arg(displayText(group.pattern, 128), briefCellText(group, LockColumn::Owner));
+    const QString text = fineHoldTimeText(Milliseconds(hold.heldMs));
+    return hold.isAmbiguous ? QString(u"≈ " + text) : text;
 }
 
 QString lockCellTip(const LockRecord& record, LockColumn column, LinkState link, SteadyTime now)

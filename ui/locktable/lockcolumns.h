@@ -3,7 +3,6 @@
 
 #include "locks/lockrecord.h"
 #include "locks/status/watchstatus.h"
-#include "table/brieflocks.h"
 #include "table/lockcolumn.h"
 #include "table/recentchanges.h"
 
@@ -31,10 +30,10 @@ inline constexpr int paintedTextLimit = 512;
 [[nodiscard]] QString lockFamilyText(FamilyId family);
 /// A whole sentence for screen readers: "lock orders:1, held, holder web-1, token abc, 12.0 s left, held for 3 s".
 [[nodiscard]] QString lockSentence(const LockRecord& lock, SteadyTime now);
-/// The row of a pattern of brief locks: `short-lived`, the pattern, how many are held and begin a second.
-[[nodiscard]] QString briefCellText(const BriefLocks::Group& group, LockColumn column);
-/// The same in a sentence, and how to see them one by one.
-[[nodiscard]] QString briefSentence(const BriefLocks::Group& group);
+/// The age of a brief hold at `time`, in milliseconds below one second. `hasEnded` makes it a lower bound.
+[[nodiscard]] QString briefAgeText(const LockRecord& lock, SteadyTime time, bool hasEnded);
+/// The length of an ended hold whose start is known: `4 ms`, or `≈ 4 ms` if it is ambiguous.
+[[nodiscard]] QString endedHoldText(const HoldSummary& hold);
 /// Rich text of at most some 2000 characters, wrapped: why it is in this state, how sure its family is, or the whole
 /// text of the cell.
 [[nodiscard]] QString lockCellTip(const LockRecord& lock, LockColumn column, LinkState link, SteadyTime now);

@@ -71,7 +71,9 @@ public:
     void setArranging(bool arranging);
     void reviewNext();
     void expireGhosts();
-    void reviewBrief();
+    void sampleBrief();
+    void removeBrief();
+    void detachBriefHandovers();
     void showExtras(ExtraRow::Kind kind, const QList<ExtraRow>& extras);
     [[nodiscard]] bool changesLockOfRow(const QList<ExtraRow>& extras) const;
     void showMatches() { showExtras(ExtraRow::Kind::Match, rows.withoutListedKeys(matches)); }
@@ -104,6 +106,8 @@ public:
     QModelIndexList movedFrom; // the persistent indexes during a permutation
     QModelIndexList movedTo;
     bool foldsBrief = false;
+    bool showsBrief = true;
+    bool isBriefExempt = false; // from isStill
     bool hasNewGroups = false; // which get their rows with the next change of structure
     bool hasNewValues = false; // in any row; announced with the next change of structure
     bool isStill = false;
@@ -122,7 +126,7 @@ LockTableModel::Private::Private(LockTableModel* model, const Clock& clock_)
     ghostTimer.setInterval(ghostInterval);
     QObject::connect(&ghostTimer, &QTimer::timeout, q, [this] { expireGhosts(); });
     briefTimer.setInterval(briefInterval);
-    QObject::connect(&briefTimer, &QTimer::timeout, q, [this] { reviewBrief(); });
+    QObject::connect(&briefTimer, &QTimer::timeout, q, &LockTableModel::refreshBrief);
     recountTimer.setInterval(recountInterval);
     QObject::connect(&recountTimer, &QTimer::timeout, q, [this] { recount(); });
 }
@@ -164,6 +168,8 @@ void LockTableModel::Private::changeStructure(bool evenIfHeld)
 void LockTableModel::Private::announce(LockViewPlan plan)
 {
     carryOut(std::move(plan));
+    if (rows.brief().hasPromoted())
+        relayOut(0, [this] { rows.brief().removePromoted(); });
     if (!matches.isEmpty())
         showMatches();
 }
@@ -257,7 +263,7 @@ void LockTableModel::Private::appendRows(qsizetype count, const std::function<vo
 {
     if (count == 0)
         return;
-    q->beginInsertRows({}, int(rows.count()), int(rows.count() + count) - 1);
+    q->beginInsertRows({}, int(rows.firstBriefRow()), int(rows.firstBriefRow() + count) - 1);
     append();
     afterInsertion();
 }
@@ -287,7 +293,6 @@ void LockTableModel::Private::applyBriefFolding()
         briefTimer.start();
     else
         briefTimer.stop();
-    removeExtras(ExtraRow::Kind::Brief);
     rearrange();
 }
 
@@ -371,6 +376,7 @@ void LockTableModel::Private::arrangementFinished(quint64 finished, LockArrangem
     if (view.totalCount() > 0)
         sinceStructure.start();
     announce(view.adopt(std::move(arrangement), clock.now()));
+    sampleBrief();
     setArranging(false);
     structureSoon();
     reviewSlot = 0;
@@ -408,16 +414,39 @@ void LockTableModel::Private::expireGhosts()
     structureSoon();
 }
 
-void LockTableModel::Private::reviewBrief()
+void LockTableModel::Private::sampleBrief()
 {
-    if (isFrozen)
+    if (!showsBrief || !view.omitsBrief())
+        return removeBrief();
+
+    std::vector<SharedLock> holds = view.briefHolds(clock.now());
+    if (holds.empty() && rows.brief().count() == 0)
         return;
-    view.reviewBrief(clock.now());
-    QList<ExtraRow> brief;
-    for (const BriefLocks::Group& group : filter.isEmpty() ? view.brief().groups() : std::vector<BriefLocks::Group>())
-        brief.append({ .kind = ExtraRow::Kind::Brief, .brief = group });
-    showExtras(ExtraRow::Kind::Brief, brief);
-    structureSoon();
+
+    QSet<LockId> selected;
+    for (const QList<LockId> ids = keptVisible ? keptVisible() : QList<LockId>(); const LockId& id : ids) {
+        if (rows.briefAt(rows.rowOf(id)))
+            selected.insert(id);
+    }
+    relayOut(qsizetype(holds.size()), [&] { rows.brief().refresh(std::move(holds), selected, clock.now()); });
+}
+
+void LockTableModel::Private::removeBrief()
+{
+    if (rows.brief().peakCount() > 0)
+        relayOut(0, [this] { rows.brief().clear(); });
+}
+
+// No row moves, but the selection must learn the new ids.
+void LockTableModel::Private::detachBriefHandovers()
+{
+    if (!rows.brief().hasHandovers())
+        return;
+
+    Q_EMIT q->structureAboutToChange();
+    rows.brief().detachHandovers();
+    Q_EMIT q->structureChanged();
+    Q_EMIT q->countsChanged();
 }
 
 void LockTableModel::Private::showExtras(ExtraRow::Kind kind, const QList<ExtraRow>& extras)
@@ -443,7 +472,7 @@ void LockTableModel::Private::showExtras(ExtraRow::Kind kind, const QList<ExtraR
 
 bool LockTableModel::Private::changesLockOfRow(const QList<ExtraRow>& extras) const
 {
-    for (qsizetype row = rows.sections().rowCount(); row < rows.count(); ++row) {
+    for (qsizetype row = rows.sections().rowCount(); row < rows.firstBriefRow(); ++row) {
         const auto hasOtherLock = [shown = rows.extraAt(row)](const ExtraRow& next) {
             return next.isAboutSame(*shown) && next.lock.last.id != shown->lock.last.id;
         };
@@ -488,6 +517,7 @@ void LockTableModel::apply(LockDelta&& delta)
         d->reviewSlot = 0;
     }
     const LockView::ChangedRows changed = d->view.absorb(std::move(delta), d->clock.now());
+    d->detachBriefHandovers();
     const ListSections& sections = d->rows.sections();
     if (changed && !sections.isGrouped())
         d->announceChangedValues(d->listRow(changed->first), d->listRow(changed->second));
@@ -511,6 +541,7 @@ void LockTableModel::apply(LockDelta&& delta)
 void LockTableModel::setStill(bool still)
 {
     const bool wasStill = std::exchange(d->isStill, still);
+    d->isBriefExempt = false;
     d->scheduleRecounts();
     if (wasStill && !still) {
         d->changeStructure();
@@ -526,7 +557,8 @@ void LockTableModel::admitWaiting(const ListRows::Vacancies& vacancies, bool may
         return;
 
     Q_EMIT structureAboutToChange();
-    const QList<ExtraRow> appended = d->rows.admitWaiting(vacancies, mayAppend, now());
+    const bool wouldMoveBrief = isBriefStill() && d->rows.brief().count() > 0;
+    const QList<ExtraRow> appended = d->rows.admitWaiting(vacancies, mayAppend && !wouldMoveBrief, now());
     d->appendRows(appended.size(), [&] { d->rows.append(appended); });
     d->announceValues(0, rowCount() - 1);
     Q_EMIT structureChanged();
@@ -561,8 +593,6 @@ void LockTableModel::setFilter(const LockFilter& filter)
         d->rows.sections().forgetExpansions();
     d->matches.clear();
     d->removeExtras(ExtraRow::Kind::Match);
-    if (!filter.isEmpty())
-        d->removeExtras(ExtraRow::Kind::Brief);
     d->rearrange();
 }
 
@@ -571,6 +601,35 @@ void LockTableModel::foldBrief(bool fold)
     d->foldsBrief = fold;
     d->applyBriefFolding();
 }
+
+void LockTableModel::showBrief(bool show)
+{
+    d->showsBrief = show;
+    d->sampleBrief();
+    Q_EMIT countsChanged();
+}
+
+bool LockTableModel::showsBrief() const { return d->showsBrief; }
+
+bool LockTableModel::hasBriefLocks() const { return d->view.omitsBrief(); }
+
+void LockTableModel::refreshBrief()
+{
+    if (d->isFrozen)
+        return;
+
+    const bool hadBriefLocks = hasBriefLocks();
+    d->view.reviewBrief(now());
+    d->structureSoon();
+    if (!isBriefStill())
+        d->sampleBrief();
+    if (hadBriefLocks)
+        Q_EMIT countsChanged();
+}
+
+void LockTableModel::setBriefExempt(bool isExempt) { d->isBriefExempt = isExempt; }
+
+bool LockTableModel::isBriefStill() const { return d->isStill && !d->isBriefExempt; }
 
 void LockTableModel::setGrouping(ListGrouping grouping)
 {
@@ -639,12 +698,6 @@ void LockTableModel::setSearching(bool isSearching) { d->view.setSearching(isSea
 const ListRows& LockTableModel::rows() const { return d->rows; }
 
 GroupRows& LockTableModel::groupRows() const { return d->groupRows; }
-
-const BriefLocks::Group* LockTableModel::briefAt(int row) const
-{
-    const ExtraRow* extra = d->rows.extraAt(row);
-    return extra && extra->kind == ExtraRow::Kind::Brief ? &extra->brief : nullptr;
-}
 
 bool LockTableModel::isArranging() const { return d->isArranging; }
 
@@ -737,8 +790,8 @@ QVariant LockTableModel::data(const QModelIndex& index, int role) const
     if (!index.isValid())
         return {};
     const auto column = LockColumn(index.column());
-    if (const BriefLocks::Group* group = briefAt(index.row()))
-        return LockCells::ofBrief(*group, column, role);
+    if (const BriefRows::Row* brief = d->rows.briefAt(index.row()))
+        return d->cells.ofBrief(*brief, column, role, now());
     if (const ListSection* section = d->rows.groupAt(index.row()))
         return d->groupRows.data(*section, column, role);
     const LockRecord* lock = recordAt(index.row());
@@ -754,12 +807,12 @@ Qt::ItemFlags LockTableModel::flags(const QModelIndex& index) const
 {
     const Qt::ItemFlags flags = QAbstractTableModel::flags(index);
     const int row = index.row();
-    // The row of a lost own lock stays highlighted, so that the details can say what has happened.
-    if (d->rows.pinned().contains(row))
+    // The row of a lost own lock stays highlighted, so that the details can say what has happened. A brief hold has
+    // usually ended by the time it is clicked.
+    if (d->rows.pinned().contains(row) || d->rows.briefAt(row))
         return flags;
 
-    const bool isSelectable
-        = (recordAt(row) || d->rows.groupAt(row) || d->rows.extraAt(row)) && !isGhost(row) && !briefAt(row);
+    const bool isSelectable = (recordAt(row) || d->rows.groupAt(row) || d->rows.extraAt(row)) && !isGhost(row);
     return isSelectable ? flags : flags & ~Qt::ItemIsSelectable;
 }
 

@@ -19,7 +19,7 @@ namespace lockscope {
 class GroupRows;
 
 /// The lock list for views: an adapter over LockView and ListRows (core/table), which own rows, order, filter and
-/// groups. Short-lived locks share one row for each pattern, below all others. GUI thread.
+/// groups. Brief holds come last, and are refreshed once a second. GUI thread.
 class LockTableModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -55,7 +55,8 @@ public:
     void setExpanded(const ListGroup& group, bool isExpanded);
     /// Expands the groups of these locks.
     void reveal(const QList<LockId>& ids);
-    /// A new filter or grouping expands the groups of the locks that this function returns.
+    /// A new filter or grouping expands the groups of the locks that this function returns. Their brief rows outlast a
+    /// refresh.
     void setKeptVisible(std::function<QList<LockId>()> ids);
     /// Lock groups that have a row even while none of their locks is held. Those with a problem in groupRows() come
     /// first.
@@ -73,10 +74,17 @@ public:
     [[nodiscard]] int rowOf(LockId id) const;
     [[nodiscard]] qsizetype totalCount() const; ///< before the filter
     [[nodiscard]] qsizetype stuckCount() const; ///< that may be stuck, before the filter
-    /// Whether brief locks share rows, while there is no filter. Off at first.
+    /// Whether brief holds are kept out of the sort order while there is no filter or grouping. Off at first.
     void foldBrief(bool fold);
-    [[nodiscard]] const BriefLocks::Group* briefAt(int row) const; ///< null for any other row
-    /// It ended, and its row is still there; it can't be selected unless it is pinned.
+    void showBrief(bool show); ///< whether those holds get the last rows; on at first
+    [[nodiscard]] bool showsBrief() const;
+    [[nodiscard]] bool hasBriefLocks() const; ///< see LockView::omitsBrief()
+    /// Takes a new snapshot of the brief holds, unless they are still or frozen. A timer calls it once a second.
+    void refreshBrief();
+    /// Exempts the brief rows from setStill() until its next call, because the user does not aim at them.
+    void setBriefExempt(bool isExempt);
+    [[nodiscard]] bool isBriefStill() const;
+    /// It ended, and its row is still there; it can't be selected unless it is pinned or brief.
     [[nodiscard]] bool isGhost(int row) const;
     [[nodiscard]] const LockEnding* ending(int row) const; ///< of a ghost; else null. Valid until the next apply()
     [[nodiscard]] RecentChange cue(int row) const; ///< what has happened to it last

@@ -61,6 +61,7 @@ public:
     void splitWholeSelection();
     void structureChanged();
     void keepScrolled();
+    void keepRoomOfBriefRows();
     void deselectAcquiredMatches();
     void keepCurrentInSelection();
     void currentMayHaveChanged();
@@ -70,6 +71,11 @@ public:
     [[nodiscard]] int firstColumn() const;
     [[nodiscard]] int pinnedCount() const { return int(model->rows().pinned().count()); }
     [[nodiscard]] bool hasOtherRows() const { return model->rowCount() > pinnedCount(); } // than pinned ones
+    /// A range of selected rows lies between the pinned rows and the brief ones.
+    [[nodiscard]] int lastRangeRow() const { return int(model->rows().firstBriefRow()) - 1; }
+    [[nodiscard]] bool hasRangeRows() const { return lastRangeRow() >= pinnedCount(); }
+    [[nodiscard]] bool isBrief(int row) const { return model->rows().briefAt(row) != nullptr; }
+    [[nodiscard]] bool isSkippedByRanges(int row) const { return model->rows().pinned().contains(row) || isBrief(row); }
     [[nodiscard]] QModelIndex nextCursor(CursorAction action, Qt::KeyboardModifiers modifiers) const;
     [[nodiscard]] Milliseconds cueFrameTime() const
     {
@@ -109,6 +115,7 @@ void LockTableView::Private::setUpView()
     q->setVerticalScrollBar(bar);
     // QAbstractItemView connects this slot only to its original scroll bar.
     connect(bar, &QScrollBar::valueChanged, q, &LockTableView::verticalScrollbarValueChanged);
+    connect(bar, &QScrollBar::rangeChanged, q, [this] { keepRoomOfBriefRows(); });
     q->setVerticalHeader(new EvenRowHeader(q));
     {
         const QScopedValueRollback changing(isChanging, true); // there is no selection to remember yet
@@ -162,8 +169,6 @@ bool LockTableView::Private::activate(int row)
 {
     if (const LockRecord* lock = model->recordAt(row))
         Q_EMIT q->lockActivated(lock->id);
-    else if (const BriefLocks::Group* group = model->briefAt(row))
-        Q_EMIT q->briefActivated(QByteArray(group->pattern));
     else if (model->rows().extraAt(row))
         Q_EMIT q->matchActivated(row);
     else if (model->rows().groupAt(row))
@@ -256,7 +261,7 @@ void LockTableView::Private::tick()
     Milliseconds period = 1s;
     const SteadyTime now = model->now();
     movingCues = 0;
-    for (int row = first; row <= last; ++row) {
+    for (int row = first; row <= last && !isBrief(row); ++row) {
         if (const LockRecord* lock = model->recordAt(row))
             period = std::min(period, nextCountdownStep(*lock, track, now));
         const LockEnding* ending = model->ending(row);
@@ -328,12 +333,26 @@ void LockTableView::Private::keepScrolled()
     q->viewport()->setUpdatesEnabled(true);
 }
 
+/// If the list is scrolled to its end, a snapshot with fewer brief rows would shift all rows down.
+void LockTableView::Private::keepRoomOfBriefRows()
+{
+    QScrollBar* bar = q->verticalScrollBar();
+    const ListRows& rows = model->rows();
+    if (bar->value() <= bar->maximum() || rows.brief().peakCount() == 0)
+        return;
+
+    const qsizetype rowHeight = q->verticalHeader()->defaultSectionSize();
+    const qsizetype atPeak = (rows.firstBriefRow() + rows.brief().peakCount()) * rowHeight - q->viewport()->height();
+    const qsizetype atLastRow = (rows.count() - 1) * rowHeight;
+    bar->setMaximum(std::max(bar->maximum(), int(std::min({ qsizetype(bar->value()), atPeak, atLastRow }))));
+}
+
 /// A search result keeps its row when its key is acquired. The user has not chosen that hold, so the row must not look
 /// as if an action would take it.
 void LockTableView::Private::deselectAcquiredMatches()
 {
     const QScopedValueRollback changing(isChanging, true);
-    for (auto row = int(model->rows().sections().rowCount()); row < model->rowCount(); ++row) {
+    for (auto row = int(model->rows().sections().rowCount()); row <= lastRangeRow(); ++row) {
         const LockRecord* lock = model->recordAt(row);
         const QModelIndex index = model->index(row, 0);
         if (!lock || holds->hasLockRow(lock->id) || !q->selectionModel()->selection().contains(index))
@@ -493,7 +512,7 @@ void LockTableView::followLock(LockId id)
     const QModelIndex index = d->model->index(d->model->rowOf(id), d->firstColumn());
     const LockRecord* lock = d->model->record(id);
     const SharedLock selected = lock && index.isValid() ? d->holds->holdOfKey(*lock) : SharedLock();
-    if (!selected)
+    if (!selected || d->isBrief(index.row()) || d->isBrief(currentIndex().row()))
         return;
     const bool involvesOwnHold = ownHoldOf(selected->id) != 0 || index.row() < d->pinnedCount();
     if (involvesOwnHold && selected->id != id)
@@ -520,7 +539,8 @@ std::vector<LockId> LockTableView::visibleLocks() const
     const auto [first, last] = d->visibleRows();
     for (int row = first; row <= last; ++row) {
         const LockRecord* lock = d->model->recordAt(row);
-        if (!lock || d->model->isGhost(row))
+        // The watch reads visible locks again, which would be wasted on brief holds.
+        if (!lock || d->model->isGhost(row) || d->isBrief(row))
             continue;
         const LockId id = row < d->pinnedCount() ? d->model->rows().pinned().watchedId(row) : lock->id;
         if (id.isValid())
@@ -583,14 +603,14 @@ void LockTableView::selectAll()
         Q_EMIT selectionRefused(selectionLimit);
         return;
     }
-    if (!d->hasOtherRows())
+    if (!d->hasRangeRows())
         return;
 
     d->holds->forgetAll(); // a new choice, of the current holders
     const QModelIndex first = d->model->index(d->pinnedCount(), 0);
-    const QModelIndex last = d->model->index(d->model->rowCount() - 1, lockColumnCount - 1);
+    const QModelIndex last = d->model->index(d->lastRangeRow(), lockColumnCount - 1);
     selectionModel()->select(QItemSelection(first, last), QItemSelectionModel::ClearAndSelect);
-    if (d->model->rows().pinned().contains(currentIndex().row()))
+    if (d->isSkippedByRanges(currentIndex().row()))
         selectionModel()->setCurrentIndex(first.siblingAtColumn(d->firstColumn()), QItemSelectionModel::NoUpdate);
     d->takeUserChoice();
     Q_EMIT rowChosen();
@@ -605,11 +625,14 @@ void LockTableView::setSelection(const QRect& rect, QItemSelectionModel::Selecti
         return;
     }
 
-    const bool isRangeWithPinnedRows = first != last && d->model->rows().pinned().contains(first);
-    if (!isRangeWithPinnedRows)
+    const bool hasSkippedRows = first != last && (d->isSkippedByRanges(first) || d->isSkippedByRanges(last));
+    if (!hasSkippedRows)
         return QTableView::setSelection(rect, command);
-    if (last >= d->pinnedCount()) {
-        const QItemSelection range(d->model->index(d->pinnedCount(), 0), d->model->index(last, lockColumnCount - 1));
+
+    const int top = std::max(first, d->pinnedCount());
+    const int bottom = std::min(last, d->lastRangeRow());
+    if (top <= bottom) {
+        const QItemSelection range(d->model->index(top, 0), d->model->index(bottom, lockColumnCount - 1));
         selectionModel()->select(range, command);
     }
 }
@@ -654,8 +677,18 @@ void LockTableView::mousePressEvent(QMouseEvent* event)
 {
     const QPoint point = event->position().toPoint();
     const int row = rowAt(point.y());
-    // No range ends at a pinned row, so the click selects that row alone.
-    if (d->model->rows().pinned().contains(row))
+    const bool extendsToBriefRow = d->isBrief(row) && event->modifiers().testFlag(Qt::ShiftModifier)
+        && currentIndex().isValid() && !d->isSkippedByRanges(currentIndex().row());
+    if (extendsToBriefRow) {
+        const QPoint end(point.x(), rowViewportPosition(d->lastRangeRow()));
+        QMouseEvent atEnd(
+            event->type(), end, viewport()->mapToGlobal(end), event->button(), event->buttons(), event->modifiers());
+        d->guard->freeze().hold();
+        return QTableView::mousePressEvent(&atEnd);
+    }
+
+    // No range ends at such a row, so the click selects that row alone.
+    if (d->isSkippedByRanges(row))
         event->setModifiers(event->modifiers() & ~Qt::ShiftModifier);
     const bool isPlainClick = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
     d->guard->freeze().hold();
@@ -673,8 +706,8 @@ void LockTableView::mousePressEvent(QMouseEvent* event)
 // A drag must not make a row current that its range skips, or the details would show a lock that is not selected.
 void LockTableView::mouseMoveEvent(QMouseEvent* event)
 {
-    const bool isOverPinnedRow = d->model->rows().pinned().contains(rowAt(event->position().toPoint().y()));
-    if (event->buttons() == Qt::NoButton || !isOverPinnedRow)
+    const bool isOverSkippedRow = d->isSkippedByRanges(rowAt(event->position().toPoint().y()));
+    if (event->buttons() == Qt::NoButton || !isOverSkippedRow)
         QTableView::mouseMoveEvent(event);
 }
 
@@ -775,11 +808,13 @@ QModelIndex LockTableView::Private::nextCursor(CursorAction action, Qt::Keyboard
 QModelIndex LockTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
 {
     const QModelIndex next = d->nextCursor(action, modifiers);
-    const bool extendsToPinnedRow
-        = modifiers.testFlag(Qt::ShiftModifier) && d->model->rows().pinned().contains(next.row());
-    if (!extendsToPinnedRow)
+    if (!modifiers.testFlag(Qt::ShiftModifier) || !d->isSkippedByRanges(next.row()))
         return next;
-    return d->hasOtherRows() ? next.siblingAtRow(d->pinnedCount()) : currentIndex();
+
+    const bool isAmongBriefRows = d->isBrief(next.row()) && d->isBrief(currentIndex().row());
+    if (isAmongBriefRows || !d->hasRangeRows())
+        return currentIndex();
+    return next.siblingAtRow(std::clamp(next.row(), d->pinnedCount(), d->lastRangeRow()));
 }
 
 } // namespace lockscope

@@ -32,7 +32,7 @@ public:
     void selectHolds(const QList<SharedLock>& holds);
     void deselectRow(int row); ///< the row does not remain current either
     /// Selects the next hold of the selected key. Actions still aim at the hold that the user selected. The selection
-    /// never passes between an own hold and another one.
+    /// never passes between an own hold and another one, nor to or from a brief row.
     void followLock(LockId id);
     /// Lets the rows move although the pointer is over them, because the user has asked for other rows.
     void releasePointer();
@@ -64,7 +64,6 @@ Q_SIGNALS:
     void typed(const QString& text); ///< for the search field
     void selectionRefused(int limit); ///< more rows than that were to be selected
     void lockActivated(lockscope::LockId id); ///< double click or Enter
-    void briefActivated(const QByteArray& pattern); ///< the same on a row of brief locks
     void matchActivated(int row); ///< the same on a match without a lock
     void groupActivated(); ///< Enter on the current row, which is a group
     void lockMenuRequested(const QPoint& globalPosition);
@@ -75,7 +74,7 @@ public Q_SLOTS:
     /// The selected keys as text, one a line.
     void copyKeys() const;
     /// Not above some ten thousand rows: nobody can look through them before acting on them. Nor by mouse or Shift.
-    /// Skips the pinned rows, as every range does.
+    /// Skips the pinned and the brief rows, as every range does.
     void selectAll() override;
 
 protected:

@@ -75,7 +75,8 @@ bool PointerGuard::eventFilter(QObject* watched, QEvent* event)
     const bool isClick = event->type() == QEvent::MouseButtonPress && m_view.viewport()->underMouse();
     if (event->type() == QEvent::MouseMove || isClick) {
         m_pointerY = topOfRows() + static_cast<QMouseEvent*>(event)->position().toPoint().y();
-        if (m_model.rowCount() > 0) {
+        m_model.setBriefExempt(false);
+        if (m_model.rowCount() > 0 || m_model.hasBriefLocks()) {
             pinRows();
             m_freeze->pointerMoved();
         }
@@ -215,9 +216,10 @@ void PointerGuard::admit()
     for (; row < m_model.rowCount() && m_view.rowViewportPosition(row) < m_view.viewport()->height(); ++row)
         add(row);
     // Appended rows are reused too, or they would run out while the window is unattended.
-    for (row = std::max(row, int(m_model.rows().sections().rowCount())); row < m_model.rowCount(); ++row)
+    for (row = std::max(row, int(m_model.rows().sections().rowCount())); row < m_model.rows().firstBriefRow(); ++row)
         add(row);
 
+    m_model.setBriefExempt(m_freeze->isPointerResting() && !m_model.rows().briefAt(pointedRow));
     m_model.admitWaiting(vacancies, m_freeze->isPointerResting());
     showWaiting();
 }
@@ -232,6 +234,8 @@ void PointerGuard::showWaiting()
     }
     if (m_model.isStill() && rows.isOutOfOrder())
         parts += tr("Order paused");
+    if (m_model.isBriefStill() && m_model.showsBrief() && m_model.hasBriefLocks())
+        parts += tr("Short-lived locks paused");
     m_waiting->setVisible(!parts.isEmpty());
     if (parts.isEmpty())
         return;

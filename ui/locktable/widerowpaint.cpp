@@ -2,6 +2,7 @@
 #include "locktable/widerowpaint.h"
 
 #include "base/durationtext.h"
+#include "common/locktext.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
 #include "locktable/grouprows.h"
@@ -110,7 +111,7 @@ void paintGroupRow(QPainter& painter, const WideRow& row, const LockTableModel& 
     paintWideRowText(painter, { QPoint(statusLeft, rect.top()), QPoint(statusRight, rect.bottom()) },
         groups.status(section), color(tone), Qt::ElideRight);
     paintWideRowText(painter, { arrow.topRight(), QPoint(name.left() - wideRowMargin, rect.bottom()) },
-        groups.verdict(section), color(tone), Qt::ElideRight);
+        groups.verdict(section), color(section.worst ? colors.tone(lockTone(*section.worst)) : tone), Qt::ElideRight);
 }
 
 void paintMatchRow(QPainter& painter, const QRect& rect, const ExtraRow& match, const QColor& selectedText)

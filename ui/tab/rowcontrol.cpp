@@ -126,10 +126,7 @@ void RowControl::refreshDetails()
 LockSubject RowControl::groupSubject() const
 {
     const LockTableModel* model = m_parts.table.model();
-    ListGroup group = currentGroup() ? currentGroup()->group : ListGroup();
-    // The row of short-lived locks stands for a lock group too.
-    if (const BriefLocks::Group* brief = model->briefAt(m_parts.table.view()->currentIndex().row()))
-        group = { ListGroup::Kind::Pattern, brief->pattern, m_context.session.shownStatus().database };
+    const ListGroup group = currentGroup() ? currentGroup()->group : ListGroup();
     if (group.kind != ListGroup::Kind::Pattern)
         return {};
 
@@ -222,13 +219,11 @@ void RowControl::fillMenu()
             addLockActions(!line->row.problem || line->subject().mostReleased == 0, false);
         return;
     }
-    const LockSubject subject = groupSubject();
-    if (!currentGroup() && subject.locks.isEmpty())
+    if (!currentGroup())
         return addLockActions(true, true);
 
-    if (currentGroup())
-        m_menu->addAction(m_context.registry.action(ActionId::ForceRelease));
-    if (!subject.locks.isEmpty()) {
+    m_menu->addAction(m_context.registry.action(ActionId::ForceRelease));
+    if (const LockSubject subject = groupSubject(); !subject.locks.isEmpty()) {
         addRequest(tr("History"), LockRequest::Action::History, subject);
         addRequest(tr("Test this lock"), LockRequest::Action::Test, subject);
         m_menu->addAction(m_normal);

@@ -127,10 +127,6 @@ void TableControl::wireFilter()
             m_session.deployment()->showPossible(shown);
         showCounts();
     });
-    connect(m_view, &LockTableView::briefActivated, this, [this](const QByteArray& pattern) {
-        m_filterBar->setText(keyPatternTerm(pattern));
-        m_filterBar->focusSearch(); // Escape leads back
-    });
     connect(m_context.registry.action(ActionId::Filter), &QAction::triggered, m_filterBar, &FilterBar::focusSearch);
     connect(m_context.registry.action(ActionId::FocusTable), &QAction::triggered, m_view,
         [this] { m_view->setFocus(Qt::ShortcutFocusReason); });
@@ -225,7 +221,8 @@ void TableControl::wireLooks()
     };
     bind(ActionId::ShowEnded, Setting::HideEnded, false,
         [this](bool shown) { m_model->setGhostTime(shown ? endedRowTime : Milliseconds(0)); });
-    bind(ActionId::FoldBrief, Setting::ShowBrief, false, [this](bool fold) { m_model->foldBrief(fold); });
+    m_model->foldBrief(true);
+    bind(ActionId::ShowBrief, Setting::ShowBrief, true, [this](bool shown) { m_model->showBrief(shown); });
     bind(ActionId::ReduceMotion, Setting::ReducedMotion, true, setMotionReduced);
     connect(m_view, &LockTableView::selectionRefused, this, [this](int limit) {
         m_context.notice.showMessage(Tone::Warning,
@@ -389,7 +386,11 @@ void TableControl::showCounts()
     if (health == Health::Scanning || health == Health::Rescanning)
         picture = FilterBar::Picture::Scanning;
     m_filterBar->setPossible(status.possible);
-    m_filterBar->setCounts(m_model->liveRowCount() + m_otherHeldMatches, m_model->totalCount(), picture);
+
+    // The total changes with every brief hold, and would contradict their snapshot.
+    const qsizetype listed = m_model->liveRowCount() + m_model->rows().brief().heldCount() + m_otherHeldMatches;
+    const bool listsBrief = m_model->hasBriefLocks() && m_model->showsBrief();
+    m_filterBar->setCounts(listed, listsBrief ? listed : m_model->totalCount(), picture);
 }
 
 void TableControl::showEmptyText()
@@ -403,13 +404,19 @@ void TableControl::showEmptyText()
     const bool isSandbox = m_session.deployment() && m_session.deployment()->isSandbox();
     const bool isPast = m_session.past() && reason == EmptyReason::NoLocks;
     EmptyText text = isPast ? emptyPastText(*m_session.past()) : emptyText(status, reason, isSandbox, m_user);
+    // A snapshot of brief holds is often empty, and a text would flash.
+    const bool isBusy = m_model->hasBriefLocks() && status.link == LinkState::Ready;
+    if (isBusy && m_model->showsBrief())
+        text = {};
+    else if (isBusy)
+        text = { tr("Short-lived locks are hidden"), tr("Press Ctrl+B to show them.") };
     // Below pinned rows, the only thing to say is that a filter matches nothing.
     const PinnedRows& pinned = m_model->rows().pinned();
     if (pinned.count() > 0 && (reason != EmptyReason::Filtered || pinned.contains(m_model->rows().firstResultRow())))
         text = {};
 
     m_view->setEmptyText(text.title, text.detail);
-    const bool isEmpty = m_model->totalCount() == 0 && m_model->rowCount() == 0 && !m_session.past();
+    const bool isEmpty = m_model->totalCount() == 0 && m_model->rowCount() == 0 && !m_session.past() && !isBusy;
     const bool isReached = status.link == LinkState::Ready;
     const bool isNowhere = status.link == LinkState::Closed || (status.link == LinkState::Lost && !status.wasReached());
     m_offers[0]->setVisible(isEmpty && isReached && status.completeness.complete);

@@ -17,13 +17,13 @@ class BriefLocksTest : public QObject {
 private Q_SLOTS:
     void init();
     void onlyWhatComesAndGoesIsFolded();
-    void aDeclaredGroupIsOneRow();
+    void aDeclaredGroupIsLearnedAsOne();
     void whatStaysGetsARow();
     void faultsAreNeverHidden();
     void anotherHolderIsAnotherHold();
     void aSilentPatternIsForgotten();
     void whatGrowsDuringASortIsNotLost();
-    void rateIncludesHoldsThatHadNoRecord();
+    void holdsWithoutARecordAreLearned();
     void eachDeltaUnfoldsTheLocksThatHaveGrownOld();
 
 private:
@@ -32,6 +32,7 @@ private:
     /// Short holds, one after another, until the pattern is known.
     void churn(const QByteArray& prefix);
     [[nodiscard]] QList<QByteArray> rows() const;
+    [[nodiscard]] QByteArrayList briefKeys() const;
 
     std::unique_ptr<LockView> m_view;
     SteadyTime m_now {};
@@ -86,6 +87,14 @@ QList<QByteArray> BriefLocksTest::rows() const
     return keys;
 }
 
+QByteArrayList BriefLocksTest::briefKeys() const
+{
+    QByteArrayList keys;
+    for (const SharedLock& hold : m_view->briefHolds(m_now))
+        keys += hold->key;
+    return keys;
+}
+
 void BriefLocksTest::onlyWhatComesAndGoesIsFolded()
 {
     absorb({ make("stock:before"), make("stock:1:before") });
@@ -93,14 +102,11 @@ void BriefLocksTest::onlyWhatComesAndGoesIsFolded()
     absorb({ make("stock:77"), make("orders:1") });
     QCOMPARE(rows().size(), 3);
     QVERIFY(rows().contains("orders:1") && rows().contains("stock:before") && !rows().contains("stock:77"));
-    const std::vector<BriefLocks::Group> groups = m_view->brief().groups();
-    QCOMPARE(groups.size(), size_t(1));
-    QCOMPARE(groups[0].pattern, QByteArray("stock:*"));
-    QCOMPARE(groups[0].held, 1);
+    QCOMPARE(briefKeys(), QByteArrayList { "stock:77" });
     QCOMPARE(m_view->totalCount(), 4);
 }
 
-void BriefLocksTest::aDeclaredGroupIsOneRow()
+void BriefLocksTest::aDeclaredGroupIsLearnedAsOne()
 {
     const auto declare = [](const QByteArray& text) {
         const FamilyFileContents contents = parseFamilyFile(text, {});
@@ -111,7 +117,7 @@ void BriefLocksTest::aDeclaredGroupIsOneRow()
     churn("cart:alice:");
     absorb({ make("cart:bob:1") });
     QVERIFY(rows().isEmpty());
-    QCOMPARE(m_view->brief().groups().at(0).pattern, QByteArray("cart:*"));
+    QCOMPARE(briefKeys(), QByteArrayList { "cart:bob:1" });
 }
 
 void BriefLocksTest::whatStaysGetsARow()
@@ -127,7 +133,7 @@ void BriefLocksTest::whatStaysGetsARow()
     m_view->reviewBrief(m_now);
     m_view->carryOut(m_view->plan(m_now));
     QCOMPARE(rows(), QList<QByteArray> { "stock:77" });
-    QCOMPARE(m_view->brief().groups()[0].held, 0);
+    QCOMPARE(briefKeys().size(), 0);
 }
 
 void BriefLocksTest::faultsAreNeverHidden()
@@ -140,6 +146,7 @@ void BriefLocksTest::faultsAreNeverHidden()
     lock.state = LockState::NoTtl;
     absorb({ lock });
     QCOMPARE(rows(), QList<QByteArray> { "stock:77" });
+    QVERIFY(briefKeys().isEmpty());
     QCOMPARE(m_view->stuckCount(), 1);
     absorb({}, { lock.id });
     QCOMPARE(m_view->stuckCount(), 0);
@@ -155,7 +162,7 @@ void BriefLocksTest::anotherHolderIsAnotherHold()
         m_now += 200ms;
     }
     QCOMPARE(m_view->rowCount(), 0);
-    QCOMPARE(m_view->brief().groups()[0].held, 1);
+    QCOMPARE(briefKeys().size(), 1);
     m_now += 5s; // the last holder stays
     m_view->reviewBrief(m_now);
     m_view->carryOut(m_view->plan(m_now));
@@ -167,10 +174,10 @@ void BriefLocksTest::aSilentPatternIsForgotten()
     churn("stock:");
     m_now += 29s;
     m_view->reviewBrief(m_now);
-    QCOMPARE(m_view->brief().groups().size(), size_t(1));
+    QVERIFY(m_view->omitsBrief());
     m_now += 2s;
     m_view->reviewBrief(m_now);
-    QVERIFY(m_view->brief().groups().empty());
+    QVERIFY(!m_view->omitsBrief());
     absorb({ make("stock:77") });
     QCOMPARE(m_view->rowCount(), 1);
 }
@@ -187,20 +194,20 @@ void BriefLocksTest::whatGrowsDuringASortIsNotLost()
     QCOMPARE(rows(), QList<QByteArray> { "stock:77" });
 }
 
-void BriefLocksTest::rateIncludesHoldsThatHadNoRecord()
+void BriefLocksTest::holdsWithoutARecordAreLearned()
 {
-    churn("stock:");
     LockDelta delta;
-    for (int i = 0; i < 400; ++i) {
-        for (const LockEventKind kind : { LockEventKind::Acquired, LockEventKind::Released }) {
-            LockEvent& event = delta.events.emplace_back();
-            event.key = (i < 300 ? "stock:" : "orders:") + QByteArray::number(i);
-            event.kind = kind;
-        }
+    for (int i = 0; i < 10; ++i) {
+        LockEvent& event = delta.events.emplace_back();
+        event.key = (i < 5 ? "stock:" : "orders:") + QByteArray::number(i);
+        event.kind = LockEventKind::Released;
+        event.hold = { .heldMs = i < 5 ? 3 : 60'000, .isStartKnown = true };
     }
     m_view->absorb(std::move(delta), m_now);
-    m_view->reviewBrief(m_now);
-    QCOMPARE(m_view->brief().groups().at(0).perSecond, 300.0);
+
+    absorb({ make("stock:77"), make("orders:77") });
+    QCOMPARE(rows(), QByteArrayList { "orders:77" });
+    QCOMPARE(briefKeys(), QByteArrayList { "stock:77" });
 }
 
 void BriefLocksTest::eachDeltaUnfoldsTheLocksThatHaveGrownOld()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/listrows.h"
 
+#include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "support/randomlocks.h"
 #include "support/testseed.h"
@@ -44,6 +45,7 @@ private Q_SLOTS:
     void groupsWithProblemsComeFirst();
     void aSearchedKeyKeepsOneRow();
     void aHolderIsAProcess();
+    void aHolderHasItsWorstLockAndItsTracedName();
     void groupsAreBounded();
     void shortenedTextsStayDistinct_data();
     void shortenedTextsStayDistinct();
@@ -96,7 +98,7 @@ void ListRowsTest::groupsFollowRandomChanges()
         QList<ListSection> sections = rows.sections().sections();
         if (sort == LockSort { isByHolder ? LockColumn::Owner : LockColumn::Key, Qt::DescendingOrder })
             std::ranges::reverse(sections);
-        const bool hasProblemsFirst = isByHolder && sort == LockSort { LockColumn::State, Qt::AscendingOrder };
+        const bool hasProblemsFirst = isByHolder && sort.column == LockColumn::State;
         QVERIFY(hasProblemsFirst
             || std::ranges::adjacent_find(sections, std::not_fn(isListedBefore), &ListSection::group)
                 == sections.end());
@@ -183,6 +185,46 @@ void ListRowsTest::aHolderIsAProcess()
     }
     QVERIFY(groupOf("render-3:4122:0a1b2c3d") != groupOf("render-3:4121:0a1b2c3d"));
     QCOMPARE(groupOf("c0e7e536-4886-4a7e-9d2b-5f1c0a9e7b31").kind, ListGroup::Kind::UnknownHolder);
+}
+
+void ListRowsTest::aHolderHasItsWorstLockAndItsTracedName()
+{
+    const auto lockOf = [](quint32 slot, const QByteArray& client) {
+        LockRecord lock = lockInSlot(slot, "lock:" + QByteArray::number(slot));
+        lock.family = FamilyRegistry::instance().byName("redisson");
+        lock.type = KeyType::Hash;
+        lock.token = client + "-1c2d-4e5f-8a9b-0c1d2e3f4a5b:57";
+        lock.confidence = 1;
+        lock.deadline = SteadyTime() + std::chrono::seconds(30);
+        return lock;
+    };
+    LockRecord stuck = lockOf(2, "f4d3b46a");
+    stuck.deadline = noDeadline;
+    stuck.state = LockState::NoTtl;
+    LockRecord traced = lockOf(1, "f4d3b46a");
+    HoldEvidence evidence;
+    evidence.holders.emplace_back().client.name = "transfer-b";
+    traced.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+
+    for (const LockColumn column : { LockColumn::State, LockColumn::Key }) {
+        LockView view;
+        ListRows rows(view);
+        change(view, { lockOf(0, "04d3b46a"), traced, stuck });
+        LockArrangement job = view.beginArrangement({}, { column, Qt::DescendingOrder }, {}, ListGrouping::Holder);
+        arrange(job);
+        view.carryOut(view.adopt(std::move(job), {}));
+        rows.update();
+
+        QCOMPARE(rows.count(), 2);
+        const int row = column == LockColumn::State ? 0 : 1;
+        QVERIFY(rows.groupAt(row)->worst && rows.groupAt(row)->worst->id == stuck.id);
+        QVERIFY(rows.groupAt(row)->tracedName.contains(u"transfer-b"));
+        QVERIFY(!rows.groupAt(1 - row)->worst && rows.groupAt(1 - row)->tracedName.isEmpty());
+
+        change(view, {}, { stuck.id });
+        (void)rows.countWaiting({});
+        QVERIFY(!rows.groupAt(row)->worst);
+    }
 }
 
 void ListRowsTest::groupsAreBounded()

@@ -2,6 +2,7 @@
 #include "audit/auditappender.h"
 #include "base/text/translations.h"
 #include "card/cardview.h"
+#include "card/factrows.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "incidents/incidentspage.h"
@@ -18,6 +19,7 @@
 #include "ui/windowfixture.h"
 
 #include <QAccessible>
+#include <QLayout>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QToolButton>
@@ -118,6 +120,7 @@ private Q_SLOTS:
     void theButtonTargetsWhatTheCardDescribes();
     void eachStepButtonOpensItsPage();
     void aWarningIsNeverFolded();
+    void valuesHaveRoomWhicheverFactsAreShown();
     void evidenceLeavesRoomForTheNextStep();
     void aFoldRemembersBeingOpened();
     void ownControlsReplaceTheNextStep();
@@ -262,7 +265,7 @@ void WindowCardTest::noLabelIsCut()
     const auto live = windowWithStuckLocks(2);
     DeploymentTab& tab = *live->window;
     live->host->shell.resize(size);
-    live->action(ActionId::FoldBrief)->setChecked(false);
+    live->window->model()->foldBrief(false);
     live->hold("lock:" + QByteArray(70, 'k'), "7f9c2ba4e88f827d616045507605853e");
     QTRY_VERIFY_WITH_TIMEOUT(tab.model()->liveRowCount() == 3 && tab.summary().tally.problems == 1, patience);
 
@@ -282,6 +285,28 @@ void WindowCardTest::noLabelIsCut()
     check(u"all"_s);
     live->action(ActionId::ShowIncidents)->trigger();
     check(u"incident"_s);
+}
+
+void WindowCardTest::valuesHaveRoomWhicheverFactsAreShown()
+{
+    constexpr int factCount = 3;
+    FactRows facts(nullptr);
+    facts.setRows(QList<FactRows::Row>(factCount));
+    facts.addButton(factCount - 1, new QToolButton);
+    facts.setFixedSize(300, 200);
+    facts.show();
+
+    for (int shown = 1; shown < 1 << factCount; ++shown) {
+        QList<FactRows::Row> rows;
+        for (int i = 0; i < factCount; ++i)
+            rows.append({ u"Holder"_s, { .text = (shown >> i) % 2 != 0 ? u"worker-7"_s : QString() } });
+        facts.setRows(rows);
+        facts.layout()->activate();
+
+        for (int i = 0; i < factCount; ++i)
+            QVERIFY2(facts.valueLabel(i)->isHidden() || facts.valueLabel(i)->width() > 100,
+                QByteArray::number(shown).constData());
+    }
 }
 
 void WindowCardTest::eachStepButtonOpensItsPage()
@@ -395,7 +420,7 @@ void WindowCardTest::aLargeSelectionIsNotDescribedOnEveryFrame()
     constexpr int locks = 500;
     for (int i = 0; i < locks; ++i)
         fixture.fake->put(stuckKey(i), stuckToken(i), 1h);
-    fixture.action(ActionId::FoldBrief)->setChecked(false);
+    fixture.window.model()->foldBrief(false);
     QTRY_VERIFY_WITH_TIMEOUT(fixture.window.model()->liveRowCount() == locks && fixture.select(stuckKey(0)), patience);
     fixture.window.view()->selectAll();
     const CardView* view = fixture.window.details()->findChild<CardView*>();

@@ -38,7 +38,7 @@ public:
     explicit RandomUser(quint32 seed)
         : m_random(seed)
     {
-        m_ui.action(ActionId::FoldBrief)->setChecked(false);
+        m_ui.window.model()->foldBrief(false);
         for (int i = 0; i < keyCount; ++i)
             acquire(keyOf(i));
     }

@@ -81,7 +81,6 @@ private Q_SLOTS:
     void shortenedKeysLookDifferent();
     void aNarrowColumnKeepsTheHoldersName();
     void theWorstAndOldestComeFirst();
-    void briefLocksAreOpenedByTheirRow();
     void keyColumnTakesTheRest();
     void columnsGiveWayInANarrowWindow();
     void columnsAreChosen();
@@ -563,42 +562,6 @@ void TestLockTableView::theWorstAndOldestComeFirst()
     QCOMPARE(m_model->record({ 1, 1 })->renewals, 1U);
     QTest::qWait(150); // longer than the structure interval
     QCOMPARE(moves.size(), 0);
-}
-
-void TestLockTableView::briefLocksAreOpenedByTheirRow()
-{
-    m_model->foldBrief(true);
-    m_model->apply(locks(3, m_clock->now()));
-    quint32 generation = 1;
-    const auto begin = [&] {
-        LockRecord brief = lock(9, m_clock->now() + 2s);
-        brief.id.generation = ++generation;
-        brief.key = "stock:" + QByteArray::number(generation);
-        brief.firstSeen = brief.acquiredAt = m_clock->now();
-        m_model->apply(only(brief));
-        m_clock->advance(100ms);
-    };
-    for (int i = 0; i < 20; ++i)
-        begin();
-    QTRY_COMPARE(m_model->rowCount(), 4);
-    QVERIFY(m_model->briefAt(3));
-    QCOMPARE(m_model->index(3, int(LockColumn::Key)).data().toString(), QStringLiteral("stock:*"));
-    QVERIFY(m_model->index(3, int(LockColumn::Owner)).data().toString().startsWith(QStringLiteral("1 held")));
-    m_view->selectAll();
-    QCOMPARE(m_view->selectedLocks().size(), 3);
-    QSignalSpy opened(m_view.get(), &LockTableView::briefActivated);
-    QTest::keyClick(m_view.get(), Qt::Key_End);
-    QTest::keyClick(m_view.get(), Qt::Key_Return);
-    QCOMPARE(opened.size(), 1);
-    QCOMPARE(opened[0][0].toByteArray(), QByteArray("stock:*"));
-    // What is looked for is shown; what grows old gets a row of its own.
-    m_model->setFilter(LockFilter::parse(QStringLiteral("key:stock:*")));
-    QCOMPARE(m_model->rowCount(), 1);
-    QVERIFY(m_model->recordAt(0));
-    m_model->setFilter({});
-    QTRY_COMPARE(m_model->rowCount(), 4);
-    m_clock->advance(6s);
-    QTRY_VERIFY(m_model->recordAt(3));
 }
 
 void TestLockTableView::keyColumnTakesTheRest()

@@ -261,7 +261,7 @@ void PageSubjectsTest::searchSelectsOnlyAnExactKey()
 {
     QFETCH(QString, texts);
     QFETCH(QString, selected);
-    m_live->action(ActionId::FoldBrief)->setChecked(false);
+    m_live->window->model()->foldBrief(false);
     QVERIFY(hold({ "a:lock:job:4", "job:45", "job:4", "job:123" }));
     for (const QString& text : texts.split(u','))
         paste(text);
