@@ -77,12 +77,17 @@ QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, co
 
 QString missingLockText(const ProgramTrace& trace)
 {
+    const auto attempt = std::ranges::find_if(trace.steps, isVainAttempt);
+    if (attempt == trace.steps.end() && trace.triggeredAt && !trace.exitCode)
+        return StressText::tr(
+                   "The program acquired no lock after the trigger. Make sure that the trigger fails until the "
+                   "service is ready, as curl --fail does, and that its request leads to a lock.")
+            + (trace.connectedAt ? QString() : QString(u' ' + missingLockText({})));
     if (!trace.connectedAt)
         return StressText::tr("The program did not connect to the private server.") + u' '
             + StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
                              "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port.");
 
-    const auto attempt = std::ranges::find_if(trace.steps, isVainAttempt);
     if (attempt != trace.steps.end())
         return StressText::tr(
             "The program never acquires %1, even on an empty server. Check its command and the reply.")

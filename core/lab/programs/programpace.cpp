@@ -107,6 +107,14 @@ void ProgramPace::noteRelease(const ProgramKey& key, SteadyTime now)
         m_releasedAt = now;
 }
 
+// Some libraries acquire with a default TTL, and replace it at once.
+void ProgramPace::noteShortenedTtl(const ProgramKey& key, SteadyTime now)
+{
+    constexpr Milliseconds acquisitionTime = 100ms;
+    if (isTriggerRunning() || m_workedAt || now - m_holds.value(key).since > acquisitionTime)
+        noteRelease(key, now);
+}
+
 void ProgramPace::noteWork(SteadyTime now)
 {
     noteEffect();

@@ -44,6 +44,7 @@ public:
     void noteCommand(const ProgramStep& step, bool mayTryLock);
     void noteAcquisition(const ProgramKey& key, SteadyTime now);
     void noteRelease(const ProgramKey& key, SteadyTime now);
+    void noteShortenedTtl(const ProgramKey& key, SteadyTime now);
     void noteProgramOutput(SteadyTime now) { m_printedAt = now; }
     void noteWork(SteadyTime now);
     void noteTriggerStart(SteadyTime now);

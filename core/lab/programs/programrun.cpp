@@ -272,7 +272,9 @@ void ProgramRun::record()
             m_watched.insert(key);
             if (isSelectedProgramKey(m_context.config, key))
                 m_pace.noteAcquisition(key, m_step.sentAt());
-        } else if (m_step.releases(key) || m_step.shortens(key)) {
+        } else if (m_step.shortens(key)) {
+            m_pace.noteShortenedTtl(key, m_step.sentAt());
+        } else if (m_step.releases(key)) {
             m_pace.noteRelease(key, m_step.sentAt());
         }
     }

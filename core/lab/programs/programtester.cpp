@@ -31,6 +31,14 @@ QList<ProgramKey> oneKeyOfEachGroupFirst(const QList<ProgramKey>& keys)
     return firsts + others;
 }
 
+/// Such keys are receipts, or signals to waiters.
+QSet<ProgramKey> keysCreatedByRelease(const ProgramHold& hold)
+{
+    const QList<ProgramKey> keys
+        = hold.isReleased() ? ProgramTrace { { hold.steps.last() } }.createdKeys() : QList<ProgramKey>();
+    return { keys.begin(), keys.end() };
+}
+
 QByteArrayList failedCheckNames(const QList<LockCheck>& checks)
 {
     QByteArrayList names;
@@ -360,6 +368,7 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     if (const std::optional<ProgramLock> lock = examination.lock()) {
         m_report.locks.append(*lock);
         m_locks.append(key);
+        m_dataKeys += keysCreatedByRelease(twin) + keysCreatedByRelease(hold);
     }
     if (examination.isData())
         m_dataKeys.insert(key);

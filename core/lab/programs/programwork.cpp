@@ -43,8 +43,11 @@ ProgramLines newLinesSinceHold(const ProgramTrace& trace, const ProgramHold& hol
 /// queue library.
 bool isSeparatedFromHold(const ProgramTrace& trace, const ProgramHold& hold, SteadyTime printedAt)
 {
+    const auto isPartOfRelease = [&hold](const ProgramStep& step) {
+        return !step.keys.isEmpty() && hold.steps.last().keys.contains(step.keys.first());
+    };
     const auto intervenes = [&](const ProgramStep& step) {
-        return step.sentAt() > hold.releasedAt() && step.sentAt() < printedAt && !step.names(hold.key)
+        return step.sentAt() > hold.releasedAt() && step.sentAt() < printedAt && !isPartOfRelease(step)
             && (step.hasWritten() || (step.isBlocking() && !step.keys.isEmpty()));
     };
     const auto containsLine = [printedAt](const ProgramHold& other) { return printedAt < other.releasedAt(); };
@@ -163,11 +166,22 @@ bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTi
     return false;
 }
 
+// A run may do the work, and then fail in its release before it prints the line that follows.
+WorkSighting ProgramWork::withoutSign(const ProgramTrace& trace, SteadyTime since) const
+{
+    QSet<QString> missing = m_wordingsOfHold;
+    for (const ProgramLine& line : trace.lines) {
+        if (line.at > since && missing.remove(ProgramLineForm::of(line.text).wording) && missing.isEmpty())
+            return { WorkSighting::Kind::Unclear, line.text };
+    }
+    return {};
+}
+
 WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) const
 {
     const ProgramLines signs = signsAfter(trace, since);
     if (signs.isEmpty())
-        return {};
+        return withoutSign(trace, since);
 
     const auto isEarlySign = [&](const ProgramLine& line) { return line.at <= since && isSign(line); };
     if (!m_belongsToKey || takesLock(trace, since, signs.first().at) || std::ranges::any_of(trace.lines, isEarlySign))

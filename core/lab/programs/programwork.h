@@ -52,11 +52,12 @@ private:
     void learnCourse(const ProgramTrace& trace, const ProgramHold& hold);
     [[nodiscard]] bool isSign(const ProgramLine& line) const;
     [[nodiscard]] ProgramLines signsAfter(const ProgramTrace& trace, SteadyTime since) const;
+    [[nodiscard]] WorkSighting withoutSign(const ProgramTrace& trace, SteadyTime since) const;
     [[nodiscard]] bool takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTime to) const;
 
     ProgramKey m_key;
     QHash<QString, Sign> m_signs; ///< by wording
-    QSet<QString> m_wordingsOfHold; ///< all that both holders printed during the hold
+    QSet<QString> m_wordingsOfHold; ///< of the holders' other lines, if the work follows the release
     SteadyTime::duration m_delay {};
     bool m_followsRelease = false;
     bool m_precedesAnswer = true;

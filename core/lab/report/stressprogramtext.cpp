@@ -6,6 +6,8 @@
 #include "lab/model/stresstext.h"
 #include "lab/report/stresscommandline.h"
 
+#include <QHash>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -42,18 +44,29 @@ QString programKeysText(const QByteArrayList& keys)
         : StressText::tr("%1 and %2 more").arg(shown, QString::number(names.size() - programKeysNamed));
 }
 
-/// The checks of proven locks that were not decided. A remark on exclusion says that the work could not be seen.
+/// The checks of proven locks that were not decided, each with its locks unless it concerns all of them.
 QStringList undecidedProgramChecks(const ProgramReport& report, const QByteArrayList& locks)
 {
-    QStringList names;
+    QByteArrayList names;
+    QHash<QByteArray, QByteArrayList> keys;
     for (const LockCheck& check : report.checks) {
+        // A remark on exclusion says that the work could not be seen.
         const bool isUndecided = check.result == CheckResult::NotTested
             || (check.result == CheckResult::Remark && check.name == "exclusion");
-        if (isUndecided && locks.contains(check.key))
-            names += QString::fromLatin1(check.name);
+        if (!isUndecided || !locks.contains(check.key))
+            continue;
+        if (!keys.contains(check.name))
+            names += check.name;
+        keys[check.name] += check.key;
     }
-    names.removeDuplicates();
-    return names;
+
+    QStringList texts;
+    for (const QByteArray& name : std::as_const(names)) {
+        texts += QString::fromLatin1(name);
+        if (keys[name].size() < locks.size())
+            texts.last() += QStringLiteral(" (%1)").arg(programKeysText(keys[name]));
+    }
+    return texts;
 }
 
 QString programPassText(const ProgramReport& report)

@@ -5,6 +5,7 @@
 #include "support/testsupport.h"
 
 #include <QEventLoop>
+#include <QTcpServer>
 
 using namespace lockscope;
 using namespace Qt::StringLiterals;
@@ -22,6 +23,7 @@ private Q_SLOTS:
     void theRecordedCommandsAreLimited();
     void theServersMemoryIsLimited();
     void oneGroupDoesNotUseUpTheKeys();
+    void aFixedPortIsOnlyOnLocalhost();
 
 private:
     [[nodiscard]] static QStringList job(const QString& quirks)
@@ -97,6 +99,20 @@ void ProgramLimitsTest::oneGroupDoesNotUseUpTheKeys()
     const ProgramReport report = reportOf(job(u"orders plain-del"_s), { .keys = 2 });
     QCOMPARE(report.result(), CheckResult::Failed);
     QVERIFY(report.checks.last().cause.contains(u"Only 2 of the 4"));
+}
+
+void ProgramLimitsTest::aFixedPortIsOnlyOnLocalhost()
+{
+    // A listener on all addresses would collide with this one.
+    QTcpServer neighbor;
+    if (!neighbor.listen(QHostAddress(u"127.0.0.2"_s), quint16(11'000 + QCoreApplication::applicationPid() % 4000)))
+        QSKIP("this system has only one loopback address");
+    const ProgramConfig config { .redisPort = neighbor.serverPort() };
+    QVERIFY(checkProgramPort(config));
+
+    QTcpServer ipv6;
+    if (ipv6.listen(QHostAddress::LocalHostIPv6, config.redisPort))
+        QVERIFY(!checkProgramPort(config));
 }
 
 QTEST_GUILESS_MAIN(ProgramLimitsTest)

@@ -126,6 +126,7 @@ void ProgramPaceTest::aRunEndsASecondAfterItsRelease()
     pace.noteAcquisition({ 0, "cache" }, at(1s));
     pace.noteTriggerEnd(TriggerEnd::Succeeded, at(2s));
     pace.noteAcquisition(key(), at(3s));
+    pace.noteShortenedTtl(key(), at(3001ms));
     QVERIFY(pace.deadline() > at(30s));
     pace.noteRelease(key(), at(20s));
     QCOMPARE(pace.deadline(), at(21s));

@@ -108,6 +108,7 @@ void ProgramWorkTest::onlyTheHoldersWorkConvicts_data()
     row("flag", Kind::Unclear, { "+k|-k|{\"paid\":1}", "!k|{\"paid\":-1}" });
     row("zero", Kind::Unclear, { "+k|paid 12|-k", "+k|paid 9|-k", "!k|paid 0" });
     row("mere end", Kind::Unclear, { "+k|working|-k|paid", "!k|paid" });
+    row("failed release", Kind::Unclear, { "+k|working|-k|paid", "!k|working|error" });
     row("loose pattern", Kind::Unclear, { "+k|to be paid|paid|-k", "!k|to be paid" });
 
     row("other slot", Kind::Excused, { "+k|paid|-k", "!k|+m|paid|-m" });
@@ -193,6 +194,9 @@ void ProgramWorkTest::aPassSaysWhatItCovers()
     report.untestedGroups = { "order:*" };
     QCOMPARE(programHeadline(report), u"No check failed for export. Not tested: late_release, order:*.");
     QCOMPARE(report.result(), CheckResult::Passed);
+
+    report.locks.append({ .key = "import" });
+    QVERIFY(programHeadline(report).contains(u"export, import. Not tested: late_release (export),"));
 }
 
 void ProgramWorkTest::theReportLeadsToTheNextRun()
