@@ -11,6 +11,7 @@
 #include "cli/manual.h"
 #include "cli/options/commandhints.h"
 #include "cli/options/commandtarget.h"
+#include "cli/output/terminalstyle.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
 #include "sharing/sharesocket.h"
@@ -125,7 +126,8 @@ Result<int> runWithPassword(Command& command, Session& session)
 int runCommand(Command& command, const Streams& streams)
 {
     Invocation& invocation = command.invocation();
-    if (invocation.verbose)
+    // On a terminal, the log would bury the details that --verbose adds to a report.
+    if (invocation.verbose && TerminalStyle::of(streams.err).width == 0)
         QLoggingCategory::setFilterRules(QStringLiteral("lockscope.*=true"));
     Session session(invocation, streams);
     tellDoubts(session, command.globs());
@@ -147,7 +149,7 @@ int printText(const QString& text, const Streams& streams)
 {
     Invocation invocation;
     Session session(invocation, streams);
-    session.write(text.toUtf8());
+    session.writeReport(text.toUtf8());
     return session.outputError() ? session.report(*session.outputError()) : 0;
 }
 

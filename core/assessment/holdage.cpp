@@ -3,6 +3,7 @@
 
 #include "assessment/holdfacts.h"
 #include "assessment/holdidentity.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
@@ -37,6 +38,15 @@ AgeSource ageSourceOfRecord(const LockRecord& record, HeldBound bound)
     return bound == HeldBound::Exact ? AgeSource::Acquisition : AgeSource::Token;
 }
 
+/// Whether a client is known to have used the key since its idle time was read.
+bool wasUsedSinceIdleTime(const LockRecord& record)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    return record.renewals > 0 || record.ageDoubt == AgeDoubt::Rewritten || evidence.lastSign != unknownTime
+        || evidence.refusals > 0 || evidence.waiterCount > 0 || evidence.wasPolled
+        || (record.extras->doubts && record.extras->doubts->isPolled());
+}
+
 AgeDoubt ageDoubtForRelease(const LockRecord& hold, bool isPolled)
 {
     const bool isStored = hold.extras->holders && hold.extras->holders->front().storedMs > 0;
@@ -52,12 +62,14 @@ HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
 {
     const HeldBound bound = record.heldBound(now);
     HoldAge age { record.heldFor(now), bound, ageSourceOfRecord(record, bound), record.isAgeProven() };
+    age.isLastUse = !age.isProven && age.source == AgeSource::IdleTime && !wasUsedSinceIdleTime(record);
     const HoldEvidence* evidence = record.extras->evidence.get();
     if (!evidence || evidence->isPresumed() || bound != HeldBound::AtLeast)
         return age;
 
     // The evidence may repeat a doubted reading of the record, so it does not remove the doubt.
     if (const Milliseconds longer = timeWithoutHandover(record, endOfKnownAge(record, now)); longer > age.length) {
+        age.isLastUse = age.isLastUse && longer - age.length <= threshold::currentEvidence;
         age.length = longer;
         age.source = AgeSource::Evidence;
     }
@@ -139,15 +151,19 @@ ProvenAges provenAgesOf(const LockRecord& hold, SteadyTime now, bool isPolled)
 
 QString holdAgeText(const HoldAge& age)
 {
-    return holdAgeText(age, age.length < std::chrono::seconds(1) ? durationText : wholeSecondsText);
+    const DurationFormat format = age.length < std::chrono::seconds(1) ? durationText : wholeSecondsText;
+    return age.isLastUse ? HoldAgeText::tr("unknown (last used %1 ago)").arg(format(age.length))
+                         : holdAgeText(age, format);
 }
 
 QString holdAgeText(const HoldAge& age, DurationFormat format)
 {
     const QString length = format(age.length);
-    // An estimate can be wrong in either direction, so it has no bound.
+    if (age.isLastUse)
+        return HoldAgeText::tr("idle %1").arg(length);
+    // An unproven minimum can be too high, but the hold can also be far longer.
     if (!age.isProven)
-        return QStringLiteral("~ ") + length;
+        return (age.bound == HeldBound::AtLeast ? QStringLiteral("~ %1+") : QStringLiteral("~ %1")).arg(length);
     if (age.bound == HeldBound::Exact)
         return length;
     return (age.bound == HeldBound::AtLeast ? QStringLiteral("\u2265 ") : QStringLiteral("\u2264 ")) + length;
@@ -157,7 +173,8 @@ QString holdAgeInWords(const HoldAge& age, DurationFormat format)
 {
     const QString length = format(age.length);
     if (!age.isProven)
-        return HoldAgeText::tr("about %1").arg(length);
+        return (age.bound == HeldBound::AtLeast ? HoldAgeText::tr("probably at least %1") : HoldAgeText::tr("about %1"))
+            .arg(length);
     if (age.bound == HeldBound::Exact)
         return length;
     return (age.bound == HeldBound::AtLeast ? HoldAgeText::tr("at least %1") : HoldAgeText::tr("at most %1"))

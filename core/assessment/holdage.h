@@ -25,6 +25,7 @@ struct HoldAge {
     HeldBound bound = HeldBound::AtLeast;
     AgeSource source = AgeSource::Watch;
     bool isProven = true; ///< false: the hold may be younger. A release needs more; see provenAgesOf()
+    bool isLastUse = false; ///< `length` is an unproven idle time, and no later use of the key is known
 };
 
 /// Cheap enough to call for each row of a large list.
@@ -52,11 +53,12 @@ struct ProvenAges {
 [[nodiscard]] ProvenAges provenAgesOf(const LockRecord& hold, SteadyTime now, bool isPolled);
 
 using DurationFormat = QString (*)(Milliseconds);
-/// `34 s`, `≥ 34 s`, `≤ 34 s`, or `~ 34 s` if the age is unproven. Only an age below a second has tenths.
+/// `34 s`, `≥ 34 s` or `≤ 34 s`. An unproven age is `~ 34 s`, `~ 34 s+` if the hold may be much longer, or
+/// `unknown (last used 34 s ago)`. Only an age below a second has tenths.
 [[nodiscard]] QString holdAgeText(const HoldAge& age);
-/// The same with another format of the length, such as durationText().
+/// The same for a column, with another format of the length, such as durationText(). A last use is `idle 34 s`.
 [[nodiscard]] QString holdAgeText(const HoldAge& age, DurationFormat format);
-/// For a sentence or a screen reader, translated: `34 s`, `at least 34 s`, `at most 34 s` or `about 34 s`.
+/// For a sentence or a screen reader, translated: `34 s`, `at least 34 s`, `probably at least 34 s` and so on.
 [[nodiscard]] QString holdAgeInWords(const HoldAge& age, DurationFormat format);
 
 } // namespace lockscope

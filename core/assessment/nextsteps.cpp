@@ -30,6 +30,9 @@
 
 #include <algorithm>
 
+// Suggested commands lead in one direction: a diagnosis of all locks, `show`, a diagnosis of the key, and one longer
+// diagnosis. The only way back is `show` for a value that may be data, and its card suggests no command.
+
 namespace lockscope {
 
 namespace {
@@ -122,18 +125,25 @@ QByteArray firstKeyOf(const Problem& problem)
     return problem.locks.empty() ? problem.keys.first() : problem.locks.front()->key;
 }
 
-/// Empty after a diagnosis of that key, because `show` would only advise the same diagnosis again.
+/// The order of a problem's keys can change, so a diagnosis of any of them counts.
+bool wasProblemDiagnosed(const Problem& problem, const CommandTarget& target)
+{
+    return target.isLastDiagnosis() || target.hasDiagnosed(firstKeyOf(problem))
+        || problem.keys.contains(target.diagnosedKey);
+}
+
+/// Empty if the command would lead back to the one that suggests it.
 QString commandForFirstKey(const char* name, const Problem& problem, const CommandTarget& target)
 {
-    const QByteArray key = firstKeyOf(problem);
-    return target.hasDiagnosed(key) ? QString()
-                                    : SuggestedCommand(name).key(key).database(problem.database).text(target);
+    if (wasProblemDiagnosed(problem, target) || (target.isShown && qstrcmp(name, "show") == 0))
+        return {};
+    return SuggestedCommand(name).key(firstKeyOf(problem)).database(problem.database).text(target);
 }
 
 /// Only `show` prints the value.
-QString commandForValue(const Problem& problem, const CommandTarget& target)
+QString commandForValue(const QByteArray& key, const Problem& problem, const CommandTarget& target)
 {
-    return SuggestedCommand("show").key(firstKeyOf(problem)).database(problem.database).text(target);
+    return target.isShown ? QString() : SuggestedCommand("show").key(key).database(problem.database).text(target);
 }
 
 /// `command` does the action. If it is empty, the step is only advice.
@@ -163,7 +173,7 @@ NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target
 
 bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
 {
-    const bool wasTried = target.wantedTrace && target.hasDiagnosed(firstKeyOf(problem));
+    const bool wasTried = target.wantedTrace && wasProblemDiagnosed(problem, target);
     return !evidenceIn(*problem.locks.front()).isTraced() && !target.isTraceRefused && !wasTried;
 }
 
@@ -171,7 +181,7 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
 {
     for (const SharedLock& lock : problem.locks) {
         if (const QString advice = dataAdvice(*lock); !advice.isEmpty())
-            return { { advice, SuggestedCommand("show").key(lock->key).database(problem.database).text(target) } };
+            return { { advice, commandForValue(lock->key, problem, target) } };
     }
     if (problem.verdict.isPresumed)
         return { stepForPresumedHold(problem, target) };
@@ -222,7 +232,7 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
 /// The evidence is too weak for a ready release command. After a diagnosis of that key, the step names the remedy.
 NextStep stepForRefusalWithoutTtl(const Problem& problem, const CommandTarget& target)
 {
-    if (target.hasDiagnosed(firstKeyOf(problem)) && std::ranges::all_of(problem.locks, isReleasable)
+    if (wasProblemDiagnosed(problem, target) && std::ranges::all_of(problem.locks, isReleasable)
         && dataAdvice(*problem.locks.front()).isEmpty()) {
         return { StepText::tr("Check whether the holder is still running. If it has stopped, remove the lock with "
                               "force-release, because a lock without a TTL refuses every later attempt."),
@@ -336,11 +346,11 @@ QString failingAdvice(const PeriodValues& values)
 NextStep stepForRefusingKey(const Problem& problem, const CommandTarget& target)
 {
     if (problem.verdict.holdsData)
-        return { dataCollisionFix(), commandForValue(problem, target) };
+        return { dataCollisionFix(), commandForValue(firstKeyOf(problem), problem, target) };
     if (!problem.values.mayBeData)
         return { StepText::tr("If the process that wrote this value or entry has stopped, remove what it left."), {} };
-    if (target.hasDiagnosed(firstKeyOf(problem)))
-        return { possibleDataAdvice(), commandForValue(problem, target) };
+    if (wasProblemDiagnosed(problem, target))
+        return { possibleDataAdvice(), commandForValue(firstKeyOf(problem), problem, target) };
     return stepWithAction(StepAction::Diagnose,
         StepText::tr("This key may also be application data. If it is a lock, diagnose it by name."),
         commandForFirstKey("diagnose", problem, target));
@@ -397,9 +407,9 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
     }
     if (problem.finding && !problem.hasEnded())
         return { problem.finding->fix, {} };
-    return { problem.ending == HoldEnd::Expired ? StepText::tr(
-                 "The hold has ended, so there is nothing to release. Check whether its holder was still working.")
-                                                : StepText::tr("The hold has ended, so there is nothing to release."),
+    return { problem.ending == HoldEnd::Expired
+            ? StepText::tr("The hold has ended, so it needs no release. Check whether its holder was still working.")
+            : StepText::tr("The hold has ended, so it needs no release."),
         {} };
 }
 
@@ -407,7 +417,7 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
 std::optional<NextStep> stepSparingRememberedHold(const Problem& problem, const CommandTarget& target)
 {
     for (const SharedLock& lock : problem.locks) {
-        const QString show = SuggestedCommand("show").key(lock->key).database(problem.database).text(target);
+        const QString show = commandForValue(lock->key, problem, target);
         if (holdsApplicationData(*lock))
             return NextStep { dataCollisionFix(), show };
         // An incident does not say whether the recorder's trace has found the value to be data.
@@ -431,7 +441,7 @@ QList<NextStep> observedSteps(const Problem& problem, const CommandTarget& targe
     if (!problem.isAboutCurrentHolds())
         return QList<NextStep> { adviceStep(problem, target) } + declarationSteps(problem);
     if (problem.verdict.holdsData)
-        return { { dataCollisionFix(), commandForValue(problem, target) } };
+        return { { dataCollisionFix(), commandForValue(firstKeyOf(problem), problem, target) } };
     if (problem.verdict.isQueue && problem.severity != TraceSeverity::Info) {
         return releaseSteps(problem,
             StepText::tr("Check whether the first waiter is still running. If not, remove it from the queue."), target,

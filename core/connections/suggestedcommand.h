@@ -39,8 +39,14 @@ struct CommandTarget {
     Milliseconds diagnosedFor { 0 }; ///< its `--duration`
     bool wantedTrace = false; ///< it ran without `--no-trace`
     bool isTraceRefused = false; ///< by the server, or because of the server's load
+    bool isShown = false; ///< `show` makes the suggestion, instead of a diagnosis
 
     [[nodiscard]] bool hasDiagnosed(const QByteArray& key) const { return !key.isEmpty() && key == diagnosedKey; }
+    /// Whether this was the longer diagnosis that advice suggests last. No further observation may follow it.
+    [[nodiscard]] bool isLastDiagnosis() const
+    {
+        return !diagnosedKey.isEmpty() && diagnosedFor >= std::chrono::minutes(2);
+    }
     /// Whether the target says how to connect.
     [[nodiscard]] bool hasServer() const { return !uris.isEmpty() || !kube.isEmpty(); }
     /// Whether the operator has to add a password option to each command.

@@ -294,7 +294,7 @@ void EngineWorker::startMemory()
     m_operations->setEvidenceSource([this](ReleaseImpact& impact) { m_memory->apply(impact); });
     m_memory->setLoadCheck(std::bind_front(&OperationService::checkLoadedData, m_operations.get()));
     if (m_watch)
-        return;
+        return listBlockingKeys();
 
     // Without a watch, nothing else keeps the ages that these reads erase.
     m_options.watch.onLockRead = [this](const LockRecord& lock, const ServerIdentity& server) {
@@ -312,6 +312,19 @@ void EngineWorker::startMemory()
             seen.key, { seen.database, {} }, [this](const ServerIdentity& server) { m_memory->noteServer(server); });
     });
     keepAgesOfWrittenLocks();
+}
+
+/// Only `list` and `diagnose` do this, because earlier evidence must not add a key to the selection of a release.
+void EngineWorker::listBlockingKeys()
+{
+    if (!m_options.presumesAges && !m_options.watch.probesEagerly)
+        return;
+
+    for (const auto keys = m_memory->evidence().blockingKeys(); const auto& [place, tokenId] : keys) {
+        KeyMarks::Entry entry = m_options.watch.marks.entryOf(place.first, place.second);
+        entry.blockingTokenId = tokenId;
+        mark(place.first, place.second, entry);
+    }
 }
 
 void EngineWorker::keepAgesOfWrittenLocks()

@@ -90,6 +90,7 @@ private:
     void onTopologyKnown();
     void startWatch();
     void startMemory();
+    void listBlockingKeys();
     void keepAgesOfWrittenLocks();
     [[nodiscard]] bool hasDelta() const;
     void scheduleTrim();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/evidencekeeper.h"
 
+#include "assessment/thresholds.h"
 #include "base/async/workerpool.h"
 #include "recording/evidencefile.h"
 #include "watch/watchengine.h"
@@ -20,6 +21,18 @@ constexpr qsizetype mostDiscoveredLocks = 200;
 constexpr qint64 shortestDiscoveredHoldMs = 3000;
 
 } // namespace
+
+bool wasTracedAsBlocking(const LockPlace& place, const HoldEvidence& hold)
+{
+    if (!hold.isTraced() || hold.waiterCount <= 0 || hold.holdsData || hold.isExhaustedCounter)
+        return false;
+
+    TracedLock traced;
+    traced.database = place.first;
+    traced.key = place.second;
+    const Assessment verdict = assess(tracedRecord(traced, hold), hold.tracedUntil);
+    return verdict.isWarning() && verdict.problem == ProblemKind::Blocking;
+}
 
 EvidenceKeeper::EvidenceKeeper(WatchEngine* watch, const QString& file, const Clock& clock)
     : m_watch(watch)
@@ -97,9 +110,12 @@ void EvidenceKeeper::add(TraceReport& report)
     m_ledger.correct(report);
     for (const TracedLock& lock : std::as_const(report.locks)) {
         const LockPlace place(lock.database, lock.key);
-        const bool isBlocked = lock.state == TracedLock::State::Held && !lock.waiters.isEmpty() && !lock.onlyChecked
+        const bool isBlocked = lock.state == TracedLock::State::Held && !lock.waiters.isEmpty()
             && lock.observedMs >= shortestDiscoveredHoldMs;
         if (!m_watch || !isBlocked || m_discovered.size() >= mostDiscoveredLocks || m_discovered.contains(place))
+            continue;
+        // Clients also poll ordinary data, so reads alone count only once they have caused a warning.
+        if (lock.onlyChecked && !wasTracedAsBlocking(place, tracedEvidence(lock, EvidenceMoment::of(m_clock))))
             continue;
         if (const SharedLock listed = finder()(place); !listed || isPossible(*listed)) {
             m_discovered.insert(place);
@@ -153,6 +169,20 @@ SharedLock EvidenceKeeper::annotated(const SharedLock& lock, const ServerIdentit
         m_ledger.setServers({ server });
     load();
     return m_ledger.annotated(lock);
+}
+
+QList<std::pair<LockPlace, quint64>> EvidenceKeeper::blockingKeys()
+{
+    load();
+    const LedgerEntries entries = m_ledger.entries();
+    const SteadyTime oldest = m_clock.now() - threshold::oldestWaiters;
+
+    QList<std::pair<LockPlace, quint64>> keys;
+    for (auto it = entries.begin(); it != entries.end() && keys.size() < mostDiscoveredLocks; ++it) {
+        if (it->tokenIds.size() == 1 && it->hold.tracedUntil > oldest && wasTracedAsBlocking(it.key(), it->hold))
+            keys.append({ it.key(), it->tokenIds.first() });
+    }
+    return keys;
 }
 
 std::optional<Error> EvidenceKeeper::readError()

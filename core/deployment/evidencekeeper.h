@@ -13,6 +13,9 @@ namespace lockscope {
 class EvidenceFile;
 class WatchEngine;
 
+/// Whether the trace behind `hold` has found that this key keeps clients out. A pure function.
+[[nodiscard]] bool wasTracedAsBlocking(const LockPlace& place, const HoldEvidence& hold);
+
 /// Connects the EvidenceLedger of a deployment to its watch, and shares the ledger with other Lockscope processes
 /// through a file. Engine thread.
 class EvidenceKeeper final : public QObject {
@@ -40,6 +43,8 @@ public:
     void apply(LockSnapshot& snapshot);
     /// Attaches evidence to one record. `server` is where it was read, if there is no watch.
     [[nodiscard]] SharedLock annotated(const SharedLock& lock, const ServerIdentity& server);
+    /// The keys that recent traces have found blocking, each with the traceTokenId() of its value.
+    [[nodiscard]] QList<std::pair<LockPlace, quint64>> blockingKeys();
     /// Why the stored evidence could not be read; empty if it could, or if there is none.
     [[nodiscard]] std::optional<Error> readError();
 

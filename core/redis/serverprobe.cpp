@@ -2,6 +2,7 @@
 #include "redis/serverprobe.h"
 
 #include "base/text/bytetext.h"
+#include "redis/link/ownerrors.h"
 #include "redis/servertroubles.h"
 
 #include <algorithm>
@@ -72,6 +73,7 @@ void Probe::readInfo(const Result<ReplyView>& reply)
     }
     const ServerFacts byPing = std::exchange(m_facts, factsIn(reply->bytes()));
     m_facts.supervisor = m_connection.spec().supervisor;
+    m_facts.errorReplies = withoutOwnErrors(m_connection.spec().endpoint().text(), m_facts.errorReplies);
     m_facts.roundTrip = byPing.roundTrip;
     m_facts.troubles = byPing.troubles;
     addTroubles(serverTroubles(reply->bytes(), m_connection.spec()));

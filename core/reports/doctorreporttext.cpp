@@ -2,6 +2,7 @@
 #include "reports/doctorreporttext.h"
 
 #include "base/durationtext.h"
+#include "reports/diagnosis/wordwrap.h"
 
 #include <QCoreApplication>
 
@@ -17,46 +18,12 @@ struct ReportText {
 
 constexpr int narrowest = 40;
 
-/// Columns of a terminal: ideographs take two.
-int widthOf(QChar letter) { return letter.unicode() >= 0x1100 ? 2 : 1; }
-
-int widthOf(const QString& text)
-{
-    int width = 0;
-    for (const QChar letter : text)
-        width += widthOf(letter);
-    return width;
-}
-
-/// Where the line of `text` that begins at `begin` ends: at a word or between ideographs, `width` columns at most,
-/// unless one word (an address) is longer than that.
-qsizetype lineEnd(const QString& text, qsizetype begin, int width)
-{
-    int used = 0;
-    qsizetype breakAt = -1;
-    for (qsizetype i = begin; i < text.size(); ++i) {
-        used += widthOf(text.at(i));
-        if (used > width && breakAt > begin)
-            return breakAt;
-        if (text.at(i) == QLatin1Char(' ') || widthOf(text.at(i)) == 2)
-            breakAt = i + 1;
-    }
-    return text.size();
-}
-
 /// `label` once, `text` beside it in a column of its own.
 QString labelled(const QString& label, const QString& text, int indent, int column, int width)
 {
-    QString lines;
     QString head = QString(indent, QLatin1Char(' ')) + label;
-    head += QString(std::max(label.isEmpty() ? 0 : 1, column - indent - widthOf(label)), QLatin1Char(' '));
-    for (qsizetype begin = 0; begin < text.size();) {
-        const qsizetype end = lineEnd(text, begin, std::max(narrowest, width - column));
-        lines += head + text.mid(begin, end - begin).trimmed() + QLatin1Char('\n');
-        head = QString(column, QLatin1Char(' '));
-        begin = end;
-    }
-    return lines;
+    head += QString(std::max(label.isEmpty() ? 0 : 1, column - indent - visibleWidth(label)), QLatin1Char(' '));
+    return text.isEmpty() ? QString() : WordWrap(std::max(width, column + narrowest)).line(head, text);
 }
 
 /// Where there is one server only, it need not be said again and again.

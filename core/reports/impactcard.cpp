@@ -90,8 +90,8 @@ void addPresumedAgeOfRead(LockCard& card, const LockRecord& hold, const LockInsp
     if (held.text.isEmpty() || !areLowerBounds || presumed.length <= known.length + threshold::slack)
         return;
 
-    held.text = holdAgeText(presumed);
-    held.certainty = ValueCertainty::Estimated;
+    held = { holdAgeText(presumed), ValueCertainty::Estimated,
+        evidenceIn(hold).isPresumed() ? CardWords::tr("by earlier evidence") : held.note };
 }
 
 QString aliveAnswer(const LockCard& card, const QString& connections)
@@ -106,6 +106,31 @@ QString aliveAnswer(const LockCard& card, const QString& connections)
     sentences += connections;
     sentences.removeAll(QString());
     return sentences.join(u' ');
+}
+
+/// What only the front end knows, or asks for. `seen` may be null.
+void addContextOfRead(ImpactCard& result, const LockInspection* seen, const CardContext& context)
+{
+    LockCard& card = result.card;
+    if (context.mark && (context.mark != KeyMark::Lock || card.tone == CardTone::Muted)) {
+        card.verdict = capitalized(markVerdictText(*context.mark));
+        card.tone = CardTone::Muted;
+        card.reason.clear();
+        card.next = {};
+        card.furtherSteps.clear();
+    }
+
+    if (context.isRenewedSinceSelection && !std::exchange(result.isHolderAlive, true))
+        card.fact(CardFact::Holder).note = CardWords::tr("alive; renewed after you selected the lock");
+
+    // The operator copies the token of `show` into a command, so that one is whole.
+    QString& token = card.fact(CardFact::Token).text;
+    const bool hasOneToken = seen && seen->hasToken && seen->holders.size() <= 1;
+    if (context.showsValue && hasOneToken && (token.isEmpty() || context.target.isShown)) {
+        token = displayText(seen->token);
+        if (!seen->holders.empty() && seen->holders.front().count != 1)
+            token += QStringLiteral("  \u00d7%1").arg(seen->holders.front().count);
+    }
 }
 
 /// `impact` is the read of the sheet's key, and may be null.
@@ -124,8 +149,10 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
 
     QString connections;
     if (impact && impact->seen.exists) {
-        if (!sheet.hold && !impact->seen.held)
+        if (!sheet.hold && !impact->seen.held) {
             card.verdict = CardWords::tr("Free");
+            card.next = {};
+        }
         if (!sheet.hold && impact->seen.family != FamilyId::None) {
             HoldFacts counted;
             counted.waiters = waiterCountOfRead(impact->seen);
@@ -154,10 +181,27 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
     result.alive = { ImpactCardWords::tr("Alive?"), aliveAnswer(card, connections),
         result.isHolderAlive || !card.warnings.isEmpty() };
     result.waiting = { ImpactCardWords::tr("Waiting"), waiters.isEmpty() ? waitersValue({}).line() : waiters };
+    addContextOfRead(result, impact ? &impact->seen : nullptr, context);
     return result;
 }
 
 } // namespace
+
+QString markVerdictText(KeyMark mark)
+{
+    return mark == KeyMark::Lock ? CardWords::tr("lock: marked manually")
+                                 : CardWords::tr("not a lock: marked manually");
+}
+
+LockCard formerHoldCard(const LockCard& held, bool isKnownToHaveEnded)
+{
+    LockCard card;
+    if (const CardValue& holder = held.fact(CardFact::Holder); holder.certainty != ValueCertainty::Unknown)
+        card.fact(CardFact::Holder).text = holder.text;
+    if (isKnownToHaveEnded)
+        card.fact(CardFact::Ttl).text = CardWords::tr("no longer held by this holder");
+    return card;
+}
 
 ImpactCard impactCard(const ReleaseImpact& impact, const CardContext& context)
 {

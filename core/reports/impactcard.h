@@ -30,4 +30,9 @@ struct ImpactCard {
 [[nodiscard]] ImpactCard watchedHoldCard(
     const LockRecord& hold, const ReleaseImpact* impact, FactSources sources, const CardContext& context);
 
+/// What remains true of the card `held` once nobody follows its hold.
+[[nodiscard]] LockCard formerHoldCard(const LockCard& held, bool isKnownToHaveEnded);
+/// `lock: marked manually`, translated.
+[[nodiscard]] QString markVerdictText(KeyMark mark);
+
 } // namespace lockscope

@@ -116,10 +116,13 @@ QString sinceLine(const IncidentFacts& facts, const ImpactCard& described)
     if (onCard.certainty == ValueCertainty::Estimated) {
         age.length = std::max(age.length, Milliseconds(facts.impact.seen.heldMs));
         age.isProven = false;
+        age.isLastUse = !onCard.rowText.isEmpty();
     }
     const QString since = instantText(facts.nowMs - age.length.count());
     const QString held = onCard.text.isEmpty() ? holdAgeText(age) : onCard.line();
 
+    if (age.isLastUse)
+        return NoteText::tr("unknown; last used at %1").arg(since);
     if (!age.isProven)
         return NoteText::tr("about %1, for %2").arg(since, held);
     if (age.bound == HeldBound::Exact)

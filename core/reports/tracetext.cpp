@@ -10,6 +10,7 @@
 #include "base/text/plural.h"
 #include "families/lockrole.h"
 #include "reports/cardlines.h"
+#include "reports/diagnosis/wordwrap.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -112,20 +113,6 @@ QString tracedWaiterText(const TracedWaiter& waiter)
         .arg(tracedClientText(waiter.client), tracedMsText(waiter.waitingMs), style);
 }
 
-/// Breaks at spaces only, so that keys and addresses can be copied.
-QString wrappedTraceText(const QString& text, int indent, int width)
-{
-    QString result;
-    QString line;
-    const QStringList words = text.split(u' ');
-    for (const QString& word : words) {
-        if (!line.isEmpty() && indent + line.size() + 1 + word.size() > width)
-            result += QString(indent, u' ') + std::exchange(line, {}) + u'\n';
-        line += line.isEmpty() ? word : u' ' + word;
-    }
-    return result + QString(indent, u' ') + line + u'\n';
-}
-
 /// The locks of one group that need no line of their own: nobody waits for them, and they are free or were not used.
 struct QuietTracedLocks {
     qsizetype free = 0;
@@ -180,7 +167,8 @@ QString traceSectionText(const QString& heading, const QList<std::pair<QString, 
 {
     QString text = u'\n' + heading + u'\n';
     for (const auto& [label, value] : fields)
-        text += wrappedTraceText(label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value), 2, width);
+        text += WordWrap(width).line(
+            QStringLiteral("  "), label.isEmpty() ? value : TraceText::tr("%1: %2").arg(label, value));
     return text;
 }
 
@@ -416,7 +404,7 @@ QString traceToText(
     constexpr size_t mostFurtherProblems = 10;
     QString text = traceSummaryText(report, std::ssize(further.problems)) + u'\n';
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
-        text += wrappedTraceText(coverage, 0, width);
+        text += WordWrap(width).line({}, coverage);
 
     for (size_t i = 0; i < std::min(further.problems.size(), mostFurtherProblems); ++i) {
         const Problem& problem = further.problems[i];
@@ -444,7 +432,7 @@ QString traceToText(
     else if (further.problems.empty())
         text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
     for (const QString& note : report.notes)
-        text += u'\n' + wrappedTraceText(note, 0, width);
+        text += u'\n' + WordWrap(width).line({}, note);
     return text;
 }
 

@@ -249,26 +249,14 @@ ImpactCard TargetCard::currentCard() const
     const ReleaseImpact* impact = isStillHeld && m_candidate.impact ? &*m_candidate.impact : nullptr;
     const FactSources sources { .now = EvidenceMoment::of(SystemClock::instance()) };
     const CardContext context { .disclosure = Disclosure::Tokens,
-        .report = m_trace ? &m_trace->problems().diagnosis() : nullptr };
+        .report = m_trace ? &m_trace->problems().diagnosis() : nullptr,
+        .isRenewedSinceSelection = isRenewedSinceSelection(m_candidate) && !m_isUnconfirmed };
     ImpactCard described
         = watchedHoldCard(hold, impact, m_trace ? presentFactSources(*m_trace, sources) : sources, context);
 
-    // The dialog's own reads can show a renewal before the list has it.
-    if (isRenewedSinceSelection(m_candidate) && !m_isUnconfirmed && !described.isHolderAlive) {
-        described.card.fact(CardFact::Holder).note = tr("alive; renewed after you selected the lock");
-        described.isHolderAlive = true;
-    }
-
     // Nobody follows a hold after the action, and nothing is known about one that has ended or was never seen.
-    if (m_candidate.result || isOver(m_candidate) || isWithoutHold(m_candidate.seen)) {
-        const CardValue& holder = described.card.fact(CardFact::Holder);
-        LockCard ended;
-        if (holder.certainty != ValueCertainty::Unknown)
-            ended.fact(CardFact::Holder).text = holder.text;
-        if (!m_candidate.result && !isWithoutHold(m_candidate.seen))
-            ended.fact(CardFact::Ttl).text = tr("no longer held by this holder");
-        return { ended };
-    }
+    if (m_candidate.result || isOver(m_candidate) || isWithoutHold(m_candidate.seen))
+        return { formerHoldCard(described.card, !m_candidate.result && !isWithoutHold(m_candidate.seen)) };
     return described;
 }
 

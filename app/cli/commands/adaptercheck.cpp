@@ -70,7 +70,7 @@ Result<int> runAdapterCheck(Session& session, const StressConfig& config)
     QObject::connect(&session.signalWatcher(), &SignalWatcher::terminationRequested, &loop, &QEventLoop::quit);
     loop.exec();
     if (!session.invocation().json)
-        session.write(adapterCheckText(report));
+        session.writeReport(adapterCheckText(report));
     if (report.failure)
         return fail(*report.failure);
     if (session.invocation().json)

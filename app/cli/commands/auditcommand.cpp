@@ -80,6 +80,8 @@ TextTable auditTable(Session& session)
     std::vector<TextTable::Column> columns(auditColumnCount, { false, widestAuditCell });
     columns[auditServerColumn] = { false, widestAuditServer };
     TextTable table(std::move(columns), [&session](const QByteArray& piece) { session.write(piece); });
+    // The time, the action, the key and the outcome stay in the row for as long as possible.
+    table.foldTo(TerminalStyle::of(session.streams().out), { 8, auditServerColumn, 6, 2 });
     table.add({ Cli::tr("ID"), Cli::tr("TIME"), Cli::tr("WHO"), Cli::tr("SERVER/DB"), Cli::tr("ACTION"), Cli::tr("KEY"),
         Cli::tr("TOKEN"), Cli::tr("OUTCOME"), Cli::tr("REASON") });
     return table;

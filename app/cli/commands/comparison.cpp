@@ -137,8 +137,8 @@ Result<int> runComparison(Session& session, const ComparisonPlan& plan, const St
     const ComparisonReport& report = comparison.report();
     if (const Status written = saveComparisonFiles(report, outputs); !written)
         return fail(written.error());
-    session.write(invocation.json ? comparisonToJson(report) + '\n'
-                                  : QString(failedComparisonChecks(report) + comparisonTable(report)).toUtf8());
+    session.writeReport(invocation.json ? comparisonToJson(report) + '\n'
+                                        : QString(failedComparisonChecks(report) + comparisonTable(report)).toUtf8());
     return session.exitStatus(stressExitCode(StressOutcome::of(report), outputs.expectation));
 }
 

@@ -258,7 +258,7 @@ Result<int> ConnectionsCommand::run(Session& session)
     else if (book->connections.isEmpty())
         session.note(Cli::tr("there are no saved connections; to add one, run 'connections add NAME --uri URI'"));
     else
-        session.write(listText(*book).toUtf8());
+        session.writeReport(listText(*book).toUtf8());
     return session.exitStatus(0);
 }
 

@@ -135,7 +135,7 @@ Result<int> DiscoverCommand::run(Session& session)
     if (report->proposals.isEmpty()) {
         session.writeLine(nothingText(*report, commandTarget(invocation())));
     } else {
-        session.write(patternTable(report->proposals).toUtf8());
+        session.writeReport(patternTable(report->proposals).toUtf8());
         session.writeLine(QLatin1Char('\n') + nextCommand(report->proposals, invocation()));
     }
     session.note(

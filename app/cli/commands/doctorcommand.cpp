@@ -63,7 +63,7 @@ Result<int> DoctorCommand::run(Session& session)
         DoctorTextOptions options;
         options.width = outputWidth(session.streams());
         options.brief = invocation().quiet;
-        session.write(doctorReportText(*report, session.deployment().title(), options).toUtf8());
+        session.writeReport(doctorReportText(*report, session.deployment().title(), options).toUtf8());
     }
     return report->worst() == Severity::Serious ? seriousStatus : 0;
 }

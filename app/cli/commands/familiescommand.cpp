@@ -278,9 +278,9 @@ Result<int> FamiliesCommand::run(Session& session)
         session.write(familiesToJson(*overview) + '\n');
     } else {
         if (m_checkFile.isEmpty() && !m_preview)
-            session.write(QString(familiesText(*overview) + groupsText(*overview)).toUtf8());
+            session.writeReport(QString(familiesText(*overview) + groupsText(*overview)).toUtf8());
         if (overview->preview)
-            session.write(previewText(*overview).toUtf8());
+            session.writeReport(previewText(*overview).toUtf8());
     }
     for (const FamilyFileFault& fault : overview->faults + overview->doubts + unmatched(*overview))
         session.complain(faultText(fault, overview->file));

@@ -10,6 +10,7 @@
 #include "cli/options/queryoption.h"
 #include "cli/options/recordednames.h"
 #include "cli/output/locktext.h"
+#include "cli/output/texttable.h"
 #include "cli/session/historysearch.h"
 #include "cli/session/pastoptions.h"
 #include "cli/session/remoterecorder.h"
@@ -65,21 +66,27 @@ void writeTable(Session& session, const std::vector<HistoryRow>& rows)
 {
     if (rows.size() == 1) // the titles
         return;
-    std::vector<int> widths(rows.front().size(), 0);
-    for (const HistoryRow& row : rows) {
-        for (size_t i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], cellWidth(row[i]));
-    }
-    Lines lines(session);
-    for (const HistoryRow& row : rows) {
-        QString line;
-        for (size_t i = 0; i < row.size(); ++i)
-            line += fitted(row[i], widths[i]) + QStringLiteral("  ");
-        while (line.endsWith(QLatin1Char(' ')))
-            line.chop(1);
-        if (!lines.write(line.toUtf8()))
+
+    TextTable table(std::vector<TextTable::Column>(rows.front().size()),
+        [&session](const QByteArray& piece) { session.write(piece); });
+    table.foldTo(TerminalStyle::of(session.streams().out));
+    constexpr size_t rowsPerSignalCheck = 1000;
+    for (size_t i = 0; i < rows.size(); ++i) {
+        table.add(rows[i]);
+        if ((i + 1) % rowsPerSignalCheck == 0 && (session.hearsSignal() || session.outputClosed()))
             return;
     }
+    table.flush();
+}
+
+/// Incidents take their actions from the audit log, and would otherwise seem to have had none.
+void noteUnreadableAuditLog(Session& session)
+{
+    AuditQuery latest;
+    latest.limit = 1;
+    if (const auto read = AuditBook(session.invocation().deployment.auditFile).entriesNow(latest); !read)
+        session.complain(Cli::tr("actions may be missing, because the audit log cannot be read: %1")
+                             .arg(errorMessage(read.error())));
 }
 
 /// The fingerprint stands beside what is known: --holder takes both.
@@ -93,8 +100,7 @@ QString holderCell(const HistoryHolder& holder)
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
-    const HoldAge age { Milliseconds(held.untilMs - held.fromMs),
-        held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
+    const HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
     return { from, holdAgeText(age, durationText), displayText(history.locks[held.lock].key, longestHistoryCell),
         held.isUnread          ? Cli::tr("unknown")
             : held.holder == 0 ? QStringLiteral("-")
@@ -429,6 +435,7 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
 
 Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& query) const
 {
+    noteUnreadableAuditLog(session);
     const Result<QList<RecordedIncident>> incidents = knownIncidents(session, query);
     if (!incidents)
         return fail(incidents.error());

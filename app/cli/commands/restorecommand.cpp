@@ -30,7 +30,7 @@ int restoreStatus(const RestoreResult& result)
 
 void show(Session& session, const RestoreResult& result)
 {
-    session.write(session.invocation().json ? restoreResultToJson(result) + '\n' : restoreText(result));
+    session.writeReport(session.invocation().json ? restoreResultToJson(result) + '\n' : restoreText(result));
 }
 
 bool isRestoreConfirmed(Session& session, qsizetype locks)
@@ -178,7 +178,7 @@ Result<int> RestoreCommand::restoreAll(Session& session, const QList<RestorableL
                 nullptr, int(heldBack))
                 .arg(unconfirmedReleaseCaution()));
     if (invocation().dryRun) {
-        session.write(restoreBatchText(batch, invocation().json));
+        session.writeReport(restoreBatchText(batch, invocation().json));
         return batch.sendableCount() == locks.size() ? 0 : 1;
     }
     if (!invocation().yes && batch.sendableCount() > 0) {
@@ -189,7 +189,7 @@ Result<int> RestoreCommand::restoreAll(Session& session, const QList<RestorableL
 
     batch.send(invocation().reason);
     awaitRestoreBatch(session, batch);
-    session.write(restoreBatchText(batch, invocation().json));
+    session.writeReport(restoreBatchText(batch, invocation().json));
     if (batch.sendableCount() > 0)
         session.complain(Cli::tr("%1 To restore the remaining locks, run the command again.").arg(batch.summary()));
     else

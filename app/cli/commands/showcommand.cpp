@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/earliertraces.h"
+#include "assessment/card/cardevidence.h"
 #include "assessment/holdage.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -89,13 +90,16 @@ CardContext showContextOf(const ReleaseImpact& impact, const Invocation& invocat
     CardContext context { .disclosure = Disclosure::Tokens, .target = commandTarget(invocation).orNode(seen.node) };
     context.target.isTraceRefused
         = !isWorthTracing(assessedRecordOf(impact), traces.value_or(QList<AuditEntry>()), { seen.at, seen.atMs });
+    context.target.isShown = context.showsValue = true;
+    if (seen.exists)
+        context.mark = MarkFile().markOf(MarkFile::serverName(invocation.deployment.specs), seen);
     return context;
 }
 
 QString recognitionText(const LockInspection& seen, std::optional<KeyMark> mark)
 {
     if (mark)
-        return mark == KeyMark::Lock ? Cli::tr("lock: marked manually") : Cli::tr("not a lock: marked manually");
+        return markVerdictText(*mark);
     if (verdictAt(seen.confidence) == Verdict::Lock)
         return {};
     return seen.family == FamilyId::None ? Cli::tr("not a lock: no evidence found")
@@ -111,22 +115,11 @@ ShownKey shownKeyOf(Session& session, const ReleaseImpact& impact)
     const LockHistory history = recordedHistoryOf(
         recall->recording, place, QDateTime::currentMSecsSinceEpoch() - notedPeriod.count(), recall->lineage);
 
-    ShownKey shown { impactCard(impact, showContextOf(impact, invocation)) };
+    const CardContext context = showContextOf(impact, invocation);
+    ShownKey shown { .described = impactCard(impact, context), .mark = context.mark };
     const RememberedFacts past = rememberedFactsOf(shown.described.sheet, history, recall->problems);
     shown.described.sheet.lastHolds = past.lastHolds;
     shown.earlierClients = rememberedClientsText(past);
-
-    if (impact.seen.exists)
-        shown.mark = MarkFile().markOf(MarkFile::serverName(invocation.deployment.specs), impact.seen);
-
-    // One read does not know the operator's marks, which settle whether the key is a lock.
-    LockCard& card = shown.described.card;
-    if (shown.mark && (shown.mark != KeyMark::Lock || card.tone == CardTone::Muted)) {
-        card.verdict = capitalized(recognitionText(impact.seen, shown.mark));
-        card.tone = CardTone::Muted;
-        card.reason.clear();
-        card.next = {};
-    }
     return shown;
 }
 
@@ -141,6 +134,8 @@ ShownFields placeFields(const LockInspection& seen)
 ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
 {
     const bool isCardOfHold = bool(shown.described.sheet.hold);
+    const bool isLockByTrace = isCardOfHold && !shown.mark && verdictAt(seen.confidence) != Verdict::Lock
+        && verdictAt(shown.described.sheet.hold->confidence) == Verdict::Lock;
     const bool hasPlainState = seen.noLock.isEmpty() && seen.nodes.isEmpty();
     ShownFields fields { { QT_TRANSLATE_NOOP("lockscope::Cli", "state"),
         seen.noLock.isEmpty() ? looksStateText(seen) : seen.noLock, hasPlainState } };
@@ -156,9 +151,11 @@ ShownFields recognitionFields(const LockInspection& seen, const ShownKey& shown)
                   isCardOfHold || seen.family == FamilyId::None },
               { QT_TRANSLATE_NOOP("lockscope::Cli", "confidence"),
                   seen.family == FamilyId::None ? QString() : confidence },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"), recognitionText(seen, shown.mark),
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "verdict"),
+                  isLockByTrace ? Cli::tr("lock: a trace found that it blocks clients")
+                                : recognitionText(seen, shown.mark),
                   !shown.mark || shown.described.card.tone == CardTone::Muted },
-              { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), seen.doubt },
+              { QT_TRANSLATE_NOOP("lockscope::Cli", "doubt"), isLockByTrace ? QString() : seen.doubt },
               { QT_TRANSLATE_NOOP("lockscope::Cli", "mode"),
                   seen.mode == LockMode::Exclusive ? QString() : QString(lockModeName(seen.mode)) } };
 }
@@ -229,6 +226,8 @@ ShownFields holdFields(const LockInspection& seen, const ImpactCard& described)
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "alive?"), described.alive.text);
     add(QT_TRANSLATE_NOOP("lockscope::Cli", "remaining"),
         seen.ttlMs < 0 ? Cli::tr("no TTL: the lock will never expire") : durationText(Milliseconds(seen.ttlMs)));
+    if (described.sheet.hold)
+        add(QT_TRANSLATE_NOOP("lockscope::Cli", "deadline"), storedDeadlineText(*described.sheet.hold));
     add(QT_TRANSLATE_NOOP("lockscope::Cli", "lease"), factText(described.sheet, FactPart::Lease));
 
     // Any read resets the idle time, so on a terminal it would contradict the card's age.
@@ -282,13 +281,11 @@ QString fieldListText(const ShownFields& fields)
 }
 
 /// The card, followed by the fields that it does not have.
-QString shownCardText(const LockInspection& seen, LockCard card, const ShownFields& fields, const TerminalStyle& style)
+QString shownCardText(const LockCard& card, const ShownFields& fields, CardDetail detail, const TerminalStyle& style)
 {
-    // The operator copies the token into a command, so it is whole, even that of a key which is not recognized.
-    if (seen.hasToken && seen.holders.size() <= 1) {
-        card.fact(CardFact::Token)
-            = { seen.holders.empty() ? displayText(seen.token) : holderText(seen.holders.front(), {}) };
-    }
+    QList<CardLine> steps = cardStepLines(card, detail);
+    if (detail == CardDetail::Brief && !card.furtherSteps.isEmpty())
+        steps.append({ {}, Cli::tr("Use --verbose for further steps.") });
 
     QList<CardLine> details = cardEvidenceLines(card, CardDetail::Full);
     for (const ShownField& field : fields) {
@@ -296,16 +293,16 @@ QString shownCardText(const LockInspection& seen, LockCard card, const ShownFiel
             details.append({ capitalized(Cli::tr(field.name)), field.value });
     }
     return paintedInTone(cardHeadline(card), card.tone, style) + u'\n'
-        + cardBlockText(cardFactLines(card) + cardStepLines(card, CardDetail::Brief), style) + u'\n'
-        + cardBlockText(details, style);
+        + cardBlockText(cardFactLines(card) + steps, style) + u'\n' + cardBlockText(details, style);
 }
 
 void writeShownKey(Session& session, const LockInspection& seen, const ShownKey& shown)
 {
     const ShownFields fields = shownFieldsOf(seen, shown);
     const TerminalStyle style = TerminalStyle::of(session.streams().out);
-    if (style.width > 0 && !session.invocation().verbose)
-        session.write(shownCardText(seen, shown.described.card, fields, style).toUtf8());
+    const CardDetail detail = session.invocation().verbose ? CardDetail::Full : CardDetail::Brief;
+    if (style.width > 0)
+        session.writeReport(shownCardText(shown.described.card, fields, detail, style).toUtf8());
     else
         session.writeReport(fieldListText(fields).toUtf8());
 }

@@ -72,7 +72,7 @@ Result<int> runStressJob(
     const StressReport& report = **result;
     if (const Status saved = saveStressFiles(report, outputs); !saved)
         return fail(saved.error());
-    session.write(session.invocation().json
+    session.writeReport(session.invocation().json
             ? stressReportToJson(report, false) + '\n'
             : stressReportText(report, outputs.expectation, session.invocation().verbose).toUtf8());
     for (const QString& note : report.notes)

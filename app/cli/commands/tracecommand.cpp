@@ -287,8 +287,10 @@ Result<int> TraceCommand::present(Session& session, const TraceReport& report, c
             m_output, isHtml ? traceToHtml(report, further) : QByteArray(traceToJson(report, further) + '\n'));
     }
     if (!invocation().json) {
-        const bool isTerminal = TerminalStyle::of(session.streams().out).width > 0;
-        session.write(traceToText(report, further, isTerminal ? TextReader::Person : TextReader::Script).toUtf8());
+        const int width = TerminalStyle::of(session.streams().out).width;
+        const TextReader reader = width > 0 ? TextReader::Person : TextReader::Script;
+        session.writeReport(
+            (width > 0 ? traceToText(report, further, reader, width) : traceToText(report, further, reader)).toUtf8());
         if (!m_input)
             offerLocks(session, report);
     } else if (!m_showsCommands) { // or else each line is a command

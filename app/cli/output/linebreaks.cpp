@@ -2,6 +2,7 @@
 #include "cli/output/linebreaks.h"
 
 #include "base/text/cellwidth.h"
+#include "reports/diagnosis/wordwrap.h"
 
 #include <QRegularExpression>
 
@@ -12,66 +13,59 @@ namespace lockscope::cli {
 
 namespace {
 
-constexpr QLatin1StringView commandPattern(R"((?:^ *|: +|\x{ff1a} *)\Klockscope-cli [a-z].*)");
-
-int visibleWidth(QString text)
+/// Where the command that ends this line begins; the line's length if there is none.
+qsizetype commandStart(const QString& line)
 {
-    static const QRegularExpression color(QStringLiteral("\x1b\\[[0-9;]*m"));
-    return cellWidth(text.remove(color));
+    static const QRegularExpression command(
+        QStringLiteral(R"((?:^ *|: +|\x{ff1a} *)\K(?:\w+=\S* ?)?(?:lockscope-cli [a-z]|redis-cli -))"));
+    const QRegularExpressionMatch match = command.match(line);
+    return match.hasMatch() ? match.capturedStart() : line.size();
 }
 
 QString lineWithSafeBreaks(const QString& line, int cells)
 {
-    // A command, or a word with its color codes. Chinese text may be broken anywhere.
-    static const QRegularExpression unit(commandPattern + uR"(|(?:(?!: +lockscope-cli [a-z])[\x1b!-~])+)");
-    QString result;
-    qsizetype start = 0;
-    for (QRegularExpressionMatchIterator units = unit.globalMatch(line); units.hasNext();) {
-        const QRegularExpressionMatch match = units.next();
-        const QString before = line.sliced(start, match.capturedStart() - start);
-        const int column = visibleWidth(before) % cells;
-        const int width = visibleWidth(match.captured());
-        const bool isLongWord = width > cells && !match.captured().contains(u' ');
-        if (column == 0 || before.trimmed().isEmpty() || column + width <= cells || isLongWord)
-            continue;
-        result += before + u'\n';
-        start = match.capturedStart();
-    }
-    return result + line.sliced(start);
+    const qsizetype command = commandStart(line);
+    const QString prose = line.first(command);
+    if (visibleWidth(line) <= cells || prose.trimmed().isEmpty())
+        return line;
+
+    // Further lines begin below the text that follows the indentation and the labels.
+    static const QRegularExpression labels(QStringLiteral(R"(^.*  (?=\S))"));
+    const QString start = labels.match(prose.left(cells * 2 / 5)).captured();
+    const QString lines = WordWrap(cells).line(start, prose.sliced(start.size()));
+    return command == line.size() ? lines.chopped(1) : QString(lines + line.sliced(command));
 }
 
-/// Appends `word` to the last line or to a new one. `continuation` ends every line but the last.
-void appendWord(QStringList& lines, const QString& word, int cells, const QString& continuation)
+/// A screen cannot leave a long word to the terminal. `continuation` ends each line that is cut.
+void appendCutLine(QStringList& lines, const QString& line, int cells, const QString& continuation)
 {
-    const int room = std::max(cells - int(continuation.size()), 1);
-    if (!lines.last().isEmpty() && cellWidth(lines.last()) + 1 + cellWidth(word) > room) {
-        lines.last() += continuation;
-        lines += QString();
-    } else if (!lines.last().isEmpty()) {
-        lines.last() += u' ';
-    }
-    int used = cellWidth(lines.last());
-    for (const char32_t point : word.toStdU32String()) {
-        const QString character = QString::fromUcs4(&point, 1);
-        if (used > 0 && used + cellWidth(character) > room) {
-            lines.last() += continuation.trimmed();
+    lines += QString();
+    int used = 0;
+    for (const char32_t point : line.toStdU32String()) {
+        if (used > 0 && used + cellsOf(point) > cells) {
+            lines.last() += continuation;
             lines += QString();
             used = 0;
         }
-        lines.last() += character;
-        used += cellWidth(character);
+        lines.last() += QString::fromUcs4(&point, 1);
+        used += cellsOf(point);
     }
 }
 
-void appendCommand(QStringList& lines, const QString& command, int cells)
+void appendWrapped(QStringList& lines, const QString& text, int cells, bool isCommand)
 {
-    if (cellWidth(command) <= cells)
-        return appendWord(lines, command, cells, {});
-    if (!lines.last().isEmpty())
-        lines += QString();
     static const QRegularExpression shellWord(QStringLiteral(R"((?:'[^']*'|\\.|\S)+)"));
-    for (QRegularExpressionMatchIterator words = shellWord.globalMatch(command); words.hasNext();)
-        appendWord(lines, words.next().captured(), cells, QStringLiteral(" \\"));
+    const QString continuation = isCommand && cellWidth(text) > cells ? QStringLiteral(" \\") : QString();
+    const int room = std::max(cells - int(continuation.size()), 1);
+    WordWrap wrap(room);
+    for (QRegularExpressionMatchIterator words = shellWord.globalMatch(text); isCommand && words.hasNext();)
+        wrap.keepWhole(words.next().captured());
+
+    for (const QStringList parts = wrap.line({}, text).chopped(1).split(u'\n'); const QString& part : parts) {
+        appendCutLine(lines, part, room, continuation.trimmed());
+        lines.last() += continuation;
+    }
+    lines.last().chop(continuation.size());
 }
 
 } // namespace
@@ -90,20 +84,27 @@ QString withSafeBreaks(const QString& text, int cells)
 
 QStringList wrapped(const QString& text, int cells)
 {
-    static const QRegularExpression command(commandPattern);
-    QStringList lines { QString() };
-    bool followsCommand = false;
-    for (const QString& paragraph : text.split(u'\n')) {
-        if (std::exchange(followsCommand, false))
-            lines += QString();
-        const QRegularExpressionMatch match = command.match(paragraph);
-        const QString prose = match.hasMatch() ? paragraph.first(match.capturedStart()).trimmed() : paragraph;
-        for (const QString& word : prose.split(u' '))
-            appendWord(lines, word, cells, {});
-        followsCommand = match.hasMatch();
-        if (followsCommand)
-            appendCommand(lines, match.captured(), cells);
+    QStringList lines;
+    QStringList prose;
+    for (const QStringList paragraphs = text.split(u'\n'); const QString& paragraph : paragraphs) {
+        const qsizetype start = commandStart(paragraph);
+        prose += paragraph.first(start);
+        if (start == paragraph.size())
+            continue;
+
+        const QString command = paragraph.sliced(start);
+        const QString before = std::exchange(prose, {}).join(u' ').trimmed();
+        if (!before.isEmpty())
+            appendWrapped(lines, before, cells, false);
+        if (!before.isEmpty() && cellWidth(lines.last()) + 1 + cellWidth(command) <= cells)
+            lines.last() += u' ' + command;
+        else
+            appendWrapped(lines, command, cells, true);
     }
+
+    static const QRegularExpression indentation(QStringLiteral("^ +"));
+    if (!prose.isEmpty())
+        appendWrapped(lines, prose.join(u' ').remove(indentation), cells, false);
     return lines;
 }
 

@@ -8,8 +8,8 @@
 
 namespace lockscope::cli {
 
-/// For text that the terminal wraps itself: starts a new line before each word or command that would cross the right
-/// edge. A command that is wider than the terminal stays one line. Width 0 leaves the text unchanged.
+/// Wraps each line that is wider than the terminal, and keeps its indentation. A command or a word that is wider than
+/// the terminal stays one line. Width 0 leaves the text unchanged.
 [[nodiscard]] QString withSafeBreaks(const QString& text, int cells);
 
 /// For the terminal UI: lines of at most `cells`, broken between words where possible. A command that does not fit

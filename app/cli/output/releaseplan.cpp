@@ -6,11 +6,13 @@
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "cli/output/cardblock.h"
 #include "cli/output/releaseimpact.h"
 #include "cli/output/texttable.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "operations/release/acttext.h"
+#include "problemlines/releaseadvice.h"
 #include "reports/actshell.h"
 #include "reports/cautiontext.h"
 #include "reports/coveragejson.h"
@@ -48,6 +50,8 @@ QString outcomeText(ReleaseOutcome outcome)
     }
     return Cli::tr("outcome unknown; the action was not retried");
 }
+
+QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
 
 QString plannedText(const ForceReleaseResult& expected)
 {
@@ -164,6 +168,104 @@ QString plannedActText(const ReleaseImpact& impact, const ForceReleaseTarget& ta
     return text;
 }
 
+/// What the preview of one lock says beyond the cells of its row.
+QList<CardLine> plannedLockNotes(
+    const ReleaseImpact& impact, const ImpactCard& described, const ForceReleaseTarget& target)
+{
+    const LockCard& card = described.card;
+    QList<CardLine> notes { { Cli::tr("Verdict"), card.reason },
+        { cardFactLabel(CardFact::Holder), card.fact(CardFact::Holder).remark(), false,
+            described.isHolderAlive ? CardTone::Warning : CardTone::Plain } };
+    notes += cardFactLines({ .warnings = card.warnings }) + cardEvidenceLines(card, CardDetail::Brief);
+    for (const QList<ImpactLine> effects = impactLines(impact).all(); const ImpactLine& effect : effects)
+        notes.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
+    notes += { { Cli::tr("Permissions"), missingRightsText(impact, target.act), false, CardTone::Critical },
+        { Cli::tr("Method"), actExplanation(target.family, target.act) } };
+    return notes;
+}
+
+/// Each distinct note once. A note that does not apply to every lock begins with the numbers of its rows.
+QString sharedNotesText(const QList<QList<CardLine>>& notesByRow, const TerminalStyle& style)
+{
+    QList<CardLine> lines;
+    QHash<QString, QStringList> rows;
+    for (qsizetype i = 0; i < notesByRow.size(); ++i) {
+        for (const CardLine& note : notesByRow.at(i)) {
+            if (!note.text.isEmpty() && !rows.contains(note.text))
+                lines += note;
+            rows[note.text] += QString::number(i + 1);
+        }
+    }
+
+    for (CardLine& line : lines) {
+        if (const QStringList numbers = rows.value(line.text); numbers.size() < notesByRow.size())
+            line.text = QStringLiteral("[%1] %2").arg(numbers.join(u", "), line.text);
+    }
+    return cardBlockText(lines, style);
+}
+
+void addPlannedRow(TextTable& table, const ReleaseReview& review, qsizetype index, const LockCard& card)
+{
+    constexpr int longestToken = 20;
+    const ReleaseCandidate& candidate = review.at(index);
+    const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(index);
+    const LockInspection found = describeHolder(candidate.found, expected.first().target.expectedToken);
+
+    // The card of a lock with several holders does not name the selected one.
+    const CardValue& holder = card.fact(CardFact::Holder);
+    const bool isNamed = holder.certainty != ValueCertainty::Unknown && !card.fact(CardFact::Token).text.isEmpty();
+    const CardValue& held = card.fact(CardFact::HeldFor);
+    const QString database
+        = candidate.namesDatabase ? QStringLiteral(" (db %1)").arg(candidate.seen.database) : QString();
+
+    const qsizetype kept = review.forecast(index).isSent() ? review.keptHoldersAt(index) : 0;
+    QStringList details = otherHoldersText(expected, kept).split(u'\n', Qt::SkipEmptyParts);
+    for (const NodeForecast& node : forecastNodes(candidate.found.nodes, expected.first().target))
+        details += nodeForecastText(node);
+    table.add({ QString::number(index + 1), displayText(candidate.seen.key) + database, card.verdict,
+                  isNamed ? holder.text : displayText(found.token, longestToken), card.fact(CardFact::Waiters).text,
+                  held.rowText.isEmpty() ? held.text : held.rowText,
+                  found.exists ? restoredTtlText(found.ttlMs) : QString() },
+        Tone::Plain, details);
+}
+
+/// The preview of several locks on a terminal.
+QByteArray planTableText(const ReleaseReview& review, const TerminalStyle& style)
+{
+    const TextTable::Row titles { QStringLiteral("#"), Cli::tr("KEY"), Cli::tr("VERDICT"), Cli::tr("HOLDER"),
+        Cli::tr("WAITERS"), Cli::tr("HELD"), Cli::tr("TTL") };
+    QByteArray rows;
+    TextTable table(std::vector<TextTable::Column>(titles.size()), [&rows](const QByteArray& piece) { rows += piece; });
+    table.foldTo(style, { 3 }); // the holder
+    table.add(titles, Tone::Heading);
+
+    QList<QList<CardLine>> notes;
+    std::vector<ImpactCard> cards(size_t(review.count()));
+    std::vector<AdvisedHold> released;
+    bool isWarned = false;
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        const ReleaseCandidate& candidate = review.at(i);
+        const ForceReleaseResult expected = review.expectedOutcomesAt(i).constFirst();
+        ImpactCard& described = cards[size_t(i)];
+        notes.append(QList<CardLine> { { Cli::tr("Action"), plannedText(expected) } });
+        if (candidate.found.exists && candidate.impact) {
+            described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
+            notes.last() += plannedLockNotes(*candidate.impact, described, expected.target);
+        }
+        addPlannedRow(table, review, i, described.card);
+
+        isWarned = isWarned || hasCautionOrCounter(review, i)
+            || std::ranges::count(notes.constLast(), CardTone::Warning, &CardLine::tone) > 0;
+        if (described.sheet.hold && review.act().act == LockAct::Release && review.forecast(i).isSent())
+            released.push_back({ &*described.sheet.hold, verdictOfCandidate(candidate) });
+    }
+    table.flush();
+
+    const QString advice
+        = released.empty() ? QString() : hangingLines({}, releaseAdvice(released, true, isWarned), 2, style.width);
+    return rows + '\n' + QString(sharedNotesText(notes, style) + advice).toUtf8();
+}
+
 QString afterwardsText(const LockInspection& seen)
 {
     if (!seen.exists)
@@ -223,8 +325,6 @@ QString undoCommand(const ForceReleaseResult& result, const CommandTarget& targe
         .text(target);
 }
 
-QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
-
 QString restoreOutcomeText(const RestoreResult& result)
 {
     switch (result.outcome) {
@@ -259,6 +359,9 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
 {
     if (review.count() == 0)
         return Cli::tr("no lock matches").toUtf8() + '\n';
+    if (review.count() > 1 && style.width > 0 && detail == PlanDetail::Whole)
+        return planTableText(review, style);
+
     QString text;
     for (qsizetype i = 0; i < review.count(); ++i) {
         const ReleaseCandidate& candidate = review.at(i);

@@ -2,6 +2,7 @@
 #include "cli/output/texttable.h"
 
 #include "cli/output/locktext.h"
+#include "reports/diagnosis/wordwrap.h"
 
 #include <algorithm>
 #include <climits>
@@ -45,10 +46,37 @@ void TextTable::fitTo(const TerminalStyle& style, std::vector<Cut> cuts)
     m_cuts = std::move(cuts);
 }
 
+void TextTable::foldTo(const TerminalStyle& style, const std::vector<size_t>& order)
+{
+    m_style = style;
+    m_folds = style.width > 0;
+    for (const size_t column : order)
+        m_cuts.push_back({ column, 0 });
+    for (size_t column = m_columns.size() - 1; column > 0; --column)
+        m_cuts.push_back({ column, 0 });
+}
+
+/// The cells of the hidden columns with their titles, as lines below the row.
+QString TextTable::foldedCells(const Row& row, const std::vector<int>& widths) const
+{
+    WordWrap wrap(m_style.width);
+    QStringList cells;
+    for (size_t i = 0; m_folds && row != m_titles && i < row.size(); ++i) {
+        if (widths[i] >= 0 || row[i].isEmpty() || row[i] == u"-")
+            continue;
+        cells += m_titles[i] + u' ' + row[i];
+        if (detailIndent + cellWidth(cells.constLast()) <= m_style.width)
+            wrap.keepWhole(cells.constLast());
+    }
+    return cells.isEmpty() ? QString() : wrap.line(QString(detailIndent, u' '), cells.join(u"  "));
+}
+
 void TextTable::add(Row row, Tone tone, QStringList details)
 {
+    if (m_titles.empty())
+        m_titles = row;
     for (size_t i = 0; i < row.size(); ++i) {
-        const int widest = m_columns[i].widest;
+        const int widest = m_folds ? 0 : m_columns[i].widest;
         const int width = cellWidth(row[i]);
         m_widths[i] = std::max(m_widths[i], widest > 0 ? std::min(width, widest) : width);
     }
@@ -94,7 +122,7 @@ void TextTable::flush()
         }
         while (line.endsWith(QLatin1Char(' ')))
             line.chop(1);
-        text += m_style.painted(line, tone) + QLatin1Char('\n');
+        text += m_style.painted(line, tone) + QLatin1Char('\n') + foldedCells(row, widths);
         for (const QString& detail : details)
             text += hangingLines({}, detail, detailIndent, m_style.width > 0 ? m_style.width : INT_MAX);
     }
@@ -105,22 +133,9 @@ void TextTable::flush()
 
 QString hangingLines(const QString& left, const QString& text, int column, int width)
 {
-    const QString indent(column, u' ');
-    const bool hasOwnLine = !left.isEmpty() && cellWidth(left) + 1 >= column;
-    QString lines = hasOwnLine ? QString(left + u'\n' + indent) : fitted(left, column);
-    int used = column;
-    for (const QString& word : text.split(QLatin1Char(' '))) {
-        if (used > column && used + 1 + cellWidth(word) > width) {
-            lines += u'\n' + indent;
-            used = column;
-        } else if (used > column) {
-            lines += QLatin1Char(' ');
-            ++used;
-        }
-        lines += word;
-        used += cellWidth(word);
-    }
-    return lines + QLatin1Char('\n');
+    if (!left.isEmpty() && cellWidth(left) + 1 >= column)
+        return left + u'\n' + WordWrap(width).line(QString(column, u' '), text);
+    return WordWrap(width).line(fitted(left, column), text);
 }
 
 } // namespace lockscope::cli

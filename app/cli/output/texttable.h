@@ -31,6 +31,9 @@ public:
     TextTable(std::vector<Column> columns, Writer write);
     /// Uses the terminal's colors, and applies as many of `cuts`, in order, as its width requires.
     void fitTo(const TerminalStyle& style, std::vector<Cut> cuts);
+    /// Instead of fitTo(), if nothing may be cut: columns that do not fit move below their row, first those of `order`,
+    /// and then from the right. Call it before the first row, which must have the titles.
+    void foldTo(const TerminalStyle& style, const std::vector<size_t>& order = {});
     /// `details`: paragraphs that are indented below the row.
     void add(Row row, Tone tone = Tone::Plain, QStringList details = {});
     /// Writes what is kept. Without it that is lost.
@@ -44,6 +47,7 @@ private:
     };
     /// The width of each column after the cuts; negative: hidden.
     [[nodiscard]] std::vector<int> fittedWidths() const;
+    [[nodiscard]] QString foldedCells(const Row& row, const std::vector<int>& widths) const;
 
     std::vector<Column> m_columns;
     Writer m_write;
@@ -51,6 +55,8 @@ private:
     std::vector<Cut> m_cuts;
     std::vector<int> m_widths;
     std::vector<Line> m_lines;
+    Row m_titles;
+    bool m_folds = false;
 };
 
 /// `left`, then `text` from cell `column` on, wrapped at spaces to `width` cells. Ends with a newline.

@@ -268,7 +268,10 @@ QByteArray Session::forTerminal(const QByteArray& text, const QIODevice* stream)
 
 void Session::writePlan(const QByteArray& text) { m_streams.err->write(forTerminal(text, m_streams.err)); }
 
-void Session::writeReport(const QByteArray& text) { write(forTerminal(text, m_streams.out)); }
+void Session::writeReport(const QByteArray& text)
+{
+    write(m_invocation.json ? text : forTerminal(text, m_streams.out));
+}
 
 void Session::write(const QByteArray& bytes)
 {

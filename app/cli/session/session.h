@@ -87,7 +87,7 @@ public:
     /// Gives the readers a moment to read what is queued. Later writes are queued too.
     void drainOutput();
     void setWriteDeadline(SteadyTime deadline) { m_writeDeadline = deadline; }
-    void writeLine(const QString& text) { write(text.toUtf8() + '\n'); }
+    void writeLine(const QString& text) { writeReport(text.toUtf8() + '\n'); }
     /// Like write(), for text that contains fingerprints or commands; a terminal does not wrap it inside them.
     void writeReport(const QByteArray& text);
     /// The same on standard error, for the plan that precedes a confirmation.

@@ -2,7 +2,6 @@
 #include "cli/tui/lockanswers.h"
 
 #include "assessment/card/cardsentences.h"
-#include "base/text/bytetext.h"
 #include "cli/output/clitext.h"
 #include "reports/cardlines.h"
 #include "reports/impactcard.h"
@@ -46,15 +45,10 @@ QList<LockAnswer> lockAnswers(const LockRecord* watched, const ReleaseImpact* im
     if (impact && !impact->seen.exists)
         return { { cardFactLabel(CardFact::Holder), Cli::tr("the lock is not held"), TextStyle::Good } };
 
-    const CardContext context { .disclosure = Disclosure::Tokens };
+    const CardContext context { .disclosure = Disclosure::Tokens, .showsValue = true };
     const bool isWatched = watched && (!impact || impact->seen.held);
-    ImpactCard described = isWatched ? watchedHoldCard(*watched, impact, { .now = { now, nowMs } }, context)
-                                     : impactCard(*impact, context);
-
-    // A release compares the value even of a key that is not recognized, so the operator must see it.
-    CardValue& token = described.card.fact(CardFact::Token);
-    if (token.text.isEmpty() && impact && impact->seen.hasToken && impact->seen.holders.size() <= 1)
-        token.text = displayText(impact->seen.token);
+    const ImpactCard described = isWatched ? watchedHoldCard(*watched, impact, { .now = { now, nowMs } }, context)
+                                           : impactCard(*impact, context);
 
     QList<LockAnswer> answers = cardAnswers(described, impact != nullptr);
     if (!impact)

@@ -11,6 +11,8 @@
 #include "families/model/ownerhints.h"
 #include "locks/lockage.h"
 
+#include <QDateTime>
+
 namespace lockscope {
 
 namespace {
@@ -56,6 +58,14 @@ CardEvidence sentenceEvidence(const QString& text, bool isDecisive)
     };
 }
 
+QString storedDeadlineText(const LockRecord& lock)
+{
+    const std::optional<qint64> deadlineMs = storedDeadlineMs(lock);
+    return deadlineMs ? CardWords::tr("%1, stored in the value")
+                            .arg(QDateTime::fromMSecsSinceEpoch(*deadlineMs).toString(u"yyyy-MM-dd HH:mm:ss"))
+                      : QString();
+}
+
 QStringList holdWarnings(const JudgedHold& hold, const CardContext& context)
 {
     const LockRecord& lock = *hold.lock;
@@ -93,6 +103,9 @@ QList<CardEvidence> holdEvidence(const JudgedHold& hold, const CardContext& cont
     if (!verdict.isPresumed && !holdAgeOf(lock, context.now).isProven && lock.ageDoubt != AgeDoubt::None)
         lines += sentenceEvidence(CardWords::tr("The age is unproven: %1.").arg(ageDoubtText(lock.ageDoubt)), false);
 
+    // The deadline is a part of the token.
+    if (context.disclosure == Disclosure::Tokens)
+        lines += { CardWords::tr("Deadline"), storedDeadlineText(lock) };
     if (verdict.renewalInterval.count() > 0) {
         const QString every
             = verdict.haveRenewalsStopped ? CardWords::tr("every %1, then none") : CardWords::tr("every %1");

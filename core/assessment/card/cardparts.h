@@ -2,6 +2,7 @@
 #pragma once
 
 #include "assessment/nextsteps.h"
+#include "locks/names/keymarks.h"
 
 #include <array>
 
@@ -33,6 +34,7 @@ struct CardValue {
     QString note {}; ///< `usually 400 ms`, `silent; may still be working`; may be empty
     CardTone noteTone = CardTone::Muted;
     Milliseconds observedAgo { 0 }; ///< 0 if the value is current
+    QString rowText {}; ///< replaces the label and the text in a row, such as `idle 3 h`; usually empty
 
     /// The note, followed by the time of the observation unless the value is current. May be empty.
     [[nodiscard]] QString remark() const;
@@ -93,6 +95,7 @@ struct SuppliedFacts {
     std::optional<bool> isConnected {}; ///< the holder's connection
     bool isConnectionProbable = false;
     QList<CardEvidence> evidence {};
+    SharedLock hold {}; ///< the current one; null if the key has no holder, or was not read
 };
 
 /// What a card depends on besides its subject.
@@ -106,6 +109,11 @@ struct CardContext {
     bool isSingleRead = false; ///< no watch has observed the lock
     SuppliedFacts supplied {}; ///< about the only lock, or about the first key of a problem or lead
     bool isForWindow = false; ///< the window has one label for leads and remarks; the CLI's labels are stable
+
+    // Only for the card of a key that was read; see reports/impactcard.h.
+    std::optional<KeyMark> mark {}; ///< the operator's, which settles whether the key is a lock
+    bool showsValue = false; ///< the token is stated even if the key is not recognized as a lock
+    bool isRenewedSinceSelection = false; ///< the reads of a release dialog have seen a renewal
 };
 
 } // namespace lockscope

@@ -102,15 +102,20 @@ QString periodCell(const Problem& problem, const ProblemReport* report)
     return (isOneEvent ? CardWords::tr("at %1") : CardWords::tr("since %1")).arg(rowClockText(problem.startedAtMs));
 }
 
+QString heldRowCell(const CardValue& held)
+{
+    return held.rowText.isEmpty() ? CardWords::tr("held %1").arg(held.text) : held.rowText;
+}
+
 } // namespace
 
 CardRow problemRowOf(const Problem& problem, const LockCard& card, const CardContext& context)
 {
     const CardValue& held = card.fact(CardFact::HeldFor);
-    if (held.text.isEmpty() || problem.locks.empty())
+    if (held.text.isEmpty() || problem.locks.empty() || problem.hasEnded())
         return { cellOfEvents(problem), periodCell(problem, context.report) };
 
-    CardRow row { holderCell(problem, context.disclosure), CardWords::tr("held %1").arg(held.text),
+    CardRow row { holderCell(problem, context.disclosure), heldRowCell(held),
         usualHoldNote(*problem.locks.front(), context.report) };
     if (problem.kind == ProblemKind::Deadlock) {
         const qsizetype clients = problem.finding ? problem.finding->cycle.size() : 0;
@@ -125,7 +130,7 @@ CardRow problemRowOf(const Problem& problem, const LockCard& card, const CardCon
 CardRow leadRowOf(const Lead& lead, const LockCard& card)
 {
     if (const CardValue& held = card.fact(CardFact::HeldFor); !held.text.isEmpty())
-        return { card.reason, CardWords::tr("held %1").arg(held.text) };
+        return { card.reason, heldRowCell(held) };
     if (lead.stoppedGroups > 0)
         return { CardWords::tr("stopped together"), CardWords::tr("at %1").arg(rowClockText(lead.commonStopMs)) };
 

@@ -190,7 +190,10 @@ CardValue commonAgeValue(std::span<const JudgedHold> holds, SteadyTime now)
     HoldAge common = isProven && hasUpperBound ? oldest : youngest;
     common.bound = hasUpperBound ? HeldBound::AtMost : HeldBound::AtLeast;
     common.isProven = isProven;
-    return { holdAgeText(common), certaintyOfAge(common) };
+    common.isLastUse = std::ranges::all_of(ages, &HoldAge::isLastUse);
+    return { .text = holdAgeText(common),
+        .certainty = certaintyOfAge(common),
+        .rowText = common.isLastUse ? holdAgeText(common, wholeSecondsText) : QString() };
 }
 
 /// After a renewal, the TTL dates only that renewal.
@@ -200,6 +203,14 @@ QString estimatedAgeNote(const Assessment& verdict)
     if (verdict.lastSign != unknownTime || verdict.estimatedAge <= least)
         return {};
     return CardWords::tr("about %1, estimated from the TTL").arg(evidenceAgeText(verdict.estimatedAge));
+}
+
+/// A presumed verdict can rest on a greater age than this observation has found.
+QString presumedAgeNote(const JudgedHold& hold, SteadyTime now)
+{
+    if (!hold.verdict.isPresumed || hold.verdict.heldFor <= holdAgeOf(*hold.lock, now).length + threshold::slack)
+        return {};
+    return CardWords::tr("%1 by earlier evidence").arg(evidenceAgeText(hold.verdict.heldFor));
 }
 
 Milliseconds unconfirmedFor(const LockRecord& lock, SteadyTime now)
@@ -342,7 +353,8 @@ CardValue heldForValue(std::span<const JudgedHold> holds, const CardContext& con
     const bool isOneGroup
         = groupPatternOf(holds.back().lock->key) == group && groupPatternOf(holds[holds.size() / 2].lock->key) == group;
     if (isOneGroup)
-        value.note = joinedCardNotes({ estimatedAgeNote(first.verdict), usualHoldNote(*first.lock, context.report) });
+        value.note = joinedCardNotes({ presumedAgeNote(first, context.now), estimatedAgeNote(first.verdict),
+            usualHoldNote(*first.lock, context.report) });
     return value;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/lockcard.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardevidence.h"
 #include "assessment/card/cardrow.h"
@@ -8,6 +9,7 @@
 #include "assessment/card/lockverdict.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/results/sameproblem.h"
 #include "assessment/results/urgency.h"
 #include "assessment/thresholds.h"
 #include "base/errortext.h"
@@ -182,8 +184,12 @@ CardStep stepWithoutProblem(const JudgedHold& hold, const CardContext& context)
         return { CardWords::tr("Check whether the holder is still running before you force-release the lock.") };
 
     const bool isSettled = hold.verdict.liveness == Liveness::Alive && !hold.verdict.isContended && !isStuck;
-    if (!canTrace || isSettled || context.target.hasDiagnosed(lock.key))
-        return {};
+    if (!canTrace || isSettled || context.target.hasDiagnosed(lock.key)) {
+        // A diagnosis may have led to `show`, so its card needs a step even if Lockscope can find out no more.
+        return { context.target.isShown
+                ? CardWords::tr("If work is blocked, check whether the holder is running and making progress.")
+                : QString() };
+    }
 
     CardStep step { CardWords::tr("Trace the lock to see whether its holder is active and who is waiting."),
         StepAction::Diagnose };
@@ -340,6 +346,10 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
     } else {
         card.next = stepWithoutProblem(hold, context);
     }
+
+    // A diagnosis would only point to this value again.
+    if (context.target.isShown && card.next.action == StepAction::Diagnose && mayHoldApplicationData(*lock))
+        card.next = { CardWords::tr("Check whether the application uses this key as a lock.") };
     return card;
 }
 
@@ -399,6 +409,14 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
         describeHolds(card, holds, waitersOfProblem(problem, holds.front()), context);
     }
 
+    // The reason tells of the hold that has ended, and the facts of the one that has the key now.
+    const bool isHeldAgain = problem.hasEnded() && problem.resolution == Resolution::HoldEnded && !problem.remembered
+        && isKindOfStuckHolds(problem.kind) && problem.keys.size() == 1 && context.supplied.hold;
+    if (isHeldAgain) {
+        const std::vector<JudgedHold> holds = judgedHolds({ &context.supplied.hold, 1 }, context.now);
+        describeHolds(card, holds, holds.front().verdict, context);
+    }
+
     const bool restsOnHolds = hasHolds && !problem.remembered;
     const TraceFinding* finding = problem.finding ? &*problem.finding : nullptr;
     Assessment verdict = problem.verdict;
@@ -414,6 +432,9 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
     card.evidence += context.supplied.evidence;
 
     addCardSteps(card, problem, context);
+    if (isHeldAgain && problem.ending != HoldEnd::Expired)
+        card.next = { CardWords::tr("That hold has ended, and the lock is held again. If clients are kept out too "
+                                    "often, check why the work takes so long.") };
     card.row = problemRowOf(problem, card, context);
     return card;
 }
@@ -454,6 +475,8 @@ LockCard keyCard(qint32 database, const QByteArray& key, const CardContext& cont
         card.verdict = *exists ? CardWords::tr("Not recognized as a lock") : CardWords::tr("Free");
     if (exists.value_or(true))
         card.fact(CardFact::Ttl) = suppliedTtlValue(context.supplied);
+    if (context.target.isShown && exists.value_or(false))
+        card.next = { CardWords::tr("Check whether the application uses this key as a lock.") };
     card.evidence += context.supplied.evidence;
     return card;
 }

@@ -34,7 +34,7 @@ struct LockCard {
 [[nodiscard]] LockCard lockCard(const SharedLock& lock, const CardContext& context);
 /// Of one or more locks. Takes some microseconds for each.
 [[nodiscard]] LockCard selectionCard(std::span<const SharedLock> locks, const CardContext& context);
-/// A problem that is not about current holds has no facts.
+/// A problem that is not about current holds has no facts, unless its stuck hold has a supplied successor.
 [[nodiscard]] LockCard problemCard(const Problem& problem, const CardContext& context);
 /// `lead` is an unverified group of `context.report`, which must be set. `hold` is that of the lead's first key, and
 /// may be null.

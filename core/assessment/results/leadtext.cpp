@@ -243,11 +243,11 @@ bool isDecidedByLaterHolds(LeadCause cause)
 QString leadCommand(const GroupSummary& group, const CommandTarget& target)
 {
     const LeadCause cause = group.lead.cause;
-    if (group.keys.isEmpty())
+    if (group.keys.isEmpty() || target.isLastDiagnosis())
         return {};
     if (isAboutOpenHolds(cause) || cause == LeadCause::JobMissing || cause == LeadCause::JobUnclaimed) {
         // `show` would only advise the same diagnosis again.
-        if (target.hasDiagnosed(group.keys.first()))
+        if (group.keys.contains(target.diagnosedKey))
             return {};
         return SuggestedCommand("show").key(group.keys.first()).database(group.database).text(target);
     }
@@ -255,8 +255,6 @@ QString leadCommand(const GroupSummary& group, const CommandTarget& target)
         return {};
     // The next hold of the group may have another key.
     const QByteArray subject = group.glob.isEmpty() ? group.keys.first() : group.glob;
-    if (target.hasDiagnosed(subject) && target.diagnosedFor >= std::chrono::minutes(3))
-        return {};
     return SuggestedCommand("diagnose").key(subject).option("duration", "3m").database(group.database).text(target);
 }
 

@@ -64,6 +64,19 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
     return origin == ServerOrigin::Unidentified ? source.isOfLiveSource || hasHold : source.isOfLiveSource && hasHold;
 }
 
+/// One read sees neither the age that an earlier read has erased, nor that clients use a doubtful key as a lock.
+SharedLock withEarlierVerdict(const SharedLock& read, SteadyTime heldSince, SteadyTime now)
+{
+    if (verdictAt(read->confidence) == Verdict::Lock)
+        return assess(*read, now).isWarning() ? read : withPresumedAge(read, heldSince, now);
+    if (read->family == FamilyId::None || !wasTracedAsBlocking({ read->database, read->key }, evidenceIn(*read)))
+        return read;
+
+    LockRecord lock = *read;
+    lock.confidence = leastLockConfidence;
+    return lock;
+}
+
 } // namespace
 
 struct LockMemory::AgeSearch {
@@ -578,6 +591,8 @@ void LockMemory::apply(ReleaseImpact& impact)
     }
     if (!lock || lock->token != seen.token || lock->state == LockState::Stale) {
         LockRecord read = recordOf(seen);
+        if (read.ageDoubt == AgeDoubt::Unchecked && seen.heldBound == HeldBound::AtLeast && seen.nodes.isEmpty())
+            read.ageDoubt = impact.idleDoubt;
         std::ignore = m_holds->earlier().recognize(read, false);
         lock = std::move(read);
     }
@@ -602,6 +617,8 @@ void LockMemory::apply(ReleaseImpact& impact)
         seen.heldMs = heldMs;
         seen.heldBound = HeldBound::AtLeast;
     }
+    if (!m_watch || !m_follows)
+        impact.known = withEarlierVerdict(impact.known, shown.surelyHeldSince(), seen.at);
     noteRead(shown);
 }
 

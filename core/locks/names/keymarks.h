@@ -23,6 +23,8 @@ public:
         std::optional<KeyMark> mark;
         QString takenWith; ///< fingerprint of the token that Lockscope itself wrote; empty: it did not
         bool isDiscovered = false; ///< `mark` comes from a trace, not from the operator; never stored
+        /// traceTokenId() of the value with which an earlier trace found the key blocking; 0: none. Never stored.
+        quint64 blockingTokenId = 0;
 
         [[nodiscard]] bool isMarkedAsLock() const { return mark == KeyMark::Lock && !isDiscovered; }
 

@@ -3,6 +3,7 @@
 
 #include "connections/observedserver.h"
 #include "families/libraryhabits.h"
+#include "locks/lockage.h"
 #include "operations/inspect/holderevidence.h"
 #include "operations/inspect/holdersnapshot.h"
 #include "operations/inspect/lockinspector.h"
@@ -27,6 +28,21 @@ bool mayHaveWatchdog(const LockInspection& lock)
 {
     const LibraryHabits& habits = habitsOf(lock.family);
     return habits.lease && lock.ttlMs <= habits.lease->ttl.count();
+}
+
+/// `facts` are those of `info`.
+AgeDoubt idleDoubtOfRead(
+    const LockInspection& seen, const ServerFacts& facts, QByteArrayView info, const FamilyRegistry& registry)
+{
+    const qint64 serverMs = infoNumber(info, "server_time_usec", seen.atMs * 1000) / 1000;
+    const bool isFreshKey = seen.family != FamilyId::None && registry.family(seen.family).createsFreshKey();
+    const ServerTraits traits = facts.traits();
+
+    // The idle time was read a few round trips before INFO.
+    return idleTimeDoubt({ seen.idleSeconds, serverMs - (facts.readAtMs - seen.atMs) - seen.ttlErrorMs,
+                             seen.type == "string" ? seen.valueBytes : -1, isFreshKey },
+        { traits.isRedisOrValkey(), traits.version < QVersionNumber(7, 2), facts.scripts != 0, facts.lastForkSeconds,
+            facts.uptimeSeconds });
 }
 
 class ImpactReader : public std::enable_shared_from_this<ImpactReader> {
@@ -141,6 +157,8 @@ void ImpactReader::askServer()
         facts.supervisor = self->m_connection.spec().supervisor;
         self->m_impact.isCluster = facts.mode == "cluster";
         self->m_impact.server = observedServer(facts);
+        if (reply)
+            self->m_impact.idleDoubt = idleDoubtOfRead(self->m_impact.seen, facts, reply->bytes(), self->m_registry);
 
         // Behind Sentinel and in a cluster, a write is routed to the master.
         self->m_impact.isReadOnlyReplica = reply && self->m_connection.spec().memberOf == Topology::Standalone

@@ -381,6 +381,7 @@ struct ReleaseImpact {
     QByteArrayList ofSameThread {};
     bool mayHaveMoreKeys = false; ///< the search for `seen.together` and `ofSameThread` was cut short
     ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
+    AgeDoubt idleDoubt = AgeDoubt::Unchecked; ///< why `seen.idleSeconds` may exceed the age of the hold
 };
 
 } // namespace lockscope

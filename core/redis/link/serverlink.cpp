@@ -7,6 +7,7 @@
 #include "redis/kube/kubetarget.h"
 #include "redis/link/handshake.h"
 #include "redis/link/linkcredentials.h"
+#include "redis/link/ownerrors.h"
 #include "redis/servertroubles.h"
 
 #include <QRandomGenerator>
@@ -354,6 +355,8 @@ void ServerLink::readOnce(bool everything)
     for (unsigned replies = 0; generation == m_generation;) {
         switch (reader.next()) {
         case RespReader::Progress::Reply:
+            if (reader.reply().isError())
+                noteOwnError(m_endpoint, reader.reply().bytes());
             if (m_state == State::Ready)
                 readyReply(reader.reply());
             else

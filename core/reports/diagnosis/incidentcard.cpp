@@ -111,18 +111,11 @@ void nameAlert(IncidentRow& row, const Notice& alert)
         row.tone = CardTone::Muted;
 }
 
-QString storedHolderName(const IncidentHold& hold)
-{
-    const QString name = hold.client || !hold.owner.isEmpty() ? incidentHolderName(hold) : QString();
-    const bool isProbable = hold.client && hold.clientCertainty != TraceCertainty::Observed;
-    return isProbable ? IncidentWords::tr("probably %1").arg(name) : name;
-}
-
 CardValue storedHolderValue(const RecordedIncident& incident, Disclosure disclosure)
 {
     QSet<QString> names;
     for (const IncidentHold& hold : incident.holds)
-        names += storedHolderName(hold);
+        names += hold.client || !hold.owner.isEmpty() ? incidentHolderName(hold) : QString();
     const bool hasUnknown = names.remove(QString());
 
     if (names.isEmpty())
@@ -171,7 +164,7 @@ void addStoredClients(LockCard& card, const RecordedIncident& incident)
         const IncidentHold& hold = incident.holds.at(i);
         if (hold.client) {
             holders += IncidentWords::tr("%1: %2").arg(
-                displayText(hold.key, longestIncidentCardKey), clientNameText(*hold.client));
+                displayText(hold.key, longestIncidentCardKey), incidentHolderName(hold, HolderNaming::Full));
         }
     }
     if (!holders.isEmpty())

@@ -244,10 +244,13 @@ void shortenTimeline(IncidentEvents& events)
 
 } // namespace
 
-QString incidentHolderName(const IncidentHold& hold)
+QString incidentHolderName(const IncidentHold& hold, HolderNaming naming)
 {
-    if (hold.client)
-        return shortClientName(*hold.client);
+    if (hold.client) {
+        const QString name
+            = naming == HolderNaming::Full ? clientNameText(*hold.client) : shortClientName(*hold.client);
+        return hold.clientCertainty == TraceCertainty::Observed ? name : TimelineWords::tr("probably %1").arg(name);
+    }
     if (const QString owner = ownerText(hold.owner); !owner.isEmpty())
         return displayText(owner.toUtf8());
     return hold.fingerprint.isEmpty() ? QString() : TimelineWords::tr("Client #%1").arg(hold.fingerprint);

@@ -27,7 +27,12 @@ struct TimelineNaming {
 /// locks is one event, and so is the end of several holds. Empty for a lead.
 [[nodiscard]] QList<IncidentEvent> incidentTimeline(const ProblemListEntry& entry, const TimelineNaming& naming = {});
 
-/// The client of a stored hold, else what its token says, else its fingerprint. Empty if none of them is known.
-[[nodiscard]] QString incidentHolderName(const IncidentHold& hold);
+enum class HolderNaming : quint8 {
+    Short, ///< the client's name, or else its address
+    Full, ///< its name and address
+};
+/// The one name of a stored holder: its client, else what its token says, else its fingerprint. An inferred client
+/// is marked with "probably". Empty if nothing is known.
+[[nodiscard]] QString incidentHolderName(const IncidentHold& hold, HolderNaming naming = HolderNaming::Short);
 
 } // namespace lockscope

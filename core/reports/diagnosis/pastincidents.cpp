@@ -9,6 +9,7 @@
 #include "problems/incidentstate.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
+#include "reports/diagnosis/incidenttimeline.h"
 #include "reports/diagnosis/storyreport.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
@@ -77,7 +78,7 @@ QString pastPeriodText(const RecordedIncident& incident)
 
 QString pastHolderText(const RecordedIncident& incident, const IncidentHold& hold)
 {
-    QStringList names { hold.client ? clientNameText(*hold.client) : QString(),
+    QStringList names { hold.client ? incidentHolderName(hold, HolderNaming::Full) : QString(),
         displayText(ownerText(hold.owner).toUtf8()),
         hold.fingerprint.isEmpty() ? QString() : QString(u'#' + hold.fingerprint) };
     names.removeAll(QString());

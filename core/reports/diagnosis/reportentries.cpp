@@ -222,7 +222,7 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
     // The hold of a problem that has ended is no longer one of the card's facts.
     const LockRecord* ended = problem.hasEnded() && problem.keys.size() == 1 ? lock : nullptr;
     if (const QString holder = ended ? holderName(*ended) : QString(); !holder.isEmpty() && !problem.remembered)
-        lines.append({ cardFactLabel(CardFact::Holder), holder });
+        lines.append({ describesHolds ? EntryText::tr("Earlier") : cardFactLabel(CardFact::Holder), holder });
 
     addNumbered(titleOf(problem, card), problem.severity, lines + descriptionOf(card) + stepsOf(card), problem.keys);
 }

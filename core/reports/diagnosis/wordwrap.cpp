@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <vector>
 
+#include <QRegularExpression>
+
 namespace lockscope {
 
 namespace {
@@ -14,6 +16,12 @@ namespace {
 bool isWideLetter(QChar c) { return c.isLetter() && cellsOf(c.unicode()) == 2; }
 
 } // namespace
+
+int visibleWidth(QString text)
+{
+    static const QRegularExpression color(QStringLiteral("\x1b\\[[0-9;]*m"));
+    return cellWidth(text.contains(u'\x1b') ? text.remove(color) : text);
+}
 
 void WordWrap::keepWhole(const QString& text)
 {
@@ -44,22 +52,23 @@ QStringList WordWrap::words(const QString& text) const
 
 QString WordWrap::line(const QString& start, const QString& text) const
 {
-    const int indent = cellWidth(start);
-    if (m_cells <= 0 || indent + cellWidth(text) <= m_cells)
+    const int indent = visibleWidth(start);
+    if (m_cells <= 0 || indent + visibleWidth(text) <= m_cells)
         return start + text + u'\n';
     QString result = start;
     int column = indent;
     for (const QStringList all = words(text); QString word : all) {
-        if (column > indent && column + cellWidth(word) > m_cells) {
+        const bool gainsRoom = column > indent || (!start.trimmed().isEmpty() && visibleWidth(word) <= m_cells);
+        if (gainsRoom && column + visibleWidth(word) > m_cells && !word.trimmed().isEmpty()) {
             while (word.startsWith(u' '))
                 word.remove(0, 1);
             // A long key gets the whole width, so that the terminal need not break it.
-            const int width = cellWidth(word);
+            const int width = visibleWidth(word);
             column = indent + width <= m_cells ? indent : std::max(m_cells - width, 0);
             result += u'\n' + QString(column, u' ');
         }
         result += word;
-        column += cellWidth(word);
+        column += visibleWidth(word);
     }
     return result + u'\n';
 }

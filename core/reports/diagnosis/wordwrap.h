@@ -5,7 +5,10 @@
 
 namespace lockscope {
 
-/// Breaks the lines of a report between words. A value; any thread.
+/// The terminal cells of a text, without its color codes.
+[[nodiscard]] int visibleWidth(QString text);
+
+/// Breaks lines between words, for all reports, help and the terminal UI. A value; any thread.
 class WordWrap {
 public:
     /// `cells` is the width of the terminal; 0 leaves every line whole.

@@ -69,6 +69,7 @@ SuppliedFacts suppliedFactsOf(const FactSheet& sheet, Disclosure disclosure, boo
         supplied.isLeaseExact = sheet.lease->isExact;
     }
     if (sheet.holder) {
+        supplied.hold = sheet.hold;
         supplied.isConnected = sheet.holder->isConnected;
         supplied.isConnectionProbable = sheet.holder->isConnectionProbable;
     }

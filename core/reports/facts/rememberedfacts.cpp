@@ -7,6 +7,7 @@
 #include "problems/announcedhistory.h"
 #include "problems/recordedincident.h"
 #include "recording/announcements/announcementfile.h"
+#include "reports/diagnosis/incidenttimeline.h"
 
 #include <QCoreApplication>
 
@@ -32,9 +33,8 @@ void addRecordedEndings(RememberedFacts& facts, const LockHistory& history)
             continue;
 
         const bool hasLength = !held.isPartlyUnobserved();
-        facts.lastHolds.prepend(
-            { held.ended, held.untilMs, hasLength ? std::optional(held.untilMs - held.fromMs) : std::nullopt,
-                hasLength && held.isFromKnown, !held.isUncertain });
+        facts.lastHolds.prepend({ held.ended, held.untilMs, hasLength ? std::optional(held.lengthMs()) : std::nullopt,
+            hasLength && held.isFromKnown, !held.isUncertain });
         facts.holders += rememberedOwnerText(history.holderOf(held).owner);
     }
 }
@@ -59,8 +59,7 @@ void addIncidentFacts(RememberedFacts& facts, const RecordedIncident& incident, 
         if (hold.key != present.key || mayBePresentHold(hold, present))
             continue;
         if (hold.client)
-            facts.holders += tracedOwnerText(
-                { .client = *hold.client, .certainty = hold.clientCertainty, .isConnected = {} }, {});
+            facts.holders += incidentHolderName(hold, HolderNaming::Full);
         else
             facts.holders += rememberedOwnerText(hold.owner);
         if (hold.ending != HoldEnd::StillHeld && hold.endedMs != 0)

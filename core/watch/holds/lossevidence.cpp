@@ -32,6 +32,7 @@ void LossEvidence::setServerChange(LossCause cause)
     if (m_serverChange == LossCause::None)
         m_predecessorReleaseAt = m_releaseAt;
     m_serverChange = cause;
+    m_snapshotAfter = SteadyTime::min();
     if (cause == LossCause::None)
         m_predecessor.clear();
 }
@@ -68,12 +69,33 @@ LossVerdict LossEvidence::afterServerChange(const Disappearance& gone) const
     const LossCause cause = isPromoted ? LossCause::Failover : m_serverChange;
     if (isReplicated)
         return *isReplicated ? LossVerdict() : LossVerdict { cause, true };
+    if (wasInSnapshot(gone))
+        return {};
     // The new server may have had the lock, and a short hold is usually over before the new server is first read.
     const bool mayHaveSurvived = cause == LossCause::Failover || (now && now->hasAppendOnlyFile);
     const bool isShortHold
         = m_predecessorReleaseAt && std::chrono::abs(*m_predecessorReleaseAt - gone.firstSeen) < shortHoldSpan;
     const bool hasDeleted = !now || !now->hasCommandStats || now->keyDeletions + now->elementRemovals > 0;
     return { cause, !(mayHaveSurvived && isShortHold && hasDeleted) };
+}
+
+bool LossEvidence::mayHaveReleasedLoadedLocks() const
+{
+    const ServerCounters* now = latest();
+    return m_serverChange == LossCause::Restart && now && now->snapshotKeys > 0 && now->flushes == 0
+        && now->evictedKeys == 0 && now->keyDeletions + now->elementRemovals > 0;
+}
+
+/// A crash leaves an outdated snapshot, and INFO does not say when a snapshot was saved. It had the lock if it has a
+/// later hold, or exactly as many keys as the server last had during this hold.
+bool LossEvidence::wasInSnapshot(const Disappearance& gone) const
+{
+    if (!mayHaveReleasedLoadedLocks())
+        return false;
+
+    const bool hasAllKeys = !m_predecessor.empty() && m_predecessor.back().at >= gone.firstSeen
+        && m_predecessor.back().counters.keys == latest()->snapshotKeys;
+    return hasAllKeys || m_snapshotAfter > gone.firstSeen;
 }
 
 /// Compares the predecessor's replication offsets around the acquisition with what the new server received from it.

@@ -4,6 +4,7 @@
 #include "locks/lockevent.h"
 #include "watch/holds/servercounters.h"
 
+#include <algorithm>
 #include <deque>
 #include <optional>
 
@@ -43,6 +44,11 @@ public:
     void setServerChange(LossCause cause);
     [[nodiscard]] bool isAfterServerChange() const { return m_serverChange != LossCause::None; }
 
+    /// Whether the server has restarted from a snapshot, and clients may have released locks since.
+    [[nodiscard]] bool mayHaveReleasedLoadedLocks() const;
+    /// A hold that began at this time has survived the restart, so the snapshot is more recent.
+    void noteSurvivor(SteadyTime acquiredAt) { m_snapshotAfter = std::max(m_snapshotAfter, acquiredAt); }
+
     [[nodiscard]] LossVerdict verdictOn(const Disappearance& gone) const;
     /// Whether a newer sample is needed, because the known ones show a loss that may include this lock.
     [[nodiscard]] bool isSuspicious(const Disappearance& gone) const;
@@ -61,6 +67,7 @@ private:
 
     [[nodiscard]] LossVerdict afterServerChange(const Disappearance& gone) const;
     [[nodiscard]] std::optional<bool> wasReplicated(const Disappearance& gone) const;
+    [[nodiscard]] bool wasInSnapshot(const Disappearance& gone) const;
     [[nodiscard]] LossVerdict byCounters(const Disappearance& gone) const;
     [[nodiscard]] bool isFlushed(const Disappearance& gone, bool exceedsDeletions) const;
     [[nodiscard]] const Sample& sampleBefore(SteadyTime time) const;
@@ -71,6 +78,7 @@ private:
     std::optional<SteadyTime> m_flushAt;
     std::optional<SteadyTime> m_releaseAt;
     std::optional<SteadyTime> m_predecessorReleaseAt;
+    SteadyTime m_snapshotAfter = SteadyTime::min();
     qint64 m_disappearances = 0;
 };
 

@@ -10,6 +10,8 @@ namespace {
 /// Bounded, so that no sum or difference of a server's numbers overflows.
 qint64 counterValue(QByteArrayView text) { return std::clamp<qint64>(text.toLongLong(), -1, qint64(1) << 56); }
 
+void addKeyCount(qint64& sum, QByteArrayView text) { sum = std::min(sum + counterValue(text), qint64(1) << 56); }
+
 bool isCommandAmong(QByteArrayView command, std::initializer_list<QByteArrayView> names)
 {
     return std::find(names.begin(), names.end(), command) != names.end();
@@ -62,6 +64,10 @@ void readCounterField(ServerCounters& counters, QByteArrayView name, QByteArrayV
         counters.evictedKeys = counterValue(value);
     else if (is("maxmemory_policy"))
         counters.canEvict = value != QByteArrayView("noeviction");
+    else if (is("rdb_last_load_keys_loaded") || is("rdb_last_load_keys_expired"))
+        addKeyCount(counters.snapshotKeys, value);
+    else if (name.startsWith("db") && value.startsWith("keys=") && value.contains(','))
+        addKeyCount(counters.keys, value.first(value.indexOf(',')).sliced(value.indexOf('=') + 1));
     else if (is("aof_enabled"))
         counters.hasAppendOnlyFile = counterValue(value) > 0;
 }

@@ -22,10 +22,12 @@ struct ServerCounters {
     bool hasCommandStats = false; ///< false: the four call counters are unknown
     bool canEvict = false; ///< maxmemory-policy is not noeviction
     bool hasAppendOnlyFile = false;
+    qint64 keys = 0; ///< in all databases
+    qint64 snapshotKeys = 0; ///< in the snapshot that the server loaded; 0 without one, and before Redis 7.0
 };
 
-/// Parses the sections server, memory, persistence, stats, replication and commandstats. Missing fields keep their
-/// defaults.
+/// Parses the sections server, memory, persistence, stats, replication, commandstats and keyspace. Missing fields keep
+/// their defaults.
 [[nodiscard]] ServerCounters countersIn(QByteArrayView info);
 
 } // namespace lockscope

@@ -3,6 +3,7 @@
 
 #include "families/heuristics/plainfamily.h"
 #include "families/model/bytetests.h"
+#include "locks/evidence/tracereport.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -42,6 +43,13 @@ size_t registryOf(QByteArrayView key, QByteArrayView token)
 {
     const qsizetype colon = key.indexOf(':');
     return colon > 0 && isUuidV4(token) ? qHashMulti(1, key.first(colon), token) : 0;
+}
+
+/// Whether the string still has the value with which an earlier trace found it blocking.
+bool hasBlockingValue(const KeyMarks& marks, qint32 database, const KeySample& sample)
+{
+    const quint64 id = marks.isEmpty() ? 0 : marks.entryOf(database, sample.key).blockingTokenId;
+    return id != 0 && id == traceTokenId(sample.value);
 }
 
 } // namespace
@@ -292,7 +300,9 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     if (!mark && registry().isDeclaredAsData(key))
         mark = KeyMark::None;
     // The registry recognizes every declared string, but no structure that it cannot read.
-    else if (!mark && type != KeyType::String && wantsAllFamilies() && registry().isDeclaredAsLock(key, type))
+    else if (!mark && wantsAllFamilies()
+        && (type == KeyType::String ? hasBlockingValue(m_options.marks, m_database, look.reading.sample)
+                                    : registry().isDeclaredAsLock(key, type)))
         mark = KeyMark::Lock;
     const bool hasMarkedMembers = mark == KeyMark::Lock && m_options.marks.entryOf(m_database, key).isMarkedAsLock()
         && m_examiner.examineMembers(look);

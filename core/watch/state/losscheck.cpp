@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/losscheck.h"
 
+#include "assessment/holdidentity.h"
+
 #include <algorithm>
 #include <array>
 #include <span>
@@ -16,6 +18,8 @@ constexpr Milliseconds evictingCheckInterval = 50ms;
 constexpr Milliseconds calmCheckInterval = 1s;
 /// The end of a hold this long may be reported a check interval late.
 constexpr Milliseconds longHold = 1s;
+/// After a restart, the other known locks are read within this time, and may show how recent the snapshot is.
+constexpr Milliseconds survivorWait = 250ms;
 
 } // namespace
 
@@ -64,7 +68,8 @@ void LossCheck::sample()
     };
     if (m_namesSections)
         m_connection.send(
-            { "INFO", "server", "memory", "persistence", "stats", "replication", "commandstats" }, std::move(handler));
+            { "INFO", "server", "memory", "persistence", "stats", "replication", "commandstats", "keyspace" },
+            std::move(handler));
     else
         m_connection.send({ "INFO", "all" }, std::move(handler));
 }
@@ -96,15 +101,38 @@ bool LossCheck::isWorthWaiting(const Disappearance& gone) const
     return !gone.isTouched || losses.isSuspicious(gone) || (canEvict && gone.noticedAt - gone.firstSeen >= longHold);
 }
 
+/// A client may have written its token again after the restart, so the expiry time must be unchanged too.
+void LossCheck::noteSurvivor(const KeyReading& reading)
+{
+    if (!m_tracker.losses().mayHaveReleasedLoadedLocks() || reading.outcome != KeyReading::Outcome::Present)
+        return;
+    const LockStore::Slot* slot = m_tracker.find(reading.sample.key);
+    if (!slot || slot->record().state != LockState::Stale || !slot->record().hasDeadline())
+        return;
+
+    const LockRecord& known = slot->record();
+    const SteadyTime deadline = reading.receivedAt + Milliseconds(std::min(reading.sample.ttlMs, maximumTtlMs));
+    const bool isSameValue = known.type != KeyType::String || known.token == reading.sample.value;
+    if (isSameValue && std::chrono::abs(deadline - known.deadline) < holdTolerance)
+        m_tracker.losses().noteSurvivor(known.acquiredAt);
+}
+
 bool LossCheck::defer(const KeyReading& reading, const ChangeHints& hints)
 {
     release(reading.sample.key);
+    noteSurvivor(reading);
     const std::optional<Disappearance> gone = m_isOn ? m_tracker.unexplainedEnd(reading, hints) : std::nullopt;
     if (!gone)
         return false;
     m_tracker.losses().noteDisappearance();
-    if (gone->isStale)
-        return false; // the first sample on this connection is recent enough
+    if (gone->isStale) {
+        if (!m_tracker.losses().mayHaveReleasedLoadedLocks())
+            return false; // the first sample on this connection is recent enough
+        if (!m_timer.isActive())
+            m_timer.start(survivorWait);
+        m_deferred.insert(HashedKey(reading.sample.key), { reading, hints });
+        return true;
+    }
     // Long holds have an allowance of their own, so that a stream of short ones cannot hide their eviction.
     const bool isLong = gone->noticedAt - gone->firstSeen >= longHold;
     if (isLong && (!m_longHoldCheckedAt || m_clock.now() - *m_longHoldCheckedAt >= calmCheckInterval)) {

@@ -47,6 +47,7 @@ private:
 
     [[nodiscard]] bool isWorthWaiting(const Disappearance& gone) const;
     void receive(const Result<ReplyView>& reply);
+    void noteSurvivor(const KeyReading& reading);
     void releaseAll();
 
     Connection& m_connection;

@@ -189,6 +189,7 @@ private Q_SLOTS:
     void evidenceRemovesNoDoubt();
     void onlyTheOptionAcceptsAnUnprovenAge();
     void eachCertaintyHasOneSign();
+    void anIdleTimeIsAMinimumOrTheLastUse();
 };
 
 void HoldAgeTest::agesMatchTheTable()
@@ -245,7 +246,7 @@ void HoldAgeTest::evidenceRemovesNoDoubt()
 
     const HoldAge age = holdAgeOf(*withPresumedAge(lock, now - 1h, now), now);
     QCOMPARE(age.source, AgeSource::Evidence);
-    QCOMPARE(holdAgeText(age), u"~ 1 h 00 m");
+    QCOMPARE(holdAgeText(age), u"~ 1 h 00 m+");
 }
 
 void HoldAgeTest::onlyTheOptionAcceptsAnUnprovenAge()
@@ -269,7 +270,26 @@ void HoldAgeTest::eachCertaintyHasOneSign()
     QCOMPARE(texts(HeldBound::Exact, true), u"34 s|34 s");
     QCOMPARE(texts(HeldBound::AtLeast, true), u"≥ 34 s|at least 34 s");
     QCOMPARE(texts(HeldBound::AtMost, true), u"≤ 34 s|at most 34 s");
-    QCOMPARE(texts(HeldBound::AtLeast, false), u"~ 34 s|about 34 s");
+    QCOMPARE(texts(HeldBound::AtLeast, false), u"~ 34 s+|probably at least 34 s");
+    QCOMPARE(texts(HeldBound::Exact, false), u"~ 34 s|about 34 s");
+}
+
+void HoldAgeTest::anIdleTimeIsAMinimumOrTheLastUse()
+{
+    AssessedLocks locks;
+    LockRecord lock = locks.put(agedKey, tokenOfScope[2], 60'000);
+    const auto text = [&] { return holdAgeText(holdAgeOf(lock, locks.clock.now())); };
+    setAge(lock, { .idleSeconds = 600 });
+    QCOMPARE(text(), u"≥ 10 m 00 s");
+
+    for (const AgeDoubt doubt : { AgeDoubt::Scripts, AgeDoubt::Save, AgeDoubt::FormerLfu, AgeDoubt::Unchecked }) {
+        setAge(lock, { .idleSeconds = 600, .idleDoubt = doubt });
+        QCOMPARE(text(), u"unknown (last used 10 m 00 s ago)");
+    }
+
+    // A renewal is a later use.
+    lock.renewals = 1;
+    QCOMPARE(text(), u"~ 10 m 00 s+");
 }
 
 QTEST_GUILESS_MAIN(HoldAgeTest)

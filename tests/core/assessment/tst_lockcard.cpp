@@ -148,7 +148,7 @@ void LockCardTest::aSelectionHasRanges()
     LockRecord doubted = *selected.at(1);
     doubted.ageDoubt = AgeDoubt::Rewritten;
     selected.at(1) = doubted;
-    QCOMPARE(selectionCard(selected, cardContextOf(locks)).fact(CardFact::HeldFor).text, u"~ 10 s");
+    QCOMPARE(selectionCard(selected, cardContextOf(locks)).fact(CardFact::HeldFor).text, u"~ 10 s+");
 }
 
 void LockCardTest::aSelectedProblemKeepsItsWaiters()

@@ -98,7 +98,7 @@ qint64 MemoryClockTest::minutesShown(const LockInspection& seen, TraceReport* tr
     const Milliseconds held(impact.seen.heldMs);
     m_card = impactCard(impact, {}).card;
     const QString onCard = m_card.fact(CardFact::HeldFor).text;
-    return onCard.endsWith(holdAgeText({ held, HeldBound::Exact })) ? held / 1min : -2;
+    return onCard.contains(u' ' + holdAgeText({ held, HeldBound::Exact })) ? held / 1min : -2;
 }
 
 void MemoryClockTest::anAgeOutlastsItsCommand_data()

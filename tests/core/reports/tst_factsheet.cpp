@@ -131,6 +131,7 @@ private Q_SLOTS:
     void aSemaphoreWithoutPermitsIsNotFree();
     void onlyAnUnscannedDatabaseIsWorthChecking();
     void aNamedLockWithoutATtlHasARemedy();
+    void aHeldKeyHasTheCardOfItsCurrentHold();
 };
 
 void FactSheetTest::aHeldLockHasEveryPart()
@@ -186,7 +187,8 @@ void FactSheetTest::whatWasNotObservedIsNull()
     const QString brief = incidentToText(incident, false);
     QVERIFY2(brief.contains(u"   Holder    unknown · silent; may still be working\n   Waiters   unknown\n"),
         qPrintable(brief));
-    QVERIFY2(brief.contains(u"   Held for  ~ 3 h") && brief.contains(u", no TTL\n"), qPrintable(brief));
+    QVERIFY2(
+        brief.contains(u"   Held for  unknown (last used 3 h") && brief.contains(u", no TTL\n"), qPrintable(brief));
     QVERIFY2(!brief.contains(u"Clients"), qPrintable(brief));
     QCOMPARE(brief.count(u"Stored"), 1);
     QVERIFY(incidentToText(incident, true).contains(u"   Clients   unknown"));
@@ -494,10 +496,18 @@ void FactSheetTest::loadingAScriptIsNoServerError()
 
 void FactSheetTest::refusedProbesAreNoServerErrors()
 {
-    KeyJournal journal;
-    for (qint64 i = 0; i < 6; ++i)
-        journal.take(deltaWithCounters({ 100 + 5 * i, { { "ERR", 4 * i }, { "NOPERM", i }, { "OOM", i } }, 0, 0 }));
-    QCOMPARE(journal.serverEvents().value_or(ServerEvents()).errors.keys(), QList<QByteArray> { "OOM" });
+    const auto counted = [](const QByteArray& code, const QList<qint64>& counts) {
+        KeyJournal journal;
+        for (qsizetype i = 0; i < counts.size(); ++i)
+            journal.take(deltaWithCounters({ 100 + 5 * i, { { code, counts.at(i) } }, 0, 0 }));
+        return journal.serverEvents().value_or(ServerEvents()).errors.value(code);
+    };
+    for (const char* code : { "ERR", "NOPERM" }) {
+        QCOMPARE(counted(code, { 3, 9, 9, 9 }), 0); // another Lockscope command has started
+        QCOMPARE(counted(code, { 3, 4, 3, 2, 3 }), 0); // replies were in transit
+        QCOMPARE(counted(code, { 3, 13, 13, 23 }), 20);
+        QCOMPARE(counted(code, { 300, 0, 10, 20 }), 20); // CONFIG RESETSTAT
+    }
 }
 
 void FactSheetTest::aYoungLockWithoutTtlIsInTheReport()
@@ -726,6 +736,18 @@ void FactSheetTest::aNamedLockWithoutATtlHasARemedy()
     incident.target.diagnosedKey = "lock:export";
     const QString text = incidentToText(incident, false);
     QVERIFY2(text.contains(u"remove the lock with force-release"), qPrintable(text));
+}
+
+void FactSheetTest::aHeldKeyHasTheCardOfItsCurrentHold()
+{
+    const Incident incident = diagnosedWithFacts("worker key=lock:sync ttl=60s start=1s work=22s name=first\n"
+                                                 "worker key=lock:sync ttl=60s start=5s count=4 stagger=5s\n"
+                                                 "worker key=lock:sync ttl=60s start=24s name=second\n"
+                                                 "duration 30s\n",
+        true, "lock:sync");
+    const QString text = sheetTerminalText(incident);
+    QVERIFY2(text.contains(u"Holder    second") && text.contains(u"Earlier   first"), qPrintable(text));
+    QVERIFY2(text.contains(u"the lock is held again"), qPrintable(text));
 }
 
 QTEST_GUILESS_MAIN(FactSheetTest)

@@ -2,6 +2,7 @@
 #include "reports/diagnosis/incidentcard.h"
 
 #include "reports/diagnosis/incidenttimeline.h"
+#include "reports/diagnosis/pastincidents.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -75,6 +76,7 @@ private Q_SLOTS:
     void anAlertIsAStateOfItsIncident();
     void anEndedIncidentIsGrayAndAdvisesNoRelease();
     void presentationModeNamesNobody();
+    void anInferredHolderStaysProbable();
 
 private:
     const ProblemReport m_report {};
@@ -199,6 +201,22 @@ void IncidentCardTest::presentationModeNamesNobody()
     };
     QCOMPARE(shown(Disclosure::Tokens).size(), 7);
     QCOMPARE(shown(Disclosure::Nothing), QStringList());
+}
+
+void IncidentCardTest::anInferredHolderStaysProbable()
+{
+    for (const TraceCertainty certainty : { TraceCertainty::Probable, TraceCertainty::Observed }) {
+        RecordedIncident incident = abandonedLocks(1);
+        incident.aliveMs = startMs + 1000;
+        incident.holds.first().client.emplace().name = "mailer";
+        incident.holds.first().clientCertainty = certainty;
+
+        QStringList texts = timelineOf(entryOf(incident));
+        for (const auto lines = pastIncidentLines(incident); const auto& line : lines)
+            texts += line.second;
+        QCOMPARE(texts.filter(u"mailer"_s).size(), 2);
+        QCOMPARE(texts.filter(u"probably mailer"_s).size(), certainty == TraceCertainty::Probable ? 2 : 0);
+    }
 }
 
 QTEST_GUILESS_MAIN(IncidentCardTest)

@@ -57,7 +57,7 @@ void LockColumnTest::anUncertainAgeHasOneSign()
     QCOMPARE(cell({ .tokenMs = 165'000 }), u"\u2264 2 m 45 s");
     QVERIFY(cell({ .idleSeconds = 165 }).startsWith(u"\u2265 2 m 4"));
     const QString estimate = cell({ .idleSeconds = 165, .idleDoubt = AgeDoubt::Scripts });
-    QVERIFY2(estimate.startsWith(u"~ 2 m 4") && estimate.endsWith(u" s"), qPrintable(estimate));
+    QVERIFY2(estimate.startsWith(u"idle 2 m 4") && estimate.endsWith(u" s"), qPrintable(estimate));
 }
 
 QTEST_GUILESS_MAIN(LockColumnTest)

@@ -65,11 +65,14 @@ void TextTableTest::fingerprintsAndCommandsAreNotSplit()
 {
     using namespace Qt::StringLiterals;
     const QString question = u"Type the end of #a1b2c3d4: "_s;
-    QCOMPARE(cli::withSafeBreaks(question, 20), u"Type the end of \n#a1b2c3d4: "_s);
-    for (const int width : { 0, 12, 16, 26 })
-        QCOMPARE(cli::withSafeBreaks(question, width), width == 12 ? u"Type the end of \n#a1b2c3d4: "_s : question);
-    QCOMPARE(cli::withSafeBreaks(u"held by 10.0.3.7:51234"_s, 16), u"held by \n10.0.3.7:51234"_s);
-    QCOMPARE(cli::withSafeBreaks(u"held by 10.0.3.7:51234"_s, 12), u"held by 10.0.3.7:51234"_s); // fits on no line
+    for (const int width : { 16, 20 })
+        QCOMPARE(cli::withSafeBreaks(question, width), u"Type the end of\n#a1b2c3d4: "_s);
+    for (const int width : { 0, 26 })
+        QCOMPARE(cli::withSafeBreaks(question, width), question);
+    for (const int width : { 12, 16 })
+        QCOMPARE(cli::withSafeBreaks(u"held by 10.0.3.7:51234"_s, width), u"held by\n10.0.3.7:51234"_s);
+    QCOMPARE(cli::withSafeBreaks(u"  Fix  use one script for both steps"_s, 24),
+        u"  Fix  use one script\n       for both steps"_s);
     const QString undo = u"To undo: lockscope-cli restore 7 --reason 'wrong lock'"_s;
     QCOMPARE(cli::withSafeBreaks(undo, 50), u"To undo: \n"_s + undo.sliced(9));
     QCOMPARE(cli::withSafeBreaks(u"  "_s + undo.sliced(9), 20), u"  "_s + undo.sliced(9));

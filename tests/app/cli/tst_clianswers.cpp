@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/cellwidth.h"
+#include "redis/serverprobe.h"
+#include "support/buildpaths.h"
+#include "support/pseudoterminal.h"
+#include "support/testfiles.h"
+#include "support/tracefixture.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* answeredToken = "8c1c2d1e9a7b4c38b1d6e4f2a9c07722";
+
+CliResult answerOf(CliFixture& cli, const QString& line) { return cli.run(line.split(u' ')); }
+
+/// Without a TTL.
+void holdForTwoHours(CliFixture& cli, const QByteArray& key)
+{
+    cli.ask({ "SET", key, answeredToken });
+    cli.ask({ "RESTORE", key, "0", cli.ask({ "DUMP", key }), "REPLACE", "IDLETIME", "7230" });
+}
+
+/// Both streams of the command; empty if it did not end.
+QString answerOnTerminal(CliFixture& cli, const QString& line, int columns = 80)
+{
+    cli.setEnvironment(u"TERM"_s, u"dumb"_s);
+    PseudoTerminal terminal(columns, 50);
+    const auto process = terminal.start(cliPath(), line.split(u' '), cli.environment());
+    const auto hasEnded = [&] { return terminal.waitFor("") && process->state() == QProcess::NotRunning; };
+    return QTest::qWaitFor(hasEnded, 60'000) && terminal.waitFor("\n")
+        ? QString::fromUtf8(terminal.output()).remove(u'\r')
+        : QString();
+}
+
+} // namespace
+
+/// The answers of different commands agree, keep their doubts, and fit the terminal.
+class CliAnswersTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void onlyTheErrorsOfOtherClientsAreCounted();
+    void noViewErasesAVerdict();
+    void earlierEvidenceLetsNoFilterRelease();
+    void aBlockingKeyIsALockInEveryView();
+    void showAndListGiveOneKindOfAge();
+    void aStoredDeadlineIsATime();
+    void historyAdmitsAnUnreadableAuditLog();
+    void everyReportFitsTheTerminal();
+    void thePreviewOfSeveralLocksIsATable();
+    void furtherStepsComeWithoutTheLog();
+};
+
+void CliAnswersTest::onlyTheErrorsOfOtherClientsAreCounted()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "ACL", "SETUSER", "default", "-get" });
+    Connection connection(cli.server().spec(), std::make_shared<CommandGate>());
+    connection.open();
+    QTRY_VERIFY_WITH_TIMEOUT(connection.isReady(), 30'000);
+
+    for (qint64 round = 1; round <= 3; ++round) {
+        for (const QByteArrayList& failing : { QByteArrayList { "GET", "k" }, QByteArrayList { "SCAN", "x" } }) {
+            cli.ask(failing);
+            connection.send(Command(failing), [](const Result<ReplyView>&) {});
+        }
+
+        const auto counts = std::make_shared<QMap<QByteArray, qint64>>();
+        probeServer(connection,
+            [counts](const Result<ServerFacts>& facts) { *counts = facts.value_or(ServerFacts()).errorReplies; });
+        QTRY_VERIFY_WITH_TIMEOUT(!counts->isEmpty(), 30'000);
+        QCOMPARE(counts->value("NOPERM"), round);
+        QCOMPARE(counts->value("ERR"), round);
+    }
+}
+
+void CliAnswersTest::noViewErasesAVerdict()
+{
+    const QStringList views { u"show lock:a"_s, u"force-release lock:a --any-token --dry-run"_s, u"list --stuck"_s,
+        u"diagnose --no-trace --duration 1s"_s };
+
+    // Each view comes first once, and directly follows each other view.
+    for (const QByteArrayView order : { "01320", "12031", "23102", "30213" }) {
+        CliFixture cli(cliPath());
+        holdForTwoHours(cli, "lock:a");
+        for (const char view : order) {
+            const QByteArray text = answerOf(cli, views.at(view - '0')).out;
+            QVERIFY2(text.toLower().contains("abandoned") && text.contains("2 h"),
+                QByteArray(order.toByteArray() + '\n' + text).constData());
+        }
+
+        cli.ask({ "SET", "lock:a", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799" });
+        QVERIFY(answerOf(cli, u"show lock:a --json"_s).json().value(u"problem").isNull());
+    }
+}
+
+void CliAnswersTest::earlierEvidenceLetsNoFilterRelease()
+{
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    QVERIFY(answerOf(cli, u"show lock:a"_s).out.contains("Abandoned"));
+
+    // Nothing tells this new hold from the old one.
+    cli.ask({ "DEL", "lock:a" });
+    cli.ask({ "SET", "lock:a", answeredToken });
+    const QByteArray text = answerOf(cli, u"show lock:a"_s).out;
+    QVERIFY2(text.contains("Abandoned") && text.contains("by earlier evidence"), text.constData());
+    QVERIFY2(!text.contains("lockscope-cli force-release"), text.constData());
+
+    for (const QString& filter : { u"held>1h"_s, u"!held<1h"_s }) {
+        const CliResult result = answerOf(cli, u"force-release --yes --reason old --filter "_s + filter);
+        QVERIFY2(result.status <= 1, result.err.constData());
+        QCOMPARE(cli.ask({ "EXISTS", "lock:a" }), "1");
+    }
+}
+
+void CliAnswersTest::aBlockingKeyIsALockInEveryView()
+{
+    TraceFixture fixture(cliPath());
+    CliFixture& cli = fixture.cli;
+    fixture.client.run({ "MSET", "app:lock:worker", "i:0;", "app:lock:other", "i:0;" });
+    TracedApplication first(fixture.server->port());
+    TracedApplication second(fixture.server->port());
+    const auto diagnosis = cli.start(u"diagnose app:lock:worker --yes --force --duration 50s"_s.split(u' '));
+    const CliResult report = finishWhile(*diagnosis, [&] {
+        first.run({ "GET", "app:lock:worker" });
+        second.run({ "GET", "app:lock:worker" });
+    });
+    QVERIFY2(report.out.contains("force-release app:lock:worker"), report.out.constData());
+
+    for (const QString& line : { u"list --stuck"_s, u"show app:lock:worker"_s }) {
+        const QByteArray text = answerOf(cli, line).out.toLower();
+        QVERIFY2(
+            text.contains("blocking") && !text.contains("not held") && !text.contains("lock:other"), text.constData());
+    }
+    QVERIFY(answerOf(cli, u"force-release app:lock:worker --any-token --dry-run"_s).out.contains("Blocking"));
+
+    for (const QString& selection : { u"--filter stuck:"_s, u"--match app:*"_s }) {
+        QVERIFY(answerOf(cli, u"force-release --yes --reason old "_s + selection).status <= 1);
+        QCOMPARE(fixture.client.run({ "EXISTS", "app:lock:worker" }).number, 1);
+    }
+    fixture.client.run({ "SET", "app:lock:worker", "b:0;" });
+    QVERIFY(!answerOf(cli, u"list"_s).out.contains("app:lock:worker"));
+}
+
+void CliAnswersTest::showAndListGiveOneKindOfAge()
+{
+    for (const bool isProven : { true, false }) {
+        for (const QString& line : { u"show lock:a"_s, u"list"_s }) {
+            CliFixture cli(cliPath());
+            cli.ask({ "SET", "lock:a", answeredToken });
+            cli.ask({ "RESTORE", "lock:a", "600000", cli.ask({ "DUMP", "lock:a" }), "REPLACE", "IDLETIME", "20" });
+            if (!isProven)
+                cli.ask({ "ACL", "SETUSER", "default", "-info" });
+
+            const QByteArray text = answerOf(cli, line).out;
+            QVERIFY2(text.contains(isProven ? "≥ " : line == u"list" ? "idle " : "last used "), text.constData());
+            QVERIFY2(!text.contains("~ "), text.constData());
+        }
+    }
+}
+
+void CliAnswersTest::aStoredDeadlineIsATime()
+{
+    CliFixture cli(cliPath());
+    const QDateTime deadline = QDateTime::currentDateTime().addSecs(2450);
+    cli.ask({ "SET", "lock:cron", QByteArray::number(deadline.toSecsSinceEpoch()) });
+
+    const QString time = deadline.toString(u"yyyy-MM-dd HH:mm:ss") + u", stored in the value";
+    QVERIFY(answerOf(cli, u"show lock:cron"_s).out.contains(time.toUtf8()));
+    QCOMPARE(answerOnTerminal(cli, u"show lock:cron"_s).count(time), 1);
+}
+
+void CliAnswersTest::historyAdmitsAnUnreadableAuditLog()
+{
+    CliFixture cli(cliPath());
+    const QStringList history { u"history"_s, u"--incidents"_s, u"--in"_s,
+        sourceDir("/tests/core/recording/samples/release-0.7.0/server.lockrec") };
+    QVERIFY(!cli.run(history).err.contains("audit log"));
+    QVERIFY(writeFile(cli.auditFile(), QByteArray(4096, 'x')));
+    QVERIFY(cli.run(history).err.contains("the audit log cannot be read"));
+}
+
+void CliAnswersTest::everyReportFitsTheTerminal()
+{
+    CliFixture cli(cliPath());
+    for (const char* key : { "lock:orders:1", "lock:orders:2", "lock:orders:3" })
+        holdForTwoHours(cli, key);
+    QCOMPARE(answerOf(cli, u"force-release lock:orders:3 --any-token --yes --reason practice"_s).status, 0);
+    QVERIFY(
+        QFile::copy(sourceDir("/tests/core/recording/samples/release-0.7.0/server.lockrec"), cli.path(u"a.lockrec"_s)));
+    const QString history = u"history --since 2026-01-01T00:00:00Z --in "_s + cli.path(u"a.lockrec"_s);
+
+    for (const QString& command : { u"audit"_s, history, u"help"_s, u"help stress"_s, u"families"_s, u"doctor"_s,
+             u"list --stuck"_s, u"show lock:orders:1"_s, u"diagnose --no-trace --duration 1s"_s,
+             u"force-release --match lock:* --dry-run"_s }) {
+        const QString text = answerOnTerminal(cli, command, 72);
+        QVERIFY2(text.count(u'\n') > 2, qPrintable(command + text));
+        for (const QStringList lines = text.split(u'\n'); const QString& line : lines) {
+            const bool isCopiedWhole = line.contains(u"lockscope-cli ") || !line.trimmed().contains(u' ');
+            QVERIFY2(cellWidth(line) <= 72 || isCopiedWhole, qPrintable(line));
+        }
+    }
+    QVERIFY(answerOnTerminal(cli, u"audit"_s).contains(u"REASON practice"));
+    QCOMPARE(answerOf(cli, u"audit"_s).out.count('\n'), 2);
+}
+
+void CliAnswersTest::thePreviewOfSeveralLocksIsATable()
+{
+    CliFixture cli(cliPath());
+    for (int i = 0; i < 10; ++i)
+        cli.ask({ "SET", "lock:orders:" + QByteArray::number(i),
+            i == 3 ? QByteArray("1") : QByteArray(answeredToken + QByteArray::number(i)), "EX", "600" });
+
+    const QString preview = u"force-release --match lock:* --dry-run"_s;
+    const QString text = answerOnTerminal(cli, preview);
+    QVERIFY2(text.count(u'\n') <= 30 && text.count(u"lock:orders:") >= 10, qPrintable(text));
+    QCOMPARE(text.count(u"Recommendation"), 1);
+    QCOMPARE(text.count(u"Afterwards"), 1);
+    QVERIFY2(text.contains(u"[4] "), qPrintable(text)); // the warning about its constant token
+    QCOMPARE(answerOf(cli, preview).out.count("  Afterwards: "), 10);
+}
+
+void CliAnswersTest::furtherStepsComeWithoutTheLog()
+{
+    for (const QString& line : { u"diagnose --no-trace --duration 1s --verbose"_s, u"show lock:a --verbose"_s }) {
+        CliFixture cli(cliPath());
+        holdForTwoHours(cli, "lock:a");
+        const QString text = answerOnTerminal(cli, line);
+        QVERIFY2(text.contains(u"Next") && text.contains(u"[group") && !text.contains(u"State::"), qPrintable(text));
+        QVERIFY(answerOf(cli, line).err.contains("State::"));
+    }
+}
+
+QTEST_GUILESS_MAIN(CliAnswersTest)
+#include "tst_clianswers.moc"
