@@ -98,6 +98,9 @@ class Lock:
         self.ttl = (ttl // 1000 + 1) * 1000 if has("whole-seconds") else 7000 if has("own-ttl") else ttl
         self.ttl = 3_600_000 if has("one-hour") else self.ttl * 10 if has("tenfold") else self.ttl
         self.token = "taken" if has("one-token") else str(os.getpid()) if has("process-token") else os.urandom(8).hex()
+        self.ttl = 30_000 if has("half-minute") else 60_000 if has("one-minute") else self.ttl
+        if has("deadline-token"):
+            self.token += f":{int(time.time() * 1000) + self.ttl}"
         self.renewals, self.done, self.since = 0, threading.Event(), time.monotonic()
 
     def take(self, port):

@@ -90,7 +90,7 @@ void AdapterStepWriter::addKeys()
         add(Kind::Ttl, Outcome::Warning,
             StressText::tr("The adapter set a TTL of about %2 instead of the requested %1. Use the request's "
                            "\"ttl_ms\" value, or set --ttl to match your code.")
-                .arg(durationText(longCheckTtl), durationText(*m_profile.measuredTtl)));
+                .arg(durationText(m_profile.requestedTtl), durationText(*m_profile.measuredTtl)));
 }
 
 void AdapterStepWriter::addExclusion()

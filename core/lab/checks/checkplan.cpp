@@ -9,8 +9,6 @@ namespace lockscope {
 
 namespace {
 
-/// A lock with a fixed TTL beyond this takes too long to expire.
-constexpr Milliseconds longestAwaitedTtl { 5000 };
 /// What replacing an expired value may add to an acquisition: reading it, deleting it, and trying again.
 constexpr int takeoverCommands = 3;
 
@@ -57,13 +55,13 @@ private:
     void check(const char* name, const QString& title, const QByteArrayList& prerequisites);
     void skipUnless(bool isTestable, const QString& reason);
     void skipWithoutRenewal();
+    /// For a check that needs the TTL to elapse on the client's clock too.
+    void skipWithLongFixedTtl();
     [[nodiscard]] int renewCommands() const { return m_profile.canRenew() ? m_profile.renewal->commands : 0; }
 
     template <typename... Arguments>
     void trial(const QList<Ttl>& clients, Task<> (*schedule)(Trial&, Arguments...), Arguments... arguments)
     {
-        if (clients.contains(Ttl::Short) && m_profile.fixedTtl > longestAwaitedTtl)
-            skipUnless(false, StressText::tr("The lock has a fixed TTL, which is too long to wait for."));
         if (!m_checks.back().outcome)
             m_checks.back().trials.push_back({ [=](Trial& run) { return schedule(run, arguments...); }, clients });
     }
@@ -108,6 +106,12 @@ void CheckPlanner::skipWithoutRenewal()
     skipUnless(renewal->commands > 0, StressText::tr("The adapter sends no command for 'extend'."));
 }
 
+void CheckPlanner::skipWithLongFixedTtl()
+{
+    skipUnless(
+        !m_profile.hasLongFixedTtl(), StressText::tr("The lock has a fixed TTL, which is too long to wait for."));
+}
+
 void CheckPlanner::addSurveyed()
 {
     // The survey's outcome belongs to the part in which it ended.
@@ -132,12 +136,13 @@ void CheckPlanner::addSurveyed()
 void CheckPlanner::addLease()
 {
     check("ttl", StressText::tr("The lock has the requested lifetime"), {});
-    if (!m_checks.back().outcome && m_profile.fixedTtl > longestAwaitedTtl)
+    if (!m_checks.back().outcome && m_profile.hasLongFixedTtl())
         m_checks.back().outcome = TrialOutcome(); // the survey has measured it
     trial(m_short, schedules::lifetime);
 
     check("renewal", StressText::tr("A renewal extends the lock"), { "ttl" });
     skipWithoutRenewal();
+    skipWithLongFixedTtl();
     trial(m_short, schedules::renewal);
 }
 
@@ -147,9 +152,13 @@ void CheckPlanner::addOwnership()
     trial(m_short, schedules::formerHolder, LockPhase::Release);
 
     check("late_renewal", StressText::tr("A former holder cannot renew the lock"), { "ttl", "renewal" });
+    if (!m_profile.canRenew()) // only a watchdog could renew the lock
+        skipWithLongFixedTtl();
     trial(m_short, schedules::formerHolder, LockPhase::Renew);
 
     check("lost_lock", StressText::tr("A lost lock stays lost"), { "ttl", "renewal", "late_renewal" });
+    if (!m_profile.canRenew()) // only a watchdog could renew the lock
+        skipWithLongFixedTtl();
     trial(m_short, schedules::lostLock);
 
     check("refused_attempt", StressText::tr("A refused attempt changes nothing"), {});
@@ -245,6 +254,7 @@ void CheckPlanner::addQuorum()
 
     check("slow_quorum", StressText::tr("A quorum that took longer than the TTL is no acquisition"), { "ttl" });
     skipWithoutQuorum();
+    skipWithLongFixedTtl();
     trial(m_short, schedules::slowQuorum);
 }
 
@@ -254,6 +264,7 @@ void CheckPlanner::addFeatures()
 
     check("waiter", StressText::tr("A waiter gets the lock once it is released or has expired"), { "ttl" });
     skipUnless(m_profile.features.canWait, lacksFeature.arg(u"wait"));
+    skipWithLongFixedTtl();
     trial(m_long, schedules::waiterTimesOut);
     trial(m_short, schedules::waiterAfterRelease, false);
     trial(m_short, schedules::waiterAfterRelease, true);

@@ -39,13 +39,18 @@ local function describe(db, name, shortens, dump)
 end
 )";
 
-// ARGV: the tag, whether to shorten TTLs, and the fallback keys. An adapter may select any database.
+// ARGV: the tag, whether to shorten TTLs, the longest TTL to end, and the fallback keys. An adapter may select any
+// database.
 constexpr char readLockKeysScript[] = R"(for _, isFallback in ipairs({ false, true }) do
     for db = 0, 15 do
         redis.call('SELECT', db)
-        local names = isFallback and { unpack(ARGV, 3) } or redis.call('KEYS', '*' .. ARGV[1] .. '*')
+        local names = isFallback and { unpack(ARGV, 4) } or redis.call('KEYS', '*' .. ARGV[1] .. '*')
         table.sort(names)
-        for _, name in ipairs(names) do describe(db, name, ARGV[2] == '1', '') end
+        for _, name in ipairs(names) do
+            describe(db, name, ARGV[2] == '1', '')
+            local ttl = redis.call('PTTL', name)
+            if ttl > 0 and ttl <= tonumber(ARGV[3]) then redis.call('DEL', name) end
+        end
     end
     if #keys > 0 then break end
 end
@@ -152,7 +157,8 @@ QByteArray CheckServers::newTag() { return "lock:{" + QByteArray::number(m_tags+
 
 void CheckServers::readKeys(const Selection& selection, SnapshotHandler handler)
 {
-    const QByteArrayList options { selection.tag, selection.shortensTtls ? "1" : "0" };
+    const QByteArrayList options { selection.tag, selection.shortensTtls ? "1" : "0",
+        QByteArray::number(qint64(selection.expiresWithin.count())) };
     takeSnapshot(readLockKeysScript, options + selection.fallback, std::move(handler));
 }
 

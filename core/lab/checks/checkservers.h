@@ -16,6 +16,7 @@ public:
         QByteArray tag; ///< part of their names
         QByteArrayList fallback; ///< used if no name has the tag, as with a library that hashes its keys
         bool shortensTtls = false; ///< by a tenth first, so that a renewal shows however soon it follows
+        Milliseconds expiresWithin { 0 }; ///< if positive, keys with at most this TTL are deleted after they were read
     };
     /// What the clients have written so far.
     struct Writes {

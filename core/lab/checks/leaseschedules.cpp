@@ -86,7 +86,8 @@ Mistake reasonForLongLife(const LockProfile& profile)
 {
     if (!profile.measuredTtl || profile.hasRequestedTtl)
         return Mistake::NoTtl;
-    const bool isThousandfold = *profile.measuredTtl > 900 * longCheckTtl && *profile.measuredTtl < 1100 * longCheckTtl;
+    const bool isThousandfold
+        = *profile.measuredTtl > 900 * profile.requestedTtl && *profile.measuredTtl < 1100 * profile.requestedTtl;
     return isThousandfold ? Mistake::TtlInWrongUnit : Mistake::TtlTooLong;
 }
 
@@ -150,7 +151,7 @@ Task<> lifetime(Trial& trial)
     const Tenure first = co_await hold(trial, A);
     const bool isMeasurable = first.keys.receivedAt - first.grant->sentAt < measured / 2;
     const bool hasOwnTtl = isSuspect && isMeasurable && first.keys.hasTtl(measured, first.grant->sentAt);
-    const bool mayOnlyCleanUp = measured > longCheckTtl;
+    const bool mayOnlyCleanUp = measured > profile.requestedTtl;
     if (hasOwnTtl && !mayOnlyCleanUp)
         co_await trial.convict(Mistake::TtlIgnored, durationText(measured));
     pauseHolder(trial);
@@ -243,7 +244,7 @@ Task<> formerHolder(Trial& trial, LockPhase phase)
 
     const size_t commandsBefore = trial.proxy(A).log().size();
     const LockCallPtr noCall;
-    co_await resumeHolder(trial, trial.ttl(A) / 4);
+    co_await resumeHolder(trial, awaitedTtl(trial, A) / 4);
     co_await requireUnharmed(trial, second, noCall, unlessShared(Mistake::UncheckedWatchdog));
 
     if (phase == Renew && !trial.profile().canRenew()) {
@@ -268,7 +269,7 @@ Task<> lostLock(Trial& trial)
     co_await trial.perform(B, Release);
 
     const KeySnapshot free = co_await trial.readKeys();
-    co_await resumeHolder(trial, trial.ttl(A));
+    co_await resumeHolder(trial, awaitedTtl(trial, A));
     KeySnapshot now = co_await trial.readKeys();
     Mistake mistake = Mistake::WatchdogRevivesLock;
     bool claimsLock = false;

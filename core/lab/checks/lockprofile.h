@@ -7,8 +7,14 @@
 
 namespace lockscope {
 
-/// For schedules in which no lock should expire.
-inline constexpr Milliseconds longCheckTtl { 60'000 };
+/// For schedules in which no lock should expire. It differs clearly from the TTL of the run, so that the survey can
+/// tell which of the two a lock has.
+[[nodiscard]] constexpr Milliseconds longCheckTtl(Milliseconds runTtl)
+{
+    constexpr Milliseconds usual { 60'000 };
+    const bool isSimilar = runTtl > usual * 2 / 3 && runTtl < usual * 3 / 2;
+    return isSimilar ? 2 * usual : usual;
+}
 
 /// What the survey has learned about a lock by using it without faults. A value.
 struct LockProfile {
@@ -29,7 +35,8 @@ struct LockProfile {
     int serversUsed = 0;
     bool usesOtherDatabase = false; ///< not the one in the init request
     bool hasAdapterError = false; ///< the survey ended with an error that did not come from the server
-    std::optional<Milliseconds> measuredTtl; ///< the longest one after a request for longCheckTtl; empty: none
+    Milliseconds requestedTtl { 0 };
+    std::optional<Milliseconds> measuredTtl; ///< the longest one after that request; empty: none
     bool hasRequestedTtl = false;
     std::optional<Milliseconds> fixedTtl; ///< the lock ignores the request, but has the TTL of the run
     std::optional<QString> refusalError; ///< the adapter reports a held lock as this error
@@ -38,6 +45,8 @@ struct LockProfile {
     int releaseCommands = 0;
     std::optional<Renewal> renewal; ///< empty if it was not tried, or the adapter failed
 
+    /// Whether the lock takes too long to expire, so that the checks end its lease on the server.
+    [[nodiscard]] bool hasLongFixedTtl() const { return fixedTtl > std::chrono::seconds(5); }
     [[nodiscard]] bool canRenew() const
     {
         return renewal && renewal->commands > 0 && renewal->reply == AdapterReply::Kind::Yes;

@@ -3,6 +3,8 @@
 
 #include "lab/model/stresstext.h"
 
+#include <QRegularExpression>
+
 namespace lockscope::schedules {
 
 namespace {
@@ -12,8 +14,44 @@ constexpr Milliseconds retryPause { 100 };
 constexpr Milliseconds backgroundReleaseLimit { 1000 };
 /// Separates expiry times by more than a snapshot's tolerance.
 constexpr Milliseconds distinctMoment { 25 };
+constexpr int ttlsBeforeGivingUp = 4;
+/// Passes before a lease is ended, because a token may be a time in whole seconds.
+constexpr Milliseconds shortenedLease { 1000 };
 
 QString noFreeLockText() { return StressText::tr("A client could not acquire a free lock to begin this check."); }
+
+/// Looks for a time of day, or a Unix time in any unit.
+bool mayStoreDeadline(const KeySnapshot& snapshot)
+{
+    static const QRegularExpression time(
+        QStringLiteral(R"(\d:\d\d:\d\d|(?<![[:xdigit:]])[12](\.\d+e\+|\d{9}(\d{3}){0,3}(?![[:xdigit:]])))"));
+    QByteArrayList values;
+    for (const SnapshotKey& key : snapshot.keys)
+        values << key.parts << key.numbers;
+    return QString::fromLatin1(values.join(' ')).contains(time);
+}
+
+Task<Tenure> endLeaseAndTakeOver(Trial& trial, Actor actor)
+{
+    co_await trial.sleep(shortenedLease + distinctMoment);
+    trial.noteWait(StressText::tr("The lab ends the lease on the server, as if the TTL had elapsed."));
+
+    Tenure tenure;
+    for (int ttls = 1; ttls <= ttlsBeforeGivingUp; ++ttls) {
+        if (tenure.grant)
+            trial.forgetLastStep();
+        co_await trial.expireKeys(ttls * trial.ttl(actor));
+        tenure = co_await tryToHold(trial, actor);
+        if (tenure.grant->isYes())
+            co_return tenure;
+    }
+
+    // No clock has advanced, so a lock that expires by its value is right to refuse.
+    const KeySnapshot left = co_await trial.readKeys();
+    if (mayStoreDeadline(left))
+        co_await trial.notTested(StressText::tr("The lock has a fixed TTL, which is too long to wait for."));
+    co_return tenure;
+}
 
 } // namespace
 
@@ -76,10 +114,18 @@ Task<Tenure> hold(Trial& trial, Actor actor)
     co_return tenure;
 }
 
+Milliseconds awaitedTtl(const Trial& trial, Actor actor)
+{
+    return trial.profile().hasLongFixedTtl() ? shortenedLease : trial.ttl(actor);
+}
+
 Task<Tenure> tryToTakeOver(Trial& trial, Actor actor)
 {
+    if (trial.profile().hasLongFixedTtl())
+        co_return co_await endLeaseAndTakeOver(trial, actor);
+
     const Milliseconds ttl = trial.ttl(actor);
-    const SteadyTime deadline = steadyNow() + 4 * ttl;
+    const SteadyTime deadline = steadyNow() + ttlsBeforeGivingUp * ttl;
 
     // Nobody tries before the expiry, because a wrong attempt might extend the lock.
     co_await trial.sleep(ttl + distinctMoment);

@@ -24,7 +24,10 @@ Task<LockCallPtr> acquireFree(Trial& trial, Actor actor);
 Task<LockCallPtr> acquireSoon(Trial& trial, Actor actor);
 Task<Tenure> tryToHold(Trial& trial, Actor actor);
 Task<Tenure> hold(Trial& trial, Actor actor);
-/// Waits until the lock of a stopped holder has expired in real time. Gives up after four TTLs.
+/// The real time that a schedule spends on one TTL of the actor.
+[[nodiscard]] Milliseconds awaitedTtl(const Trial& trial, Actor actor);
+/// Waits until the lock of a stopped holder has expired, or ends a long, fixed lease on the server. Gives up after four
+/// TTLs.
 Task<Tenure> tryToTakeOver(Trial& trial, Actor actor);
 Task<Tenure> takeOver(Trial& trial, Actor actor);
 

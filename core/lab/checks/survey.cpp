@@ -52,7 +52,8 @@ void noteKeysInProfile(LockProfile& profile, const KeySnapshot& keys, const Lock
     profile.serversUsed = keys.serverCount();
     profile.usesOtherDatabase
         = std::ranges::any_of(keys.keys, [](const SnapshotKey& key) { return key.database != 0; });
-    profile.hasRequestedTtl = keys.hasTtl(longCheckTtl, grant.sentAt);
+    profile.requestedTtl = longCheckTtl(runTtl);
+    profile.hasRequestedTtl = keys.hasTtl(profile.requestedTtl, grant.sentAt);
     if (!profile.hasRequestedTtl && keys.hasTtl(runTtl, grant.sentAt))
         profile.fixedTtl = runTtl;
 

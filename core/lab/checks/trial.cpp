@@ -237,7 +237,11 @@ Task<> Trial::startOver()
     switchKey();
 }
 
-Task<KeySnapshot> Trial::readKeys(bool shortensTtls)
+Task<KeySnapshot> Trial::readKeys(bool shortensTtls) { return visitKeys(shortensTtls, Milliseconds(0)); }
+
+Task<> Trial::expireKeys(Milliseconds time) { co_await visitKeys(false, time); }
+
+Task<KeySnapshot> Trial::visitKeys(bool shortensTtls, Milliseconds expiresWithin)
 {
     // A command that is still on its way would be attributed to whoever acts next. A blocking one may never return.
     const auto isQuiet = [this] {
@@ -246,7 +250,7 @@ Task<KeySnapshot> Trial::readKeys(bool shortensTtls)
     co_await waitFor(isQuiet, inFlightLimit * m_patience);
 
     const auto read = std::make_shared<std::optional<Result<KeySnapshot>>>();
-    const CheckServers::Selection selection { m_tag, m_fallbackKeys, shortensTtls };
+    const CheckServers::Selection selection { m_tag, m_fallbackKeys, shortensTtls, expiresWithin };
     m_servers.readKeys(selection, [self = QPointer(this), read](const Result<KeySnapshot>& snapshot) {
         *read = snapshot;
         if (self)

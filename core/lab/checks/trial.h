@@ -88,6 +88,8 @@ public:
     /// Releases what the actors hold, forgets the steps, and switches the key.
     Task<> startOver();
     Task<KeySnapshot> readKeys(bool shortensTtls = false);
+    /// Deletes the lock's keys that would expire within `time`, on all servers.
+    Task<> expireKeys(Milliseconds time);
 
     /// Stops the actor's process, and withholds its traffic.
     void freeze(Actor actor);
@@ -136,6 +138,7 @@ private:
     [[nodiscard]] const ActorState& state(Actor actor) const { return m_actors[size_t(actor)]; }
     Task<> run();
     Task<> releaseAll();
+    Task<KeySnapshot> visitKeys(bool shortensTtls, Milliseconds expiresWithin);
     [[nodiscard]] QString takeCommandsText(Actor actor);
 
     void resume();

@@ -86,9 +86,11 @@ void TrialQueue::start(Job& job)
 {
     // A reused client may carry the effects of an earlier fault, so no verdict against a lock rests on one.
     const bool needsNewClients = job.suspicion.has_value() || (job.repetitions > 0 && !job.isTimed());
+    const Milliseconds timedTtl = m_profile.hasLongFixedTtl() ? m_config.ttl : shortTtl(job);
     Trial::Clients clients;
     for (const PlannedTrial::Ttl ttl : std::as_const(job.order.trial.clients))
-        clients.push_back(m_pool.take(ttl == PlannedTrial::Ttl::Long ? longCheckTtl : shortTtl(job), needsNewClients));
+        clients.push_back(
+            m_pool.take(ttl == PlannedTrial::Ttl::Long ? longCheckTtl(m_config.ttl) : timedTtl, needsNewClients));
 
     Trial::Script script = job.order.trial.script;
     if (!job.order.isSurvey)
