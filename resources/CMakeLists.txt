@@ -104,6 +104,10 @@ install(FILES adapters/broken.py adapters/laravel.php adapters/node_redlock.js a
     adapters/redis_semaphore.js adapters/RedissonAdapter.java adapters/redsync.go adapters/symfony_lock.php
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/adapters")
 
+# Programs for the stress lab: docs/test-your-own-lock.md.
+install(FILES examples/export.py examples/export_fixed.py examples/shop.py examples/shop_fixed.py
+    DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/examples")
+
 # Examples of what alert rules can start.
 install(PROGRAMS hooks/alertmanager hooks/mail hooks/pagerduty hooks/slack hooks/webhook
     DESTINATION "${CMAKE_INSTALL_DATADIR}/lockscope/hooks")

@@ -25,6 +25,7 @@ packages_test=(
     gnome-keyring dbus-x11 # a secret service, and a session bus that brings no systemd along
     python3-redis python3-dogpile.cache php-cli php-redis php-symfony-lock php-illuminate-cache php-illuminate-redis # real lock libraries
     jq # the recipes
+    curl # the requests in the stress lab's guide
     procps # ps, for the process tree of systems without /proc
     zsh fish # completion and suggested commands in real shells
     python3-prometheus-client # the parser of OpenMetrics

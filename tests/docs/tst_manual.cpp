@@ -377,8 +377,8 @@ void ManualTest::theAnimationIsSmall()
 void ManualTest::eachJobHasAShortPage_data()
 {
     QTest::addColumn<QString>("path");
-    for (const char* job :
-        { "installing", "tutorial", "watch-locks", "release-a-lock", "find-out-why", "test-your-own-lock", "team" })
+    for (const char* job : { "installing", "tutorial", "watch-locks", "release-a-lock", "find-out-why",
+             "test-your-own-lock", "test-a-library", "team" })
         QTest::newRow(job) << QStringLiteral("docs/%1.md").arg(QLatin1StringView(job));
 }
 
