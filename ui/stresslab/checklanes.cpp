@@ -4,6 +4,7 @@
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "stresslab/resultparts.h"
 
 #include <QLabel>
 #include <QPainter>
@@ -15,7 +16,7 @@ namespace lockscope {
 namespace {
 
 constexpr int checkLaneWidth = 28;
-constexpr int checkRowPadding = 3;
+constexpr int checkRowPadding = 6;
 constexpr double checkMarkRadius = 4.5;
 constexpr double checkBarWidth = 14;
 
@@ -31,9 +32,8 @@ CheckLanes::CheckLanes(const QList<CheckStep>& steps, QWidget* parent)
     for (const CheckStep& step : m_steps)
         m_laneCount = std::max(m_laneCount, step.client + 1);
 
-    const int heading = fontMetrics().height() + checkRowPadding;
-    auto* layout
-        = paddedLayout<QVBoxLayout>(this, { m_laneCount * checkLaneWidth + 8, heading, 0, checkRowPadding }, 0);
+    const int heading = fontMetrics().height();
+    auto* layout = paddedLayout<QVBoxLayout>(this, { m_laneCount * checkLaneWidth + 8, heading, 0, 0 }, 0);
     for (qsizetype index = 0; index < m_steps.size(); ++index) {
         m_rows += makeRow(index);
         layout->addWidget(m_rows.last());
@@ -44,18 +44,25 @@ QWidget* CheckLanes::makeRow(qsizetype index)
 {
     const CheckStep& step = m_steps.at(index);
     auto* row = new QWidget(this);
-    auto* layout = paddedLayout<QVBoxLayout>(row, { 0, checkRowPadding, 0, checkRowPadding }, 0);
-
-    QLabel* text = textLabel(QString::number(index + 1) + QStringLiteral(". ") + step.text);
+    const Tone tone = step.isWrong ? Tone::Danger : Tone::Neutral;
+    QLabel* number = mutedLabel(QString::number(index + 1));
+    number->setFixedWidth(fontMetrics().horizontalAdvance(QStringLiteral("00")));
+    QLabel* command = labparts::code(step.command, tone);
+    QLabel* text = new ToneLabel(step.text, tone);
     if (step.isWrong)
         makeBold(text);
-    layout->addWidget(text);
 
-    if (!step.command.isEmpty()) {
-        QLabel* command = textLabel(step.command);
-        makeNote(command);
-        layout->addWidget(command);
+    // The columns have the same widths in every row, whatever their texts.
+    for (QLabel* label : { command, text }) {
+        QSizePolicy policy = label->sizePolicy();
+        policy.setHorizontalPolicy(QSizePolicy::Ignored);
+        label->setSizePolicy(policy);
     }
+    for (QLabel* label : { number, command, text })
+        label->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+
+    addParts(paddedLayout<QHBoxLayout>(row, { 0, checkRowPadding, 0, checkRowPadding }, 14),
+        { number, { command, 1 }, { text, 1 } });
     return row;
 }
 
@@ -82,13 +89,11 @@ int CheckLanes::centerOf(qsizetype step) const
 void CheckLanes::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    for (qsizetype index = 0; index < m_steps.size(); ++index) {
-        if (m_steps.at(index).isWrong)
-            painter.fillRect(
-                0, m_rows.at(index)->y(), width(), m_rows.at(index)->height(), currentColors().dangerGround);
-    }
+    painter.setPen(currentColors().window);
+    for (const QWidget* row : std::as_const(m_rows))
+        painter.drawLine(row->geometry().bottomLeft(), row->geometry().bottomRight());
 
+    painter.setRenderHint(QPainter::Antialiasing);
     paintLanes(painter);
     for (qsizetype index = 0; index < m_steps.size(); ++index)
         paintStep(painter, index);

@@ -1,132 +1,152 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/checksview.h"
 
-#include "common/style/icons.h"
+#include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
-#include "common/widgets/messagestrip.h"
-#include "common/widgets/plaintip.h"
-#include "common/widgets/viewsetup.h"
 #include "lab/report/stresswording.h"
 #include "stresslab/checklanes.h"
+#include "stresslab/resultparts.h"
 
-#include <QEvent>
-#include <QHeaderView>
-#include <QLabel>
-#include <QTreeWidget>
+#include <QGridLayout>
+
+#include <algorithm>
 
 namespace lockscope {
 
 namespace {
 
-constexpr int fewestCheckRows = 8;
+constexpr qsizetype mostPassesInOneColumn = 8;
 
-Tone toneOfCheck(const LockCheck& check)
+Badge* checkBadge(Tone tone, const QString& text)
 {
-    switch (check.result) {
-    case CheckResult::Passed:
-        return Tone::Positive;
-    case CheckResult::Failed:
-        return Tone::Danger;
-    case CheckResult::Remark:
-        return Tone::Warning;
-    case CheckResult::NotTested:
-        break;
-    }
-    return Tone::Info;
+    auto* badge = new Badge;
+    badge->setState(tone, {}, text);
+    return badge;
 }
 
-QByteArray checkIdentity(const LockCheck& check) { return check.name + ' ' + check.key; }
+bool isSameCheckResult(const LockCheck& a, const LockCheck& b)
+{
+    return a.name == b.name && a.key == b.key && a.result == b.result && a.cause == b.cause;
+}
 
 } // namespace
 
 ChecksView::ChecksView(QWidget* parent)
     : QWidget(parent)
-    , m_heading(headingLabel({}, this))
-    , m_list(new QTreeWidget(this))
-    , m_columns(new QHBoxLayout)
 {
-    setUpList(m_list, tr("Checks"), { tr("Result"), tr("Property") });
-    m_list->setHeaderHidden(true);
-    m_list->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
-    m_list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_list->setMinimumHeight(fewestCheckRows * (fontMetrics().height() + 4));
-    connect(m_list, &QTreeWidget::currentItemChanged, this, [this] {
-        m_chosen = checkIdentity(m_checks.value(m_list->currentIndex().row()));
-        explainCurrent();
-    });
-
-    m_columns->setSpacing(14);
-    m_columns->addWidget(m_list, 1);
-    addParts(flushLayout<QVBoxLayout>(this, 4), { m_heading, m_columns });
+    setAccessibleName(tr("Checks"));
+    flushLayout<QVBoxLayout>(this);
     hide();
 }
 
 void ChecksView::setChecks(const QList<LockCheck>& checks)
 {
-    if (checks.size() == m_checks.size())
+    const QList<LockCheck> sorted = worstChecksFirst(checks);
+    if (std::ranges::equal(sorted, m_checks, isSameCheckResult))
         return;
-    if (checks.isEmpty())
-        m_chosen.clear();
+    m_checks = sorted;
 
-    m_checks = worstChecksFirst(checks);
-    m_heading->setText(tr("Checks: %1").arg(checkCountsText(m_checks)));
-
-    const QSignalBlocker quiet(m_list);
-    m_list->clear();
-    for (const LockCheck& check : std::as_const(m_checks)) {
-        auto* item = new QTreeWidgetItem(m_list, { checkResultText(check.result), checkTitleText(check) });
-        item->setToolTip(1, plainTip(checkTitleText(check)));
-        if (checkIdentity(check) == m_chosen || m_list->topLevelItemCount() == 1)
-            m_list->setCurrentItem(item);
+    delete m_cards;
+    m_cards = new QWidget(this);
+    auto* cards = flushLayout<QVBoxLayout>(m_cards, 14);
+    for (const LockCheck& check : sorted) {
+        if (check.result == CheckResult::Failed || check.result == CheckResult::Remark)
+            cards->addWidget(makeFinding(check));
     }
-    tintIcons();
-    explainCurrent();
-    setHidden(m_checks.isEmpty());
+    if (cards->count() < sorted.size())
+        cards->addWidget(makeSummary());
+
+    layout()->addWidget(m_cards);
+    m_cards->show();
+    setHidden(sorted.isEmpty());
 }
 
-void ChecksView::changeEvent(QEvent* event)
+QString ChecksView::titleOf(const LockCheck& check) const
 {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        tintIcons();
+    const bool isOnlyKey = std::ranges::count(m_checks, check.key, &LockCheck::key) == m_checks.size();
+    const bool isNamedByHeading = isOnlyKey && countChecks(m_checks, CheckResult::NotTested) < m_checks.size();
+    return isNamedByHeading ? check.title : checkTitleText(check);
 }
 
-void ChecksView::tintIcons()
+QWidget* ChecksView::makeFinding(const LockCheck& check) const
 {
-    constexpr int iconSize = 14;
-    for (int row = 0; row < m_checks.size(); ++row) {
-        const Tone tone = toneOfCheck(m_checks.at(row));
-        QIcon icon(tintedPixmap(toneIcon(tone), currentColors().tone(tone), iconSize));
-        icon.addPixmap(tintedPixmap(toneIcon(tone), currentColors().accentText, iconSize), QIcon::Selected);
-        m_list->topLevelItem(row)->setIcon(0, icon);
-    }
-}
+    QLabel* cause = textLabel(check.cause);
+    makeBold(cause);
+    scaleFont(cause, 1.15);
+    const bool isFailure = check.result == CheckResult::Failed;
+    QLabel* property
+        = textLabel((isFailure ? tr("Failed check: %1") : tr("Remark on the check: %1")).arg(titleOf(check)));
+    makeNote(property);
 
-void ChecksView::explainCurrent()
-{
-    const LockCheck check = m_checks.value(m_list->currentIndex().row());
-    delete m_explanation;
-    m_explanation = new QWidget(this);
-    m_explanation->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* layout = flushLayout<QVBoxLayout>(m_explanation, 4);
-
-    QLabel* title = textLabel(checkTitleText(check));
-    makeBold(title);
-    layout->addWidget(title);
+    QWidget* card = labparts::card();
+    auto* parts = addParts(flushLayout<QVBoxLayout>(card, 6), { cause, property });
     if (!check.steps.isEmpty())
-        layout->addWidget(new CheckLanes(check.steps));
-    const QStringList lines = checkExplanationLines(check);
-    for (const QString& line : lines)
-        layout->addWidget(textLabel(line));
+        parts->addWidget(new CheckLanes(check.steps));
+    if (check.fix.isEmpty())
+        return card;
 
-    if (check.steps.isEmpty()) {
-        QLabel* limits = textLabel(leaseLimitsText());
-        makeNote(limits);
-        layout->addWidget(limits);
+    auto* label = new QLabel(tr("Fix:"));
+    makeBold(label);
+    QWidget* fix = labparts::inset();
+    addParts(flushLayout<QHBoxLayout>(fix, 6), { { label, 0, Qt::AlignTop }, { textLabel(check.fix), 1 } });
+    parts->addWidget(fix);
+    return card;
+}
+
+QWidget* ChecksView::makeSummary() const
+{
+    QWidget* card = labparts::card();
+    auto* grid = flushLayout<QGridLayout>(card, 12);
+    grid->setColumnStretch(1, 1);
+    const auto addRow = [grid](int row, Badge* badge, QLayout* content) {
+        content->setContentsMargins(8, 3, 0, 0);
+        grid->addWidget(badge, row, 0, Qt::AlignTop | Qt::AlignLeading);
+        grid->addLayout(content, row, 1);
+    };
+
+    if (countChecks(m_checks, CheckResult::NotTested) > 0)
+        addRow(0, checkBadge(Tone::Neutral, tr("Not tested")), makeUntested());
+    if (countChecks(m_checks, CheckResult::Passed) > 0)
+        addRow(1, checkBadge(Tone::Positive, tr("Passed")), makePassed());
+    return card;
+}
+
+QLayout* ChecksView::makeUntested() const
+{
+    QStringList reasons;
+    for (const LockCheck& check : m_checks) {
+        if (check.result == CheckResult::NotTested && !reasons.contains(check.cause))
+            reasons += check.cause;
     }
-    layout->addStretch();
-    m_columns->addWidget(m_explanation, 1);
+
+    auto* lines = new QVBoxLayout;
+    lines->setSpacing(3);
+    for (const QString& reason : std::as_const(reasons)) {
+        for (const LockCheck& check : m_checks) {
+            if (check.result == CheckResult::NotTested && check.cause == reason)
+                lines->addWidget(textLabel(titleOf(check)));
+        }
+        QLabel* note = textLabel(reason);
+        makeNote(note);
+        note->setIndent(14);
+        lines->addWidget(note);
+    }
+    return lines;
+}
+
+QLayout* ChecksView::makePassed() const
+{
+    const int count = countChecks(m_checks, CheckResult::Passed);
+    const int rows = count > mostPassesInOneColumn ? (count + 1) / 2 : count;
+
+    auto* grid = new QGridLayout;
+    grid->setVerticalSpacing(3);
+    for (const LockCheck& check : m_checks) {
+        if (check.result == CheckResult::Passed)
+            grid->addWidget(textLabel(titleOf(check)), grid->count() % rows, grid->count() / rows);
+    }
+    return grid;
 }
 
 } // namespace lockscope

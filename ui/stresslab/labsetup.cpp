@@ -10,6 +10,7 @@
 #include "stresslab/faulteditor.h"
 #include "stresslab/labsetupparts.h"
 #include "stresslab/labtext.h"
+#include "stresslab/lockfield.h"
 #include "stresslab/programform.h"
 
 #include <QCheckBox>
@@ -64,7 +65,7 @@ LabSetup::LabSetup(QWidget* parent)
     , m_strategies(stressStrategies())
     , m_question(new LabQuestion(this))
     , m_program(new ProgramForm(this))
-    , m_liveLock(labparts::line(tr("Key or pattern"), QStringLiteral("lock:orders:*")))
+    , m_liveLock(new LockField)
     , m_strategy(new QComboBox(this))
     , m_adapter(new QLineEdit(this))
     , m_badge(new Badge(this))
@@ -273,6 +274,10 @@ void LabSetup::wire()
     connect(m_question, &LabQuestion::subjectChanged, this, &LabSetup::showSubject);
     connect(m_program, &ProgramForm::changed, this, &LabSetup::changed);
     connect(m_liveLock, &QLineEdit::textChanged, this, &LabSetup::changed);
+    connect(m_program, &ProgramForm::submitted, this, &LabSetup::submitted);
+    connect(m_adapter, &QLineEdit::returnPressed, this, &LabSetup::submitted);
+    // Queued, because the completer inserts its choice after the field has seen the key.
+    connect(m_liveLock, &QLineEdit::returnPressed, this, &LabSetup::submitted, Qt::QueuedConnection);
     connect(m_faults, &FaultEditor::changed, this, &LabSetup::changed);
     connect(m_strategy, &QComboBox::currentIndexChanged, this, &LabSetup::showStrategy);
     connect(m_server, &QComboBox::currentIndexChanged, this, &LabSetup::showServer);

@@ -23,6 +23,7 @@ namespace lockscope {
 
 class Badge;
 class FaultEditor;
+class LockField;
 class ProgramForm;
 
 /// The connection of the main window, as the lab may use it. A value.
@@ -49,6 +50,8 @@ public:
     /// The key or pattern for LabSubject::LiveLock, as it is shown.
     [[nodiscard]] QString liveLock() const;
     void setLiveLock(const QString& name);
+    [[nodiscard]] LockField* lockField() const { return m_liveLock; }
+    [[nodiscard]] ProgramForm* programForm() const { return m_program; }
     void setOptionsShown(bool isShown);
 
     /// For every subject except a program.
@@ -84,6 +87,7 @@ public:
 
 Q_SIGNALS:
     void changed();
+    void submitted(); ///< with Enter, in a field that names what to test
 
 private:
     enum class Ending : quint8 { Time, Sections };
@@ -109,7 +113,7 @@ private:
     LabConnection m_connection;
     LabQuestion* m_question;
     ProgramForm* m_program;
-    QLineEdit* m_liveLock;
+    LockField* m_liveLock;
     QComboBox* m_strategy;
     QLineEdit* m_adapter;
     Badge* m_badge;

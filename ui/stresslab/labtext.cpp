@@ -75,7 +75,11 @@ QString causeTitle(ViolationCause cause) { return LabText::tr(causeTitles[size_t
 
 QString causeSentence(ViolationCause cause) { return LabText::tr(causeSentences[size_t(cause)]); }
 
-QString runTimeText(qint64 ns) { return LabText::tr("%1 s").arg(QLocale().toString(double(ns) / 1e9, 'f', 4)); }
+QString RunScale::timeText(qint64 ns) const
+{
+    const double seconds = double(ns) * double(factor) / 1e9;
+    return LabText::tr("%1 s").arg(QLocale().toString(seconds, 'f', factor > 1 ? 2 : 4));
+}
 
 QString lengthText(qint64 ns)
 {

@@ -5,7 +5,6 @@
 #include "base/text/plural.h"
 #include "common/lanepainter.h"
 #include "common/style/theme.h"
-#include "stresslab/labtext.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -146,11 +145,11 @@ void LanesView::wireAxis()
 void LanesView::updateDescription()
 {
     QString text = tr("%Ln clients, time range %1 to %2", nullptr, int(m_lanes.clients().size()))
-                       .arg(runTimeText(m_axis.from()), runTimeText(m_axis.until()));
+                       .arg(m_scale.timeText(m_axis.from()), m_scale.timeText(m_axis.until()));
     if (m_lanes.marked())
         text += QStringLiteral("; ")
             + tr("%1 at %2, involving clients %3 and %4")
-                  .arg(violationTitle(m_lanes.marked()->kind), runTimeText(m_lanes.marked()->from))
+                  .arg(violationTitle(m_lanes.marked()->kind), m_scale.timeText(m_lanes.marked()->from))
                   .arg(m_lanes.marked()->first.client)
                   .arg(m_lanes.marked()->second.client);
     setAccessibleDescription(text);
@@ -165,13 +164,13 @@ QString LanesView::textAt(const QPoint& at) const
         return {};
     const qint32 client = m_lanes.clients()[*lane];
     const qint64 time = m_axis.frame().timeAt(at.x());
-    QString text = tr("Client %1 at time %2").arg(client).arg(runTimeText(time));
+    QString text = tr("Client %1 at time %2").arg(client).arg(m_scale.timeText(time));
     m_lanes.eachSpan(shown(), [&](const LaneSpan& span) {
         if (span.client == client && span.from <= time && span.until >= time)
             text += QLatin1Char('\n')
                 + tr("%1 (duration: %2, start: %3)")
-                      .arg(tr(activities[size_t(span.kind)]), lengthText(span.until - span.from),
-                          runTimeText(span.from));
+                      .arg(tr(activities[size_t(span.kind)]), lengthText((span.until - span.from) * m_scale.factor),
+                          m_scale.timeText(span.from));
     });
     return text;
 }
@@ -205,8 +204,9 @@ void LanesView::paintEvent(QPaintEvent*)
     if (const std::optional<Violation>& marked = m_lanes.marked())
         paintMark(painter, frame, *marked);
     painter.restore();
-    const qint64 step = roundStep(double(m_axis.length()) * tickDistance / frame.plotWidth());
-    paintLaneRuler(painter, frame, step, 0, [step](qint64 time) { return tickText(time, step); });
+    const qint64 step = roundStep(double(m_axis.length() * m_scale.factor) * tickDistance / frame.plotWidth());
+    paintLaneRuler(painter, frame, std::max<qint64>(1, step / m_scale.factor), 0,
+        [this, step](qint64 time) { return tickText(time * m_scale.factor, step); });
     paintLegend(painter, frame);
 }
 

@@ -3,6 +3,7 @@
 
 #include "common/timeaxis.h"
 #include "stresslab/clientlanes.h"
+#include "stresslab/labtext.h"
 
 #include <QAbstractScrollArea>
 
@@ -17,6 +18,8 @@ public:
 
     explicit LanesView(QWidget* parent = nullptr);
 
+    /// Call it before a run begins.
+    void setScale(const RunScale& scale) { m_scale = scale; }
     void clear();
     /// The newest state of a run; what was seen before is kept.
     void addProgress(const StressProgress& progress);
@@ -51,6 +54,7 @@ private:
     void paintMark(QPainter& painter, const LaneFrame& frame, const Violation& violation) const;
     void paintLegend(QPainter& painter, const LaneFrame& frame) const;
 
+    RunScale m_scale;
     ClientLanes m_lanes;
     TimeAxis m_axis;
     qint64 m_followed = 2'000'000'000; ///< length of the visible time while following

@@ -2,6 +2,7 @@
 #include "stresslab/runview.h"
 
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
 #include "common/widgets/boxlayouts.h"
@@ -10,6 +11,7 @@
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
 #include "lab/like/stressliketext.h"
+#include "lab/report/stresscommandline.h"
 #include "lab/report/stressprogramtext.h"
 #include "lab/report/stresswording.h"
 #include "lab/stressrun.h"
@@ -19,6 +21,7 @@
 #include "stresslab/labplot.h"
 #include "stresslab/labtext.h"
 #include "stresslab/lanesview.h"
+#include "stresslab/programdetails.h"
 #include "stresslab/violationdetails.h"
 #include "stresslab/violationmodel.h"
 
@@ -39,6 +42,7 @@ namespace lockscope {
 namespace {
 
 constexpr int narrowestPlotRow = 820;
+constexpr int longestKeyInVerdict = 80;
 constexpr double shortestSample = 0.02; // seconds: the last one may be a remnant
 constexpr double hole = std::numeric_limits<double>::quiet_NaN();
 
@@ -62,9 +66,10 @@ QString millisecondsPair(qint64 first, qint64 second)
 
 RunView::RunView(QWidget* parent)
     : QWidget(parent)
-    , m_verdict(new MessageStrip(this))
+    , m_verdict(new ResultHeading(this))
     , m_ttls(new QWidget(this))
     , m_checks(new ChecksView(this))
+    , m_program(new ProgramDetails(this))
     , m_figures(new LabFigures(this))
     , m_buttons(new FaultButtons(this))
     , m_throughput(new LabPlot(tr("Throughput"), tr("Critical sections entered per second"), LabPlot::Scale::Linear,
@@ -105,7 +110,7 @@ RunView::RunView(QWidget* parent)
         { m_buttons, { m_clientsFold, 0, Qt::AlignLeading }, { below, 1 }, { m_metricsFold, 0, Qt::AlignLeading },
             metrics, boxStretch() });
     addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8),
-        { m_verdict, m_ttls, m_checks, { m_load, 1 }, boxStretch() });
+        { m_verdict, m_ttls, m_checks, m_program, { m_load, 1 }, boxStretch() });
     wire();
 }
 
@@ -204,20 +209,29 @@ void RunView::wire()
     connect(m_next, &QToolButton::clicked, this, [this] { stepViolation(1); });
 }
 
-void RunView::begin(const StressConfig& config, bool isLike)
+void RunView::begin(const StressConfig& config, const LikePlan* like)
 {
+    const RunScale scale = like ? RunScale { like->divisor, like->timings.name } : RunScale();
+    m_lanes->setScale(scale);
+    m_model->setScale(scale);
+    m_details->setScale(scale);
+    const QString subject = config.usesAdapter() ? testedCommandLine({ .command = config.adapter })
+                                                 : QString::fromLatin1(config.strategy);
+    m_verdict->setSubject(like ? QString() : subject);
+
+    m_program->hide();
     m_isOver = false;
     m_ttls->hide();
     m_load->show();
     for (QToolButton* fold : { m_clientsFold, m_metricsFold })
-        fold->setChecked(hasChosenLoad(config) && !isLike);
+        fold->setChecked(hasChosenLoad(config) && !like);
 
     m_checks->setChecks({});
     m_figures->clear();
     m_lanes->clear();
     setViolations({}, {});
     m_buttons->setRun(config, true);
-    m_buttons->setVisible(!isLike);
+    m_buttons->setVisible(!like);
     for (LabPlot* plot : { m_throughput, m_latency, m_contention })
         plot->clear();
     m_verdict->setToolTip({});
@@ -303,19 +317,44 @@ void RunView::show(const StressReport& report)
         m_table->selectRow(0);
 }
 
-void RunView::show(const ProgramReport& report, bool isFinal)
+void RunView::beginProgram(const ProgramConfig& config)
 {
     m_ttls->hide();
     m_load->hide();
-    m_checks->setChecks(report.checks);
     m_verdict->setToolTip({});
+    m_verdict->setSubject(testedCommandLine(config));
+    show(ProgramReport(), false);
+}
+
+void RunView::show(const ProgramReport& report, bool isFinal)
+{
+    m_checks->setChecks(report.checks);
+    m_program->setVisible(isFinal);
     if (!isFinal)
         return m_verdict->showMessage(Tone::Info, programProgressText(report));
 
-    const Tone tone = report.result() == CheckResult::Failed ? Tone::Danger
-        : report.result() == CheckResult::Passed             ? Tone::Positive
-                                                             : Tone::Warning;
-    m_verdict->showMessage(tone, programHeadline(report), programDetailLines(report).join(u'\n'));
+    m_program->setReport(report);
+    showVerdict(report);
+}
+
+void RunView::showVerdict(const ProgramReport& report)
+{
+    const bool isSettled = report.result() == CheckResult::Passed && report.advice == ProgramAdvice::None;
+    if (report.result() != CheckResult::Failed)
+        return m_verdict->showMessage(isSettled ? Tone::Positive : Tone::Warning, programHeadline(report));
+
+    // The cards give the causes, so the title only counts them.
+    QByteArrayList keys;
+    for (const LockCheck& check : report.checks) {
+        if (check.result == CheckResult::Failed && !keys.contains(check.key))
+            keys += check.key;
+    }
+    const int mistakes = countChecks(report.checks, CheckResult::Failed);
+    const QString key = displayText(keys.constFirst(), longestKeyInVerdict);
+    const QString title = keys.size() > 1 ? tr("%1 locks have mistakes").arg(keys.size())
+        : mistakes > 1                    ? tr("%1 has %2 mistakes").arg(key, QString::number(mistakes))
+                                          : tr("%1 has one mistake").arg(key);
+    m_verdict->showMessage(Tone::Danger, title, report.obstacle);
 }
 
 void RunView::showTestedTtls(const StressReport& report)
@@ -338,6 +377,9 @@ void RunView::showTestedTtls(const StressReport& report)
     }
 
     QLabel* method = textLabel(likeMethodText(report.like->plan));
+    if (report.like->plan.divisor > 1)
+        method->setText(method->text() + u' '
+            + tr("Under Clients and violations, the times are converted back to those of the real lock."));
     auto* fold = new QToolButton;
     setUpFold(fold, tr("Method: the timings were tested, not your code"), method);
     addParts(flushLayout<QVBoxLayout>(content, 8), { cards, { fold, 0, Qt::AlignLeading }, method });
@@ -357,7 +399,7 @@ void RunView::showError(const Error& error)
         m_verdict->showMessage(Tone::Danger, capitalized(errorMessage(error)),
             tr("The server may be blocked or stopped. Try a longer timeout."));
     else
-        m_verdict->showError(error);
+        m_verdict->showMessage(Tone::Danger, capitalized(errorMessage(error)), capitalized(errorHint(error)));
 }
 
 void RunView::showVerdict(const StressProgress& progress)
@@ -420,6 +462,8 @@ void RunView::showVerdict(const StressReport& report)
     else if (verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() && !isUnprovoked
         && !report.missingCheck())
         tone = Tone::Positive;
+    if (tone == Tone::Positive && !report.checks.isEmpty())
+        details.append(leaseLimitsText());
     if (report.like && !report.interrupted)
         details = QStringList(likeSummary(report.like->plan)) + report.notes;
     m_verdict->showMessage(tone, stressHeadline(report), details.join(u' '));

@@ -3,6 +3,7 @@
 
 #include "base/error.h"
 #include "lab/model/stressreport.h"
+#include "stresslab/resultheading.h"
 
 #include <QWidget>
 
@@ -14,13 +15,15 @@ class QToolButton;
 
 namespace lockscope {
 
+struct LikePlan;
+struct ProgramConfig;
 struct ProgramReport;
 class ChecksView;
 class FaultButtons;
 class LabFigures;
 class LabPlot;
 class LanesView;
-class MessageStrip;
+class ProgramDetails;
 class ViolationDetails;
 class ViolationModel;
 
@@ -31,8 +34,9 @@ public:
     explicit RunView(QWidget* parent = nullptr);
 
     /// Empties everything for a run that begins. The metrics are folded unless the user has chosen the load.
-    void begin(const StressConfig& config, bool isLike = false);
-    /// An empty report begins the test of a program.
+    /// With `like`, the lanes and violations have the key and the times of that live lock.
+    void begin(const StressConfig& config, const LikePlan* like = nullptr);
+    void beginProgram(const ProgramConfig& config);
     void show(const ProgramReport& report, bool isFinal);
     void show(const StressProgress& progress);
     void show(const StressReport& report);
@@ -41,12 +45,13 @@ public:
     void openViolation(int row);
 
     [[nodiscard]] ChecksView* checks() const { return m_checks; }
+    [[nodiscard]] ProgramDetails* programDetails() const { return m_program; }
     [[nodiscard]] FaultButtons* faultButtons() const { return m_buttons; }
     [[nodiscard]] LanesView* lanes() const { return m_lanes; }
     [[nodiscard]] ViolationModel* violations() const { return m_model; }
     [[nodiscard]] QTableView* violationTable() const { return m_table; }
     [[nodiscard]] ViolationDetails* details() const { return m_details; }
-    [[nodiscard]] MessageStrip* verdict() const { return m_verdict; }
+    [[nodiscard]] ResultHeading* verdict() const { return m_verdict; }
     [[nodiscard]] LabFigures* figures() const { return m_figures; }
 
 protected:
@@ -61,13 +66,15 @@ private:
     void setViolations(const std::vector<Violation>& violations, const std::vector<LaneScene>& scenes);
     void showVerdict(const StressProgress& progress);
     void showVerdict(const StressReport& report);
+    void showVerdict(const ProgramReport& report);
     void showTestedTtls(const StressReport& report);
     void showCurrent(int row);
     void stepViolation(int by);
 
-    MessageStrip* m_verdict;
+    ResultHeading* m_verdict;
     QWidget* m_ttls; // the present and the proposed TTL of a live lock
     ChecksView* m_checks;
+    ProgramDetails* m_program;
     LabFigures* m_figures;
     FaultButtons* m_buttons;
     LabPlot* m_throughput;

@@ -23,6 +23,9 @@
 #include "stresslab/comparepage.h"
 #include "stresslab/faultbuttons.h"
 #include "stresslab/labsetupparts.h"
+#include "stresslab/lockfield.h"
+#include "stresslab/programdetails.h"
+#include "stresslab/programform.h"
 #include "stresslab/runview.h"
 
 #include <QComboBox>
@@ -37,13 +40,14 @@
 #include <QStackedWidget>
 
 #include <algorithm>
+#include <tuple>
 
 namespace lockscope {
 
 namespace {
 
 constexpr int narrowestTwoColumnSetup = 900;
-constexpr int widestLabQuestion = 1080;
+constexpr int widestLabColumn = 1080;
 constexpr int progressSteps = 1000;
 
 /// `hold: …` as a sentence.
@@ -51,6 +55,15 @@ QString sentence(QString text)
 {
     text = capitalized(text);
     return text.isEmpty() || text.endsWith(QLatin1Char('.')) ? text : QString(text + QLatin1Char('.'));
+}
+
+/// Lines that span a wide screen are hard to read.
+QWidget* centeredLabColumn(QWidget* column, const QMargins& margins = {})
+{
+    column->setMaximumWidth(widestLabColumn);
+    auto* page = new QWidget;
+    addParts(paddedLayout<QHBoxLayout>(page, margins, 0), { boxStretch(), { column, 1 }, boxStretch() });
+    return page;
 }
 
 /// On a small screen a page may be larger than its place; the window must not be.
@@ -83,13 +96,16 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_again(new QPushButton(tr("Run again"), this))
     , m_showResult(new QPushButton(tr("Last result"), this))
     , m_showComparison(new QPushButton(tr("Co&mpare"), this))
-    , m_timeline(m_view->verdict()->addButton(tr("&Open the history")))
+    , m_timeline(new QPushButton(tr("&Open the history"), this))
     , m_progress(new QProgressBar(this))
 {
     setObjectName(QStringLiteral("stressLab"));
     setWindowTitle(tr("Stress lab"));
     m_pages->addWidget(buildQuestion());
-    m_pages->addWidget(makeScrollable(m_view));
+    QWidget* result = makeScrollable(centeredLabColumn(m_view));
+    result->setAccessibleName(tr("Test result"));
+    result->setFocusPolicy(Qt::StrongFocus); // its cards take no focus, but must scroll by keyboard
+    m_pages->addWidget(result);
     m_pages->addWidget(makeScrollable(m_compare));
     addParts(paddedLayout<QVBoxLayout>(this, { 12, 10, 12, 10 }, 4), { buildControls(), m_message, { m_pages, 1 } });
     wire();
@@ -116,15 +132,12 @@ QWidget* StressLabWindow::buildQuestion()
     auto* buttons = addParts(new QHBoxLayout, { m_start, m_copy, boxStretch(), m_showResult, m_showComparison });
 
     auto* column = new QWidget;
-    column->setMaximumWidth(widestLabQuestion);
     addParts(flushLayout<QVBoxLayout>(column, 12),
         { m_setup, m_serverRow, m_setup->serverNote(), buttons, m_setup->options(), boxStretch(1) });
-    auto* page = new QWidget;
-    addParts(paddedLayout<QHBoxLayout>(page, { 0, 8, 8, 0 }, 0), { boxStretch(), { column, 1 }, boxStretch() });
 
     auto* area = new QScrollArea;
     setUpScrolling(area, tr("Run settings"));
-    area->setWidget(page);
+    area->setWidget(centeredLabColumn(column, { 0, 8, 8, 0 }));
     return area;
 }
 
@@ -159,14 +172,25 @@ QWidget* StressLabWindow::buildControls()
     m_copy->setToolTip(tr("Copy the lockscope-cli command that runs these settings"));
     m_export->setMenu(menu);
 
-    auto* buttons = addParts(new QHBoxLayout, { m_back, boxStretch(), m_stop, m_again, m_export });
+    auto* buttons = addParts(new QHBoxLayout, { m_back, boxStretch(), m_stop, m_timeline, m_again, m_export });
     addParts(flushLayout<QVBoxLayout>(box, 4), { buttons, m_progress });
-    return box;
+    return centeredLabColumn(box);
 }
 
 void StressLabWindow::wire()
 {
     connect(m_setup, &LabSetup::changed, this, &StressLabWindow::followSetup);
+    connect(m_setup, &LabSetup::submitted, this, &StressLabWindow::start);
+    connect(m_view->programDetails(), &ProgramDetails::triggerWanted, this, [this] {
+        m_setup->setSubject(LabSubject::Program);
+        showPage(Page::Question);
+        m_setup->programForm()->focusTrigger();
+    });
+    connect(m_view->programDetails(), &ProgramDetails::workPicked, this, [this](const QString& pattern) {
+        m_setup->setSubject(LabSubject::Program);
+        m_setup->programForm()->setWork(pattern);
+        start();
+    });
     connect(m_copy, &QPushButton::clicked, this, &StressLabWindow::copyCommand);
     connect(m_compare, &ComparePage::runningChanged, this, &StressLabWindow::updateState);
     connect(m_start, &QPushButton::clicked, this, &StressLabWindow::start);
@@ -254,6 +278,8 @@ void StressLabWindow::updateState()
     m_start->setEnabled(!isBusy && isReady);
     m_again->setEnabled(!isBusy && isReady);
     m_copy->setEnabled(isReady && (m_like || m_setup->subject() != LabSubject::LiveLock));
+    if (window()->focusWidget() == m_stop && !isRunning())
+        m_pages->currentWidget()->setFocus();
     m_stop->setEnabled(isRunning());
     m_export->setEnabled(m_report || m_programReport);
     m_back->setEnabled(!isBusy);
@@ -266,7 +292,7 @@ void StressLabWindow::updateState()
     m_progress->setVisible(isRunning());
     m_again->setVisible(page == Page::Result && !isRunning());
     m_export->setVisible(page == Page::Result);
-    m_timeline->setVisible(!m_recording.isEmpty());
+    m_timeline->setVisible(page == Page::Result && !m_recording.isEmpty());
     m_showResult->setVisible(m_report || m_programReport);
     m_showComparison->setVisible(m_setup->usesServerChoice());
     m_serverRow->setVisible(m_setup->usesServerChoice());
@@ -274,7 +300,8 @@ void StressLabWindow::updateState()
 
 void StressLabWindow::start()
 {
-    if (!m_start->isEnabled())
+    const bool isConfirming = std::ranges::any_of(findChildren<QMessageBox*>(), &QWidget::isVisible);
+    if (!m_start->isEnabled() || isConfirming)
         return;
     if (m_setup->subject() == LabSubject::Program)
         return confirmProgram();
@@ -282,7 +309,7 @@ void StressLabWindow::start()
     const auto lacksPlan
         = [this] { return m_setup->subject() == LabSubject::LiveLock && !(m_like && m_like->isRunnable); };
     if (lacksPlan())
-        Q_EMIT likeWanted(m_like ? m_like->timings.name : m_setup->liveLock().toUtf8());
+        Q_EMIT likeWanted(m_like ? m_like->timings.name : m_setup->lockField()->name());
     if (!lacksPlan())
         startLoad();
 }
@@ -290,11 +317,13 @@ void StressLabWindow::start()
 void StressLabWindow::confirmProgram()
 {
     const ProgramConfig config = m_setup->program();
-    if (config.command == m_confirmedProgram.command && config.folder == m_confirmedProgram.folder)
+    const auto effectsOf
+        = [](const ProgramConfig& of) { return std::tie(of.command, of.folder, of.trigger, of.redisPort); };
+    if (effectsOf(config) == effectsOf(m_confirmedProgram))
         return startProgram(config);
 
-    auto* box = deletedOnClose(
-        new QMessageBox(QMessageBox::Warning, tr("Test a program"), programWarningText(), QMessageBox::Cancel, this));
+    auto* box = deletedOnClose(new QMessageBox(
+        QMessageBox::Warning, tr("Test a program"), programWarningText(config), QMessageBox::Cancel, this));
     const QPushButton* const run = box->addButton(tr("Run the program"), QMessageBox::AcceptRole);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(run, &QPushButton::clicked, this, [this, config] { startProgram(config); });
@@ -316,10 +345,11 @@ void StressLabWindow::startProgram(const ProgramConfig& config)
         m_programTest->setParent(this);
         m_programTest.release()->deleteLater(); // this is its own signal
         m_view->show(*m_programReport, true);
+        m_setup->programForm()->offerLines(*m_programReport);
         updateState();
         Q_EMIT runEnded();
     });
-    m_view->show(ProgramReport(), false);
+    m_view->beginProgram(config);
     beginRun();
 }
 
@@ -345,7 +375,7 @@ void StressLabWindow::startLoad()
     m_run = std::move(*run);
     connect(&m_run->mainRun(), &StressRun::progressed, this, &StressLabWindow::pull);
     connect(m_run.get(), &StressTrial::finished, this, &StressLabWindow::onFinished);
-    m_view->begin(m_config, like != nullptr);
+    m_view->begin(m_config, like);
     beginRun();
     m_run->start();
 }

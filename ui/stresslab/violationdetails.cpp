@@ -5,7 +5,6 @@
 #include "common/figure.h"
 #include "common/widgets/boxlayouts.h"
 #include "lab/report/stresswording.h"
-#include "stresslab/labtext.h"
 
 #include <QFontDatabase>
 #include <QGridLayout>
@@ -78,11 +77,11 @@ void ViolationDetails::showParty(size_t side, const ViolationParty& party)
             : token.size() > violationTokenCharacters ? QStringLiteral("…") + token.right(violationTokenCharacters)
                                                       : token);
     values[Token]->setToolTip(token);
-    values[Asked]->setText(hasTimes ? runTimeText(party.invoked) : dash);
-    values[Entered]->setText(hasTimes ? runTimeText(party.entered) : dash);
+    values[Asked]->setText(hasTimes ? m_scale.timeText(party.invoked) : dash);
+    values[Entered]->setText(hasTimes ? m_scale.timeText(party.entered) : dash);
     const bool hasLease = hasTimes && party.leaseEnd < std::numeric_limits<qint64>::max();
-    values[LeaseEnd]->setText(hasLease ? runTimeText(party.leaseEnd) : hasTimes ? tr("never") : dash);
-    values[Left]->setText(hasTimes && party.left >= 0 ? runTimeText(party.left) : dash);
+    values[LeaseEnd]->setText(hasLease ? m_scale.timeText(party.leaseEnd) : hasTimes ? tr("never") : dash);
+    values[Left]->setText(hasTimes && party.left >= 0 ? m_scale.timeText(party.left) : dash);
 }
 
 void ViolationDetails::show(const Violation* violation)
@@ -100,7 +99,8 @@ void ViolationDetails::show(const Violation* violation)
     if (violation->culprit >= 0)
         cause += QLatin1Char(' ') + tr("The lock was deleted by client %1.").arg(violation->culprit);
     if (violation->until > violation->from)
-        cause += QLatin1Char(' ') + tr("The violation lasted %1.").arg(lengthText(violation->until - violation->from));
+        cause += QLatin1Char(' ')
+            + tr("The violation lasted %1.").arg(lengthText((violation->until - violation->from) * m_scale.factor));
     m_cause->setText(cause);
     showParty(0, violation->first);
     showParty(1, violation->second);

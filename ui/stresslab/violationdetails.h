@@ -2,6 +2,7 @@
 #pragma once
 
 #include "lab/model/stressreport.h"
+#include "stresslab/labtext.h"
 
 #include <QWidget>
 
@@ -16,6 +17,8 @@ class ViolationDetails final : public QWidget {
     Q_OBJECT
 public:
     explicit ViolationDetails(QWidget* parent = nullptr);
+    /// Call it before a run begins.
+    void setScale(const RunScale& scale) { m_scale = scale; }
     /// Null: none is chosen.
     void show(const Violation* violation);
 
@@ -23,6 +26,7 @@ private:
     enum Row : quint8 { Who, Token, Asked, Entered, LeaseEnd, Left, rowCount };
     void showParty(size_t side, const ViolationParty& party);
 
+    RunScale m_scale;
     QLabel* m_title;
     QLabel* m_cause;
     QWidget* m_table;

@@ -7,7 +7,6 @@
 #include "common/style/theme.h"
 #include "common/widgets/plaintip.h"
 #include "lab/report/stresswording.h"
-#include "stresslab/labtext.h"
 
 namespace lockscope {
 
@@ -64,7 +63,7 @@ QString ViolationModel::text(const Violation& violation, ViolationColumn column)
 {
     switch (column) {
     case ViolationColumn::Time:
-        return runTimeText(violation.from);
+        return m_scale.timeText(violation.from);
     case ViolationColumn::Kind:
         return violationTitle(violation.kind);
     case ViolationColumn::Cause:
@@ -74,6 +73,9 @@ QString ViolationModel::text(const Violation& violation, ViolationColumn column)
     case ViolationColumn::Key:
         break;
     }
+    if (!m_scale.key.isEmpty())
+        return displayText(m_scale.key, shownKey);
+
     // Every key of a run begins alike: its end tells them apart.
     const qsizetype colon = violation.key.indexOf(':', qsizetype(qstrlen("lockscope-lab:")));
     return displayText(colon < 0 ? violation.key : violation.key.mid(colon + 1), shownKey);
@@ -94,7 +96,7 @@ QVariant ViolationModel::data(const QModelIndex& index, int role) const
             : QVariant();
     case Qt::ToolTipRole:
         return plainTip(violationSentence(violation->kind) + QLatin1Char('\n') + causeSentence(violation->cause)
-            + QLatin1Char('\n') + displayText(violation->key, 200));
+            + QLatin1Char('\n') + displayText(m_scale.key.isEmpty() ? violation->key : m_scale.key, 200));
     default:
         return {};
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "lab/model/stressreport.h"
+#include "stresslab/labtext.h"
 
 #include <QAbstractTableModel>
 
@@ -16,6 +17,8 @@ class ViolationModel final : public QAbstractTableModel {
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
+    /// Call it before a run begins.
+    void setScale(const RunScale& scale) { m_scale = scale; }
     /// The list of one run only grows; a shorter one begins anew.
     void setViolations(const std::vector<Violation>& violations, const std::vector<LaneScene>& scenes);
     void clear() { setViolations({}, {}); }
@@ -30,6 +33,7 @@ public:
 private:
     [[nodiscard]] QString text(const Violation& violation, ViolationColumn column) const;
 
+    RunScale m_scale;
     std::vector<Violation> m_violations;
     std::vector<LaneScene> m_scenes;
 };

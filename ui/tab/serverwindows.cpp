@@ -12,12 +12,36 @@
 #include "lab/like/stresslike.h"
 #include "locktable/locktablemodel.h"
 #include "server/serverpage.h"
+#include "stresslab/lockfield.h"
 #include "stresslab/stresslabwindow.h"
 #include "tab/pagelist.h"
 
 #include <QDateTime>
 
 namespace lockscope {
+
+namespace {
+
+/// The observed groups, whose locks may all be free now, and then the listed keys. `list` may be null.
+QByteArrayList testableLockNames(const QByteArray& part, const LockAccount& account, const LockTableModel* list)
+{
+    constexpr qsizetype mostNames = 50;
+    QByteArrayList names;
+    const auto offer = [&](const QByteArray& name) {
+        if (names.size() < mostNames && !name.isEmpty() && name.contains(part))
+            names += name;
+    };
+
+    for (auto group = account.totals().cbegin(); group != account.totals().cend(); ++group)
+        offer(group->hasOtherKeys ? group.key().second : group->firstKey);
+    for (int row = 0; list && row < list->rowCount() && names.size() < mostNames; ++row) {
+        if (const LockRecord* const hold = list->recordAt(row))
+            offer(hold->key);
+    }
+    return names;
+}
+
+} // namespace
 
 ServerWindows::ServerWindows(const WindowContext& context, Connector& connector)
     : QObject(context.window)
@@ -110,6 +134,10 @@ QWidget* ServerWindows::makeStressLab()
         lab->setConnection(connection);
     };
     connect(&m_context.session, &Session::deploymentChanged, lab, tell);
+    lab->setup()->lockField()->setSource([this](const QByteArray& part) {
+        return testableLockNames(
+            part, m_context.session.trace().problems().account(), m_context.window->findChild<LockTableModel*>());
+    });
     connect(lab, &StressLabWindow::likeWanted, this,
         [this](const QByteArray& name) { testLock({ .locks = {}, .pattern = name }); });
     connect(lab, &StressLabWindow::recordingWanted, this, &ServerWindows::recordingRequested);

@@ -15,5 +15,7 @@ struct ProgramConfig;
 
 /// The same for the test of a program.
 [[nodiscard]] QString programCommandLine(const ProgramConfig& config);
+/// Only the command that starts the program, with its secrets masked.
+[[nodiscard]] QString testedCommandLine(const ProgramConfig& config);
 
 } // namespace lockscope

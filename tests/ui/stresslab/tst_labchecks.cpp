@@ -12,14 +12,18 @@
 #include "stresslab/lanesview.h"
 #include "stresslab/runview.h"
 #include "stresslab/stresslabwindow.h"
+#include "stresslab/violationmodel.h"
 #include "support/buildpaths.h"
+#include "support/labexamples.h"
 #include "support/testfiles.h"
 #include "support/testprograms.h"
 #include "tab/serverwindows.h"
 #include "ui/livewindow.h"
 #include "ui/onscreen.h"
 
+#include <QAbstractItemView>
 #include <QClipboard>
+#include <QCompleter>
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QLineEdit>
@@ -29,7 +33,8 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
-#include <QTreeWidget>
+#include <QTcpServer>
+#include <QToolButton>
 #include <QUuid>
 
 #include <algorithm>
@@ -46,6 +51,9 @@ private Q_SLOTS:
     void defaultSettingsExposeAnUnsafeStrategy();
     void aLiveLockIsTested();
     void aProgramRunsAfterOneConfirmation();
+    void aServiceIsTestedWithAPickedLine();
+    void aWaitingProgramLeadsToTheRequest();
+    void aRequestIsConfirmedAndNeverSaved();
     void aBuildOffersTheShippedAdapters();
 
 private:
@@ -62,7 +70,13 @@ private:
             return box && box->visibleRegion().boundingRect().height() == box->height();
         });
     }
+    [[nodiscard]] static bool isOnScreen(const QWidget& root, const QString& text)
+    {
+        return std::ranges::any_of(root.findChildren<QLabel*>(),
+            [&text](const QLabel* label) { return label->text().contains(text) && !label->visibleRegion().isEmpty(); });
+    }
     static void keepPictures(QWidget& window, const QString& name);
+    static void verifyRealTerms(const StressLabWindow& lab);
 };
 
 void LabChecksTest::keepPictures(QWidget& window, const QString& name)
@@ -98,7 +112,8 @@ void LabChecksTest::aFailureIsListedFirstAndDrawnInLanes()
     view.show(report);
     QCOMPARE(view.verdict()->tone(), Tone::Danger);
     QCOMPARE(view.verdict()->text(), stressHeadline(report));
-    QCOMPARE(view.checks()->list()->topLevelItem(0)->text(1), failed.title);
+    const QString shown = visibleText(*view.checks());
+    QVERIFY(shown.contains(failed.title) && shown.indexOf(failed.title) < shown.indexOf(report.checks.first().title));
     QTRY_VERIFY(visibleText(*view.checks()).contains(failed.cause));
     for (const QString& text : { failed.fix, failed.steps.last().text, failed.steps.last().command })
         QVERIFY2(visibleText(*view.checks()).contains(text), qPrintable(text));
@@ -110,8 +125,6 @@ void LabChecksTest::aFailureIsListedFirstAndDrawnInLanes()
     QVERIFY(holds[0].client == 0 && holds[0].from == 0 && holds[0].until == 3);
     QVERIFY(holds[1].client == 1 && holds[1].from == 2 && holds[1].until == 4);
 
-    view.checks()->list()->setCurrentItem(view.checks()->list()->topLevelItem(1));
-    QVERIFY(!view.findChild<CheckLanes*>());
     view.begin({});
     QVERIFY(!view.checks()->isVisible());
 }
@@ -124,6 +137,7 @@ void LabChecksTest::theDefaultsAreThoseOfTheCli()
     live.action(ActionId::ShowStressLab)->trigger();
     auto* lab = live.part<StressLabWindow>();
     QVERIFY(!showsTimes(*lab) && !lab->startButton()->isEnabled() && lab->message()->text().isEmpty());
+    QTRY_VERIFY(!lab->startButton()->visibleRegion().isEmpty());
     keepPictures(shell, u"lab-question"_s);
     lab->setup()->setStrategy("set-nx");
     QVERIFY(!showsTimes(*lab));
@@ -158,9 +172,25 @@ void LabChecksTest::defaultSettingsExposeAnUnsafeStrategy()
     lab.start();
     QVERIFY(ended.wait(200'000) && lab.report());
     QCOMPARE(lab.view()->verdict()->tone(), Tone::Danger);
-    QCOMPARE(lab.view()->checks()->list()->topLevelItemCount(), lab.report()->checks.size());
+    lab.resize(1280, 800);
+    for (const LockCheck& check : lab.report()->checks)
+        QTRY_VERIFY2(isOnScreen(*lab.view()->checks(), check.title), check.name.constData());
     QTRY_VERIFY(lab.findChild<CheckLanes*>() && lab.findChild<CheckLanes*>()->isVisible());
     keepPictures(lab, u"lab-failed-check"_s);
+}
+
+void LabChecksTest::verifyRealTerms(const StressLabWindow& lab)
+{
+    const ViolationModel& model = *lab.view()->violations();
+    const qint64 factor = lab.report()->like->plan.divisor;
+    const auto realTime = [factor](qint64 ns) { return u"%1 s"_s.arg(double(ns * factor) / 1e9, 0, 'f', 2); };
+    QVERIFY(factor > 1 && model.at(0));
+
+    QCOMPARE(model.index(0, int(ViolationColumn::Key)).data().toString(), u"lock:job:*");
+    QCOMPARE(model.index(0, int(ViolationColumn::Time)).data().toString(), realTime(model.at(0)->from));
+    QVERIFY(lab.view()->lanes()->accessibleDescription().contains(realTime(model.at(0)->from)));
+    if (model.at(0)->first.entered > 0)
+        QVERIFY(visibleText(lab).contains(realTime(model.at(0)->first.leaseEnd)));
 }
 
 void LabChecksTest::aLiveLockIsTested()
@@ -189,17 +219,24 @@ void LabChecksTest::aLiveLockIsTested()
     keepPictures(shell, u"lab-like"_s);
 
     // A typed key gives the same test.
-    lab->findChild<QLineEdit*>(u"liveLock"_s)->setText(u"lock:job:1"_s);
+    auto* key = lab->findChild<QLineEdit*>(u"liveLock"_s);
+    key->clear();
+    key->setFocus();
+    QTest::keyClicks(key, u"job"_s);
+    QCOMPARE(key->completer()->currentCompletion(), u"lock:job:*");
+    key->completer()->popup()->hide();
+    key->setText(u"lock:job:1"_s);
     QVERIFY(lab->setup()->config().runsChecks);
 
     QSignalSpy ended(lab, &StressLabWindow::runEnded);
-    lab->start();
+    QTest::keyClick(key, Qt::Key_Return);
     QVERIFY(ended.wait(90'000) && lab->report());
     QVERIFY(lab->report()->like && lab->report()->like->compared);
     QCOMPARE(lab->report()->verdict(), StressVerdict::Violated);
     QCOMPARE(lab->view()->verdict()->text(), u"The TTL of lock:job:* is too short.");
     QTRY_VERIFY(visibleText(*lab).contains(testedTtls(*lab->report()).constLast().result));
     QVERIFY(lab->view()->lanes()->isVisible() && !lab->view()->figures()->isVisible());
+    verifyRealTerms(*lab);
     keepPictures(shell, u"lab-like-result"_s);
     lab->exportTo(live.cli.path(u"report.xml"_s));
     QVERIFY(fileContents(live.cli.path(u"report.xml"_s)).contains(R"(failures="1")"));
@@ -241,6 +278,101 @@ void LabChecksTest::aProgramRunsAfterOneConfirmation()
 
     lab.setConnection({ {}, {}, true });
     QVERIFY(!lab.startButton()->isEnabled() && lab.message()->text().contains(u"production"));
+}
+
+void LabChecksTest::aServiceIsTestedWithAPickedLine()
+{
+    SKIP_WITHOUT(testPython());
+    SKIP_WITHOUT(u"curl"_s);
+    LiveWindow live(cliPath());
+    live.action(ActionId::ShowStressLab)->trigger();
+    StressLabWindow& lab = *live.part<StressLabWindow>();
+    const ExampleShop shop;
+    auto* work = lab.findChild<QLineEdit*>(u"programWork"_s);
+    lab.findChild<QLineEdit*>(u"programCommand"_s)
+        ->setText(u"env PORT=%1 %2 \"%3\""_s.arg(shop.port, testPython(), labExample(u"shop.py"_s)));
+    lab.findChild<QLineEdit*>(u"programTrigger"_s)->setText(shop.trigger());
+    const QPushButton* const pick = buttonIn(lab, u"Pick a line"_s);
+    QVERIFY(!pick->isEnabled());
+
+    QSignalSpy ended(&lab, &StressLabWindow::runEnded);
+    QTest::keyClick(work, Qt::Key_Return);
+    buttonIn(*lab.findChild<QMessageBox*>(), u"Run the program"_s)->click();
+    QVERIFY(ended.wait(140'000));
+    keepPictures(*lab.window(), u"lab-service-advice"_s);
+    QCOMPARE(lab.view()->verdict()->tone(), Tone::Warning);
+    QVERIFY2(pick->isEnabled() && buttonIn(lab, u"Test with this line"_s), qPrintable(visibleText(lab)));
+    pick->menu()->actions().constFirst()->trigger();
+    QVERIFY(lab.setup()->program().work.contains(u"charged"));
+
+    work->clear();
+    buttonIn(lab, u"Test with this line"_s)->click();
+    QVERIFY(ended.wait(140'000));
+    keepPictures(*lab.window(), u"lab-service"_s);
+    QCOMPARE(lab.view()->verdict()->text(), u"lock:order:7 has one mistake");
+    QVERIFY(visibleText(*lab.findChild<CheckLanes*>()).contains(u"order 7 charged"));
+    for (const QString& text : { u"shop.py"_s, u"Fix:"_s, u"Passed"_s })
+        QVERIFY2(allText(lab).contains(text), qPrintable(text));
+
+    const auto folds = lab.view()->findChildren<QToolButton*>();
+    QVERIFY(!visibleText(lab).contains(u"listening"));
+    (*std::ranges::find(folds, u"The program's output"_s, &QToolButton::text))->click();
+    QVERIFY(visibleText(lab).contains(u"listening"));
+}
+
+void LabChecksTest::aWaitingProgramLeadsToTheRequest()
+{
+    Settings settings = Settings::inMemory();
+    StressLabWindow lab(settings);
+    lab.show();
+    lab.showPage(StressLabWindow::Page::Result);
+    lab.view()->beginProgram({ .command = { u"shop"_s, u"--password=hunter2"_s } });
+    lab.view()->show({ .output = { u"listening"_s }, .advice = ProgramAdvice::Trigger }, true);
+    QVERIFY(visibleText(lab).contains(u"listening") && !visibleText(lab).contains(u"hunter2"));
+
+    buttonIn(lab, u"Add a request"_s)->click();
+    QCOMPARE(lab.focusWidget()->objectName(), u"programTrigger");
+    QVERIFY(lab.focusWidget()->isVisible());
+}
+
+void LabChecksTest::aRequestIsConfirmedAndNeverSaved()
+{
+    Settings settings = Settings::inMemory();
+    auto lab = std::make_unique<StressLabWindow>(settings);
+    lab->show();
+    lab->findChild<QLineEdit*>(u"programCommand"_s)->setText(u"true"_s);
+    lab->findChild<QLineEdit*>(u"programWork"_s)->setText(u"("_s);
+    QVERIFY(!lab->startButton()->isEnabled() && lab->message()->text().contains(u"regular expression"));
+    lab->findChild<QLineEdit*>(u"programWork"_s)->setText(u"charged"_s);
+
+    // Each new request is confirmed, and only once.
+    QSignalSpy ended(lab.get(), &StressLabWindow::runEnded);
+    auto* trigger = lab->findChild<QLineEdit*>(u"programTrigger"_s);
+    for (const QString& request : { u"true"_s, u"true -H 'Authorization: Bearer hunter2'"_s }) {
+        lab->showPage(StressLabWindow::Page::Question);
+        trigger->setText(request);
+        QTest::keyClick(trigger, Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(lab->findChildren<QMessageBox*>().size(), 1);
+        buttonIn(*lab->findChild<QMessageBox*>(), u"Run the program"_s)->click();
+        QVERIFY(ended.wait(60'000));
+        QTRY_VERIFY(!lab->findChild<QMessageBox*>());
+    }
+
+    QTcpServer taken;
+    QVERIFY(taken.listen(QHostAddress::LocalHost));
+    const QString port = QString::number(taken.serverPort());
+    field(*lab, u"Redis port"_s)->setValue(taken.serverPort());
+    lab->start();
+    buttonIn(*lab->findChild<QMessageBox*>(), u"Run the program"_s)->click();
+    QVERIFY(!lab->isRunning() && lab->message()->text().contains(port));
+
+    const QString command = lab->setup()->commandLine();
+    for (const QString& option : { u"--trigger "_s, u"--work charged"_s, u"--redis-port %1"_s.arg(port) })
+        QVERIFY2(command.contains(option) && !command.contains(u"hunter2"), qPrintable(command));
+
+    lab.reset();
+    const QByteArray saved = settings.bytes(Setting::StressLab);
+    QVERIFY(!saved.isEmpty() && !saved.contains("hunter2") && !saved.contains("Authorization"));
 }
 
 void LabChecksTest::aBuildOffersTheShippedAdapters()

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "stresslab/resultparts.h"
+
+namespace lockscope {
+
+/// The verdict of a test as the title of its page, followed by what was tested and the details. GUI thread.
+class ResultHeading final : public QWidget {
+    Q_OBJECT
+public:
+    explicit ResultHeading(QWidget* parent = nullptr);
+
+    /// The first sentence of `text` becomes the title.
+    void showMessage(Tone tone, const QString& text, const QString& detail = {});
+    /// A command or a strategy; may be empty. Presentation mode hides it.
+    void setSubject(const QString& subject);
+
+    [[nodiscard]] QString text() const { return m_text; }
+    [[nodiscard]] QString detail() const { return m_detail->text(); }
+    [[nodiscard]] Tone tone() const { return m_title->tone(); }
+
+private:
+    QString m_text;
+    ToneLabel* m_title;
+    QLabel* m_subject;
+    QLabel* m_rest; // of m_text
+    QLabel* m_detail;
+};
+
+} // namespace lockscope
