@@ -90,6 +90,12 @@ bool isFoundAfterGap(const RecordedEvent& event, bool isGapOpen)
     return !isAnnounced && (isGapOpen || event.inGap);
 }
 
+quint32 acquiredTtlMs(const RecordedEvent& event)
+{
+    const bool isKnown = !event.unread && event.ttlMs > 0 && event.ttlMs <= std::numeric_limits<quint32>::max();
+    return isKnown ? quint32(event.ttlMs) : 0;
+}
+
 /// In a key that also stores other data, each holder has a lock of its own, so several of them are no overlap.
 bool storesSeparateLocks(const RecordedName& name)
 {
@@ -225,8 +231,11 @@ void HistoryMaker::noteOwners()
     const LargeVector<HeldInterval>& intervals = m_history->intervals;
     const auto note = [this](TokenPrint token) {
         const RecordedHolder* told = m_reader->holderOf(token);
-        if (told && !told->owner.isEmpty() && told->owner.size() >= m_history->owners.value(token).size())
-            m_history->owners.insert(token, told->owner);
+        if (told && !told->owner.isEmpty()) {
+            QList<OwnerHint>& known = m_history->owners[token];
+            if (told->owner.size() >= known.size())
+                known = told->owner;
+        }
         if (told && !told->tokenPrefix.isEmpty())
             m_history->tokenPrefixes.insert(token, told->tokenPrefix);
     };
@@ -257,6 +266,7 @@ quint32 HistoryMaker::open(quint32 lock, TokenPrint token, bool isFromKnown)
     m_firstFree = m_open[open].next;
     Present& present = m_present[lock];
     present.staleSinceMs = 0;
+    present.wasShared = present.firstOpen != none;
     m_open[open] = { {}, quint32(m_history->intervals.size()), std::exchange(present.firstOpen, open) };
     m_history->intervals.emplace_back(); // written when it ends
     HeldInterval& held = m_open[open].held;
@@ -305,14 +315,31 @@ void HistoryMaker::noteAcquisition(quint32 lock, const RecordedEvent& event)
     const bool isLate = isFoundAfterGap(event, m_outage.has_value());
     HeldInterval& held = m_open[open(lock, token, event.kind == LockEventKind::Acquired && !isLate)].held;
     held.isUnread = event.unread;
+    held.ttlMs = held.isFromKnown ? acquiredTtlMs(event) : 0;
     held.isUncertain = event.unread || isLate;
     held.fromMs -= event.leadMs;
+}
+
+/// The length in an event is that of the key, which the holders of a shared lock do not have.
+void HistoryMaker::noteLength(quint32 lock, const RecordedEvent& event)
+{
+    const quint32 only = m_present[lock].firstOpen;
+    if (event.heldMs < 0 || only == none || m_open[only].next != none)
+        return;
+
+    HeldInterval& held = m_open[only].held;
+    const bool isOwn = held.holder == (event.previous ? *event.previous : event.token.value_or(0));
+    if (isOwn && held.mode == LockMode::Exclusive && held.isFromKnown && !m_present[lock].wasShared) {
+        held.measuredMs = event.heldMs;
+        held.isLengthEstimated = event.isAmbiguous;
+    }
 }
 
 void HistoryMaker::onEvent(const RecordedEvent& event)
 {
     const quint32 lock = lockIn(event.slot);
     const HoldEnd end = holdEndOf(event.kind, event.forced).value_or(HoldEnd::Unknown);
+    noteLength(lock, event);
     switch (event.kind) {
     case LockEventKind::Found:
     case LockEventKind::Acquired:
@@ -347,6 +374,7 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
             const bool isLate = isFoundAfterGap(event, m_outage.has_value());
             const quint32 next = open(lock, token, !isLate);
             m_open[next].held.isUncertain = isLate;
+            m_open[next].held.ttlMs = isLate ? 0 : acquiredTtlMs(event);
         }
         break;
     }
@@ -573,10 +601,7 @@ void HistoryMaker::append(const HistoryMaker& later)
         onClockSet(beginning.clockSetBy);
     if (beginning.isAfterGap)
         doubtOpen();
-    std::vector<quint32> lockOf;
-    lockOf.reserve(more.locks.size());
-    for (const RecordedName& name : more.locks)
-        lockOf.push_back(lockNamed(name));
+    const std::vector<quint32> lockOf = joinLocks(more.locks);
     joinTakeovers(later);
     for (const ServerPeriod& period : more.periods)
         addServerPeriod(history, period);
@@ -586,6 +611,7 @@ void HistoryMaker::append(const HistoryMaker& later)
     join(history.overlaps, more.overlaps, beginning.overlaps, &Present::overlap, beginning.atMs, lockOf,
         [](const HoldOverlap&, const HoldOverlap&) { return true; });
     history.gaps.insert(history.gaps.end(), more.gaps.begin(), more.gaps.end());
+    history.owners.reserve(history.owners.size() + more.owners.size());
     for (auto owner = more.owners.begin(); owner != more.owners.end(); ++owner)
         history.owners.insert(owner.key(), owner.value());
     history.tokenPrefixes.insert(more.tokenPrefixes);
@@ -600,6 +626,24 @@ void HistoryMaker::append(const HistoryMaker& later)
     if (history.firstMs == 0)
         history.firstMs = more.firstMs;
     history.lastMs = more.lastMs;
+}
+
+/// Returns their new numbers. Nothing is read afterwards, so new names need not be indexed.
+std::vector<quint32> HistoryMaker::joinLocks(const std::vector<RecordedName>& more)
+{
+    std::vector<RecordedName>& locks = m_history->locks;
+    locks.reserve(locks.size() + more.size());
+    std::vector<quint32> lockOf;
+    lockOf.reserve(more.size());
+    for (const RecordedName& name : more) {
+        lockOf.push_back(m_locks.value({ name.database, name.key }, quint32(locks.size())));
+        if (lockOf.back() == locks.size())
+            locks.push_back(name);
+        else if (!name.family.isEmpty())
+            locks[lockOf.back()] = name;
+    }
+    m_present.resize(locks.size());
+    return lockOf;
 }
 
 void HistoryMaker::joinTakeovers(const HistoryMaker& later)
@@ -639,6 +683,7 @@ void HistoryMaker::joinHolds(const HistoryMaker& later, const std::vector<quint3
         held.fromMs = known.isFromKnown ? known.fromMs : std::min(known.fromMs, held.fromMs);
         held.renewals = known.isFromKnown ? renewals : std::max(renewals, held.renewals);
         held.isFromKnown = known.isFromKnown || held.isFromKnown;
+        held.ttlMs = known.ttlMs;
         held.waitersMax = std::max(held.waitersMax, known.waitersMax);
         held.isUncertain = held.isUncertain || known.isUncertain;
         held.isOnlyEndingUncertain = held.isOnlyEndingUncertain && !known.isUncertain;

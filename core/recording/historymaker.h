@@ -48,6 +48,7 @@ private:
         quint32 overlap = none; // of LockHistory::overlaps
         quint32 segment = 0; // that told of it last
         qint64 staleSinceMs = 0; // since when it is unknown whether the lock is held; 0 if it is confirmed
+        bool wasShared = false; // the latest holder joined another
     };
 
     /// A hold that goes on. Apart from the intervals, which are many: these few are looked at all the time.
@@ -70,6 +71,7 @@ private:
     };
 
     void noteBeginning();
+    [[nodiscard]] std::vector<quint32> joinLocks(const std::vector<RecordedName>& more);
     void joinTakeovers(const HistoryMaker& later);
     void joinHolds(const HistoryMaker& later, const std::vector<quint32>& lockOf);
     template <typename Stretch, typename IsSame>
@@ -85,6 +87,7 @@ private:
     void closeAll(quint32 lock, HoldEnd end, bool certain, LossCause loss = LossCause::None);
     void noteOutage(const WatchStatus& status);
     void noteAcquisition(quint32 lock, const RecordedEvent& event);
+    void noteLength(quint32 lock, const RecordedEvent& event);
     void noteHolders(quint32 lock, const RecordedLock& now);
     void endOverlap(quint32 lock);
     void noteWaiters(quint32 lock, qint32 waiters);

@@ -29,7 +29,7 @@ void add(HoldStatistics& sum, const HoldStatistics& more)
 
 void add(HoldStatistics& sum, const HeldInterval& held)
 {
-    const qint64 heldMs = held.untilMs - held.fromMs;
+    const qint64 heldMs = held.lengthMs();
     ++sum.holds;
     sum.totalMs += heldMs;
     sum.longestMs = std::max(sum.longestMs, heldMs);

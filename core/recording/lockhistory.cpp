@@ -4,6 +4,7 @@
 #include "audit/auditplace.h"
 #include "audit/forcedrelease.h"
 #include "base/async/workahead.h"
+#include "base/async/workerpool.h"
 #include "families/model/ownerhints.h"
 #include "recording/historymaker.h"
 
@@ -214,6 +215,29 @@ LockHistory historyOf(Recording& recording, const HistoryQuery& asked, qint64 by
     return wantedOf(std::move(history), query);
 }
 
+LockHistory continuedHistory(Recording* recording, const HistoryQuery& query, const HistorySequel& sequel)
+{
+    LockHistory history;
+    HistoryMaker maker(query);
+    maker.fill(history);
+
+    Recording::Place place;
+    if (recording)
+        recording->visit({ query.sinceMs, query.untilMs }, place, maker);
+    const bool isCovered = place.knownUntilMs >= query.untilMs;
+    maker.finish(isCovered ? place.knownUntilMs : sequel(maker, place.knownUntilMs), true);
+    return wantedOf(std::move(history), query);
+}
+
+SharedHistory shareHistory(LockHistory history)
+{
+    constexpr size_t fewestHoldsFreedInWorker = 50'000;
+    if (history.intervals.capacity() < fewestHoldsFreedInWorker)
+        return std::make_shared<const LockHistory>(std::move(history));
+    return { new LockHistory(std::move(history)),
+        [](const LockHistory* unused) { runInPool([unused] { delete unused; }); } };
+}
+
 struct HistoryFollower::Progress {
     explicit Progress(Recording opened)
         : recording(std::move(opened))
@@ -270,6 +294,7 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
         if (byKey.isEmpty() || isSettled)
             continue;
         const RecordedName& name = history.locks[held.lock];
+        const AuditEntry* nearest = nullptr; // a restored token can be force-released again
         for (auto found = byKey.constFind(name.key); found != byKey.constEnd() && found.key() == name.key; ++found) {
             const AuditEntry& entry = entries[*found];
             const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(held.holder).mid(1));
@@ -277,12 +302,20 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
             if ((held.ended != HoldEnd::Forced && !wasSentTo(entry, servers))
                 || !isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored))
                 continue;
-            held.loss = LossCause::None;
-            held.ended = HoldEnd::Forced;
-            held.act = quint32(history.acts.size());
-            history.acts.append(entry);
-            break;
+            // A hold cannot end before its release was logged, unless the clocks differ.
+            const auto distance = [&held](const AuditEntry& one) {
+                return std::pair(one.atMs > held.untilMs + 1, std::abs(one.atMs - held.untilMs));
+            };
+            if (!nearest || distance(entry) < distance(*nearest))
+                nearest = &entry;
         }
+        if (!nearest)
+            continue;
+
+        held.loss = LossCause::None;
+        held.ended = HoldEnd::Forced;
+        held.act = quint32(history.acts.size());
+        history.acts.append(*nearest);
     }
 }
 

@@ -36,7 +36,12 @@ struct HeldInterval {
     bool isUncertain : 1 = false; ///< it lay across a time of which nothing is known, or its end was concluded
     bool isOnlyEndingUncertain : 1 = false; ///< the hold was observed throughout, but how it ended was inferred
     bool wasShortened : 1 = false; ///< for an expiry, as HoldSummary::wasShortened
+    bool isLengthEstimated : 1 = false; ///< as HoldSummary::isAmbiguous
+    quint32 ttlMs = 0; ///< as read just after the acquisition; 0: none, or not read then
+    qint32 measuredMs = -1; ///< the length without the network delay; -1 if it was not recorded
 
+    /// `fromMs` and `untilMs` are the times of two reads, so their difference is only the fallback.
+    [[nodiscard]] qint64 lengthMs() const { return measuredMs >= 0 ? measuredMs : untilMs - fromMs; }
     /// Whether the lock may have been free for a part of this time.
     [[nodiscard]] bool isPartlyUnobserved() const { return isUncertain && !isOnlyEndingUncertain; }
 
@@ -150,7 +155,15 @@ struct HistoryQuery : LockSelection {
 /// many bytes on, two threads share it; the result is the same.
 [[nodiscard]] LockHistory historyOf(Recording& recording, const HistoryQuery& query, qint64 bytesForTwo = 1 << 20);
 
+/// Passes the changes after `knownUntilMs` to the visitor as one segment, and returns the time at which they end.
+using HistorySequel = std::function<qint64(Recording::Visitor& visitor, qint64 knownUntilMs)>;
+/// The history of a recording that has ended, followed by its sequel. `recording` may be null. Blocks.
+[[nodiscard]] LockHistory continuedHistory(
+    Recording* recording, const HistoryQuery& query, const HistorySequel& sequel);
+
 using SharedHistory = std::shared_ptr<const LockHistory>;
+/// Frees a large history in a worker, because that would block the thread that drops the last reference. Any thread.
+[[nodiscard]] SharedHistory shareHistory(LockHistory history);
 
 /// All that a recording tells, again and again while it grows: reads each time only what is new. One thread at a time.
 class HistoryFollower {

@@ -52,6 +52,7 @@ public:
     [[nodiscard]] bool isGood() const { return m_isGood; } ///< false: something was asked for that is not there
     [[nodiscard]] bool isAtEnd() const { return m_at == m_end; }
     [[nodiscard]] qsizetype left() const { return m_end - m_at; }
+    [[nodiscard]] QByteArrayView rest() const { return { m_at, left() }; }
 
     quint8 byte()
     {

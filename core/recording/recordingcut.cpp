@@ -146,6 +146,7 @@ public:
         Copied& copied = named(event.slot);
         copied.isHeld = !endsLock(event.kind);
         LockEvent replayed = eventOf(*wanted, m_reader->nowMs());
+        replayed.hold = { .heldMs = wanted->heldMs, .isStartKnown = true, .isAmbiguous = wanted->isAmbiguous };
         replayed.id = { event.slot, 1 };
         m_entries.event(replayed);
         if (endsLock(event.kind))

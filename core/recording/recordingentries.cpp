@@ -492,6 +492,15 @@ void EntryWriter::gone(quint32 slot)
     m_out.number(slot);
 }
 
+/// The length of a hold precedes its ending as the fence of the holder 0, which is nobody. Versions before 0.8 ignore
+/// that entry, whereas they would take a new tag for damage.
+void EntryWriter::writeLength(const LockEvent& event)
+{
+    const HoldSummary& hold = event.hold;
+    if (hold.isStartKnown && !event.inGap && hold.heldMs >= 0 && hold.heldMs <= std::numeric_limits<qint32>::max())
+        writeHolder(0, { {}, 2 * hold.heldMs + (hold.isAmbiguous ? 1 : 0) });
+}
+
 void EntryWriter::event(const LockEvent& event)
 {
     const bool hasToken = hasPublicToken(event);
@@ -501,6 +510,7 @@ void EntryWriter::event(const LockEvent& event)
         tell(event.family, event.token);
     if (hasPreviousToken)
         tell(event.family, event.previousToken);
+    writeLength(event);
     begin(EventTag);
     m_out.number(event.id.slot);
     m_out.byte(quint8(quint8(event.kind) | quint8(event.source) << 4));
@@ -679,15 +689,39 @@ bool EntryReader::readName(ByteUnpacker& in)
 void EntryReader::readHolder(ByteUnpacker& in)
 {
     const TokenPrint token = in.four();
-    RecordedHolder holder;
-    if (const quint64 fence = in.number(); fence > 0)
-        holder.fence = qint64(fence - 1);
-    for (qsizetype hints = in.count(2); hints > 0; --hints) {
-        const QByteArray name = in.bytes();
-        holder.owner.append({ name, QString::fromUtf8(in.bytes()) });
+    const quint64 fence = in.number();
+    if (token == 0 && in.rest().startsWith('\0')) { // see writeLength()
+        in.byte();
+        m_length = fence;
+        return;
     }
-    holder.tokenPrefix = m_holders.value(token).tokenPrefix;
-    m_holders.insert(token, holder);
+
+    RecordedHolder& holder = m_holders[token];
+    holder.fence = fence > 0 ? std::optional(qint64(fence - 1)) : std::nullopt;
+    holder.owner = readOwner(in);
+}
+
+/// A process has a new token for each hold, so its tokens share one list of hints.
+QList<OwnerHint> EntryReader::readOwner(ByteUnpacker& in)
+{
+    constexpr qsizetype mostSharedOwners = 4096;
+    const QByteArrayView rest = in.rest();
+    for (qsizetype texts = 2 * in.count(2); texts > 0; --texts)
+        in.view();
+    const QByteArrayView encoded = rest.chopped(in.left());
+    const auto known = m_owners.constFind(QByteArray::fromRawData(encoded.data(), encoded.size()));
+    if (known != m_owners.constEnd())
+        return *known;
+
+    QList<OwnerHint> owner;
+    ByteUnpacker hints(encoded);
+    for (qsizetype count = hints.count(2); count > 0; --count) {
+        const QByteArray name = hints.bytes();
+        owner.append({ name, QString::fromUtf8(hints.bytes()) });
+    }
+    if (m_owners.size() < mostSharedOwners)
+        m_owners.insert(encoded.toByteArray(), owner);
+    return owner;
 }
 
 /// Inlined, because returning the optional through memory took a seventh of the time of a search.
@@ -832,6 +866,10 @@ bool EntryReader::readEvent(ByteUnpacker& in)
     event.kind = LockEventKind(kind & 15);
     event.source = LockEventSource(kind >> 4);
     event.certain = (flags & CertainFlag) != 0;
+    if (const quint64 length = std::exchange(m_length, 0); length > 0) {
+        event.heldMs = qint32(std::min<quint64>((length - 1) / 2, std::numeric_limits<qint32>::max()));
+        event.isAmbiguous = (length - 1) % 2 == 1;
+    }
     if (flags & TokenFlag)
         event.token = in.four();
     if (flags & PreviousFlag)

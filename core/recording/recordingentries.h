@@ -80,6 +80,7 @@ private:
     [[nodiscard]] quint64 textNumber(const QByteArray& text);
     void tell(FamilyId family, const QByteArray& token);
     void tellTracedClient(const LockRecord& record);
+    void writeLength(const LockEvent& event);
     void writeHolder(TokenPrint print, const RecordedHolder& holder);
     void optionalTime(bool isKnown, SteadyTime time, SteadyTime now);
     void extras(const LockRecord& record, quint64 fields, SteadyTime now);
@@ -154,6 +155,7 @@ private:
     [[nodiscard]] Tenant* tenantOf(quint64 slot); ///< null: none
     [[nodiscard]] bool readName(ByteUnpacker& in);
     void readHolder(ByteUnpacker& in);
+    [[nodiscard]] QList<OwnerHint> readOwner(ByteUnpacker& in);
     [[nodiscard]] bool readDescription(quint8 tag, ByteUnpacker& in);
     [[nodiscard]] bool readLock(ByteUnpacker& in);
     void readFields(ByteUnpacker& in, RecordedLock& lock, quint64 fields);
@@ -166,8 +168,10 @@ private:
     EntryReceiver& m_receiver;
     qint64 m_nowMs = 0;
     bool m_isPast = false;
+    quint64 m_length = 0; // for the next event, as encoded; 0: none
     std::vector<QByteArray> m_texts;
     QHash<TokenPrint, RecordedHolder> m_holders;
+    QHash<QByteArray, QList<OwnerHint>> m_owners; // by their encoding
     SlotTable<Tenant> m_tenants; // small, so that what is skipped costs no look at the rest
     SlotTable<Slot> m_slots; // of those that are wanted
     RecordedLock m_unwanted; // takes what nobody wants to know

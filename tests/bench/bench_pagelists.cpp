@@ -224,6 +224,7 @@ void tryHistory(ListTrial& trial)
     StoryPage page(session, model, settings, trial.folder.filePath(u"audit.sqlite"_s), nullptr);
     page.resize(1280, 720);
     page.setRecording(file, true);
+    page.showLocks({ {}, { "lock:orders:*" }, {}, {} }, {}, 0);
     trial.step(
         u"story"_s, [&] { page.show(); },
         [&] { return page.findChild<QTreeWidget*>(u"storyEvents"_s)->topLevelItemCount() > 0; });

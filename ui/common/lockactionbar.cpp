@@ -95,6 +95,13 @@ bool LockActionBar::event(QEvent* event)
 
 void LockActionBar::setOffersRelease(bool offersRelease) { m_release->setVisible(offersRelease); }
 
+void LockActionBar::reserveRoomForRelease()
+{
+    QSizePolicy policy = m_release->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_release->setSizePolicy(policy);
+}
+
 void LockActionBar::setOffersHistory(bool offersHistory) { m_history->setVisible(offersHistory); }
 
 void LockActionBar::takeKeysOf(QWidget* widget) { widget->installEventFilter(this); }

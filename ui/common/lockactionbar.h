@@ -34,6 +34,8 @@ public:
     /// While `widget` or one of its children has the focus, Del releases and F6 shows the history of the subject.
     void takeKeysOf(QWidget* widget);
     void request(LockRequest::Action action);
+    /// The other buttons keep their places while no release is offered.
+    void reserveRoomForRelease();
 
 protected:
     bool event(QEvent* event) override;

@@ -18,6 +18,7 @@ namespace {
 
 constexpr double axisPanStep = 0.2;
 constexpr double axisWheelNotch = 120;
+constexpr int axisClickReach = 4; // pixels
 
 } // namespace
 
@@ -104,6 +105,10 @@ bool TimeAxis::eventFilter(QObject* watched, QEvent* event)
 
 bool TimeAxis::handleKey(const QKeyEvent& event)
 {
+    if (m_options.selectsAboveLanes && event.modifiers().testFlag(Qt::ShiftModifier)
+        && (event.key() == Qt::Key_Left || event.key() == Qt::Key_Right))
+        return false; // the view moves its selection
+
     const int direction = event.key() == Qt::Key_Left || event.key() == Qt::Key_PageUp ? -1 : 1;
     switch (event.key()) {
     case Qt::Key_Left:
@@ -152,16 +157,27 @@ void TimeAxis::handlePress(const QMouseEvent& event)
     if (event.button() != Qt::LeftButton && event.button() != Qt::MiddleButton)
         return;
     const bool isInRuler = m_pointer.y() < m_options.margins.ruler;
-    if (event.button() == Qt::MiddleButton || event.modifiers().testFlag(Qt::ShiftModifier)
-        || (isInRuler && m_pointer.x() >= m_options.margins.gutter))
+    const bool isAboveLanes = isInRuler && m_pointer.x() >= m_options.margins.gutter;
+    if (event.button() == Qt::MiddleButton || event.modifiers().testFlag(Qt::ShiftModifier))
         m_drag = Drag::Pan;
+    else if (isAboveLanes)
+        m_drag = m_options.selectsAboveLanes ? Drag::Select : Drag::Pan;
     else if (!isInRuler)
         m_drag = Drag::Click;
+
+    if (m_drag == Drag::Select) {
+        m_anchor = frame().timeAt(m_pointer.x());
+        Q_EMIT selected(frame().timeAt(m_pointer.x() - axisClickReach), frame().timeAt(m_pointer.x() + axisClickReach));
+    }
 }
 
 void TimeAxis::handleMove(const QMouseEvent& event)
 {
     const int moved = m_pointer.x() - event.pos().x();
+    if (m_drag == Drag::Select && std::abs(moved) > axisClickReach) {
+        const qint64 time = std::clamp(frame().timeAt(event.pos().x()), from(), until());
+        Q_EMIT selected(std::min(time, m_anchor), std::max(time, m_anchor));
+    }
     if (m_drag == Drag::Click && std::abs(moved) >= QApplication::startDragDistance())
         m_drag = Drag::Pan;
     if (m_drag == Drag::Pan && moved != 0) {

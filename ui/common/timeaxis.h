@@ -21,6 +21,7 @@ namespace lockscope {
 ///
 /// - The wheel, `+` and `-` zoom. Over the lane names, the wheel scrolls the lanes unless Ctrl is held.
 /// - Dragging, Shift+wheel, Left, Right, Page Up and Page Down pan.
+/// - If the view has a chart in place of the ruler, dragging there selects a period.
 /// - Home shows everything, and End returns to the present.
 ///
 /// Gestures only emit signals; the view applies its own limits and calls setRange(). Times are in the view's unit.
@@ -33,6 +34,7 @@ public:
         qint64 shortest = 1; ///< of the visible range
         qint64 longest = 1;
         std::function<QString(const QPoint&)> textAt {}; ///< the tooltip for a point of the viewport, as plain text
+        bool selectsAboveLanes = false;
     };
     static constexpr double zoomStep = 1.5;
 
@@ -45,6 +47,7 @@ public:
     /// Keeps `from`, and limits the length.
     void setRange(qint64 from, qint64 until);
 
+    void setMargins(const LaneFrame::Margins& margins) { m_options.margins = margins; }
     /// Sets the range of the view's vertical scroll bar.
     void setLaneCount(size_t count);
 
@@ -57,6 +60,7 @@ Q_SIGNALS:
     void zoomed(qint64 from, qint64 until);
     void panned(qint64 from, qint64 until);
     void clicked(const QPoint& at); ///< below the ruler, without dragging
+    void selected(qint64 from, qint64 until); ///< repeatedly while dragging; a click selects a few pixels
     void allWanted();
     void presentWanted();
 
@@ -64,7 +68,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class Drag : quint8 { None, Click, Pan };
+    enum class Drag : quint8 { None, Click, Pan, Select };
     [[nodiscard]] double fractionAt(double x) const;
     [[nodiscard]] bool handleKey(const QKeyEvent& event);
     [[nodiscard]] bool handleWheel(const QWheelEvent& event);
@@ -73,11 +77,12 @@ private:
     void handleRelease();
 
     QAbstractScrollArea& m_view;
-    const Options m_options;
+    Options m_options;
     qint64 m_from = 0;
     qint64 m_length;
     size_t m_laneCount = 0;
     Drag m_drag = Drag::None;
+    qint64 m_anchor = 0; ///< the time at which a selection began
     QPoint m_pointer; ///< where the press or the last pan was
 };
 

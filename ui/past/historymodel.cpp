@@ -8,6 +8,7 @@
 #include "common/widgets/plaintip.h"
 #include "locks/lockage.h"
 #include "past/pasttext.h"
+#include "reports/diagnosis/holdchart.h"
 
 #include <algorithm>
 #include <numeric>
@@ -48,8 +49,9 @@ HistoryModel::HistoryModel(QObject* parent)
 {
 }
 
-void HistoryModel::setHistory(const SharedHistory& history)
+void HistoryModel::setHistory(const SharedHistory& history, const SelectedPeriod& period)
 {
+    m_period = period;
     m_history = history;
     begin();
 }
@@ -71,12 +73,19 @@ void HistoryModel::sort(int column, Qt::SortOrder order)
     begin();
 }
 
-void HistoryModel::begin() { m_arranging.start({ m_history, m_form, m_column, m_order, {}, {} }); }
+void HistoryModel::begin() { m_arranging.start({ m_history, m_form, m_column, m_order, {}, {}, m_period }); }
 
 void HistoryModel::arrange(Rows& rows)
 {
     if (!rows.history)
         return;
+    if (rows.period.isSet()) {
+        const ChartPeriod period { rows.period.fromMs, rows.period.untilMs };
+        LockHistory part = *rows.history;
+        std::erase_if(part.intervals, [&period](const HeldInterval& held) { return !period.contains(held); });
+        rows.history = shareHistory(std::move(part));
+    }
+
     if (rows.form == Form::Holds)
         return sortHolds(rows);
     rows.sums = statisticsOf(*rows.history,
@@ -96,10 +105,11 @@ void HistoryModel::sortHolds(Rows& rows)
     };
     switch (HoldColumn(rows.column)) {
     case HeldFor:
-        return by([](const HeldInterval& held) { return held.untilMs - held.fromMs; });
+        return by([](const HeldInterval& held) { return held.lengthMs(); });
     case Key:
         return by([&](const HeldInterval& held) { return QByteArrayView(history.locks[held.lock].key); });
     case Holder:
+    case Token:
         return by([](const HeldInterval& held) { return held.holder; });
     case Ended:
         return by([](const HeldInterval& held) { return held.ended; });
@@ -189,13 +199,15 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
     case From:
         return held.isFromKnown ? wallTimeText(held.fromMs) : tr("before %1").arg(wallTimeText(held.fromMs));
     case HeldFor:
-        return boundedHeldText(held.untilMs - held.fromMs, !held.isFromKnown);
+        return boundedHeldText(held.lengthMs(), !held.isFromKnown, held.isLengthEstimated);
     case Key:
         return displayText(history.locks[held.lock].key, longestHistoryKey);
     case Holder: {
         const QString holder = presentable(holderText(history.holderOf(held)));
         return held.isUnread ? tr("unknown") : holder.isEmpty() ? unknownFigure() : holder;
     }
+    case Token:
+        return held.holder == 0 ? tr("unknown") : presentable(QString::fromLatin1(shownPrint(held.holder)));
     case Ended:
         return shownEndText(history, held);
     case Renewals:
@@ -245,8 +257,8 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
     if (role != Qt::DisplayRole)
         return {};
     if (m_rows.form == Form::Holds)
-        return QStringList { tr("Held since"), tr("Held for"), tr("Key"), tr("Holder"), tr("Ended"), tr("Renewals"),
-            tr("Waiters") }
+        return QStringList { tr("Held since"), tr("Held for"), tr("Key"), tr("Holder"), tr("Token fingerprint"),
+            tr("Ended"), tr("Renewals"), tr("Waiters") }
             .at(section);
     return QStringList { tr("Name"), tr("Holds"), tr("Total"), tr("Longest"), tr("Waiters"), tr("Expired"),
         tr("Forced"), tr("Lost") }

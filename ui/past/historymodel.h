@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "common/selectedperiod.h"
 #include "past/historyreader.h"
 #include "recording/holdstatistics.h"
 
@@ -13,12 +14,13 @@ class HistoryModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum class Form : quint8 { Holds, ByLock, ByPrefix, ByHolder };
-    enum HoldColumn : quint8 { From, HeldFor, Key, Holder, Ended, Renewals, Waiters, holdColumnCount };
+    enum HoldColumn : quint8 { From, HeldFor, Key, Holder, Token, Ended, Renewals, Waiters, holdColumnCount };
     enum SumColumn : quint8 { Name, Holds, InAll, Longest, MostWaiters, Expired, Forced, Lost, sumColumnCount };
 
     explicit HistoryModel(QObject* parent = nullptr);
 
-    void setHistory(const SharedHistory& history); ///< may be null
+    /// `history` may be null. If `period` is set, only its holds are listed or summed up.
+    void setHistory(const SharedHistory& history, const SelectedPeriod& period = {});
     void setForm(Form form);
     [[nodiscard]] Form form() const { return m_form; } ///< as asked for; the rows may lag behind
     [[nodiscard]] const HeldInterval* holdAt(int row) const; ///< null beyond the end, and where sums are shown
@@ -42,6 +44,7 @@ private:
         Qt::SortOrder order = Qt::DescendingOrder;
         LargeVector<quint32> sorted; // indices into the history's intervals, or into the sums
         LargeVector<HoldStatistics> sums;
+        SelectedPeriod period {};
     };
     static void arrange(Rows& rows);
     static void sortHolds(Rows& rows);
@@ -51,6 +54,7 @@ private:
     [[nodiscard]] static QString sumCell(const HoldStatistics& sum, SumColumn column);
 
     SharedHistory m_history;
+    SelectedPeriod m_period;
     Form m_form = Form::Holds;
     int m_column = 0;
     Qt::SortOrder m_order = Qt::DescendingOrder;

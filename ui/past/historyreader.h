@@ -2,11 +2,21 @@
 #pragma once
 
 #include "past/newestjob.h"
-#include "recording/lockhistory.h"
+#include "recording/recentholds.h"
 
 #include <QObject>
 
 namespace lockscope {
+
+class LockRows;
+
+/// What a window knows without a recording. A value.
+struct UnrecordedHolds {
+    RecentHolds recent {};
+    std::shared_ptr<const LockRows> rows {}; ///< the locks that are held now; may be null
+};
+/// Returns nothing while the connection is recorded. Called in the GUI thread.
+using UnrecordedSource = std::function<std::optional<UnrecordedHolds>()>;
 
 /// Names a lock wherever it is shown, whatever slot it has.
 struct LockName {
@@ -25,10 +35,15 @@ public:
 
     void setFile(const QString& file); ///< what was wanted of another one is forgotten
     [[nodiscard]] const QString& file() const { return m_file; }
+    /// read() adds these holds to a recording that has ended, or uses them alone.
+    void setUnrecordedSource(const UnrecordedSource& source) { m_unrecorded = source; }
+    [[nodiscard]] bool hasSource() const { return !m_file.isEmpty() || m_unrecorded; }
+    [[nodiscard]] bool lastWasUnrecorded() const { return m_wasUnrecorded; }
     /// arrived() or failed() follows, unless another wish comes before it is read.
     void read(const HistoryQuery& query);
     /// The same for all that is recorded. Again: only what is new is read.
     void follow();
+    [[nodiscard]] const HistoryQuery& lastQuery() const { return m_query; } ///< that was answered
     [[nodiscard]] Milliseconds lastTook() const { return m_took; }
 
 Q_SIGNALS:
@@ -43,12 +58,16 @@ private:
         std::shared_ptr<HistoryFollower> follower; ///< null: the query is asked
         Result<SharedHistory> history;
         Milliseconds took { 0 };
+        std::optional<UnrecordedHolds> unrecorded {};
     };
     static void work(Job& job);
     static Result<SharedHistory> answer(Job& job);
 
     const QString m_auditFile;
     QString m_file;
+    HistoryQuery m_query;
+    UnrecordedSource m_unrecorded;
+    bool m_wasUnrecorded = false;
     Milliseconds m_took { 0 };
     std::shared_ptr<HistoryFollower> m_follower;
     NewestJob<Job> m_reading;

@@ -21,6 +21,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTableView>
 #include <QTimer>
 
@@ -59,7 +60,6 @@ HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
     , m_view(new QTableView(this))
     , m_actions(new LockActionBar(this))
     , m_empty(new QLabel(m_view->viewport()))
-    , m_count(new QLabel(this))
     , m_coverage(new QLabel(this))
     , m_holder(new QLineEdit(this))
     , m_form(new QComboBox(this))
@@ -68,28 +68,24 @@ HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
     , m_typing(new QTimer(this))
 {
     m_message->setClosable(true);
-    m_count->setForegroundRole(QPalette::PlaceholderText);
     buildView();
     auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
     addParts(layout, { buildControls(), m_message, { m_view, 1 } });
     auto* bottom = addParts(
-        new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 }, { m_count, 0, Qt::AlignTop } });
-    addParts(layout, { bottom, buildPrefixHint() });
+        new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 }, { buildPrefixHint(), 0, Qt::AlignTop } });
+    layout->addLayout(bottom);
     orderTabs(layout);
     m_typing->setSingleShot(true);
     m_typing->setInterval(typingRest);
-    connect(m_typing, &QTimer::timeout, this, &HoldsPanel::reload);
-    connect(m_reader, &HistoryReader::arrived, this, [this](const SharedHistory& history) {
-        m_error.reset();
-        m_isRead = true;
-        m_model->setHistory(history);
-    });
+    connect(m_typing, &QTimer::timeout, this, &HoldsPanel::refresh);
+    connect(m_reader, &HistoryReader::arrived, this, &HoldsPanel::showHistory);
     connect(m_reader, &HistoryReader::failed, this, [this](const Error& error) {
         m_error = error;
         m_isRead = true;
         m_model->setHistory(nullptr);
     });
     connect(m_model, &HistoryModel::arranged, this, &HoldsPanel::showState);
+    showSubject();
     showState();
 }
 
@@ -97,6 +93,8 @@ QLayout* HoldsPanel::buildControls()
 {
     m_holder->setPlaceholderText(tr("Holder: a token, a host or #fingerprint"));
     m_holder->setAccessibleName(tr("Holder"));
+    m_holder->setToolTip(
+        tr("Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token."));
     addClearButton(m_holder);
     connect(m_holder, &QLineEdit::textChanged, m_typing, qOverload<>(&QTimer::start));
     m_form->setAccessibleName(tr("Layout"));
@@ -118,16 +116,12 @@ QLayout* HoldsPanel::buildControls()
 
 QWidget* HoldsPanel::buildPrefixHint()
 {
-    m_prefixHint = new QWidget(this);
-    auto* text = new QLabel(
-        tr("Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above."));
-    makeNote(text);
-    auto* button = new QPushButton(tr("Record token &prefixes…"));
+    auto* button = new QPushButton(tr("Record token &prefixes…"), this);
+    m_prefixHint = button;
     button->setObjectName(QStringLiteral("historyTokenPrefixes"));
     button->setToolTip(tr("Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets "
                           "you find the token in application logs"));
     connect(button, &QPushButton::clicked, this, &HoldsPanel::preferencesWanted);
-    addParts(flushLayout<QHBoxLayout>(m_prefixHint), { { text, 1 }, button });
     return m_prefixHint;
 }
 
@@ -161,7 +155,7 @@ void HoldsPanel::buildView()
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HoldsPanel::showSubject);
     connect(m_model, &QAbstractItemModel::modelReset, this, &HoldsPanel::showSubject);
     m_coverage->setObjectName(QStringLiteral("historyCoverage"));
-    makeParagraph(m_coverage);
+    makeNote(m_coverage);
     makePlaceholder(m_empty);
     (new QVBoxLayout(m_view->viewport()))->addWidget(m_empty);
 }
@@ -178,6 +172,11 @@ void HoldsPanel::showSubject()
             subject.mostReleased = 0; // any holder now is another one
     }
     m_actions->setSubject(subject);
+
+    const LockHistory* history = m_model->history();
+    m_actions->setHidden(m_isOpened || subject.isEmpty()); // a file has no live locks
+    m_prefixHint->setVisible(
+        !m_isOpened && subject.isEmpty() && history && history->firstMs > 0 && history->tokenPrefixes.isEmpty());
 }
 
 void HoldsPanel::layOutColumns()
@@ -190,6 +189,11 @@ void HoldsPanel::layOutColumns()
     // Only a time before today has a date.
     const int timeWidth
         = m_view->fontMetrics().horizontalAdvance(HistoryModel::tr("before %1").arg(wallTimeText(oldestMs)) + u"00");
+    const bool hasFigures = history && std::ranges::any_of(history->intervals, [](const HeldInterval& held) {
+        return held.renewals > 0 || held.waitersMax >= 0;
+    });
+    if (std::exchange(m_hasFigures, hasFigures) != hasFigures)
+        m_fittedWidth = 0;
     const bool isSameForm = std::exchange(m_laidOutForm, m_model->form()) == m_model->form();
     if (std::exchange(m_timeWidth, timeWidth) != timeWidth || !isSameForm)
         m_fittedWidth = 0;
@@ -213,8 +217,15 @@ void HoldsPanel::fitColumns()
         header->resizeSection(column, std::max(least, header->sectionSizeHint(column)));
         return header->sectionSize(column);
     };
+    const bool isHolds = m_laidOutForm == HistoryModel::Form::Holds;
+    const bool showsToken = width >= digit * (m_query.key ? 90 : 115);
+    header->setSectionHidden(HistoryModel::Key, isHolds && m_query.key);
+    header->setSectionHidden(HistoryModel::Token, isHolds && !showsToken);
+    header->setSectionHidden(HistoryModel::Renewals, isHolds && !m_hasFigures);
+    header->setSectionHidden(HistoryModel::Waiters, isHolds && !m_hasFigures);
+
     int spare = width;
-    if (m_laidOutForm != HistoryModel::Form::Holds) {
+    if (!isHolds) {
         for (int column = HistoryModel::Holds; column < HistoryModel::sumColumnCount; ++column) {
             const bool isDuration = column == HistoryModel::InAll || column == HistoryModel::Longest;
             // The header's own size hint is too generous for eight columns in a narrow page.
@@ -228,12 +239,14 @@ void HoldsPanel::fitColumns()
         return;
     }
     spare -= fit(HistoryModel::From, m_timeWidth) + fit(HistoryModel::HeldFor, digit * historyDurationWidth);
+    spare -= fit(HistoryModel::Token, digit * historyFigureWidth);
     const int figures = fit(HistoryModel::Renewals, digit * historyFigureWidth)
         + fit(HistoryModel::Waiters, digit * historyFigureWidth);
-    if (spare - figures >= digit * comfortableHoldTexts)
+    if (spare - figures >= digit * (m_query.key ? narrowestHoldTexts : comfortableHoldTexts))
         spare -= figures;
     spare = std::max(spare, digit * narrowestHoldTexts);
-    const int keyAndHolder = fit(HistoryModel::Key, spare * 37 / 100) + fit(HistoryModel::Holder, spare * 37 / 100);
+    const int keyAndHolder
+        = fit(HistoryModel::Key, spare * 37 / 100) + fit(HistoryModel::Holder, spare * (m_query.key ? 45 : 37) / 100);
     fit(HistoryModel::Ended, spare - keyAndHolder);
 }
 
@@ -247,16 +260,55 @@ void HoldsPanel::setFile(const QString& file, bool isOpened)
 {
     m_isOpened = isOpened;
     m_reader->setFile(file);
-    m_isRead = false;
-    m_model->setHistory(nullptr);
-    if (isVisible())
-        reload();
+    m_followed.reset();
+    setQuery(m_query);
 }
 
 void HoldsPanel::setQuery(const HistoryQuery& query)
 {
     m_query = query;
-    setFile(m_reader->file(), m_isOpened);
+    m_fittedWidth = 0;
+    m_isRead = false;
+    m_reader->setFile(m_reader->file());
+    m_model->setHistory(nullptr);
+    refresh();
+}
+
+void HoldsPanel::follow(const SharedHistory& history)
+{
+    m_followed = history;
+    const bool isInUse = m_period.isSet() || m_view->currentIndex().isValid()
+        || m_view->verticalScrollBar()->value() > 0 || m_view->underMouse();
+    if (m_holder->text().isEmpty() && (!m_isRead || !isInUse))
+        refresh();
+}
+
+void HoldsPanel::selectPeriod(const SelectedPeriod& period)
+{
+    const bool wasSet = std::exchange(m_period, period).isSet();
+    if (wasSet != period.isSet() && m_model->form() == HistoryModel::Form::Holds)
+        m_view->sortByColumn(period.isSet() ? HistoryModel::HeldFor : HistoryModel::From, Qt::DescendingOrder);
+    m_view->scrollToTop();
+    refresh();
+}
+
+void HoldsPanel::refresh()
+{
+    if (!isVisible())
+        return;
+    if (!m_followed || !m_holder->text().isEmpty())
+        return reload();
+
+    m_reader->setFile(m_reader->file()); // drops the result for a holder
+    if (const SharedHistory history = m_followed.value_or(nullptr))
+        showHistory(history);
+}
+
+void HoldsPanel::showHistory(const SharedHistory& history)
+{
+    m_error.reset();
+    m_isRead = true;
+    m_model->setHistory(history, m_period);
 }
 
 void HoldsPanel::setHolder(const QString& holder) { m_holder->setText(holder); }
@@ -265,12 +317,17 @@ HistoryQuery HoldsPanel::query() const
 {
     HistoryQuery query = m_query;
     query.holder = m_holder->text().trimmed();
+    if (m_period.isSet()) {
+        query.sinceMs = m_period.fromMs;
+        query.untilMs = m_period.untilMs;
+        query.lastMs = 0;
+    }
     return query;
 }
 
 void HoldsPanel::reload()
 {
-    if (!m_reader->file().isEmpty())
+    if (m_reader->hasSource())
         m_reader->read(query());
     showState();
 }
@@ -282,8 +339,7 @@ void HoldsPanel::showState()
     const bool isFiltered = !m_holder->text().isEmpty() || !m_query.isEverything();
     m_empty->setVisible(isEmpty);
     m_save->setEnabled(!isEmpty);
-    m_actions->setHidden(m_isOpened); // a file has no live locks
-    if (m_reader->file().isEmpty())
+    if (!m_reader->hasSource())
         m_empty->setText(tr("Connect to a server or open a recording to see its history."));
     else if (!m_isRead)
         m_empty->setText(tr("Reading…"));
@@ -296,10 +352,8 @@ void HoldsPanel::showState()
         m_empty->setText(tr("No matching lock activity was recorded. Try a longer period or a different filter."));
     else
         m_empty->setText(tr("The recording shows no held locks at that time."));
-    m_coverage->setText(history ? coverageSentences(*history, query().sinceMs) : QString());
+    m_coverage->setText(history ? coverageSentences(*history, m_query.sinceMs) : QString());
     m_coverage->setVisible(!m_coverage->text().isEmpty());
-    m_prefixHint->setVisible(!m_isOpened && history && history->firstMs > 0 && history->tokenPrefixes.isEmpty());
-    m_count->setText(isEmpty ? QString() : tr("%Ln rows", nullptr, m_model->rowCount()));
 }
 
 void HoldsPanel::chooseFile()
@@ -327,7 +381,7 @@ void HoldsPanel::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     fitColumns();
-    reload();
+    refresh();
 }
 
 } // namespace lockscope

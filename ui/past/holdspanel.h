@@ -29,6 +29,12 @@ public:
     void setFile(const QString& file, bool isOpened);
     /// The locks and the period; its holder is ignored.
     void setQuery(const HistoryQuery& query);
+    void setUnrecordedSource(const UnrecordedSource& source) { m_reader->setUnrecordedSource(source); }
+    /// From now on, the caller reads the query's history; null while that takes. The list follows it unless the user
+    /// has selected a row or a period, or has scrolled.
+    void follow(const SharedHistory& history);
+    /// Lists only the holds of this period, the longest first, if it is set.
+    void selectPeriod(const SelectedPeriod& period);
     void setHolder(const QString& holder);
     void reload();
     /// Writes what the filter lets through; the dialog for the file's name ends here.
@@ -51,6 +57,8 @@ protected:
 private:
     [[nodiscard]] QLayout* buildControls();
     [[nodiscard]] QWidget* buildPrefixHint();
+    void showHistory(const SharedHistory& history);
+    void refresh();
     void buildView();
     void layOutColumns();
     void fitColumns();
@@ -65,7 +73,6 @@ private:
     QTableView* m_view;
     LockActionBar* m_actions;
     QLabel* m_empty;
-    QLabel* m_count;
     QLabel* m_coverage;
     QLineEdit* m_holder;
     QComboBox* m_form;
@@ -77,9 +84,12 @@ private:
     int m_timeWidth = 0; // pixels
     int m_fittedWidth = 0; // the viewport width for which the columns were sized
     HistoryQuery m_query;
+    SelectedPeriod m_period;
+    std::optional<SharedHistory> m_followed; // see follow()
     std::optional<Error> m_error; // why the recording can't be read
     bool m_isOpened = false;
     bool m_isRead = false;
+    bool m_hasFigures = false; // some hold has renewals or a count of waiters
 };
 
 } // namespace lockscope

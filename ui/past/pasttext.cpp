@@ -72,6 +72,12 @@ QString recordedHolderTip(const HistoryHolder& holder)
 
 QString shownEndText(const LockHistory& history, const HeldInterval& held)
 {
+    // Tracking does not say why a key disappeared, but this one cannot have expired.
+    const bool endedBeforeTtl = held.isOnlyEndingUncertain && held.untilMs - held.fromMs < held.ttlMs;
+    const bool isOrdinary = held.ended == HoldEnd::Released || held.ended == HoldEnd::HandedOver;
+    if (isOrdinary && held.loss == LossCause::None && endedBeforeTtl)
+        return holdEndText(held.ended);
+
     const QString text
         = Presentation::isOn() && held.ended == HoldEnd::Forced ? holdEndText(held.ended) : holdEndText(history, held);
     return text.endsWith(u'?') ? PastText::tr("probably %1").arg(text.chopped(1)) : text;

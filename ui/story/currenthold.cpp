@@ -11,6 +11,8 @@
 #include "families/model/lockholders.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
+#include "story/holdpicture.h"
+#include "story/periodcard.h"
 #include "table/lockrows.h"
 
 namespace lockscope {
@@ -65,11 +67,14 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     , m_model(model)
     , m_card(new CardView(settings, this))
     , m_live(new LiveCard(session, m_card))
+    , m_period(new PeriodCard(this))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("currentHold"));
     m_actions->setOffersHistory(false);
-    addParts(flushLayout<QVBoxLayout>(this, 4), { { m_card, 1 }, { m_actions, 0, Qt::AlignRight } });
+    m_actions->reserveRoomForRelease();
+    m_period->hide();
+    addParts(flushLayout<QVBoxLayout>(this, 4), { { m_card, 1 }, { m_period, 1 }, { m_actions, 0, Qt::AlignRight } });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -100,6 +105,19 @@ void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
     setTarget(hold);
     refresh();
     follow();
+}
+
+void CurrentHold::setPeriod(const QString& title, const HoldPicture& picture, bool isDense)
+{
+    // An earlier period must not hide the present hold.
+    constexpr qint64 oldestBusyChartMs = 60'000;
+    const bool isOfPresent = picture.chart && m_session.deployment() && isCurrent(healthOf(m_session.status()))
+        && picture.chart->known.untilMs > QDateTime::currentMSecsSinceEpoch() - oldestBusyChartMs;
+    m_isBusy = isOfPresent && picture.chart->isBusy;
+    m_isDense = isDense;
+    m_period->showPeriod(title, picture, m_isBusy);
+    if (!m_isSearching || m_isBusy)
+        refresh();
 }
 
 void CurrentHold::setTarget(const SharedLock& hold)
@@ -158,10 +176,20 @@ void CurrentHold::takeMatch(const SharedLock& found)
 void CurrentHold::refresh()
 {
     const bool isLive = m_session.deployment() && !m_session.past();
-    setVisible(m_target && isLive);
+    const bool hasHold = m_target && isLive;
+    const bool showsPeriod = hasHold ? m_isBusy : m_isDense;
+    m_card->setVisible(!showsPeriod);
+    m_period->setVisible(showsPeriod);
+    m_actions->setVisible(hasHold);
+    setVisible(hasHold || showsPeriod);
     if (!m_target || !isLive) {
         m_listed = {}; // the rows of the past have other IDs
         m_live->follow({});
+        return;
+    }
+    if (showsPeriod) {
+        m_live->follow({});
+        m_actions->setOffersRelease(true);
         return;
     }
 
@@ -181,7 +209,7 @@ void CurrentHold::refresh()
 
 bool CurrentHold::advisesOnProblem() const
 {
-    return isVisible() && m_card->card().tone >= CardTone::Warning && !m_card->card().next.text.isEmpty();
+    return m_card->isVisible() && m_card->card().tone >= CardTone::Warning && !m_card->card().next.text.isEmpty();
 }
 
 QString CurrentHold::warningText(const SharedLock& shown) const

@@ -14,8 +14,10 @@ class CardView;
 class LiveCard;
 class LockActionBar;
 class LockTableModel;
+class PeriodCard;
 class Session;
 class Settings;
+struct HoldPicture;
 
 /// The card on a lock's page, and the buttons that act on it. The buttons keep the
 /// hold with which the page was opened, so a release never passes to the next holder unnoticed. GUI thread.
@@ -25,10 +27,13 @@ public:
     /// `session`, `model` and `settings` outlive it.
     CurrentHold(const Session& session, const LockTableModel& model, Settings& settings, QWidget* parent);
 
-    /// The widget is hidden without a lock, and while the window shows the past. If the lock comes without a hold, the
+    /// The card is hidden without a lock, and while the window shows the past. If the lock comes without a hold, the
     /// first one that is shown becomes the target.
     void setLock(const std::optional<LockSubject::Lock>& lock);
     [[nodiscard]] const std::optional<LockSubject::Lock>& lock() const { return m_target; } ///< also while hidden
+    /// A card of the period replaces that of the hold while the lock is busy. With `isDense`, it also appears where
+    /// there is no current hold to describe: for a group, and in the past. `title` is plain text.
+    void setPeriod(const QString& title, const HoldPicture& picture, bool isDense);
     /// Whether the card is visible and advises what to do about a problem.
     [[nodiscard]] bool advisesOnProblem() const;
 
@@ -44,12 +49,15 @@ private:
     const LockTableModel& m_model;
     CardView* m_card;
     LiveCard* m_live;
+    PeriodCard* m_period;
     LockActionBar* m_actions;
     QTimer m_tick;
     QTimer m_nextSearch;
     std::optional<LockSubject::Lock> m_target;
     LockId m_listed; // the row of the lock; invalid if none was found
     quint64 m_generation = 0; // counts setLock(), so that a late result for the previous lock is dropped
+    bool m_isBusy = false;
+    bool m_isDense = false;
     bool m_isSearching = false;
     bool m_wasSearched = false;
 };

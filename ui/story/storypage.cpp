@@ -20,6 +20,7 @@
 #include "problems/incidentfile.h"
 #include "reports/diagnosis/storyreport.h"
 #include "story/currenthold.h"
+#include "story/holdtext.h"
 #include "story/storyview.h"
 #include "trace/commandlist.h"
 #include "trace/tracepanel.h"
@@ -31,16 +32,27 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QTabWidget>
+#include <QToolButton>
 #include <QTreeWidget>
 
 namespace lockscope {
 
 namespace {
 
-constexpr qint64 storyHourMs = 3'600'000;
+constexpr qint64 storyMinuteMs = 60'000;
+constexpr qint64 storyHourMs = 60 * storyMinuteMs;
+constexpr qint64 busyStoryMs = 5 * storyMinuteMs;
+constexpr qint64 quietStoryMs = 24 * storyHourMs;
 constexpr Milliseconds shortestStoryPause { 1000 };
 constexpr int restAfterStoryRead = 20; // times as long as the read took
 enum StoryColumn : quint8 { StoryTime, StoryKey, StoryClient, StoryWhat };
+
+/// A layout takes the preferred height of wrapped text for a minimum, and would push the tabs over the chart.
+class ShrinkingStoryTabs final : public QTabWidget {
+public:
+    using QTabWidget::QTabWidget;
+    [[nodiscard]] bool hasHeightForWidth() const override { return false; }
+};
 
 QBrush storyEventBrush(const StoryEvent& event)
 {
@@ -56,21 +68,9 @@ StoryPage::StoryPage(
     : QWidget(parent)
     , m_session(session)
     , m_reader(new HistoryReader(auditFile, this))
-    , m_incidentReader(
-          this,
-          [](IncidentJob& job) {
-              job.incidents = readIncidents(incidentFileOf(job.recording)).value_or(QList<RecordedIncident>());
-              job.incidents.removeIf([&query = job.query](const RecordedIncident& one) {
-                  const auto isAsked = [&](const QByteArray& key) { return query.accepts(key, one.database, {}); };
-                  return one.lastSeenMs < query.sinceMs || one.startedMs > query.untilMs
-                      || std::ranges::none_of(one.keys, isAsked);
-              });
-          },
-          [this](const IncidentJob& job) {
-              m_incidents = job.incidents;
-              m_isRead = true;
-              refresh();
-          })
+    , m_charting(this, &StoryPage::makeChart, [this](const ChartJob& job) { takeChart(job); })
+    , m_writing(this, &StoryPage::writeChronicle,
+          [this](const ChronicleJob& job) { showChronicle(job.chronicle, job.chart); })
     , m_title(new ElidedLabel(this))
     , m_since(new QComboBox(this))
     , m_current(new CurrentHold(session, model, settings, this))
@@ -78,29 +78,47 @@ StoryPage::StoryPage(
     , m_sentence(new MessageStrip(this))
     , m_lanes(new StoryView(this))
     , m_fix(textLabel({}, this))
-    , m_tabs(new QTabWidget(this))
+    , m_tabs(new ShrinkingStoryTabs(this))
     , m_events(new QTreeWidget(this))
     , m_holds(new HoldsPanel(auditFile, this))
     , m_trace(new TracePanel(session, this))
     , m_commands(new CommandList(session.trace(), this))
+    , m_count(new QLabel(this))
+    , m_clear(new QToolButton(this))
 {
     setObjectName(QStringLiteral("storyPage"));
     m_message->setClosable(true);
     m_sentence->setObjectName(QStringLiteral("storySentence"));
     m_fix->setObjectName(QStringLiteral("storyFix"));
     buildEvents();
-    m_tabs->setAccessibleName(tr("Details of the history"));
-    m_tabs->setDocumentMode(true);
-    m_tabs->addTab(m_events, tr("Events"));
-    m_tabs->addTab(m_holds, tr("Holds"));
-    m_tabs->addTab(m_trace, tr("Trace"));
-    m_tabs->addTab(m_commands, tr("Commands"));
+    buildTabs();
     auto* layout = new QVBoxLayout(this);
     auto* history = addParts(new QVBoxLayout, { m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
     m_body = addParts(new QBoxLayout(QBoxLayout::BottomToTop), { { history, 1 }, m_current });
     addParts(layout, { buildHeader(), { m_body, 1 } });
     orderTabs(layout);
     wireSources();
+    wireChart();
+}
+
+void StoryPage::buildTabs()
+{
+    m_tabs->setAccessibleName(tr("Details of the history"));
+    m_tabs->setDocumentMode(true);
+    m_tabs->addTab(m_holds, tr("Holds"));
+    m_tabs->addTab(m_events, tr("Events"));
+    m_tabs->addTab(m_trace, tr("Trace"));
+    m_tabs->addTab(m_commands, tr("Commands"));
+
+    m_count->setObjectName(QStringLiteral("holdCount"));
+    m_clear->setObjectName(QStringLiteral("clearPeriod"));
+    m_clear->setText(tr("Clear"));
+    m_clear->setToolTip(tr("Clear the selected period (Esc)"));
+    m_clear->hide();
+    m_count->setMinimumHeight(m_clear->sizeHint().height());
+    auto* corner = new QWidget(this);
+    addParts(paddedLayout<QHBoxLayout>(corner, { 0, 0, 0, 2 }), { m_count, m_clear });
+    m_tabs->setCornerWidget(corner);
 }
 
 QLayout* StoryPage::buildHeader()
@@ -111,17 +129,25 @@ QLayout* StoryPage::buildHeader()
     makeBold(m_title);
     m_title->setElideMode(Qt::ElideMiddle);
     m_since->setAccessibleName(tr("Time"));
-    for (const auto& [text, hours] : { std::pair(tr("Last hour"), 1), std::pair(tr("Last 24 hours"), 24),
-             std::pair(tr("Last 7 days"), 7 * 24), std::pair(tr("Entire recording"), 0) })
-        m_since->addItem(text, hours * storyHourMs);
+    m_since->setObjectName(QStringLiteral("storyPeriod"));
+    m_since->addItem(tr("Last minute"), storyMinuteMs);
+    m_since->addItem(tr("Last 5 minutes"), busyStoryMs);
+    m_since->addItem(tr("Last 15 minutes"), 15 * storyMinuteMs);
+    m_since->addItem(tr("Last hour"), storyHourMs);
+    m_since->addItem(tr("Last 24 hours"), quietStoryMs);
+    m_since->addItem(tr("Last 7 days"), 7 * quietStoryMs);
+    m_since->addItem(tr("Entire recording"), 0);
     connect(m_since, &QComboBox::activated, this, [this] {
         m_focusMs = 0;
-        restart();
+        m_isPresetChosen = true;
+        m_isOpening = false;
+        readAgain();
     });
     auto* goTo = new QPushButton(tr("&Go to time…"), this);
     goTo->setObjectName(QStringLiteral("storyGoTo"));
     connect(goTo, &QPushButton::clicked, this, &StoryPage::timeEntryWanted);
     auto* save = new QPushButton(tr("E&xport…"), this);
+    m_export = save;
     connect(save, &QPushButton::clicked, this, [this] {
         const SaveRequest request { tr("Export the history"), tr("HTML or text (*.html *.txt)"), QStringLiteral("html"),
             QStringLiteral("lock-history.html"), { m_reader->file() } };
@@ -173,16 +199,46 @@ void StoryPage::wireSources()
         if (std::exchange(advised, advises) != advises)
             refresh();
     });
-    connect(m_lanes, &StoryView::storyLeft, this, &StoryPage::focusOn, Qt::QueuedConnection);
     connect(m_holds, &HoldsPanel::momentWanted, this, &StoryPage::momentWanted);
-    connect(m_holds, &HoldsPanel::holdSelected, this, [this](qint64 ms) {
-        m_lanes->resetPeriod();
-        focusOn(ms);
-    });
+    connect(m_holds->model(), &HistoryModel::arranged, this, &StoryPage::showCount);
     connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
+        m_isTabChosen = true;
+        showCount();
         if (m_tabs->currentWidget() == m_trace)
             m_trace->offerTrace();
     });
+}
+
+void StoryPage::wireChart()
+{
+    connect(m_lanes, &StoryView::storyLeft, this, &StoryPage::focusOn, Qt::QueuedConnection);
+    connect(m_lanes, &StoryView::pictureChanged, this,
+        [this] { m_current->setPeriod(m_title->text(), m_lanes->picture(), m_lanes->isDense()); });
+    connect(m_lanes, &StoryView::periodChosen, this, [this] {
+        if (m_chart && presetMs() > 0
+            && m_lanes->axis().from() < (m_isOpened ? m_chart->known.fromMs : m_reader->lastQuery().sinceMs))
+            m_next.start(std::chrono::milliseconds(100)); // after the gesture
+    });
+    connect(m_lanes, &StoryView::selectionChanged, this, [this] {
+        m_holds->selectPeriod(m_lanes->selection());
+        if (m_lanes->selection().isSet())
+            m_tabs->setCurrentWidget(m_holds);
+        m_clear->setVisible(m_lanes->selection().isSet());
+    });
+    connect(m_clear, &QToolButton::clicked, this, [this] { m_lanes->select({}); });
+    connect(m_holds, &HoldsPanel::holdSelected, this, [this](qint64 ms) {
+        if (m_lanes->isDense())
+            m_lanes->setMarkedTime(ms);
+        else
+            m_lanes->resetPeriod();
+        focusOn(ms);
+    });
+}
+
+void StoryPage::setUnrecordedSource(const UnrecordedSource& source)
+{
+    m_reader->setUnrecordedSource(source);
+    m_holds->setUnrecordedSource(source);
 }
 
 void StoryPage::setRecording(const QString& file, bool isOpened)
@@ -206,20 +262,31 @@ void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint
     m_focusMs = focusMs;
     m_title->setText(title);
     m_message->clear();
-    const bool isOld = focusMs != 0 && focusMs < QDateTime::currentMSecsSinceEpoch() - 23 * storyHourMs;
-    m_since->setCurrentIndex(isOld ? m_since->count() - 1 : locks.isEverything() && !m_isOpened ? 0 : 1);
+    m_isTimeRequested = focusMs != 0;
+    m_isPresetChosen = false;
+    m_isOpening = !locks.isEverything();
+
+    const qint64 usualMs = m_isOpened ? quietStoryMs : locks.isEverything() ? storyHourMs : busyStoryMs;
+    const qint64 ageMs = focusMs == 0 ? 0 : QDateTime::currentMSecsSinceEpoch() - focusMs;
+    m_since->setCurrentIndex(m_since->findData(usualMs));
+    while (presetMs() > 0 && presetMs() < ageMs + storyMinuteMs)
+        m_since->setCurrentIndex(m_since->currentIndex() + 1);
+
     m_holds->setHolder({});
     m_trace->setLocks(locks);
     m_commands->setKey(locks.database.value_or(m_session.status().database), locks.key);
     const QSignalBlocker noOffer(m_tabs);
-    m_tabs->setCurrentWidget(m_trace->hasDeadlock() ? static_cast<QWidget*>(m_trace) : m_events);
+    m_tabs->setTabVisible(m_tabs->indexOf(m_events), !locks.isEverything());
+    m_export->setHidden(locks.isEverything());
+    m_isTabChosen = m_trace->hasDeadlock();
+    QWidget* first = locks.isEverything() ? static_cast<QWidget*>(m_holds) : m_events;
+    m_tabs->setCurrentWidget(m_isTabChosen ? m_trace : first);
     restart();
-    m_mayWiden = !locks.isEverything();
 }
 
 void StoryPage::showHoldsOf(const QString& holder)
 {
-    m_since->setCurrentIndex(1);
+    m_since->setCurrentIndex(m_since->findData(quietStoryMs));
     m_holds->setHolder(holder);
     restart();
     m_tabs->setCurrentWidget(m_holds);
@@ -228,62 +295,123 @@ void StoryPage::showHoldsOf(const QString& holder)
 void StoryPage::showTrace()
 {
     const QSignalBlocker once(m_tabs);
+    m_isTabChosen = true;
     m_tabs->setCurrentWidget(m_trace);
     m_trace->offerTrace();
+}
+
+qint64 StoryPage::presetMs() const { return m_since->currentData().toLongLong(); }
+
+SelectedPeriod StoryPage::presetPeriod(const HoldChart& chart) const
+{
+    if (m_period.isSet())
+        return m_period;
+    const ChartPeriod& known = chart.known;
+    return { presetMs() == 0 ? known.fromMs : std::max(known.fromMs, known.untilMs - presetMs()), known.untilMs };
 }
 
 HistoryQuery StoryPage::query() const
 {
     HistoryQuery query;
     static_cast<LockSelection&>(query) = m_locks;
-    const qint64 lengthMs = m_since->currentData().toLongLong();
     if (m_period.isSet()) {
         query.sinceMs = m_period.fromMs;
         query.untilMs = m_period.untilMs;
-    } else if (m_isOpened) {
-        query.lastMs = lengthMs;
-    } else if (lengthMs > 0) {
-        query.sinceMs = QDateTime::currentMSecsSinceEpoch() - lengthMs;
+    } else if (m_isOpened && !m_chart) {
+        query.lastMs = presetMs();
+    } else if (presetMs() > 0) {
+        query.sinceMs = (m_isOpened ? m_chart->known.untilMs : QDateTime::currentMSecsSinceEpoch()) - presetMs();
     }
+
+    // What the user has zoomed to must not leave the history as time passes.
+    if (m_lanes->isPeriodChosen())
+        query.sinceMs = std::clamp<qint64>(m_lanes->axis().from(), 0, query.sinceMs);
     return query;
 }
 
 void StoryPage::restart()
 {
-    m_reader->setFile(m_reader->file());
     const bool mayTrace = !m_isOpened && !Presentation::isOn();
     // Hiding the current tab selects its neighbor, which must not be the trace, because that asks for consent.
     if (m_tabs->currentWidget() == m_commands && !(mayTrace && m_locks.key))
         m_tabs->setCurrentWidget(m_events);
     m_tabs->setTabVisible(m_tabs->indexOf(m_trace), mayTrace);
     m_tabs->setTabVisible(m_tabs->indexOf(m_commands), mayTrace && m_locks.key);
-    m_incidentReader.forget();
-    m_history.reset();
+    m_chart.reset();
     m_incidents.clear();
-    m_isRead = m_reader->file().isEmpty();
-    m_mayWiden = false;
-    m_holds->setQuery(query());
-    m_lanes->resetPeriod();
+    m_isRead = !m_reader->hasSource();
+    m_writing.forget();
+    showChronicle({}, nullptr);
+    readAgain();
     refresh();
+}
+
+void StoryPage::readAgain()
+{
+    m_reader->setFile(m_reader->file());
+    m_charting.forget();
+    m_holds->follow(nullptr);
+    m_lanes->select({});
+    m_lanes->setMarkedTime(0);
+    m_lanes->resetPeriod();
+    m_holds->setQuery(query());
     read();
 }
 
 void StoryPage::read()
 {
-    if (isVisible() && !m_reader->file().isEmpty())
+    m_next.stop();
+    if (isVisible() && m_reader->hasSource())
         m_reader->read(query());
+}
+
+/// A page opens with a few minutes, which are enough for a busy lock. Other locks get a day, or all that was recorded.
+bool StoryPage::widenFor(const LockHistory& history)
+{
+    if (!m_isOpening || presetMs() == 0 || std::ssize(history.intervals) > mostChronicleHolds)
+        return false;
+    if (presetMs() >= quietStoryMs && !history.intervals.empty())
+        return false;
+
+    m_since->setCurrentIndex(presetMs() < quietStoryMs ? m_since->findData(quietStoryMs) : m_since->count() - 1);
+    readAgain();
+    return true;
 }
 
 void StoryPage::takeHistory(const SharedHistory& history)
 {
-    if (std::exchange(m_mayWiden, false) && history && history->intervals.empty()) {
-        m_since->setCurrentIndex(m_since->count() - 1);
-        return restart();
-    }
-    m_history = history;
-    m_incidentReader.start({ m_reader->file(), query() });
+    if (history && widenFor(*history))
+        return;
+
+    m_isOpening = false;
+    m_charting.start({ m_reader->file(), m_reader->lastQuery(), history, m_chart });
+    m_holds->follow(history ? history : shareHistory({}));
     if (!m_isOpened)
         m_next.start(std::max(shortestStoryPause, m_reader->lastTook() * restAfterStoryRead));
+}
+
+void StoryPage::makeChart(ChartJob& job)
+{
+    const HistoryQuery& query = job.query;
+    job.incidents = readIncidents(incidentFileOf(job.recording)).value_or(QList<RecordedIncident>());
+    job.incidents.removeIf([&query](const RecordedIncident& one) {
+        const auto isAsked = [&](const QByteArray& key) { return query.accepts(key, one.database, {}); };
+        return one.lastSeenMs < query.sinceMs || one.startedMs > query.untilMs
+            || std::ranges::none_of(one.keys, isAsked);
+    });
+
+    if (!job.history || query.isEverything())
+        return job.chart.reset();
+    const qint64 sinceMs = query.lastMs > 0 ? job.history->lastMs - query.lastMs : query.sinceMs;
+    job.chart = holdChart(job.history, sinceMs, job.chart.get());
+}
+
+void StoryPage::takeChart(const ChartJob& job)
+{
+    m_incidents = job.incidents;
+    m_chart = job.chart;
+    m_isRead = true;
+    refresh();
 }
 
 void StoryPage::focusOn(qint64 ms)
@@ -294,22 +422,68 @@ void StoryPage::focusOn(qint64 ms)
 
 void StoryPage::refresh()
 {
-    if (!isVisible())
+    constexpr size_t mostHoldsWithoutWorker = 2000;
+    if (!isVisible() || m_locks.isEverything())
         return;
-    const std::optional<TraceReport>& trace = m_session.trace().flow().report();
-    const LockChronicle chronicle = !m_isRead
-        ? LockChronicle { .sentence = tr("Reading…") }
-        : lockChronicle({ m_locks, m_history.get(), m_incidents, trace ? &*trace : nullptr,
-            m_isOpened ? nullptr : &m_session.trace().problems().diagnosis(), m_focusMs, Presentation::isOn() });
-    QString limits;
-    if (m_isRead && !m_history)
-        limits = tr("This connection has no recording. To start one, click the recording indicator in the status bar.");
-    else if (m_history && chronicle.story.isEmpty())
-        limits = coverageSentences(*m_history, query().sinceMs);
+    if (!m_isRead)
+        return showChronicle({ .sentence = tr("Reading…") }, nullptr);
 
+    ChronicleJob job {
+        { .selection = m_locks, .incidents = m_incidents, .focusMs = m_focusMs, .hidesClients = Presentation::isOn() },
+        m_chart, m_session.trace().flow().report()
+    };
+    if (!m_isOpened)
+        job.report = m_session.trace().problems().diagnosis();
+    if (m_chart && m_chart->holds.size() > mostHoldsWithoutWorker)
+        return m_writing.start(std::move(job));
+
+    m_writing.forget();
+    writeChronicle(job);
+    showChronicle(job.chronicle, job.chart);
+}
+
+void StoryPage::writeChronicle(ChronicleJob& job)
+{
+    job.sources.history = job.chart ? job.chart->history.get() : nullptr;
+    job.sources.trace = job.trace ? &*job.trace : nullptr;
+    job.sources.report = job.report ? &*job.report : nullptr;
+    job.chronicle = lockChronicle(job.sources);
+}
+
+void StoryPage::showChronicle(const LockChronicle& chronicle, const SharedHoldChart& chart)
+{
+    const bool hasHolds = chart && !chart->holds.empty();
+    const bool isFirstChart = hasHolds && m_lanes->isHidden();
+    const bool isDense = chronicle.isExcerpt || m_lanes->isDense();
+    const bool showsMistake = chronicle.urgency > Urgency::WorthChecking && m_isTimeRequested;
+    const bool showsPreset = hasHolds && (m_isPresetChosen || (isDense && !showsMistake));
+
+    showEvents(chronicle.story);
+    m_lanes->setChronicle(chronicle, hasHolds ? chart : nullptr, showsPreset ? presetPeriod(*chart) : SelectedPeriod());
+    m_lanes->setHidden(chronicle.lanes.isEmpty());
+    showSentence(chronicle);
+
+    if (isFirstChart && showsPreset) {
+        m_isTimeRequested = false;
+        m_lanes->setMarkedTime(std::min(m_focusMs, chart->known.untilMs));
+        if (!m_isTabChosen)
+            m_tabs->setCurrentWidget(m_holds);
+    }
+}
+
+void StoryPage::showSentence(const LockChronicle& chronicle)
+{
+    QString limits;
+    if (m_chart && m_reader->lastWasUnrecorded())
+        limits = tr("This connection is not being recorded, so only its recent holds are kept.");
+    else if (m_chart && chronicle.story.isEmpty())
+        limits = coverageSentences(*m_chart->history, query().sinceMs);
+
+    // The chart of a busy lock says more than a sentence about its latest hold.
+    const bool isNeedless = chronicle.sentence.isEmpty() || (m_lanes->isDense() && chronicle.urgency == Urgency::None);
     const bool repeatsCard = chronicle.isAboutCurrentHolds && m_current->advisesOnProblem();
     const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Info;
-    if (!repeatsCard)
+    if (!repeatsCard && !isNeedless)
         m_sentence->showMessage(tone, chronicle.sentence, limits);
     else if (!limits.isEmpty())
         m_sentence->showMessage(Tone::Info, limits);
@@ -317,10 +491,18 @@ void StoryPage::refresh()
         m_sentence->clear();
     m_fix->setText(tr("What to do: %1").arg(chronicle.fix));
     m_fix->setHidden(chronicle.fix.isEmpty() || repeatsCard);
+}
 
-    showEvents(chronicle.story);
-    m_lanes->setChronicle(chronicle);
-    m_lanes->setHidden(chronicle.lanes.isEmpty());
+void StoryPage::showCount()
+{
+    const HistoryModel* model = m_holds->model();
+    const SelectedPeriod& period = m_lanes->selection();
+    if (m_tabs->currentWidget() != m_holds || !model->history())
+        m_count->clear();
+    else if (period.isSet())
+        m_count->setText(periodHoldsText(std::ssize(model->history()->intervals), { period.fromMs, period.untilMs }));
+    else
+        m_count->setText(HoldsPanel::tr("%Ln rows", nullptr, model->rowCount()));
 }
 
 void StoryPage::showEvents(const LockStory& story)
@@ -375,6 +557,7 @@ void StoryPage::resizeEvent(QResizeEvent*)
 {
     constexpr int narrowestSideBySidePage = 900;
     m_body->setDirection(width() < narrowestSideBySidePage ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
+    m_lanes->setPageHeight(width() < narrowestSideBySidePage ? window()->height() / 2 : window()->height() * 9 / 10);
 }
 
 void StoryPage::changeEvent(QEvent* event)
@@ -386,7 +569,9 @@ void StoryPage::changeEvent(QEvent* event)
 
 void StoryPage::keyPressEvent(QKeyEvent* event)
 {
-    if (event->key() == Qt::Key_Escape)
+    if (event->key() == Qt::Key_Escape && m_lanes->selection().isSet())
+        m_lanes->select({});
+    else if (event->key() == Qt::Key_Escape)
         hide();
     else
         QWidget::keyPressEvent(event);

@@ -4,6 +4,8 @@
 #include "common/selectedperiod.h"
 #include "past/historyreader.h"
 #include "problems/recordedincident.h"
+#include "reports/diagnosis/holdchart.h"
+#include "reports/diagnosis/lockchronicle.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -12,6 +14,7 @@ class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QTabWidget;
+class QToolButton;
 class QTreeWidget;
 
 namespace lockscope {
@@ -27,8 +30,9 @@ class Settings;
 class StoryView;
 class TracePanel;
 
-/// What happened to a lock, a group or all locks: one sentence, the lanes and the fix, above the events,
-/// the holds, the commands and the trace. It reads the recording in a worker, and only while it is visible. GUI thread.
+/// What happened to a lock or a group: one sentence, the chart and the fix, above the holds, the events, the trace and
+/// the commands. For all locks, it has only the holds and the trace. It reads the history in a worker, and only while
+/// it is visible. GUI thread.
 class StoryPage final : public QWidget {
     Q_OBJECT
 public:
@@ -38,6 +42,7 @@ public:
 
     /// An empty `file` means that there is no recording. `isOpened`: the file is shown instead of a server.
     void setRecording(const QString& file, bool isOpened);
+    void setUnrecordedSource(const UnrecordedSource& source);
     /// While a period is set, it replaces the page's own choice.
     void setPeriod(const SelectedPeriod& period);
     /// `title` is plain text. `focusMs` is the time of interest by the wall clock; 0 leaves it to the chronicle.
@@ -62,26 +67,49 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    struct IncidentJob {
+    struct ChartJob {
         QString recording;
         HistoryQuery query;
+        SharedHistory history {};
+        SharedHoldChart chart {}; ///< at first the previous one
         QList<RecordedIncident> incidents {};
     };
+    /// Owns what `sources` points to.
+    struct ChronicleJob {
+        ChronicleSources sources;
+        SharedHoldChart chart {};
+        std::optional<TraceReport> trace {};
+        std::optional<ProblemReport> report {};
+        LockChronicle chronicle {};
+    };
+    static void makeChart(ChartJob& job);
+    static void writeChronicle(ChronicleJob& job);
 
     [[nodiscard]] QLayout* buildHeader();
     void buildEvents();
+    void buildTabs();
     void wireSources();
+    void wireChart();
+    [[nodiscard]] qint64 presetMs() const; ///< 0: the entire recording
+    [[nodiscard]] SelectedPeriod presetPeriod(const HoldChart& chart) const;
+    [[nodiscard]] bool widenFor(const LockHistory& history);
     [[nodiscard]] HistoryQuery query() const;
-    void restart(); ///< after the query has changed
+    void restart(); ///< after the locks or the source have changed
+    void readAgain(); ///< after the period has changed; the chart stays meanwhile
     void read();
     void takeHistory(const SharedHistory& history);
+    void takeChart(const ChartJob& job);
     void focusOn(qint64 ms);
     void refresh();
+    void showChronicle(const LockChronicle& chronicle, const SharedHoldChart& chart);
+    void showSentence(const LockChronicle& chronicle);
+    void showCount();
     void showEvents(const LockStory& story);
 
     const Session& m_session;
     HistoryReader* m_reader;
-    NewestJob<IncidentJob> m_incidentReader;
+    NewestJob<ChartJob> m_charting;
+    NewestJob<ChronicleJob> m_writing;
     ElidedLabel* m_title;
     QComboBox* m_since;
     CurrentHold* m_current;
@@ -94,16 +122,22 @@ private:
     HoldsPanel* m_holds;
     TracePanel* m_trace;
     CommandList* m_commands;
+    QLabel* m_count;
+    QToolButton* m_clear;
+    QWidget* m_export = nullptr;
     QBoxLayout* m_body = nullptr; // the history and the card
     QTimer m_next;
     LockSelection m_locks;
     SelectedPeriod m_period;
-    SharedHistory m_history;
+    SharedHoldChart m_chart;
     QList<RecordedIncident> m_incidents;
     qint64 m_focusMs = 0;
     bool m_isOpened = false;
     bool m_isRead = false;
-    bool m_mayWiden = false; // to the entire recording, if the period has no hold
+    bool m_isOpening = false; // the first history still chooses the period
+    bool m_isTabChosen = false;
+    bool m_isPresetChosen = false;
+    bool m_isTimeRequested = false; // the page was opened for `m_focusMs`
 };
 
 } // namespace lockscope

@@ -6,19 +6,27 @@
 #include "common/lanepainter.h"
 #include "common/selectedperiod.h"
 #include "common/style/theme.h"
+#include "past/pasttext.h"
 #include "reports/diagnosis/storyreport.h"
+#include "story/holdtext.h"
 
 #include <QDateTime>
+#include <QKeyEvent>
 #include <QPainter>
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace lockscope {
 
 namespace {
 
-constexpr LaneFrame::Margins storyMargins { .gutter = 230, .right = 14, .ruler = 26, .legend = 26 };
+constexpr int storyAxisHeight = 26;
+constexpr int storyLegendHeight = 24;
+constexpr LaneFrame::Margins storyMargins {
+    .gutter = 230, .right = 18, .ruler = 6, .legend = storyAxisHeight + storyLegendHeight
+};
 constexpr qint64 storyDayMs = 24LL * 3'600'000;
 
 struct StorySpanLook {
@@ -36,22 +44,6 @@ constexpr std::array storySpanLooks {
     StorySpanLook { LaneShape::Expiry, QT_TRANSLATE_NOOP("lockscope::StoryView", "expired") },
     StorySpanLook { LaneShape::Removal, QT_TRANSLATE_NOOP("lockscope::StoryView", "deleted or lost") },
 };
-
-QString storyPartyName(const StoryParty& party)
-{
-    const QString name = displayText(party.name.toUtf8());
-    switch (party.kind) {
-    case StoryParty::Kind::Client:
-        break;
-    case StoryParty::Kind::Unidentified:
-        return name.isEmpty() ? StoryView::tr("Unidentified holders") : StoryView::tr("Holders on %1").arg(name);
-    case StoryParty::Kind::Lock:
-        return StoryView::tr("Lock %1").arg(name);
-    case StoryParty::Kind::Others:
-        return StoryView::tr("All others");
-    }
-    return name;
-}
 
 QString storyLaneName(const QList<StoryLane>& lanes, qsizetype position)
 {
@@ -91,6 +83,7 @@ void paintHiddenSpan(QPainter& painter, const LaneFrame& frame, size_t lane, qin
         (isEarlier ? StoryView::tr("‹ earlier, at %1") : StoryView::tr("later, at %1 ›")).arg(wallSecondText(ms)));
 }
 
+/// Below the lanes.
 void paintClockRuler(QPainter& painter, const LaneFrame& frame)
 {
     constexpr int labelDistance = 110; // pixels, at least
@@ -100,45 +93,109 @@ void paintClockRuler(QPainter& painter, const LaneFrame& frame)
     const qint64 step
         = *std::lower_bound(steps.begin(), steps.end() - 1, frame.length * labelDistance / frame.plotWidth());
     const qint64 offsetMs = QDateTime::fromMSecsSinceEpoch(frame.from).offsetFromUtc() * 1000LL;
-    paintLaneRuler(painter, frame, step, offsetMs, [step](qint64 ms) {
+    const int top = frame.size.height() - frame.margins.legend + 2;
+    for (qint64 ms = (frame.from + offsetMs + step - 1) / step * step - offsetMs; ms <= frame.until(); ms += step) {
         const QDateTime time = QDateTime::fromMSecsSinceEpoch(ms);
-        if (step >= storyDayMs || time.time().msecsSinceStartOfDay() == 0)
-            return time.date().toString(Qt::ISODate);
-        return time.time().toString(u"HH:mm:ss.zzz").left(step >= 60'000 ? 5 : step >= 1000 ? 8 : 12);
-    });
+        const bool isDate = step >= storyDayMs || time.time().msecsSinceStartOfDay() == 0;
+        const QString text = isDate ? time.date().toString(Qt::ISODate)
+                                    : time.time()
+                                          .toString(u"HH:mm:ss.zzz")
+                                          .left(step >= 60'000   ? 5
+                                                  : step >= 1000 ? 8
+                                                                 : 12);
+        const int x = int(frame.xOf(ms));
+        const int width = painter.fontMetrics().horizontalAdvance(text) + 4;
+        painter.fillRect(x, top, 1, 4, currentColors().border);
+        painter.setPen(currentColors().muted);
+        painter.drawText(
+            QRect(std::min(x - width / 2, frame.size.width() - width), top + 4, width, storyAxisHeight - 6),
+            Qt::AlignCenter, text);
+    }
+}
+
+QColor fadedStoryColor(QColor color, int opacity)
+{
+    color.setAlpha(opacity);
+    return color;
+}
+
+QBrush storyGapBrush() { return { fadedStoryColor(currentColors().muted, 150), Qt::FDiagPattern }; }
+QBrush storyOverlapBrush() { return fadedStoryColor(currentColors().danger, 110); }
+
+void paintPictureLegend(QPainter& painter, const LaneFrame& frame, const HoldPicture& picture, const QString& hint)
+{
+    QRect rest(
+        10, frame.size.height() - storyLegendHeight, frame.size.width() - 10 - frame.margins.right, storyLegendHeight);
+    QFont small = painter.font();
+    small.setPointSizeF(small.pointSizeF() * 0.85);
+    painter.setFont(small);
+    painter.setPen(currentColors().muted);
+    const auto addEntry = [&](const QString& text) {
+        const QRect symbol(rest.left(), rest.center().y() - 5, 12, 12);
+        painter.drawText(rest.adjusted(17, 0, 0, 0), Qt::AlignVCenter, text);
+        rest.setLeft(rest.left() + 32 + painter.fontMetrics().horizontalAdvance(text));
+        return symbol;
+    };
+
+    for (size_t mark = 0; mark < holdMarkCount; ++mark) {
+        if (picture.figures.byMark[mark] > 0)
+            paintHoldMark(painter, addEntry(holdMarkText(HoldMark(mark))).center(), HoldMark(mark));
+    }
+    if (std::ranges::count(picture.plot.overlaps, true) > 0)
+        painter.fillRect(addEntry(StoryView::tr("violation")), storyOverlapBrush());
+    if (std::ranges::count(picture.plot.gaps, true) > 0)
+        painter.fillRect(addEntry(StoryView::tr("not observed")), storyGapBrush());
+    if (rest.width() > painter.fontMetrics().horizontalAdvance(hint))
+        painter.drawText(rest, Qt::AlignVCenter | Qt::AlignRight, hint);
 }
 
 } // namespace
 
 StoryView::StoryView(QWidget* parent)
     : QAbstractScrollArea(parent)
-    , m_axis(*this, { storyMargins, 20, 366 * storyDayMs, [this](const QPoint& at) { return textAt(at); } })
+    , m_drawing(this, makeHoldPicture, [this](HoldPicture made) { takePicture(std::move(made)); })
+    , m_axis(*this, { storyMargins, 20, 366 * storyDayMs, [this](const QPoint& at) { return textAt(at); }, true })
 {
     setObjectName(QStringLiteral("storyLanes"));
-    setAccessibleName(tr("Client lanes"));
+    setAccessibleName(tr("Chart of the holds"));
     setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    wireAxis();
+}
+
+void StoryView::wireAxis()
+{
     connect(&m_axis, &TimeAxis::zoomed, this, &StoryView::choosePeriod);
     connect(&m_axis, &TimeAxis::panned, this, &StoryView::choosePeriod);
-    connect(&m_axis, &TimeAxis::presentWanted, this, &StoryView::resetPeriod);
+    connect(&m_axis, &TimeAxis::selected, this, [this](qint64 fromMs, qint64 untilMs) { select({ fromMs, untilMs }); });
+    connect(&m_axis, &TimeAxis::presentWanted, this, [this] {
+        resetPeriod();
+        if (m_defaultPeriod.isSet())
+            Q_EMIT storyLeft(0);
+    });
     connect(&m_axis, &TimeAxis::allWanted, this, [this] {
-        if (const LockStory& story = m_chronicle.story; !story.isEmpty())
+        if (m_isDense)
+            choosePeriod(m_chart->known.fromMs, m_chart->known.untilMs);
+        else if (const LockStory& story = m_chronicle.story; !story.isEmpty())
             choosePeriod(
                 std::min(story.first().atMs, m_chronicle.fromMs), std::max(story.last().atMs, m_chronicle.untilMs));
     });
     connect(&m_axis, &TimeAxis::clicked, this, [this](const QPoint& at) {
+        const LaneFrame frame = m_axis.frame();
         if (const std::optional<StorySpan> span = spanAt(at))
             Q_EMIT eventClicked(span->event);
+        else if (!showsStory() && at.x() >= frame.margins.gutter && frame.laneAt(at.y()))
+            select({ frame.timeAt(at.x() - 2), frame.timeAt(at.x() + 2) });
     });
 }
 
-void StoryView::setChronicle(const LockChronicle& chronicle)
+void StoryView::setChronicle(const LockChronicle& chronicle, const SharedHoldChart& chart, const SelectedPeriod& period)
 {
     m_chronicle = chronicle;
-    // The lanes of a busy group come and go, and the rest of the page must not move with them.
-    const qsizetype fewest = chronicle.isExcerpt ? mostStoryLanes : 2;
-    const auto lanes = int(std::clamp(chronicle.lanes.size(), fewest, mostStoryLanes));
-    setFixedHeight(storyMargins.ruler + lanes * LaneFrame::laneHeight + storyMargins.legend + 2 * frameWidth());
+    m_chart = chart;
+    m_defaultPeriod = period;
+    m_isDense = chart && (m_isDense || chronicle.isExcerpt);
 
     if (m_isPeriodChosen)
         showPeriod(m_axis.from(), m_axis.until());
@@ -149,16 +206,98 @@ void StoryView::setChronicle(const LockChronicle& chronicle)
 void StoryView::resetPeriod()
 {
     m_isPeriodChosen = false;
-    showPeriod(m_chronicle.fromMs, m_chronicle.untilMs);
+    if (m_defaultPeriod.isSet())
+        showPeriod(m_defaultPeriod.fromMs, m_defaultPeriod.untilMs);
+    else
+        showPeriod(m_chronicle.fromMs, m_chronicle.untilMs);
+}
+
+void StoryView::setPageHeight(int pixels)
+{
+    m_pageHeight = pixels;
+    arrangeLanes();
 }
 
 void StoryView::showPeriod(qint64 fromMs, qint64 untilMs)
 {
     m_axis.setRange(fromMs, untilMs);
-    m_lanes = foldedStoryLanes(m_chronicle.lanes, { m_axis.from(), m_axis.until(), m_chronicle.focusMs });
-    m_axis.setLaneCount(size_t(m_lanes.size()));
+    arrangeLanes();
+    requestPicture();
+    describe();
+    viewport()->update();
+}
 
-    QStringList spoken;
+/// Only a story shows who made a mistake, but an excerpt must never stand for a period that has other holds.
+bool StoryView::showsStory() const
+{
+    if (!m_isDense)
+        return true;
+
+    const bool isCovered = m_axis.from() > m_chronicle.completeFromMs && m_axis.until() < m_chronicle.completeUntilMs;
+    return isCovered && std::ranges::any_of(m_chronicle.story, [](const StoryEvent& step) {
+        return step.isTraced || step.overlapMs > 0;
+    });
+}
+
+void StoryView::arrangeLanes()
+{
+    LaneFrame::Margins margins = storyMargins;
+    m_lanes.clear();
+    m_laneNames.clear();
+    m_hasWaiterLane = m_chart && !m_chart->history->waits.empty();
+    if (showsStory()) {
+        m_lanes = foldedStoryLanes(m_chronicle.lanes, { m_axis.from(), m_axis.until(), m_chronicle.focusMs });
+        for (qsizetype lane = 0; lane < m_lanes.size(); ++lane)
+            m_laneNames += storyLaneName(m_lanes, lane);
+    } else {
+        m_laneNames = holdLaneNames(*m_chart);
+        m_hasWaiterLane
+            |= std::ranges::count(std::as_const(m_chronicle.tracedSpans), StorySpan::Kind::Waiting, &StorySpan::kind)
+            > 0;
+        int widest = fontMetrics().horizontalAdvance(storyPartyName({ StoryParty::Kind::Unidentified }));
+        for (const QString& name : std::as_const(m_laneNames))
+            widest = std::max(widest, fontMetrics().horizontalAdvance(name));
+        margins.gutter = std::min(widest + 20, margins.gutter);
+    }
+
+    // Folding changes the number of lanes, and the rest of the page must not move with it.
+    qsizetype rows = showsStory() ? std::min(m_chronicle.lanes.size(), mostStoryLanes) : m_laneNames.size();
+    if (m_hasWaiterLane) {
+        m_laneNames += tr("Waiters");
+        ++rows;
+    }
+    if (m_chart)
+        margins.ruler = std::clamp(m_pageHeight * (m_isDense ? 30 : 15) / 100, 90, 360);
+    m_axis.setMargins(margins);
+    setFixedHeight(margins.ruler + int(rows) * LaneFrame::laneHeight + margins.legend + 2 * frameWidth());
+    m_axis.setLaneCount(size_t(m_laneNames.size()));
+}
+
+void StoryView::requestPicture()
+{
+    if (!m_chart) {
+        m_drawing.forget();
+        return takePicture({});
+    }
+
+    const double ratio = devicePixelRatio();
+    const QSize size = holdLengthArea(m_axis.frame()).size() * ratio;
+    const HoldGrid grid { { m_axis.from(), m_axis.until() }, size.width(), size.height(), m_chart->topLevel };
+    m_drawing.start({ m_chart, m_chronicle.tracedSpans, { grid }, ratio });
+}
+
+void StoryView::takePicture(HoldPicture picture)
+{
+    const bool hadChart = std::exchange(m_picture, std::move(picture)).chart != nullptr;
+    describe();
+    viewport()->update();
+    if (hadChart || m_picture.chart)
+        Q_EMIT pictureChanged();
+}
+
+void StoryView::describe()
+{
+    QStringList spoken = m_picture.chart ? pictureSentences(m_picture) : QStringList();
     for (qsizetype lane = 0; lane < m_lanes.size(); ++lane) {
         QStringList kinds;
         for (const StorySpan& span : m_lanes.at(lane).spans)
@@ -166,19 +305,64 @@ void StoryView::showPeriod(qint64 fromMs, qint64 untilMs)
         kinds.removeDuplicates();
         spoken += storyLaneName(m_lanes, lane) + u": " + kinds.join(u", ");
     }
-    setAccessibleDescription(spoken.join(u"; "));
-    viewport()->update();
+
+    const QStringList shaded = m_picture.chart && !showsStory() ? holdLaneNames(*m_picture.chart) : QStringList();
+    for (qsizetype lane = 0; lane < shaded.size(); ++lane)
+        spoken += tr("Holds of %1: %2").arg(shaded[lane], QLocale().toString(m_picture.figures.byLane.at(lane)));
+    if (const QString text = spoken.join(u'\n'); text != accessibleDescription())
+        setAccessibleDescription(text);
 }
 
 void StoryView::choosePeriod(qint64 fromMs, qint64 untilMs)
 {
     m_isPeriodChosen = true;
     showPeriod(fromMs, untilMs);
+    Q_EMIT periodChosen();
+
     const qint64 middleMs = (fromMs + untilMs) / 2;
     const LockStory& story = m_chronicle.story;
     if (m_chronicle.isExcerpt && (middleMs < story.first().atMs || middleMs > story.last().atMs))
         Q_EMIT storyLeft(middleMs);
 }
+
+void StoryView::select(const SelectedPeriod& period)
+{
+    if (!m_selection.isSet() && !period.isSet())
+        return;
+    m_selection = period;
+    viewport()->update();
+    Q_EMIT selectionChanged();
+}
+
+void StoryView::stepSelection(int direction)
+{
+    const qint64 stepMs = m_axis.length() / 10;
+    const qint64 lastMs = m_axis.until() - stepMs;
+    const qint64 startMs = direction < 0 ? lastMs : m_axis.from();
+    const qint64 fromMs
+        = m_selection.isSet() ? std::clamp(m_selection.fromMs + direction * stepMs, m_axis.from(), lastMs) : startMs;
+    select({ fromMs, fromMs + stepMs });
+}
+
+bool StoryView::event(QEvent* event)
+{
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut)
+        viewport()->update(); // the hint names the keys
+    return QAbstractScrollArea::event(event);
+}
+
+void StoryView::keyPressEvent(QKeyEvent* event)
+{
+    const int key = event->key();
+    if (key == Qt::Key_Left || key == Qt::Key_Right)
+        stepSelection(key == Qt::Key_Left ? -1 : 1);
+    else if (key == Qt::Key_Return || key == Qt::Key_Enter)
+        select({ m_axis.from(), m_axis.until() });
+    else
+        QAbstractScrollArea::keyPressEvent(event);
+}
+
+void StoryView::resizeEvent(QResizeEvent*) { requestPicture(); }
 
 void StoryView::setMarkedTime(qint64 ms)
 {
@@ -192,14 +376,14 @@ std::optional<StorySpan> StoryView::spanAt(const QPoint& at) const
 {
     const LaneFrame frame = m_axis.frame();
     const std::optional<size_t> lane = frame.laneAt(at.y());
-    if (const StorySpan* hidden
-        = lane && at.x() >= storyMargins.gutter ? nearestHiddenSpan(m_lanes.at(qsizetype(*lane)), frame) : nullptr)
+    if (!lane || qsizetype(*lane) >= m_lanes.size() || at.x() < frame.margins.gutter)
+        return std::nullopt;
+    if (const StorySpan* hidden = nearestHiddenSpan(m_lanes.at(qsizetype(*lane)), frame))
         return *hidden;
+
     std::optional<StorySpan> topmost;
-    for (const QList<StorySpan> spans = lane ? m_lanes.at(qsizetype(*lane)).spans : QList<StorySpan>();
-         const StorySpan& span : spans) {
-        if (at.x() >= storyMargins.gutter && span.fromMs <= frame.timeAt(at.x() + 4)
-            && span.untilMs >= frame.timeAt(at.x() - 4))
+    for (const StorySpan& span : m_lanes.at(qsizetype(*lane)).spans) {
+        if (span.fromMs <= frame.timeAt(at.x() + 4) && span.untilMs >= frame.timeAt(at.x() - 4))
             topmost = span;
     }
     return topmost;
@@ -207,10 +391,16 @@ std::optional<StorySpan> StoryView::spanAt(const QPoint& at) const
 
 QString StoryView::textAt(const QPoint& at) const
 {
-    const std::optional<size_t> lane = m_axis.frame().laneAt(at.y());
+    const LaneFrame frame = m_axis.frame();
+    if (const QRect area = holdLengthArea(frame); m_chart && area.contains(at)) {
+        const double decades = double(area.bottom() - at.y()) / area.height() * m_chart->topLevel / holdLevelsPerDecade;
+        return wallTimeText(frame.timeAt(at.x())) + u'\n' + heldForText(std::llround(std::pow(10, decades)));
+    }
+
+    const std::optional<size_t> lane = frame.laneAt(at.y());
     const std::optional<StorySpan> span = spanAt(at);
     if (!span)
-        return lane ? storyLaneName(m_lanes, qsizetype(*lane)) : QString();
+        return lane ? m_laneNames.at(qsizetype(*lane)) : QString();
     const StoryEvent& event = m_chronicle.story.at(span->event);
     return QStringList { displayText(event.key), displayText(event.client.toUtf8()),
         wallTimeText(event.atMs) + u' ' + storyEventText(event) }
@@ -221,22 +411,71 @@ void StoryView::paintEvent(QPaintEvent*)
 {
     QPainter painter(viewport());
     painter.fillRect(viewport()->rect(), currentColors().base);
-    if (m_lanes.isEmpty())
+    if (m_laneNames.isEmpty())
         return;
     const LaneFrame frame = m_axis.frame();
     paintClockRuler(painter, frame);
-    paintLegend(painter, frame);
-    for (qsizetype lane = 0; lane < m_lanes.size(); ++lane) {
-        // A client's name comes before its address, but hosts and locks often differ only at the end.
-        const bool isClient = m_lanes.at(lane).party.kind == StoryParty::Kind::Client;
-        paintLaneName(painter, frame, size_t(lane),
-            { storyLaneName(m_lanes, lane), 10, isClient ? Qt::ElideRight : Qt::ElideMiddle });
+    paintNames(painter, frame);
+    if (m_chart)
+        paintHoldScale(painter, frame, *m_chart);
+
+    painter.setClipRect(viewport()->rect().adjusted(frame.margins.gutter - 2, 0, 0, -frame.margins.legend));
+    if (m_selection.isSet()) {
+        const double left = std::clamp<double>(frame.xOf(m_selection.fromMs), 0, width());
+        const double right = std::clamp<double>(frame.xOf(m_selection.untilMs), left + 2, width() + 2);
+        painter.fillRect(QRectF(left, 4, right - left, height()), fadedStoryColor(currentColors().info, 28));
     }
-    painter.setClipRect(viewport()->rect().adjusted(storyMargins.gutter, storyMargins.ruler, 0, -storyMargins.legend));
-    paintLanes(painter, frame);
+    if (m_picture.chart)
+        paintPicture(painter, frame);
+    if (showsStory())
+        paintStory(painter, frame);
+    painter.setPen(QPen(currentColors().text, 1, Qt::DashLine));
+    if (m_markedMs >= frame.from && m_markedMs <= frame.until())
+        painter.drawLine(QPointF(frame.xOf(m_markedMs), 0), QPointF(frame.xOf(m_markedMs), height()));
+    painter.setClipping(false);
+
+    if (showsStory())
+        return paintStoryLegend(painter, frame);
+    const QString hint = m_isPeriodChosen ? tr("End returns to the whole period.")
+        : hasFocus()                      ? tr("Shift+Left and Shift+Right select a period; + and - zoom.")
+                                          : tr("Drag to list the holds of a period; scroll to zoom.");
+    paintPictureLegend(painter, frame, m_picture, hint);
 }
 
-void StoryView::paintLanes(QPainter& painter, const LaneFrame& frame) const
+void StoryView::paintNames(QPainter& painter, const LaneFrame& frame) const
+{
+    painter.setPen(currentColors().text);
+    for (qsizetype lane = 0; lane < m_laneNames.size(); ++lane) {
+        const QRect row(0, frame.laneTop(size_t(lane)), frame.size.width(), LaneFrame::laneHeight);
+        if (lane < m_lanes.size() && lane % 2 == 0)
+            painter.fillRect(row, currentColors().alternate);
+
+        // A traced client's name comes before its address, but hosts and locks often differ only at the end.
+        const bool isClient = lane < m_lanes.size() && m_lanes.at(lane).party.kind == StoryParty::Kind::Client;
+        const QRect room(6, row.top(), frame.margins.gutter - 16, row.height());
+        painter.drawText(room, Qt::AlignVCenter | Qt::AlignRight,
+            painter.fontMetrics().elidedText(
+                m_laneNames.at(lane), isClient ? Qt::ElideRight : Qt::ElideMiddle, room.width()));
+    }
+}
+
+void StoryView::paintPicture(QPainter& painter, const LaneFrame& frame) const
+{
+    const HoldPlot& plot = m_picture.plot;
+    const QRect band(0, 0, width(), showsStory() ? frame.margins.ruler : height());
+    paintHoldColumns(painter, frame, plot.grid, plot.gaps, band, storyGapBrush());
+    paintHoldColumns(painter, frame, plot.grid, plot.overlaps, band, storyOverlapBrush());
+    paintHoldLengths(painter, frame, m_picture);
+
+    if (!showsStory() && m_picture.chart->lanes == m_chart->lanes)
+        paintHoldLanes(painter, frame, m_picture);
+    if (m_hasWaiterLane) {
+        const QRect lane(0, frame.laneTop(frame.laneCount - 1) + 7, width(), LaneFrame::laneHeight - 14);
+        paintHoldColumns(painter, frame, plot.grid, plot.waits, lane, currentColors().muted);
+    }
+}
+
+void StoryView::paintStory(QPainter& painter, const LaneFrame& frame) const
 {
     const LockStory& story = m_chronicle.story;
     const bool hasSeveralKeys = std::ranges::any_of(
@@ -255,15 +494,11 @@ void StoryView::paintLanes(QPainter& painter, const LaneFrame& frame) const
             continue;
         const double left = std::max(frame.xOf(gap.atMs), 0.0);
         const double right = std::min<double>(gap.untilMs == 0 ? width() : frame.xOf(gap.untilMs), width());
-        painter.fillRect(
-            QRectF(left, 0, std::max(right - left, 0.0), height()), QBrush(currentColors().muted, Qt::FDiagPattern));
+        painter.fillRect(QRectF(left, frame.margins.ruler, std::max(right - left, 0.0), height()), storyGapBrush());
     }
-    painter.setPen(QPen(currentColors().text, 1, Qt::DashLine));
-    if (m_markedMs >= frame.from && m_markedMs <= frame.until())
-        painter.drawLine(QPointF(frame.xOf(m_markedMs), 0), QPointF(frame.xOf(m_markedMs), height()));
 }
 
-void StoryView::paintLegend(QPainter& painter, const LaneFrame& frame) const
+void StoryView::paintStoryLegend(QPainter& painter, const LaneFrame& frame) const
 {
     QList<std::pair<LaneShape, QString>> entries;
     for (size_t kind = 0; kind < storySpanLooks.size(); ++kind) {
@@ -276,13 +511,15 @@ void StoryView::paintLegend(QPainter& painter, const LaneFrame& frame) const
     const auto isLock = [](const StoryLane& lane) { return lane.party.kind == StoryParty::Kind::Lock; };
     if (std::ranges::any_of(m_lanes, isLock))
         notes += tr("Each field of the hash is a separate lock.");
-    if (std::ranges::count(m_chronicle.story, StoryStep::Gap, &StoryEvent::step) > 0)
+    if (std::ranges::count(m_chronicle.story, StoryStep::Gap, &StoryEvent::step) > 0
+        || std::ranges::count(m_picture.plot.gaps, true) > 0)
         notes += tr("Hatched periods were not observed.");
-    if (m_chronicle.isExcerpt)
-        notes += tr("Drag to see other holds.");
-    else if (std::ranges::none_of(m_chronicle.story, &StoryEvent::isTraced))
+    if (std::ranges::none_of(m_chronicle.story, &StoryEvent::isTraced))
         notes += tr("Without a trace, waiters and late work are unknown.");
-    paintLaneLegend(painter, frame, entries, notes.join(u' '));
+
+    LaneFrame belowAxis = frame;
+    belowAxis.margins.legend = storyLegendHeight;
+    paintLaneLegend(painter, belowAxis, entries, notes.join(u' '));
 }
 
 } // namespace lockscope

@@ -9,11 +9,13 @@
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "past/holdspanel.h"
+#include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "reports/diagnosis/lockchronicle.h"
 #include "story/currenthold.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
+#include "tab/lockspage.h"
 #include "tab/pagelist.h"
 #include "tab/pagesubject.h"
 #include "tab/pastcontrol.h"
@@ -54,10 +56,17 @@ StoryControl::StoryControl(
     const auto on
         = [this](ActionId id, auto slot) { connect(m_context.registry.action(id), &QAction::triggered, this, slot); };
     context.pages.addPage(ActionId::ShowHistory, [this] { return makePage(); });
-    on(ActionId::ShowHistory, [this] { show({}); });
+    disconnect(context.registry.action(ActionId::ShowHistory), &QAction::triggered, &context.pages, nullptr);
+    on(ActionId::ShowHistory, &StoryControl::showAllLocks);
     on(ActionId::ShowLockHistory, [this] { show(historySubject()); });
     on(ActionId::Trace, &StoryControl::showTrace);
     connect(&past, &PastControl::fileChanged, this, &StoryControl::followRecording);
+    connect(&past.keeper(), &RecordingKeeper::changed, this, &StoryControl::followKeeper);
+    connect(&context.session, &Session::deploymentChanged, this, [this] {
+        m_recent.reset();
+        followKeeper();
+        followRecording();
+    });
     connect(&past, &PastControl::overlapReached, this, [this](const LockName& lock, qint64 ms) {
         show({ .locks = { { lock.key, lock.database } }, .atMs = ms });
     });
@@ -91,6 +100,7 @@ QWidget* StoryControl::makePage()
 {
     m_page
         = new StoryPage(m_context.session, *m_table.model(), m_context.settings, m_context.auditFile, m_context.window);
+    m_page->setUnrecordedSource([this] { return unrecorded(); });
     m_page->setRecording(m_past.file(), m_past.isFileOpened());
     m_page->setPeriod(m_period);
     m_page->showLocks({}, tr("All locks"), 0);
@@ -110,6 +120,17 @@ LockSubject StoryControl::historySubject() const
 
     const bool isHeld = lock->hasHold && !lock->isGone && !m_context.session.past();
     return { { { lock->record.key, lock->record.database, isHeld ? SharedLock(lock->record) : SharedLock() } } };
+}
+
+/// The expanded Activity pane is the history of all locks. From there, the action leads on to the list of their holds.
+void StoryControl::showAllLocks()
+{
+    auto* locks = m_context.window->findChild<LocksPage*>();
+    const auto* pane = locks->findChild<QWidget*>(QStringLiteral("activityPane"));
+    if (pane && pane->isVisible() && !m_table.view()->isVisible())
+        show({});
+    else
+        locks->expandActivity();
 }
 
 void StoryControl::showTrace()
@@ -148,6 +169,31 @@ void StoryControl::setPeriod(const SelectedPeriod& period)
     m_period = period;
     if (m_page)
         m_page->setPeriod(period);
+}
+
+void StoryControl::take(const LockDelta& delta, const RecentHolds::Events& events)
+{
+    m_results->takeEvents(*events);
+    if (m_recent)
+        m_recent->take(delta, events, QDateTime::currentMSecsSinceEpoch());
+}
+
+void StoryControl::followKeeper()
+{
+    const std::optional<RecorderStatus> status = m_past.keeper().status();
+    const bool isRecorded
+        = m_past.keeper().isShared() || (status && (!status->error || status->error->kind == ErrorKind::Taken));
+    if (isRecorded || !m_context.session.deployment())
+        m_recent.reset();
+    else if (!m_recent)
+        m_recent.emplace();
+}
+
+std::optional<UnrecordedHolds> StoryControl::unrecorded() const
+{
+    if (!m_recent)
+        return std::nullopt;
+    return UnrecordedHolds { *m_recent, m_context.session.past() ? nullptr : m_table.model()->census().rows };
 }
 
 void StoryControl::followRecording()

@@ -3,6 +3,7 @@
 
 #include "common/lockrequest.h"
 #include "common/selectedperiod.h"
+#include "past/historyreader.h"
 #include "tab/windowcontext.h"
 
 #include <QObject>
@@ -23,11 +24,16 @@ public:
     StoryControl(const WindowContext& context, TableControl& table, const PageSubject& subject, PastControl& past);
 
     [[nodiscard]] SearchResults* results() const { return m_results; } ///< for the tab to place
-    /// A subject without keys or a pattern means all locks. Null in presentation mode.
+    /// A subject without keys or a pattern opens the holds and the trace of all locks.
     StoryPage* show(const LockSubject& subject);
     void setPeriod(const SelectedPeriod& period);
+    /// Takes every delta, whose events were moved to `events`.
+    void take(const LockDelta& delta, const RecentHolds::Events& events);
 
 private:
+    void showAllLocks();
+    void followKeeper();
+    [[nodiscard]] std::optional<UnrecordedHolds> unrecorded() const;
     [[nodiscard]] QWidget* makePage();
     [[nodiscard]] LockSubject historySubject() const;
     void showTrace();
@@ -43,6 +49,7 @@ private:
     SearchResults* m_results;
     StoryPage* m_page = nullptr; // until it is first opened
     SelectedPeriod m_period;
+    std::optional<RecentHolds> m_recent; // while the connection is not recorded
 };
 
 } // namespace lockscope

@@ -29,8 +29,6 @@ struct ChronicleText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Story)
 };
 
-/// A hold has up to three events, and the story needs room for those of traces.
-constexpr qsizetype mostChronicleHolds = mostStoryEvents / 5;
 constexpr qsizetype mostChronicleWaiters = 40;
 constexpr qint64 shortestChronicleMs = 20;
 /// Two mishaps are drawn together only if the later one keeps at least this fraction of the width.
@@ -76,6 +74,7 @@ public:
         if (m_sources.history)
             addRecordedHolds(*m_sources.history);
         addTraces();
+        addTracedSpans();
         const StoryParties parties = nameStoryParties(m_result.story, m_recordedParties, m_sources.hidesClients);
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
@@ -109,6 +108,7 @@ private:
     void focusOnLatestMishap();
     void addRecordedHolds(const LockHistory& history);
     void addTraces();
+    void addTracedSpans();
     void addTracedHolders(const TraceReport& trace);
     void addTracedWaiters(const TraceReport& trace);
     void choosePeriod();
@@ -235,6 +235,8 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
     m_result.isExcerpt = std::ssize(nearest) > mostChronicleHolds;
     if (m_result.isExcerpt) {
         std::nth_element(nearest.begin(), nearest.begin() + mostChronicleHolds, nearest.end());
+        m_result.completeFromMs = focusMs - nearest[mostChronicleHolds].first;
+        m_result.completeUntilMs = focusMs + nearest[mostChronicleHolds].first;
         nearest.resize(mostChronicleHolds);
     }
     std::ranges::sort(nearest, std::greater(), &std::pair<qint64, qsizetype>::second);
@@ -306,6 +308,29 @@ void ChronicleWriter::addTraces()
 
     if (isTraceShown)
         addTracedWaiters(*trace);
+}
+
+void ChronicleWriter::addTracedSpans()
+{
+    QList<StorySpan>& spans = m_result.tracedSpans;
+    for (const QList<LockStory> stories = tracedStories(); const LockStory& story : stories) {
+        for (const StoryEvent& event : story) {
+            if (event.step == StoryStep::Refused)
+                spans.append({ StorySpan::Kind::Waiting, event.atMs, std::max(event.atMs, event.untilMs) });
+            else if (event.overlapMs > 0)
+                spans.append({ StorySpan::Kind::Overlap, event.atMs - event.overlapMs, event.atMs });
+        }
+    }
+    if (!m_sources.trace)
+        return;
+
+    const qint64 endMs = m_sources.trace->startedMs + m_sources.trace->durationMs;
+    for (const TracedLock& lock : m_sources.trace->locks) {
+        for (const TracedWaiter& waiter : lock.waiters) {
+            if (waiter.isWaiting && isSelected(lock.database, lock.key))
+                spans.append({ StorySpan::Kind::Waiting, endMs - waiter.waitingMs, endMs });
+        }
+    }
 }
 
 /// Most locks have no story in a trace's report, but it knows their last holders.

@@ -10,6 +10,10 @@
 // wall clock. Pure functions, for any thread.
 namespace lockscope {
 
+/// A story has the events of this many holds; a HoldChart has all holds. A hold has up to three events, and the story
+/// needs room for those of traces.
+inline constexpr qsizetype mostChronicleHolds = mostStoryEvents / 5;
+
 /// The pointers may be null, and are used only during lockChronicle().
 struct ChronicleSources {
     LockSelection selection {};
@@ -33,6 +37,10 @@ struct LockChronicle {
     qint64 focusMs = 0; ///< the moment that the sentence is about
     bool isExcerpt = false; ///< the history has holds that the story omits
     bool isAboutCurrentHolds = false; ///< the sentence and the fix describe a problem of the holds that last now
+    qint64 completeFromMs = 0; ///< an excerpt has every hold between these times
+    qint64 completeUntilMs = 0;
+    QList<StorySpan>
+        tracedSpans {}; ///< all waits and overlaps that traces saw, also outside an excerpt; without events
 };
 
 [[nodiscard]] LockChronicle lockChronicle(const ChronicleSources& sources);

@@ -2,6 +2,7 @@
 #include "common/lockactionbar.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "locktable/locktableview.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "recording/recordingcut.h"
@@ -44,7 +45,7 @@ HoldsPanel* pageOf(RecordedWindow& fixture)
     fixture.fake->put("lock:other", "worker-2:78", 60s);
     if (!QTest::qWaitFor([&] { return fixture.hasRecorded(3); }, 10000))
         return nullptr;
-    fixture.action(ActionId::ShowHistory)->trigger();
+    sendLockRequest(*fixture.window.view(), LockRequest::Action::History, {});
     fixture.window.findChild<StoryPage*>()->showHoldsOf({});
     return fixture.window.findChild<HoldsPanel*>();
 }
@@ -161,7 +162,7 @@ void HoldsPanelTest::anOldRecordingTellsOfItsLastDay()
         settings, DeploymentTab::Options {});
     DeploymentTab& window = host.window;
     window.past()->openFile(sourceDir() + QStringLiteral("/tests/core/recording/samples/version1.lockrec"));
-    window.registry().action(ActionId::ShowHistory)->trigger();
+    sendLockRequest(*window.view(), LockRequest::Action::History, {});
     window.findChild<StoryPage*>()->showHoldsOf({});
     const HoldsPanel* page = window.findChild<HoldsPanel*>();
     QVERIFY(page);

@@ -2,6 +2,7 @@
 #include "alerts/alertcontrol.h"
 #include "alerts/alertrulesdialog.h"
 #include "base/text/translations.h"
+#include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
@@ -90,7 +91,7 @@ LockHistory LivePagesTest::recorded() const
 
 void LivePagesTest::showHolds() const
 {
-    m_live->action(ActionId::ShowHistory)->trigger();
+    sendLockRequest(*m_live->window->view(), LockRequest::Action::History, {});
     m_live->part<StoryPage>()->showHoldsOf({});
 }
 

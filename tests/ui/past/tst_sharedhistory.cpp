@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/alertcontrol.h"
 #include "base/files/savefile.h"
+#include "common/lockrequest.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
+#include "locktable/locktableview.h"
 #include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
@@ -65,7 +67,7 @@ void SharedHistoryTest::theWindowFollowsTheRecorderUntilItStops()
         return false;
     };
     TRY_VERIFY_PATIENTLY(std::ranges::any_of(trends.groups(), wasHeld));
-    host.window.registry().action(ActionId::ShowHistory)->trigger();
+    sendLockRequest(*host.window.view(), LockRequest::Action::History, { .locks = {}, .pattern = "lock:*" });
     const auto isDrawn = [lanes = host.window.findChild<StoryView*>()](const QByteArray& key) {
         return std::ranges::count(lanes->chronicle().story, key, &StoryEvent::key) > 0;
     };

@@ -10,6 +10,7 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "locks/evidence/holdevidence.h"
 #include "locktable/filterbar.h"
+#include "locktable/locktableview.h"
 #include "locktable/trendsampler.h"
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
@@ -394,7 +395,7 @@ void ProblemPanelTest::eachReleaseOpensByClickAndByKeyboard()
 
 static StoryPage* openTrace(const DeploymentTab& tab)
 {
-    tab.registry().action(ActionId::ShowHistory)->trigger();
+    sendLockRequest(*tab.view(), LockRequest::Action::History, {});
     tab.registry().action(ActionId::Trace)->trigger();
     return tab.findChild<StoryPage*>();
 }

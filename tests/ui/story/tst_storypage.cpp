@@ -393,6 +393,11 @@ void StoryPageTest::thePageOpensWithTheHoldAndKeepsItAsTheTarget()
     m_tab->findChild<ForceReleaseDialog*>()->reject();
     m_window->action(ActionId::ShowHistory)->trigger();
     QVERIFY(!hold->isVisible());
+
+    // The Activity pane replaces the timeline of all locks, and leads on to their holds.
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->visible("activityPane") && !m_tab->view()->isVisible(), patience);
+    m_window->action(ActionId::ShowHistory)->trigger();
+    QVERIFY(m_window->visible("storyPage") && !m_window->visible("storyLanes") && !hold->isVisible());
 }
 
 void StoryPageTest::detailsExplainAProblemWithoutALock()
@@ -453,7 +458,7 @@ void StoryPageTest::thePageWorksByKeyboard()
 void StoryPageTest::presentationModeNumbersTheClients()
 {
     recordTwoHolds();
-    m_window->action(ActionId::ShowHistory)->trigger();
+    sendLockRequest(*m_tab->details(), LockRequest::Action::History, { { { key, 0 } } });
     const auto* lanes = m_tab->findChild<StoryView*>();
     QTRY_VERIFY_WITH_TIMEOUT(lanes->accessibleDescription().contains(u"zebra"), patience);
     m_window->shell->setCurrentTab(nullptr); // a hidden page must follow, too

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/holdchart.h"
+
+#include "reports/diagnosis/storyparties.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <numeric>
+
+namespace lockscope {
+
+namespace {
+
+HoldMark chartMarkOf(const HeldInterval& held)
+{
+    if (held.ended == HoldEnd::Expired && !held.wasShortened)
+        return held.isUncertain ? HoldMark::InferredExpiry : HoldMark::Expiry;
+    const bool isRemoved
+        = held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost;
+    return isRemoved ? HoldMark::Removal : HoldMark::Ordinary;
+}
+
+/// The first party is that of unread and unidentified holds.
+struct ChartParties {
+    QList<StoryParty> parties { StoryParty { StoryParty::Kind::Unidentified } };
+    std::vector<qint64> counts { 0 };
+    std::vector<quint32> ofHold {};
+};
+
+ChartParties chartPartiesOf(const LockHistory& history)
+{
+    constexpr qsizetype mostCachedOwners = 65'536;
+    ChartParties found;
+    QHash<std::pair<int, QString>, quint32> byName { { { int(StoryParty::Kind::Unidentified), QString() }, 0 } };
+    QHash<const OwnerHint*, quint32> byHints; // the tokens of a process share their hints
+    const auto numberOf = [&](const QList<OwnerHint>& hints) {
+        if (const auto cached = byHints.constFind(hints.constData()); cached != byHints.constEnd())
+            return *cached;
+
+        const StoryParty party = partyOfHolder({ 0, hints });
+        const quint32 number = byName.value({ int(party.kind), party.name }, quint32(found.counts.size()));
+        if (number == found.counts.size()) {
+            byName.insert({ int(party.kind), party.name }, number);
+            found.parties += party;
+            found.counts.push_back(0);
+        }
+        if (byHints.size() < mostCachedOwners)
+            byHints.insert(hints.constData(), number);
+        return number;
+    };
+
+    found.ofHold.reserve(history.intervals.size());
+    for (const HeldInterval& held : history.intervals) {
+        const auto owner = history.owners.constFind(held.holder);
+        found.ofHold.push_back(held.isUnread || owner == history.owners.constEnd() ? 0 : numberOf(*owner));
+        ++found.counts[found.ofHold.back()];
+    }
+    return found;
+}
+
+/// Fills `lanes`, and returns the lane of each party.
+std::vector<quint8> arrangeChartLanes(
+    const ChartParties& found, const QList<StoryParty>& previous, QList<StoryParty>& lanes)
+{
+    constexpr size_t mostNamed = mostStoryLanes - 2;
+    std::vector<quint32> named(found.counts.size() - 1);
+    std::iota(named.begin(), named.end(), 1);
+    const bool hasOthers = named.size() > mostNamed;
+    if (hasOthers) {
+        std::ranges::partial_sort(named, named.begin() + mostNamed, std::greater(),
+            [&](quint32 party) { return std::pair(previous.contains(found.parties[party]), found.counts[party]); });
+        named.resize(mostNamed);
+    }
+    std::ranges::sort(
+        named, [&found](quint32 one, quint32 other) { return found.parties[one].name < found.parties[other].name; });
+
+    std::vector<quint8> laneOf(found.counts.size(), quint8(named.size()));
+    for (const quint32 party : named) {
+        laneOf[party] = quint8(lanes.size());
+        lanes += found.parties[party];
+    }
+    if (hasOthers)
+        lanes += StoryParty { StoryParty::Kind::Others };
+    laneOf[0] = quint8(lanes.size());
+    if (found.counts[0] > 0 || previous.contains(found.parties[0]))
+        lanes += found.parties[0];
+    return laneOf;
+}
+
+/// A TTL is read a moment after it was set, so the longest reading stands for those just below it.
+QList<ChartedTtl> chartedTtlsOf(const LockHistory& history)
+{
+    constexpr size_t mostTtls = 3;
+    struct Tally {
+        ChartedTtl ttl {};
+        qint64 count = 0;
+
+        void add(const Tally& other)
+        {
+            if (count == 0)
+                ttl = other.ttl;
+            ttl.period = { std::min(ttl.period.fromMs, other.ttl.period.fromMs),
+                std::max(ttl.period.untilMs, other.ttl.period.untilMs) };
+            count += other.count;
+        }
+    };
+    std::map<qint64, Tally, std::greater<>> readings;
+    for (const HeldInterval& held : history.intervals) {
+        const qint64 stepMs = held.ttlMs > 60'000 ? 1000 : held.ttlMs > 900 ? 100 : 10;
+        if (const qint64 ttlMs = (held.ttlMs + stepMs - 1) / stepMs * stepMs; ttlMs > 0)
+            readings[ttlMs].add({ { ttlMs, { held.fromMs, held.untilMs } }, 1 });
+    }
+
+    std::vector<Tally> merged;
+    for (const auto& [ttlMs, tally] : readings) {
+        if (merged.empty() || ttlMs < merged.back().ttl.ttlMs * 4 / 5)
+            merged.emplace_back();
+        merged.back().add(tally);
+    }
+    std::ranges::stable_sort(merged, std::greater(), &Tally::count);
+
+    QList<ChartedTtl> ttls;
+    for (size_t i = 0; i < std::min(merged.size(), mostTtls); ++i)
+        ttls += merged[i].ttl;
+    return ttls;
+}
+
+QList<ChartPeriod> chartGapsOf(const LockHistory& history, const ChartPeriod& known)
+{
+    std::vector<RecordedGap> recorded = history.gaps;
+    std::ranges::sort(recorded, {}, &RecordedGap::sinceMs);
+
+    QList<ChartPeriod> gaps { ChartPeriod { 0, known.fromMs } };
+    for (const RecordedGap& gap : recorded) {
+        const qint64 untilMs = gap.untilMs == 0 ? std::numeric_limits<qint64>::max() : gap.untilMs;
+        if (gap.sinceMs <= gaps.constLast().untilMs)
+            gaps.last().untilMs = std::max(gaps.constLast().untilMs, untilMs);
+        else
+            gaps += ChartPeriod { gap.sinceMs, untilMs };
+    }
+    return gaps;
+}
+
+/// It takes more holds to become busy than to stay so, or the card would flicker at the limit.
+bool isChartBusy(const LockHistory& history, bool wasBusy)
+{
+    constexpr qint64 countedMs = 30'000;
+    constexpr qint64 fewestHolds = 6;
+    constexpr qint64 longestPauseMs = 10'000;
+    constexpr qint64 longestBriefHoldMs = 5000;
+    qint64 count = 0;
+    qint64 latestMs = 0;
+    for (const HeldInterval& held : history.intervals) {
+        const bool isOpen = held.ended == HoldEnd::StillHeld;
+        if (isOpen && held.lengthMs() > longestBriefHoldMs)
+            return false;
+        count += !isOpen && held.fromMs >= history.lastMs - countedMs ? 1 : 0;
+        latestMs = std::max(latestMs, held.fromMs);
+    }
+    return latestMs >= history.lastMs - longestPauseMs && (wasBusy || count >= fewestHolds);
+}
+
+} // namespace
+
+int holdLevelOf(qint64 lengthMs)
+{
+    return int(std::lround(holdLevelsPerDecade * std::log10(double(std::max<qint64>(lengthMs, 1)))));
+}
+
+SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const HoldChart* previous)
+{
+    HoldChart chart { history };
+    chart.known = { std::min(std::max(history->firstMs, sinceMs), history->lastMs), history->lastMs };
+    chart.gaps = chartGapsOf(*history, chart.known);
+    chart.ttls = chartedTtlsOf(*history);
+    chart.isBusy = isChartBusy(*history, previous && previous->isBusy);
+
+    const ChartParties parties = chartPartiesOf(*history);
+    const std::vector<quint8> laneOf
+        = arrangeChartLanes(parties, previous ? previous->lanes : QList<StoryParty>(), chart.lanes);
+    int highest = 2 * holdLevelsPerDecade;
+    chart.holds.reserve(history->intervals.size());
+    for (size_t i = 0; i < history->intervals.size(); ++i) {
+        const HeldInterval& held = history->intervals[i];
+        const int level = holdLevelOf(held.lengthMs());
+        chart.holds.push_back({ quint16(level), laneOf[parties.ofHold[i]], chartMarkOf(held) });
+        highest = std::max(highest, level);
+    }
+
+    // The scale grows in steps, so that it stays still while a hold gets longer.
+    constexpr int scaleStep = holdLevelsPerDecade / 4;
+    for (const ChartedTtl& ttl : std::as_const(chart.ttls))
+        highest = std::max(highest, holdLevelOf(ttl.ttlMs));
+    chart.topLevel = (highest / scaleStep + 1) * scaleStep;
+    return std::make_shared<const HoldChart>(std::move(chart));
+}
+
+} // namespace lockscope

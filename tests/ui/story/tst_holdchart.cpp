@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "common/lockrequest.h"
+#include "common/presentation.h"
+#include "common/session.h"
+#include "locktable/locktablemodel.h"
+#include "locktable/locktableview.h"
+#include "past/holdspanel.h"
+#include "past/pasttext.h"
+#include "past/recordingkeeper.h"
+#include "story/storypage.h"
+#include "story/storyview.h"
+#include "support/buildpaths.h"
+#include "support/stagedholds.h"
+#include "support/tracefixture.h"
+#include "tab/pagelist.h"
+#include "tab/pastcontrol.h"
+#include "ui/onscreen.h"
+#include "ui/shell/shellfixture.h"
+
+#include <QComboBox>
+#include <QRandomGenerator>
+#include <QTabWidget>
+#include <QToolButton>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int chartPatience = 30'000;
+
+/// The page of lock:inventory, on staged holds that begin three minutes ago.
+struct ChartedPage {
+    explicit ChartedPage(bool isRecorded)
+        : file(isRecorded ? folder.filePath(u"shop.lockrec"_s) : QString())
+        , staged(file, startMs)
+        , page(session, model, settings, folder.filePath(u"audit.sqlite"_s), nullptr)
+    {
+    }
+
+    /// Returns the hold with its time.
+    StagedHold add(StagedHold hold)
+    {
+        hold.fromMs = nextMs;
+        staged.add(hold);
+        nextMs += hold.lengthMs + hold.lagMs + 20;
+        return hold;
+    }
+
+    void addUsual(int count)
+    {
+        for (int i = 0; i < count; ++i)
+            add({ .worker = 3 - i % 3 });
+    }
+
+    [[nodiscard]] bool open()
+    {
+        staged.finish(nextMs);
+        if (file.isEmpty())
+            page.setUnrecordedSource([this] { return UnrecordedHolds { staged.recent }; });
+        page.setRecording(file, !file.isEmpty());
+        page.resize(1200, 640);
+        page.show();
+        page.showLocks(selectionOfKeys({ "lock:inventory" }, 0), u"lock:inventory"_s, 0);
+        return QTest::qWaitFor(
+                   [this] { return view.picture().chart && page.findChild<QWidget*>(u"periodCard"_s)->isVisible(); },
+                   chartPatience)
+            && zoom(startMs, nextMs);
+    }
+
+    [[nodiscard]] bool zoom(qint64 fromMs, qint64 untilMs) const
+    {
+        view.choosePeriod(fromMs, untilMs);
+        const auto isDrawn = [this] {
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+            const HoldGrid& grid = view.picture().plot.grid;
+            return grid.period == ChartPeriod { view.axis().from(), view.axis().until() }
+            && grid.columns == view.axis().frame().plotWidth();
+        };
+        return QTest::qWaitFor(isDrawn, chartPatience);
+    }
+
+    /// Whether a pixel near this time and height has the color's hue.
+    [[nodiscard]] bool shows(const QColor& color, qint64 ms, int y) const
+    {
+        const int x = int(view.axis().frame().xOf(std::min(ms, view.axis().until())));
+        const QImage near = view.viewport()->grab(QRect(x - 4, y - 4, 9, 9)).toImage();
+        for (int i = 0; i < 81; ++i) {
+            if (const QColor pixel = near.pixelColor(i % 9, i / 9);
+                pixel.saturation() > 60 && std::abs(pixel.hue() - color.hue()) < 12)
+                return true;
+        }
+        return false;
+    }
+
+    [[nodiscard]] int heightOf(qint64 lengthMs) const
+    {
+        return holdLengthArea(view.axis().frame()).top() + view.picture().plot.grid.rowOf(holdLevelOf(lengthMs));
+    }
+
+    [[nodiscard]] QString cell(int row, int column) const { return holds.index(row, column).data().toString(); }
+
+    const QTemporaryDir folder;
+    const QString file;
+    const qint64 startMs = QDateTime::currentMSecsSinceEpoch() - 180'000;
+    qint64 nextMs = startMs;
+    StagedHolds staged;
+    const Session session;
+    const LockTableModel model;
+    Settings settings = Settings::inMemory();
+    StoryPage page;
+    StoryView& view = *page.findChild<StoryView*>();
+    const HistoryModel& holds = *page.holds()->model();
+};
+
+} // namespace
+
+/// Every test runs with a recording, and with only the buffer of recent holds.
+class HoldChartTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase_data();
+    void cleanup() { Presentation::instance().setOn(false); }
+    void drawsAndDescribesEveryHold();
+    void aSingleUnusualHoldIsVisibleAtEveryZoom();
+    void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
+    void aSelectedPeriodListsItsHolds();
+    void borrowsNothingAndExcludesTheDelay();
+    void aBusyLockHasASteadyCard();
+
+private:
+    [[nodiscard]] static bool isRecorded()
+    {
+        QFETCH_GLOBAL(bool, hasRecording);
+        return hasRecording;
+    }
+};
+
+void HoldChartTest::initTestCase_data()
+{
+    QTest::addColumn<bool>("hasRecording");
+    QTest::newRow("recording") << true;
+    QTest::newRow("buffer") << false;
+}
+
+void HoldChartTest::drawsAndDescribesEveryHold()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(2400);
+    QVERIFY(shop.open());
+    QCOMPARE(shop.view.picture().plot.holdCount, 2400);
+    QCOMPARE(shop.view.laneNames(), (QStringList { u"web-1 · pid 201"_s, u"web-2 · pid 202"_s, u"web-3 · pid 203"_s }));
+    QVERIFY(std::abs(shop.heightOf(10) - 2 * shop.heightOf(100) + shop.heightOf(1000)) <= 2);
+    for (qint64 ms = shop.startMs + 1000; ms < shop.nextMs; ms += 10'000) {
+        QVERIFY(shop.shows(currentColors().info, ms, shop.heightOf(20)));
+        QVERIFY(!shop.shows(currentColors().info, ms, shop.heightOf(200)));
+        QVERIFY(shop.shows(currentColors().warning, ms, shop.heightOf(5000)));
+        QVERIFY(shop.shows(currentColors().info, ms, shop.view.axis().frame().laneTop(1) + 10));
+    }
+
+    const QString spoken = shop.view.accessibleDescription();
+    for (const QString& fact : { u"400 holds"_s, u"usually 20 ms"_s, u"5 s"_s, u"25/s"_s, u"in use 50%"_s, u"web-2"_s })
+        QVERIFY2(spoken.contains(fact) && visibleText(shop.page).contains(fact), qPrintable(fact + u" in " + spoken));
+
+    auto* presets = shop.page.findChild<QComboBox*>(u"storyPeriod"_s);
+    Presentation::instance().setOn(true);
+    QVERIFY(!shop.view.accessibleDescription().contains(u"web-") && !visibleText(shop.page).contains(u"web-"));
+    QTRY_VERIFY_WITH_TIMEOUT(shop.view.accessibleDescription().contains(u"Lane 3"), chartPatience);
+    QVERIFY(!shop.view.accessibleDescription().contains(u"web-") && !visibleText(shop.page).contains(u"web-"));
+
+    shop.nextMs = QDateTime::currentMSecsSinceEpoch() - 100;
+    shop.addUsual(1);
+    QTest::keyClick(presets, Qt::Key_Home);
+    QTRY_VERIFY_WITH_TIMEOUT(std::abs(shop.view.axis().length() - 60'000) < 500, chartPatience);
+}
+
+void HoldChartTest::aSingleUnusualHoldIsVisibleAtEveryZoom()
+{
+    QRandomGenerator random(109);
+    ChartedPage shop(isRecorded());
+    QList<std::pair<StagedHold, QColor>> unusual { { { .lengthMs = 400 }, currentColors().info },
+        { { .ended = HoldEnd::Expired }, currentColors().warning },
+        { { .lengthMs = 5, .ended = HoldEnd::Expired, .isCertain = false }, currentColors().warning },
+        { { .lengthMs = 60, .ended = HoldEnd::Forced }, currentColors().danger } };
+    for (auto& [hold, color] : unusual) {
+        shop.addUsual(random.bounded(300, 500));
+        hold = shop.add(hold);
+    }
+    shop.addUsual(300);
+    QVERIFY(shop.open());
+    QVERIFY(shop.view.accessibleDescription().contains(u"1 expired, 1 probably expired, 1 force-released"));
+    keepPicture(shop.page, u"chart-marks"_s);
+
+    const QStringList lanes = shop.view.laneNames();
+    for (const auto& [hold, color] : std::as_const(unusual)) {
+        for (qint64 lengthMs = 20; lengthMs < 1'000'000'000; lengthMs *= random.bounded(6, 30)) {
+            const qint64 fromMs = hold.fromMs + random.bounded(hold.lengthMs) - random.bounded(lengthMs);
+            QVERIFY(shop.zoom(fromMs, fromMs + lengthMs));
+            QVERIFY2(shop.shows(color, hold.fromMs + hold.lengthMs, shop.heightOf(hold.lengthMs)),
+                qPrintable(u"a hold of %1 ms in %2 ms"_s.arg(hold.lengthMs).arg(lengthMs)));
+            QCOMPARE(shop.view.laneNames(), lanes);
+        }
+    }
+}
+
+void HoldChartTest::overlapsWaitersAndGapsAreVisibleAtEveryZoom()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(300);
+    LockRecord contended;
+    contended.id = { 0, 100'000 };
+    contended.key = "lock:inventory";
+    std::vector<LockHolder> holders(2);
+    holders[0].token = "web-1:201:7f9c2ba4e88f827d";
+    holders[1].token = "web-2:202:0b1d6c3f5a8e47d2";
+    contended.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(holders));
+    contended.extras.set(&LockExtras::waiters, 4);
+    LockDelta delta;
+    delta.changed.emplace_back(contended);
+    const qint64 overlapMs = shop.nextMs++;
+    shop.staged.add(delta, overlapMs);
+    shop.addUsual(300);
+
+    LockDelta gap;
+    gap.events.emplace_back().kind = LockEventKind::Gap;
+    const qint64 gapMs = gap.events[0].sinceMs = shop.nextMs - 5;
+    gap.events[0].atMs = shop.nextMs;
+    shop.staged.add(gap, shop.nextMs);
+    shop.addUsual(300);
+    QVERIFY(shop.open());
+    QVERIFY(shop.view.accessibleDescription().contains(u"Waiters: at most 4"));
+    keepPicture(shop.page, u"chart-periods"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(shop.view.geometry().bottom() < shop.page.findChild<QTabWidget*>()->y(), chartPatience);
+
+    const HoldPlot& plot = shop.view.picture().plot;
+    for (qint64 reachMs = 50; reachMs < 100'000'000; reachMs *= 10) {
+        QVERIFY(shop.zoom(overlapMs - reachMs, overlapMs + reachMs));
+        QVERIFY(shop.shows(currentColors().danger, overlapMs, shop.heightOf(500)));
+        QVERIFY(plot.waits[size_t(plot.grid.columnOf(overlapMs))] && !plot.waits.back());
+        QCOMPARE(shop.view.laneNames().constLast(), u"Waiters");
+        QVERIFY(shop.zoom(gapMs - reachMs, gapMs + reachMs));
+        QVERIFY(plot.gaps[size_t(plot.grid.columnOf(gapMs))]);
+    }
+}
+
+void HoldChartTest::aSelectedPeriodListsItsHolds()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(100);
+    const StagedHold first = shop.add({ .lengthMs = 300 });
+    shop.add({ .lengthMs = 380 });
+    const StagedHold last = shop.add({ .lengthMs = 320 });
+    shop.addUsual(100);
+    QVERIFY(shop.open());
+    QTRY_COMPARE_WITH_TIMEOUT(shop.holds.rowCount(), 203, chartPatience);
+
+    const auto middleOf
+        = [&shop](const StagedHold& hold) { return QPoint(int(shop.view.axis().frame().xOf(hold.fromMs + 150)), 50); };
+    QTest::mousePress(shop.view.viewport(), Qt::LeftButton, {}, middleOf(last));
+    QTest::mouseMove(shop.view.viewport(), middleOf(first));
+    QTest::mouseRelease(shop.view.viewport(), Qt::LeftButton, {}, middleOf(first));
+    QTRY_COMPARE_WITH_TIMEOUT(shop.holds.rowCount(), 3, chartPatience);
+    QCOMPARE(shop.cell(0, HistoryModel::HeldFor), u"380 ms");
+    QVERIFY(shop.page.findChild<QLabel*>(u"holdCount"_s)->text().startsWith(u"3 holds from"));
+
+    const auto lists
+        = [&shop](int count) { return QTest::qWaitFor([&] { return shop.holds.rowCount() == count; }, chartPatience); };
+    QTest::keyClick(&shop.view, Qt::Key_Escape);
+    QVERIFY(lists(203) && shop.page.isVisible());
+    QTest::keyClick(&shop.view, Qt::Key_Right, Qt::ShiftModifier);
+    QVERIFY(lists(23));
+    QTest::keyClick(&shop.view, Qt::Key_Right, Qt::ShiftModifier);
+    QCOMPARE(shop.view.selection().fromMs, shop.startMs + shop.view.axis().length() / 10);
+    for (int i = 0; i < 9; ++i)
+        QTest::keyClick(&shop.view, Qt::Key_Plus);
+    QTest::keyClick(&shop.view, Qt::Key_Return);
+    QVERIFY(lists(1));
+}
+
+void HoldChartTest::borrowsNothingAndExcludesTheDelay()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(60);
+    shop.add({ .lengthMs = 4, .isCertain = false, .lagMs = 30 });
+    shop.add({ .worker = 0 });
+    const StagedHold unread = shop.add({ .lengthMs = 100, .worker = -1 });
+    QVERIFY(shop.open());
+    QCOMPARE(shop.view.laneNames().sliced(3), QStringList { u"Unidentified holders"_s });
+    QCOMPARE(shop.view.picture().figures.byLane.at(3), 2);
+
+    QTRY_COMPARE_WITH_TIMEOUT(shop.holds.rowCount(), 63, chartPatience);
+    QCOMPARE(shop.cell(0, HistoryModel::Holder), u"unknown");
+    QCOMPARE(shop.cell(0, HistoryModel::Token), u"unknown");
+    QCOMPARE(shop.cell(2, HistoryModel::HeldFor), u"4 ms");
+    QCOMPARE(shop.cell(2, HistoryModel::Ended), u"released");
+    QVERIFY(shop.zoom(unread.fromMs, unread.fromMs + 100));
+    QVERIFY(shop.view.accessibleDescription().contains(u"TTL: unknown"));
+}
+
+void HoldChartTest::aBusyLockHasASteadyCard()
+{
+    TraceFixture server(cliPath());
+    ShellFixture window;
+    window.shell->resize(1280, 720);
+    DeploymentTab* tab = window.shell->openAddress({ server.server->tcpSpec() });
+    QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, chartPatience);
+    tab->past()->keeper().setWantedHere(isRecorded());
+
+    int step = 0;
+    QTimer shop;
+    connect(&shop, &QTimer::timeout, this, [&] {
+        if (++step % 2 == 0)
+            server.client.run({ "DEL", "lock:inventory" });
+        else
+            server.client.run({ "SET", "lock:inventory",
+                u"web-%1:20%1:7f9c2ba4e88f%2"_s.arg(step % 3).arg(1000 + step).toLatin1(), "PX", "600000" });
+    });
+    shop.start(20);
+    sendLockRequest(*tab->view(), LockRequest::Action::History, { { { "lock:inventory", 0 } } });
+    const auto* view = tab->findChild<StoryView*>();
+    QTRY_VERIFY_WITH_TIMEOUT(view->isDense() && window.visible("periodCard"), chartPatience);
+    QCOMPARE(visibleText(*tab).contains(u"not being recorded"), !isRecorded());
+
+    const QWidget* card = window.visible("currentHold");
+    const auto buttons = [card] {
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        QList<int> places;
+        for (const QList<QToolButton*> all = card->findChildren<QToolButton*>(); const QToolButton* button : all) {
+            if (button->isVisible())
+                places += button->x();
+        }
+        return places;
+    };
+    const QList<int> before = buttons();
+    QCOMPARE(before.size(), 3);
+    for (const int last = step + 50; step < last; QTest::qWait(10)) {
+        QCOMPARE(buttons(), before);
+        QVERIFY(window.visible("periodCard"));
+    }
+}
+
+QTEST_MAIN(HoldChartTest)
+#include "tst_holdchart.moc"

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "story/periodcard.h"
+
+#include "common/widgets/badge.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
+#include "story/holdpicture.h"
+#include "story/holdtext.h"
+
+#include <QEvent>
+
+namespace lockscope {
+
+PeriodCard::PeriodCard(QWidget* parent)
+    : QWidget(parent)
+    , m_state(new Badge(this))
+    , m_title(keyWrappingLabel(this))
+    , m_period(keyWrappingLabel(this))
+    , m_facts(new FactRows(this))
+{
+    constexpr int cardWidth = 320;
+    setObjectName(QStringLiteral("periodCard"));
+    // A width that followed the figures would move the chart.
+    setMinimumWidth(cardWidth);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    makeBold(m_title);
+    scaleFont(m_title, 1.1);
+    makeNote(m_period);
+
+    auto* heading = addParts(new QVBoxLayout, { m_title, m_period });
+    heading->setSpacing(2);
+    addParts(paddedLayout<QVBoxLayout>(this, { 10, 6, 4, 6 }, 8), { m_state, heading, m_facts, boxStretch(1) });
+}
+
+void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, bool isInUse)
+{
+    m_state->setState(isInUse ? Tone::Info : Tone::Neutral, {}, isInUse ? tr("In use") : tr("History"));
+    m_title->setText(title);
+    m_period->setText(picture.chart ? periodHoldsText(picture.figures.holds, picture.figures.period) : QString());
+    m_rows = picture.chart ? periodFacts(picture) : QList<FactRows::Row>();
+    m_facts->setRows(m_rows);
+}
+
+void PeriodCard::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::PaletteChange)
+        m_facts->setRows(m_rows);
+    QWidget::changeEvent(event);
+}
+
+} // namespace lockscope
