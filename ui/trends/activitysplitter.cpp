@@ -3,6 +3,7 @@
 
 #include "trends/activitypane.h"
 
+#include <QCursor>
 #include <QJsonObject>
 #include <QLayout>
 
@@ -28,7 +29,7 @@ ActivitySplitter::ActivitySplitter(QWidget* list, ActivityPane* pane)
     addWidget(pane);
     setStretchFactor(0, 1);
 
-    connect(pane, &ActivityPane::rowsChanged, this, &ActivitySplitter::arrange);
+    connect(pane, &ActivityPane::rowsChanged, this, &ActivitySplitter::followRows);
     connect(pane, &ActivityPane::periodChanged, this, &ActivitySplitter::choicesChanged);
     connect(pane, &ActivityPane::foldClicked, this, &ActivitySplitter::toggleFold);
     connect(pane, &ActivityPane::expandClicked, this, [this] { setExpanded(!m_isExpanded); });
@@ -49,8 +50,9 @@ void ActivitySplitter::setExpanded(bool isExpanded)
 
 void ActivitySplitter::toggleFold()
 {
+    m_hasRows = m_pane->hasRows();
     m_isCollapsed = m_pane->form() != ActivityPane::Form::HeaderOnly;
-    setExpanded(!m_isCollapsed && m_pane->hasRows() && !hasRoomForBoth());
+    setExpanded(!m_isCollapsed && m_hasRows && !hasRoomForBoth());
     arrange();
     Q_EMIT choicesChanged();
 }
@@ -64,17 +66,26 @@ void ActivitySplitter::choosePercent(int percent)
 
 bool ActivitySplitter::hasRoomForBoth() const { return height() >= m_pane->leastOpenHeight() * 5 / 2; }
 
+int ActivitySplitter::openHeight() const { return std::max(height() * m_percent / 100, m_pane->leastOpenHeight()); }
+
+void ActivitySplitter::followRows()
+{
+    // The user may be about to click that row of the list.
+    const bool wouldCoverPointer = m_list->underMouse() && mapFromGlobal(QCursor::pos()).y() >= height() - openHeight();
+    m_hasRows = m_pane->hasRows() && (m_hasRows || !wouldCoverPointer);
+    arrange();
+}
+
 void ActivitySplitter::arrange()
 {
     using Form = ActivityPane::Form;
-    const bool isOpen = !m_isCollapsed && m_pane->hasRows() && hasRoomForBoth();
+    const bool isOpen = !m_isCollapsed && m_hasRows && hasRoomForBoth();
     m_pane->setForm(m_isExpanded ? Form::Expanded : isOpen ? Form::BelowList : Form::HeaderOnly);
     m_pane->layout()->activate(); // its maximum height depends on its form
     m_list->setHidden(m_isExpanded);
     handle(1)->setEnabled(isOpen);
 
-    const int wanted
-        = isOpen ? std::max(height() * m_percent / 100, m_pane->leastOpenHeight()) : m_pane->headerHeight();
+    const int wanted = isOpen ? openHeight() : m_pane->headerHeight();
     if (!m_isExpanded && wanted != m_pane->height())
         setSizes({ height() - handleWidth() - wanted, wanted });
 }

@@ -34,14 +34,17 @@ protected:
 private:
     static constexpr int defaultPercent = 37;
 
+    void followRows();
     void arrange();
     void toggleFold();
     void choosePercent(int percent);
+    [[nodiscard]] int openHeight() const;
     [[nodiscard]] bool hasRoomForBoth() const;
 
     QWidget* m_list;
     ActivityPane* m_pane;
     int m_percent = defaultPercent; // of the height, for the open pane
+    bool m_hasRows = false; // lags behind the pane while opening it would cover the pointer
     bool m_isCollapsed = false;
     bool m_isExpanded = false;
 };

@@ -5,6 +5,7 @@
 #include "trends/activitytext.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace lockscope {
 
@@ -180,7 +181,7 @@ QString GroupMetricsModel::cellText(const ActivityRow& row, MetricColumn column)
     using Text = ActivityRowText;
     constexpr std::array<QString (Text::*)() const, metricColumnCount> texts { &Text::name, &Text::rate,
         &Text::rateChart, &Text::median, &Text::longest, &Text::holdChart, &Text::use, &Text::waited, &Text::expired };
-    return (Text(m_table, row).*texts[size_t(column)])();
+    return std::invoke(texts[size_t(column)], Text(m_table, row));
 }
 
 QString GroupMetricsModel::cellDetails(const ActivityRow& row, MetricColumn column) const

@@ -21,15 +21,15 @@ enum class TrendColumn : quint8 {
     Role,
     Held,
     Acquired,
-    Rate,
-    Rates,
     Usual,
     Longest,
-    Holds,
-    Use,
-    Expired,
     Refused,
-    Waited
+    Waited,
+    Rates,
+    Holds,
+    Rate,
+    Use,
+    Expired
 };
 constexpr int trendColumnGap = 2;
 
@@ -76,9 +76,10 @@ QStringList trendCells(const ActivityTable& table, const ActivityRow& row, int c
 
     const ActivityRowText text(table, row);
     return { text.name(), isSemaphore ? QLatin1StringView("semaphore") : lockRoleName(row.group.role),
-        QString::number(row.group.held), text.acquisitions(), text.rate(), sparklineText(table, chartCells, rateShare),
-        text.median(), text.longest(), sparklineText(table, chartCells, holdShare), text.use(), text.expired(),
-        row.refusals < 0 ? QStringLiteral("?") : QString::number(row.refusals), text.waited() };
+        QString::number(row.group.held), text.acquisitions(), text.median(), text.longest(),
+        row.refusals < 0 ? QStringLiteral("?") : QString::number(row.refusals), text.waited(),
+        sparklineText(table, chartCells, rateShare), sparklineText(table, chartCells, holdShare), text.rate(),
+        text.use(), text.expired() };
 }
 
 /// Each width includes the gap after the column, and is 0 for an omitted column.
@@ -116,8 +117,8 @@ TrendLines trendLines(ActivityTable table, const QList<LockPlace>& order, int wi
     TrendLines result;
     const int chartCells = width >= 170 ? 30 : width >= 120 ? 20 : 12; // each divides activityBarCount
     QList<QStringList> rows { { Cli::tr("GROUP"), Cli::tr("ROLE"), Cli::tr("HELD"), Cli::tr("ACQUIRED"),
-        Cli::tr("RATE"), Cli::tr("LAST 2 MIN"), Cli::tr("USUAL"), Cli::tr("LONGEST"), Cli::tr("HOLD TIME"),
-        Cli::tr("IN USE"), Cli::tr("EXPIRED"), Cli::tr("REFUSED"), Cli::tr("WAITED") } };
+        Cli::tr("USUAL"), Cli::tr("LONGEST"), Cli::tr("REFUSED"), Cli::tr("WAITED"), Cli::tr("RATE (2 MIN)"),
+        Cli::tr("HOLD TIME"), Cli::tr("RATE"), Cli::tr("IN USE"), Cli::tr("EXPIRED") } };
     for (const ActivityRow& row : std::as_const(table.rows)) {
         rows.append(trendCells(table, row, chartCells));
         result.filters += groupFilterOf(row.group.place.second);

@@ -122,6 +122,7 @@ private Q_SLOTS:
     void rowsKeepTheirOrderUnlessSorted();
     void rowsAreLinks();
     void withoutActivityOrRoomOnlyTheHeaderShows();
+    void thePaneDoesNotOpenUnderThePointer();
     void theSizeIsRemembered();
     void theKeyboardReachesAGroupAndKeepsTheSelection();
     void historyExpandsThePaneWhichFollowsTheSearch();
@@ -229,6 +230,18 @@ void ActivityPaneTest::withoutActivityOrRoomOnlyTheHeaderShows()
     host.refresh();
     QVERIFY(!ui.view->isVisible() && visibleText(host).contains(u"No acquisitions seen"));
     QTRY_COMPARE(ui.pane->height(), ui.pane->headerHeight());
+}
+
+void ActivityPaneTest::thePaneDoesNotOpenUnderThePointer()
+{
+    PaneHost host;
+    host.ui.pane->setTable({}, {});
+    host.splitter->move(host.mapFromGlobal(QCursor::pos()) - QPoint(100, 500));
+    for (const bool isPointedAt : { true, false }) {
+        host.splitter->widget(0)->setAttribute(Qt::WA_UnderMouse, isPointedAt);
+        host.ui.pane->setTable(host.shop.table(), {});
+        QCOMPARE(host.ui.view->isHidden(), isPointedAt);
+    }
 }
 
 void ActivityPaneTest::theSizeIsRemembered()
