@@ -185,15 +185,10 @@ Result<QByteArray> AuditDatabase::lastHash()
     return query.next() ? query.value(0).toByteArray() : QByteArray("");
 }
 
-Result<qint64> AuditDatabase::insert(const AuditRow& row, QByteArray& previousHash)
+Result<qint64> AuditDatabase::insert(QSqlQuery& query, const AuditRow& row, QByteArray& previousHash)
 {
-    static const QString statement
-        = QStringLiteral("INSERT INTO entries (%1, previous_hash, hash) VALUES (%2?, ?)")
-              .arg(auditschema::columns(), QStringLiteral("?, ").repeated(auditschema::columnCount()));
     const QVariantList fields = auditschema::fieldsOf(row);
     const QByteArray hash = auditschema::hashOf(fields, previousHash);
-    QSqlQuery query(m_database);
-    query.prepare(statement);
     for (const QVariant& field : fields)
         query.addBindValue(field);
     query.addBindValue(previousHash);
@@ -209,11 +204,17 @@ Result<QList<qint64>> AuditDatabase::append(const QList<AuditRow>& rows)
     // IMMEDIATE: the last hash must stay the last one until ours stands behind it.
     if (const Status begun = run(QStringLiteral("BEGIN IMMEDIATE")); !begun)
         return tl::unexpected(begun.error());
+
+    // Preparing the statement costs more than running it, so all rows share it.
+    QSqlQuery insertion(m_database);
+    insertion.prepare(QStringLiteral("INSERT INTO entries (%1, previous_hash, hash) VALUES (%2?, ?)")
+                          .arg(auditschema::columns(), QStringLiteral("?, ").repeated(auditschema::columnCount())));
+
     QList<qint64> ids;
     Result<QByteArray> hash = lastHash();
     std::optional<Error> error = hash ? std::nullopt : std::optional(hash.error());
     for (qsizetype i = 0; i < rows.size() && !error; ++i) {
-        const Result<qint64> id = insert(rows.at(i), *hash);
+        const Result<qint64> id = insert(insertion, rows.at(i), *hash);
         if (id)
             ids.append(*id);
         else

@@ -5,6 +5,7 @@
 
 #include <QSqlDatabase>
 #include <QSqlError>
+#include <QSqlQuery>
 #include <QVariant>
 
 namespace lockscope {
@@ -79,7 +80,7 @@ private:
     [[nodiscard]] Status migrate();
     [[nodiscard]] Result<int> readVersion();
     [[nodiscard]] Result<QByteArray> lastHash();
-    [[nodiscard]] Result<qint64> insert(const AuditRow& row, QByteArray& previousHash);
+    [[nodiscard]] Result<qint64> insert(QSqlQuery& query, const AuditRow& row, QByteArray& previousHash);
     [[nodiscard]] Result<qint64> lastIdEver();
 
     QString m_name;

@@ -385,9 +385,14 @@ Result<QHash<qint64, AuditOldValue>> AuditReader::oldValues(const QList<qint64>&
     if (rows.lastError().isValid())
         return m_database.failure(rows.lastError());
 
+    // The search reads all later rows, and matters only until a restore has been sent.
     QMultiHash<QByteArray, qint64> idsByKey;
-    for (const AuditOldValue& value : std::as_const(values))
-        idsByKey.insert(value.entry.key, value.entry.id);
+    for (const AuditOldValue& value : std::as_const(values)) {
+        if (value.restoreSentBy == 0)
+            idsByKey.insert(value.entry.key, value.entry.id);
+    }
+    if (idsByKey.isEmpty())
+        return values;
 
     if (!rows.exec(QStringLiteral("SELECT %1, 0%2 WHERE i.kind = 'intent' AND i.id NOT IN (%3) AND "
                                   "i.action <> 'restore' AND "
