@@ -2,7 +2,10 @@
 // What being watched costs a server: its own CPU time for the same traffic (10 000 lock changes a second on 100 000
 // locks) with nobody watching, with an ear for keyspace notifications, and with one for client tracking. The price of
 // notifications themselves, nobody listening, is told apart. Rounds in turn on one server, medians.
+// The second workload is a busy cache with few locks. There, a default watch and a watch with a pattern are compared
+// with a bare subscriber to all keys.
 #include "bench/benchreport.h"
+#include "bench/busycache.h"
 #include "redis/sandboxserver.h"
 #include "support/blockingclient.h"
 #include "support/buildpaths.h"
@@ -114,6 +117,83 @@ void report(const char* name, const std::vector<double>& watched, const std::vec
             { QStringLiteral("extra_us_a_change"), (bench::median(watched) - bench::median(alone)) * 1e6 / changes } });
 }
 
+double costOfCache(BlockingClient& client, bench::BusyCache& cache)
+{
+    const double before = serverCpuSeconds(client);
+    cache.run(std::chrono::seconds(seconds));
+    return serverCpuSeconds(client) - before;
+}
+
+/// The subscriber receives every change, and sends no further command.
+double costOfCacheWithSubscriber(
+    BlockingClient& client, bench::BusyCache& cache, const SandboxServer& server, bool hasNotifications)
+{
+    BlockingClient subscriber(server.socketPath());
+    const QByteArray id = QByteArray::number(subscriber.run({ "CLIENT", "ID" }).number);
+    if (hasNotifications) {
+        subscriber.run({ "PSUBSCRIBE", "__keyspace@0__:*" });
+    } else {
+        subscriber.run({ "CLIENT", "TRACKING", "ON", "REDIRECT", id, "BCAST" });
+        subscriber.run({ "SUBSCRIBE", "__redis__:invalidate" });
+    }
+
+    qint64 messages = 0;
+    std::thread reader([&] {
+        while (subscriber.read().type != 0)
+            ++messages;
+    });
+    const double cost = costOfCache(client, cache);
+    client.run({ "CLIENT", "KILL", "ID", id });
+    reader.join();
+    return messages > 0 ? cost : bench::notMeasured;
+}
+
+double costOfCacheWithWatch(
+    BlockingClient& client, bench::BusyCache& cache, const SandboxServer& server, const QStringList& options)
+{
+    constexpr auto warmUp = 10s; // for the first scan, and for learning the names of cache keys
+    const QTemporaryDir folder;
+    QFile events(folder.filePath(QStringLiteral("events.json")));
+    const QStringList arguments { QStringLiteral("--uri"), QStringLiteral("unix://%1").arg(server.socketPath()),
+        QStringLiteral("watch"), QStringLiteral("--json") };
+
+    QProcess program;
+    program.setStandardOutputFile(events.fileName());
+    program.start(cliPath(), arguments + options);
+    cache.run(warmUp);
+    const double cost = costOfCache(client, cache);
+    program.terminate();
+    program.waitForFinished();
+
+    const bool hasSeenHolds = events.open(QIODevice::ReadOnly) && events.readAll().contains("acquired");
+    return hasSeenHolds ? cost : bench::notMeasured;
+}
+
+void reportBusyCache(BlockingClient& client, const SandboxServer& server, bool hasNotifications)
+{
+    client.run({ "FLUSHALL" });
+    client.run({ "CONFIG", "SET", "notify-keyspace-events", hasNotifications ? notifyFlags : "" });
+    bench::BusyCache cache(client);
+    cache.fill();
+
+    const QStringList pattern { QStringLiteral("--match"), QStringLiteral("lock:*") };
+    std::vector<double> subscribed;
+    std::vector<double> watched;
+    std::vector<double> matched;
+    for (int round = 0; round < rounds; ++round) {
+        const double alone = costOfCache(client, cache);
+        subscribed.push_back(costOfCacheWithSubscriber(client, cache, server, hasNotifications) / alone);
+        watched.push_back(costOfCacheWithWatch(client, cache, server, {}) / alone);
+        matched.push_back(costOfCacheWithWatch(client, cache, server, pattern) / alone);
+    }
+
+    bench::report(
+        hasNotifications ? "server CPU, busy cache with notifications" : "server CPU, busy cache with tracking",
+        { { QStringLiteral("ratio_bare_subscriber"), bench::median(subscribed) },
+            { QStringLiteral("ratio_default_watch"), bench::median(watched) },
+            { QStringLiteral("ratio_watch_with_pattern"), bench::median(matched) } });
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -142,5 +222,8 @@ int main(int argc, char** argv)
     report("server CPU, notifications switched on, nobody listening", notified, alone);
     report("server CPU, watched by keyspace notifications", notifications, alone);
     report("server CPU, watched by client tracking", tracking, alone);
+
+    reportBusyCache(client, **server, false);
+    reportBusyCache(client, **server, true);
     return 0;
 }
