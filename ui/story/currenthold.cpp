@@ -177,7 +177,11 @@ void CurrentHold::refresh()
 {
     const bool isLive = m_session.deployment() && !m_session.past();
     const bool hasHold = m_target && isLive;
-    const bool showsPeriod = hasHold ? m_isBusy : m_isDense;
+    const LockRecord* row = m_listed.isValid() ? m_model.record(m_listed) : nullptr;
+    // A long history is read rarely, so the list knows first that a holder is stuck.
+    const bool isOverdue = row && row->mode == LockMode::Exclusive
+        && row->surelyHeldFor(m_session.clock().now()).count() > longestBusyHoldMs;
+    const bool showsPeriod = hasHold ? m_isBusy && !isOverdue : m_isDense;
     m_card->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
     m_actions->setVisible(hasHold);
@@ -193,7 +197,6 @@ void CurrentHold::refresh()
         return;
     }
 
-    const LockRecord* row = m_listed.isValid() ? m_model.record(m_listed) : nullptr;
     const bool isUnlisted = m_target->hold && !m_target->hold->id.isValid();
     const SharedLock shown = row ? SharedLock(*row) : isUnlisted ? m_target->hold : SharedLock();
 

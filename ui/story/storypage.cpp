@@ -44,7 +44,7 @@ constexpr qint64 storyHourMs = 60 * storyMinuteMs;
 constexpr qint64 busyStoryMs = 5 * storyMinuteMs;
 constexpr qint64 quietStoryMs = 24 * storyHourMs;
 constexpr Milliseconds shortestStoryPause { 1000 };
-constexpr int restAfterStoryRead = 20; // times as long as the read took
+constexpr int restAfterStoryRead = 10; // times as long as the read took
 enum StoryColumn : quint8 { StoryTime, StoryKey, StoryClient, StoryWhat };
 
 /// A layout takes the preferred height of wrapped text for a minimum, and would push the tabs over the chart.
@@ -176,6 +176,8 @@ void StoryPage::buildEvents()
             event.atMs + (event.step < StoryStep::Released ? settlingMs : -1), { event.key, event.database });
     });
     connect(m_lanes, &StoryView::eventClicked, this, [this](qsizetype event) {
+        if (m_locks.isEverything())
+            return;
         m_tabs->setCurrentWidget(m_events);
         m_events->setCurrentItem(m_events->topLevelItem(int(event)));
     });
@@ -423,7 +425,7 @@ void StoryPage::focusOn(qint64 ms)
 void StoryPage::refresh()
 {
     constexpr size_t mostHoldsWithoutWorker = 2000;
-    if (!isVisible() || m_locks.isEverything())
+    if (!isVisible())
         return;
     if (!m_isRead)
         return showChronicle({ .sentence = tr("Reading…") }, nullptr);
@@ -432,7 +434,9 @@ void StoryPage::refresh()
         { .selection = m_locks, .incidents = m_incidents, .focusMs = m_focusMs, .hidesClients = Presentation::isOn() },
         m_chart, m_session.trace().flow().report()
     };
-    if (!m_isOpened)
+    if (m_locks.isEverything())
+        job.sources.incidents.clear(); // only the latest trace is drawn
+    else if (!m_isOpened)
         job.report = m_session.trace().problems().diagnosis();
     if (m_chart && m_chart->holds.size() > mostHoldsWithoutWorker)
         return m_writing.start(std::move(job));
@@ -480,7 +484,8 @@ void StoryPage::showSentence(const LockChronicle& chronicle)
         limits = coverageSentences(*m_chart->history, query().sinceMs);
 
     // The chart of a busy lock says more than a sentence about its latest hold.
-    const bool isNeedless = chronicle.sentence.isEmpty() || (m_lanes->isDense() && chronicle.urgency == Urgency::None);
+    const bool isNeedless = chronicle.sentence.isEmpty() || m_locks.isEverything()
+        || (m_lanes->isDense() && chronicle.urgency == Urgency::None);
     const bool repeatsCard = chronicle.isAboutCurrentHolds && m_current->advisesOnProblem();
     const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Info;
     if (!repeatsCard && !isNeedless)

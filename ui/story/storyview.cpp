@@ -246,6 +246,8 @@ void StoryView::arrangeLanes()
     m_laneNames.clear();
     m_hasWaiterLane = m_chart && !m_chart->history->waits.empty();
     if (showsStory()) {
+        m_hasWaiterLane
+            &= std::ranges::count(std::as_const(m_chronicle.story), StoryStep::Refused, &StoryEvent::step) == 0;
         m_lanes = foldedStoryLanes(m_chronicle.lanes, { m_axis.from(), m_axis.until(), m_chronicle.focusMs });
         for (qsizetype lane = 0; lane < m_lanes.size(); ++lane)
             m_laneNames += storyLaneName(m_lanes, lane);
@@ -464,7 +466,8 @@ void StoryView::paintPicture(QPainter& painter, const LaneFrame& frame) const
     const HoldPlot& plot = m_picture.plot;
     const QRect band(0, 0, width(), showsStory() ? frame.margins.ruler : height());
     paintHoldColumns(painter, frame, plot.grid, plot.gaps, band, storyGapBrush());
-    paintHoldColumns(painter, frame, plot.grid, plot.overlaps, band, storyOverlapBrush());
+    if (!showsStory())
+        paintHoldColumns(painter, frame, plot.grid, plot.overlaps, band, storyOverlapBrush());
     paintHoldLengths(painter, frame, m_picture);
 
     if (!showsStory() && m_picture.chart->lanes == m_chart->lanes)

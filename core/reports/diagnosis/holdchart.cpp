@@ -148,12 +148,11 @@ bool isChartBusy(const LockHistory& history, bool wasBusy)
     constexpr qint64 countedMs = 30'000;
     constexpr qint64 fewestHolds = 6;
     constexpr qint64 longestPauseMs = 10'000;
-    constexpr qint64 longestBriefHoldMs = 5000;
     qint64 count = 0;
     qint64 latestMs = 0;
     for (const HeldInterval& held : history.intervals) {
         const bool isOpen = held.ended == HoldEnd::StillHeld;
-        if (isOpen && held.lengthMs() > longestBriefHoldMs)
+        if (isOpen && held.lengthMs() > longestBusyHoldMs)
             return false;
         count += !isOpen && held.fromMs >= history.lastMs - countedMs ? 1 : 0;
         latestMs = std::max(latestMs, held.fromMs);

@@ -19,6 +19,9 @@ enum class HoldMark : quint8 {
 };
 inline constexpr size_t holdMarkCount = size_t(HoldMark::Removal) + 1;
 
+/// A hold that lasts longer is overdue, and gets its own card.
+inline constexpr qint64 longestBusyHoldMs = 5000;
+
 inline constexpr int holdLevelsPerDecade = 200;
 /// The position of a length on the logarithmic scale; 0 for a millisecond or less.
 [[nodiscard]] int holdLevelOf(qint64 lengthMs);

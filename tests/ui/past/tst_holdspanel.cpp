@@ -162,6 +162,7 @@ void HoldsPanelTest::anOldRecordingTellsOfItsLastDay()
         settings, DeploymentTab::Options {});
     DeploymentTab& window = host.window;
     window.past()->openFile(sourceDir() + QStringLiteral("/tests/core/recording/samples/version1.lockrec"));
+    QTRY_VERIFY_WITH_TIMEOUT(window.past()->strip()->isVisible(), 30'000); // the file opens on the list
     sendLockRequest(*window.view(), LockRequest::Action::History, {});
     window.findChild<StoryPage*>()->showHoldsOf({});
     const HoldsPanel* page = window.findChild<HoldsPanel*>();
