@@ -376,9 +376,7 @@ std::vector<Option> generalOptions(Invocation& invocation)
     return {
         { "json", "", Cli::tr("print JSON; a stream has one object per line"), flag(invocation.json) },
         { "quiet", "", Cli::tr("print only results and errors"), flag(invocation.quiet) },
-        { "verbose", "",
-            Cli::tr("show all details and steps; if standard error is redirected, also write a diagnostic log to it"),
-            flag(invocation.verbose) },
+        { "verbose", "", Cli::tr("show all details, and a log if stderr is redirected"), flag(invocation.verbose) },
         { "help", "", Cli::tr("show this help, or help for a command"), [](const QString&) -> Status { return {}; } },
         { "version", "", Cli::tr("show the version"), [](const QString&) -> Status { return {}; } },
     };

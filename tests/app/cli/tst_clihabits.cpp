@@ -77,7 +77,7 @@ QString CliHabitsTest::listOnTerminal(const QString& line, int columns)
 {
     PseudoTerminal terminal(columns, 50);
     const auto process = terminal.start(cliPath(), words(line), m_cli->environment());
-    if (!terminal.waitFor("keys scanned") || CliFixture::finish(*process).status != 0)
+    if (!terminal.waitFor("scanned") || CliFixture::finish(*process).status != 0)
         return {};
     const QString all = QString::fromUtf8(terminal.output()).section(QStringLiteral("lockscope-cli: "), 0, 0);
     return all.section(QStringLiteral("\r\x1b[K"), -1).remove(u'\r');

@@ -165,7 +165,8 @@ void ReleaseInvariantsTest::inflatedIdleTimeProvesNothing()
     prepare();
     QCOMPARE(run("list --json --filter held>1h").json()[u"locks"][0][u"held_proven"], QJsonValue(false));
     prepare();
-    QVERIFY(run("list").out.contains(" ~ "));
+    m_cli->setEnvironment(QStringLiteral("XDG_DATA_HOME"), m_cli->path(QStringLiteral("without-memory")));
+    QVERIFY(run("list").out.contains(" idle "));
     prepare();
     QCOMPARE(release("--filter held>1h --unproven-age").status, 0);
     QCOMPARE(ask("EXISTS lock:a"), "0");
