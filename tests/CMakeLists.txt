@@ -215,7 +215,7 @@ set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchl
 # These take over a minute, and much longer on a loaded machine.
 # QtTest has its own limit of 300 s, which Qt 6.4 can apply to all rows of a function together.
 foreach(name tst_scenarios tst_lockmistakes tst_rarelockmistakes tst_quorumchecks tst_stresstopologies tst_problemalerts
-    tst_soundlocks tst_fixedttl tst_verdictinvariants)
+    tst_soundlocks tst_fixedttl tst_labguide tst_verdictinvariants)
     set_property(TEST ${name} PROPERTY TIMEOUT 900)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 endforeach()
@@ -232,6 +232,7 @@ if(LOCKSCOPE_GUI)
     set_tests_properties(tst_program tst_auditwindow tst_windowalerts tst_problempanel tst_livepages tst_shellwindow
         tst_watchboard tst_accessibility tst_stresslab tst_boardtrace tst_tracepanel tst_tracedproblems tst_states tst_monitor tst_tabs
         PROPERTIES COST 30)
+    set_property(TEST tst_labchecks PROPERTY TIMEOUT 900)
     # Types into the real program as an operator would; TypedProgram names it in $QT_QPA_GENERIC_PLUGINS.
     find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
     add_library(lockscope_typist MODULE ui/gui/typist.cpp)
