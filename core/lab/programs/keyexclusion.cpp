@@ -225,7 +225,7 @@ void KeyExamination::judgeExclusionByWrites()
     if (m_refusal->hasSkippedWork())
         return m_checks.pass(check);
 
-    m_needsWork = m_context.config.work.isEmpty();
+    m_needsWork = m_context.config.work.isEmpty() && !isBrokerMutex(m_key);
     const bool isReleasedLikeLock = m_isLock || (m_hold.isReleased() && m_hold.steps.last().mayCompare);
     if (isReleasedLikeLock && m_refusal->repeatsWrites)
         m_checks.remark(check,

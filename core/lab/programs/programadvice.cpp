@@ -159,10 +159,6 @@ QString shortenedHoldText(
 
 void addHolderLines(ProgramReport& report, const QStringList& lines, const ProgramSecrets& secrets)
 {
-    // "Lock acquired" is missing from a refused run even if that run does the work.
-    static const QRegularExpression aboutLock(
-        QStringLiteral(R"(\b(?:un)?lock|acquir|releas|\x{9501})"), QRegularExpression::CaseInsensitiveOption);
-
     QList<ProgramHolderLine>& known = report.holderLines;
     const QStringList candidates = lines.mid(0, 10 * holderLinesShown);
     for (const QString& line : candidates) {
@@ -172,8 +168,9 @@ void addHolderLines(ProgramReport& report, const QStringList& lines, const Progr
             known.append({ text, pattern });
     }
 
+    // "Lock acquired" is missing from a refused run even if that run does the work.
     std::stable_partition(
-        known.begin(), known.end(), [](const ProgramHolderLine& line) { return !line.pattern.contains(aboutLock); });
+        known.begin(), known.end(), [](const ProgramHolderLine& line) { return !mentionsLock(line.pattern); });
     known = known.mid(0, holderLinesShown);
 }
 

@@ -66,6 +66,12 @@ bool isWriteOfLockHolder(const ProgramStep& step, const ProgramKey& key)
         || (step.changes(key) && step.mayCompare && step.stateBefore(key)->ttlMs >= 0);
 }
 
+bool takesOrFreesLock(const ProgramStep& step)
+{
+    const ProgramKey key { step.database, step.keys.value(0) };
+    return step.isConditional && (step.acquires(key) || step.releases(key));
+}
+
 // A retry or a blocking command is a sign of waiting only if the holder does not send it too.
 void findRefusalWait(ProgramRefusal& refusal, const ProgramSteps& steps, const ProgramHold& hold)
 {
@@ -101,7 +107,7 @@ void findSkippedWrites(
         const bool hadTime = trace.hasFinished() || refusal.hasWaited || refusal.hasRetried
             || trace.endedAt - refusal.attempt.sentAt() > needed;
         if (sent.contains(step.shape))
-            refusal.repeatsWrites = refusal.repeatsWrites || !isOwn;
+            refusal.repeatsWrites = refusal.repeatsWrites || (!isOwn && !takesOrFreesLock(step));
         else if (hadTime && isOwn)
             refusal.hasSkippedOwnWrite = true;
         else if (hadTime)
@@ -329,7 +335,9 @@ bool ProgramHold::hasMarkerValue() const
     static const QRegularExpression marker(
         QStringLiteral(R"(^"?(?:1|x|y|yes|true|on|busy|taken|held|lock\w*|running|processing|[12]\d{9}[\d.]*)\"?$)"),
         QRegularExpression::CaseInsensitiveOption);
-    return lockValueText(token()).contains(marker);
+    const QByteArray value = token().parts.value(0);
+    const bool repeatsName = key.name == value || key.name.endsWith(QByteArray(':' + value));
+    return repeatsName || lockValueText(token()).contains(marker);
 }
 
 SteadyTime::duration ProgramHold::activeTime(const ProgramHold& twin) const
@@ -437,6 +445,8 @@ Milliseconds timeToProveSkipping(SteadyTime::duration time)
 {
     return 2 * std::chrono::ceil<Milliseconds>(time) + skippedWriteMargin;
 }
+
+bool isBrokerMutex(const ProgramKey& key) { return key.name.endsWith("unacked_mutex"); }
 
 bool hasLockName(const ProgramKey& key)
 {

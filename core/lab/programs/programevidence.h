@@ -64,7 +64,7 @@ struct ProgramHold {
     [[nodiscard]] bool hasCheckedRelease() const;
     /// Whether the run reads or edits the value for another purpose than the release.
     [[nodiscard]] bool isReadAsData() const;
-    /// Whether the value is a word such as "1" or "locked", or a time, which no cache would store.
+    /// Whether the value is a word such as "1" or "locked", a time or the key's own ID, which no cache would store.
     [[nodiscard]] bool hasMarkerValue() const;
     /// From the acquisition until each kind of write that `twin` makes too has been sent, including the release.
     [[nodiscard]] SteadyTime::duration activeTime(const ProgramHold& twin) const;
@@ -81,6 +81,8 @@ struct ProgramHold {
 /// How long a refused run has to be watched before it has skipped what a holder did after `time`.
 [[nodiscard]] Milliseconds timeToProveSkipping(SteadyTime::duration time);
 
+/// Every Celery worker takes this lock of its queue library. It protects none of the program's own work.
+[[nodiscard]] bool isBrokerMutex(const ProgramKey& key);
 /// Only used where the commands cannot tell a lock from a cache.
 [[nodiscard]] bool hasLockName(const ProgramKey& key);
 /// Whether a value may contain a time, which would differ if the skipped time had really passed.

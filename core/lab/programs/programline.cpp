@@ -88,11 +88,24 @@ ProgramLineForm ProgramLineForm::of(QString text)
     return form;
 }
 
+bool mentionsLock(const QString& phrase)
+{
+    static const QRegularExpression word(QStringLiteral(R"(Lock|(?i)\b(?:un)?lock|acquir|releas|\x{9501})"));
+    return phrase.contains(word);
+}
+
+bool mentionsUnlocking(const QString& phrase)
+{
+    static const QRegularExpression words(QStringLiteral(
+        R"((?i)unlock|releas.*lock|lock.*releas|\x{91ca}\x{653e}.*\x{9501}|\x{9501}.*\x{91ca}\x{653e}|\x{89e3}\x{9501})"));
+    return phrase.contains(words);
+}
+
 QString workPatternOf(const QString& shownLine)
 {
     // A logger's prefix is the same for all of its messages.
-    static const QRegularExpression prefix(
-        QStringLiteral(R"(^.*(?:\s[:-]|\])\s(?=.*\p{L}{2}))"), QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression prefix(QStringLiteral(R"(^(?:.*\]\s)?(?:.*?\s[:-]\s)?(?=.*\p{L}{2}))"),
+        QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression phrase(QStringLiteral(R"((?<!\\)\p{L}(?:[\p{L}_:=,"]| (?! ))*\p{L})"));
     const QString message = withoutNumberedWords(withoutTimesAndIds(shownLine)).remove(prefix);
 

@@ -38,5 +38,8 @@ struct ProgramLineForm {
 
 /// A regular expression for the longest phrase of a displayed line that is the same in every run; empty if it has none.
 [[nodiscard]] QString workPatternOf(const QString& shownLine);
+/// Whether a phrase is about locking or unlocking, rather than about the work.
+[[nodiscard]] bool mentionsLock(const QString& phrase);
+[[nodiscard]] bool mentionsUnlocking(const QString& phrase);
 
 } // namespace lockscope

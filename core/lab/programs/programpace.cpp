@@ -26,6 +26,8 @@ constexpr Milliseconds triggeredWorkLimit = 2min;
 /// Some keys are never released.
 constexpr Milliseconds triggeredReleaseLimit = 30s;
 constexpr Milliseconds triggeredRunTail = 1s;
+/// From the work and its release until the program exits or takes another lock.
+constexpr Milliseconds finishedRunLimit = 30s;
 
 } // namespace
 
@@ -174,7 +176,7 @@ SteadyTime ProgramPace::afterStartup(SteadyTime earliest) const
 SteadyTime ProgramPace::deadline() const
 {
     if (!m_plan.hasTrigger)
-        return m_connectedAt ? std::max(*m_connectedAt + m_plan.runLimit, endOfAttempt()) : m_start + m_plan.connection;
+        return endWithoutTrigger();
     if (isTriggerRunning())
         return endWithRunningTrigger();
 
@@ -182,6 +184,18 @@ SteadyTime ProgramPace::deadline() const
     if (nextTrigger())
         return m_attemptedAt ? *m_attemptedAt + programWaiterLimit + 2 * m_plan.startup : SteadyTime::max();
     return hasTriggerFailed() ? m_triggerEndedAt + triggeredRunTail : std::max(endAfterTrigger(), endOfAttempt());
+}
+
+SteadyTime ProgramPace::endWithoutTrigger() const
+{
+    if (!m_connectedAt)
+        return m_start + m_plan.connection;
+    const SteadyTime limit = std::max(*m_connectedAt + m_plan.runLimit, endOfAttempt());
+
+    // A daemon, or a script that leaves its connection open, has shown all that the first run needs.
+    const bool isOpenEnded = !m_plan.duration && !m_plan.releasedKeys;
+    const bool isComplete = m_workedAt && m_releasedAt && !awaitsRelease();
+    return isOpenEnded && isComplete ? std::min(limit, std::max(*m_workedAt, *m_releasedAt) + finishedRunLimit) : limit;
 }
 
 SteadyTime ProgramPace::endOfAttempt() const

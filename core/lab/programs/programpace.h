@@ -72,6 +72,7 @@ private:
     void noteEffect();
     [[nodiscard]] SteadyTime afterStartup(SteadyTime earliest) const;
     [[nodiscard]] SteadyTime endOfAttempt() const;
+    [[nodiscard]] SteadyTime endWithoutTrigger() const;
     [[nodiscard]] SteadyTime endWithRunningTrigger() const;
     [[nodiscard]] SteadyTime endAfterTrigger() const;
     [[nodiscard]] bool awaitsRelease() const;

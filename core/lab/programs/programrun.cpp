@@ -270,7 +270,7 @@ void ProgramRun::record()
         const ProgramKey key { m_step.database, name };
         if (m_step.acquires(key)) {
             m_watched.insert(key);
-            if (isSelectedProgramKey(m_context.config, key))
+            if (isSelectedProgramKey(m_context.config, key) && !isBrokerMutex(key))
                 m_pace.noteAcquisition(key, m_step.sentAt());
         } else if (m_step.shortens(key)) {
             m_pace.noteShortenedTtl(key, m_step.sentAt());

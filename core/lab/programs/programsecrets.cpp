@@ -88,7 +88,7 @@ void ProgramSecrets::addRequest(const QString& command)
                        R"(|(?i:cookie:\h*|\s(?:-b|--cookie)\s+['"])([^'"\n=]+=[^'"\n]+))"
                        R"(|\s(?:-b|--cookie)\s+[\w.-]+=([^\s'"]+))"
                        R"(|(?i:pass(?:word|wd)?|pwd|secret|token|api.?key|signature|x-auth|[?&](?:key|sig|auth)))"
-                       R"(\\?["']?\h*[=:]\h*\\?["']?([^\s'"&\\]+))"
+                       R"(\\?["']?\h*[=:]\h*\\?["']?([^\s'"&\\]*[^\s'"&\\;]))"
                        R"(|\s(?:-[a-zA-Z]*u|--user|-a|--auth)[\s=]*['"]?[^\s:'"]*:(?!//)([^\s'"]+))"
                        R"(|-cli\s(?:[^;|&]*?\s)?-a\s+['"]?([^\s'"]+)))"));
 

@@ -227,13 +227,16 @@ QString ProgramTester::explainMissingLock()
     constexpr int keyCharacters = 80;
     m_report.commands = lastCommandTexts(m_first, m_secrets);
 
-    const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
     const QList<ProgramKey> keys = m_first.readThenSetKeys();
-    const auto flag = std::ranges::find_if(
-        keys, [&releases](const ProgramKey& key) { return releases.contains(key) || hasLockName(key); });
+    const auto flag = std::ranges::find_if(keys, [this](const ProgramKey& key) { return mayBeFlag(key); });
     if (flag == keys.end()) {
         adviseTrigger(m_report, m_config, m_first);
-        return missingLockText(m_first);
+        if (keys.isEmpty())
+            return missingLockText(m_first);
+        return missingLockText(m_first) + u' '
+            + StressText::tr(
+                "The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work.")
+                  .arg(displayText(keys.first().name, keyCharacters));
     }
 
     addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
@@ -378,7 +381,8 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     // The lines of a key that proves to be the first lock replace those of caches.
     if (m_locks.size() == 1 && m_locks.contains(key))
         m_report.holderLines.clear();
-    if (m_locks.isEmpty() || m_locks.contains(key))
+    const bool isStartupLock = ProgramHold::of(m_first, key).acquisition.sentAt() < m_first.triggeredAt;
+    if (!isStartupLock && (m_locks.isEmpty() || m_locks.contains(key)))
         addHolderLines(m_report, holderLinesOf(m_first, m_second, key, examination.linesOfRefusedRun()), m_secrets);
 
     const QString obstacle = examination.obstacle();
@@ -386,14 +390,18 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         co_await context.trial.notTested(obstacle);
 }
 
+bool ProgramTester::mayBeFlag(const ProgramKey& key) const
+{
+    const ProgramHold hold = ProgramHold::of(m_first, key);
+    const bool isNamedByUser = m_config.matches.contains(key.name);
+    return hold.isReleased() || isNamedByUser || (hold.ttl() && (hold.hasMarkerValue() || hasLockName(key)));
+}
+
 QList<ProgramKey> ProgramTester::possibleLocks() const
 {
     QList<ProgramKey> flags = m_config.work.isEmpty() ? QList<ProgramKey>() : m_first.readThenSetKeys();
-    flags.removeIf([this](const ProgramKey& key) {
-        const ProgramHold hold = ProgramHold::of(m_first, key);
-        const bool mayBeLock = hold.isReleased() || (hold.ttl() && (hold.hasMarkerValue() || hasLockName(key)));
-        return !mayBeLock || !ProgramWork(m_first, m_first, key).isKnown();
-    });
+    flags.removeIf(
+        [this](const ProgramKey& key) { return !mayBeFlag(key) || !ProgramWork(m_first, m_first, key).isKnown(); });
     return m_first.createdKeys() + flags;
 }
 

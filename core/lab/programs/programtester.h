@@ -38,6 +38,8 @@ private:
     /// When the first run had last released a selected key for the first time.
     [[nodiscard]] std::optional<SteadyTime> lastFirstRelease() const;
     [[nodiscard]] bool showsWork(const QList<ProgramKey>& keys, const ProgramTrace& second) const;
+    /// For a key that the first run read and then set, as a cache does too.
+    [[nodiscard]] bool mayBeFlag(const ProgramKey& key) const;
     [[nodiscard]] bool isInsideAtomicLock(const ProgramKey& key) const;
     [[nodiscard]] QString obstacleOfHolds(const QList<ProgramKey>& keys) const;
 

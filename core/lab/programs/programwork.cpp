@@ -58,7 +58,7 @@ bool isSeparatedFromHold(const ProgramTrace& trace, const ProgramHold& hold, Ste
 
 } // namespace
 
-// A number that all holders agree on may be the result, such as a status code. So may a count of zero.
+// A number that all holders agree on may be the result, such as a status code. So may zero or a negative number.
 bool ProgramWork::Sign::allows(const QList<double>& numbers) const
 {
     const auto valuesAt = [&numbers](const Numbers& lines, qsizetype place) {
@@ -74,7 +74,7 @@ bool ProgramWork::Sign::allows(const QList<double>& numbers) const
         const QSet<double> some = valuesAt(first, i);
         const QSet<double> others = valuesAt(second, i);
         const bool isNew = !some.contains(numbers[i]) && !others.contains(numbers[i]);
-        if (isNew && (numbers[i] == 0 || (!some.isEmpty() && some == others)))
+        if (isNew && (numbers[i] <= 0 || (!some.isEmpty() && some == others)))
             return false;
     }
     return true;
@@ -83,7 +83,7 @@ bool ProgramWork::Sign::allows(const QList<double>& numbers) const
 ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key)
     : m_key(key)
 {
-    if (std::ranges::none_of(first.lines, &ProgramLine::matchesWork))
+    if (isBrokerMutex(key) || std::ranges::none_of(first.lines, &ProgramLine::matchesWork))
         return;
     const ProgramHold hold = ProgramHold::of(first, key);
     const ProgramHold twin = ProgramHold::of(second, key);
@@ -191,8 +191,12 @@ WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) con
         const ProgramLineForm form = ProgramLineForm::of(line.text);
         return m_signs.value(form.wording).allows(form.numbers);
     };
-    const bool isComplete = signs.size() == m_signs.size() && std::ranges::all_of(signs, hasUsualNumbers)
-        && !takesLock(trace, since, signs.last().at) && programWordingsOf(trace.lines).contains(m_wordingsOfHold);
+
+    // A cleanup may announce its release whether or not it has the lock.
+    const auto isCleanup = [](const ProgramLine& line) { return mentionsUnlocking(workPatternOf(line.text)); };
+    const bool isComplete = !std::ranges::all_of(signs, isCleanup) && signs.size() == m_signs.size()
+        && std::ranges::all_of(signs, hasUsualNumbers) && !takesLock(trace, since, signs.last().at)
+        && programWordingsOf(trace.lines).contains(m_wordingsOfHold);
     return { isComplete ? WorkSighting::Kind::Done : WorkSighting::Kind::Unclear, signs.first().text };
 }
 
@@ -221,21 +225,30 @@ WorkSighting ProgramWork::afterRefusal(const ProgramTrace& trace, const ProgramS
 QStringList holderLinesOf(
     const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused)
 {
+    if (isBrokerMutex(key))
+        return {};
     const ProgramHold hold = ProgramHold::of(first, key);
     const QSet<QString> withoutLock = programWordingsOf(refused);
     QSet<QString> unlisted = programWordingsOf(second.lines);
 
     QStringList telling;
     QStringList others;
-    const auto add = [&](const ProgramLines& lines) {
+    const auto add = [&](const ProgramLines& lines, bool isDuringHold) {
         for (const ProgramLine& line : lines) {
-            if (const QString wording = ProgramLineForm::of(line.text).wording; unlisted.remove(wording))
-                (withoutLock.contains(wording) ? others : telling).append(line.text);
+            const QString wording = ProgramLineForm::of(line.text).wording;
+            if (!unlisted.remove(wording))
+                continue;
+            if (!withoutLock.contains(wording))
+                telling.append(line.text);
+            else if (isDuringHold && !mentionsLock(workPatternOf(line.text)))
+                others.append(line.text);
         }
     };
-    add(linesDuringHold(first, hold));
-    if (telling.isEmpty() && others.isEmpty())
-        add(newLinesSinceHold(first, hold));
+    add(linesDuringHold(first, hold), true);
+
+    const auto isAboutLock = [](const QString& line) { return mentionsLock(workPatternOf(line)); };
+    if (others.isEmpty() && std::all_of(telling.cbegin(), telling.cend(), isAboutLock))
+        add(newLinesSinceHold(first, hold), false);
     return telling + others;
 }
 

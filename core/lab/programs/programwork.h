@@ -66,7 +66,8 @@ private:
 };
 
 /// The lines of `first` that both runs printed after acquiring `key`, one of each wording: those during the hold, or
-/// else the later ones. Lines that `refused` lacks come first.
+/// else the later ones. Lines that `refused` lacks come first. Its own lines would convict the program, so
+/// they are left out if they follow the hold or only mention the lock.
 [[nodiscard]] QStringList holderLinesOf(
     const ProgramTrace& first, const ProgramTrace& second, const ProgramKey& key, const ProgramLines& refused);
 

@@ -104,12 +104,17 @@ QStringList programQuotation(const QString& title, const QStringList& quoted)
 
 QString programWarningText(const ProgramConfig& config)
 {
-    const QString text
+    QString text
         = StressText::tr("Only the Redis server is private. The program's databases, queues and mail stay real. "
                          "Lockscope runs the program up to %1 times within %2 minutes, lets its runs compete for "
                          "their locks, and kills some of them midway.")
               .arg(programlimits::runs)
               .arg(programlimits::test.count());
+    if (config.trigger.isEmpty() && !config.duration)
+        return text + u' '
+            + StressText::tr("If the program does not exit, set a duration or a trigger; otherwise its first run can "
+                             "take %1 minutes.")
+                  .arg(programlimits::firstRun.count());
     if (config.trigger.isEmpty())
         return text;
 

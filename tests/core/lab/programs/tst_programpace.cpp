@@ -21,6 +21,7 @@ private Q_SLOTS:
     void aWorkerGetsTimeToFetchItsJob();
     void aWaiterGetsTimeToGiveUp();
     void aRefusedRunOutlastsAShortDuration();
+    void aDaemonsFirstRunEndsAfterItsWork();
 
 private:
     static SteadyTime at(Milliseconds time) { return SteadyTime(1h) + time; }
@@ -182,6 +183,19 @@ void ProgramPaceTest::aRefusedRunOutlastsAShortDuration()
     QCOMPARE(pace.deadline(), at(6s));
     pace.noteCommand(step(2s), true);
     QCOMPARE(pace.deadline(), at(9s));
+}
+
+void ProgramPaceTest::aDaemonsFirstRunEndsAfterItsWork()
+{
+    ProgramPace pace({ .hasWork = true }, at(0s));
+    pace.noteCommand(step(0s), true);
+    pace.noteAcquisition(key(), at(0s));
+    pace.noteWork(at(1s));
+    QCOMPARE(pace.deadline(), at(10min));
+    pace.noteRelease(key(), at(3s));
+    QCOMPARE(pace.deadline(), at(33s));
+    pace.noteAcquisition({ 0, "next" }, at(9s));
+    QCOMPARE(pace.deadline(), at(10min));
 }
 
 QTEST_GUILESS_MAIN(ProgramPaceTest)

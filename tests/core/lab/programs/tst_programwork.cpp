@@ -23,6 +23,9 @@ private Q_SLOTS:
     void aStartupLockDoesNotOwnARequest();
     void oneTokenMayBeOneHolder();
     void aReleaseByTokenProvesALock();
+    void anotherLockIsNotRepeatedWork();
+    void aFlagHasNoContent();
+    void misleadingLinesAreNotOffered();
     void aShortenedTtlIsARelease();
     void aCutHoldNamesItsCause();
     void aPassSaysWhatItCovers();
@@ -107,6 +110,8 @@ void ProgramWorkTest::onlyTheHoldersWorkConvicts_data()
     row("status code", Kind::Unclear, { "+k|-k|POST /paid 200", "!k|POST /paid 409" });
     row("flag", Kind::Unclear, { "+k|-k|{\"paid\":1}", "!k|{\"paid\":-1}" });
     row("zero", Kind::Unclear, { "+k|paid 12|-k", "+k|paid 9|-k", "!k|paid 0" });
+    row("negative", Kind::Unclear, { "+k|paid id=12|-k", "+k|paid id=9|-k", "!k|paid id=-1" });
+    row("cleanup", Kind::Unclear, { "+k|unlocking paid order|-k", "!k|unlocking paid order" });
     row("mere end", Kind::Unclear, { "+k|working|-k|paid", "!k|paid" });
     row("failed release", Kind::Unclear, { "+k|working|-k|paid", "!k|working|error" });
     row("loose pattern", Kind::Unclear, { "+k|to be paid|paid|-k", "!k|to be paid" });
@@ -155,6 +160,31 @@ void ProgramWorkTest::aReleaseByTokenProvesALock()
     const auto hold = [](const char* token) { return ProgramHold::of(traceOf("+k|-k", token), key()); };
     QVERIFY(ProgramRefusal::of(traceOf("!k|-k"), hold("a"), hold("b"))->provesLock());
     QVERIFY(!ProgramRefusal::of(traceOf("!k|-k"), hold("a"), hold("a"))->provesLock());
+}
+
+void ProgramWorkTest::anotherLockIsNotRepeatedWork()
+{
+    const ProgramHold hold = ProgramHold::of(traceOf("+k|+m|-m|-k"), key());
+    QVERIFY(!ProgramRefusal::of(traceOf("!k|+m|-m"), hold, hold)->repeatsWrites);
+}
+
+void ProgramWorkTest::misleadingLinesAreNotOffered()
+{
+    const ProgramTrace holder = traceOf("+k|释放锁|-k|receipt|done");
+    QCOMPARE(holderLinesOf(holder, holder, key(), traceOf("!k|释放锁|done").lines), QStringList(u"receipt"_s));
+
+    const ProgramKey mutex { 0, "unacked_mutex" };
+    const ProgramTrace worker = traceOf("+unacked_mutex|-unacked_mutex|paid");
+    QVERIFY(holderLinesOf(worker, worker, mutex, {}).isEmpty() && !ProgramWork(worker, worker, mutex).isKnown());
+}
+
+void ProgramWorkTest::aFlagHasNoContent()
+{
+    const auto isMarker
+        = [](const char* value) { return ProgramHold::of(traceOf("+k", value), key()).hasMarkerValue(); };
+    QVERIFY(isMarker("1") && isMarker("LOCKED") && isMarker("k") && isMarker("1763841600123"));
+    QVERIFY(!isMarker("12.50") && !isMarker("[]"));
+    QVERIFY(hasLockName({ 0, "syncLock" }) && !hasLockName({ 0, "block:7" }));
 }
 
 void ProgramWorkTest::aShortenedTtlIsARelease()
@@ -254,6 +284,9 @@ void ProgramWorkTest::theSecretsOfATriggerAreMasked()
         QVERIFY2(!line.contains(u"hunter2") && line.contains(u"/orders"), qPrintable(line));
         QVERIFY2(ProgramSecrets(config).shown(u"bad login hunter2"_s) == u"bad login ***", trigger);
     }
+
+    const ProgramConfig sequence { .trigger = u"TOKEN=hunter2; ./send"_s };
+    QCOMPARE(ProgramSecrets(sequence).masked(sequence.trigger), u"TOKEN=***; ./send");
 
     const ProgramConfig plain { .trigger = u"redis-cli -u {url} GET a; curl -H \"Authorization: Bearer $JWT\""_s };
     QCOMPARE(ProgramSecrets(plain).masked(plain.trigger), plain.trigger);
