@@ -260,6 +260,10 @@ void DeploymentTab::buildCentre()
     banners->add(m_notice, BannerArea::Kind::Result);
     banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
     m_pageBar = new PageBar(*m_registry, *m_pages, this);
+    connect(m_pageBar, &PageBar::pageClicked, this, [this](ActionId page) {
+        if (page == ActionId::FocusTable)
+            findChild<LocksPage*>()->showList();
+    });
     content->addWidget(m_pageBar->viewBar());
     content->addWidget(m_pages->stack(), 1);
     content->addWidget(m_connection->passwordForm(), 1);

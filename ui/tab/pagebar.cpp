@@ -151,6 +151,7 @@ PageButton* PageBar::addPage(ActionId page)
     button->setEnabled(action->isEnabled());
     connect(action, &QAction::changed, button, [button, action] { button->setEnabled(action->isEnabled()); });
     connect(button, &QAbstractButton::clicked, this, [this, page] { m_pages.open(page); });
+    connect(button, &QAbstractButton::clicked, this, [this, page] { Q_EMIT pageClicked(page); });
     connect(&m_pages, &PageList::currentChanged, button, [button, page](ActionId view) {
         if (pageOfView(view) == page)
             button->setChecked(true);

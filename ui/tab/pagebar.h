@@ -26,6 +26,9 @@ public:
 protected:
     void paintEvent(QPaintEvent* event) override;
 
+Q_SIGNALS:
+    void pageClicked(lockscope::ActionId page); ///< also if it was open already
+
 private:
     [[nodiscard]] PageButton* addPage(ActionId page);
     void addView(ActionId view, const QString& title);
