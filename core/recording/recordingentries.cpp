@@ -76,6 +76,16 @@ bool readEventDetail(ByteUnpacker& in, RecordedEvent& event)
     return event.loss == LossCause(detail & LossBits);
 }
 
+RecordedShare readRecordedShare(ByteUnpacker& in)
+{
+    RecordedShare share;
+    share.token = in.four();
+    share.ttlMs = in.signedNumber();
+    share.count = in.signedNumber();
+    share.mode = LockMode(in.byte() & 3);
+    return share;
+}
+
 qint64 msBetween(SteadyTime from, SteadyTime to) { return std::chrono::duration_cast<Milliseconds>(to - from).count(); }
 
 quint8 natureOf(const LockRecord& record)
@@ -795,13 +805,8 @@ void EntryReader::readExtras(ByteUnpacker& in, RecordedLock& lock, quint64 field
     if (fields & HoldersField) {
         extras->holderCount = in.number();
         extras->holders.clear();
-        for (qsizetype holders = in.count(7); holders > 0; --holders) {
-            RecordedShare& share = extras->holders.emplace_back();
-            share.token = in.four();
-            share.ttlMs = in.signedNumber();
-            share.count = in.signedNumber();
-            share.mode = LockMode(in.byte() & 3);
-        }
+        for (qsizetype holders = in.count(7); holders > 0; --holders)
+            extras->holders.push_back(readRecordedShare(in));
     }
     if (fields & RhythmField) {
         extras->rhythm.reset();
