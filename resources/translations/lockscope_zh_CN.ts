@@ -925,10 +925,6 @@
         <translation>复制 Markdown 摘要（包含锁、持有者、依据和操作）</translation>
     </message>
     <message>
-        <source>Gr&amp;oup short-lived locks</source>
-        <translation>合并短时锁(&amp;O)</translation>
-    </message>
-    <message>
         <source>Save the current filter, sort order and columns</source>
         <translation>保存当前的筛选条件、排序和列</translation>
     </message>
@@ -1059,10 +1055,6 @@
     <message>
         <source>Fil&amp;ter</source>
         <translation>筛选(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Group similar short-lived locks into one row; locks with problems are still listed separately</source>
-        <translation>将相似的短期锁合并为一行；有问题的锁仍单独列出</translation>
     </message>
     <message>
         <source>Alert &amp;on this filter…</source>
@@ -1268,6 +1260,14 @@
         <source>Restore the locks of the last force-release, or of the selected audit entry</source>
         <translation>恢复上一次强制释放或所选审计条目的锁</translation>
     </message>
+    <message>
+        <source>Sh&amp;ow short-lived locks</source>
+        <translation>显示短时锁(&amp;O)</translation>
+    </message>
+    <message>
+        <source>List short-lived locks below the others, and refresh them once a second</source>
+        <translation>在其他锁下方列出短时锁，并每秒刷新一次</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActivityModel</name>
@@ -1318,6 +1318,168 @@
     <message>
         <source>events that occurred after %1 may be missing; all locks were rescanned</source>
         <translation>%1 之后的事件可能有遗漏；已重新扫描所有锁</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ActivityPane</name>
+    <message>
+        <source>Increase height</source>
+        <translation>增加高度</translation>
+    </message>
+    <message>
+        <source>Decrease height</source>
+        <translation>减小高度</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>活动</translation>
+    </message>
+    <message>
+        <source>Activity period</source>
+        <translation>活动时段</translation>
+    </message>
+    <message>
+        <source>Last 2 minutes</source>
+        <translation>最近 2 分钟</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>最近 15 分钟</translation>
+    </message>
+    <message>
+        <source>Last 2 hours</source>
+        <translation>最近 2 小时</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>最近 24 小时</translation>
+    </message>
+    <message>
+        <source>Not observed</source>
+        <translation>未观测</translation>
+    </message>
+    <message>
+        <source>No acquisitions seen</source>
+        <translation>未观测到获取</translation>
+    </message>
+    <message>
+        <source>Matching groups: %1 of %2</source>
+        <translation>匹配的锁组：%1 / %2</translation>
+    </message>
+    <message>
+        <source>1 group</source>
+        <translation>1 个锁组</translation>
+    </message>
+    <message>
+        <source>%1 groups</source>
+        <translation>%1 个锁组</translation>
+    </message>
+    <message>
+        <source>Incomplete: some holds may have been missed.</source>
+        <translation>不完整：可能遗漏了部分持有。</translation>
+    </message>
+    <message>
+        <source>Hide the activity</source>
+        <translation>隐藏活动</translation>
+    </message>
+    <message>
+        <source>Show the activity</source>
+        <translation>显示活动</translation>
+    </message>
+    <message>
+        <source>Show list</source>
+        <translation>显示列表</translation>
+    </message>
+    <message>
+        <source>Expand</source>
+        <translation>展开</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ActivityRowText</name>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>%1/min</source>
+        <translation>%1/分</translation>
+    </message>
+    <message>
+        <source>%1/h</source>
+        <translation>%1/小时</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>(other groups)</source>
+        <translation>（其他锁组）</translation>
+    </message>
+    <message>
+        <source>%1 (db %2)</source>
+        <translation>%1（数据库 %2）</translation>
+    </message>
+    <message>
+        <source>%1% of the time</source>
+        <translation>%1% 的时间</translation>
+    </message>
+    <message>
+        <source>%1 at a time</source>
+        <translation>同时 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>During the trace, clients waited for %1 in total. The longest wait was %2.</source>
+        <translation>追踪期间，客户端共等待 %1。最长等待 %2。</translation>
+    </message>
+    <message>
+        <source>%1× slower, %2–%3</source>
+        <translation>耗时 %1 倍，%2–%3</translation>
+    </message>
+    <message>
+        <source>Holds of %1 took %2 instead of %3 from %4 to %5.</source>
+        <translation>%4 至 %5，%1 的持有时长从 %3 增至 %2。</translation>
+    </message>
+    <message>
+        <source>Not observed for %1.</source>
+        <translation>有 %1 未被观测。</translation>
+    </message>
+    <message>
+        <source>Acquisitions since %1: %2.</source>
+        <translation>自 %1 以来的获取次数：%2。</translation>
+    </message>
+    <message>
+        <source>The rate ranged from %1 at %2 to %3 at %4.</source>
+        <translation>速率最低为 %1（%2），最高为 %3（%4）。</translation>
+    </message>
+    <message>
+        <source>No hold was observed from start to end.</source>
+        <translation>未观测到完整的持有。</translation>
+    </message>
+    <message>
+        <source>The median hold time was %1, and the longest was %2 at %3.</source>
+        <translation>持有时长的中位数为 %1，最长为 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>Rate: %1</source>
+        <translation>速率：%1</translation>
+    </message>
+    <message>
+        <source>Median: %1, longest: %2</source>
+        <translation>中位数：%1，最长：%2</translation>
+    </message>
+    <message>
+        <source>Expired: %1</source>
+        <translation>已过期：%1</translation>
+    </message>
+    <message>
+        <source>Some or all of this time was not observed.</source>
+        <translation>这段时间部分或全部未被观测。</translation>
     </message>
 </context>
 <context>
@@ -2922,14 +3084,6 @@
         <translation>如果该键用于限流，则属正常现象。</translation>
     </message>
     <message>
-        <source>The hold has ended, so there is nothing to release. Check whether its holder was still working.</source>
-        <translation>此次持有已结束，无需释放。请检查其持有者当时是否仍在工作。</translation>
-    </message>
-    <message>
-        <source>The hold has ended, so there is nothing to release.</source>
-        <translation>此次持有已结束，无需释放。</translation>
-    </message>
-    <message>
         <source>Only the first %1 holds that ended with a problem were kept</source>
         <translation>仅保留了前 %1 次结束时存在问题的持有</translation>
     </message>
@@ -4041,6 +4195,18 @@
     <message>
         <source>no TTL; too recent to judge</source>
         <translation>无 TTL；持有时间太短，尚无法判断</translation>
+    </message>
+    <message>
+        <source>The hold has ended, so it needs no release. Check whether its holder was still working.</source>
+        <translation>该次持有已结束，无需释放。请检查其持有者当时是否仍在工作。</translation>
+    </message>
+    <message>
+        <source>The hold has ended, so it needs no release.</source>
+        <translation>该次持有已结束，无需释放。</translation>
+    </message>
+    <message>
+        <source>Earlier</source>
+        <translation>先前</translation>
     </message>
 </context>
 <context>
@@ -5290,6 +5456,46 @@ are recorded here before any command is sent to the server.</source>
         <source>%1 during the hold</source>
         <translation>持有期间 %1</translation>
     </message>
+    <message>
+        <source>%1, stored in the value</source>
+        <translation>%1，存储在值中</translation>
+    </message>
+    <message>
+        <source>Deadline</source>
+        <translation>截止时间</translation>
+    </message>
+    <message>
+        <source>%1 by earlier evidence</source>
+        <translation>据先前的证据为 %1</translation>
+    </message>
+    <message>
+        <source>If work is blocked, check whether the holder is running and making progress.</source>
+        <translation>如果工作受阻，请检查持有者是否仍在运行并有进展。</translation>
+    </message>
+    <message>
+        <source>That hold has ended, and the lock is held again. If clients are kept out too often, check why the work takes so long.</source>
+        <translation>该次持有已结束，锁已再次被持有。如果客户端过于频繁地无法获取锁，请检查工作为何耗时如此之久。</translation>
+    </message>
+    <message>
+        <source>by earlier evidence</source>
+        <translation>据先前的证据</translation>
+    </message>
+    <message>
+        <source>alive; renewed after you selected the lock</source>
+        <translation>存活；在您选择该锁后已续期</translation>
+    </message>
+    <message>
+        <source>lock: marked manually</source>
+        <translation>锁：手动标记</translation>
+    </message>
+    <message>
+        <source>not a lock: marked manually</source>
+        <translation>不是锁：手动标记</translation>
+    </message>
+    <message>
+        <source>no longer held by this holder</source>
+        <translation>已不再由该持有者持有</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CautionBox</name>
@@ -5316,16 +5522,24 @@ are recorded here before any command is sent to the server.</source>
         <translation>检查</translation>
     </message>
     <message>
-        <source>Result</source>
-        <translation>结论</translation>
+        <source>Failed check: %1</source>
+        <translation>未通过的检查：%1</translation>
     </message>
     <message>
-        <source>Property</source>
-        <translation>性质</translation>
+        <source>Remark on the check: %1</source>
+        <translation>有提示的检查：%1</translation>
     </message>
     <message>
-        <source>Checks: %1</source>
-        <translation>检查：%1</translation>
+        <source>Fix:</source>
+        <translation>修复：</translation>
+    </message>
+    <message>
+        <source>Not tested</source>
+        <translation>未测试</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
     </message>
 </context>
 <context>
@@ -6601,10 +6815,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>仅输出结果和错误</translation>
     </message>
     <message>
-        <source>write a diagnostic log to standard error</source>
-        <translation>将诊断日志写入标准错误</translation>
-    </message>
-    <message>
         <source>show this help, or help for a command</source>
         <translation>显示此帮助或某个命令的帮助</translation>
     </message>
@@ -6643,10 +6853,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>do not ask for confirmation</source>
         <translation>跳过确认</translation>
-    </message>
-    <message>
-        <source>not a lock: marked manually</source>
-        <translation>不是锁：手动标记</translation>
     </message>
     <message>
         <source>not a lock: no evidence found</source>
@@ -8388,10 +8594,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>要恢复该锁吗？其持有者可能已停止运行，恢复后等待者将继续被阻塞。请输入 yes：</translation>
     </message>
     <message>
-        <source>lock: marked manually</source>
-        <translation>是锁：手动标记</translation>
-    </message>
-    <message>
         <source>cluster with masters %1
 </source>
         <translation>集群，主节点 %1
@@ -9341,14 +9543,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>在 -- 之后给出命令时，必须指定 --program 或 --adapter</translation>
     </message>
     <message>
-        <source>stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run this long after its first Redis command</source>
-        <translation>经过此时长后停止（未指定单位时为秒；默认：10s）；使用 --program 时，每次运行在其第一条 Redis 命令之后经过此时长即结束</translation>
-    </message>
-    <message>
-        <source>--ignore requires --program</source>
-        <translation>--ignore 需要 --program</translation>
-    </message>
-    <message>
         <source>Run the program? [y/N] </source>
         <translation>运行该程序？[y/N] </translation>
     </message>
@@ -9443,6 +9637,102 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1. No silence was changed</source>
         <translation>%1。未更改任何静默</translation>
+    </message>
+    <message>
+        <source>actions may be missing, because the audit log cannot be read: %1</source>
+        <translation>无法读取审计日志，因此可能缺少操作记录：%1</translation>
+    </message>
+    <message>
+        <source>lock: a trace found that it blocks clients</source>
+        <translation>锁：跟踪发现它阻塞了客户端</translation>
+    </message>
+    <message>
+        <source>deadline</source>
+        <translation>截止时间</translation>
+    </message>
+    <message>
+        <source>Use --verbose for further steps.</source>
+        <translation>使用 --verbose 查看后续步骤。</translation>
+    </message>
+    <message>
+        <source>test the lock of a job that prints &quot;exported&quot; when it does its work</source>
+        <translation>测试一个在执行工作时输出“exported”的任务的锁</translation>
+    </message>
+    <message>
+        <source>with --program, run this shell command to give each run a request or a job</source>
+        <translation>与 --program 一起使用时，执行此 shell 命令，为每次运行提供一个请求或任务</translation>
+    </message>
+    <message>
+        <source>with --program, a printed line that matches this pattern shows that the protected work was done</source>
+        <translation>与 --program 一起使用时，匹配此模式的输出行表明受保护的工作已执行</translation>
+    </message>
+    <message>
+        <source>with --program, the loopback port of the private server (default: any free port)</source>
+        <translation>与 --program 一起使用时，私有服务器的回环端口（默认：任意空闲端口）</translation>
+    </message>
+    <message>
+        <source>--trigger needs a command</source>
+        <translation>--trigger 需要一条命令</translation>
+    </message>
+    <message>
+        <source>--work needs a pattern</source>
+        <translation>--work 需要一个模式</translation>
+    </message>
+    <message>
+        <source>stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run this long after its first Redis command, or after its trigger</source>
+        <translation>在此时长后停止（未给出单位时按秒计；默认：10s）；与 --program 一起使用时，每次运行在其第一条 Redis 命令或触发命令之后经过此时长结束</translation>
+    </message>
+    <message>
+        <source>--%1 requires --program</source>
+        <translation>--%1 需要 --program</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>方式</translation>
+    </message>
+    <message>
+        <source>VERDICT</source>
+        <translation>结论</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>show all details, and a log if stderr is redirected</source>
+        <translation>显示所有详情；标准错误被重定向时还会写入日志</translation>
+    </message>
+    <message>
+        <source>ACQUIRED</source>
+        <translation>获取</translation>
+    </message>
+    <message>
+        <source>USUAL</source>
+        <translation>通常</translation>
+    </message>
+    <message>
+        <source>REFUSED</source>
+        <translation>被拒</translation>
+    </message>
+    <message>
+        <source>WAITED</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>RATE (2 MIN)</source>
+        <translation>2 分钟速率</translation>
+    </message>
+    <message>
+        <source>HOLD TIME</source>
+        <translation>持有时长</translation>
+    </message>
+    <message>
+        <source>RATE</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>IN USE</source>
+        <translation>占用</translation>
     </message>
 </context>
 <context>
@@ -13161,6 +13451,10 @@ To declare what is normal for some keys, add lines like these to
         <source>unexpected key type</source>
         <translation>键类型不符合预期</translation>
     </message>
+    <message>
+        <source>nothing was started; stop the process that uses this port, or choose another port</source>
+        <translation>未启动任何程序；请停止占用此端口的进程，或选择其他端口</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Facts</name>
@@ -14530,6 +14824,100 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::GroupMetricsModel</name>
+    <message>
+        <source>Group</source>
+        <translation>锁组</translation>
+    </message>
+    <message>
+        <source>Click a group to see its holds.</source>
+        <translation>点击锁组可查看其持有记录。</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>The average acquisition rate during the observed time</source>
+        <translation>观测期间的平均获取速率</translation>
+    </message>
+    <message>
+        <source>Acquisitions</source>
+        <translation>获取次数</translation>
+    </message>
+    <message>
+        <source>Each row has its own scale. Hatched time was not observed.</source>
+        <translation>每行使用各自的刻度。斜线表示未观测的时间。</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>The median length of the holds that ended in this period</source>
+        <translation>此时段内结束的持有的时长中位数</translation>
+    </message>
+    <message>
+        <source>Longest</source>
+        <translation>最长</translation>
+    </message>
+    <message>
+        <source>The longest hold that ended in this period</source>
+        <translation>此时段内结束的最长持有</translation>
+    </message>
+    <message>
+        <source>Hold time</source>
+        <translation>持有时长</translation>
+    </message>
+    <message>
+        <source>A bar shows the median, and a pale bar shows a much longer hold. A dot marks an expiry.</source>
+        <translation>柱形表示中位数，浅色柱形表示明显更长的持有。圆点表示过期。</translation>
+    </message>
+    <message>
+        <source>In use</source>
+        <translation>占用</translation>
+    </message>
+    <message>
+        <source>The share of the time that a lock was held, or the average number of held locks in a group</source>
+        <translation>锁被持有的时间占比，或锁组中同时被持有的锁的平均数量</translation>
+    </message>
+    <message>
+        <source>Waited</source>
+        <translation>等待时长</translation>
+    </message>
+    <message>
+        <source>The total time that clients waited during the latest trace</source>
+        <translation>最近一次追踪期间客户端的总等待时长</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>The holds that expired instead of being released</source>
+        <translation>未释放而过期的持有</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::GroupMetricsView</name>
+    <message>
+        <source>Activity by lock group</source>
+        <translation>各锁组的活动</translation>
+    </message>
+    <message>
+        <source>Press Enter to open a group, or Space to sort by the current column.</source>
+        <translation>按 Enter 打开锁组，按空格键按当前列排序。</translation>
+    </message>
+    <message>
+        <source>Sort by</source>
+        <translation>排序方式</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::GroupRows</name>
     <message>
         <source>Holder %1</source>
@@ -15033,6 +15421,10 @@ To declare what is normal for some keys, add lines like these to
         <source>before %1</source>
         <translation>%1 之前</translation>
     </message>
+    <message>
+        <source>Token fingerprint</source>
+        <translation>令牌指纹</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HoldAge</name>
@@ -15047,6 +15439,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>at most %1</source>
         <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>unknown (last used %1 ago)</source>
+        <translation>未知（上次使用于 %1 前）</translation>
+    </message>
+    <message>
+        <source>idle %1</source>
+        <translation>空闲 %1</translation>
+    </message>
+    <message>
+        <source>probably at least %1</source>
+        <translation>可能至少 %1</translation>
     </message>
 </context>
 <context>
@@ -15142,10 +15546,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>将键、持有者和服务器替换为化名（同一名称始终使用同一化名）</translation>
     </message>
     <message>
-        <source>Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token above.</source>
-        <translation>令牌以指纹形式记录（以 # 开头）。要查找持有者，请在上方粘贴其完整令牌。</translation>
-    </message>
-    <message>
         <source>Record token &amp;prefixes…</source>
         <translation>录制令牌前缀(&amp;P)…</translation>
     </message>
@@ -15198,6 +15598,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Exported. You can open the file in Lockscope on any machine.</source>
         <translation>已导出。您可以在任何机器上用 Lockscope 打开该文件。</translation>
+    </message>
+    <message>
+        <source>Tokens are recorded as fingerprints (prefixed with #). To find a holder, paste its full token.</source>
+        <translation>令牌以指纹形式记录（以 # 开头）。要查找持有者，请粘贴其完整令牌。</translation>
     </message>
 </context>
 <context>
@@ -15560,10 +15964,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>告警</translation>
     </message>
     <message>
-        <source>probably %1</source>
-        <translation>可能是 %1</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -15784,6 +16184,10 @@ To declare what is normal for some keys, add lines like these to
         <source>From %1, the current holder has had the lock.</source>
         <translation>自 %1 起，锁由当前持有者持有。</translation>
     </message>
+    <message>
+        <source>unknown; last used at %1</source>
+        <translation>未知；上次使用于 %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::IncidentTimeline</name>
@@ -15898,6 +16302,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The problem began at this time or earlier.</source>
         <translation>问题始于此时或更早。</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
     </message>
 </context>
 <context>
@@ -16609,10 +17017,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>故障 %1 会干扰服务器；请选择沙箱作为服务器</translation>
     </message>
     <message>
-        <source>Key or pattern</source>
-        <translation>键或模式</translation>
-    </message>
-    <message>
         <source>Strategy:</source>
         <translation>策略：</translation>
     </message>
@@ -17053,10 +17457,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>令牌 %1</translation>
     </message>
     <message>
-        <source>short-lived</source>
-        <translation>短暂</translation>
-    </message>
-    <message>
         <source>Library</source>
         <translation>锁组件</translation>
     </message>
@@ -17085,20 +17485,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>已丢失</translation>
     </message>
     <message>
-        <source>%1 held, %2 per second</source>
-        <translation>当前持有 %1 个，每秒 %2 个</translation>
-    </message>
-    <message>
         <source>ended</source>
         <translation>已结束</translation>
     </message>
     <message>
         <source>The number of waiters, if the library makes this information available.</source>
         <translation>等待者数量（如果锁组件提供此信息）。</translation>
-    </message>
-    <message>
-        <source>Locks that match %1 are held for only a few seconds (%2). Press Enter or double-click to show the individual locks.</source>
-        <translation>匹配 %1 的锁仅被持有几秒钟（%2）。按 Enter 或双击可显示各个锁。</translation>
     </message>
     <message>
         <source>lock %1, %2, %3, %4, held for %5</source>
@@ -17164,6 +17556,10 @@ To declare what is normal for some keys, add lines like these to
         <source>refused</source>
         <translation>被拒绝</translation>
     </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockDetailsPanel</name>
@@ -17214,6 +17610,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>You no longer hold this lock.</source>
         <translation>您已不再持有此锁。</translation>
+    </message>
+    <message>
+        <source>This hold has ended, and the lock has been acquired again since.</source>
+        <translation>这次持有已结束，此后该锁又被获取过。</translation>
     </message>
 </context>
 <context>
@@ -17360,6 +17760,13 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::LockField</name>
+    <message>
+        <source>Key or pattern</source>
+        <translation>键或模式</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::LockLink</name>
     <message>
         <source>the database in the link is not a number</source>
@@ -17422,6 +17829,10 @@ To declare what is normal for some keys, add lines like these to
         <source>%1: %2</source>
         <comment>column title and value</comment>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Short-lived locks are refreshed once a second, so this hold may have ended.</source>
+        <translation>短时锁每秒刷新一次，因此这次持有可能已经结束。</translation>
     </message>
 </context>
 <context>
@@ -17786,14 +18197,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>建议：仅在持有者已停止时释放。</translation>
     </message>
     <message>
-        <source>%1/min</source>
-        <translation>%1/分钟</translation>
-    </message>
-    <message>
-        <source>%1/s</source>
-        <translation>%1/秒</translation>
-    </message>
-    <message>
         <source>Recommendation: ask the operator who took this lock over.</source>
         <translation>建议：请询问接管此锁的运维人员。</translation>
     </message>
@@ -17874,10 +18277,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>通常 %1</translation>
     </message>
     <message>
-        <source>In the last %1: in use for %2, a problem for %3, not observed for %4.</source>
-        <translation>最近 %1内：使用 %2，存在问题 %3，未观测 %4。</translation>
-    </message>
-    <message>
         <source>%1 is quiet</source>
         <translation>%1 无活动</translation>
     </message>
@@ -17925,6 +18324,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This role needs a TTL, but the key has none. The group would still be worth checking.</source>
         <translation>此角色需要 TTL，但该键没有 TTL。该锁组仍会标为“值得检查”。</translation>
+    </message>
+    <message>
+        <source>In the last %1: active for %2, a problem for %3, not observed for %4.</source>
+        <translation>最近 %1：活跃 %2，存在问题 %3，未观测 %4。</translation>
     </message>
 </context>
 <context>
@@ -18846,6 +19249,17 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::PeriodCard</name>
+    <message>
+        <source>In use</source>
+        <translation>占用</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::PlainThread</name>
     <message>
         <source>cannot start a thread. Raise the process limit (ulimit -u, TasksMax) or the memory limit (ulimit -v)</source>
@@ -18869,6 +19283,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Order paused</source>
         <translation>排序已暂停</translation>
+    </message>
+    <message>
+        <source>Short-lived locks paused</source>
+        <translation>短时锁已暂停刷新</translation>
     </message>
 </context>
 <context>
@@ -19138,6 +19556,49 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::ProgramDetails</name>
+    <message>
+        <source>The program&apos;s output</source>
+        <translation>程序的输出</translation>
+    </message>
+    <message>
+        <source>How this was tested</source>
+        <translation>测试方法</translation>
+    </message>
+    <message>
+        <source>No output was captured.</source>
+        <translation>未捕获到输出。</translation>
+    </message>
+    <message>
+        <source>Output of the request:</source>
+        <translation>请求的输出：</translation>
+    </message>
+    <message>
+        <source>How this was tested · %1 runs</source>
+        <translation>测试方法 · 运行 %1 次</translation>
+    </message>
+    <message>
+        <source>Add a request</source>
+        <translation>添加请求</translation>
+    </message>
+    <message>
+        <source>If the program takes its lock for a request or a job, enter a command that sends one.</source>
+        <translation>如果程序在处理请求或任务时才获取锁，请输入发送请求或任务的命令。</translation>
+    </message>
+    <message>
+        <source>To test exclusion, make the program print a line when it does the protected work, and enter that line under Work.</source>
+        <translation>要测试互斥性，请让程序在执行受保护的工作时输出一行，并将该行填入“工作”。</translation>
+    </message>
+    <message>
+        <source>To test exclusion, choose the line that shows that the protected work was done:</source>
+        <translation>要测试互斥性，请选择表明受保护的工作已执行的那一行：</translation>
+    </message>
+    <message>
+        <source>Test with this line</source>
+        <translation>用此行测试</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ProgramForm</name>
     <message>
         <source>Program command</source>
@@ -19166,10 +19627,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source> s</source>
         <translation> 秒</translation>
-    </message>
-    <message>
-        <source>until the program exits</source>
-        <translation>直到程序退出</translation>
     </message>
     <message>
         <source>Choose…</source>
@@ -19202,6 +19659,58 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>More options</source>
         <translation>更多选项</translation>
+    </message>
+    <message>
+        <source>Request command</source>
+        <translation>请求命令</translation>
+    </message>
+    <message>
+        <source>Line of work</source>
+        <translation>表示工作的输出行</translation>
+    </message>
+    <message>
+        <source>Pick a line</source>
+        <translation>选择一行</translation>
+    </message>
+    <message>
+        <source>Redis port</source>
+        <translation>Redis 端口</translation>
+    </message>
+    <message>
+        <source>Choose a line from the output of the last test</source>
+        <translation>从上次测试的输出中选择一行</translation>
+    </message>
+    <message>
+        <source>Request:</source>
+        <translation>请求：</translation>
+    </message>
+    <message>
+        <source>The trigger for a service or a worker: a shell command that sends each run a request or a job.</source>
+        <translation>服务或工作进程的触发命令：为每次运行发送请求或任务的 shell 命令。</translation>
+    </message>
+    <message>
+        <source>Work:</source>
+        <translation>工作：</translation>
+    </message>
+    <message>
+        <source>Optional: a regular expression for a line that is printed only if the protected work is done.</source>
+        <translation>可选：一个正则表达式，匹配仅在执行受保护的工作时才输出的行。</translation>
+    </message>
+    <message>
+        <source>any free port</source>
+        <translation>任意空闲端口</translation>
+    </message>
+    <message>
+        <source>The port of the private server, for a program whose Redis address is in its code</source>
+        <translation>私有服务器的端口，用于 Redis 地址写在代码中的程序</translation>
+    </message>
+    <message>
+        <source>until the program exits or the request is done</source>
+        <translation>直到程序退出或请求完成</translation>
+    </message>
+    <message>
+        <source>Redis port:</source>
+        <translation>Redis 端口：</translation>
     </message>
 </context>
 <context>
@@ -22027,6 +22536,22 @@ To declare what is normal for some keys, add lines like these to
         <source>Method: the timings were tested, not your code</source>
         <translation>方法：测试的是时间参数，而不是你的代码</translation>
     </message>
+    <message>
+        <source>%1 locks have mistakes</source>
+        <translation>%1 个锁存在错误</translation>
+    </message>
+    <message>
+        <source>%1 has %2 mistakes</source>
+        <translation>%1 有 %2 处错误</translation>
+    </message>
+    <message>
+        <source>%1 has one mistake</source>
+        <translation>%1 有一处错误</translation>
+    </message>
+    <message>
+        <source>Under Clients and violations, the times are converted back to those of the real lock.</source>
+        <translation>“客户端和违规”中的时间已换算回真实锁的时间。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SafetySettings</name>
@@ -23387,10 +23912,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>正在读取…</translation>
     </message>
     <message>
-        <source>This connection has no recording. To start one, click the recording indicator in the status bar.</source>
-        <translation>此连接没有录制。要开始录制，请点击状态栏中的录制指示器。</translation>
-    </message>
-    <message>
         <source>What to do: %1</source>
         <translation>处理建议：%1</translation>
     </message>
@@ -23405,6 +23926,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Commands</source>
         <translation>命令</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>清除</translation>
+    </message>
+    <message>
+        <source>Clear the selected period (Esc)</source>
+        <translation>清除所选时段 (Esc)</translation>
+    </message>
+    <message>
+        <source>Last minute</source>
+        <translation>最近 1 分钟</translation>
+    </message>
+    <message>
+        <source>Last 5 minutes</source>
+        <translation>最近 5 分钟</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>最近 15 分钟</translation>
+    </message>
+    <message>
+        <source>This connection is not being recorded, so only its recent holds are kept.</source>
+        <translation>此连接未在记录，因此只保留最近的持有。</translation>
     </message>
 </context>
 <context>
@@ -23438,16 +23983,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>被删除或丢失</translation>
     </message>
     <message>
-        <source>Client lanes</source>
-        <translation>客户端泳道</translation>
-    </message>
-    <message>
         <source>Hatched periods were not observed.</source>
         <translation>斜线时段未被观察。</translation>
-    </message>
-    <message>
-        <source>Drag to see other holds.</source>
-        <translation>拖动可查看其他持有。</translation>
     </message>
     <message>
         <source>Without a trace, waiters and late work are unknown.</source>
@@ -23488,6 +24025,142 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Each field of the hash is a separate lock.</source>
         <translation>该哈希的每个字段都是一把独立的锁。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>seen by a trace</source>
+        <translation>跟踪发现有等待者</translation>
+    </message>
+    <message>
+        <source>none seen</source>
+        <translation>未发现</translation>
+    </message>
+    <message>
+        <source>a trace shows them</source>
+        <translation>跟踪后可见</translation>
+    </message>
+    <message>
+        <source>usually about %1</source>
+        <translation>通常约 %1</translation>
+    </message>
+    <message>
+        <source>usually %1</source>
+        <translation>通常 %1</translation>
+    </message>
+    <message>
+        <source>no expiry seen</source>
+        <translation>未发现过期</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>%1/min</source>
+        <translation>%1/分</translation>
+    </message>
+    <message>
+        <source>%1/h</source>
+        <translation>%1/小时</translation>
+    </message>
+    <message>
+        <source>incomplete: polling misses brief holds</source>
+        <translation>不完整：轮询会漏掉短暂的持有</translation>
+    </message>
+    <message>
+        <source>in use %1% of the time</source>
+        <translation>%1% 的时间被占用</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>probably expired</source>
+        <translation>可能已过期</translation>
+    </message>
+    <message>
+        <source>force-released or lost</source>
+        <translation>被强制释放或丢失</translation>
+    </message>
+    <message>
+        <source>one hold</source>
+        <translation>一次持有</translation>
+    </message>
+    <message>
+        <source>Lane %1</source>
+        <translation>泳道 %1</translation>
+    </message>
+    <message>
+        <source>%1 hold from %2 to %3</source>
+        <translation>%2 至 %3 共 %1 次持有</translation>
+    </message>
+    <message>
+        <source>%1 holds from %2 to %3</source>
+        <translation>%2 至 %3 共 %1 次持有</translation>
+    </message>
+    <message>
+        <source>Holders</source>
+        <translation>持有者</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>The longest hold began at %1.</source>
+        <translation>最长的一次持有始于 %1。</translation>
+    </message>
+    <message>
+        <source>Two holders overlapped.</source>
+        <translation>两个持有者发生重叠。</translation>
+    </message>
+    <message>
+        <source>A part of this period was not observed.</source>
+        <translation>此时段有一部分未被观察。</translation>
+    </message>
+    <message>
+        <source>not observed</source>
+        <translation>未观察</translation>
+    </message>
+    <message>
+        <source>Chart of the holds</source>
+        <translation>持有图表</translation>
+    </message>
+    <message>
+        <source>Waiters</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>Holds of %1: %2</source>
+        <translation>%1 的持有次数：%2</translation>
+    </message>
+    <message>
+        <source>End returns to the whole period.</source>
+        <translation>按 End 返回整个时段。</translation>
+    </message>
+    <message>
+        <source>Shift+Left and Shift+Right select a period; + and - zoom.</source>
+        <translation>Shift+左/右方向键选择时段；+ 和 - 缩放。</translation>
+    </message>
+    <message>
+        <source>Drag to list the holds of a period; scroll to zoom.</source>
+        <translation>拖动可列出某时段的持有；滚动可缩放。</translation>
     </message>
 </context>
 <context>
@@ -25495,16 +26168,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>%2 个疑似锁中只测试了 %1 个。请用 --match 选择其余的键。</translation>
     </message>
     <message>
-        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, or put {url} in its arguments.</source>
-        <translation>程序可能在使用真实服务器，因此没有再次运行。请让程序读取 REDIS_URL，或 REDIS_HOST 和 REDIS_PORT，或在参数中使用 {url}。</translation>
-    </message>
-    <message>
         <source>The program did not connect to the private server.</source>
         <translation>程序没有连接到私有服务器。</translation>
-    </message>
-    <message>
-        <source>The program acquired no lock on the private server.</source>
-        <translation>程序没有在私有服务器上获取锁。</translation>
     </message>
     <message>
         <source>The key patterns exclude every possible lock of the program.</source>
@@ -25555,14 +26220,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>程序的键都无法作为锁来评估。</translation>
     </message>
     <message>
-        <source>No check failed, but the release of %1 was not tested, because the program was ended first.</source>
-        <translation>没有检查失败，但程序被提前终止，因此未测试 %1 的释放。</translation>
-    </message>
-    <message>
-        <source>The checks found no mistake in the program&apos;s locks.</source>
-        <translation>检查未发现程序的锁有错误。</translation>
-    </message>
-    <message>
         <source>The first run exited with code %1.</source>
         <translation>第一次运行的退出码为 %1。</translation>
     </message>
@@ -25597,6 +26254,186 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The adapter replies to &apos;%1&apos; with an error that does not come from Redis: %2</source>
         <translation>适配器对“%1”返回了并非来自 Redis 的错误：%2</translation>
+    </message>
+    <message>
+        <source>The lab ends the lease on the server, as if the TTL had elapsed.</source>
+        <translation>测试在服务器上结束租约，模拟 TTL 到期。</translation>
+    </message>
+    <message>
+        <source>the pattern of the work is not a valid regular expression: %1</source>
+        <translation>工作行的模式不是有效的正则表达式：%1</translation>
+    </message>
+    <message>
+        <source>A run that is refused this key does not print the work.</source>
+        <translation>未能获取此键的运行不会输出工作行。</translation>
+    </message>
+    <message>
+        <source>Each run releases this key with a unique token.</source>
+        <translation>每次运行都用唯一的令牌释放此键。</translation>
+    </message>
+    <message>
+        <source>Each run creates this key before its work, and releases it.</source>
+        <translation>每次运行都在工作前创建此键，之后释放。</translation>
+    </message>
+    <message>
+        <source>A refusal was not seen to stop the work, so an error would prove nothing.</source>
+        <translation>未观察到获取被拒会阻止工作，因此注入错误无法证明任何问题。</translation>
+    </message>
+    <message>
+        <source>An undisturbed run no longer prints the work, so its absence proves nothing. Make sure that every run has work to do.</source>
+        <translation>未受干扰的运行也不再输出工作行，因此缺少该行不能证明任何问题。请确保每次运行都有工作可做。</translation>
+    </message>
+    <message>
+        <source>The program reads this key and then sets it, but the key may be a cache.</source>
+        <translation>程序先读取再设置此键，但此键可能是缓存。</translation>
+    </message>
+    <message>
+        <source>%1 finds the lock free.</source>
+        <translation>%1 发现锁空闲。</translation>
+    </message>
+    <message>
+        <source>%1 overwrites the lock.</source>
+        <translation>%1 覆盖了锁。</translation>
+    </message>
+    <message>
+        <source>The printed work may depend on another lock, or the run may count as the same holder.</source>
+        <translation>输出的工作可能依赖另一把锁，或者该次运行可能被视为同一持有者。</translation>
+    </message>
+    <message>
+        <source>A run without the lock prints &quot;%1&quot;, but its output differs from a holder&apos;s, so it may not have done the work.</source>
+        <translation>未持有锁的运行输出了“%1”，但其输出与持有者不同，因此可能并未执行工作。</translation>
+    </message>
+    <message>
+        <source>The run was ended before it released this key. If the key is a lock, raise --duration.</source>
+        <translation>运行在释放此键之前已被终止。如果此键是锁，请增大 --duration。</translation>
+    </message>
+    <message>
+        <source>no reply</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>The program acquired no lock after the trigger. Make sure that the trigger fails until the service is ready, as curl --fail does, and that its request leads to a lock.</source>
+        <translation>触发命令执行后，程序未获取任何锁。请确保触发命令在服务就绪前会失败（如 curl --fail），并且其请求会用到锁。</translation>
+    </message>
+    <message>
+        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port.</source>
+        <translation>程序可能在使用真实服务器，因此未再次运行。请让程序读取 REDIS_URL 或 REDIS_HOST 和 REDIS_PORT，在参数中加入 {url}，或使用 --redis-port。</translation>
+    </message>
+    <message>
+        <source>The program never acquires %1, even on an empty server. Check its command and the reply.</source>
+        <translation>即使服务器为空，程序也始终无法获取 %1。请检查其命令和响应。</translation>
+    </message>
+    <message>
+        <source>The private server received commands, but the program acquired no lock there, so it was not run again.</source>
+        <translation>私有服务器收到了命令，但程序未在其上获取任何锁，因此未再次运行。</translation>
+    </message>
+    <message>
+        <source>The private server reached its memory limit of %1 MiB while the program held %2. Give the program less data.</source>
+        <translation>程序持有 %2 期间，私有服务器达到了 %1 MiB 的内存上限。请减少程序的数据量。</translation>
+    </message>
+    <message>
+        <source>The program crashed while it held %1, so its release was not tested. Its last command failed: %2</source>
+        <translation>程序在持有 %1 期间崩溃，因此未测试释放。其最后一条命令失败：%2</translation>
+    </message>
+    <message>
+        <source>The program crashed with exit code %1 while it held %2, so its release was not tested.</source>
+        <translation>程序在持有 %2 期间崩溃，退出码为 %1，因此未测试释放。</translation>
+    </message>
+    <message>
+        <source>The program does its work although it was refused the lock.</source>
+        <translation>程序获取锁被拒后仍然执行了工作。</translation>
+    </message>
+    <message>
+        <source>Check the result of the acquisition. If the lock is taken, wait or give up.</source>
+        <translation>请检查获取锁的结果。如果锁已被占用，应等待或放弃。</translation>
+    </message>
+    <message>
+        <source>Every holder writes the same value, so also generate a unique, random token for each acquisition.</source>
+        <translation>所有持有者写入的值都相同，因此还需为每次获取生成唯一的随机令牌。</translation>
+    </message>
+    <message>
+        <source>%1 prints the line that shows the work.</source>
+        <translation>%1 输出了表明已执行工作的行。</translation>
+    </message>
+    <message>
+        <source>The command was not started, because too many files are open.</source>
+        <translation>打开的文件过多，命令未能启动。</translation>
+    </message>
+    <message>
+        <source>port %1 is not available for the private server: %2</source>
+        <translation>私有服务器无法使用端口 %1：%2</translation>
+    </message>
+    <message>
+        <source>The trigger failed with exit code %1, and the program tried no lock for it. Check the trigger&apos;s command and address.</source>
+        <translation>触发命令失败，退出码为 %1，程序也未因此尝试获取锁。请检查触发命令及其地址。</translation>
+    </message>
+    <message>
+        <source>The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work.</source>
+        <translation>键 %1 的用法类似缓存。如果它是锁，请将其完整名称传给 --match，并使用 --work。</translation>
+    </message>
+    <message>
+        <source>The program reads %1 and then sets it. Only a line that matches --work can show whether this key is a lock or a cache.</source>
+        <translation>程序先读取再设置 %1。只有匹配 --work 的输出行才能表明此键是锁还是缓存。</translation>
+    </message>
+    <message>
+        <source>The second run did not repeat the line that matched --work. Make sure that every run has the same work to do.</source>
+        <translation>第二次运行未再输出匹配 --work 的行。请确保每次运行都有相同的工作可做。</translation>
+    </message>
+    <message>
+        <source>No line matched --work after the program had acquired a lock.</source>
+        <translation>程序获取锁之后，没有输出行匹配 --work。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>The checks found no mistake in %1.</source>
+        <translation>检查未发现 %1 有错误。</translation>
+    </message>
+    <message>
+        <source>No check failed for %1. Not tested: %2.</source>
+        <translation>%1 没有未通过的检查。未测试：%2。</translation>
+    </message>
+    <message>
+        <source>The release of %1 was not tested, because the program was ended first.</source>
+        <translation>程序先被终止，因此未测试 %1 的释放。</translation>
+    </message>
+    <message>
+        <source>If the program does not exit, set a duration or a trigger; otherwise its first run can take %1 minutes.</source>
+        <translation>如果程序不会自行退出，请设置运行时长或触发命令；否则第一次运行可能需要 %1 分钟。</translation>
+    </message>
+    <message>
+        <source>Each run also starts the trigger. A trigger that fails is tried up to %1 times, with growing pauses, but never again once the run has tried a lock for it or printed the work. Stop all other instances of the program first, because the trigger could reach them.</source>
+        <translation>每次运行还会执行触发命令。失败的触发命令最多尝试 %1 次，间隔逐渐增大；一旦该次运行已为其尝试获取锁或已输出工作行，就不再重试。请先停止程序的所有其他实例，因为触发命令可能会访问到它们。</translation>
+    </message>
+    <message>
+        <source>If the program takes a lock for each request or job, send one with --trigger.</source>
+        <translation>如果程序为每个请求或任务获取锁，请用 --trigger 发送一个请求或任务。</translation>
+    </message>
+    <message>
+        <source>To test exclusion, make the program print a line during its work, and match it with --work.</source>
+        <translation>要测试互斥，请让程序在工作期间输出一行，并用 --work 匹配该行。</translation>
+    </message>
+    <message>
+        <source>To test exclusion, use --work to match a line that appears only if the work was done.</source>
+        <translation>要测试互斥，请用 --work 匹配仅在执行了工作时才出现的行。</translation>
+    </message>
+    <message>
+        <source>Last commands and their replies:</source>
+        <translation>最后的命令及其响应：</translation>
+    </message>
+    <message>
+        <source>Last output of the trigger:</source>
+        <translation>触发命令的最后输出：</translation>
+    </message>
+    <message>
+        <source>Lines that holders printed:</source>
+        <translation>持有者输出的行：</translation>
+    </message>
+    <message>
+        <source>Example of the next run:</source>
+        <translation>下一次运行的示例：</translation>
     </message>
 </context>
 <context>
@@ -25890,6 +26727,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Run the program</source>
         <translation>运行程序</translation>
     </message>
+    <message>
+        <source>Test result</source>
+        <translation>测试结果</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Suspicions</name>
@@ -26045,6 +26886,14 @@ To declare what is normal for some keys, add lines like these to
         <source>The list has %L1 locks. Use the filter to narrow it first.</source>
         <translation>列表中有 %L1 个锁。请先用筛选条件缩小范围。</translation>
     </message>
+    <message>
+        <source>Short-lived locks are hidden</source>
+        <translation>短时锁已隐藏</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+B to show them.</source>
+        <translation>按 Ctrl+B 显示。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TargetCard</name>
@@ -26169,10 +27018,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>您选择该锁之后，该锁已设置 TTL，因此会自动过期。</translation>
     </message>
     <message>
-        <source>no longer held by this holder</source>
-        <translation>此持有者已不再持有该锁</translation>
-    </message>
-    <message>
         <source>The value is not a token, so releasing this lock requires skipping the token check.</source>
         <translation>该值不是令牌，因此释放该锁时必须跳过令牌校验。</translation>
     </message>
@@ -26207,10 +27052,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Verdict:</source>
         <translation>结论：</translation>
-    </message>
-    <message>
-        <source>alive; renewed after you selected the lock</source>
-        <translation>存活；在您选中此锁后续期过</translation>
     </message>
     <message>
         <source>Select the new holder</source>
