@@ -52,6 +52,16 @@ LockCard recordedLocksCard(std::span<const SharedLock> locks, CardContext contex
     return card;
 }
 
+/// Whether `event` ends a hold that began after `hold`, which is a record of the live watch.
+bool endsLaterHold(const LockEvent& event, const LockRecord& hold, const Clock& clock)
+{
+    constexpr qint64 toleranceMs = 10;
+    const auto age = std::chrono::duration_cast<Milliseconds>(clock.now() - hold.firstSeen);
+    const qint64 seenMs = clock.wallNow().toMSecsSinceEpoch() - age.count();
+    return event.id != hold.id && event.hold.isStartKnown
+        && event.holdEndMs() - event.hold.heldMs > seenMs + toleranceMs;
+}
+
 } // namespace
 
 LockDetailsPanel::LockDetailsPanel(const Session& session, Settings& settings, const Actions& actions, QWidget* parent)
@@ -398,6 +408,9 @@ QString LockDetailsPanel::goneText() const
         if (!next && !event->forcedBy.isEmpty())
             return tr("The lock was force-released by %1 at %2.")
                 .arg(tokenText(event->forcedBy.toUtf8()), wallTimeText(event->atMs));
+        // The latest event of a busy lock changes with every frame, and is not about this hold.
+        if (!m_isRecorded && endsLaterHold(*event, *m_record, m_session.clock()))
+            return tr("This hold has ended, and the lock has been acquired again since.");
         if (event->kind == LockEventKind::Released || event->kind == LockEventKind::Expired
             || event->kind == LockEventKind::Evicted || event->kind == LockEventKind::Forgotten)
             return next ? tr("This client no longer holds the lock, which was acquired again at %1. Select the new row "

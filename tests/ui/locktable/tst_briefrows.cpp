@@ -8,6 +8,7 @@
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QLabel>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -125,6 +126,7 @@ private Q_SLOTS:
     void anEndedRowHasTheAnnouncedLength();
     void noActionTakesTheNextHolder_data();
     void noActionTakesTheNextHolder();
+    void theCardIgnoresLaterHolds();
     void ctrlBHidesAndShowsThem();
 };
 
@@ -308,6 +310,27 @@ void BriefRowsTest::noActionTakesTheNextHolder()
         view.releasePointer();
         ui.window.model()->refreshBrief();
     }
+}
+
+void BriefRowsTest::theCardIgnoresLaterHolds()
+{
+    const WindowFixture ui({ .locks = 0 });
+    QVERIFY(ui.settle());
+    putBriefCart(ui, "drawn-token");
+    ui.window.model()->refreshBrief();
+    ui.window.view()->selectRow(0);
+    ui.fake->remove("cart:1");
+    QVERIFY(ui.settle());
+
+    LockEvent later = briefCartEndings().events.front();
+    later.atMs = QDateTime::currentMSecsSinceEpoch() + Milliseconds(1h).count();
+    LockDetailsPanel* details = ui.window.details();
+    details->appendEvents(std::make_shared<const std::vector<LockEvent>>(1, later));
+    const auto reason = [details] {
+        details->updateLock(nullptr);
+        return details->findChild<QLabel*>(u"reason"_s)->text();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(reason().startsWith(u"This hold has ended"), patience);
 }
 
 void BriefRowsTest::ctrlBHidesAndShowsThem()
