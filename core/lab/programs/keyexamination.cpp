@@ -25,6 +25,7 @@ KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold,
     , m_work(context.first, context.second, hold.key)
     , m_plan(planRuns())
     , m_checks(hold.key.name, hold.ttl())
+    , m_exclusion(context, hold, twin, m_work, m_plan, m_checks)
 {
 }
 
@@ -51,8 +52,8 @@ ProgramPlan KeyExamination::planRuns() const
 Task<> KeyExamination::run(QByteArrayList suspects)
 {
     const auto wants = [&suspects](const char* name) { return suspects.isEmpty() || suspects.contains(name); };
-    co_await checkExclusion();
-    if (!m_isLock)
+    co_await m_exclusion.checkExclusion();
+    if (!m_exclusion.isLock())
         co_return;
 
     judgeRefusedAttempt();
@@ -75,35 +76,37 @@ Task<> KeyExamination::run(QByteArrayList suspects)
         co_await checkOutages();
 
     // These two passes rest on a missing line.
-    if (m_stopsWork && suspects.isEmpty()) {
-        const bool isEarned = co_await stillWorks();
+    if (m_exclusion.stopsWork() && suspects.isEmpty()) {
+        const bool isEarned = co_await m_exclusion.stillWorks();
         if (!isEarned) {
-            m_checks.skip(ProgramCheck::Exclusion, exhaustedWorkText());
-            m_checks.skip(ProgramCheck::AcquireError, exhaustedWorkText());
+            m_checks.skip(ProgramCheck::Exclusion, KeyExclusion::exhaustedWorkText());
+            m_checks.skip(ProgramCheck::AcquireError, KeyExclusion::exhaustedWorkText());
         }
     }
 }
 
 bool KeyExamination::isData() const
 {
-    return m_refusal && (m_refusal->isData || (!m_isLock && !m_stopsWork && m_hold.isReadAsData()));
+    return m_exclusion.refusal()
+        && (m_exclusion.refusal()->isData
+            || (!m_exclusion.isLock() && !m_exclusion.stopsWork() && m_hold.isReadAsData()));
 }
 
 std::optional<ProgramLock> KeyExamination::lock() const
 {
-    if (!m_isLock)
+    if (!m_exclusion.isLock())
         return std::nullopt;
 
     ProgramLock found { m_key.name, m_key.database, {}, m_hold.ttl() };
-    if (m_refusal->hasWaited)
+    if (m_exclusion.refusal()->hasWaited)
         found.reason = StressText::tr("A run that is refused this key waits for it.");
-    else if (m_stopsWork)
+    else if (m_exclusion.stopsWork())
         found.reason = StressText::tr("A run that is refused this key does not print the work.");
-    else if (m_refusal->hasSkippedWork())
+    else if (m_exclusion.refusal()->hasSkippedWork())
         found.reason = StressText::tr("A run that is refused this key skips the holder's writes.");
-    else if (m_refusal->hasSkippedOwnWrite)
+    else if (m_exclusion.refusal()->hasSkippedOwnWrite)
         found.reason = StressText::tr("Only a run that has created this key releases or renews it.");
-    else if (m_refusal->isReleasedByToken)
+    else if (m_exclusion.refusal()->isReleasedByToken)
         found.reason = StressText::tr("Each run releases this key with a unique token.");
     else
         found.reason = StressText::tr("Each run creates this key before its work, and releases it.");
@@ -117,17 +120,17 @@ std::optional<ProgramLock> KeyExamination::lock() const
 void KeyExamination::judgeRefusedAttempt()
 {
     constexpr ProgramCheck check = ProgramCheck::RefusedAttempt;
-    if (!m_refusal->harm)
+    if (!m_exclusion.refusal()->harm)
         return m_checks.pass(check);
-    if (!m_hasOwner || !m_refusal->isHarmProven)
+    if (!m_hasOwner || !m_exclusion.refusal()->isHarmProven)
         return m_checks.skip(check,
             StressText::tr(
                 "A refused run changes the key, but it may be extending a cooldown or replacing a stale lock."));
 
-    const ProgramStep& harm = *m_refusal->harm;
+    const ProgramStep& harm = *m_exclusion.refusal()->harm;
     m_checks.noteAcquisition(programA, m_hold.acquisition);
-    m_checks.noteRefusal(programB, m_refusal->attempt);
-    if (harm.shape != m_refusal->attempt.shape)
+    m_checks.noteRefusal(programB, m_exclusion.refusal()->attempt);
+    if (harm.shape != m_exclusion.refusal()->attempt.shape)
         m_checks.noteCommands(programB, StressText::tr("%1 sends further commands."), { harm });
     m_checks.noteWait(harmText(harm.harmTo(m_key)).arg(checkClientName(programA)));
     m_checks.convict(check, harm.releases(m_key) ? Mistake::ReleasesAfterRefusal : Mistake::AttemptHarmsHolder);
@@ -280,7 +283,7 @@ void KeyExamination::judgeLateWrite(
 // Clients report the two kinds of failure in different ways, and a program may handle only one.
 Task<> KeyExamination::checkOutages()
 {
-    if (!m_stopsWork && !isRecognizableWork(m_refusal->work, m_hold, m_twin)) {
+    if (!m_exclusion.stopsWork() && !isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)) {
         m_checks.skip(ProgramCheck::AcquireError,
             m_work.isKnown()
                 ? StressText::tr("A refusal was not seen to stop the work, so an error would prove nothing.")
@@ -329,17 +332,17 @@ Task<bool> KeyExamination::checkOutage(StepProxy::Failure failure)
 bool KeyExamination::judgeOutage(StepProxy::Failure failure, const ProgramStep& attempt, const ProgramTrace& outage)
 {
     constexpr ProgramCheck check = ProgramCheck::AcquireError;
-    const ProgramSteps work = isRecognizableWork(m_refusal->work, m_hold, m_twin)
-        ? repetitionOf(m_refusal->work, m_twin, outage.steps)
+    const ProgramSteps work = isRecognizableWork(m_exclusion.refusal()->work, m_hold, m_twin)
+        ? repetitionOf(m_exclusion.refusal()->work, m_twin, outage.steps)
         : ProgramSteps();
-    const WorkSighting printed = m_stopsWork ? m_work.after(outage, attempt.sentAt()) : WorkSighting();
+    const WorkSighting printed = m_exclusion.stopsWork() ? m_work.after(outage, attempt.sentAt()) : WorkSighting();
     const bool hasWorked = !work.isEmpty() || printed.kind == WorkSighting::Kind::Done;
 
     const auto isUsual = [this](const ProgramKey& key) { return m_context.createdKeys.contains(key); };
     if (!hasWorked && printed.kind == WorkSighting::Kind::Absent)
         m_checks.pass(check);
     else if (!hasWorked)
-        skipUnprovenWork(check, printed);
+        m_exclusion.skipUnprovenWork(check, printed);
     else if (!std::ranges::all_of(outage.createdKeys(), isUsual))
         m_checks.skip(check, StressText::tr("After an error, the program may have acquired another lock instead."));
     else
@@ -357,14 +360,14 @@ void KeyExamination::convictOfOutage(
     m_checks.noteCommands(
         programA, StressText::tr("%1 tries to acquire the lock, and the command fails."), { attempt });
     if (printed.kind == WorkSighting::Kind::Done)
-        notePrintedWork(programA, printed);
+        m_exclusion.notePrintedWork(programA, printed);
     else
         m_checks.noteCommands(programA, StressText::tr("%1 makes the writes that otherwise only a holder makes."), work,
             CheckStep::Hold::Begins);
 
     // A key that refused runs change too is a debounce or a rate limit, which often opens on errors by design.
     const MistakeText text = explainMistake(Mistake::ErrorTakenForLock, {});
-    if (m_hasOwner || !m_refusal->harm)
+    if (m_hasOwner || !m_exclusion.refusal()->harm)
         m_checks.convict(ProgramCheck::AcquireError, Mistake::ErrorTakenForLock);
     else
         m_checks.remark(ProgramCheck::AcquireError, text.cause, text.fix);

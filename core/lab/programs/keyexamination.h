@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/programs/programchecks.h"
-#include "lab/programs/programrun.h"
-#include "lab/programs/programwork.h"
+#include "lab/programs/keyexclusion.h"
 
 namespace lockscope {
 
@@ -19,37 +17,18 @@ public:
     [[nodiscard]] std::optional<ProgramLock> lock() const;
     [[nodiscard]] const QList<LockCheck>& checks() const { return m_checks.results(); }
     /// Whether a pattern of the work, or a better one, could decide exclusion.
-    [[nodiscard]] bool needsWork() const { return m_needsWork; }
+    [[nodiscard]] bool needsWork() const { return m_exclusion.needsWork(); }
     /// Whether the key is known not to be a lock.
     [[nodiscard]] bool isData() const;
-    [[nodiscard]] const ProgramLines& linesOfRefusedRun() const { return m_rival.lines; }
+    [[nodiscard]] const ProgramLines& linesOfRefusedRun() const { return m_exclusion.rival().lines; }
     /// Why the test must not pass; usually empty.
-    [[nodiscard]] QString obstacle() const { return m_hasRunOutOfWork ? exhaustedWorkText() : QString(); }
+    [[nodiscard]] QString obstacle() const
+    {
+        return m_exclusion.hasRunOutOfWork() ? KeyExclusion::exhaustedWorkText() : QString();
+    }
 
 private:
-    /// The values that a run meets, by the shape of the step that they precede.
-    using Placements = QHash<QByteArray, QList<SnapshotKey>>;
-
-    static constexpr int programA = 0;
-    static constexpr int programB = 1;
-    /// Separates the expiry times that two runs set by more than a snapshot's tolerance.
-    static constexpr Milliseconds lateWriteDelay { 25 };
-
     [[nodiscard]] ProgramPlan planRuns() const;
-
-    // In keyexclusion.cpp.
-    Task<> checkExclusion();
-    Task<ProgramTrace> runAgainst(Placements placements);
-    Task<> provokeRefusal();
-    Task<> confirmStoppedWork();
-    Task<bool> stillWorks();
-    [[nodiscard]] static QString exhaustedWorkText();
-    [[nodiscard]] bool mayIgnoreRefusal() const;
-    Task<> checkIgnoredRefusal();
-    Task<> checkRace();
-    void notePrintedWork(int client, const WorkSighting& sighting);
-    void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
-    void judgeExclusionByWrites();
 
     void judgeRefusedAttempt();
 
@@ -74,14 +53,8 @@ private:
     const bool m_hasOwner;
     const ProgramWork m_work;
     const ProgramPlan m_plan;
-    SnapshotKey m_held; ///< what the refused run met
-    ProgramTrace m_rival;
-    std::optional<ProgramRefusal> m_refusal;
-    bool m_isLock = false;
-    bool m_stopsWork = false; ///< the refused run did not print the work
-    bool m_needsWork = false;
-    bool m_hasRunOutOfWork = false;
     ProgramChecks m_checks;
+    KeyExclusion m_exclusion;
 };
 
 } // namespace lockscope

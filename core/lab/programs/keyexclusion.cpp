@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of KeyExamination that decides whether a key is a lock, and whether that lock excludes other runs.
-#include "lab/programs/keyexamination.h"
+#include "lab/programs/keyexclusion.h"
 
 #include "lab/model/stresstext.h"
 
@@ -21,7 +20,19 @@ SnapshotKey withLastingTtl(SnapshotKey key)
 
 } // namespace
 
-Task<ProgramTrace> KeyExamination::runAgainst(Placements placements)
+KeyExclusion::KeyExclusion(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin,
+    const ProgramWork& work, const ProgramPlan& plan, ProgramChecks& checks)
+    : m_context(context)
+    , m_hold(hold)
+    , m_twin(twin)
+    , m_key(hold.key)
+    , m_work(work)
+    , m_plan(plan)
+    , m_checks(checks)
+{
+}
+
+Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
 {
     co_await resetProgramServer(m_context);
     ProgramRun rival(m_context, m_plan);
@@ -49,7 +60,7 @@ Task<ProgramTrace> KeyExamination::runAgainst(Placements placements)
 
 // The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
 // read beforehand would make it skip work like a lock.
-Task<> KeyExamination::provokeRefusal()
+Task<> KeyExclusion::provokeRefusal()
 {
     co_await resetProgramServer(m_context);
     ProgramRun holder(m_context, m_plan);
@@ -67,7 +78,7 @@ Task<> KeyExamination::provokeRefusal()
     m_refusal = ProgramRefusal::of(m_rival, m_hold, m_twin);
 }
 
-Task<> KeyExamination::checkExclusion()
+Task<> KeyExclusion::checkExclusion()
 {
     co_await provokeRefusal();
     const bool isAtomic = m_hold.acquisition.isConditional;
@@ -92,7 +103,7 @@ Task<> KeyExamination::checkExclusion()
 }
 
 // If the work has merely run out, any key would seem to stop it, and a cache would then be judged as a lock.
-Task<> KeyExamination::confirmStoppedWork()
+Task<> KeyExclusion::confirmStoppedWork()
 {
     if (!m_isLock) {
         m_stopsWork = co_await stillWorks();
@@ -104,7 +115,7 @@ Task<> KeyExamination::confirmStoppedWork()
         m_checks.skip(ProgramCheck::Exclusion, exhaustedWorkText());
 }
 
-Task<bool> KeyExamination::stillWorks()
+Task<bool> KeyExclusion::stillWorks()
 {
     co_await resetProgramServer(m_context);
     ProgramRun control(m_context, m_plan);
@@ -113,14 +124,14 @@ Task<bool> KeyExamination::stillWorks()
     co_return !m_hasRunOutOfWork;
 }
 
-QString KeyExamination::exhaustedWorkText()
+QString KeyExclusion::exhaustedWorkText()
 {
     return StressText::tr("An undisturbed run no longer prints the work, so its absence proves nothing. Make sure that "
                           "every run has work to do.");
 }
 
 // A cache or a scratch value is also created with NX and deleted, and rightly stops nothing.
-bool KeyExamination::mayIgnoreRefusal() const
+bool KeyExclusion::mayIgnoreRefusal() const
 {
     if (!m_hold.isReleased() || (m_work.followsRelease() && m_refusal->hasSkippedWork()))
         return false;
@@ -132,7 +143,7 @@ bool KeyExamination::mayIgnoreRefusal() const
 }
 
 // Another lock may protect the work, so the run has to find every possible lock taken.
-Task<> KeyExamination::checkIgnoredRefusal()
+Task<> KeyExclusion::checkIgnoredRefusal()
 {
     constexpr ProgramCheck check = ProgramCheck::Exclusion;
     ProgramTrace trace = m_rival;
@@ -164,7 +175,7 @@ Task<> KeyExamination::checkIgnoredRefusal()
 }
 
 // A rival's value stops the work if it precedes the read. Here it arrives between the read and the write.
-Task<> KeyExamination::checkRace()
+Task<> KeyExclusion::checkRace()
 {
     constexpr ProgramCheck check = ProgramCheck::Exclusion;
     if (!m_stopsWork) {
@@ -194,12 +205,12 @@ Task<> KeyExamination::checkRace()
     m_checks.convict(check, Mistake::AcquisitionNotAtomic);
 }
 
-void KeyExamination::notePrintedWork(int client, const WorkSighting& sighting)
+void KeyExclusion::notePrintedWork(int client, const WorkSighting& sighting)
 {
     m_checks.notePrintedWork(client, m_context.secrets.shown(sighting.line));
 }
 
-void KeyExamination::skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
+void KeyExclusion::skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
 {
     if (sighting.kind != WorkSighting::Kind::Unclear)
         return m_checks.skip(check,
@@ -213,7 +224,7 @@ void KeyExamination::skipUnprovenWork(ProgramCheck check, const WorkSighting& si
 }
 
 // Retries prove nothing, because the program may give up and work anyway.
-void KeyExamination::judgeExclusionByWrites()
+void KeyExclusion::judgeExclusionByWrites()
 {
     constexpr ProgramCheck check = ProgramCheck::Exclusion;
     if (!m_refusal)

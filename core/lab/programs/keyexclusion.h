@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/programchecks.h"
+#include "lab/programs/programrun.h"
+#include "lab/programs/programwork.h"
+
+namespace lockscope {
+
+inline constexpr int programA = 0;
+inline constexpr int programB = 1;
+/// Separates the expiry times that two runs set by more than a snapshot's tolerance.
+inline constexpr Milliseconds lateWriteDelay { 25 };
+
+/// The schedules that decide whether a key is a lock, and whether that lock excludes other runs. One thread.
+class KeyExclusion {
+public:
+    /// The results go to `checks`. All arguments outlive this object.
+    KeyExclusion(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramWork& work,
+        const ProgramPlan& plan, ProgramChecks& checks);
+
+    /// Call it once, and first.
+    Task<> checkExclusion();
+    /// Whether another undisturbed run prints the work.
+    Task<bool> stillWorks();
+    [[nodiscard]] static QString exhaustedWorkText();
+
+    void notePrintedWork(int client, const WorkSighting& sighting);
+    void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
+
+    [[nodiscard]] bool isLock() const { return m_isLock; }
+    /// Not empty if the key is a lock.
+    [[nodiscard]] const std::optional<ProgramRefusal>& refusal() const { return m_refusal; }
+    [[nodiscard]] const ProgramTrace& rival() const { return m_rival; }
+    /// Whether the refused run omitted the printed work.
+    [[nodiscard]] bool stopsWork() const { return m_stopsWork; }
+    [[nodiscard]] bool needsWork() const { return m_needsWork; }
+    [[nodiscard]] bool hasRunOutOfWork() const { return m_hasRunOutOfWork; }
+
+private:
+    /// The values that a run meets, by the shape of the step that they precede.
+    using Placements = QHash<QByteArray, QList<SnapshotKey>>;
+
+    Task<ProgramTrace> runAgainst(Placements placements);
+    Task<> provokeRefusal();
+    Task<> confirmStoppedWork();
+    [[nodiscard]] bool mayIgnoreRefusal() const;
+    Task<> checkIgnoredRefusal();
+    Task<> checkRace();
+    void judgeExclusionByWrites();
+
+    ProgramContext& m_context;
+    const ProgramHold& m_hold;
+    const ProgramHold& m_twin;
+    const ProgramKey m_key;
+    const ProgramWork& m_work;
+    const ProgramPlan& m_plan;
+    ProgramChecks& m_checks;
+    SnapshotKey m_held; ///< what the refused run met
+    ProgramTrace m_rival;
+    std::optional<ProgramRefusal> m_refusal;
+    bool m_isLock = false;
+    bool m_stopsWork = false;
+    bool m_needsWork = false;
+    bool m_hasRunOutOfWork = false;
+};
+
+} // namespace lockscope
