@@ -199,7 +199,8 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
     case From:
         return held.isFromKnown ? wallTimeText(held.fromMs) : tr("before %1").arg(wallTimeText(held.fromMs));
     case HeldFor:
-        return boundedHeldText(held.lengthMs(), !held.isFromKnown, held.isLengthEstimated);
+        return boundedHeldText(held.lengthMs(), !held.isFromKnown,
+            held.isLengthEstimated || (held.isFromKnown && held.isPartlyUnobserved() && !held.isUnread));
     case Key:
         return displayText(history.locks[held.lock].key, longestHistoryKey);
     case Holder: {

@@ -33,6 +33,7 @@ constexpr std::chrono::milliseconds typingRest { 300 };
 // Column widths, in digits.
 constexpr int narrowestHistoryName = 14;
 constexpr int historyFigureWidth = 7;
+constexpr int historyPrintWidth = 11;
 constexpr int historyDurationWidth = 16;
 constexpr int narrowestHoldTexts = 36; // Key, Holder and Ended together
 constexpr int comfortableHoldTexts = 60;
@@ -239,7 +240,7 @@ void HoldsPanel::fitColumns()
         return;
     }
     spare -= fit(HistoryModel::From, m_timeWidth) + fit(HistoryModel::HeldFor, digit * historyDurationWidth);
-    spare -= fit(HistoryModel::Token, digit * historyFigureWidth);
+    spare -= fit(HistoryModel::Token, digit * historyPrintWidth);
     const int figures = fit(HistoryModel::Renewals, digit * historyFigureWidth)
         + fit(HistoryModel::Waiters, digit * historyFigureWidth);
     if (spare - figures >= digit * (m_query.key ? narrowestHoldTexts : comfortableHoldTexts))

@@ -61,9 +61,11 @@ CardValue periodLengths(const HoldPeriod& figures)
         return { figures.longestMs < 0 ? HoldChartText::tr("unknown")
                                        : boundedChartText(heldForText(figures.longestMs), true) };
 
-    const QString usual = figures.isEstimated ? HoldChartText::tr("usually about %1") : HoldChartText::tr("usually %1");
+    const QString usual = figures.isEstimated || figures.isIncomplete ? HoldChartText::tr("usually about %1")
+                                                                      : HoldChartText::tr("usually %1");
     return { .text = usual.arg(heldForText(figures.medianMs)),
-        .note = HoldChartText::tr("at most %1").arg(heldForText(figures.longestMs)) };
+        .note = figures.isIncomplete ? HoldChartText::tr("incomplete: polling misses brief holds")
+                                     : HoldChartText::tr("at most %1").arg(heldForText(figures.longestMs)) };
 }
 
 CardValue periodTtl(const HoldPeriod& figures)

@@ -52,8 +52,8 @@ ChartParties chartPartiesOf(const LockHistory& history)
 
     found.ofHold.reserve(history.intervals.size());
     for (const HeldInterval& held : history.intervals) {
-        const auto owner = history.owners.constFind(held.holder);
-        found.ofHold.push_back(held.isUnread || owner == history.owners.constEnd() ? 0 : numberOf(*owner));
+        const QList<OwnerHint>* owner = history.owners.find(held.holder);
+        found.ofHold.push_back(held.isUnread || !owner ? 0 : numberOf(*owner));
         ++found.counts[found.ofHold.back()];
     }
     return found;
@@ -142,6 +142,17 @@ QList<ChartPeriod> chartGapsOf(const LockHistory& history, const ChartPeriod& kn
     return gaps;
 }
 
+/// An ending that is noticed after an outage may have happened at its start. Marked endings keep their own time.
+qint64 chartedLengthMs(const HeldInterval& held, const QList<ChartPeriod>& gaps)
+{
+    if (chartMarkOf(held) != HoldMark::Ordinary)
+        return held.lengthMs();
+
+    const auto gap = std::ranges::lower_bound(gaps, held.untilMs, {}, &ChartPeriod::untilMs);
+    const bool endsInGap = gap != gaps.end() && held.fromMs <= gap->fromMs && gap->fromMs <= held.untilMs;
+    return endsInGap ? std::min(held.lengthMs(), gap->fromMs - held.fromMs) : held.lengthMs();
+}
+
 /// It takes more holds to become busy than to stay so, or the card would flicker at the limit.
 bool isChartBusy(const LockHistory& history, bool wasBusy)
 {
@@ -182,8 +193,9 @@ SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const Ho
     chart.holds.reserve(history->intervals.size());
     for (size_t i = 0; i < history->intervals.size(); ++i) {
         const HeldInterval& held = history->intervals[i];
-        const int level = holdLevelOf(held.lengthMs());
-        chart.holds.push_back({ quint16(level), laneOf[parties.ofHold[i]], chartMarkOf(held) });
+        const qint64 lengthMs = chartedLengthMs(held, chart.gaps);
+        const int level = holdLevelOf(lengthMs);
+        chart.holds.push_back({ quint16(level), laneOf[parties.ofHold[i]], chartMarkOf(held), lengthMs });
         highest = std::max(highest, level);
     }
 

@@ -30,6 +30,7 @@ struct ChartedHold {
     quint16 level = 0;
     quint8 lane = 0;
     HoldMark mark = HoldMark::Ordinary;
+    qint64 lengthMs = 0; ///< a hold that was not seen again after a gap counts only until that gap
 };
 
 struct ChartPeriod {
@@ -38,8 +39,9 @@ struct ChartPeriod {
 
     [[nodiscard]] bool contains(const HeldInterval& held) const
     {
-        return held.fromMs <= untilMs && held.fromMs + held.lengthMs() >= fromMs;
+        return overlaps(held.fromMs, held.fromMs + held.lengthMs());
     }
+    [[nodiscard]] bool overlaps(qint64 startMs, qint64 endMs) const { return startMs <= untilMs && endMs >= fromMs; }
     friend bool operator==(const ChartPeriod&, const ChartPeriod&) = default;
 };
 

@@ -57,20 +57,22 @@ HoldPeriod holdPeriod(const HoldChart& chart, const ChartPeriod& period)
     qint64 estimates = 0;
     for (size_t i = 0; i < chart.holds.size(); ++i) {
         const HeldInterval& held = chart.history->intervals[i];
-        if (!period.contains(held))
+        const qint64 lengthMs = chart.holds[i].lengthMs;
+        if (!period.overlaps(held.fromMs, held.fromMs + lengthMs))
             continue;
 
-        holds.push_back({ held.fromMs, held.fromMs + held.lengthMs() });
+        holds.push_back({ held.fromMs, held.fromMs + lengthMs });
         ++result.byMark[size_t(chart.holds[i].mark)];
         ++result.byLane[chart.holds[i].lane];
         estimates += held.isLengthEstimated ? 1 : 0;
         result.mostWaiters = std::max(result.mostWaiters, held.waitersMax);
-        if (held.lengthMs() > result.longestMs) {
-            result.longestMs = held.lengthMs();
+        if (lengthMs > result.longestMs) {
+            result.longestMs = lengthMs;
             result.longestFromMs = held.fromMs;
         }
-        if (held.isFromKnown && held.ended != HoldEnd::StillHeld && held.ended != HoldEnd::Unknown)
-            lengthsMs.push_back(held.lengthMs());
+        const bool hasEnded = held.ended != HoldEnd::StillHeld && held.ended != HoldEnd::Unknown;
+        if (held.isFromKnown && hasEnded && lengthMs == held.lengthMs())
+            lengthsMs.push_back(lengthMs);
     }
 
     result.holds = std::ssize(holds);

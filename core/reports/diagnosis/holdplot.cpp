@@ -53,11 +53,11 @@ void plotHoldLengths(const HoldChart& chart, HoldPlot& plot)
     std::vector<PlotRanges> bars(holdMarkCount, PlotRanges(cells));
     for (size_t i = 0; i < chart.holds.size(); ++i) {
         const HeldInterval& held = chart.history->intervals[i];
-        if (!grid.period.contains(held))
+        const qint64 endMs = held.fromMs + chart.holds[i].lengthMs;
+        if (!grid.period.overlaps(held.fromMs, endMs))
             continue;
 
         const auto mark = size_t(chart.holds[i].mark);
-        const qint64 endMs = held.fromMs + held.lengthMs();
         const int row = grid.rowOf(chart.holds[i].level);
         const size_t first = grid.cell(row, int(grid.columnOf(held.fromMs)));
         const size_t last = grid.cell(row, int(grid.columnOf(endMs)));
@@ -87,11 +87,11 @@ void plotHoldLanes(const HoldChart& chart, HoldPlot& plot)
     std::vector<PlotRanges> filled(plot.lanes.size(), PlotRanges(columns));
     for (size_t i = 0; i < chart.holds.size(); ++i) {
         const HeldInterval& held = chart.history->intervals[i];
-        if (!grid.period.contains(held))
+        const qint64 endMs = held.fromMs + chart.holds[i].lengthMs;
+        if (!grid.period.overlaps(held.fromMs, endMs))
             continue;
 
         std::vector<HoldLaneColumn>& lane = plot.lanes[chart.holds[i].lane];
-        const qint64 endMs = held.fromMs + held.lengthMs();
         const double left = grid.columnOf(held.fromMs);
         const double right = grid.columnOf(endMs);
         const auto first = size_t(left);

@@ -7,6 +7,7 @@
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
+#include "story/holdtext.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/buildpaths.h"
@@ -126,6 +127,8 @@ private Q_SLOTS:
     void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
     void aSelectedPeriodListsItsHolds();
     void borrowsNothingAndExcludesTheDelay();
+    void anOutageDoesNotLengthenAHold();
+    void polledHoldTimesAreMarked();
     void aBusyLockHasASteadyCard();
 
 private:
@@ -295,6 +298,43 @@ void HoldChartTest::borrowsNothingAndExcludesTheDelay()
     QCOMPARE(shop.cell(2, HistoryModel::Ended), u"released");
     QVERIFY(shop.zoom(unread.fromMs, unread.fromMs + 100));
     QVERIFY(shop.view.accessibleDescription().contains(u"TTL: unknown"));
+}
+
+void HoldChartTest::anOutageDoesNotLengthenAHold()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(60);
+    const qint64 fromMs = shop.nextMs;
+    LockDelta before;
+    shop.staged.append({ .fromMs = fromMs, .lengthMs = 11'000, .isCertain = false }, before);
+    LockDelta after;
+    after.events.emplace_back().kind = LockEventKind::Gap;
+    after.events[0].sinceMs = fromMs + 10;
+    after.events[0].atMs = shop.nextMs = fromMs + 11'000;
+    after.events.push_back(before.events.back());
+    before.events.pop_back();
+    shop.staged.add(before, fromMs);
+    shop.staged.add(after, shop.nextMs++);
+    shop.addUsual(60);
+
+    QVERIFY(shop.open());
+    QCOMPARE(shop.view.picture().figures.longestMs, 20);
+    const HoldPlot& plot = shop.view.picture().plot;
+    QCOMPARE(plot.holdCount, 121);
+    QCOMPARE(plot.lanes[0][size_t(plot.grid.columnOf(fromMs + 5000))].load, 0.0F);
+    QTRY_COMPARE_WITH_TIMEOUT(shop.holds.rowCount(), 121, chartPatience);
+    QVERIFY(!shop.cell(60, HistoryModel::HeldFor).front().isDigit());
+}
+
+void HoldChartTest::polledHoldTimesAreMarked()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(60);
+    QVERIFY(shop.open());
+    HoldPicture picture = shop.view.picture();
+    picture.figures.isIncomplete = true;
+    const QString lengths = periodFacts(picture).at(2).value.line();
+    QVERIFY2(lengths.startsWith(u"usually about 20 ms") && lengths.contains(u"polling"), qPrintable(lengths));
 }
 
 void HoldChartTest::aBusyLockHasASteadyCard()
