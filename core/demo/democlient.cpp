@@ -21,27 +21,25 @@ Milliseconds varied(Milliseconds around)
     return around - Milliseconds(half) + Milliseconds(QRandomGenerator::global()->bounded(2 * half + 1));
 }
 
-QByteArray newToken(const DemoRole& role)
+} // namespace
+
+QByteArray DemoRole::newToken() const
 {
-    QRandomGenerator* random = QRandomGenerator::global();
-    switch (role.token) {
-    case DemoRole::Token::Uuid:
+    const QByteArray pid = QByteArray::number(1000 + qChecksum(worker) % 31000);
+    switch (token) {
+    case Token::Uuid:
         return QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
-    case DemoRole::Token::Base64:
+    case Token::Base64:
         return QByteArray::fromHex(randomToken()).left(16).toBase64();
-    case DemoRole::Token::Hex:
+    case Token::Hex:
         return randomToken();
-    case DemoRole::Token::WorkerName:
-        return role.worker + ':' + QByteArray::number(random->bounded(1000, 32000)) + ':'
-            + QByteArray::number(QDateTime::currentMSecsSinceEpoch());
-    case DemoRole::Token::HostAndPid:
+    case Token::WorkerName:
+        return worker + ':' + pid + ':' + QByteArray::number(QDateTime::currentMSecsSinceEpoch());
+    case Token::HostAndPid:
         break;
     }
-    return role.worker + '@' + QByteArray::number(random->bounded(1000, 32000)) + '-'
-        + QByteArray::number(random->generate(), 16);
+    return worker + '@' + pid + '-' + QByteArray::number(QRandomGenerator::global()->generate(), 16);
 }
-
-} // namespace
 
 // The first slowdown comes early, and the last two minutes always contain one afterwards.
 Milliseconds DemoRole::holdAt(SteadyTime::duration elapsed) const
@@ -88,7 +86,7 @@ void DemoClient::askAll(
 void DemoClient::arrive()
 {
     m_state = State::Waiting;
-    m_token = newToken(m_role);
+    m_token = m_role.newToken();
     QList<QByteArray> set { "SET", m_role.key, m_token, "NX" };
     if (m_role.ttl > 0ms)
         set << "PX" << QByteArray::number(m_role.ttl.count());

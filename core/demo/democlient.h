@@ -27,6 +27,8 @@ struct DemoRole {
 
     /// The typical length of a hold that begins so long after the start of the demo.
     [[nodiscard]] Milliseconds holdAt(SteadyTime::duration elapsed) const;
+    /// The token for another hold. A worker keeps its process ID, so that its holds share a lane.
+    [[nodiscard]] QByteArray newToken() const;
 };
 
 /// One client of the demo workload, with the behaviour of a real lock library: takes by SET NX PX, renews and releases
