@@ -94,9 +94,11 @@ QString ActivityRowText::use() const
         return unknownActivityFigure();
 
     const double shown = std::max(m_row.use, least);
-    const QString text = isOneKey ? tr("%1% of the time").arg(qRound(std::min(shown, 1.0) * 100))
-                                  : tr("%1 at a time").arg(activityNumberText(shown));
-    return (isTiny ? u"< " : m_row.isEstimated ? u"\u2248 " : u"") + text;
+    const QString number = isOneKey ? QString::number(qRound(std::min(shown, 1.0) * 100)) : activityNumberText(shown);
+    const QString text = isOneKey ? tr("%1% of the time") : tr("%1 at a time");
+    if (m_table.isIncomplete)
+        return text.arg(atLeast(number));
+    return text.arg(QString((isTiny ? u"< " : m_row.isEstimated ? u"\u2248 " : u"") + number));
 }
 
 QString ActivityRowText::expired() const

@@ -39,7 +39,9 @@ public:
         ++last.endings;
         if (expiryKindOf(hold.ended, !hold.isPartlyUnobserved(), hold.wasShortened) == ExpiryKind::Lapsed)
             ++last.expiries;
-        if (hold.isFromKnown && !hold.isPartlyUnobserved()) {
+        // An unread hold is always uncertain, but the server's messages have timed it.
+        const bool isTimed = hold.isUnread ? hold.measuredMs >= 0 : !hold.isPartlyUnobserved();
+        if (hold.isFromKnown && isTimed) {
             last.lengths.add(hold.lengthMs());
             last.estimates += hold.isLengthEstimated || hold.measuredMs < 0 ? 1 : 0;
         }

@@ -28,7 +28,9 @@ private Q_SLOTS:
     void theClockMayBeSetBack();
     void aTraceAddsItsWaits();
     void aRecordingSuppliesTheEarlierTime();
+    void recordedHoldsAreTimedEvenIfUnread();
     void groupsFollowTheSearch();
+    void aDemoWorkerIsOneProcess();
     void theDemoSlowsDownRepeatedly();
 
 private:
@@ -141,6 +143,8 @@ void ActivityTableTest::pollingAndEstimatesAreMarked()
     shop.polls = false;
     shop.work(2);
     QCOMPARE(cells(), u"≥ 30/s|≈ 10 ms|≥ 0"_s);
+    const ActivityTable polled = shop.table();
+    QCOMPARE(ActivityRowText(polled, polled.rows.at(0)).use(), u"≥ 0.3 at a time"_s);
     shop.work(120);
     QCOMPARE(cells(), u"30/s|10 ms|0"_s);
     shop.isAmbiguous = true;
@@ -222,6 +226,25 @@ void ActivityTableTest::aRecordingSuppliesTheEarlierTime()
     QCOMPARE(table.rows.at(0).use, 0.4);
 }
 
+void ActivityTableTest::recordedHoldsAreTimedEvenIfUnread()
+{
+    LockHistory history;
+    history.locks.emplace_back().key = "lock:inventory";
+    history.firstMs = BusyShop::startMs;
+    history.lastMs = BusyShop::startMs + 10'000;
+    history.intervals.push_back({ .fromMs = history.firstMs,
+        .untilMs = history.firstMs + 35,
+        .ended = HoldEnd::Released,
+        .isUnread = true,
+        .isFromKnown = true,
+        .isUncertain = true,
+        .measuredMs = 5 });
+
+    const ActivityTable table
+        = activityTableOf(recordedActivityLog(history, ActivityPeriod::TwoMinutes, history.lastMs));
+    QCOMPARE(table.rows.at(0).total.lengths.medianMs(), 5);
+}
+
 void ActivityTableTest::groupsFollowTheSearch()
 {
     const ActivityGroup carts { { 0, "lock:cart:*" }, "lock:cart:1", true };
@@ -236,6 +259,13 @@ void ActivityTableTest::groupsFollowTheSearch()
     ActivitySearch byHolder(u"web-1"_s);
     byHolder.consider(lock, {});
     QVERIFY(byHolder.accepts(carts));
+}
+
+void ActivityTableTest::aDemoWorkerIsOneProcess()
+{
+    const DemoRole role { "lock:inventory", DemoRole::Token::WorkerName, "checkout-1" };
+    const QByteArray first = role.newToken();
+    QVERIFY(role.newToken().startsWith(first.left(first.lastIndexOf(':') + 1)));
 }
 
 void ActivityTableTest::theDemoSlowsDownRepeatedly()
