@@ -355,8 +355,12 @@ CardSource LockDetailsPanel::problemSource() const
 LockSubject LockDetailsPanel::lockTarget() const
 {
     const LockRecord& lock = *m_record;
-    if (m_gone || m_session.past())
-        return { .locks = { { lock.key, lock.database } }, .mostReleased = 0 };
+    if (m_gone || m_session.past()) {
+        // Without the ended hold, the History button would open a page that acts on the next holder.
+        const bool keepsHold = !m_isRecorded && isOfShownTime() && lock.id.isValid();
+        const SharedLock hold = keepsHold ? SharedLock(lock) : SharedLock();
+        return { .locks = { { lock.key, lock.database, hold } }, .mostReleased = 0 };
+    }
 
     // The list's selection also has the filter, which can narrow the holders of a shared lock.
     const LockSubject::Lock selected = m_selection.locks.value(0);

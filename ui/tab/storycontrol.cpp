@@ -118,8 +118,9 @@ LockSubject StoryControl::historySubject() const
     if (!m_subject.isList())
         return m_subject.all();
 
-    const bool isHeld = lock->hasHold && !lock->isGone && !m_context.session.past();
-    return { { { lock->record.key, lock->record.database, isHeld ? SharedLock(lock->record) : SharedLock() } } };
+    // An ended hold remains the target. Without one, the page would take whoever holds the lock now.
+    const bool keepsHold = lock->hasHold && (!lock->isGone || lock->record.id.isValid()) && !m_context.session.past();
+    return { { { lock->record.key, lock->record.database, keepsHold ? SharedLock(lock->record) : SharedLock() } } };
 }
 
 /// The expanded Activity pane is the history of all locks. From there, the action leads on to the list of their holds.

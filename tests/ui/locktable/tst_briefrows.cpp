@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/selectedholds.h"
+#include "story/currenthold.h"
 #include "support/steppedclock.h"
 #include "ui/listrows.h"
 #include "ui/windowfixture.h"
@@ -9,6 +10,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
+#include <QPushButton>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -127,6 +129,7 @@ private Q_SLOTS:
     void noActionTakesTheNextHolder_data();
     void noActionTakesTheNextHolder();
     void theCardIgnoresLaterHolds();
+    void thePageKeepsAnEndedHold();
     void ctrlBHidesAndShowsThem();
 };
 
@@ -331,6 +334,30 @@ void BriefRowsTest::theCardIgnoresLaterHolds()
         return details->findChild<QLabel*>(u"reason"_s)->text();
     };
     QTRY_VERIFY_WITH_TIMEOUT(reason().startsWith(u"This hold has ended"), patience);
+}
+
+void BriefRowsTest::thePageKeepsAnEndedHold()
+{
+    for (const bool usesButton : { false, true }) {
+        const WindowFixture ui({ .locks = 0 });
+        QVERIFY(ui.settle());
+        putBriefCart(ui, "drawn-token");
+        ui.window.model()->refreshBrief();
+        ui.window.view()->selectRow(0);
+        ui.fake->remove("cart:1");
+        putBriefCart(ui, "next-token");
+        QVERIFY(ui.window.details()->isGone());
+
+        if (usesButton)
+            ui.window.details()->findChild<QPushButton*>(u"cardHistory"_s)->click();
+        else
+            ui.action(ActionId::ShowLockHistory)->trigger();
+        const auto* card = ui.window.findChild<CurrentHold*>();
+        QVERIFY(card);
+        const auto target = [card] { return card->lock().value_or(LockSubject::Lock()).hold; };
+        QTRY_VERIFY_WITH_TIMEOUT(target(), patience);
+        QCOMPARE(target()->token, "drawn-token"_ba);
+    }
 }
 
 void BriefRowsTest::ctrlBHidesAndShowsThem()
