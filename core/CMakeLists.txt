@@ -19,7 +19,7 @@ set(fast
     "trends/groupcensus"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
-    "reports/lockjson"
+    "reports/(lockjson|diagnosis/hold(chart|period|plot))"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
     "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|segmentfile)")
 set(fast_sources "")

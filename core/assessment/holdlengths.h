@@ -16,7 +16,7 @@ public:
     [[nodiscard]] HoldLengths since(const HoldLengths& earlier) const;
 
     [[nodiscard]] qint64 count() const;
-    [[nodiscard]] qint64 medianMs() const; ///< the mean of the median's bucket; -1 without holds
+    [[nodiscard]] qint64 medianMs() const; ///< interpolated within its bucket; -1 without holds
     [[nodiscard]] qint64 longestMs() const; ///< -1 without holds
     /// The sum of the lengths, of which each counts for at most `limitMs`.
     [[nodiscard]] qint64 sumMs(qint64 limitMs) const;

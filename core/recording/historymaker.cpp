@@ -104,6 +104,11 @@ bool storesSeparateLocks(const RecordedName& name)
     return family != FamilyId::None && registry.family(family).storesOtherData();
 }
 
+quint32 hashOfRecordedName(const RecordedName& name)
+{
+    return quint32(qHashMulti(QHashSeed::globalSeed(), name.database, name.key));
+}
+
 } // namespace
 
 void HistoryMaker::fill(LockHistory& history)
@@ -212,17 +217,24 @@ void HistoryMaker::onName(quint32 slot, bool isSame)
         lock = lockNamed(name);
 }
 
+quint32 HistoryMaker::findLock(const RecordedName& name) const
+{
+    return m_locks.find(hashOfRecordedName(name), [this, &name](quint32 lock) {
+        const RecordedName& known = m_history->locks[lock];
+        return known.database == name.database && known.key == name.key;
+    });
+}
+
 quint32 HistoryMaker::lockNamed(const RecordedName& name)
 {
-    const auto known = m_locks.constFind({ name.database, name.key });
-    if (known != m_locks.constEnd()) {
+    if (const quint32 known = findLock(name); known != none) {
         if (!name.family.isEmpty())
-            m_history->locks[*known] = name;
-        return *known;
+            m_history->locks[known] = name;
+        return known;
     }
     m_history->locks.push_back(name);
     m_present.emplace_back();
-    return *m_locks.insert({ name.database, name.key }, quint32(m_history->locks.size() - 1));
+    return m_locks.append(hashOfRecordedName(name));
 }
 
 /// What the reader of a segment knows of them goes with it.
@@ -611,9 +623,7 @@ void HistoryMaker::append(const HistoryMaker& later)
     join(history.overlaps, more.overlaps, beginning.overlaps, &Present::overlap, beginning.atMs, lockOf,
         [](const HoldOverlap&, const HoldOverlap&) { return true; });
     history.gaps.insert(history.gaps.end(), more.gaps.begin(), more.gaps.end());
-    history.owners.reserve(history.owners.size() + more.owners.size());
-    for (auto owner = more.owners.begin(); owner != more.owners.end(); ++owner)
-        history.owners.insert(owner.key(), owner.value());
+    history.owners.insert(more.owners);
     history.tokenPrefixes.insert(more.tokenPrefixes);
     onScope({ more.filters, false });
     addRecordedDatabases(history, more.databases);
@@ -636,7 +646,8 @@ std::vector<quint32> HistoryMaker::joinLocks(const std::vector<RecordedName>& mo
     std::vector<quint32> lockOf;
     lockOf.reserve(more.size());
     for (const RecordedName& name : more) {
-        lockOf.push_back(m_locks.value({ name.database, name.key }, quint32(locks.size())));
+        const quint32 known = findLock(name);
+        lockOf.push_back(known == none ? quint32(locks.size()) : known);
         if (lockOf.back() == locks.size())
             locks.push_back(name);
         else if (!name.family.isEmpty())

@@ -3,6 +3,7 @@
 
 #include "base/slottable.h"
 #include "recording/lockhistory.h"
+#include "recording/positionindex.h"
 
 namespace lockscope {
 
@@ -77,6 +78,7 @@ private:
     template <typename Stretch, typename IsSame>
     void join(std::vector<Stretch>& known, const std::vector<Stretch>& more, size_t before, quint32 Present::*present,
         qint64 atMs, const std::vector<quint32>& lockOf, const IsSame& isSame);
+    [[nodiscard]] quint32 findLock(const RecordedName& name) const; ///< `none` if it is new
     [[nodiscard]] quint32 lockNamed(const RecordedName& name);
     [[nodiscard]] quint32 lockIn(quint32 slot) { return m_lockOf.at(slot); }
     void noteOwners();
@@ -100,7 +102,7 @@ private:
     const HistoryQuery& m_query;
     std::shared_ptr<EntryReader> m_reader;
     SlotTable<quint32> m_lockOf; // by slot; counts where that was named in this segment
-    QHash<std::pair<qint32, QByteArray>, quint32> m_locks;
+    PositionIndex m_locks; // of LockHistory::locks
     std::vector<Present> m_present; // by lock
     std::vector<Open> m_open;
     quint32 m_firstFree = none; // of m_open

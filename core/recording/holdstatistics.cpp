@@ -91,8 +91,7 @@ LargeVector<HoldStatistics> statisticsOf(const LockHistory& history, HistoryGrou
         if (sum.holds == 0)
             continue;
         if (isByHolder) {
-            const auto owner = history.owners.constFind(sum.holder);
-            if (owner != history.owners.constEnd()) {
+            if (const QList<OwnerHint>* owner = history.owners.find(sum.holder)) {
                 sum.name = ownerText(*owner).toUtf8();
                 sum.holder = 0;
             }

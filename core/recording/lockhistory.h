@@ -7,6 +7,7 @@
 #include "locks/status/coverage.h"
 #include "locks/status/serverlineage.h"
 #include "recording/recording.h"
+#include "recording/tokenmap.h"
 
 #include <functional>
 #include <limits>
@@ -102,7 +103,7 @@ struct RestoredHold {
 /// What a recording tells of a time.
 struct LockHistory {
     std::vector<RecordedName> locks;
-    QHash<TokenPrint, QList<OwnerHint>> owners; ///< of those holders whose tokens tell something
+    TokenMap<QList<OwnerHint>> owners; ///< of those holders whose tokens tell something
     QHash<TokenPrint, QByteArray> tokenPrefixes; ///< where the recorder kept them
     LargeVector<HeldInterval> intervals; ///< by their beginning, as it was recorded
     std::vector<WaitingInterval> waits;

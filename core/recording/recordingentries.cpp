@@ -565,11 +565,7 @@ void EntryWriter::damage() { begin(DamageTag); }
 
 void EntryWriter::stateEnds() { begin(StateEndsTag); }
 
-const RecordedHolder* EntryReader::holderOf(TokenPrint token) const
-{
-    const auto found = m_holders.constFind(token);
-    return found == m_holders.constEnd() ? nullptr : &*found;
-}
+const RecordedHolder* EntryReader::holderOf(TokenPrint token) const { return m_holders.find(token); }
 
 bool EntryReader::read(QByteArrayView entries, qint64 untilMs)
 {

@@ -7,6 +7,7 @@
 #include "recording/recordedlock.h"
 #include "recording/recordedreplication.h"
 #include "recording/recordedscope.h"
+#include "recording/tokenmap.h"
 
 #include <QHash>
 #include <QSet>
@@ -170,7 +171,7 @@ private:
     bool m_isPast = false;
     quint64 m_length = 0; // for the next event, as encoded; 0: none
     std::vector<QByteArray> m_texts;
-    QHash<TokenPrint, RecordedHolder> m_holders;
+    TokenMap<RecordedHolder> m_holders;
     QHash<QByteArray, QList<OwnerHint>> m_owners; // by their encoding
     SlotTable<Tenant> m_tenants; // small, so that what is skipped costs no look at the rest
     SlotTable<Slot> m_slots; // of those that are wanted

@@ -43,7 +43,7 @@ struct TypedField {
 
     QList<TypedField> fields;
     const QJsonArray items = value.toArray();
-    for (const QJsonValue item : items)
+    for (const QJsonValue& item : items)
         fields += typedFieldsOf(path, item);
 
     const QJsonObject object = value.toObject();
