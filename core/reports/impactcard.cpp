@@ -215,7 +215,7 @@ ImpactCard impactCard(const ReleaseImpact& impact, const CardContext& context)
     CardContext ofRead = context;
     ofRead.isSingleRead = !isListed;
     ImpactCard result = cardOfSheetAndRead(sheet, &impact, ofRead);
-    if (sheet.hold && !isListed)
+    if (sheet.hold && (!isListed || evidenceIn(*sheet.hold).isPresumed()))
         addPresumedAgeOfRead(result.card, *sheet.hold, impact.seen, sheet.takenAt);
     return result;
 }

@@ -2,6 +2,7 @@
 #include "redis/link/monitorstream.h"
 
 #include "redis/link/linkoptions.h"
+#include "redis/link/ownerrors.h"
 
 namespace lockscope {
 
@@ -57,7 +58,9 @@ bool MonitorStream::linkConsumed(QByteArrayView bytes)
         if (end < 0 && m_firstLine.size() < RespReader::maxHeaderLine)
             return true;
         if (!m_firstLine.startsWith("+OK")) {
-            Error error = errorFromReply(m_firstLine.mid(1).trimmed(), m_link.endpoint());
+            const QByteArray reply = m_firstLine.mid(1).trimmed();
+            noteOwnError(m_link.endpoint(), reply);
+            Error error = errorFromReply(reply, m_link.endpoint());
             error.command = "MONITOR";
             close();
             Q_EMIT refused(error);

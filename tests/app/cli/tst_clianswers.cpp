@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/cellwidth.h"
+#include "redis/link/monitorstream.h"
 #include "redis/serverprobe.h"
 #include "support/buildpaths.h"
 #include "support/pseudoterminal.h"
@@ -7,6 +8,7 @@
 #include "support/tracefixture.h"
 
 #include <QDateTime>
+#include <QSignalSpy>
 
 #include <algorithm>
 
@@ -53,13 +55,14 @@ private Q_SLOTS:
     void historyAdmitsAnUnreadableAuditLog();
     void everyReportFitsTheTerminal();
     void thePreviewOfSeveralLocksIsATable();
+    void thePreviewTableKeepsAnEarlierAge();
     void furtherStepsComeWithoutTheLog();
 };
 
 void CliAnswersTest::onlyTheErrorsOfOtherClientsAreCounted()
 {
     CliFixture cli(cliPath());
-    cli.ask({ "ACL", "SETUSER", "default", "-get" });
+    cli.ask({ "ACL", "SETUSER", "default", "-get", "-monitor" });
     Connection connection(cli.server().spec(), std::make_shared<CommandGate>());
     connection.open();
     QTRY_VERIFY_WITH_TIMEOUT(connection.isReady(), 30'000);
@@ -69,6 +72,11 @@ void CliAnswersTest::onlyTheErrorsOfOtherClientsAreCounted()
             cli.ask(failing);
             connection.send(Command(failing), [](const Result<ReplyView>&) {});
         }
+
+        MonitorStream monitor(cli.server().spec(), Milliseconds(30'000), [](QByteArrayView) {});
+        QSignalSpy refusal(&monitor, &MonitorStream::refused);
+        monitor.open();
+        QVERIFY(refusal.wait(30'000));
 
         const auto counts = std::make_shared<QMap<QByteArray, qint64>>();
         probeServer(connection,
@@ -224,6 +232,18 @@ void CliAnswersTest::thePreviewOfSeveralLocksIsATable()
     QCOMPARE(text.count(u"Afterwards"), 1);
     QVERIFY2(text.contains(u"[4] "), qPrintable(text)); // the warning about its constant token
     QCOMPARE(answerOf(cli, preview).out.count("  Afterwards: "), 10);
+}
+
+void CliAnswersTest::thePreviewTableKeepsAnEarlierAge()
+{
+    CliFixture cli(cliPath());
+    for (const char* key : { "lock:a", "lock:b" })
+        holdForTwoHours(cli, key);
+    QCOMPARE(answerOf(cli, u"list"_s).status, 0);
+    cli.ask({ "TOUCH", "lock:a", "lock:b" });
+
+    const QString text = answerOnTerminal(cli, u"force-release --match lock:* --dry-run"_s, 120);
+    QVERIFY2(text.count(u"Abandoned") == 2 && text.count(u"~ 2 h") == 2, qPrintable(text));
 }
 
 void CliAnswersTest::furtherStepsComeWithoutTheLog()
