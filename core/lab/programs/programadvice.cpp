@@ -101,12 +101,12 @@ QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& se
     QList<const ProgramStep*> chosen;
     QSet<QByteArray> shapes;
     const auto choose = [&](const auto& isWanted) {
-        for (auto step = trace.steps.crbegin(); step != trace.steps.crend(); ++step) {
-            if (chosen.size() < lastCommandsShown && isWanted(*step) && !shapes.contains(step->shape)) {
-                shapes.insert(step->shape);
-                chosen.append(&*step);
+        std::for_each(trace.steps.crbegin(), trace.steps.crend(), [&](const ProgramStep& step) {
+            if (chosen.size() < lastCommandsShown && isWanted(step) && !shapes.contains(step.shape)) {
+                shapes.insert(step.shape);
+                chosen.append(&step);
             }
-        }
+        });
     };
     choose(isVainAttempt);
     choose([](const ProgramStep& step) { return !step.keys.isEmpty(); });
@@ -171,6 +171,11 @@ void addHolderLines(ProgramReport& report, const QStringList& lines, const Progr
     // "Lock acquired" is missing from a refused run even if that run does the work.
     std::stable_partition(
         known.begin(), known.end(), [](const ProgramHolderLine& line) { return !mentionsLock(line.pattern); });
+
+    // An access log has a line for every request, even if no work was done.
+    static const QRegularExpression request(QStringLiteral(R"(\b(?:GET|POST|PUT|PATCH|DELETE)\s+"?/)"));
+    std::stable_partition(
+        known.begin(), known.end(), [](const ProgramHolderLine& line) { return !line.text.contains(request); });
     known = known.mid(0, holderLinesShown);
 }
 

@@ -241,6 +241,10 @@ void ProgramWorkTest::theReportLeadsToTheNextRun()
     QVERIFY(text.contains(u"] mailed 7") && report.holderLines.size() == 2);
     QCOMPARE(workPatternOf(u"2031/04/06 14:05:00 正在处理订单7"_s), u"正在处理订单");
 
+    ProgramReport service;
+    addHolderLines(service, { u"200 POST /bookings/7"_s, u"seat locked"_s }, ProgramSecrets(config));
+    QCOMPARE(service.holderLines.value(0).text, u"seat locked");
+
     ProgramTrace worker = traceOf("+k|-k|@jobs");
     QVERIFY(isIdleWorker(worker));
     adviseTrigger(report, config, worker);
