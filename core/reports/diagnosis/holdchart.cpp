@@ -7,6 +7,7 @@
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <utility>
 
 namespace lockscope {
 
@@ -19,6 +20,17 @@ HoldMark chartMarkOf(const HeldInterval& held)
     const bool isRemoved
         = held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost;
     return isRemoved ? HoldMark::Removal : HoldMark::Ordinary;
+}
+
+/// A trace names the connection of only some holds, which must not give their process a second lane.
+StoryParty chartPartyOf(QList<OwnerHint> hints)
+{
+    const auto has = [&hints](const char* name) {
+        return std::ranges::any_of(std::as_const(hints), [name](const OwnerHint& hint) { return hint.name == name; });
+    };
+    if (has("owner") && has("host") && has("pid"))
+        hints.removeIf([](const OwnerHint& hint) { return hint.name == "owner"; });
+    return partyOfHolder({ 0, std::move(hints) });
 }
 
 /// The first party is that of unread and unidentified holds.
@@ -38,7 +50,7 @@ ChartParties chartPartiesOf(const LockHistory& history)
         if (const auto cached = byHints.constFind(hints.constData()); cached != byHints.constEnd())
             return *cached;
 
-        const StoryParty party = partyOfHolder({ 0, hints });
+        const StoryParty party = chartPartyOf(hints);
         const quint32 number = byName.value({ int(party.kind), party.name }, quint32(found.counts.size()));
         if (number == found.counts.size()) {
             byName.insert({ int(party.kind), party.name }, number);

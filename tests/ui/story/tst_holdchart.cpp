@@ -129,6 +129,7 @@ private Q_SLOTS:
     void borrowsNothingAndExcludesTheDelay();
     void anOutageDoesNotLengthenAHold();
     void polledHoldTimesAreMarked();
+    void aTracedProcessHasOneLane();
     void aBusyLockHasASteadyCard();
 
 private:
@@ -335,6 +336,17 @@ void HoldChartTest::polledHoldTimesAreMarked()
     picture.figures.isIncomplete = true;
     const QString lengths = periodFacts(picture).at(2).value.line();
     QVERIFY2(lengths.startsWith(u"usually about 20 ms") && lengths.contains(u"polling"), qPrintable(lengths));
+}
+
+void HoldChartTest::aTracedProcessHasOneLane()
+{
+    const auto history = std::make_shared<LockHistory>();
+    for (const TokenPrint token : { TokenPrint(1), TokenPrint(2) }) {
+        history->intervals.push_back({ .holder = token });
+        history->owners[token] = { { "host", u"web-1"_s }, { "pid", u"201"_s } };
+    }
+    history->owners[2] += OwnerHint { "owner", u"web-1 (127.0.0.1:52494)"_s };
+    QCOMPARE(holdLaneNames(*holdChart(history, 0, nullptr)), QStringList { u"web-1 · pid 201"_s });
 }
 
 void HoldChartTest::aBusyLockHasASteadyCard()
