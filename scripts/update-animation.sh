@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # update-animation.sh [BUILD [OUTPUT]]: records the README's animation from the demo, with the programs in BUILD
-# (build/release). It needs the Debian packages xvfb, openbox, xdotool and imagemagick.
+# (build/release). Beside it, the script saves two frames for the guide.
+# It needs the Debian packages xvfb, openbox, xdotool and imagemagick.
 set -euo pipefail
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 build=${1:-$root/build/release}
@@ -53,6 +54,9 @@ frame() {
     frames+=(-delay "${1}x1" "$file")
 }
 
+# picture NAME: saves the last frame for the guide.
+picture() { convert "${frames[-1]}" -strip +dither -colors 256 "$(dirname "$output")/$1.png"; }
+
 close_dialog() {
     frame 2
     xdotool key Escape
@@ -75,6 +79,7 @@ wait_until has_focus "– Lockscope"
 xdotool key F11 mousemove 35 600
 sleep 75
 frame 3
+picture lockscope-light
 
 xdotool key ctrl+f type tenant:31
 frame 3
@@ -83,6 +88,7 @@ xdotool key Down Delete
 wait_until has_focus Force-release
 xdotool type "Migration was canceled"
 frame 3
+picture force-release
 xdotool key ctrl+Return
 wait_until is_audited released
 close_dialog
