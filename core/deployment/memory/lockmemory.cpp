@@ -55,6 +55,18 @@ bool hasReadAllChanges(const WatchStatus& status)
     return status.isAnswering() && !status.gapOpen && status.verifyBacklog == 0;
 }
 
+/// Evidence stores an age without its doubt. `remembered` is the same hold with its stored age, which has the doubt.
+SharedLock withRememberedDoubt(const SharedLock& lock, const LockRecord& remembered, SteadyTime now)
+{
+    const HoldAge age = holdAgeOf(*lock, now);
+    if (age.source != AgeSource::Evidence || !age.isProven || remembered.isAgeProven())
+        return lock;
+
+    LockRecord doubted = *lock;
+    doubted.ageDoubt = AgeDoubt::Unchecked;
+    return doubted;
+}
+
 /// An incident of another server, or of an unknown one, applies only through a hold that is still there.
 bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const Problem& problem)
 {
@@ -403,10 +415,13 @@ LockSnapshot LockMemory::snapshot()
         if (aged.ageDoubt == AgeDoubt::Rewritten && !aged.hasDeadline() && all.locks[i]->ageDoubt != aged.ageDoubt)
             aged.ageDoubt = AgeDoubt::Unchecked;
         // The rules already ignore the age of a field whose hash has been written, but a lead states it.
-        if (m_presumesAges || (hasSeparateLocks(aged) && all.locks[i]->ageDoubt == AgeDoubt::Rewritten))
+        if (m_presumesAges || (hasSeparateLocks(aged) && all.locks[i]->ageDoubt == AgeDoubt::Rewritten)) {
             all.locks[i] = std::move(aged);
-        else if (!m_needsProvenAges)
+        } else if (!m_needsProvenAges) {
             all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince(), m_clock.now());
+            if (!aged.hasDeadline() && !evidenceIn(aged).isStartKnown)
+                all.locks[i] = withRememberedDoubt(all.locks[i], aged, m_clock.now());
+        }
     }
     return all;
 }
@@ -600,15 +615,11 @@ void LockMemory::apply(ReleaseImpact& impact)
     LockRecord shown = *lock;
     std::ignore = m_holds->earlier().recognize(shown, true);
 
-    // Evidence stores an age without its doubt. The doubt returns here, unless the lock has a TTL and either a watch
-    // follows it or a trace has seen its acquisition.
+    // The age of a lock with a TTL is also proven by a watch, or by a trace that has seen its acquisition.
     const bool hasOtherProof = shown.hasDeadline() && (m_watch || evidenceIn(*impact.known).isStartKnown);
     const HoldAge known = holdAgeOf(*impact.known, seen.at);
-    if (known.source == AgeSource::Evidence && known.isProven && !shown.isAgeProven() && !hasOtherProof) {
-        LockRecord doubted = *impact.known;
-        doubted.ageDoubt = AgeDoubt::Unchecked;
-        impact.known = std::move(doubted);
-    }
+    if (!hasOtherProof)
+        impact.known = withRememberedDoubt(impact.known, shown, seen.at);
 
     qint64 heldMs = std::chrono::duration_cast<Milliseconds>(seen.at - shown.surelyHeldSince()).count();
     if (known.source == AgeSource::Evidence)

@@ -51,6 +51,7 @@ private Q_SLOTS:
     void earlierEvidenceLetsNoFilterRelease();
     void aBlockingKeyIsALockInEveryView();
     void showAndListGiveOneKindOfAge();
+    void anotherDiagnosisProvesNoAge();
     void aStoredDeadlineIsATime();
     void historyAdmitsAnUnreadableAuditLog();
     void everyReportFitsTheTerminal();
@@ -170,6 +171,22 @@ void CliAnswersTest::showAndListGiveOneKindOfAge()
             QVERIFY2(text.contains(isProven ? "≥ " : line == u"list" ? "idle " : "last used "), text.constData());
             QVERIFY2(!text.contains("~ "), text.constData());
         }
+    }
+}
+
+void CliAnswersTest::anotherDiagnosisProvesNoAge()
+{
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    cli.ask({ "SCRIPT", "LOAD", "return 1" });
+
+    // Whether a script puts the idle time in doubt depends on the server's version.
+    const QString line = u"diagnose --no-trace --duration 1s"_s;
+    const bool isProven = answerOf(cli, line).out.contains("Held for  ≥");
+    for (int run = 0; run < 2; ++run) {
+        const QByteArray text = answerOf(cli, line).out;
+        QVERIFY2(text.contains("Abandoned") && text.contains("2 h"), text.constData());
+        QVERIFY2(isProven || !text.contains("Held for  ≥"), text.constData());
     }
 }
 
