@@ -20,6 +20,7 @@
 #include "operations/inspect/inspectionrecord.h"
 #include "problems/incidentproblems.h"
 #include "watch/holds/holdhistory.h"
+#include "watch/holds/holdreview.h"
 #include "watch/state/storewalk.h"
 
 namespace lockscope {
@@ -87,6 +88,23 @@ SharedLock withEarlierVerdict(const SharedLock& read, SteadyTime heldSince, Stea
     LockRecord lock = *read;
     lock.confidence = leastLockConfidence;
     return lock;
+}
+
+/// Suspects a long lease that was never renewed, as a watch does, unless such holds are usual in the lock's group.
+SharedLock withReviewedLease(const SharedLock& read, HoldHistory& history, SteadyTime now)
+{
+    const bool isReviewed = read->extras->doubts && read->extras->doubts->holdLength() != HoldLength::Unknown;
+    if (isReviewed || verdictAt(read->confidence) != Verdict::Lock)
+        return read;
+
+    // One read cannot count the group's present holds, so the history can only clear the lock.
+    const LockDoubts doubts = reviewedDoubts(*read, std::nullopt, 1, now);
+    if (doubts.usualHoldMs == 0 || reviewedDoubts(*read, history.usual(read->key), 1, now).usualHoldMs == 0)
+        return read;
+
+    LockRecord reviewed = *read;
+    reviewed.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(doubts));
+    return reviewed;
 }
 
 } // namespace
@@ -630,6 +648,10 @@ void LockMemory::apply(ReleaseImpact& impact)
     }
     if (!m_watch || !m_follows)
         impact.known = withEarlierVerdict(impact.known, shown.surelyHeldSince(), seen.at);
+    if (!m_watch) {
+        m_holdTimes.follow(m_places.lineage);
+        impact.known = withReviewedLease(impact.known, *m_holds, seen.at);
+    }
     noteRead(shown);
 }
 

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/cellwidth.h"
+#include "memory/recordingplace.h"
 #include "redis/link/monitorstream.h"
 #include "redis/serverprobe.h"
 #include "support/buildpaths.h"
 #include "support/pseudoterminal.h"
 #include "support/testfiles.h"
 #include "support/tracefixture.h"
+#include "watch/holds/holdhistory.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QSignalSpy>
 
 #include <algorithm>
@@ -48,6 +51,7 @@ class CliAnswersTest : public QObject {
 private Q_SLOTS:
     void onlyTheErrorsOfOtherClientsAreCounted();
     void noViewErasesAVerdict();
+    void aLongLeaseIsSuspectedInEveryView();
     void earlierEvidenceLetsNoFilterRelease();
     void aBlockingKeyIsALockInEveryView();
     void showAndListGiveOneKindOfAge();
@@ -105,6 +109,30 @@ void CliAnswersTest::noViewErasesAVerdict()
 
         cli.ask({ "SET", "lock:a", "0f4b2d1e9a7b4c38b1d6e4f2a9c07799" });
         QVERIFY(answerOf(cli, u"show lock:a --json"_s).json().value(u"problem").isNull());
+    }
+}
+
+void CliAnswersTest::aLongLeaseIsSuspectedInEveryView()
+{
+    for (const bool isUsual : { false, true }) {
+        CliFixture cli(cliPath());
+        cli.ask({ "SET", "lock:job:1", answeredToken });
+        cli.ask(
+            { "RESTORE", "lock:job:1", "3600000", cli.ask({ "DUMP", "lock:job:1" }), "REPLACE", "IDLETIME", "7230" });
+        if (isUsual) {
+            const QString file = QFileInfo(holdsFileOf({ cli.server().spec() })).fileName();
+            const QString folder = cli.path(u"data/lockscope/recordings/"_s);
+            HoldHistory history;
+            for (int i = 0; i < 30; ++i)
+                history.note("lock:job:2", std::chrono::hours(3));
+            QVERIFY(QDir().mkpath(folder) && writeFile(folder + file, history.toJson()));
+        }
+
+        for (const QString& line : { u"show lock:job:1"_s, u"force-release lock:job:1 --any-token --dry-run"_s }) {
+            const QByteArray text = answerOf(cli, line).out;
+            QVERIFY2(text.contains("lock:job:1") && text.contains("Possibly stuck") != isUsual, text.constData());
+        }
+        QCOMPARE(answerOf(cli, u"list --stuck"_s).out.contains("lock:job:1"), !isUsual);
     }
 }
 
