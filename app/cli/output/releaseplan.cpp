@@ -175,7 +175,8 @@ QList<CardLine> plannedLockNotes(
     const LockCard& card = described.card;
     QList<CardLine> notes { { Cli::tr("Verdict"), card.reason },
         { cardFactLabel(CardFact::Holder), card.fact(CardFact::Holder).remark(), false,
-            described.isHolderAlive ? CardTone::Warning : CardTone::Plain } };
+            described.isHolderAlive ? CardTone::Warning : CardTone::Plain },
+        { cardFactLabel(CardFact::HeldFor), card.fact(CardFact::HeldFor).note } };
     notes += cardFactLines({ .warnings = card.warnings }) + cardEvidenceLines(card, CardDetail::Brief);
     for (const QList<ImpactLine> effects = impactLines(impact).all(); const ImpactLine& effect : effects)
         notes.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });

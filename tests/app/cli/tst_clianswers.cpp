@@ -61,6 +61,7 @@ private Q_SLOTS:
     void everyReportFitsTheTerminal();
     void thePreviewOfSeveralLocksIsATable();
     void thePreviewTableKeepsAnEarlierAge();
+    void thePreviewTableMarksEarlierEvidence();
     void furtherStepsComeWithoutTheLog();
 };
 
@@ -289,6 +290,18 @@ void CliAnswersTest::thePreviewTableKeepsAnEarlierAge()
 
     const QString text = answerOnTerminal(cli, u"force-release --match lock:* --dry-run"_s, 120);
     QVERIFY2(text.count(u"Abandoned") == 2 && text.count(u"~ 2 h") == 2, qPrintable(text));
+}
+
+void CliAnswersTest::thePreviewTableMarksEarlierEvidence()
+{
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    QCOMPARE(answerOf(cli, u"show lock:a"_s).status, 0);
+    cli.ask({ "SET", "lock:a", answeredToken });
+    holdForTwoHours(cli, "lock:b");
+
+    const QString text = answerOnTerminal(cli, u"force-release --match lock:* --dry-run"_s, 120);
+    QVERIFY2(text.count(u"] by earlier evidence") == 1, qPrintable(text));
 }
 
 void CliAnswersTest::furtherStepsComeWithoutTheLog()
