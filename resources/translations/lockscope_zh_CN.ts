@@ -9644,7 +9644,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>lock: a trace found that it blocks clients</source>
-        <translation>锁：跟踪发现它阻塞了客户端</translation>
+        <translation>锁：追踪发现它阻塞了客户端</translation>
     </message>
     <message>
         <source>deadline</source>
@@ -24036,7 +24036,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>seen by a trace</source>
-        <translation>跟踪发现有等待者</translation>
+        <translation>追踪发现有等待者</translation>
     </message>
     <message>
         <source>none seen</source>
@@ -24044,7 +24044,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>a trace shows them</source>
-        <translation>跟踪后可见</translation>
+        <translation>追踪后可见</translation>
     </message>
     <message>
         <source>usually about %1</source>
@@ -24161,6 +24161,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Drag to list the holds of a period; scroll to zoom.</source>
         <translation>拖动可列出某时段的持有；滚动可缩放。</translation>
+    </message>
+    <message>
+        <source>unknown for %1 of the holds</source>
+        <translation>其中 %1 次持有的持有者未知</translation>
     </message>
 </context>
 <context>

@@ -33,14 +33,22 @@ CardValue periodHolders(const HoldPicture& picture)
 {
     const QStringList all = holdLaneNames(*picture.chart);
     QStringList names;
+    qint64 unidentified = 0;
     for (qsizetype lane = 0; lane < all.size(); ++lane) {
-        // The lanes have the process IDs.
-        if (picture.figures.byLane[lane] > 0
-            && picture.chart->lanes[lane] != StoryParty { StoryParty::Kind::Unidentified })
-            names += all[lane].section(QStringLiteral(" \u00b7 pid "), 0, 0);
+        const qint64 holds = picture.figures.byLane[lane];
+        if (picture.chart->lanes[lane] == StoryParty { StoryParty::Kind::Unidentified })
+            unidentified = holds;
+        else if (holds > 0)
+            names += all[lane].section(QStringLiteral(" \u00b7 pid "), 0, 0); // the lanes have the process IDs
     }
+    if (names.isEmpty())
+        return { HoldChartText::tr("unknown") };
+
     names.removeDuplicates();
-    return { names.isEmpty() ? HoldChartText::tr("unknown") : names.join(u", ") };
+    CardValue holders { names.join(u", ") };
+    if (unidentified > 0)
+        holders.note = HoldChartText::tr("unknown for %1 of the holds").arg(QLocale().toString(unidentified));
+    return holders;
 }
 
 CardValue periodWaiters(const HoldPicture& picture)

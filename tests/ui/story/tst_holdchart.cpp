@@ -290,6 +290,7 @@ void HoldChartTest::borrowsNothingAndExcludesTheDelay()
     const StagedHold unread = shop.add({ .lengthMs = 100, .worker = -1 });
     QVERIFY(shop.open());
     QCOMPARE(shop.view.laneNames().sliced(3), QStringList { u"Unidentified holders"_s });
+    QVERIFY(periodFacts(shop.view.picture()).constFirst().value.note.startsWith(u"unknown for "));
     QCOMPARE(shop.view.picture().figures.byLane.at(3), 2);
 
     QTRY_COMPARE_WITH_TIMEOUT(shop.holds.rowCount(), 63, chartPatience);
