@@ -15442,7 +15442,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>unknown (last used %1 ago)</source>
-        <translation>未知（上次使用于 %1 前）</translation>
+        <translation>未知（上次使用于 %1前）</translation>
     </message>
     <message>
         <source>idle %1</source>
