@@ -69,8 +69,11 @@ LossVerdict LossEvidence::afterServerChange(const Disappearance& gone) const
     const LossCause cause = isPromoted ? LossCause::Failover : m_serverChange;
     if (isReplicated)
         return *isReplicated ? LossVerdict() : LossVerdict { cause, true };
-    if (wasInSnapshot(gone))
+    // A crash leaves an outdated snapshot, and INFO does not say when it was saved. Only a later hold dates it.
+    if (mayHaveReleasedLoadedLocks() && m_snapshotAfter > gone.firstSeen)
         return {};
+    if (mayHaveReleasedLoadedLocks() && seemsSnapshotComplete(gone))
+        return { cause, false };
     // The new server may have had the lock, and a short hold is usually over before the new server is first read.
     const bool mayHaveSurvived = cause == LossCause::Failover || (now && now->hasAppendOnlyFile);
     const bool isShortHold
@@ -86,16 +89,11 @@ bool LossEvidence::mayHaveReleasedLoadedLocks() const
         && now->evictedKeys == 0 && now->keyDeletions + now->elementRemovals > 0;
 }
 
-/// A crash leaves an outdated snapshot, and INFO does not say when a snapshot was saved. It had the lock if it has a
-/// later hold, or exactly as many keys as the server last had during this hold.
-bool LossEvidence::wasInSnapshot(const Disappearance& gone) const
+/// Whether the snapshot has as many keys as the server last had during this hold. The numbers can match by chance.
+bool LossEvidence::seemsSnapshotComplete(const Disappearance& gone) const
 {
-    if (!mayHaveReleasedLoadedLocks())
-        return false;
-
-    const bool hasAllKeys = !m_predecessor.empty() && m_predecessor.back().at >= gone.firstSeen
+    return !m_predecessor.empty() && m_predecessor.back().at >= gone.firstSeen
         && m_predecessor.back().counters.keys == latest()->snapshotKeys;
-    return hasAllKeys || m_snapshotAfter > gone.firstSeen;
 }
 
 /// Compares the predecessor's replication offsets around the acquisition with what the new server received from it.

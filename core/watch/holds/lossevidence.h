@@ -67,7 +67,7 @@ private:
 
     [[nodiscard]] LossVerdict afterServerChange(const Disappearance& gone) const;
     [[nodiscard]] std::optional<bool> wasReplicated(const Disappearance& gone) const;
-    [[nodiscard]] bool wasInSnapshot(const Disappearance& gone) const;
+    [[nodiscard]] bool seemsSnapshotComplete(const Disappearance& gone) const;
     [[nodiscard]] LossVerdict byCounters(const Disappearance& gone) const;
     [[nodiscard]] bool isFlushed(const Disappearance& gone, bool exceedsDeletions) const;
     [[nodiscard]] const Sample& sampleBefore(SteadyTime time) const;

@@ -70,7 +70,7 @@ private Q_SLOTS:
     void holdsShorterThanARoundTripAreCounted();
     void aHoldEndsWithItsMessageAndNotWithTheRead();
     void aRestartLosesOnlyWhatItsSnapshotLacks();
-    void aSnapshotWithEveryKeyIsComplete();
+    void aSnapshotWithEveryKeyIsProbablyComplete();
 
 private:
     void watch(const ConnectionSpec& spec);
@@ -296,18 +296,20 @@ void HoldEndingsTest::aRestartLosesOnlyWhatItsSnapshotLacks()
     QCOMPARE(firstEnding(*m_servers, "lock:released").loss, LossCause::None);
 }
 
-void HoldEndingsTest::aSnapshotWithEveryKeyIsComplete()
+void HoldEndingsTest::aSnapshotWithEveryKeyIsProbablyComplete()
 {
-    const auto isLoss = [](const QByteArray& info) {
+    const auto verdictAfter = [](const QByteArray& info) {
         LossEvidence losses;
         losses.noteCounters(countersIn("run_id:a\ndb0:keys=20,expires=2\ndb1:keys=2,expires=0\n"), SteadyTime(10s));
         losses.setServerChange(LossCause::Restart);
         losses.noteCounters(countersIn(QByteArray("run_id:b\n" + info)), SteadyTime(20s));
-        return losses.verdictOn({ .firstSeen = SteadyTime(5s), .isStale = true }).isLikely;
+        return losses.verdictOn({ .firstSeen = SteadyTime(5s), .isStale = true });
     };
-    QVERIFY(!isLoss("rdb_last_load_keys_loaded:22\ncmdstat_del:calls=1,usec=1\n"));
-    QVERIFY(isLoss("rdb_last_load_keys_loaded:21\ncmdstat_del:calls=1,usec=1\n"));
-    QVERIFY(isLoss("rdb_last_load_keys_loaded:22\ncmdstat_get:calls=1,usec=1\n"));
+    const LossVerdict complete = verdictAfter("rdb_last_load_keys_loaded:22\ncmdstat_del:calls=1,usec=1\n");
+    QVERIFY(!complete.isLikely);
+    QCOMPARE(complete.cause, LossCause::Restart); // the numbers may match by chance
+    QVERIFY(verdictAfter("rdb_last_load_keys_loaded:21\ncmdstat_del:calls=1,usec=1\n").isLikely);
+    QVERIFY(verdictAfter("rdb_last_load_keys_loaded:22\ncmdstat_get:calls=1,usec=1\n").isLikely);
 }
 
 QTEST_GUILESS_MAIN(HoldEndingsTest)
