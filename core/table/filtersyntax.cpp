@@ -24,7 +24,6 @@ struct FilterSyntaxText {
 };
 
 constexpr int longestQuotedTerm = 60;
-constexpr qsizetype mostListedNames = 10;
 
 std::optional<FilterField> filterFieldByName(QStringView name)
 {
@@ -217,7 +216,7 @@ void FilterParser::readName(FilterClause& clause, const QString& name)
         const QStringList names = filterValueNames(clause.field);
         clause.isUnknownName = std::ranges::none_of(
             names, [&clause](const QString& one) { return one.startsWith(clause.value, Qt::CaseInsensitive); });
-        if (clause.isUnknownName && names.size() > mostListedNames)
+        if (clause.isUnknownName && clause.field == FilterField::Family)
             clause.error = FilterSyntaxText::tr("unknown family; run 'lockscope-cli families' to list the valid names");
         else if (clause.isUnknownName)
             clause.error = FilterSyntaxText::tr("expected one of %1").arg(names.join(QStringLiteral(", ")));

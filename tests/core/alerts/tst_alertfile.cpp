@@ -184,6 +184,7 @@ void TestAlertFile::faultsHaveTheirLine_data()
     row("[rule a]\nfilter = held>soon\n", 2, "expected a duration");
     row("[rule a]\nfilter = helt>5m\n", 2, "unknown field");
     row("[rule a]\nfilter = state:lost\n", 2, "expected one of");
+    row("[rule a]\nfilter = stuck:silent\n", 2, "no_ttl");
     row("[rule a]\nfilter = a\nfor = ever\n", 3, "expected a duration");
     row("[rule a]\ncondition = held-lang\n", 2, "did you mean 'held-long'");
     row("[rule a]\ncondition = more-than\n", 2, "a number");
