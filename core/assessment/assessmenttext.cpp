@@ -438,7 +438,7 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
                      .arg(ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)));
     if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty() && verdict.problem)
         texts += blocked;
-    if (!verdict.isAgeProven && verdict.problem)
+    if (!verdict.isAgeProven && verdict.problem && record.ageDoubt != AgeDoubt::None)
         texts += AssessmentText::tr("The age is unproven: %1.").arg(ageDoubtText(record.ageDoubt));
     if (rules::isTakenOver(record))
         texts += AssessmentText::tr("An operator has taken this lock over with Lockscope.");

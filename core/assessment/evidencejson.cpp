@@ -320,6 +320,7 @@ Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMom
             entry.hold.tracedUntil = unknownTime;
         if (entry.hold.waitersSeenAt == unknownTime)
             entry.hold.waiters.clear();
+        entry.hold.isRecalled = true;
         completeFindings(entry.mistakes, place.first, entry.mistakesSeenAt);
         completeFindings(entry.hold.findings, place.first, entry.hold.observedUntil);
         entries.insert(place, entry);

@@ -70,6 +70,7 @@ HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
     // The evidence may repeat a doubted reading of the record, so it does not remove the doubt.
     if (const Milliseconds longer = timeWithoutHandover(record, endOfKnownAge(record, now)); longer > age.length) {
         age.isLastUse = age.isLastUse && longer - age.length <= threshold::currentEvidence;
+        age.isProven = age.isProven && !hasOnlyRecalledAge(record);
         age.length = longer;
         age.source = AgeSource::Evidence;
     }
@@ -130,6 +131,14 @@ bool isAgedOnlyByTrace(const LockRecord& record)
 bool isRewrittenWithoutTtl(const LockRecord& record)
 {
     return record.ageDoubt == AgeDoubt::Rewritten && !record.hasDeadline();
+}
+
+bool hasOnlyRecalledAge(const LockRecord& record)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    if (!evidence.isRecalled || evidence.isStartKnown || evidence.heldSince == unknownTime || record.hasDeadline())
+        return false;
+    return evidence.heldSince + threshold::currentEvidence < record.surelyHeldSince();
 }
 
 ProvenAges provenAgesOf(const LockRecord& hold, SteadyTime now, bool isPolled)

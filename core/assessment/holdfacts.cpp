@@ -267,6 +267,9 @@ void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
     const bool isRemembered = record.ageDoubt == AgeDoubt::Rewritten && record.renewals > 0;
     facts.isAgeProven = record.ageDoubt == AgeDoubt::None || record.heldBound(now) == HeldBound::Exact
         || (!isRemembered && facts.heldFor <= elapsedSince(record.firstSeen, now) + threshold::currentEvidence);
+    if (hasOnlyRecalledAge(record) && !evidence.isPresumed())
+        facts.isAgeProven = false;
+
     const Milliseconds inferred = elapsedSince(inferredWriteTime(record, now), now);
     const bool isStartKnown = evidence.isStartKnown || record.heldBound(now) == HeldBound::Exact;
     // An observed acquisition or the token's timestamp disproves an older age.

@@ -91,9 +91,9 @@ qint64 HoldLengths::count() const
     return holds;
 }
 
-qint64 HoldLengths::medianMs() const
+qint64 HoldLengths::percentileMs(int percent) const
 {
-    qint64 rank = (count() + 1) / 2;
+    qint64 rank = (count() * percent + 99) / 100;
     for (const Bucket& bucket : m_buckets) {
         if (rank > bucket.count) {
             rank -= bucket.count;

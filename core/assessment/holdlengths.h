@@ -16,7 +16,8 @@ public:
     [[nodiscard]] HoldLengths since(const HoldLengths& earlier) const;
 
     [[nodiscard]] qint64 count() const;
-    [[nodiscard]] qint64 medianMs() const; ///< interpolated within its bucket; -1 without holds
+    [[nodiscard]] qint64 percentileMs(int percent) const; ///< interpolated within its bucket; -1 without holds
+    [[nodiscard]] qint64 medianMs() const { return percentileMs(50); }
     [[nodiscard]] qint64 longestMs() const; ///< -1 without holds
     /// The sum of the lengths, of which each counts for at most `limitMs`.
     [[nodiscard]] qint64 sumMs(qint64 limitMs) const;

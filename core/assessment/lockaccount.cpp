@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/lockaccount.h"
 
+#include "assessment/holdage.h"
 #include "assessment/holdidentity.h"
 #include "assessment/thresholds.h"
 #include "families/model/lockholders.h"
@@ -8,8 +9,6 @@
 #include "locks/names/leadername.h"
 
 #include <algorithm>
-#include <cmath>
-#include <numeric>
 
 namespace lockscope {
 
@@ -17,7 +16,6 @@ namespace {
 
 using Totals = LockAccount::Totals;
 
-constexpr int accountBucketsPerOctave = 4;
 constexpr qsizetype mostShortLeaseKeys = 20;
 constexpr qsizetype mostNotableAges = 3;
 constexpr qsizetype mostScanWrites = 100'000;
@@ -29,8 +27,7 @@ void noteReleasedHold(Totals& totals, const HoldSummary& hold, qint64 watchedMs)
     totals.longestWatchedMs = std::max(totals.longestWatchedMs, std::min(hold.heldMs, watchedMs));
     if (!hold.isStartKnown || hold.heldMs < 0)
         return;
-    const auto bucket = size_t(std::log2(double(std::max<qint64>(hold.heldMs, 1))) * accountBucketsPerOctave);
-    ++totals.holds[std::min(bucket, totals.holds.size() - 1)];
+    totals.releasedLengths.add(hold.heldMs);
     totals.longestMeasuredMs = std::max(totals.longestMeasuredMs, hold.heldMs);
 }
 
@@ -46,6 +43,8 @@ void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event, qint
 {
     if (!event.inGap)
         totals.longestEndedMs = std::max(totals.longestEndedMs, event.hold.heldMs);
+    if (!event.inGap && !event.hold.isAgeProven)
+        totals.longestUnprovenMs = std::max(totals.longestUnprovenMs, event.hold.heldMs);
     if (!event.inGap && event.hold.isStartKnown) {
         totals.lengths.add(event.hold.heldMs, event.atMs);
         totals.ambiguousLengths += event.hold.isAmbiguous ? 1 : 0;
@@ -65,18 +64,6 @@ void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event, qint
     } else {
         noteReleasedHold(totals, event.inGap ? HoldSummary() : event.hold, watchedMs);
     }
-}
-
-qint64 holdPercentile(const Totals& totals, double share)
-{
-    const double rank = share * std::accumulate(totals.holds.begin(), totals.holds.end(), 0.0);
-    double below = 0;
-    for (size_t bucket = 0; rank > 0 && bucket < totals.holds.size(); ++bucket) {
-        below += totals.holds[bucket];
-        if (below >= rank)
-            return std::min(qint64(std::exp2(double(bucket + 1) / accountBucketsPerOctave)), totals.longestMeasuredMs);
-    }
-    return -1;
 }
 
 void noteShortLease(LockAccount::ShortLease& lease, const ExpiryStreak& streak, const LockEvent& event)
@@ -119,11 +106,24 @@ GroupSummary groupOfTotals(const LockPlace& place, const Totals& totals)
     group.overwritten = totals.overwritten;
     group.removed = totals.removed;
     group.unknownEndings = totals.unknownEndings;
-    group.holdP50Ms = holdPercentile(totals, 0.5);
-    group.holdP99Ms = holdPercentile(totals, 0.99);
+    group.holdP50Ms = totals.releasedLengths.medianMs();
+    group.holdP99Ms = totals.releasedLengths.percentileMs(99);
     group.holdMaxMs = totals.longestMeasuredMs;
     group.longestEndedMs = totals.longestEndedMs;
+    group.longestUnprovenMs = totals.longestUnprovenMs;
     return group;
+}
+
+void addCurrentAge(GroupSummary& group, const LockRecord& lock, SteadyTime now)
+{
+    const qint64 ageMs = oldestHolderAge(lock, now).count();
+    group.oldestHoldMs = std::max(group.oldestHoldMs, ageMs);
+    if (lock.isAgeProven())
+        return;
+
+    group.longestUnprovenMs = std::max(group.longestUnprovenMs, ageMs);
+    if (holdAgeOf(lock, now).isLastUse)
+        group.longestIdleMs = std::max(group.longestIdleMs, ageMs);
 }
 
 /// A trace also sees the holds that end before the watch can read them, but it may cover only a part of the period.
@@ -169,6 +169,28 @@ bool isMoreNotable(const GroupSummary& one, const GroupSummary& other, bool coun
             group.acquisitions, group.held);
     };
     return rank(one) != rank(other) ? rank(one) > rank(other) : one.pattern < other.pattern;
+}
+
+QList<GroupSummary> mostNotableFirst(QHash<LockPlace, GroupSummary> groups)
+{
+    // A summary is large, and a watch sorts all of them every second.
+    std::vector<GroupSummary*> order;
+    order.reserve(size_t(groups.size()));
+    for (GroupSummary& group : groups)
+        order.push_back(&group);
+    std::ranges::sort(order, [](const auto* one, const auto* other) { return isMoreNotable(*one, *other, true); });
+
+    // Many idle locks must not hide the busy groups.
+    auto rest = std::ranges::find_if(order, [](const GroupSummary* group) { return group->waitTotalMs < 1000; });
+    rest += std::min<qsizetype>(order.end() - rest, mostNotableAges);
+    std::stable_sort(
+        rest, order.end(), [](const auto* one, const auto* other) { return isMoreNotable(*one, *other, false); });
+
+    QList<GroupSummary> sorted;
+    sorted.reserve(groups.size());
+    for (GroupSummary* group : order)
+        sorted.append(std::move(*group));
+    return sorted;
 }
 
 LockPlace groupPlaceOf(qint32 database, const QByteArray& key) { return { database, groupPatternOf(key) }; }
@@ -282,6 +304,7 @@ QList<GroupSummary> LockAccount::groups(
         traced[all.m_groups.contains(place) || all.m_groups.size() < mostGroups ? place : LockPlace()].add(group);
     }
     QHash<LockPlace, GroupSummary> groups;
+    groups.reserve(all.m_groups.size());
     for (auto it = traced.cbegin(); it != traced.cend(); ++it)
         std::ignore = all.m_groups[it.key()];
     for (auto it = all.m_groups.cbegin(); it != all.m_groups.cend(); ++it) {
@@ -300,7 +323,7 @@ QList<GroupSummary> LockAccount::groups(
         ++group.held;
         // The key of a semaphore is older than its permits.
         if (lock->mode != LockMode::Semaphore || lock->renewals == 0)
-            group.oldestHoldMs = std::max<qint64>(group.oldestHoldMs, oldestHolderAge(lock, now).count());
+            addCurrentAge(group, *lock, now);
         if (group.roleSource == RoleSource::Observed && lock->renewals > 0
             && group.releases < threshold::mostLeaderTerms && isLeaderName(lock->key))
             group.role = LockRole::Leader;
@@ -309,14 +332,7 @@ QList<GroupSummary> LockAccount::groups(
     const bool isTraceCurrent = trace && (trace->stop == TraceStop::None || trace->stop == TraceStop::Cancelled);
     for (auto it = groups.begin(); it != groups.end(); ++it)
         balanceGroup(*it, isTraceCurrent ? traced.value(it.key()) : TracedGroup());
-    QList<GroupSummary> result = groups.values();
-    std::ranges::sort(result, [](const auto& one, const auto& other) { return isMoreNotable(one, other, true); });
-    // Many idle locks must not hide the busy groups.
-    auto rest = std::ranges::find_if(result, [](const GroupSummary& group) { return group.waitTotalMs < 1000; });
-    rest += std::min<qsizetype>(result.end() - rest, mostNotableAges);
-    std::stable_sort(
-        rest, result.end(), [](const auto& one, const auto& other) { return isMoreNotable(one, other, false); });
-    return result;
+    return mostNotableFirst(std::move(groups));
 }
 
 } // namespace lockscope

@@ -32,7 +32,7 @@ struct GroupSummary {
     qint64 releases = 0;
     qint64 expiries = 0;
     qint64 refusals = -1;
-    // Of the holds whose acquisition and release were both seen. The percentiles are rounded up by at most a fifth.
+    // Of the holds whose acquisition and release were both seen. The percentiles are interpolated.
     qint64 holdP50Ms = -1;
     qint64 holdP99Ms = -1;
     qint64 holdMaxMs = -1; ///< also of holds that expired
@@ -47,6 +47,8 @@ struct GroupSummary {
     qint64 ongoing = 0; ///< `held`, plus further holders of shared locks and locks that only the trace recognizes
     qint64 failedCommands = -1; ///< lock commands that are known to have returned an error
     bool isSemaphore = false; ///< its keys admit several holders; `role` still selects the rules
+    qint64 longestUnprovenMs = -1; ///< the greatest unproven age among `oldestHoldMs` and `longestEndedMs`
+    qint64 longestIdleMs = -1; ///< the greatest of those that is only the time since a key's last use
 
     [[nodiscard]] qint64 endings() const { return releases + expiries + overwritten + removed + unknownEndings; }
 };
@@ -93,7 +95,8 @@ public:
         qint64 longestExpiredLeaseMs = 0;
         qint64 longestMeasuredMs = -1;
         qint64 longestEndedMs = -1;
-        std::array<quint32, 128> holds {}; ///< a histogram with four buckets for each doubling
+        qint64 longestUnprovenMs = -1; ///< of the ended holds
+        HoldLengths releasedLengths {}; ///< of the holds whose acquisition and release were seen
         ShortLease shortLease {};
         qint64 lastAcquiredMs = 0; ///< wall clock; 0: never
         Lapses lapses {};

@@ -41,14 +41,18 @@ struct HoldSummary {
     /// `heldMs` is an estimate: the start or the end had no message, or the messages may belong to another hold.
     bool isAmbiguous = false;
     qint32 endLagMs = 0; ///< how long before LockEvent::atMs the hold ended
+    bool isAgeProven = true; ///< false: `heldMs` may be too high; see LockRecord::isAgeProven()
 
     [[nodiscard]] bool isExact() const { return heldMs >= 0 && isStartKnown && !isAmbiguous; }
     [[nodiscard]] static HoldSummary of(const LockRecord& record, SteadyTime now)
     {
         const Milliseconds longest = record.lease;
-        return { record.surelyHeldFor(std::min(now, record.deadline)).count(), record.lease,
-            record.acquiredAt != unknownTime && record.state != LockState::Stale, record.renewals > 0,
-            record.hasDeadline() && record.deadline - record.firstSeen < longest * 9 / 10 };
+        return { .heldMs = record.surelyHeldFor(std::min(now, record.deadline)).count(),
+            .lease = record.lease,
+            .isStartKnown = record.acquiredAt != unknownTime && record.state != LockState::Stale,
+            .wasRenewed = record.renewals > 0,
+            .wasShortened = record.hasDeadline() && record.deadline - record.firstSeen < longest * 9 / 10,
+            .isAgeProven = record.isAgeProven() };
     }
 };
 

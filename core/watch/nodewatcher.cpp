@@ -8,6 +8,7 @@
 #include "redis/serverprobe.h"
 #include "redis/servertroubles.h"
 #include "redis/topology/neighbourcheck.h"
+#include "watch/holds/holdhistory.h"
 #include "watch/listening/notifyflags.h"
 #include "watch/scanning/passinterval.h"
 
@@ -620,6 +621,8 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possible().count();
     status.possibleSample = m_tracker.possibleSample();
+    if (m_options.holds)
+        addEarlierAges(status.possibleSample, m_options.holds->earlier());
     status.stalledJobs = m_jobRecords.stalledJobs() + m_jobQueues.stalledJobs();
     status.unreadQueues = m_jobQueues.unreadQueues();
     status.partlyReadQueues = m_jobQueues.partlyReadQueues();

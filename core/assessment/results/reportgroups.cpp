@@ -96,8 +96,11 @@ void raiseGroupsToFindings(ProblemReport& report)
 
         const Assessment& verdict = problem.verdict;
         const bool isOfFirstKey = !problem.locks.empty() && groupPatternOf(problem.locks.front()->key) == group->glob;
-        if (problem.isAboutCurrentHolds() && isOfFirstKey && !verdict.holdsData && !verdict.isQueue)
+        if (problem.isAboutCurrentHolds() && isOfFirstKey && !verdict.holdsData && !verdict.isQueue) {
             group->oldestHoldMs = std::max<qint64>(group->oldestHoldMs, verdict.heldFor.count());
+            if (!verdict.isAgeProven || verdict.isPresumed)
+                group->longestUnprovenMs = std::max<qint64>(group->longestUnprovenMs, verdict.heldFor.count());
+        }
         if (problem.isContended && problem.waiting != 0 && group->waitTotalMs == 0)
             group->waitTotalMs = group->waitMaxMs = -1;
     }

@@ -437,8 +437,6 @@ LockSnapshot LockMemory::snapshot()
             all.locks[i] = std::move(aged);
         } else if (!m_needsProvenAges) {
             all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince(), m_clock.now());
-            if (!aged.hasDeadline() && !evidenceIn(aged).isStartKnown)
-                all.locks[i] = withRememberedDoubt(all.locks[i], aged, m_clock.now());
         }
     }
     return all;
@@ -498,6 +496,12 @@ void LockMemory::finishAgeSearch(AgeSearch& search)
             confirmed.verifiedAt = search.confirmedUntil;
             lock = std::move(confirmed);
         }
+    }
+
+    // The scan has also reset the idle times of the possible locks, which the table does not list.
+    for (const PossibleLock& key : m_watch->status().possibleSample) {
+        if (key.hold && isAgeWorthStoring(*key.hold) && !m_watch->find(key.database, key.key))
+            update.locks.push_back(key.hold);
     }
 
     writeAges(std::move(update));

@@ -97,6 +97,7 @@ struct PossibleLock {
     qint32 database = 0;
     SteadyTime unchangedSince {}; ///< neither its value nor its deadline is known to have changed since then
     SteadyTime deadline = SteadyTime::max();
+    SharedLock hold {}; ///< of a string, so that its age can be stored; else null
 };
 
 /// The error replies that a server has sent to all its clients, from one INFO reply.

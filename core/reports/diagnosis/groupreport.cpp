@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/groupreport.h"
 
+#include "assessment/holdage.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
@@ -32,19 +34,32 @@ QLatin1StringView groupRoleCell(const GroupSummary& group)
                                                               : lockRoleName(group.role);
 }
 
+QString groupSpanCell(qint64 ms) { return ms < 0 ? QStringLiteral("-") : durationText(Milliseconds(ms)); }
+
+QString longestHoldCell(const GroupSummary& group)
+{
+    const qint64 leastMs = std::max(group.oldestHoldMs, group.longestEndedMs);
+    if (leastMs <= group.holdMaxMs)
+        return groupSpanCell(group.holdMaxMs);
+
+    // A finding and the account measure the same hold at slightly different times.
+    const auto isLongest
+        = [leastMs](qint64 ms) { return ms >= 0 && ms + threshold::currentEvidence.count() >= leastMs; };
+    return holdAgeText({ .length = Milliseconds(leastMs),
+                           .isProven = !isLongest(group.longestUnprovenMs),
+                           .isLastUse = isLongest(group.longestIdleMs) },
+        durationText);
+}
+
 QStringList groupCells(const GroupSummary& group)
 {
-    const auto span = [](qint64 ms, const char16_t* bound = u"") {
-        return ms < 0 ? QStringLiteral("-") : QString(bound + durationText(Milliseconds(ms)));
-    };
     const auto count = [](qint64 number) { return number < 0 ? QStringLiteral("?") : QString::number(number); };
     QString name = group.pattern.isEmpty() ? GroupText::tr("(other)") : displayText(group.pattern, longestGroupName);
     if (group.database != 0)
         name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
-    const qint64 leastLongestMs = std::max(group.oldestHoldMs, group.longestEndedMs);
-    return { name, groupRoleCell(group), count(group.held), count(group.acquisitions), span(group.holdP50Ms),
-        leastLongestMs > group.holdMaxMs ? span(leastLongestMs, u"\u2265 ") : span(group.holdMaxMs),
-        count(group.refusals), group.waitTotalMs > 0 ? span(group.waitTotalMs) : count(group.waitTotalMs) };
+    return { name, groupRoleCell(group), count(group.held), count(group.acquisitions), groupSpanCell(group.holdP50Ms),
+        longestHoldCell(group), count(group.refusals),
+        group.waitTotalMs > 0 ? groupSpanCell(group.waitTotalMs) : count(group.waitTotalMs) };
 }
 
 } // namespace

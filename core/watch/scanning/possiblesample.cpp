@@ -2,12 +2,51 @@
 #include "watch/scanning/possiblesample.h"
 
 #include "families/lockrole.h"
+#include "watch/holds/earlierholds.h"
+#include "watch/lockexaminer.h"
 
 #include <algorithm>
 
 namespace lockscope {
 
-void PossibleSample::note(qint32 database, const KeyReading& reading)
+namespace {
+
+SharedLock holdOfPossibleLock(const PossibleLock& key, const KeyReading& reading, FamilyId family)
+{
+    if (reading.sample.type != KeyType::String || !isTokenKnown(reading))
+        return {};
+
+    LockRecord hold;
+    hold.key = key.key;
+    hold.database = key.database;
+    hold.token = reading.sample.value;
+    hold.family = family;
+    hold.ownVerdict = Verdict::Possible;
+    hold.deadline = key.deadline;
+    hold.firstSeen = hold.verifiedAt = reading.receivedAt;
+    hold.setIdleSeconds(std::chrono::floor<std::chrono::seconds>(reading.receivedAt - key.unchangedSince).count());
+    hold.ageDoubt = AgeDoubt::Unchecked;
+    return hold;
+}
+
+} // namespace
+
+void addEarlierAges(QList<PossibleLock>& sample, const EarlierHolds& earlier)
+{
+    if (earlier.isEmpty())
+        return;
+
+    for (PossibleLock& key : sample) {
+        if (!key.hold)
+            continue;
+        if (LockRecord aged = *key.hold; earlier.recognize(aged, true)) {
+            key.unchangedSince = std::min(key.unchangedSince, aged.surelyHeldSince());
+            key.hold = std::move(aged);
+        }
+    }
+}
+
+void PossibleSample::note(qint32 database, const KeyReading& reading, FamilyId family)
 {
     using namespace std::chrono_literals;
     const KeySample& sample = reading.sample;
@@ -20,14 +59,21 @@ void PossibleSample::note(qint32 database, const KeyReading& reading)
         if (std::exchange(known->value, value) != value || isRenewed)
             known->lock.unchangedSince = reading.receivedAt;
         known->lock.deadline = deadline;
+        // An earlier age does not apply to a key that was seen to change.
+        const bool isUnchanged = known->lock.hold && known->lock.unchangedSince != reading.receivedAt;
+        known->lock.hold = isUnchanged ? holdOfPossibleLock(known->lock, reading, family) : SharedLock();
         return;
     }
     if (m_entries.size() >= mostKeys)
         return;
     const size_t group = qHash(groupPatternOf(sample.key));
     const SteadyTime since = reading.receivedAt - std::chrono::seconds(std::max(reading.idleSeconds, 0));
-    if (std::ranges::count(std::as_const(m_entries), group, &Entry::group) < mostKeysOfGroup)
-        m_entries.append({ { sample.key, database, since, deadline }, group, value });
+    if (std::ranges::count(std::as_const(m_entries), group, &Entry::group) >= mostKeysOfGroup)
+        return;
+
+    PossibleLock lock { sample.key, database, since, deadline };
+    lock.hold = holdOfPossibleLock(lock, reading, family);
+    m_entries.append({ lock, group, value });
 }
 
 void PossibleSample::forget(QByteArrayView key)

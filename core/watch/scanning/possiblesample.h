@@ -6,6 +6,8 @@
 
 namespace lockscope {
 
+class EarlierHolds;
+
 /// Keeps the ages of a few possible locks of each group, because the table does not list them. No I/O; one thread.
 class PossibleSample {
 public:
@@ -14,7 +16,7 @@ public:
     static constexpr qsizetype mostKeysOfGroup = 4;
 
     /// Call for each reading of a possible lock.
-    void note(qint32 database, const KeyReading& reading);
+    void note(qint32 database, const KeyReading& reading, FamilyId family);
     void forget(QByteArrayView key);
     /// Keeps only the keys for which `isPossible` returns true.
     template <typename Test> void retain(const Test& isPossible)
@@ -32,5 +34,8 @@ private:
 
     QList<Entry> m_entries;
 };
+
+/// Gives each key the age that an earlier command has stored for it, because that command's read reset its idle time.
+void addEarlierAges(QList<PossibleLock>& sample, const EarlierHolds& earlier);
 
 } // namespace lockscope

@@ -11,6 +11,7 @@
 
 #include <QDateTime>
 #include <QDir>
+#include <QJsonDocument>
 #include <QSignalSpy>
 
 #include <algorithm>
@@ -56,6 +57,9 @@ private Q_SLOTS:
     void aBlockingKeyIsALockInEveryView();
     void showAndListGiveOneKindOfAge();
     void anotherDiagnosisProvesNoAge();
+    void theLongestHoldOfAGroupKeepsItsDoubt();
+    void aWatchProvesNoEarlierAge();
+    void aScanKeepsTheAgeOfAPossibleLock();
     void aStoredDeadlineIsATime();
     void historyAdmitsAnUnreadableAuditLog();
     void everyReportFitsTheTerminal();
@@ -216,6 +220,52 @@ void CliAnswersTest::anotherDiagnosisProvesNoAge()
         const QByteArray text = answerOf(cli, line).out;
         QVERIFY2(text.contains("Abandoned") && text.contains("2 h"), text.constData());
         QVERIFY2(isProven || !text.contains("Held for  ≥"), text.constData());
+    }
+}
+
+void CliAnswersTest::theLongestHoldOfAGroupKeepsItsDoubt()
+{
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    cli.ask({ "ACL", "SETUSER", "default", "-info" });
+
+    for (int run = 0; run < 2; ++run) {
+        const QByteArray text = answerOf(cli, u"diagnose --no-trace --duration 1s"_s).out;
+        const QByteArray table = text.mid(text.indexOf("LONGEST"));
+        QVERIFY2(table.startsWith("LONGEST") && table.contains("2 h") && !table.contains("≥"), text.constData());
+    }
+}
+
+void CliAnswersTest::aWatchProvesNoEarlierAge()
+{
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    cli.ask({ "ACL", "SETUSER", "default", "-info" });
+    QVERIFY(answerOf(cli, u"diagnose --no-trace --duration 1s"_s).out.contains("Abandoned"));
+
+    const QString file = cli.path(u"locks.json"_s);
+    QCOMPARE(answerOf(cli, u"watch --duration 2s --snapshot-at-end "_s + file).status, 0);
+    const QJsonValue lock = QJsonDocument::fromJson(fileContents(file))[u"locks"][0];
+    QCOMPARE(lock[u"key"].toString(), u"lock:a");
+    const bool hasEarlierAge = lock[u"held_ms"].toInteger() > 7'200'000;
+    QVERIFY2(!hasEarlierAge || !lock[u"held_proven"].toBool(true), fileContents(file).constData());
+}
+
+void CliAnswersTest::aScanKeepsTheAgeOfAPossibleLock()
+{
+    const QString diagnosis = u"diagnose --no-trace --duration 1s"_s;
+    for (const QString& scan : { u"list"_s, diagnosis }) {
+        CliFixture cli(cliPath());
+        cli.ask({ "SET", "lock:flag", "true" });
+        cli.ask({ "RESTORE", "lock:flag", "0", cli.ask({ "DUMP", "lock:flag" }), "REPLACE", "IDLETIME", "7230" });
+        answerOf(cli, scan);
+
+        for (const QString& line : { diagnosis, diagnosis, u"show lock:flag"_s }) {
+            const QByteArray text = answerOf(cli, line).out;
+            QVERIFY2(text.contains("lock:flag") && text.contains("2 h"), text.constData());
+        }
+        cli.ask({ "SET", "lock:flag", "yes" });
+        QVERIFY(!answerOf(cli, u"show lock:flag"_s).out.contains("2 h"));
     }
 }
 
