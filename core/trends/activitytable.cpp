@@ -75,6 +75,13 @@ std::optional<Slowdown> slowdownOfRow(const ActivityRow& row, const ActivityLog:
     return worst ? std::optional(withPartlySlowBars(*worst, row.bars)) : worst;
 }
 
+bool isSlowdownAtGap(const Slowdown& slowdown, const ActivityTable& table)
+{
+    const std::array edges { slowdown.firstBar - 1, slowdown.firstBar, slowdown.lastBar, slowdown.lastBar + 1 };
+    return std::ranges::any_of(
+        edges, [&table](int bar) { return bar < 0 || (bar < activityBarCount && table.hasGap[size_t(bar)]); });
+}
+
 ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& log, const ActivityTable& table)
 {
     ActivityRow row { .group = entry.group };
@@ -95,6 +102,8 @@ ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& lo
     row.isEstimated = table.isIncomplete || row.total.estimates * holdsPerToleratedEstimate > row.total.lengths.count();
     if (row.group.role == LockRole::Mutex && !row.group.place.second.isEmpty())
         row.slowdown = slowdownOfRow(row, entry, firstBar);
+    if (row.slowdown)
+        row.slowdown->bordersGap = isSlowdownAtGap(*row.slowdown, table);
     return row;
 }
 

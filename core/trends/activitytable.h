@@ -22,6 +22,7 @@ struct Slowdown {
     int lastBar = 0;
     qint64 usualMs = 0; ///< above 0
     qint64 medianMs = 0;
+    bool bordersGap = false; ///< the time just before or after it was not observed, so it may have lasted longer
 
     [[nodiscard]] double factor() const { return double(medianMs) / double(usualMs); }
 };

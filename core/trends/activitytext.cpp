@@ -129,8 +129,8 @@ QString ActivityRowText::slowdown() const
     const std::optional<Slowdown>& slow = m_row.slowdown;
     if (!slow)
         return {};
-    return tr("%1× slower, %2–%3")
-        .arg(QString::number(qRound64(slow->factor())), timeOf(slow->firstBar), timeOf(slow->lastBar + 1));
+    const QString text = slow->bordersGap ? tr("%1× slower, ≥ %2–%3") : tr("%1× slower, %2–%3");
+    return text.arg(QString::number(qRound64(slow->factor())), timeOf(slow->firstBar), timeOf(slow->lastBar + 1));
 }
 
 QString ActivityRowText::slowdownSentence() const
@@ -138,9 +138,10 @@ QString ActivityRowText::slowdownSentence() const
     const std::optional<Slowdown>& slow = m_row.slowdown;
     if (!slow)
         return {};
-    return tr("Holds of %1 took %2 instead of %3 from %4 to %5.")
-        .arg(name(), measured(slow->medianMs), measured(slow->usualMs), timeOf(slow->firstBar),
-            timeOf(slow->lastBar + 1));
+    const QString text = slow->bordersGap ? tr("Holds of %1 took %2 instead of %3 at least from %4 to %5.")
+                                          : tr("Holds of %1 took %2 instead of %3 from %4 to %5.");
+    return text.arg(
+        name(), measured(slow->medianMs), measured(slow->usualMs), timeOf(slow->firstBar), timeOf(slow->lastBar + 1));
 }
 
 QString ActivityRowText::withGaps(QStringList sentences) const

@@ -1438,6 +1438,14 @@
         <translation>追踪期间，客户端共等待 %1。最长等待 %2。</translation>
     </message>
     <message>
+        <source>%1× slower, ≥ %2–%3</source>
+        <translation>耗时 %1 倍，≥ %2–%3</translation>
+    </message>
+    <message>
+        <source>Holds of %1 took %2 instead of %3 at least from %4 to %5.</source>
+        <translation>至少在 %4 至 %5 期间，%1 的持有时长从 %3 增至 %2。</translation>
+    </message>
+    <message>
         <source>%1× slower, %2–%3</source>
         <translation>耗时 %1 倍，%2–%3</translation>
     </message>
@@ -3372,7 +3380,7 @@
     </message>
     <message>
         <source>The trace has not shown whether the holder is working. Inspect the key&apos;s value and TTL, and check whether the holder is still running.</source>
-        <translation>跟踪未能显示持有者是否在工作。请查看该键的值和 TTL，并检查持有者是否仍在运行。</translation>
+        <translation>追踪未能显示持有者是否在工作。请查看该键的值和 TTL，并检查持有者是否仍在运行。</translation>
     </message>
     <message>
         <source>Check whether the holder is still running. If it has stopped, every later attempt is refused too, because the lock has no TTL.</source>
@@ -4029,7 +4037,7 @@
     </message>
     <message>
         <source>An earlier trace saw %1 set a TTL of %2. The work took at least %3.</source>
-        <translation>之前的一次跟踪观察到 %1 将 TTL 设置为 %2。工作至少耗时 %3。</translation>
+        <translation>之前的一次追踪观察到 %1 将 TTL 设置为 %2。工作至少耗时 %3。</translation>
     </message>
     <message>
         <source>Observation: %1, but only %2 with MONITOR.</source>
@@ -4079,7 +4087,7 @@
     </message>
     <message>
         <source>The holder may be a client that the trace saw blocked in a command, such as %1.</source>
-        <translation>持有者可能是跟踪期间阻塞在某条命令上的客户端，例如 %1。</translation>
+        <translation>持有者可能是追踪期间阻塞在某条命令上的客户端，例如 %1。</translation>
     </message>
     <message>
         <source>Check the blocked clients first: a blocked holder would later resume its work without the lock.</source>
@@ -4127,7 +4135,7 @@
     </message>
     <message>
         <source>During the trace, %1 holds expired and none was released.</source>
-        <translation>跟踪期间有 %1 次持有过期，没有一次被释放。</translation>
+        <translation>追踪期间有 %1 次持有过期，没有一次被释放。</translation>
     </message>
     <message numerus="yes">
         <source>%n waits ended without the lock after repeated attempts.</source>
@@ -12680,11 +12688,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>traces are unavailable, so diagnoses cannot identify clients or find deadlocks</source>
-        <translation>无法跟踪，因此诊断不能识别客户端或发现死锁</translation>
+        <translation>无法追踪，因此诊断不能识别客户端或发现死锁</translation>
     </message>
     <message>
         <source>without a trace, clients that poll a lock cannot be detected, and fewer lock ages are known</source>
-        <translation>不跟踪时无法检测轮询锁的客户端，且已知持有时长的锁更少</translation>
+        <translation>不追踪时无法检测轮询锁的客户端，且已知持有时长的锁更少</translation>
     </message>
     <message>
         <source>does not check the token when it releases or renews a lock, so a holder whose lock has expired can delete or extend the next holder&apos;s lock (RQ 3.1 checks the token)</source>
@@ -27686,7 +27694,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>a key has more locked fields or members than the trace can follow</source>
-        <translation>某个键中被锁定的字段或成员超出了追踪能够跟踪的数量</translation>
+        <translation>某个键中被锁定的字段或成员超出了追踪所能处理的数量</translation>
     </message>
     <message>
         <source>a shared lock has more holders than the trace can list</source>
@@ -27854,7 +27862,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>The work took at least %1. The TTL was set before the trace.</source>
-        <translation>工作至少耗时 %1。TTL 是在跟踪开始前设置的。</translation>
+        <translation>工作至少耗时 %1。TTL 是在追踪开始前设置的。</translation>
     </message>
     <message>
         <source>The work took at least %1, but the TTL was %2.</source>
@@ -27874,7 +27882,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>%1 repeatedly expired (TTL: %2) while other clients were waiting. The trace saw no release, and no holder that used the lock after its expiry.</source>
-        <translation>%1 在其他客户端等待期间反复过期（TTL：%2）。跟踪未观察到释放，也未观察到持有者在过期后使用该锁。</translation>
+        <translation>%1 在其他客户端等待期间反复过期（TTL：%2）。追踪未观察到释放，也未观察到持有者在过期后使用该锁。</translation>
     </message>
     <message>
         <source>The lock was free, so check whether its queue begins with a client that no longer runs.</source>

@@ -124,6 +124,7 @@ void StoryPage::buildTabs()
 QLayout* StoryPage::buildHeader()
 {
     auto* back = new QPushButton(tr("&Back to the locks"), this);
+    m_back = back;
     back->setObjectName(QStringLiteral("leaveStory"));
     connect(back, &QPushButton::clicked, this, &QWidget::hide);
     makeBold(m_title);
@@ -472,6 +473,9 @@ void StoryPage::showChronicle(const LockChronicle& chronicle, const SharedHoldCh
         m_lanes->setMarkedTime(std::min(m_focusMs, chart->known.untilMs));
         if (!m_isTabChosen)
             m_tabs->setCurrentWidget(m_holds);
+        // The chart was still hidden when the page got the focus, and its keys must work at once.
+        if (window()->focusWidget() == m_back)
+            m_lanes->setFocus(Qt::OtherFocusReason);
     }
 }
 

@@ -124,6 +124,7 @@ private:
     CommandList* m_commands;
     QLabel* m_count;
     QToolButton* m_clear;
+    QWidget* m_back = nullptr;
     QWidget* m_export = nullptr;
     QBoxLayout* m_body = nullptr; // the history and the card
     QTimer m_next;

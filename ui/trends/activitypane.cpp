@@ -117,8 +117,12 @@ QString ActivityPane::noteText() const
     const QList<ActivityRow>& rows = m_groups->rows();
     const auto slowest = std::ranges::max_element(
         rows, {}, [](const ActivityRow& row) { return row.slowdown ? row.slowdown->factor() : 0; });
-    if (slowest != rows.end() && slowest->slowdown)
-        sentences += ActivityRowText(m_groups->table(), *slowest).slowdownSentence();
+    if (slowest != rows.end() && slowest->slowdown) {
+        const ActivityRowText text(m_groups->table(), *slowest);
+        sentences += text.slowdownSentence();
+        if (m_note->fontMetrics().horizontalAdvance(sentences.join(u' ')) > m_note->width())
+            sentences.last() = text.name() + u": " + text.slowdown();
+    }
     return sentences.join(u' ');
 }
 

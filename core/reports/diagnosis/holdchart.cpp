@@ -100,6 +100,16 @@ std::vector<quint8> arrangeChartLanes(
     return laneOf;
 }
 
+/// A reading is rounded up to this step, which must exceed the delay of the read.
+qint64 chartedTtlStepMs(qint64 ttlMs)
+{
+    if (ttlMs > 60'000)
+        return 1000;
+    if (ttlMs > 4500)
+        return 500;
+    return ttlMs > 900 ? 100 : 10;
+}
+
 /// A TTL is read a moment after it was set, so the longest reading stands for those just below it.
 QList<ChartedTtl> chartedTtlsOf(const LockHistory& history)
 {
@@ -119,7 +129,7 @@ QList<ChartedTtl> chartedTtlsOf(const LockHistory& history)
     };
     std::map<qint64, Tally, std::greater<>> readings;
     for (const HeldInterval& held : history.intervals) {
-        const qint64 stepMs = held.ttlMs > 60'000 ? 1000 : held.ttlMs > 900 ? 100 : 10;
+        const qint64 stepMs = chartedTtlStepMs(held.ttlMs);
         if (const qint64 ttlMs = (held.ttlMs + stepMs - 1) / stepMs * stepMs; ttlMs > 0)
             readings[ttlMs].add({ { ttlMs, { held.fromMs, held.untilMs } }, 1 });
     }

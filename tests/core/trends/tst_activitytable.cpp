@@ -21,6 +21,8 @@ private Q_SLOTS:
     void theMedianIsAccurateAtTheEdgeOfABucket();
     void aLongHoldIsInUseBeforeItEnds();
     void aSlowdownIsDescribedButIsNoWarning();
+    void anOutageDoesNotEndASlowdown();
+    void theAccountAgreesOnTheUsualHold();
     void randomHoldTimesAreNoSlowdown();
     void unobservedTimeDoesNotLowerTheRate();
     void pollingAndEstimatesAreMarked();
@@ -98,6 +100,32 @@ void ActivityTableTest::aSlowdownIsDescribedButIsNoWarning()
     QCOMPARE(shop.table().rows.at(1).total.lengths.longestMs(), 20);
     QVERIFY(!shop.table().rows.at(1).slowdown);
     QVERIFY(shop.table(ActivityPeriod::QuarterHour).rows.at(1).slowdown);
+}
+
+void ActivityTableTest::anOutageDoesNotEndASlowdown()
+{
+    BusyShop shop;
+    shop.work(52);
+    shop.health = Health::Unreachable;
+    shop.tick(20);
+    shop.health = Health::Live;
+    shop.work(20);
+
+    const ActivityTable table = shop.table();
+    const ActivityRowText text(table, table.rows.at(1));
+    QCOMPARE(text.slowdown(), u"16× slower, ≥ %1–%2"_s.arg(timeAt(44), timeAt(52)));
+    QVERIFY(text.slowdownSentence().contains(u"at least from"));
+}
+
+void ActivityTableTest::theAccountAgreesOnTheUsualHold()
+{
+    BusyShop shop;
+    shop.use("lock:report", 200, 202);
+    shop.use("lock:report", 1, 900);
+    shop.tick();
+
+    QCOMPARE(shop.table().rows.at(0).total.lengths.medianMs(), 202);
+    QCOMPARE(shop.account.groups({}, nullptr, {}).at(0).holdP50Ms, 202);
 }
 
 void ActivityTableTest::randomHoldTimesAreNoSlowdown()

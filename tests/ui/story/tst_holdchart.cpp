@@ -126,6 +126,8 @@ private Q_SLOTS:
     void aSingleUnusualHoldIsVisibleAtEveryZoom();
     void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
     void aSelectedPeriodListsItsHolds();
+    void theChartTakesTheFocus();
+    void aLateReadingGivesTheWholeTtl();
     void borrowsNothingAndExcludesTheDelay();
     void anOutageDoesNotLengthenAHold();
     void polledHoldTimesAreMarked();
@@ -279,6 +281,22 @@ void HoldChartTest::aSelectedPeriodListsItsHolds()
         QTest::keyClick(&shop.view, Qt::Key_Plus);
     QTest::keyClick(&shop.view, Qt::Key_Return);
     QVERIFY(lists(1));
+}
+
+void HoldChartTest::theChartTakesTheFocus()
+{
+    ChartedPage shop(isRecorded());
+    shop.addUsual(100);
+    shop.page.findChild<QWidget*>(u"leaveStory"_s)->setFocus();
+    QVERIFY(shop.open());
+    QCOMPARE(shop.page.focusWidget(), &shop.view);
+}
+
+void HoldChartTest::aLateReadingGivesTheWholeTtl()
+{
+    const auto history = std::make_shared<LockHistory>();
+    history->intervals.emplace_back().ttlMs = 29'850;
+    QCOMPARE(holdChart(history, 0, nullptr)->ttls.value(0).ttlMs, 30'000);
 }
 
 void HoldChartTest::borrowsNothingAndExcludesTheDelay()

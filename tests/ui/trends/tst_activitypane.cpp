@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/lockrequest.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/elidedlabel.h"
 #include "locktable/filterbar.h"
 #include "support/buildpaths.h"
 #include "support/busyshop.h"
@@ -119,6 +120,7 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void chartsHaveBarsHatchingAndATimeAxis();
     void chartsHaveATextAlternative();
+    void aNarrowHeaderShortensTheSlowdown();
     void rowsKeepTheirOrderUnlessSorted();
     void rowsAreLinks();
     void withoutActivityOrRoomOnlyTheHeaderShows();
@@ -167,6 +169,19 @@ void ActivityPaneTest::chartsHaveATextAlternative()
     QVERIFY(spoken(MetricColumn::HoldChart).contains(u"lock:inventory took 320 ms instead of 20 ms from "));
     QVERIFY(spoken(MetricColumn::HoldChart).endsWith(u"Not observed for 20 s."));
     QVERIFY(table->cellAt(1, 0)->text(QAccessible::Description).contains(u"Longest: 320 ms"));
+}
+
+void ActivityPaneTest::aNarrowHeaderShortensTheSlowdown()
+{
+    PaneHost host;
+    auto* note = host.ui.pane->findChild<ElidedLabel*>();
+    note->setFixedWidth(1000);
+    host.refresh();
+    QVERIFY(note->text().startsWith(u"Holds of lock:inventory took 320 ms"));
+
+    note->setFixedWidth(note->fontMetrics().horizontalAdvance(note->text()) - 10);
+    host.refresh();
+    QVERIFY(note->text().startsWith(u"lock:inventory: 16× slower"));
 }
 
 void ActivityPaneTest::rowsKeepTheirOrderUnlessSorted()
