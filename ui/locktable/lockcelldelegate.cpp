@@ -52,6 +52,19 @@ void paintCurrentRow(QPainter& painter, const QStyleOptionViewItem& option, cons
     painter.drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
 }
 
+/// Shaping a text is slow, and busy locks bring new keys and tokens every second. For ASCII, shaping only adds kerning,
+/// which the margin of a cell can absorb.
+qreal quickTextWidth(const QString& text, const QFontMetricsF& metrics)
+{
+    qreal width = 0;
+    for (const QChar character : text) {
+        if (character > u'~' && character != u'\u2026')
+            return metrics.horizontalAdvance(text);
+        width += metrics.horizontalAdvance(character);
+    }
+    return width;
+}
+
 } // namespace
 
 QFont LockCellDelegate::tokenFont(const QFont& like)
@@ -134,20 +147,26 @@ const QStringList& LockCellDelegate::visibleTexts(const QStyleOptionViewItem& op
     return texts;
 }
 
-const LockCellDelegate::LaidOutText& LockCellDelegate::laidOut(const TextKey& key) const
+LockCellDelegate::LaidOutText& LockCellDelegate::laidOut(const TextKey& key) const
 {
-    if (const LaidOutText* known = m_texts.object(key))
+    if (LaidOutText* known = m_texts.object(key))
         return *known;
 
     const QFont font = key.isFixedWidth ? m_fixedFont : m_font.value_or(QFont());
-    const QFontMetrics metrics(font);
-    const auto fits = [&](const QString& text) { return metrics.horizontalAdvance(text) <= key.width; };
-    const QString shown = key.differences.isEmpty() ? metrics.elidedText(key.text, Qt::ElideRight, key.width)
-        : key.isHolder                              ? shortenedHolder(key.text, key.differences, fits)
-                                                    : shortenedAround(key.text, key.differences, fits);
-    auto* fresh = new LaidOutText { QStaticText(shown), shown != key.text };
+    const QFontMetricsF metrics(font);
+    auto* fresh = new LaidOutText;
+    QString shown = key.text;
+    if (!key.differences.isEmpty()) {
+        const auto fits = [&](const QString& text) { return quickTextWidth(text, metrics) <= key.width; };
+        shown = key.isHolder ? shortenedHolder(key.text, key.differences, fits)
+                             : shortenedAround(key.text, key.differences, fits);
+    } else if (quickTextWidth(key.text, metrics) > key.width) {
+        shown = metrics.elidedText(key.text, Qt::ElideRight, key.width);
+    }
+
+    fresh->isShortened = shown != key.text;
     fresh->text.setTextFormat(Qt::PlainText);
-    fresh->text.prepare({}, font);
+    fresh->text.setText(shown);
     m_texts.insert(key, fresh);
     return *fresh;
 }
@@ -169,7 +188,10 @@ void LockCellDelegate::drawCellText(
         if (key.differences.isEmpty())
             key.differences = { key.text.size() }; // names usually end with their most specific part
     }
-    const QStaticText* text = &laidOut(key).text;
+    LaidOutText& shown = laidOut(key);
+    if (!std::exchange(shown.isPrepared, true))
+        shown.text.prepare({}, font);
+    const QStaticText* text = &shown.text;
 
     const auto alignment = QStyle::visualAlignment(option.direction, cellText.alignment);
     const QSize size = text->size().toSize();

@@ -74,8 +74,9 @@ private:
     struct LaidOutText {
         QStaticText text;
         bool isShortened = false;
+        bool isPrepared = false; // only a text that is drawn needs glyphs
     };
-    [[nodiscard]] const LaidOutText& laidOut(const TextKey& key) const;
+    [[nodiscard]] LaidOutText& laidOut(const TextKey& key) const;
     [[nodiscard]] const QStringList& visibleTexts(const QStyleOptionViewItem& option, const QModelIndex& index) const;
 
     mutable QCache<TextKey, LaidOutText> m_texts { 2000 };

@@ -273,7 +273,12 @@ void LockTableView::Private::tick()
     if (movingCues > 0)
         period = movingCues > mostSmoothCues ? cueFrameTime() : std::min(period, cueFrameTime());
     clock->setPeriod(period);
-    const int bottom = q->rowViewportPosition(last) + q->rowHeight(last);
+
+    // Brief rows are a snapshot, so time does not change them.
+    const int lastMoving = std::min(last, lastRangeRow());
+    if (lastMoving < first)
+        return;
+    const int bottom = q->rowViewportPosition(lastMoving) + q->rowHeight(lastMoving);
     for (const LockColumn column : { LockColumn::Remaining, LockColumn::Held }) {
         if (!q->isColumnHidden(int(column)))
             q->viewport()->update(q->columnViewportPosition(int(column)), 0, q->columnWidth(int(column)), bottom);
