@@ -6,7 +6,7 @@ set_source_files_properties(base/version.cpp PROPERTIES
     COMPILE_DEFINITIONS LOCKSCOPE_VERSION="${PROJECT_VERSION}" SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 # The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
 set(fast
-    "redis/(command|link/(connection|linkwaiter|reply|respreader|subscriber|transport|tcptransport|unixtransport))"
+    "redis/(command|link/(connection|linkwaiter|reply|respreader|serverlink|subscriber|transport|tcptransport|unixtransport))"
     "locks/(changes/changebacklog|names/(keypattern|namevocabulary|namewords)|renewalrhythm|verdict)"
     "families/(familyregistry|leasedefaults|libraryhabits|librarysection|lockrole|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
     "families/model/(lockholders|operatortoken|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
@@ -15,7 +15,7 @@ set(fast
     "watch/state/(holdendings|holdreviewer|lockeventwriter|losscheck|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|retryloops|capturefilter)"
-    "table/(brief[a-z]+|lock[a-z]+)"
+    "table/(brief[a-z]+|distincttext|lock[a-z]+)"
     "trends/(activitylog|activitytable|groupcensus|locktrends)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"

@@ -102,9 +102,18 @@ std::vector<LockId> BriefLocks::takeGrown(SteadyTime now)
 std::vector<LockId> BriefLocks::young() const
 {
     std::vector<LockId> ids;
-    ids.reserve(m_young.size());
-    for (const auto& [slot, hold] : m_young)
-        ids.push_back(hold.first);
+    ids.reserve(std::min(m_young.size(), mostListedHolds));
+    if (!hasSurplus()) {
+        for (const auto& [slot, hold] : m_young)
+            ids.push_back(hold.first);
+        return ids;
+    }
+
+    for (auto hold = m_order.crbegin(); hold != m_order.crend() && ids.size() < mostListedHolds; ++hold) {
+        const auto current = m_young.find(hold->first.slot);
+        if (current != m_young.end() && current->second == *hold)
+            ids.push_back(hold->first);
+    }
     return ids;
 }
 

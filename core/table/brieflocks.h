@@ -28,6 +28,7 @@ struct BriefNames {
 class BriefLocks {
 public:
     static constexpr qsizetype maximumGroups = 1000; ///< the holds of further groups stay in the sort order
+    static constexpr size_t mostListedHolds = 2000; ///< a larger snapshot would not fit between two frames
 
     /// A lock is new, or another; `before` is null for a new one.
     void changed(const LockRecord* before, const LockRecord& lock, SteadyTime now);
@@ -38,8 +39,9 @@ public:
     void review(SteadyTime now);
     /// The holds that are no longer brief, each once.
     [[nodiscard]] std::vector<LockId> takeGrown(SteadyTime now);
-    /// The current holds that takeGrown() has not returned yet, in any order.
+    /// The current holds that takeGrown() has not returned yet, in any order; only the newest if hasSurplus().
     [[nodiscard]] std::vector<LockId> young() const;
+    [[nodiscard]] bool hasSurplus() const { return m_young.size() > mostListedHolds; }
     /// Null: there are none.
     [[nodiscard]] const std::shared_ptr<const BriefNames>& names() const { return m_names; }
     void clear() { *this = BriefLocks(); }

@@ -65,6 +65,7 @@ public:
     [[nodiscard]] bool omitsBrief() const { return m_filter.isEmpty() && m_brief.names(); }
     /// The current holds that are left out, sorted like the rows.
     [[nodiscard]] std::vector<SharedLock> briefHolds(SteadyTime now) const;
+    [[nodiscard]] bool hasBriefSurplus() const { return m_brief.hasSurplus(); } ///< briefHolds() omits some
     [[nodiscard]] SteadyTime absorbedAt() const { return m_absorbedAt; } ///< of the latest delta
 
     // Structure.

@@ -613,6 +613,11 @@ bool LockTableModel::showsBrief() const { return d->showsBrief; }
 
 bool LockTableModel::hasBriefLocks() const { return d->view.omitsBrief(); }
 
+bool LockTableModel::listsAllBriefHolds() const
+{
+    return hasBriefLocks() && d->showsBrief && !d->view.hasBriefSurplus();
+}
+
 void LockTableModel::refreshBrief()
 {
     if (d->isFrozen)

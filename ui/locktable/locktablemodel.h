@@ -79,6 +79,7 @@ public:
     void showBrief(bool show); ///< whether those holds get the last rows; on at first
     [[nodiscard]] bool showsBrief() const;
     [[nodiscard]] bool hasBriefLocks() const; ///< see LockView::omitsBrief()
+    [[nodiscard]] bool listsAllBriefHolds() const; ///< false if there are none, or some have no row
     /// Takes a new snapshot of the brief holds, unless they are still or frozen. A timer calls it once a second.
     void refreshBrief();
     /// Exempts the brief rows from setStill() until its next call, because the user does not aim at them.

@@ -33,10 +33,7 @@ ActivityControl::ActivityControl(
         m_pane->setTable(job.table, m_search);
     })
 {
-    connect(&sampler, &TrendSampler::sampled, this, [this] {
-        if (!m_table.view()->isPaused() && !m_session.past())
-            refresh();
-    });
+    connect(&sampler, &TrendSampler::sampled, this, &ActivityControl::followSample);
     connect(&m_session, &Session::deploymentChanged, this, &ActivityControl::restart);
     connect(&m_session, &Session::momentChanged, this, &ActivityControl::refresh);
     connect(&past.keeper(), &RecordingKeeper::sharedExtended, this, [this] { m_requested = {}; });
@@ -98,6 +95,17 @@ void ActivityControl::followRecording()
     const RecordedPart wanted = wantedPart();
     if (std::exchange(m_requested, wanted) != wanted && !wanted.file.isEmpty())
         m_reading.start({ wanted });
+}
+
+/// Summing takes time for each bar of each group, and no chart moves before the next of the shortest bars begins.
+void ActivityControl::followSample()
+{
+    if (m_table.view()->isPaused() || m_session.past())
+        return;
+
+    const qint64 bar = m_sampler.trends().log(ActivityPeriod::TwoMinutes).lastBar();
+    if (std::exchange(m_summedBar, bar) != bar || !m_pane->hasRows())
+        refresh();
 }
 
 void ActivityControl::refresh()

@@ -49,6 +49,7 @@ private:
     static void read(Reading& job);
     static void sum(Summing& job);
     void restart();
+    void followSample();
     void refresh();
     void followRecording();
     void matchHeldLocks();
@@ -62,6 +63,7 @@ private:
     ActivitySearch m_search;
     RecordedPart m_requested;
     Reading m_recorded;
+    qint64 m_summedBar = 0;
     NewestJob<Reading> m_reading;
     NewestJob<Summing> m_summing;
 };

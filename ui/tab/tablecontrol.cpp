@@ -389,8 +389,7 @@ void TableControl::showCounts()
 
     // The total changes with every brief hold, and would contradict their snapshot.
     const qsizetype listed = m_model->liveRowCount() + m_model->rows().brief().heldCount() + m_otherHeldMatches;
-    const bool listsBrief = m_model->hasBriefLocks() && m_model->showsBrief();
-    m_filterBar->setCounts(listed, listsBrief ? listed : m_model->totalCount(), picture);
+    m_filterBar->setCounts(listed, m_model->listsAllBriefHolds() ? listed : m_model->totalCount(), picture);
 }
 
 void TableControl::showEmptyText()

@@ -120,6 +120,7 @@ class BriefRowsTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theyComeLastAsASnapshot();
+    void aHugeSnapshotKeepsTheNewest();
     void theyMoveNoOtherRow();
     void theyStayStillUnderThePointer();
     void theyRefreshWhileThePointerRestsElsewhere();
@@ -154,6 +155,29 @@ void BriefRowsTest::theyComeLastAsASnapshot()
     QCOMPARE(list.cell(2, LockColumn::Token), u"second"_s);
     list.view.sortByColumn(int(LockColumn::Key), Qt::DescendingOrder);
     QCOMPARE(list.keys(), u"job:101 job:100 cart:3 cart:2"_s);
+}
+
+void BriefRowsTest::aHugeSnapshotKeepsTheNewest()
+{
+    BusyList list;
+    QVERIFY(list.model.listsAllBriefHolds());
+
+    LockDelta delta;
+    for (quint32 i = 0; i < BriefLocks::mostListedHolds; ++i) {
+        LockRecord lock = *list.model.record({ 1, 1 });
+        lock.id = { 1000 + i, 1 };
+        lock.key = "cart:" + QByteArray::number(lock.id.slot);
+        delta.changed.emplace_back(std::move(lock));
+    }
+    list.model.apply(std::move(delta));
+    list.model.refreshBrief();
+    QCOMPARE(size_t(list.model.rows().brief().count()), BriefLocks::mostListedHolds);
+    QVERIFY(!list.model.listsAllBriefHolds());
+    QCOMPARE(list.model.rowOf({ 1, 1 }), -1);
+
+    list.model.setFilter(LockFilter::parse(QStringLiteral("cart")));
+    list.model.settle();
+    QVERIFY(list.model.rowOf({ 1, 1 }) >= 0);
 }
 
 void BriefRowsTest::theyMoveNoOtherRow()
