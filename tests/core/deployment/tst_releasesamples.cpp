@@ -26,7 +26,8 @@ using namespace std::chrono_literals;
 namespace {
 
 /// A copy of the files that a release wrote while it recorded, diagnosed and force-released the locks of a master with
-/// one replica. Every release ran the same workload. The samples must never be rewritten.
+/// one replica. 0.6.0 and 0.7.0 ran the same workload, and 0.8.0 has only the files that gained fields. The samples
+/// must never be rewritten.
 struct ReleaseSamples {
     explicit ReleaseSamples(const QString& release)
     {
@@ -82,6 +83,7 @@ private Q_SLOTS:
     void everyFileOfAReleaseNamesItsServer_data() { addSampledReleases(); }
     void everyFileOfAReleaseNamesItsServer();
     void readsTheFieldsThatRelease070Added();
+    void readsTheFieldsThatRelease080Added();
 };
 
 void ReleaseSamplesTest::readsTheAuditLogOfARelease()
@@ -217,6 +219,26 @@ void ReleaseSamplesTest::readsTheFieldsThatRelease070Added()
 
     const auto events = readIncidents(samples.file("events.json")).value();
     QCOMPARE(rulesOfIncidents(events, "lock:invoice:1"), QStringList { u"never_released"_s });
+}
+
+void ReleaseSamplesTest::readsTheFieldsThatRelease080Added()
+{
+    const ReleaseSamples samples(u"0.8.0"_s);
+    QVERIFY(samples.audit.verify());
+    const QByteArray saved = samples.audit.oldValue(samples.entries.value(0).id).value_or(AuditOldValue()).payload;
+    const SavedHolder holder = decodeSavedHolder(saved).value_or(SavedHolder());
+    QCOMPARE(holder.ttlMs, 597'299);
+    QCOMPARE(holder.keyTtlMs, 7'197'300);
+    QCOMPARE(holder.elements.at(0).ttlMs, 597'299);
+
+    Result<Recording> recording = Recording::open(samples.file("lockrec"));
+    QVERIFY(recording);
+    QList<qint32> lengthsMs;
+    for (const LockHistory history = historyOf(*recording, {}); const HeldInterval& held : history.intervals) {
+        if (history.locks[held.lock].key == "lock:inventory")
+            lengthsMs += held.measuredMs;
+    }
+    QCOMPARE(lengthsMs, (QList<qint32> { 4, 22, 321 }));
 }
 
 QTEST_GUILESS_MAIN(ReleaseSamplesTest)
