@@ -3557,6 +3557,10 @@
         <translation>锁已持有至少 %1，且未找到其任务。</translation>
     </message>
     <message>
+        <source>That time is unproven.</source>
+        <translation>该时长未经证实。</translation>
+    </message>
+    <message>
         <source>The lock has been held for at least %1, with no sign of its holder.</source>
         <translation>锁已持有至少 %1，没有持有者的活动迹象。</translation>
     </message>

@@ -366,7 +366,8 @@ std::optional<Lead> leadOfHold(const GroupCase& group, const LockRecord& lock, S
         .durationMs = std::min(age, std::max({ facts.heldFor, facts.quietFor, present })).count(),
         .usualMs = usual.count(),
         .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1,
-        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job };
+        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job,
+        .isAgeProven = facts.isAgeProven };
     if (jobStateOf(lock) == JobState::Missing)
         return lead;
     const bool isPaused = haveRenewalsPaused(lock, facts);
@@ -434,7 +435,8 @@ std::optional<Lead> leadOfRenewedHold(const GroupCase& group, const LockRecord& 
     Lead lead { .cause = LeadCause::RenewedBeyondPeers,
         .count = 1,
         .durationMs = facts.heldFor.count(),
-        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1 };
+        .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1,
+        .isAgeProven = facts.isAgeProven };
 
     // The heartbeat of a waiter lasts for as long as its wait.
     if (isHeartbeat(lock)) {
@@ -497,7 +499,8 @@ std::optional<Lead> leadOfRefusingHold(const GroupCase& group, const LockRecord&
         .durationMs = facts.heldFor.count(),
         .usualMs = usual.count(),
         .ttlMs = lock.hasDeadline() ? lock.remaining(now).count() : -1,
-        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job };
+        .name = lock.extras->job.isEmpty() ? separateLockName(lock) : lock.extras->job,
+        .isAgeProven = facts.isAgeProven };
 }
 
 /// The rules need a long hold. If the observation ends before that, a key that keeps its clients out is still not known

@@ -69,6 +69,7 @@ struct Lead {
     QString setting {}; ///< the library's own setting that concerns the cause; may be empty
     qint64 diagnosedMs = 0; ///< the end of the earlier diagnosis that found it, by the wall clock; 0: this one did
     bool lacksPermits = false; ///< WaitedWhileFree: each of the keys is a semaphore without permits, and so is not free
+    bool isAgeProven = true; ///< open holds: false if `durationMs` may be too high
     // joinStoppedGroups() sets these three.
     qint64 commonStopMs = 0; ///< when this group stopped together with others, by the wall clock; 0: it did not
     qint64 stoppedGroups = 0; ///< their number, in the one lead that stands for all of them; else 0

@@ -180,6 +180,8 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
             ? LeadWords::tr("The lock has been held for at least %1, and its job was not found.")
             : LeadWords::tr("The lock has been held for at least %1, with no sign of its holder."))
                  .arg(age);
+    if (!lead.isAgeProven)
+        facts += LeadWords::tr("That time is unproven.");
     if (!lead.name.isEmpty())
         facts += LeadWords::tr("Name: %1.").arg(lead.name);
     if (lead.total > 0)

@@ -488,6 +488,12 @@ void LockMemory::finishAgeSearch(AgeSearch& search)
         return saveAges();
 
     AgeUpdate update { m_places.lineage, search.oldest.take(), endedFlags() };
+    // The scan has also reset the idle times of the possible locks, which the table does not list.
+    for (const PossibleLock& key : m_watch->status().possibleSample) {
+        if (key.hold && isAgeWorthStoring(*key.hold) && !m_watch->find(key.database, key.key))
+            update.locks.push_back(key.hold);
+    }
+
     for (SharedLock& lock : update.locks) {
         if (isFlagHold(*lock) && size_t(m_storedFlags.size()) < mostStoredAges)
             m_storedFlags.insert({ lock->database, lock->key });
@@ -496,12 +502,6 @@ void LockMemory::finishAgeSearch(AgeSearch& search)
             confirmed.verifiedAt = search.confirmedUntil;
             lock = std::move(confirmed);
         }
-    }
-
-    // The scan has also reset the idle times of the possible locks, which the table does not list.
-    for (const PossibleLock& key : m_watch->status().possibleSample) {
-        if (key.hold && isAgeWorthStoring(*key.hold) && !m_watch->find(key.database, key.key))
-            update.locks.push_back(key.hold);
     }
 
     writeAges(std::move(update));

@@ -2,6 +2,7 @@
 #include "watch/scanning/possiblesample.h"
 
 #include "families/lockrole.h"
+#include "families/secretvalue.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/lockexaminer.h"
 
@@ -11,16 +12,21 @@ namespace lockscope {
 
 namespace {
 
-SharedLock holdOfPossibleLock(const PossibleLock& key, const KeyReading& reading, FamilyId family)
+/// Null if the age must not be stored, or if the key has just been written.
+SharedLock holdOfPossibleLock(const PossibleLock& key, const LockLook& look)
 {
-    if (reading.sample.type != KeyType::String || !isTokenKnown(reading))
+    const KeyReading& reading = look.reading;
+    if (reading.sample.type != KeyType::String || !isTokenKnown(reading) || look.hints.byEvent)
+        return {};
+    // The key may be a PIN such as `door:lock:code`, which a stored fingerprint would reveal.
+    if (isGuessableData(reading.sample.value))
         return {};
 
     LockRecord hold;
     hold.key = key.key;
     hold.database = key.database;
     hold.token = reading.sample.value;
-    hold.family = family;
+    hold.family = look.match.id;
     hold.ownVerdict = Verdict::Possible;
     hold.deadline = key.deadline;
     hold.firstSeen = hold.verifiedAt = reading.receivedAt;
@@ -46,9 +52,10 @@ void addEarlierAges(QList<PossibleLock>& sample, const EarlierHolds& earlier)
     }
 }
 
-void PossibleSample::note(qint32 database, const KeyReading& reading, FamilyId family)
+void PossibleSample::note(qint32 database, const LockLook& look)
 {
     using namespace std::chrono_literals;
+    const KeyReading& reading = look.reading;
     const KeySample& sample = reading.sample;
     const SteadyTime deadline
         = sample.ttlMs < 0 ? noDeadline : reading.receivedAt + Milliseconds(std::min(sample.ttlMs, maximumTtlMs));
@@ -61,7 +68,7 @@ void PossibleSample::note(qint32 database, const KeyReading& reading, FamilyId f
         known->lock.deadline = deadline;
         // An earlier age does not apply to a key that was seen to change.
         const bool isUnchanged = known->lock.hold && known->lock.unchangedSince != reading.receivedAt;
-        known->lock.hold = isUnchanged ? holdOfPossibleLock(known->lock, reading, family) : SharedLock();
+        known->lock.hold = isUnchanged ? holdOfPossibleLock(known->lock, look) : SharedLock();
         return;
     }
     if (m_entries.size() >= mostKeys)
@@ -72,7 +79,7 @@ void PossibleSample::note(qint32 database, const KeyReading& reading, FamilyId f
         return;
 
     PossibleLock lock { sample.key, database, since, deadline };
-    lock.hold = holdOfPossibleLock(lock, reading, family);
+    lock.hold = holdOfPossibleLock(lock, look);
     m_entries.append({ lock, group, value });
 }
 

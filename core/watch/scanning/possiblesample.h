@@ -7,6 +7,7 @@
 namespace lockscope {
 
 class EarlierHolds;
+struct LockLook;
 
 /// Keeps the ages of a few possible locks of each group, because the table does not list them. No I/O; one thread.
 class PossibleSample {
@@ -16,7 +17,7 @@ public:
     static constexpr qsizetype mostKeysOfGroup = 4;
 
     /// Call for each reading of a possible lock.
-    void note(qint32 database, const KeyReading& reading, FamilyId family);
+    void note(qint32 database, const LockLook& look);
     void forget(QByteArrayView key);
     /// Keeps only the keys for which `isPossible` returns true.
     template <typename Test> void retain(const Test& isPossible)

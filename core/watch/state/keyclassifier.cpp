@@ -324,7 +324,7 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     const Verdict verdict = verdictAt(recognition.confidence);
     countPossible(key, verdict);
     if (verdict == Verdict::Possible)
-        m_possibleSample.note(m_database, look.reading, look.match.id);
+        m_possibleSample.note(m_database, look);
     if (verdict == Verdict::Possible && !*recognition.doubt)
         recognition.doubt = littleSpeaks;
     return verdict == Verdict::Lock || m_options.possible;

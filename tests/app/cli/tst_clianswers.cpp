@@ -60,6 +60,8 @@ private Q_SLOTS:
     void theLongestHoldOfAGroupKeepsItsDoubt();
     void aWatchProvesNoEarlierAge();
     void aScanKeepsTheAgeOfAPossibleLock();
+    void aScanStoresNothingAboutAPin();
+    void aLeadKeepsTheDoubtOfItsAge();
     void aStoredDeadlineIsATime();
     void historyAdmitsAnUnreadableAuditLog();
     void everyReportFitsTheTerminal();
@@ -253,20 +255,45 @@ void CliAnswersTest::aWatchProvesNoEarlierAge()
 
 void CliAnswersTest::aScanKeepsTheAgeOfAPossibleLock()
 {
-    const QString diagnosis = u"diagnose --no-trace --duration 1s"_s;
+    // The last read of this diagnosis comes seconds after its scan.
+    const QString diagnosis = u"diagnose --no-trace --duration 4s"_s;
     for (const QString& scan : { u"list"_s, diagnosis }) {
         CliFixture cli(cliPath());
         cli.ask({ "SET", "lock:flag", "true" });
         cli.ask({ "RESTORE", "lock:flag", "0", cli.ask({ "DUMP", "lock:flag" }), "REPLACE", "IDLETIME", "7230" });
         answerOf(cli, scan);
 
-        for (const QString& line : { diagnosis, diagnosis, u"show lock:flag"_s }) {
+        for (const QString& line : { diagnosis, u"show lock:flag"_s }) {
             const QByteArray text = answerOf(cli, line).out;
             QVERIFY2(text.contains("lock:flag") && text.contains("2 h"), text.constData());
         }
         cli.ask({ "SET", "lock:flag", "yes" });
         QVERIFY(!answerOf(cli, u"show lock:flag"_s).out.contains("2 h"));
     }
+}
+
+void CliAnswersTest::aScanStoresNothingAboutAPin()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "MSET", "lock:flag", "true", "door:lock:code", "482913", "screenlock:password:bob", "hunter3X" });
+    for (const char* key : { "lock:flag", "door:lock:code", "screenlock:password:bob" })
+        cli.ask({ "RESTORE", key, "0", cli.ask({ "DUMP", key }), "REPLACE", "IDLETIME", "7230" });
+    answerOf(cli, u"list"_s);
+
+    const QDir folder(cli.path(u"data/lockscope/recordings"_s), u"*.ages.json"_s);
+    const QByteArray ages = fileContents(folder.filePath(folder.entryList().value(0)));
+    QVERIFY2(ages.contains("lock:flag") && !ages.contains("door:") && !ages.contains("password"), ages.constData());
+}
+
+void CliAnswersTest::aLeadKeepsTheDoubtOfItsAge()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "SET", "lock:a", answeredToken });
+    cli.ask({ "RESTORE", "lock:a", "86400000", cli.ask({ "DUMP", "lock:a" }), "REPLACE", "IDLETIME", "7230" });
+    cli.ask({ "ACL", "SETUSER", "default", "-info" });
+
+    const QByteArray text = answerOf(cli, u"diagnose --no-trace --duration 1s"_s).out;
+    QVERIFY2(text.contains("Unverified") && text.contains("That time is unproven"), text.constData());
 }
 
 void CliAnswersTest::aStoredDeadlineIsATime()
