@@ -131,6 +131,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("waiters_seen_at", hold.waitersSeenAt);
     field("held_since", hold.heldSince);
     field("start_known", hold.isStartKnown);
+    field("age_doubted", hold.isAgeDoubted);
     field("quiet_since", hold.quietSince);
     field("last_sign", hold.lastSign);
     field("last_sign_estimated", hold.isLastSignEstimated);
@@ -320,7 +321,6 @@ Result<LedgerEntries> evidenceFromJson(const QByteArray& text, const EvidenceMom
             entry.hold.tracedUntil = unknownTime;
         if (entry.hold.waitersSeenAt == unknownTime)
             entry.hold.waiters.clear();
-        entry.hold.isRecalled = true;
         completeFindings(entry.mistakes, place.first, entry.mistakesSeenAt);
         completeFindings(entry.hold.findings, place.first, entry.hold.observedUntil);
         entries.insert(place, entry);

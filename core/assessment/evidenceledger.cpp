@@ -215,6 +215,7 @@ void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, 
         && !isCappedDeadline(traced.deadline, end.steady)
         && tracedDeadline - 2 * ledgerSlack > entry->firstTracedDeadline;
     traced.hasOnlyReaders = !entry->tokenIds.isEmpty() && entry->hold.hasOnlyReaders;
+    traced.isAgeDoubted = !entry->tokenIds.isEmpty() && entry->hold.isAgeDoubted;
     traced.comparedHolds = entry->tokenIds.isEmpty() ? 0 : entry->hold.comparedHolds;
     traced.ownerSeenAt = entry->tokenIds.isEmpty() ? unknownTime : entry->hold.ownerSeenAt;
     traced.exceededUsualHold = entry->hold.exceededUsualHold;
@@ -505,6 +506,8 @@ void EvidenceLedger::observe(const LockRecord& record)
     } else if (watched.observedUntil > entry->hold.observedUntil + ledgerSlack) {
         entry->hold = withWatchedReading(entry->hold, watched);
     }
+    if (!record.isAgeProven() && record.surelyHeldSince() <= entry->hold.heldSince + threshold::currentEvidence)
+        entry->hold.isAgeDoubted = true;
     // A trace knows the silence only since its start, and its reads have erased the idle time for the next command.
     if (record.hasDeadline() && watched.quietSince != unknownTime && entry->hold.lastSign == unknownTime)
         entry->hold.quietSince = std::min(entry->hold.quietSince, watched.quietSince);

@@ -70,7 +70,7 @@ HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
     // The evidence may repeat a doubted reading of the record, so it does not remove the doubt.
     if (const Milliseconds longer = timeWithoutHandover(record, endOfKnownAge(record, now)); longer > age.length) {
         age.isLastUse = age.isLastUse && longer - age.length <= threshold::currentEvidence;
-        age.isProven = age.isProven && !hasOnlyRecalledAge(record);
+        age.isProven = age.isProven && !restsOnDoubtedEvidence(record);
         age.length = longer;
         age.source = AgeSource::Evidence;
     }
@@ -133,10 +133,10 @@ bool isRewrittenWithoutTtl(const LockRecord& record)
     return record.ageDoubt == AgeDoubt::Rewritten && !record.hasDeadline();
 }
 
-bool hasOnlyRecalledAge(const LockRecord& record)
+bool restsOnDoubtedEvidence(const LockRecord& record)
 {
     const HoldEvidence& evidence = evidenceIn(record);
-    if (!evidence.isRecalled || evidence.isStartKnown || evidence.heldSince == unknownTime || record.hasDeadline())
+    if (!evidence.isAgeDoubted || evidence.isStartKnown || evidence.heldSince == unknownTime || record.hasDeadline())
         return false;
     return evidence.heldSince + threshold::currentEvidence < record.surelyHeldSince();
 }

@@ -42,9 +42,8 @@ struct HoldAge {
 [[nodiscard]] bool isAgedOnlyByTrace(const LockRecord& record);
 /// Whether a key without a TTL has been written again with the same token, which may have begun a new hold.
 [[nodiscard]] bool isRewrittenWithoutTtl(const LockRecord& record);
-/// Whether only an earlier process knows the age of a lock without a TTL, and has not seen its acquisition. Such an age
-/// is unproven, because stored evidence does not say whether an idle time was reliable.
-[[nodiscard]] bool hasOnlyRecalledAge(const LockRecord& record);
+/// Whether the age of a lock without a TTL is known only from an earlier reading, which was unproven.
+[[nodiscard]] bool restsOnDoubtedEvidence(const LockRecord& record);
 
 /// The ages that a hold can have. An age condition selects the hold for a release only if both limits meet it.
 struct ProvenAges {

@@ -267,7 +267,7 @@ void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
     const bool isRemembered = record.ageDoubt == AgeDoubt::Rewritten && record.renewals > 0;
     facts.isAgeProven = record.ageDoubt == AgeDoubt::None || record.heldBound(now) == HeldBound::Exact
         || (!isRemembered && facts.heldFor <= elapsedSince(record.firstSeen, now) + threshold::currentEvidence);
-    if (hasOnlyRecalledAge(record) && !evidence.isPresumed())
+    if (restsOnDoubtedEvidence(record) && !evidence.isPresumed())
         facts.isAgeProven = false;
 
     const Milliseconds inferred = elapsedSince(inferredWriteTime(record, now), now);

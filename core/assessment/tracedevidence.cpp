@@ -158,7 +158,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
         later.findings = earlier.findings;
     later.heldSince = earliestKnown(later.heldSince, earlier.heldSince);
     later.isStartKnown = later.isStartKnown || earlier.isStartKnown;
-    later.isRecalled = later.isRecalled || earlier.isRecalled;
+    later.isAgeDoubted = later.isAgeDoubted || earlier.isAgeDoubted;
     // Traces that overlap have seen the same attempts.
     if (later.isTraced() && later.quietSince < earlier.tracedUntil)
         later.refusals = std::max(later.refusals, earlier.refusals);

@@ -56,7 +56,7 @@ bool hasReadAllChanges(const WatchStatus& status)
     return status.isAnswering() && !status.gapOpen && status.verifyBacklog == 0;
 }
 
-/// Evidence stores an age without its doubt. `remembered` is the same hold with its stored age, which has the doubt.
+/// Evidence has a doubt only if a watch has seen it. `remembered` is the same hold with its stored age and doubt.
 SharedLock withRememberedDoubt(const SharedLock& lock, const LockRecord& remembered, SteadyTime now)
 {
     const HoldAge age = holdAgeOf(*lock, now);
@@ -437,6 +437,8 @@ LockSnapshot LockMemory::snapshot()
             all.locks[i] = std::move(aged);
         } else if (!m_needsProvenAges) {
             all.locks[i] = withPresumedAge(all.locks[i], aged.surelyHeldSince(), m_clock.now());
+            if (!aged.hasDeadline() && !evidenceIn(aged).isStartKnown)
+                all.locks[i] = withRememberedDoubt(all.locks[i], aged, m_clock.now());
         }
     }
     return all;

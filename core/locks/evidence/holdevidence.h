@@ -33,7 +33,7 @@ struct HoldEvidence {
 
     SteadyTime heldSince = unknownTime; ///< the hold began no later than this
     bool isStartKnown = false; ///< the acquisition was observed at `heldSince`
-    bool isRecalled = false; ///< `heldSince` may come from an earlier process; not stored
+    bool isAgeDoubted = false; ///< `heldSince` repeats an unproven age, such as an unreliable idle time
     SteadyTime quietSince = unknownTime; ///< the holder has been observed since then; see `lastSign`
     SteadyTime lastSign = unknownTime; ///< the latest renewal or passed ownership check
     bool isLastSignEstimated = false; ///< the sign was not observed, and may be later than `lastSign`

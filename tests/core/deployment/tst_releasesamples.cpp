@@ -238,7 +238,11 @@ void ReleaseSamplesTest::readsTheFieldsThatRelease080Added()
         if (history.locks[held.lock].key == "lock:inventory")
             lengthsMs += held.measuredMs;
     }
-    QCOMPARE(lengthsMs, (QList<qint32> { 4, 22, 321 }));
+    QCOMPARE(lengthsMs, (QList<qint32> { 5, 21, 321 }));
+
+    const EvidenceMoment later { samples.now.steady, samples.now.wallMs + 7'200'000 };
+    const LedgerEntries evidence = evidenceFromJson(fileContents(samples.file("evidence.json")), later).value();
+    QVERIFY(evidence.value({ 0, "lock:nightly" }).hold.isAgeDoubted);
 }
 
 QTEST_GUILESS_MAIN(ReleaseSamplesTest)
