@@ -175,7 +175,12 @@ void CliRecordingsTest::anUnwritableRecordingIsNotCalledSaved()
 
 void CliRecordingsTest::aCountOfOneIsSingular()
 {
-    const auto recorder = record();
+    // A lock that the scan finds before the file is open is recorded without an event.
+    const auto recorder = m_cli->startWithProgress({ QStringLiteral("record"), QStringLiteral("--out"), m_file });
+    QVERIFY(m_cli->waitUntilRecorded(*recorder));
+    m_cli->ask({ "SET", "lock:there", "web-1:1:main", "PX", "600000" });
+    QVERIFY(m_cli->waitUntilRecorded(*recorder));
+
     const QByteArray listed = run(QStringLiteral("list --at now --in ") + m_file).err + run(QStringLiteral("list")).err;
     recorder->terminate();
     const QByteArray text = listed + CliFixture::finish(*recorder).err;
