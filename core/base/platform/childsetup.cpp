@@ -5,6 +5,8 @@
 #include "base/platform/linuxcalls.h"
 #include "base/platform/thisprocess.h"
 
+#include <QStringBuilder>
+
 #include <array>
 #include <cerrno>
 #include <charconv>
