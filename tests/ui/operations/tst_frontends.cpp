@@ -351,12 +351,11 @@ void FrontEndsTest::allDescribeALockAlike()
 {
     QFETCH(const bool, hasTimeInToken);
     QFETCH(const QString, expected);
-    CliFixture cli(cliPath());
     const QByteArray token = "web-3:2231:" + QByteArray::number(QDateTime::currentMSecsSinceEpoch() - 9'000'000);
 
-    // A read of a hash resets its idle time, so each view gets the lock anew. Only a watch can verify an idle time.
-    const auto createLock = [&] {
-        cli.ask({ "FLUSHALL" });
+    // A read of a hash resets its idle time, and the CLI remembers the age that it read. Each view therefore gets its
+    // own server and files.
+    const auto createLock = [&](CliFixture& cli) {
         if (hasTimeInToken)
             cli.ask({ "SET", "lock:payout", token, "EX", "600" });
         else
@@ -364,9 +363,10 @@ void FrontEndsTest::allDescribeALockAlike()
     };
     const auto comparableAge = [hasTimeInToken](const QString& age) { return hasTimeInToken ? age : age.mid(2); };
 
-    createLock();
     QStringList facts;
     {
+        CliFixture cli(cliPath());
+        createLock(cli);
         LiveWindow window(cli);
         ForceReleaseDialog* dialog = window.open({}, "lock:payout");
         QVERIFY(dialog);
@@ -390,7 +390,8 @@ void FrontEndsTest::allDescribeALockAlike()
     for (const auto& [line, last] : { std::pair("show lock:payout", "Fingerprint"),
              std::pair("force-release lock:payout --any-token --dry-run", "Recommendation"),
              std::pair("watch", "Afterwards") }) {
-        createLock();
+        CliFixture cli(cliPath());
+        createLock(cli);
         const QString screen = terminalText(cli, QString::fromLatin1(line), last);
         const auto valueOf = [&screen](const char* label) {
             QRegularExpression labeled;
