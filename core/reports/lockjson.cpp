@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
 #include "assessment/suspiciontext.h"
+#include "assessment/thresholds.h"
 #include "base/async/workahead.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
@@ -308,7 +309,19 @@ LockRecord seenOnce(const LockInspection& seen)
     return record;
 }
 
-void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
+/// Whether `seen.heldMs` is proven. Memory can raise that age beyond the age of `record`, which is the same hold.
+bool isInspectedAgeProven(const LockInspection& seen, const LockRecord& record)
+{
+    const bool hasKnownStart = seen.heldMs >= 0 && seen.heldBound != HeldBound::AtLeast;
+    const bool isNew = seen.idleSeconds <= 1 && seen.heldMs < 2000;
+    if (hasKnownStart || isNew)
+        return true;
+
+    const HoldAge age = holdAgeOf(record, seen.at);
+    return age.isProven && age.bound != HeldBound::AtMost && Milliseconds(seen.heldMs) <= age.length + threshold::slack;
+}
+
+void writeInspectedFields(JsonWriter& json, const LockInspection& seen, const LockRecord& record)
 {
     writeWhere(json, seen.key, seen.database, seen.node.toUtf8());
     writeNature(json, seen.family, seen.confidence, seen.type, seen.mode);
@@ -325,8 +338,7 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen)
     json.timeField("acquired_at", bound == HeldBound::AtLeast ? std::nullopt : std::optional(seen.atMs - seen.heldMs));
     json.field("held_ms", std::max<qint64>(seen.heldMs, 0));
     json.field("held_bound", heldBoundName(bound));
-    // A single read cannot prove an age that comes from the idle time or from memory.
-    json.field("held_proven", (seen.idleSeconds <= 1 && seen.heldMs < 2000) || bound != HeldBound::AtLeast);
+    json.field("held_proven", isInspectedAgeProven(seen, record));
     json.field("renewals", 0);
     writeRhythm(json, nullptr, {});
     writeQueue(json, countOrNull(seen.waiters), seen.fence);
@@ -512,7 +524,7 @@ QByteArray inspectionToJson(const LockInspection& inspection, const SharedLock& 
     seen.waiters = std::max<qint64>(seen.waiters, record.extras->waiters);
     JsonWriter json;
     json.beginObject();
-    writeInspectedFields(json, seen);
+    writeInspectedFields(json, seen, record);
     writeVerdict(json, record, seen.at);
     writeAuxiliaryFacts(json, inspection);
     if (facts) {

@@ -8752,8 +8752,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>%3 的数据库 %2 中的 %1 不再被视为锁</translation>
     </message>
     <message>
-        <source>this dry run estimated some lock ages from idle time. Reading a key resets its idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. To preserve idle times, grant the user the +client|no-touch permission. The server must also run Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9).</source>
-        <translation>本次试运行根据空闲时间推算了部分锁的持有时长。读取键会重置其空闲时间，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。要保留空闲时间，请授予用户 +client|no-touch 权限。此外，服务器须为 Redis 7.2 或更高版本（集群需要 Redis 8.4 或 Valkey 9）。</translation>
+        <source>this dry run estimated some lock ages from idle time. Without CLIENT NO-TOUCH, reading a key resets its idle time, so the real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. CLIENT NO-TOUCH needs the +client|no-touch permission and Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9).</source>
+        <translation>本次试运行根据空闲时间推算了部分锁的持有时长。如果无法使用 CLIENT NO-TOUCH，读取键会重置其空闲时间，因此实际运行时可能会跳过这些锁。如果被跳过，请逐个指定 KEY 和 --expect-token TOKEN。CLIENT NO-TOUCH 需要 +client|no-touch 权限以及 Redis 7.2 或更高版本（集群需要 Redis 8.4 或 Valkey 9）。</translation>
     </message>
     <message>
         <source>let the filter&apos;s age conditions use unverified lock ages, as displayed</source>

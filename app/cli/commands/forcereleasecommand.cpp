@@ -154,11 +154,10 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
         session.note(Cli::tr(
             "to release the skipped locks anyway, add --unproven-age, or pass each KEY with --expect-token TOKEN"));
     if (selection.usesIdleTime() && session.invocation().dryRun)
-        session.note(
-            Cli::tr("this dry run estimated some lock ages from idle time. Reading a key resets its idle time, so the "
-                    "real run may skip those locks. If that happens, pass each KEY and --expect-token TOKEN. To "
-                    "preserve idle times, grant the user the +client|no-touch permission. The server must also run "
-                    "Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9)."));
+        session.note(Cli::tr("this dry run estimated some lock ages from idle time. Without CLIENT NO-TOUCH, reading a "
+                             "key resets its idle time, so the real run may skip those locks. If that happens, pass "
+                             "each KEY and --expect-token TOKEN. CLIENT NO-TOUCH needs the +client|no-touch permission "
+                             "and Redis 7.2 or later (for clusters, Redis 8.4 or Valkey 9)."));
 }
 
 /// Replaces each typed key with the key that it shows.

@@ -26,6 +26,7 @@
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
 #include "reports/recordingjson.h"
+#include "trends/activitytext.h"
 
 #include <algorithm>
 
@@ -97,11 +98,17 @@ QString holderCell(const HistoryHolder& holder)
     return known.isEmpty() ? print : QString(known + QLatin1Char(' ') + print);
 }
 
+/// Many holds last only milliseconds. Zero is not `< 1 ms` here, because the text may follow a `≥`.
+QString recordedLengthText(Milliseconds length)
+{
+    return length.count() > 0 ? ActivityRowText::length(length.count()) : durationText(length);
+}
+
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
     const HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
-    return { from, holdAgeText(age, durationText), displayText(history.locks[held.lock].key, longestHistoryCell),
+    return { from, holdAgeText(age, recordedLengthText), displayText(history.locks[held.lock].key, longestHistoryCell),
         held.isUnread          ? Cli::tr("unknown")
             : held.holder == 0 ? QStringLiteral("-")
                                : holderCell(history.holderOf(held)),
@@ -421,7 +428,7 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
         const auto timeText = [&sum](qint64 ms) {
             const HeldBound bound = sum.isLowerBound ? HeldBound::AtLeast : HeldBound::Exact;
             return holdAgeText(
-                { .length = Milliseconds(ms), .bound = bound, .isProven = !sum.isUncertain }, durationText);
+                { .length = Milliseconds(ms), .bound = bound, .isProven = !sum.isUncertain }, recordedLengthText);
         };
         const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
         if (!invocation().json)

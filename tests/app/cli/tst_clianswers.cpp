@@ -59,6 +59,8 @@ private Q_SLOTS:
     void anotherDiagnosisProvesNoAge();
     void theLongestHoldOfAGroupKeepsItsDoubt();
     void aWatchProvesNoEarlierAge();
+    void jsonAndTextProveTheSameAges();
+    void historyPrintsBriefHoldsInMilliseconds();
     void aScanKeepsTheAgeOfAPossibleLock();
     void aScanStoresNothingAboutAPin();
     void aLeadKeepsTheDoubtOfItsAge();
@@ -251,6 +253,46 @@ void CliAnswersTest::aWatchProvesNoEarlierAge()
     QCOMPARE(lock[u"key"].toString(), u"lock:a");
     const bool hasEarlierAge = lock[u"held_ms"].toInteger() > 7'200'000;
     QVERIFY2(!hasEarlierAge || !lock[u"held_proven"].toBool(true), fileContents(file).constData());
+}
+
+void CliAnswersTest::jsonAndTextProveTheSameAges()
+{
+    // Without INFO, Lockscope cannot check whether the server overstates idle times.
+    for (const bool isProven : { true, false }) {
+        const auto firstAnswerOf = [isProven](const QString& line) {
+            CliFixture cli(cliPath());
+            holdForTwoHours(cli, "lock:a");
+            cli.ask({ "ACL", "SETUSER", "default", isProven ? "+info" : "-info" });
+            return answerOf(cli, line);
+        };
+
+        QCOMPARE(firstAnswerOf(u"show lock:a"_s).out.contains("≥ 2 h"), isProven);
+        QCOMPARE(firstAnswerOf(u"list --json"_s).json().value(u"locks")[0][u"held_proven"], QJsonValue(isProven));
+        QCOMPARE(firstAnswerOf(u"show lock:a --json"_s).json().value(u"held_proven"), QJsonValue(isProven));
+    }
+
+    // After another client's read, only memory has the age, and the same token may have been written again.
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    answerOf(cli, u"show lock:a"_s);
+    cli.ask({ "GET", "lock:a" });
+
+    const QJsonObject remembered = answerOf(cli, u"show lock:a --json"_s).json();
+    QVERIFY(remembered[u"held_ms"].toInteger() > 7'200'000);
+    QCOMPARE(remembered[u"held_proven"], QJsonValue(false));
+}
+
+void CliAnswersTest::historyPrintsBriefHoldsInMilliseconds()
+{
+    CliFixture cli(cliPath());
+    const QStringList history { u"history"_s, u"--in"_s,
+        sourceDir("/tests/core/recording/samples/release-0.8.0/server.lockrec") };
+
+    const QByteArray holds = cli.run(history).out;
+    QVERIFY2(holds.contains(" 5 ms ") && holds.contains(" 21 ms ") && holds.contains(" 2.5 s "), holds.constData());
+
+    const QByteArray totals = cli.run(history + QStringList { u"--stats"_s }).out;
+    QVERIFY2(totals.contains(" 347 ms ") && totals.contains(" 321 ms "), totals.constData());
 }
 
 void CliAnswersTest::aScanKeepsTheAgeOfAPossibleLock()
