@@ -135,6 +135,7 @@ private:
     void watch();
     void record();
     void analyze();
+    void readOtherReports();
 
     std::unique_ptr<CliFixture> m_cli;
     std::vector<std::unique_ptr<SandboxServer>> m_masters;
@@ -274,6 +275,27 @@ void JsonFieldsTest::analyze()
     ask(QStringLiteral("stress --duration 1s --clients 2"));
 }
 
+/// These reports use some names of the main documents with another type.
+void JsonFieldsTest::readOtherReports()
+{
+    const QString recording = sourceDir("/tests/core/recording/samples/release-0.7.0/server.lockrec");
+    QVERIFY(!ask(QStringLiteral("history --incidents"), { QStringLiteral("--in"), recording }).isEmpty());
+
+    ask(QStringLiteral("connections add saved"), m_group);
+    QVERIFY(!objectsIn(ask(QStringLiteral("connections")), "connections").isEmpty());
+
+    const QString comparison = QStringLiteral("stress --duration 300ms --clients 2 --compare set-nx,unsafe-get-del");
+    QVERIFY(!objectsIn(ask(comparison), "comparison").isEmpty());
+
+    const QString file = m_cli->path(QStringLiteral("report.json"));
+    for (const QString& line : { QStringLiteral("force-release lock:old --any-token --yes --reason test --report"),
+             QStringLiteral("stress --duration 2s --clients 2 --ttl 200ms --fault pause-client:every=500ms --out") }) {
+        (void)m_cli->run(line.split(u' ') << file);
+        m_fields += typedFieldsOf(line.section(u' ', 0, 0), QJsonDocument::fromJson(fileContents(file)).object());
+        QVERIFY2(QFile::remove(file), qPrintable(line));
+    }
+}
+
 void JsonFieldsTest::initTestCase()
 {
     m_tables = readTables();
@@ -290,6 +312,7 @@ void JsonFieldsTest::initTestCase()
     actOnOne();
     actOnAGroup();
     analyze();
+    readOtherReports();
 }
 
 void JsonFieldsTest::tableAndOutputAgree_data()
