@@ -3,6 +3,7 @@
 
 #include <QAction>
 #include <QEvent>
+#include <QHBoxLayout>
 #include <QPushButton>
 #include <QTimer>
 #include <QToolButton>
