@@ -83,7 +83,7 @@ void SentinelLink::connectTo(const ConnectionSpec& spec)
     });
     connect(m_connection.get(), &Connection::lost, this, &SentinelLink::handleLost);
     m_subscriber = std::make_unique<Subscriber>(m_spec, m_gate, sentinelOptions(m_options));
-    m_subscriber->setMessageHandler([this](const PubSubMessage& /*message*/) { ask(); });
+    m_subscriber->setMessageHandler([this](const PubSubMessage& message) { readEvent(message); });
     // Whatever was published before it stood was missed.
     connect(m_subscriber.get(), &Subscriber::subscribed, this, &SentinelLink::ask);
     m_connection->open();
@@ -132,6 +132,48 @@ void SentinelLink::ask()
     m_connection->send({ "SENTINEL", "MASTER", m_name }, [this](const Result<ReplyView>& reply) { readEpoch(reply); });
 }
 
+bool SentinelLink::confirmSince(SteadyTime since)
+{
+    if (m_error || m_confirmedAt >= since)
+        return true;
+
+    ask();
+    const SteadyTime now = steadyNow();
+    m_awaitedSince = m_awaitedSince.value_or(now);
+    return now - *m_awaitedSince >= longestTopologyReply;
+}
+
+bool SentinelLink::reportsFailoverOf(const Endpoint& master) const
+{
+    return m_failover && m_failover->replaced == master && steadyNow() - m_failover->at < m_failoverTimeout;
+}
+
+bool SentinelLink::hasRecentReply() const { return m_answered && steadyNow() - m_confirmedAt < m_failoverTimeout; }
+
+void SentinelLink::readEvent(const PubSubMessage& message)
+{
+    // NAME OLD-HOST OLD-PORT NEW-HOST NEW-PORT
+    const QByteArrayList words = message.payload.toByteArray().split(' ');
+    if (message.channel == QByteArrayView("+switch-master") && words.size() == 5 && words.first() == m_name) {
+        if (const std::optional<Endpoint> replaced = endpointOf(words.at(1), words.at(2), m_endpoint))
+            m_failover = { *replaced, steadyNow() };
+    }
+    ask();
+}
+
+/// During the last phase of a failover, only SENTINEL MASTER still names the old master.
+void SentinelLink::readFailover(ReplyView master)
+{
+    if (const qint64 timeoutMs = fieldOf(master, "failover-timeout").toLongLong(); timeoutMs > 0)
+        m_failoverTimeout = std::min<Milliseconds>(Milliseconds(timeoutMs), 24h);
+
+    const std::optional<Endpoint> named = endpointOf(fieldOf(master, "ip"), fieldOf(master, "port"), m_endpoint);
+    if (named && fieldOf(master, "flags").contains("failover_in_progress"))
+        m_failover = { *named, steadyNow() };
+    else if (m_failover && m_failover->replaced == named && m_failover->at < m_askedAt)
+        m_failover.reset(); // the failover was aborted
+}
+
 void SentinelLink::readMaster(const Result<ReplyView>& reply)
 {
     m_answer.reset();
@@ -161,18 +203,22 @@ void SentinelLink::readEpoch(const Result<ReplyView>& reply)
         return;
     }
     m_answered = m_answered || !m_error;
+    if (!m_error && m_master && m_answer && m_master != m_answer)
+        m_failover = { *m_master, steadyNow() };
     if (!m_error)
         m_master = m_answer;
+
     // Where it may not be asked, all Sentinels count the same.
     if (reply) {
         m_epoch = fieldOf(*reply, "config-epoch").toLongLong();
         m_isMasterDown = fieldOf(*reply, "flags").contains("_down");
+        readFailover(*reply);
     }
 
-    // During the last phase of a failover, only SENTINEL MASTER still names the old master.
-    m_isReplacingMaster = reply && fieldOf(*reply, "flags").contains("failover_in_progress")
-        && endpointOf(fieldOf(*reply, "ip"), fieldOf(*reply, "port"), m_endpoint) == m_master;
-    m_confirmedAt = m_askedAt;
+    if (reply || isRefusal(reply.error())) {
+        m_confirmedAt = m_askedAt;
+        m_awaitedSince.reset();
+    }
     Q_EMIT told();
 }
 

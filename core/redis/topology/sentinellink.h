@@ -23,10 +23,13 @@ public:
     [[nodiscard]] const std::optional<Endpoint>& master() const { return m_master; } ///< as it said last
     [[nodiscard]] qint64 epoch() const { return m_epoch; } ///< of the configuration that says so
     [[nodiscard]] bool isMasterDown() const { return m_isMasterDown; } ///< as this Sentinel sees it
-    /// Whether this Sentinel leads a failover, and still names the master that is being replaced.
-    [[nodiscard]] bool isReplacingMaster() const { return m_isReplacingMaster; }
-    /// When the request was sent whose reply these values are from.
-    [[nodiscard]] SteadyTime confirmedAt() const { return m_confirmedAt; }
+    /// Whether this Sentinel has reported a running or finished failover of `master`. The report stands until the
+    /// Sentinel withdraws it, or has not repeated it for its failover-timeout.
+    [[nodiscard]] bool reportsFailoverOf(const Endpoint& master) const;
+    /// Whether the last reply is younger than the Sentinel's failover-timeout.
+    [[nodiscard]] bool hasRecentReply() const;
+    /// ServerTopology::confirmSince() for this Sentinel.
+    [[nodiscard]] bool confirmSince(SteadyTime since);
     [[nodiscard]] bool hasAnswered() const { return m_answered; }
     /// Why it cannot tell; nothing while it can, and before the first answer.
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
@@ -36,9 +39,16 @@ Q_SIGNALS:
     void told(); ///< something of the above is new or confirmed
 
 private:
+    struct FailoverReport {
+        Endpoint replaced;
+        SteadyTime at;
+    };
+
     void connectTo(const ConnectionSpec& spec);
     [[nodiscard]] bool tryOtherCredentials(const Error& error);
     void handleLost(const Error& error);
+    void readEvent(const PubSubMessage& message);
+    void readFailover(ReplyView master);
     void readMaster(const Result<ReplyView>& reply);
     void readEpoch(const Result<ReplyView>& reply);
     void readOthers(const Result<ReplyView>& reply);
@@ -59,8 +69,10 @@ private:
     std::optional<Error> m_error;
     QList<Endpoint> m_others;
     SteadyTime m_askedAt {};
-    SteadyTime m_confirmedAt {};
-    bool m_isReplacingMaster = false;
+    SteadyTime m_confirmedAt {}; ///< when the request was sent whose reply the values are from
+    std::optional<SteadyTime> m_awaitedSince; ///< by confirmSince(); empty once the Sentinel has replied
+    std::optional<FailoverReport> m_failover;
+    Milliseconds m_failoverTimeout { 180'000 }; ///< Sentinel's default, where SENTINEL MASTER is denied
     bool m_asking = false;
     bool m_isSwitching = false; ///< to the alternative, in the next turn of the event loop
     bool m_answered = false;

@@ -71,21 +71,23 @@ void SentinelTopology::refresh()
 bool SentinelTopology::confirmSince(SteadyTime since)
 {
     bool isConfirmed = !m_judgeSoon.isActive();
-    for (const auto& sentinel : m_sentinels) {
-        if (!sentinel->error() && sentinel->confirmedAt() < since) {
-            sentinel->ask();
-            isConfirmed = false;
-        }
-    }
+    for (const auto& sentinel : m_sentinels)
+        isConfirmed = sentinel->confirmSince(since) && isConfirmed;
     return isConfirmed;
 }
 
-bool SentinelTopology::isFailingOver() const
+bool SentinelTopology::isFailingOver() const { return m_candidatePlace || isFailoverReported(); }
+
+/// Also by a Sentinel that has since become unreachable, and in a reply that judge() has not seen yet.
+bool SentinelTopology::isFailoverReported() const
 {
-    const auto replacesMaster = [this](const auto& sentinel) {
-        return !sentinel->error() && sentinel->isReplacingMaster() && sentinel->master() == m_master;
+    const auto reports = [this](const auto& sentinel) {
+        const bool namesSuccessor = sentinel->hasRecentReply() && sentinel->master() && sentinel->master() != m_master
+            && sentinel->epoch() > m_masterEpoch;
+        const bool isCurrent = sentinel->epoch() >= m_masterEpoch;
+        return namesSuccessor || (isCurrent && sentinel->reportsFailoverOf(*m_master));
     };
-    return m_candidatePlace || std::ranges::any_of(m_sentinels, replacesMaster);
+    return m_master && std::ranges::any_of(m_sentinels, reports);
 }
 
 void SentinelTopology::addSentinel(const Endpoint& endpoint)
@@ -125,21 +127,36 @@ void SentinelTopology::judge()
         handleRefusal();
         return;
     }
-    // Who is left may have missed the failover that the others told of, and still name the deposed master. Most of them
-    // are right all the same: Sentinels that were set up anew count from the beginning.
-    const auto agreeing = std::count_if(m_sentinels.begin(), m_sentinels.end(),
-        [chosen](const auto& sentinel) { return !sentinel->error() && sentinel->master() == chosen->master(); });
-    const bool areMost = size_t(agreeing) * 2 > m_sentinels.size();
-    if (m_master != chosen->master() && chosen->epoch() < m_epoch && !areMost)
+    if (m_master != chosen->master()) {
+        if (isOutdated(*chosen))
+            return;
+        m_epoch = chosen->epoch();
+        if (m_candidatePlace != chosen->master())
+            verify(*chosen->master(), chosen->isMasterDown());
         return;
-    m_epoch = chosen->epoch();
-    if (m_master == chosen->master()) {
-        setError(std::nullopt);
-        retire(m_candidate);
-        m_candidatePlace.reset();
-    } else if (m_candidatePlace != chosen->master()) {
-        verify(*chosen->master(), chosen->isMasterDown());
     }
+
+    // The Sentinel that has named the candidate may only have lost its connection.
+    if (m_candidatePlace && isFailoverReported())
+        return;
+    m_epoch = m_masterEpoch = chosen->epoch();
+    setError(std::nullopt);
+    retire(m_candidate);
+    m_candidatePlace.reset();
+}
+
+/// The reachable Sentinels may have missed a failover, and still name the deposed master. Unless that failover was
+/// recent, a majority is believed anyway, because Sentinels that were set up anew restart their epochs.
+bool SentinelTopology::isOutdated(const SentinelLink& sentinel) const
+{
+    if (sentinel.epoch() >= m_epoch)
+        return false;
+
+    const Endpoint& named = *sentinel.master();
+    const auto agrees = [&named](const auto& other) { return !other->error() && other->master() == named; };
+    const auto hasReplacedIt = [&named](const auto& other) { return other->reportsFailoverOf(named); };
+    const bool isMajority = size_t(std::ranges::count_if(m_sentinels, agrees)) * 2 > m_sentinels.size();
+    return !isMajority || std::ranges::any_of(m_sentinels, hasReplacedIt);
 }
 
 // None of them names a master: some may still be silent, some unreachable, and some may not tell us.
@@ -198,6 +215,7 @@ void SentinelTopology::handleRole(const Result<ReplyView>& reply)
         return;
     }
     m_master = std::exchange(m_candidatePlace, std::nullopt);
+    m_masterEpoch = m_epoch;
     retire(m_candidate);
     setError(std::nullopt);
     TopologyMap map;

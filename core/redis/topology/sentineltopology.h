@@ -34,6 +34,8 @@ private:
     void handleRole(const Result<ReplyView>& reply);
     void handleRefusal();
     [[nodiscard]] const SentinelLink* best() const;
+    [[nodiscard]] bool isOutdated(const SentinelLink& sentinel) const;
+    [[nodiscard]] bool isFailoverReported() const;
 
     const ConnectionSpec m_spec;
     const std::shared_ptr<const CommandGate> m_gate;
@@ -43,6 +45,7 @@ private:
     std::optional<Endpoint> m_candidatePlace;
     std::optional<Endpoint> m_master; ///< announced
     qint64 m_epoch = -1; ///< of the configuration that was believed last
+    qint64 m_masterEpoch = -1; ///< of the configuration that names `m_master`
     QTimer m_retry;
     QTimer m_judgeSoon;
     bool m_running = false;

@@ -12,6 +12,9 @@
 
 namespace lockscope {
 
+/// A source of the map that accepts a request but does not reply is ignored after this time.
+inline constexpr Milliseconds longestTopologyReply { 1500 };
+
 struct TopologyOptions {
     QByteArray clientName = "lockscope-topology";
     Milliseconds timeout { 5000 }; ///< for connecting and for each question
@@ -48,9 +51,11 @@ public:
     /// Somebody met a sign that the map is out of date. Cheap to call often.
     virtual void refresh() { }
     /// Whether every reachable source of the map has replied to a request that was sent after `since`. If not, the
-    /// requests are sent now, and `replied` follows each reply. A source that denies the request is ignored.
+    /// requests are sent now, and `replied` follows each reply. A source that denies the request is ignored, and
+    /// so is a Sentinel that has kept an earlier caller waiting for longestTopologyReply, until it replies.
     [[nodiscard]] virtual bool confirmSince(SteadyTime /*since*/) { return true; }
-    /// Whether the latest replies say that a master in the map is being replaced, or has been.
+    /// Whether a source has reported that a master in the map is being replaced, or has been. A report outlasts the
+    /// connection to its source.
     [[nodiscard]] virtual bool isFailingOver() const { return false; }
 
     [[nodiscard]] const TopologyMap& map() const { return m_map; }
