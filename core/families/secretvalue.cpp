@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 namespace lockscope {
 
@@ -25,13 +26,31 @@ bool hasWorkerWord(QByteArrayView value)
     return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
 }
 
-/// These words do not speak against a lock, so they are not in the vocabulary that recognizes locks.
-bool hasSecretCodeWord(const QByteArray& key)
+/// Also matches a plural, and compounds such as `smscode` and `pinlock`.
+bool isOneOfSecretWords(QByteArrayView word, std::span<const QByteArrayView> secrets)
 {
-    constexpr std::array words { "2fa", "sms", "cvv", "cvc" };
-    return std::ranges::any_of(words, [&key](const char* word) {
-        const bool hasLetters = QLatin1StringView(key).contains(QLatin1StringView(word), Qt::CaseInsensitive);
-        return hasLetters && resourceNameOf(key).words.contains(word);
+    for (const QByteArrayView suffix : { "s", "lock", "code" }) {
+        if (std::ranges::find(secrets, word) != secrets.end())
+            break;
+        if (word.endsWith(suffix))
+            word.chop(suffix.size());
+    }
+    return std::ranges::find(secrets, word) != secrets.end();
+}
+
+/// The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
+bool namesCredential(const QByteArray& key)
+{
+    static constexpr auto credentials = std::to_array<QByteArrayView>({ "2fa", "captcha", "credential", "cvc", "cvv",
+        "hotp", "mfa", "otp", "passcode", "passphrase", "passwd", "password", "pin", "pwd", "secret", "sms", "totp" });
+    static constexpr auto kindsOfCode = std::to_array<QByteArrayView>({ "access", "activation", "auth", "confirm",
+        "confirmation", "email", "login", "recovery", "reset", "security", "signin", "verification", "verify" });
+
+    const QByteArrayList words = resourceNameOf(key).words;
+    const auto isCode = [](const QByteArray& word) { return word.endsWith("code") || word.endsWith("codes"); };
+    const bool hasCode = std::ranges::any_of(words, isCode);
+    return std::ranges::any_of(words, [hasCode](const QByteArray& word) {
+        return isOneOfSecretWords(word, credentials) || (hasCode && isOneOfSecretWords(word, kindsOfCode));
     });
 }
 
@@ -54,14 +73,18 @@ bool isGuessableData(QByteArrayView value)
 
 bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView value)
 {
+    if (!isGuessableData(value))
+        return false;
+    if (namesCredential(key))
+        return true;
+
     const FamilyRegistry& registry = FamilyRegistry::instance();
     const bool isOfLibrary = family != FamilyId::None && registry.name(family) != QLatin1StringView("plain");
     if (isOfLibrary || lockWordIn(key) >= LockWord::Semaphore)
         return false;
 
     const NameSense name = nameSenseOf(key);
-    const bool namesSecret = name.ofSecret || name.ofSignIn || hasSecretCodeWord(key);
-    if (!namesSecret || name.ofWork || name.ofExclusion || !isGuessableData(value))
+    if (!(name.ofSecret || name.ofSignIn) || name.ofWork || name.ofExclusion)
         return false;
 
     KeySample sample;

@@ -12,7 +12,8 @@ namespace lockscope {
 /// Whether the value may be confidential and could be guessed from its fingerprint. Flags, times, the names of
 /// processes and long random IDs are not.
 [[nodiscard]] bool isGuessableData(QByteArrayView value);
-/// Whether the key's name indicates a secret, its value is guessable, and nothing about the two indicates a lock.
+/// Whether the value is guessable and the key's name indicates a secret. If the name or the family also indicates a
+/// lock, only a word for a credential counts, such as `otp`.
 [[nodiscard]] bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView value);
 
 /// Whether there is a token whose fingerprint and holder details may be stored or reported.

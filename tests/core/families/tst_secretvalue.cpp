@@ -70,7 +70,12 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
     row("smsCode:bob", "730415", false);
     row("2fa:bob", "730415", false);
     row("orders:9e2fa1", "730415", true);
-    row("lock:otp:bob", "730415", true);
+    for (const char* key : { "lock:otp:bob", "sms:lock:15550100", "lock:password:2", "PinLock:7", "mutex:smscode:7",
+             "lock:verify:code:7", "user:7:2fa:lock", "lock:passwords:7", "otplock:7", "lease:loginCode:7" })
+        row(key, "730415", false);
+    for (const char* key : { "lock:order:id:7", "lock:session:7", "lock:login:7", "lock:coupon:code:7", "spinlock:7" })
+        row(key, "730415", true);
+    row("lock:password:reset", "9f86d081884c7d659a2feaa0c55ad015", true);
     row("orders:42", "alice", true);
     row("search:index", "worker-3", true);
     row("session:7", "9f86d081884c7d659a2feaa0c55ad015", true);
