@@ -7,6 +7,7 @@
 #include "base/config/typedduration.h"
 #include "base/files/textfile.h"
 #include "base/text/closestword.h"
+#include "table/filterconflicts.h"
 #include "table/filtersyntax.h"
 
 #include <QRegularExpression>
@@ -338,6 +339,8 @@ void AlertFileParser::readFilter(const QString& value)
     const bool endsQuoted = clauses.last().value.startsWith(u'"') || clauses.first().value.startsWith(u'"');
     if (const QString doubt = endsQuoted ? QString() : typedDoubt(value.toUtf8()); !doubt.isEmpty())
         m_contents.doubts.append({ m_line, doubt });
+    if (const QString remark = alternativesRemark(clauses); !remark.isEmpty())
+        m_contents.doubts.append({ m_line, AlertText::tr("%1 Write one rule for each alternative.").arg(remark) });
     m_rule.filterText = upgradedFilter(value.simplified());
     m_rule.filter = LockFilter::parse(m_rule.filterText);
     m_saysSomething = true;

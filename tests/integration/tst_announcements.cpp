@@ -341,6 +341,8 @@ void AnnouncementsTest::eachActionIsPublishedOnce()
     const Announcement takeOver = next();
     QCOMPARE(takeOver.action, AnnouncedAction::TakeOver);
     QCOMPARE(takeOver.locks, releaseOf("lock:a").locks);
+    QVERIFY(!writeSettings(cli, u"lockscope.ini"_s, "[team]\nannounce-actions: no\n").isEmpty());
+    QCOMPARE(act(u"lock:a --any-token --act shorten --ttl 1m"_s), 0);
     QVERIFY(!writeSettings(cli, u"lockscope.ini"_s, "[team]\nannounce-actions=no\n").isEmpty());
     QCOMPARE(act(u"lock:a --any-token"_s), 0);
     cli.ask({ "PUBLISH", announcementChannel, "last" });

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/config/conftext.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -55,6 +57,20 @@ QByteArrayView withoutQuotes(QByteArrayView value)
     const bool isQuoted
         = value.size() >= 2 && value.front() == value.back() && (value.front() == '"' || value.front() == '\'');
     return isQuoted ? value.sliced(1, value.size() - 2) : value;
+}
+
+bool looksLikePatternList(QByteArrayView pattern)
+{
+    static const QRegularExpression alternatives(QStringLiteral(R"([{(][^{}(),|]++[,|][^{}()]++[})])"));
+    static const QRegularExpression separator(QStringLiteral("(?<!\\\\)[\\s,;|\uFF0C\uFF1B\u3001]+"));
+    const QString text = QString::fromUtf8(pattern);
+    if (text.contains(alternatives))
+        return true;
+
+    // Some keys contain these separators, but then the parts do not each look like a key.
+    const auto isLikeKey
+        = [](const QString& part) { return part.size() > 1 && (part.contains(u':') || part.contains(u'*')); };
+    return std::ranges::count_if(text.split(separator), isLikeKey) > 1;
 }
 
 } // namespace lockscope

@@ -13,5 +13,7 @@ namespace lockscope {
 [[nodiscard]] QByteArrayView withoutComment(QByteArrayView written, bool isExpression = false);
 /// Without quotes around all of it.
 [[nodiscard]] QByteArrayView withoutQuotes(QByteArrayView value);
+/// Whether one key pattern looks like several: `a:* b:*`, `a:*,b:*`, `a:*|b:*` or `lock:{a,b}:*`.
+[[nodiscard]] bool looksLikePatternList(QByteArrayView pattern);
 
 } // namespace lockscope

@@ -138,15 +138,29 @@ IniFile::IniFile(const QByteArray& text)
 void IniFile::read()
 {
     m_entries.clear();
+    m_unreadableLines.clear();
     QString section;
     const QByteArray whole = text();
     for (const ConfLine<QByteArrayView>& line : readConfLines(whole, UnclosedHeader::IsNoHeader)) {
-        if (line.kind == ConfLineKind::Header)
-            section = QString::fromUtf8(line.text.sliced(1, line.text.indexOf(']') - 1)).trimmed() + u'/';
-        else if (line.kind == ConfLineKind::Entry)
+        bool isUnreadable = line.kind == ConfLineKind::Malformed;
+        if (line.kind == ConfLineKind::Header) {
+            const qsizetype end = line.text.indexOf(']');
+            const QByteArrayView rest = line.text.sliced(end + 1).trimmed();
+            section = QString::fromUtf8(line.text.sliced(1, end - 1)).trimmed() + u'/';
+            isUnreadable = !rest.isEmpty() && !rest.startsWith('#') && !rest.startsWith(';');
+        } else if (line.kind == ConfLineKind::Entry) {
             m_entries.append(
                 { section + QString::fromUtf8(line.key).trimmed(), line.value.toByteArray(), line.number });
+        }
+
+        if (isUnreadable)
+            m_unreadableLines.append({ section.left(section.size() - 1), QString::fromUtf8(line.text), line.number });
     }
+}
+
+bool IniFile::UnreadableLine::mentions(QStringView name) const
+{
+    return QString(text).replace(u'_', u'-').contains(name, Qt::CaseInsensitive);
 }
 
 std::optional<IniFile::Entry> IniFile::find(const QString& name) const

@@ -21,6 +21,16 @@ public:
         int line = 0; ///< from 1
     };
     [[nodiscard]] const QList<Entry>& entries() const { return m_entries; }
+    /// A line that sets nothing: it is no entry or comment, or has more than a section header.
+    struct UnreadableLine {
+        QString section;
+        QString text;
+        int line = 0; ///< from 1
+
+        /// Whether the text has this name, in any case and with `_` or `-`.
+        [[nodiscard]] bool mentions(QStringView name) const;
+    };
+    [[nodiscard]] const QList<UnreadableLine>& unreadableLines() const { return m_unreadableLines; }
     /// A QString, a QStringList or a QByteArray; invalid where there is none.
     [[nodiscard]] QVariant value(const QString& name) const;
     /// One of these, a bool or a number. An invalid value removes the line.
@@ -33,6 +43,7 @@ private:
 
     QByteArrayList m_lines;
     QList<Entry> m_entries;
+    QList<UnreadableLine> m_unreadableLines;
 };
 
 } // namespace lockscope

@@ -230,9 +230,16 @@ void FamilySection::readEntry(int line, QByteArrayView key, QByteArrayView value
             return;
     }
     if (found->form == EntryFacts::Form::Name) {
+        const bool isPattern = m_entry == "key" || m_entry == "auxiliary" || m_entry == "keep";
+        const bool isQuoted = withoutQuotes(value).size() < value.size() && value.count(value.front()) == 2;
         value = withoutQuotes(value);
         if (const QString doubt = typedDoubt(value); !doubt.isEmpty())
             m_doubts.append({ m_line, doubt });
+        else if (isPattern && !isQuoted && looksLikePatternList(value))
+            m_doubts.append({ m_line,
+                FamilyFileText::tr("this is one pattern, not a list. Write one '%1' line for each pattern, or enclose "
+                                   "the pattern in double quotes")
+                    .arg(QString::fromLatin1(m_entry)) });
     }
     if (value.isEmpty())
         return addFault(FamilyFileText::tr("'%1' has no value").arg(QString::fromLatin1(m_entry)));

@@ -29,6 +29,15 @@ bool mayAnnounce()
     if (!text)
         return false;
     const IniFile settings(*text);
+    for (const IniFile::UnreadableLine& unreadable : settings.unreadableLines()) {
+        if (!unreadable.mentions(u"announce-actions"))
+            continue;
+        qCWarning(logDeployment).noquote() << OperationText::tr(
+            "%1:%2: expected announce-actions=yes or announce-actions=no. The action was not announced.")
+                                                  .arg(file, QString::number(unreadable.line));
+        return false;
+    }
+
     for (const IniFile::Entry& entry : settings.entries()) {
         // As for the safety limit, the section and the spelling of the name do not matter.
         if (entry.name.section(u'/', -1).toLower().replace(u'_', u'-') != u"announce-actions")

@@ -63,6 +63,13 @@ SafetySettings SafetySettings::read(const QString& file)
             safety.faults += SafetyText::tr("%1:%2: unknown limit '%3' (expected maximum-locks-per-act)")
                                  .arg(path, QString::number(entry.line), key.left(40));
     }
+
+    for (const IniFile::UnreadableLine& unreadable : settings.unreadableLines()) {
+        if (unreadable.section.compare(u"safety", Qt::CaseInsensitive) == 0 || unreadable.mentions(names.first()))
+            safety.faults += SafetyText::tr("%1:%2: expected a line such as maximum-locks-per-act=5")
+                                 .arg(path, QString::number(unreadable.line));
+    }
+
     safety.maximumLocksPerAct = safety.faults.isEmpty() ? limit.value_or(safety.maximumLocksPerAct) : 1;
     safety.isLimitSet = limit || !safety.faults.isEmpty();
     return safety;

@@ -19,6 +19,7 @@ private Q_SLOTS:
     void filesAreReadAsPeopleSaveThem();
     void shippedRuleIsChangedByItsName();
     void ownRuleKeepsItsMeaningUnderANewShippedName();
+    void alternativesAreReported();
     void alertmanagerHookRepeatsByDefault();
     void onlyACurrentStateIsAnAllClear();
     void hookIsSplitWithoutAShell();
@@ -73,6 +74,21 @@ void TestAlertFile::ownRuleKeepsItsMeaningUnderANewShippedName()
     for (int i = 0; i < 194; ++i)
         many += "[rule r" + QByteArray::number(i) + "]\nfilter = lock:*\n";
     QVERIFY(parseAlertFile(many).faults.isEmpty());
+}
+
+void TestAlertFile::alternativesAreReported()
+{
+    const auto doubtedLine = [](const QByteArray& filter) {
+        const AlertFileContents contents = parseAlertFile("[rule slow]\nfilter = " + filter + " held>1s\n");
+        return contents.faults.isEmpty() ? contents.doubts.value(0).line : -1;
+    };
+    for (const char* filter : { "lock:invoice:* lock:orders:*", "lock:invoice:*,lock:orders:*", "a:*|b:*", "a:*;b:*",
+             "lock:{invoice,orders}:*", "*:invoice *:orders", "key:=a key:=b", "lock:invoice lock:orders",
+             "state:held state:no_ttl", "db==0 db==1", "holder:web-1,web-2" })
+        QVERIFY2(doubtedLine(filter) == 2, filter);
+    for (const char* filter : { "lock:* *:invoice:*", "lock:* lock:orders:*", "lock:* !lock:a:* !lock:b:*",
+             "lock|orders|*", "{orders}:*", "orders invoice", "key==\"a:1,b:2\"", "state:no state:no_ttl" })
+        QVERIFY2(doubtedLine(filter) == 0, filter);
 }
 
 void TestAlertFile::alertmanagerHookRepeatsByDefault()

@@ -32,6 +32,7 @@ private Q_SLOTS:
     void whatIsHardlyMeantIsADoubt();
     void lookalikesAreReported_data();
     void lookalikesAreReported();
+    void listsOfPatternsAreReported();
     void joinedFilesAreRead();
     void expressionsAndProseStayAsTheyAre();
     void everything();
@@ -301,6 +302,19 @@ void TestFamilyFile::lookalikesAreReported()
         QCOMPARE(doubt.line, 2);
         QVERIFY2(doubt.message.contains(named), qPrintable(doubt.message));
     }
+}
+
+void TestFamilyFile::listsOfPatternsAreReported()
+{
+    const auto doubtedLine = [](const QByteArray& key) {
+        return parseFamilyFile("[group a]\nrole = mutex\nkey = " + key + '\n', QStringLiteral("f"))
+            .doubts.value(0)
+            .line;
+    };
+    for (const char* key : { "a:* b:*", "a:*, b:*", "a:*|b:*", "lock:a;lock:b", "lock:{a,b}:*", "\"a:*\", \"b:*\"" })
+        QVERIFY2(doubtedLine(key) == 3, key);
+    for (const char* key : { "nightly report:*", "lock|orders|*", "{orders}:*", "\"a:1 b:*\"" })
+        QVERIFY2(doubtedLine(key) == 0, key);
 }
 
 void TestFamilyFile::joinedFilesAreRead()
