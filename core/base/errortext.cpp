@@ -92,6 +92,9 @@ QString errorMessage(const Error& error)
 {
     const Diagnosis diagnosis = diagnose(error);
     QString text = diagnosis.what.isEmpty() ? errorTitle(error.kind) : diagnosis.what;
+    // The likely cause of a lost reply must not read as if nothing had happened.
+    if (error.kind == ErrorKind::OutcomeUnknown && !diagnosis.what.isEmpty())
+        text = translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "outcome unknown (possible cause: %1)")).arg(text);
     // Lockscope's own type check has the kind and the exit code of the server's error, but no endpoint.
     if (error.serverCode == "WRONGTYPE" && error.endpoint.isEmpty())
         text = translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "unexpected key type"));
@@ -284,6 +287,8 @@ QString errorHint(const Error& error)
             "redis-sentinel://HOST,HOST?master=NAME. For Redlock, specify one URI per master"));
     const Diagnosis diagnosis = diagnose(error);
     const QString kubeHint = error.endpoint.contains(u" via kube:") ? kubeHintOfKind(error.kind) : QString();
+    if (error.kind == ErrorKind::OutcomeUnknown && !diagnosis.next.isEmpty())
+        return hintOfKind(error.kind) + QStringLiteral("; ") + diagnosis.next;
     if (diagnosis.next.isEmpty())
         return kubeHint.isEmpty() ? hintOfKind(error.kind) : kubeHint;
     QString text = diagnosis.works.isEmpty() ? QString() : QString(diagnosis.works + QStringLiteral("; "));

@@ -133,7 +133,7 @@ public:
     [[nodiscard]] virtual QFuture<Result<ReleaseImpact>> assess(const InspectRequest& request) = 0;
     [[nodiscard]] virtual QFuture<Result<AcquireGrant>> acquire(const AcquireRequest& request) = 0;
     [[nodiscard]] virtual QFuture<Result<AcquireGrant>> extend(const ExtendRequest& request) = 0;
-    [[nodiscard]] virtual QFuture<Result<void>> release(const ReleaseRequest& request) = 0;
+    [[nodiscard]] virtual QFuture<Result<ReleaseReceipt>> release(const ReleaseRequest& request) = 0;
     /// Asks whoever holds a lock to let go of it, or only counts who would hear that. Written to the audit log before
     /// it is sent. Errors: as of any write; by default NotSupported.
     [[nodiscard]] virtual QFuture<Result<AskReport>> askHolder(const AskRequest& /*request*/)

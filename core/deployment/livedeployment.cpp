@@ -449,9 +449,9 @@ QFuture<Result<AcquireGrant>> LiveDeployment::extend(const ExtendRequest& reques
     return d->ask<AcquireGrant>(&OperationService::extend, request);
 }
 
-QFuture<Result<void>> LiveDeployment::release(const ReleaseRequest& request)
+QFuture<Result<ReleaseReceipt>> LiveDeployment::release(const ReleaseRequest& request)
 {
-    return d->ask<void>(&OperationService::release, request);
+    return d->ask<ReleaseReceipt>(&OperationService::release, request);
 }
 
 QFuture<Result<QList<ForceReleaseResult>>> LiveDeployment::forceRelease(const ForceReleaseRequest& request)

@@ -74,7 +74,7 @@ public:
     [[nodiscard]] QFuture<Result<ReleaseImpact>> assess(const InspectRequest& request) override;
     [[nodiscard]] QFuture<Result<AcquireGrant>> acquire(const AcquireRequest& request) override;
     [[nodiscard]] QFuture<Result<AcquireGrant>> extend(const ExtendRequest& request) override;
-    [[nodiscard]] QFuture<Result<void>> release(const ReleaseRequest& request) override;
+    [[nodiscard]] QFuture<Result<ReleaseReceipt>> release(const ReleaseRequest& request) override;
     [[nodiscard]] QFuture<Result<QList<ForceReleaseResult>>> forceRelease(const ForceReleaseRequest& request) override;
     [[nodiscard]] QFuture<Result<ResourceCounters>> findCounters(const QList<PreviewedLock>& locks) override;
     void prepareFollow(const FollowPreparation& preparation) override;

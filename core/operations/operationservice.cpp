@@ -10,7 +10,9 @@
 #include "operations/inspect/countersearch.h"
 #include "operations/inspect/releaseobserver.h"
 #include "operations/inspect/valuereader.h"
+#include "operations/model/leftovernote.h"
 #include "operations/model/operationtext.h"
+#include "operations/model/restorable.h"
 #include "operations/model/serveridentity.h"
 #include "operations/release/forcereleasebatch.h"
 #include "operations/restore/restoretask.h"
@@ -42,7 +44,7 @@ using namespace std::chrono_literals;
 // fleet. Unattended actions and renewals are not: a cron job acquires locks hundreds of times an hour, possibly on a
 // full disk, so mandatory logging would make it fail and bury the operators' entries. An audited acquisition or
 // extension is not sent if its entry cannot be written. A release proceeds anyway, because a full disk must not force
-// anyone to keep a lock.
+// anyone to keep a lock. The release of another client's hold is always audited, with the value for an undo.
 
 namespace lockscope {
 
@@ -64,18 +66,6 @@ QByteArray outcomeName(const char* action, const std::optional<Error>& error)
     return action == auditaction::extend ? "extended" : "released";
 }
 
-/// An acquire whose answer was lost names the token that was made for it; the log has fingerprints instead.
-QString loggedError(Error error)
-{
-    // The token ends the detail, and can have the format of any library.
-    const QString lead = OperationText::tr("; if the lock was acquired anyway, its token is %1").section(u'%', 0, 0);
-    if (const qsizetype at = error.detail.indexOf(lead); at >= 0) {
-        const qsizetype start = at + lead.size();
-        error.detail = error.detail.first(start) + tokenFingerprint(error.detail.sliced(start).toUtf8());
-    }
-    return errorMessage(error);
-}
-
 void takeGrant(AuditOutcome& outcome, const Result<AcquireGrant>& grant)
 {
     if (!grant)
@@ -88,7 +78,14 @@ void takeGrant(AuditOutcome& outcome, const Result<AcquireGrant>& grant)
     }
 }
 
-void takeGrant(AuditOutcome& /*outcome*/, const Status& /*released*/) { }
+void takeGrant(AuditOutcome& outcome, Result<ReleaseReceipt>& receipt)
+{
+    if (!receipt)
+        return;
+    receipt->auditId = outcome.intentId;
+    if (receipt->wasForeign && receipt->auditId == 0)
+        receipt->noWayBack = OperationText::tr("the audit log could not be written");
+}
 
 void takeGrant(AuditOutcome& /*outcome*/, const Result<AskReport>& /*asked*/) { }
 
@@ -360,10 +357,18 @@ template <typename T> void OperationService::perform(OwnAct<T> act, Completion<T
         intent.tokenFingerprint = fingerprintOf(act.token);
         intent.reason = *act.audit;
         intent.environment = m_gate->environment();
+        if (act.foreign) {
+            const QLatin1StringView family = FamilyRegistry::instance().name(act.foreign->family);
+            intent.family = QByteArray(family.data(), family.size());
+            intent.servers = act.foreign->servers;
+            intent.setOldValue(act.foreign->value);
+        }
         answered(std::move(intent));
     };
     ++m_tasks;
     auto there = [this, act, completion = std::move(completion)](const Result<AuditIntent>& intent) mutable {
+        if (!intent && act.isCleanup)
+            return performRecorded(std::move(act), 0, std::move(completion));
         if (!intent) {
             completion.finish(fail(intent.error()));
             return endTask();
@@ -393,7 +398,7 @@ template <typename T> void OperationService::performRecorded(OwnAct<T> act, qint
         outcome.intentId = intentId;
         outcome.outcome = outcomeName(action, error);
         outcome.tokenFingerprint = fingerprintOf(token);
-        outcome.error = error ? loggedError(*error) : QString();
+        outcome.error = error ? errorMessage(withoutLeftoverTokens(*error)) : QString();
         takeGrant(outcome, result);
         if (intentId > 0)
             m_audit.appendOutcomes({ outcome }, &warnUnwritten);
@@ -471,20 +476,54 @@ void OperationService::extend(const ExtendRequest& request, Completion<AcquireGr
         std::move(completion));
 }
 
-void OperationService::release(const ReleaseRequest& request, Completion<void> completion)
+void OperationService::release(const ReleaseRequest& request, Completion<ReleaseReceipt> completion)
 {
     if (const Status writable = checkWritable(auditaction::release, request.key, request.token); !writable)
         return completion.finish(fail(writable.error()));
-    const auto giveBack = [this, request](Handler<void> answered) {
-        writeRelease(m_writer, request, [this, request, answered = std::move(answered)](Status released) mutable {
+    if (!request.asItsLibrary)
+        return releaseHold(request, {}, std::move(completion));
+
+    ++m_tasks;
+    auto read = [this, request = request, completion = std::move(completion)](
+                    Result<std::optional<ForeignHold>> hold) mutable {
+        // The release of a string needs fewer permissions than an inspection.
+        const bool isUnreadable = !hold && hold.error().kind == ErrorKind::Permission;
+        request.asItsLibrary = !isUnreadable;
+        if (hold || isUnreadable)
+            releaseHold(request, hold.value_or(std::nullopt), std::move(completion));
+        else
+            completion.finish(fail(hold.error()));
+        endTask();
+    };
+    readForeignHold(m_router, request, std::move(read));
+}
+
+void OperationService::releaseHold(
+    const ReleaseRequest& request, std::optional<ForeignHold> foreign, Completion<ReleaseReceipt> completion)
+{
+    ReleaseReceipt receipt;
+    std::optional<QString> reason = request.audit;
+    if (foreign) {
+        receipt = { .wasForeign = true, .noWayBack = restoreObstacle(foreign->family, foreign->value.state) };
+        reason = reason.value_or(QStringLiteral("released with the holder's token"));
+    }
+
+    const auto giveBack = [this, request, receipt](Handler<ReleaseReceipt> answered) {
+        auto done = [this, request, receipt, answered = std::move(answered)](const Status& released) mutable {
             if (released || released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired)
                 m_gate->dropLease(request.key, request.token);
             Q_EMIT keyTouched(request.key, request.place);
-            answered(std::move(released));
-        });
+            answered(released ? Result<ReleaseReceipt>(receipt) : fail(released.error()));
+        };
+        (request.leaseEnd ? writeCleanup : writeRelease)(m_writer, request, std::move(done));
     };
-    readAndPerform<void>({ auditaction::release, request.key, request.token, request.place, request.audit, giveBack },
-        std::move(completion));
+    OwnAct<ReleaseReceipt> act { auditaction::release, request.key, request.token, request.place, reason, giveBack };
+    act.foreign = std::move(foreign);
+    act.isCleanup = request.leaseEnd.has_value();
+    if (act.isCleanup)
+        perform(std::move(act), std::move(completion));
+    else
+        readAndPerform(std::move(act), std::move(completion));
 }
 
 void OperationService::forceRelease(ForceReleaseRequest request, Completion<QList<ForceReleaseResult>> completion)

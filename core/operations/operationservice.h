@@ -8,6 +8,7 @@
 #include "operations/model/actcontext.h"
 #include "operations/model/holderask.h"
 #include "operations/model/restorerequest.h"
+#include "operations/release/foreignhold.h"
 #include "operations/release/holdguards.h"
 #include "operations/restore/laterholders.h"
 #include "redis/serverfacts.h"
@@ -39,7 +40,7 @@ public:
 
     void acquire(const AcquireRequest& request, Completion<AcquireGrant> completion);
     void extend(const ExtendRequest& request, Completion<AcquireGrant> completion);
-    void release(const ReleaseRequest& request, Completion<void> completion);
+    void release(const ReleaseRequest& request, Completion<ReleaseReceipt> completion);
     void forceRelease(ForceReleaseRequest request, Completion<QList<ForceReleaseResult>> completion);
     void restore(const RestoreRequest& request, Completion<RestoreResult> completion);
     /// Counts who would hear it, then sends it; always recorded.
@@ -110,6 +111,8 @@ private:
         std::optional<QString> audit; ///< recorded, with this reason
         std::function<void(Handler<T>)> send;
         QByteArray family {}; ///< empty: a string
+        std::optional<ForeignHold> foreign {}; ///< the hold that a release removes, if it is another client's
+        bool isCleanup = false; ///< `send` retries, so it also runs if the masters are unreachable now
     };
 
     [[nodiscard]] ActContext auditPlaceOf(const QStringList& servers) const;
@@ -122,6 +125,8 @@ private:
     /// Errors name what was asked for. A lock of our own that was taken while writes were armed may be kept and given
     /// back.
     [[nodiscard]] Status checkWritable(const char* what, const QByteArray& key, const QByteArray& token = {}) const;
+    void releaseHold(
+        const ReleaseRequest& request, std::optional<ForeignHold> foreign, Completion<ReleaseReceipt> completion);
     void keepLease(const Result<AcquireGrant>& grant);
     void startRestore(const RestoreRequest& request, AuditOldValue old, Completion<RestoreResult> completion);
     void endTask();

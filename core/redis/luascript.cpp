@@ -43,8 +43,8 @@ Command emptyScript(const QByteArray& name)
         && connection.lastError().kind == ErrorKind::ConnectionLost;
 }
 
-/// A link has ended of `lost`, a script: it may have run, unless the peer closes at any. `handler` gets the one or the
-/// other when the link is there again.
+/// The connection was closed while a script was awaited, so its outcome stays unknown. If an empty script closes the
+/// connection too, `handler` gets `lost` with that hint: a proxy may reject scripts, or may have restarted twice.
 void judgeCut(Connection& connection, const Error& lost, ReplyHandler handler)
 {
     auto back = [&connection, lost, handler = std::move(handler)](const Status& link) mutable {
@@ -53,9 +53,8 @@ void judgeCut(Connection& connection, const Error& lost, ReplyHandler handler)
         auto tried = [&connection, lost, handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
             if (reply || !wasClosedByPeer(connection))
                 return handler(fail(lost)); // scripts pass
-            Error closed = makeError(ErrorKind::NotSupported, {}, lost.endpoint);
+            Error closed = lost;
             closed.trouble = Trouble::ClosedAtCommand;
-            closed.command = lost.command;
             new LinkWaiter(
                 connection, cutPatience, LinkWaiter::Until::Ready,
                 [closed, handler = std::move(handler)](const Status&) mutable { handler(fail(closed)); }, &connection);
@@ -65,14 +64,11 @@ void judgeCut(Connection& connection, const Error& lost, ReplyHandler handler)
     new LinkWaiter(connection, cutPatience, LinkWaiter::Until::Ready, std::move(back), &connection);
 }
 
-/// `wasCut` becomes true where the link ended before the answer: the script may have run, whatever is found later.
-void sendScript(Connection& connection, const Command& command, const std::shared_ptr<bool>& wasCut,
-    ReplyHandler handler, Milliseconds timeout)
+void sendScript(Connection& connection, const Command& command, ReplyHandler handler, Milliseconds timeout)
 {
-    auto answered = [&connection, wasCut, handler = std::move(handler)](Result<ReplyView> reply) mutable {
+    auto answered = [&connection, handler = std::move(handler)](Result<ReplyView> reply) mutable {
         const bool isCut = !reply && reply.error().kind == ErrorKind::OutcomeUnknown && connection.findsClosedCommands()
             && wasClosedByPeer(connection);
-        *wasCut = isCut;
         if (isCut)
             judgeCut(connection, reply.error(), std::move(handler));
         else
@@ -131,6 +127,13 @@ LuaScript::LuaScript(QByteArray source)
 {
 }
 
+LuaScript LuaScript::asText() const
+{
+    LuaScript script = *this;
+    script.m_isSentAsText = true;
+    return script;
+}
+
 void runScript(Connection& connection, const LuaScript& script, const QList<QByteArray>& keys,
     const QList<QByteArray>& arguments, ReplyHandler handler, Milliseconds timeout, std::function<bool()> isWanted,
     const std::function<void()>& onSent)
@@ -138,23 +141,22 @@ void runScript(Connection& connection, const LuaScript& script, const QList<QByt
     // The second call of a burst sends the text, which caches the script for all calls that are pipelined behind it.
     // Otherwise, each of them would add a NOSCRIPT error to the server's statistics, and take another round trip.
     std::shared_ptr<ScriptBurst> burst = ScriptBursts::join(connection, script.sha1());
-    const bool sendsText = burst->calls == 2;
+    const bool sendsText = burst->calls == 2 || script.isSentAsText();
 
-    const auto wasCut = std::make_shared<bool>(false);
-    auto withFallback = [&connection, burst = std::move(burst), sendsText, wasCut, script, keys, arguments,
-                            handler = std::move(handler), timeout, onSent,
-                            isWanted = std::move(isWanted)](Result<ReplyView> reply) mutable {
-        burst.reset();
-        if (reply || !mayRunInOtherForm(reply.error()) || *wasCut || (isWanted && !isWanted()))
-            return handler(std::move(reply));
+    auto withFallback
+        = [&connection, burst = std::move(burst), sendsText, script, keys, arguments, handler = std::move(handler),
+              timeout, onSent, isWanted = std::move(isWanted)](Result<ReplyView> reply) mutable {
+              burst.reset();
+              if (reply || !mayRunInOtherForm(reply.error()) || (isWanted && !isWanted()))
+                  return handler(std::move(reply));
 
-        if (sendsText)
-            handler = reportingEvalRefusal(reply.error(), std::move(handler));
-        sendScript(connection, scriptCommand(script, !sendsText, keys, arguments), wasCut, std::move(handler), timeout);
-        if (onSent)
-            onSent();
-    };
-    sendScript(connection, scriptCommand(script, sendsText, keys, arguments), wasCut, std::move(withFallback), timeout);
+              if (sendsText)
+                  handler = reportingEvalRefusal(reply.error(), std::move(handler));
+              sendScript(connection, scriptCommand(script, !sendsText, keys, arguments), std::move(handler), timeout);
+              if (onSent)
+                  onSent();
+          };
+    sendScript(connection, scriptCommand(script, sendsText, keys, arguments), std::move(withFallback), timeout);
     if (onSent)
         onSent();
 }

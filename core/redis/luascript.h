@@ -13,10 +13,14 @@ public:
     explicit LuaScript(QByteArray source);
     [[nodiscard]] const QByteArray& source() const { return m_source; }
     [[nodiscard]] const QByteArray& sha1() const { return m_sha1; } ///< 40 hexadecimal digits
+    /// A copy for which runScript() tries EVAL first, so that it runs even if nobody reads a NOSCRIPT reply.
+    [[nodiscard]] LuaScript asText() const;
+    [[nodiscard]] bool isSentAsText() const { return m_isSentAsText; }
 
 private:
     QByteArray m_source;
     QByteArray m_sha1;
+    bool m_isSentAsText = false;
 };
 
 /// EVALSHA; where that proves that nothing ran (NOSCRIPT, there is no right to EVALSHA, or it is known to be closed

@@ -23,16 +23,6 @@ void writeError(JsonWriter& json, const Error& error)
 }
 
 /// Whether the operator's token may hold the lock, at least on one master.
-bool mayBeTakenOver(const ForceReleaseResult& result)
-{
-    const auto isTaken = [](ReleaseOutcome outcome) {
-        return outcome == ReleaseOutcome::Done || outcome == ReleaseOutcome::OutcomeUnknown;
-    };
-    return isTaken(result.outcome)
-        || std::any_of(result.nodes.begin(), result.nodes.end(),
-            [isTaken](const NodeRelease& node) { return isTaken(node.outcome); });
-}
-
 /// What a look found after an outcome that stayed unknown.
 void writeAfterwards(JsonWriter& json, const std::optional<LockInspection>& seen)
 {
@@ -50,7 +40,7 @@ void writeActDetails(JsonWriter& json, const ForceReleaseResult& result)
     const bool leased = result.outcome == ReleaseOutcome::Done || result.outcome == ReleaseOutcome::Unneeded;
     json.field("old_ttl_ms", leased && result.oldTtlMs >= 0 ? std::optional(result.oldTtlMs) : std::nullopt);
     if (result.target.act == LockAct::TakeOver)
-        writeToken(json, "operator_token", mayBeTakenOver(result), result.target.newToken);
+        writeToken(json, "operator_token", result.mayBeTakenOver(), result.target.newToken);
 }
 
 /// Keys of other slots that were left alone: only where there are some.

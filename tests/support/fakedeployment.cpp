@@ -211,16 +211,16 @@ QList<NodeAnswer> FakeDeployment::votes(SteadyTime validUntil) const
     return nodes;
 }
 
-QFuture<Result<void>> FakeDeployment::release(const ReleaseRequest& request)
+QFuture<Result<ReleaseReceipt>> FakeDeployment::release(const ReleaseRequest& request)
 {
     m_releases.append(request);
     if (m_releaseError)
-        return answer<void>(tl::unexpected<Error>(*m_releaseError));
+        return answer<ReleaseReceipt>(tl::unexpected<Error>(*m_releaseError));
     const LockRecord* held = lock(request.key);
     if (!held || held->token != request.token)
-        return answer<void>(fail(ErrorKind::NotHeld));
+        return answer<ReleaseReceipt>(fail(ErrorKind::NotHeld));
     remove(request.key);
-    return answer<void>(Status());
+    return answer<ReleaseReceipt>(ReleaseReceipt());
 }
 
 QFuture<Result<QList<ForceReleaseResult>>> FakeDeployment::forceRelease(const ForceReleaseRequest& request)

@@ -62,7 +62,7 @@ public:
     [[nodiscard]] QFuture<Result<ReleaseImpact>> assess(const InspectRequest& request) override;
     [[nodiscard]] QFuture<Result<AcquireGrant>> acquire(const AcquireRequest& request) override;
     [[nodiscard]] QFuture<Result<AcquireGrant>> extend(const ExtendRequest& request) override;
-    [[nodiscard]] QFuture<Result<void>> release(const ReleaseRequest& request) override;
+    [[nodiscard]] QFuture<Result<ReleaseReceipt>> release(const ReleaseRequest& request) override;
     [[nodiscard]] QFuture<Result<QList<ForceReleaseResult>>> forceRelease(const ForceReleaseRequest& request) override;
     [[nodiscard]] QFuture<Result<QList<NextHolder>>> follow(const FollowRequest& request) override;
     [[nodiscard]] QFuture<Result<RestoreResult>> restore(const RestoreRequest& request) override;

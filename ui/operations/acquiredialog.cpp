@@ -10,6 +10,7 @@
 #include "families/ownlockplan.h"
 #include "operations/durationedit.h"
 #include "operations/keyfield.h"
+#include "operations/model/leftovernote.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -138,10 +139,33 @@ void AcquireDialog::buildForm(const Start& start)
 
 void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)
 {
-    if (grant && m_deployment)
-        std::ignore = m_deployment->release(
-            { grant->key, grant->token, grant->place, QStringLiteral("released because the request was canceled") });
-    deleteLater();
+    if (!grant)
+        return closeAbandoned(grant.error());
+    if (!m_deployment)
+        return deleteLater();
+
+    ReleaseRequest request { grant->key, grant->token, grant->place,
+        QStringLiteral("released because the request was canceled") };
+    request.leaseEnd = grant->validUntil;
+    onFinished(m_deployment->release(request), this, [this](const Result<ReleaseReceipt>& released) {
+        if (released)
+            deleteLater();
+        else
+            closeAbandoned(released.error());
+    });
+}
+
+/// The dialog returns if the lock may remain, because nothing else shows its token.
+void AcquireDialog::closeAbandoned(const Error& error)
+{
+    if (leftoverNoteOf(error).isEmpty())
+        return deleteLater();
+
+    m_isAbandoned = false;
+    setAttribute(Qt::WA_DeleteOnClose);
+    m_message->showError(error);
+    show();
+    growToFit();
 }
 
 void AcquireDialog::reject()

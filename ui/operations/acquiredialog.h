@@ -35,7 +35,7 @@ public:
     AcquireDialog(Deployment* deployment, HeldLocks* locks, const Start& start, QWidget* parent = nullptr);
 
     /// While it waits for a lock the wait is cancelled and the dialog hides: a grant that still comes is given back at
-    /// once, and then it goes.
+    /// once, and then it goes. It returns instead if that release is unconfirmed.
     void reject() override;
 
 Q_SIGNALS:
@@ -49,6 +49,7 @@ private:
     [[nodiscard]] LockLocation place() const;
     void stopWaiting();
     void giveBack(const Result<AcquireGrant>& grant);
+    void closeAbandoned(const Error& error);
     void showAnswer(const Result<AcquireGrant>& grant);
     void showProgress();
     void growToFit();

@@ -148,11 +148,11 @@ void HeldLocks::release(quint64 id)
     const AcquireGrant& grant = lock->grant;
     onFinished(m_session.deployment()->release(
                    { grant.key, grant.token, grant.place, QStringLiteral("released in the window") }),
-        this, [this, id](const Result<void>& result) { onReleased(id, result); });
+        this, [this, id](const Result<ReleaseReceipt>& result) { onReleased(id, result); });
     Q_EMIT changed(id);
 }
 
-void HeldLocks::onReleased(quint64 id, const Result<void>& result)
+void HeldLocks::onReleased(quint64 id, const Result<ReleaseReceipt>& result)
 {
     HeldLock* lock = entry(id);
     if (!lock)

@@ -70,7 +70,7 @@ private:
     [[nodiscard]] HeldLock* entry(quint64 id);
     void onLeaseChanged(quint64 id);
     void onLost(quint64 id, const Error& error);
-    void onReleased(quint64 id, const Result<void>& result);
+    void onReleased(quint64 id, const Result<ReleaseReceipt>& result);
     void end(HeldLock& lock, HoldState state, const std::optional<Error>& error);
     void concludeLeaving();
 

@@ -97,24 +97,7 @@ QString outcomeWord(ReleaseOutcome outcome)
     return ReleaseWords::tr("outcome unknown");
 }
 
-} // namespace
-
-ReleaseOutcome shownOutcome(const ForceReleaseResult& result)
-{
-    // A write whose answer was lost is of unknown outcome: where nobody answered, it has never left.
-    const bool isUnsent = result.outcome == ReleaseOutcome::Refused && result.error && isNoAnswer(*result.error);
-    return isUnsent ? ReleaseOutcome::NotSent : result.outcome;
-}
-
-QString afterReleaseText(const ForceReleaseResult& result)
-{
-    if (result.next)
-        return nextHolderText(*result.next);
-    return result.target.isOneOfSeveral ? ReleaseWords::tr("The row remains as long as the lock has other holders.")
-                                        : ReleaseWords::tr("The row disappears when the server confirms the change.");
-}
-
-QString releaseResultText(const ForceReleaseResult& result)
+QString outcomeSentences(const ForceReleaseResult& result)
 {
     switch (result.outcome) {
     case ReleaseOutcome::Done:
@@ -138,6 +121,32 @@ QString releaseResultText(const ForceReleaseResult& result)
         break;
     }
     return unknownText(result);
+}
+
+} // namespace
+
+ReleaseOutcome shownOutcome(const ForceReleaseResult& result)
+{
+    // A write whose answer was lost is of unknown outcome: where nobody answered, it has never left.
+    const bool isUnsent = result.outcome == ReleaseOutcome::Refused && result.error && isNoAnswer(*result.error);
+    return isUnsent ? ReleaseOutcome::NotSent : result.outcome;
+}
+
+QString afterReleaseText(const ForceReleaseResult& result)
+{
+    if (result.next)
+        return nextHolderText(*result.next);
+    return result.target.isOneOfSeveral ? ReleaseWords::tr("The row remains as long as the lock has other holders.")
+                                        : ReleaseWords::tr("The row disappears when the server confirms the change.");
+}
+
+QString releaseResultText(const ForceReleaseResult& result)
+{
+    if (result.outcome == ReleaseOutcome::Done || !result.mayBeTakenOver())
+        return outcomeSentences(result);
+    return outcomeSentences(result) + QLatin1Char(' ')
+        + ReleaseWords::tr("The lock may now have your token %1.")
+              .arg(tokenText(result.target.newToken, maximumTokenBytes));
 }
 
 QString releaseResultLines(const QList<ForceReleaseResult>& results)

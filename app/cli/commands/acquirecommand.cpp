@@ -12,6 +12,9 @@
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
 #include "locks/fencing.h"
+#include "operations/model/leftovernote.h"
+
+#include <QTimer>
 
 #include <algorithm>
 
@@ -40,9 +43,17 @@ Error withHolder(Session& session, Error error)
 /// Nobody can use this lock: it is given back before we go.
 void giveBack(Session& session, const AcquireGrant& grant)
 {
-    // Where this fails, the lease ends by itself; there is nobody to tell.
-    const Status released = session.await(session.deployment().release({ grant.key, grant.token }), 0ms, false);
-    Q_UNUSED(released)
+    // The retries must not keep an interrupted command running.
+    constexpr auto retryTime = 1s;
+    ReleaseRequest request { grant.key, grant.token, grant.place };
+    request.leaseEnd = grant.validUntil;
+    QTimer retryLimit;
+    retryLimit.callOnTimeout([&session] { session.deployment().cancelPending(); });
+    retryLimit.start(retryTime);
+
+    const Result<ReleaseReceipt> released = session.await(session.deployment().release(request), 0ms, false);
+    if (const QString note = released ? QString() : leftoverNoteOf(released.error()); !note.isEmpty())
+        session.complain(note);
 }
 
 /// Scripts renew the lock and give it back: who may not run them is given none. Nobody holds it with a token that was
@@ -52,7 +63,10 @@ Status checkScripts(Session& session, const QByteArray& key)
     const Result<AcquireGrant> tried = session.await(session.deployment().extend({ key, randomToken(), 1000ms }));
     if (!tried && (tried.error().kind == ErrorKind::Cancelled || troubleOf(tried.error()) == Trouble::Sentinel))
         return fail(tried.error());
-    if (tried || (tried.error().kind != ErrorKind::Permission && tried.error().kind != ErrorKind::NotSupported))
+    const bool isRefused = !tried
+        && (tried.error().kind == ErrorKind::Permission || tried.error().kind == ErrorKind::NotSupported
+            || troubleOf(tried.error()) == Trouble::ClosedAtCommand);
+    if (!isRefused)
         return {}; // anything else the acquire tells itself
     Error refused = tried.error();
     refused.trouble = troubleOf(refused);
@@ -142,7 +156,10 @@ Result<int> AcquireCommand::run(Session& session)
         return session.awaitWrite(session.deployment().acquire(request));
     }();
     if (!grant && grant.error().kind == ErrorKind::Taken) {
-        (void)session.report(withHolder(session, grant.error()));
+        Error taken = withHolder(session, grant.error());
+        if (const QString note = leftoverNoteOf(grant.error()); !note.isEmpty())
+            taken.detail += QStringLiteral("; ") + note;
+        (void)session.report(taken);
         return session.exitStatus(m_conflictStatus);
     }
     if (!grant)

@@ -2,15 +2,29 @@
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandhints.h"
+#include "cli/options/commandtarget.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
 #include "cli/session/session.h"
 #include "cli/session/sharedoptions.h"
 #include "cli/session/typedlock.h"
+#include "connections/suggestedcommand.h"
 
 namespace lockscope::cli {
 
 namespace {
+
+QString foreignReleaseNote(const ReleaseReceipt& receipt, const CommandTarget& target)
+{
+    if (!receipt.noWayBack.isEmpty())
+        return Cli::tr("this was another client's hold, and it cannot be restored: %1").arg(receipt.noWayBack);
+
+    const QString undo = SuggestedCommand("restore")
+                             .argument(QByteArray::number(receipt.auditId))
+                             .database(target.database)
+                             .text(target);
+    return Cli::tr("this was another client's hold; to undo: %1").arg(undo);
+}
 
 class ReleaseCommand final : public Command {
 public:
@@ -44,11 +58,13 @@ Result<int> ReleaseCommand::run(Session& session)
     findTypedToken(session, *m_token);
     ReleaseRequest request { invocation().key(), *m_token, {}, auditReason(invocation()) };
     request.asItsLibrary = true;
-    const Status released = session.awaitWrite(session.deployment().release(request));
+    const Result<ReleaseReceipt> released = session.awaitWrite(session.deployment().release(request));
     if (!released && (released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired))
         noteIfKeyIsMissing(session);
     if (!released)
         return failWithReplicaNote(session, released.error());
+    if (released->wasForeign)
+        session.complain(foreignReleaseNote(*released, commandTarget(invocation())));
     if (!invocation().json) {
         session.writeLine(Cli::tr("released"));
         return 0;
@@ -57,6 +73,8 @@ Result<int> ReleaseCommand::run(Session& session)
     json.beginObject();
     json.bytes("key", invocation().key());
     json.field("outcome", QByteArrayView("released"));
+    if (released->auditId > 0)
+        json.field("audit_id", released->auditId);
     json.endObject();
     session.write(json.take() + '\n');
     return 0;

@@ -492,7 +492,11 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTa
             text += QStringLiteral("; ") + Cli::tr("selected holder %1").arg(displayText(result.target.expectedToken));
         else if (result.outcome == ReleaseOutcome::HolderChanged)
             text += QStringLiteral(" (") + displayText(result.token) + QLatin1Char(')');
-        if (result.outcome == ReleaseOutcome::Done && result.target.act == LockAct::TakeOver)
+        if (result.mayBeTakenOver() && result.outcome != ReleaseOutcome::Done)
+            text += QStringLiteral(" (")
+                + Cli::tr("the lock may now have your token %1").arg(displayText(result.target.newToken))
+                + QLatin1Char(')');
+        else if (result.mayBeTakenOver())
             text += QStringLiteral(" (") + displayText(result.target.newToken) + QLatin1Char(')');
         if (result.outcome == ReleaseOutcome::Done && needsTtl(result.target.act))
             text += QStringLiteral("; ") + Cli::tr("remaining %1").arg(restoredTtlText(result.target.ttlMs));

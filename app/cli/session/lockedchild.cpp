@@ -3,10 +3,9 @@
 #include "cli/output/clitext.h"
 
 #include "base/diagnosis.h"
-#include "base/durationtext.h"
 #include "base/errortext.h"
+#include "operations/model/leftovernote.h"
 
-#include <algorithm>
 #include <csignal>
 
 using namespace std::chrono_literals;
@@ -16,13 +15,7 @@ namespace lockscope::cli {
 namespace {
 
 constexpr int notStartedStatus = 127; // as shells say it
-constexpr auto releasePause = 200ms;
 constexpr auto killGrace = 5000ms;
-
-Milliseconds untilNow(SteadyTime instant)
-{
-    return std::max(0ms, std::chrono::ceil<Milliseconds>(instant - steadyNow()));
-}
 
 } // namespace
 
@@ -110,8 +103,8 @@ void LockedChild::passOn(int signal, bool fromTerminal)
         m_process.end(killGrace);
     } else if (m_process.isRunning()) {
         m_process.passOn(signal, fromTerminal);
-    } else {
-        m_isGivingUp = true;
+    } else if (m_isReleasing) {
+        m_session.deployment().cancelPending();
     }
 }
 
@@ -134,59 +127,29 @@ void LockedChild::goOn()
     m_lease.verify();
 }
 
-void LockedChild::pause()
-{
-    QEventLoop loop;
-    QTimer::singleShot(releasePause, &loop, &QEventLoop::quit);
-    connect(&m_session.signalWatcher(), &SignalWatcher::terminationRequested, &loop, &QEventLoop::quit);
-    loop.exec();
-}
-
-Status LockedChild::releaseOnce()
-{
-    const Status released = m_session.await(
-        m_session.deployment().release({ m_lease.grant().key, m_lease.grant().token, m_lease.grant().place }),
-        Milliseconds(0), false);
-    if (released || released.error().kind != ErrorKind::OutcomeUnknown)
-        return released;
-    return lookAfterRelease(released);
-}
-
-// After a lost answer a look says what became of the release: it is sent again only where the lock is seen to be ours
-// still.
-Status LockedChild::lookAfterRelease(const Status& released)
-{
-    while (!m_isGivingUp && untilNow(m_lease.grant().validUntil) > 0ms) {
-        const Result<LockInspection> seen = m_session.await(
-            m_session.deployment().inspect({ m_lease.grant().key, m_lease.grant().place }), Milliseconds(0), false);
-        if (seen && (!seen->exists || !seen->hasToken || seen->token != m_lease.grant().token))
-            return {};
-        if (seen || !isPassing(seen.error().kind))
-            break;
-        pause();
-    }
-    return released;
-}
-
 void LockedChild::release()
 {
-    // As long as the lease runs; after that nothing is left of it.
-    const SteadyTime giveUpAt = m_lease.grant().validUntil;
-    bool wasPartial = false; // some masters have released it, and the others could not be asked
-    Status released = releaseOnce();
-    while (!released && !m_lost && !m_isGivingUp && isPassing(released.error().kind) && steadyNow() < giveUpAt) {
-        wasPartial = wasPartial || released.error().kind == ErrorKind::NoQuorum;
-        pause();
-        released = releaseOnce();
-    }
-    if (released || m_lost || (wasPartial && released.error().kind == ErrorKind::Expired))
+    const AcquireGrant& grant = m_lease.grant();
+    ReleaseRequest request { grant.key, grant.token, grant.place };
+    request.leaseEnd = m_lost ? steadyNow() : grant.validUntil;
+
+    // A renewal whose reply was lost may have extended a lock that counts as expired.
+    const std::optional<Error>& renewalError = m_lease.renewalError();
+    const bool mayBeRenewed
+        = m_lease.isExtending() || (renewalError && renewalError->kind == ErrorKind::OutcomeUnknown);
+
+    m_isReleasing = true;
+    const Result<ReleaseReceipt> released
+        = m_session.await(m_session.deployment().release(request), Milliseconds(0), false);
+    if (released)
         return;
-    Error error = released.error();
-    if (const Milliseconds left = untilNow(giveUpAt); left > 0ms && error.kind != ErrorKind::NotHeld)
-        error.detail += (error.detail.isEmpty() ? QString() : QStringLiteral("; "))
-            + Cli::tr("the lock was not released and will expire in %1").arg(durationText(left));
-    m_session.streams().err->write(errorText(error, m_session.invocation().command, m_session.invocation().json));
-    m_lost = released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired;
+
+    const Error& error = released.error();
+    if (!m_lost)
+        m_session.streams().err->write(errorText(error, m_session.invocation().command, m_session.invocation().json));
+    else if (const QString note = leftoverNoteOf(error); mayBeRenewed && !note.isEmpty())
+        m_session.complain(note);
+    m_lost = m_lost || error.kind == ErrorKind::NotHeld || error.kind == ErrorKind::Expired;
 }
 
 } // namespace lockscope::cli

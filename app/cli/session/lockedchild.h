@@ -26,15 +26,12 @@ private:
     void stop(bool fromTerminal);
     void goOn();
     void release();
-    [[nodiscard]] Status releaseOnce();
-    [[nodiscard]] Status lookAfterRelease(const Status& released);
-    void pause();
 
     Session& m_session;
     OwnLease m_lease;
     CommandProcess m_process;
     bool m_lost = false;
-    bool m_isGivingUp = false; // a signal came after the command had ended
+    bool m_isReleasing = false;
 };
 
 } // namespace lockscope::cli

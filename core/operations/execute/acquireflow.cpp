@@ -5,8 +5,11 @@
 #include "families/model/lockscripts.h"
 #include "families/ownlocks.h"
 #include "locks/fencing.h"
+#include "operations/execute/holdeffects.h"
 #include "operations/execute/leftoverrelease.h"
+#include "operations/execute/lockcleanup.h"
 #include "operations/execute/quorumverdict.h"
+#include "operations/model/leftovernote.h"
 #include "operations/model/operationtext.h"
 #include "redis/link/linkwaiter.h"
 
@@ -25,8 +28,6 @@ constexpr int shortestPauseMs = 50;
 constexpr int longestPauseMs = 250; // not reached itself
 // How long a caller waits to hear whether an acquire of unknown outcome could be undone.
 constexpr auto settlePatience = 2000ms;
-// The same for who has given up waiting.
-constexpr auto cancelPatience = 700ms;
 constexpr auto reconnectPatience = 5000ms;
 // Each of these tries means that somebody else took and left the lock between two of our steps.
 constexpr int mostStaleTries = 16;
@@ -141,12 +142,15 @@ AcquireFlow::AcquireFlow(QList<Connection*> masters, const Clock& clock, const F
 
 AcquireFlow::~AcquireFlow()
 {
-    const Error cancelled = m_state == State::Undoing ? m_error : makeError(ErrorKind::Cancelled);
-    report(fail(unsettled(m_state == State::Trying ? unanswered() : cancelled)));
+    if (m_state == State::Trying)
+        reportUnanswered();
+    else
+        reportFailure(m_state == State::Undoing ? m_error : makeError(ErrorKind::Cancelled));
 }
 
-void AcquireFlow::start()
+void AcquireFlow::start(std::shared_ptr<AcquireLeftover> leftover)
 {
+    m_leftover = std::move(leftover);
     m_giveUpAt = m_clock.now() + m_request.wait;
     if (m_request.family.isEmpty() && m_request.check != LibraryCheck::None && m_masters.size() == 1)
         check(
@@ -186,7 +190,7 @@ void AcquireFlow::plan()
         .canChoose = m_request.check == LibraryCheck::Refuse };
     Result<OwnLockPlan> planned = planOwnLock(m_registry, wish, m_evidence);
     if (!planned) {
-        report(fail(planned.error()));
+        reportFailure(planned.error());
         return drain();
     }
 
@@ -201,13 +205,21 @@ void AcquireFlow::cancel()
 {
     if (std::exchange(m_isCancelled, true))
         return;
+    m_cancelDeadline = m_clock.now() + LockCleanup::cancelPatience;
     if (m_state == State::Pausing || m_state == State::Checking) {
         m_pause.stop();
-        report(fail(ErrorKind::Cancelled));
+        reportFailure(makeError(ErrorKind::Cancelled));
         drain();
-    } else if (m_state == State::Trying) {
-        m_patience.start(cancelPatience);
+    } else if (m_state == State::Trying || m_state == State::Undoing) {
+        waitForReplies(LockCleanup::cancelPatience);
     }
+}
+
+void AcquireFlow::waitForReplies(Milliseconds patience)
+{
+    if (m_isCancelled)
+        patience = std::clamp(std::chrono::ceil<Milliseconds>(m_cancelDeadline - m_clock.now()), 0ms, patience);
+    m_patience.start(patience);
 }
 
 void AcquireFlow::begin()
@@ -320,44 +332,55 @@ void AcquireFlow::undo(const std::vector<RoundAnswer>& answers, Error error)
     m_heldOn = taken == answers.end() ? nullptr : m_masters.at(taken - answers.begin());
 
     m_awaited = 0;
-    const SteadyTime goneAt = m_clock.now() + m_request.ttl + settlePatience;
+    const bool isShared = isTokenOfMany(m_request.token);
     for (size_t i = 0; i < answers.size(); ++i) {
-        if (!mayHoldOurs(answers, i, m_isOwnToken))
-            continue;
-        ++m_awaited;
-        ++m_leftovers;
-        new LeftoverRelease(
-            *m_masters.at(qsizetype(i)), m_clock,
-            { ownReleaseCall(m_registry, m_request.key, m_request.token), goneAt },
-            [this, token = m_request.token](std::optional<qint64> answer) { onReleased(token, answer); }, this);
+        const bool isInDoubt = answers[i].mayHaveRun;
+        if (mayHoldOurs(answers, i, m_isOwnToken) && !(isShared && isInDoubt))
+            releaseLeftover(*m_masters.at(qsizetype(i)));
+        else if (isInDoubt && m_masters.size() > 1)
+            m_unconfirmed += m_request.token;
     }
+
     if (m_awaited == 0)
         return tryAgainOrReport();
-    const Milliseconds alone = m_isCancelled ? cancelPatience : settlePatience;
-    m_patience.start(m_masters.size() > 1 ? roundTime(m_request.ttl, m_masters.size()) : alone);
+    waitForReplies(m_masters.size() > 1 ? roundTime(m_request.ttl, m_masters.size()) : settlePatience);
+}
+
+void AcquireFlow::releaseLeftover(Connection& master)
+{
+    ++m_awaited;
+    ++m_leftovers;
+    m_writtenToken = m_request.token;
+    m_unconfirmed += m_request.token;
+
+    // Once the lease is over, a shared token may be the next holder's.
+    const bool isShared = isTokenOfMany(m_request.token);
+    const SteadyTime now = m_clock.now();
+    const SteadyTime until = now
+        + (isShared ? remainingValidity(m_request.ttl, m_sentAt, now, m_masters.size())
+                    : m_request.ttl + settlePatience);
+    new LeftoverRelease(
+        master, m_clock, { ownReleaseCall(m_registry, m_request.key, m_request.token), until, !isShared },
+        [this, token = m_request.token](std::optional<qint64> answer) { onReleased(token, answer); }, this);
 }
 
 void AcquireFlow::onReleased(const QByteArray& token, std::optional<qint64> answer)
 {
     --m_leftovers;
+    if (answer)
+        m_unconfirmed.removeOne(token);
+    m_hasReleased = m_hasReleased || answer == 1;
+
     if (m_state == State::Draining)
         return drain();
-    if (m_state != State::Undoing || token != m_request.token)
-        return;
-    if (!answer)
-        m_error = unsettled(m_error);
-    else if (m_error.kind == ErrorKind::OutcomeUnknown)
-        m_error.detail += *answer == 1 ? OperationText::tr("; the lock was acquired and then released")
-                                       : OperationText::tr("; the lock is not held by this request");
-    if (--m_awaited == 0)
+    if (m_state == State::Undoing && token == m_request.token && --m_awaited == 0)
         tryAgainOrReport();
 }
 
 void AcquireFlow::onPatienceOver()
 {
     if (m_state != State::Undoing)
-        return report(fail(unsettled(unanswered())));
-    m_error = unsettled(m_error);
+        return reportUnanswered();
     if (!m_isOwnToken) {
         // It may come again with the next try: that one must not be released late.
         qDeleteAll(findChildren<LeftoverRelease*>(QString(), Qt::FindDirectChildrenOnly));
@@ -384,17 +407,32 @@ void AcquireFlow::tryAgainOrReport()
             return check(*m_heldOn, { .key = m_request.key, .readsHold = true });
         return m_pause.start(std::min(pause, left));
     }
-    report(fail(m_error));
+    reportFailure(m_error);
     drain();
 }
 
-/// Nobody else knows the token that was made for this request: without it nobody could end what may be left.
-Error AcquireFlow::unsettled(Error error) const
+void AcquireFlow::reportUnanswered()
 {
-    if (error.kind == ErrorKind::OutcomeUnknown && m_isOwnToken)
-        error.detail += OperationText::tr("; if the lock was acquired anyway, its token is %1")
-                            .arg(QString::fromLatin1(m_request.token));
-    return error;
+    if (m_isOwnToken && !m_request.token.isEmpty()) {
+        m_writtenToken = m_request.token;
+        m_unconfirmed += m_request.token;
+    }
+    reportFailure(unanswered());
+}
+
+void AcquireFlow::reportFailure(Error error)
+{
+    if (!m_handler)
+        return;
+    if (m_leftover)
+        *m_leftover = { m_writtenToken, error };
+
+    if (!m_unconfirmed.isEmpty())
+        error = withLeftoverNote(error, m_unconfirmed, m_request.ttl);
+    else if (error.kind == ErrorKind::OutcomeUnknown && !m_writtenToken.isEmpty())
+        error.detail += m_hasReleased ? OperationText::tr("; the lock was acquired and then released")
+                                      : OperationText::tr("; the lock is not held by this request");
+    report(fail(error));
 }
 
 void AcquireFlow::report(Result<AcquireGrant> result)

@@ -7,6 +7,8 @@
 
 #include <QTimer>
 
+#include <memory>
+
 namespace lockscope {
 
 /// What is left of a TTL for the holder to rely on: less the time since `sentAt`, and less the drift of the clocks: 1 %
@@ -16,6 +18,12 @@ namespace lockscope {
 /// How long one round over several masters may take: 5 % of the TTL, as with redsync. A single one may take as long as
 /// its connection lets it: 0.
 [[nodiscard]] Milliseconds roundTime(Milliseconds ttl, qsizetype masters);
+
+/// What a failed acquisition may have written.
+struct AcquireLeftover {
+    QByteArray token; ///< empty if there was nothing to release
+    Error cause; ///< of the failure, without the result of the release
+};
 
 /// One acquire, on one server or on a quorum: (Checking →) (Counting →) Trying → Done where a quorum gave it in time;
 /// otherwise Undoing → Pausing and again, as long as the request waits. What an unheard master may have kept is
@@ -31,7 +39,8 @@ public:
         const AcquireRequest& request, Handler handler, QObject* parent);
     ~AcquireFlow() override;
 
-    void start();
+    /// `leftover` may be null. It is filled before the handler gets an error.
+    void start(std::shared_ptr<AcquireLeftover> leftover);
     /// Ends it with Cancelled; what was or will be taken is released first. Where nobody says within a second whether
     /// it was taken, with OutcomeUnknown.
     void cancel();
@@ -51,10 +60,13 @@ private:
     void onTried(const std::vector<RoundAnswer>& answers);
     [[nodiscard]] AcquireGrant grantFrom(const std::vector<RoundAnswer>& answers, Milliseconds validity) const;
     void undo(const std::vector<RoundAnswer>& answers, Error error);
+    void releaseLeftover(Connection& master);
+    void waitForReplies(Milliseconds patience);
     void onReleased(const QByteArray& token, std::optional<qint64> answer);
     void onPatienceOver();
     void tryAgainOrReport();
-    [[nodiscard]] Error unsettled(Error error) const;
+    void reportUnanswered();
+    void reportFailure(Error error);
     void report(Result<AcquireGrant> result);
     void drain();
 
@@ -74,6 +86,11 @@ private:
     int m_staleTries = 0;
     qint64 m_fence = 1; // of the current try; of one server a guess, until its counter is known
     Error m_error; // of the last try
+    std::shared_ptr<AcquireLeftover> m_leftover;
+    QByteArray m_writtenToken; // of the last try that needed a release
+    QByteArrayList m_unconfirmed; // tokens that may remain, once for each master
+    bool m_hasReleased = false; // a release has found the token
+    SteadyTime m_cancelDeadline = noDeadline; // for the report
     SteadyTime m_sentAt {};
     SteadyTime m_giveUpAt {};
     int m_awaited = 0; // releases of the current try that the caller waits for

@@ -31,12 +31,14 @@ void LeftoverRelease::send()
                 return;
             if (!link || expired)
                 return self->finish({});
+
+            // Behind a stalled acquisition, the release must run even if this process has exited by then.
             const OwnLockCall& call = self->m_lease.release;
-            runScript(
-                self->m_connection, call.script, call.keys, call.arguments, [self](const Result<ReplyView>& reply) {
-                    if (self)
-                        self->onReply(reply);
-                });
+            const LuaScript script = self->m_connection.pendingCommands() > 0 ? call.script.asText() : call.script;
+            runScript(self->m_connection, script, call.keys, call.arguments, [self](const Result<ReplyView>& reply) {
+                if (self)
+                    self->onReply(reply);
+            });
         },
         this);
 }
@@ -47,6 +49,7 @@ void LeftoverRelease::onReply(const Result<ReplyView>& reply)
         return finish(reply->toInteger());
     switch (reply.error().kind) {
     case ErrorKind::OutcomeUnknown:
+        return m_lease.isRepeatable ? send() : finish({});
     case ErrorKind::ConnectionLost:
     case ErrorKind::Timeout:
         return send();

@@ -10,14 +10,15 @@
 namespace lockscope {
 
 /// Deletes what an acquire may have left on one server, as soon as the link is there, as often as it takes, until the
-/// lease would have ended by itself. Only for tokens that nobody else can be using: compare-and-delete of such a token
-/// hurts nobody, however often it runs.
+/// lease would have ended by itself. If nobody else can be using the token, compare-and-delete is harmless, however
+/// often it runs. It knows nothing of failovers; LockCleanup checks for those afterwards.
 class LeftoverRelease final : public QObject {
     Q_OBJECT
 public:
     struct Lease {
         OwnLockCall release;
         SteadyTime until {}; ///< when nothing can be left of it
+        bool isRepeatable = true; ///< false for a shared token: the release is not sent again after a lost reply
     };
     /// What the release script answered; nothing where no answer came before the end.
     using Callback = UniqueFunction<void(std::optional<qint64> answer)>;

@@ -252,7 +252,8 @@ void LockTarget::follow(
     watch->start(since, window);
 }
 
-void LockTarget::acquire(const AcquireRequest& request, Handler<AcquireGrant> handler)
+void LockTarget::acquire(
+    const AcquireRequest& request, Handler<AcquireGrant> handler, std::shared_ptr<AcquireLeftover> leftover)
 {
     if (request.key.isEmpty() || request.ttl < 1ms)
         return handler(fail(ErrorKind::Usage, OperationText::tr("a lock requires a key and a TTL of at least 1 ms")));
@@ -263,7 +264,7 @@ void LockTarget::acquire(const AcquireRequest& request, Handler<AcquireGrant> ha
         if (isIdle())
             Q_EMIT idle();
     });
-    flow->start();
+    flow->start(std::move(leftover));
 }
 
 /// One question to all masters about a lock that they may still have with our token.

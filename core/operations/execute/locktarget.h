@@ -12,6 +12,8 @@
 
 namespace lockscope {
 
+struct AcquireLeftover;
+
 /// The masters that have a lock's key: one server, or all of a quorum in the order of the URIs, as redsync v4 uses it.
 /// Reads, takes, extends and ends a lock there, each in one atomic step a master. Nothing is retried except refused
 /// acquires within their `wait`; a lost answer of a write is OutcomeUnknown. Every handler is called exactly once.
@@ -49,8 +51,10 @@ public:
     /// Errors: Taken (after `wait`), OutcomeUnknown, ReadOnly, Permission…; of a quorum NoQuorum (masters failed that
     /// could have decided) and Expired (it came too late). Where an answer was lost, a token of our own making is
     /// released by compare-and-delete as soon as the link is back; one that the caller chose is left alone, since it
-    /// may be in use. Only OK as the answer of SET NX counts as taken.
-    void acquire(const AcquireRequest& request, Handler<AcquireGrant> handler);
+    /// may be in use. Only OK as the answer of SET NX counts as taken. If a release is unconfirmed, the error has a
+    /// leftover note. `leftover` may be null, and is filled before the handler gets an error.
+    void acquire(
+        const AcquireRequest& request, Handler<AcquireGrant> handler, std::shared_ptr<AcquireLeftover> leftover = {});
     /// Errors: NotHeld (gone, or another token); of a quorum Expired (gone, or the answers came too late) and NoQuorum.
     /// There the lease of those who agreed is prolonged in any case, and who has lost the lock does not get it again.
     void extend(const ExtendRequest& request, Handler<AcquireGrant> handler);

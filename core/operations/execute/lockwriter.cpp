@@ -10,9 +10,6 @@ namespace lockscope {
 
 namespace {
 
-/// A Sentinel that accepts a request but never replies delays a write by this time.
-constexpr Milliseconds longestFailoverReply { 1500 };
-
 /// Whether the new master had stopped replicating from the old one by the time of the old one's INFO.
 bool hasLeftBefore(QByteArrayView oldInfo, QByteArrayView newInfo)
 {
@@ -30,6 +27,10 @@ Error WriteCheck::error() const
         return makeError(ErrorKind::OutcomeUnknown,
             OperationText::tr("the master that confirmed this action was replaced in a failover, and the new master "
                               "does not show the change"));
+    if (state == State::Ambiguous)
+        return makeError(ErrorKind::OutcomeUnknown,
+            OperationText::tr("the master that confirmed this action was replaced in a failover. The new master has "
+                              "the same token, but other clients may write that token too"));
     return makeError(ErrorKind::OutcomeUnknown,
         OperationText::tr("the master that confirmed this action is being replaced in a failover, so the lock "
                           "may be unchanged on the new master"));
@@ -37,9 +38,24 @@ Error WriteCheck::error() const
 
 LockWriter::LockWriter(LockRouter& router, ServerTopology& topology, Milliseconds timeout)
     : m_router(router)
+    , m_topology(topology)
     , m_failovers(topology)
     , m_timeout(timeout)
 {
+}
+
+void LockWriter::cancel()
+{
+    m_canceledAt = steadyNow();
+    Q_EMIT canceled();
+    m_failovers.cancel();
+}
+
+void LockWriter::close()
+{
+    m_canceledAt = steadyNow();
+    Q_EMIT canceled();
+    m_failovers.close();
 }
 
 void LockWriter::noteMaster(const std::shared_ptr<Sent>& sent, LockTarget& target) const
@@ -63,7 +79,7 @@ void LockWriter::check(const std::shared_ptr<Sent>& sent, CheckHandler handler)
     if (!effect.isVisibleIn)
         return handler({});
 
-    FailoverWait::Request request { sent->key, sent->master, longestFailoverReply, m_timeout, effect.isCancelable };
+    FailoverWait::Request request { sent->key, sent->master, longestTopologyReply, m_timeout, effect.isCancelable };
     if (effect.validUntil != noDeadline) {
         // A silent Sentinel must not use up a short lease.
         const auto validity = std::chrono::duration_cast<Milliseconds>(effect.validUntil - steadyNow());
@@ -101,6 +117,8 @@ void LockWriter::readNewMaster(const std::shared_ptr<Sent>& sent, CheckHandler h
     auto compare = [sent, wasCutOff, handler = std::move(handler)](const Result<LockInspection>& seen) mutable {
         if (!seen)
             handler({ WriteCheck::State::Unknown });
+        else if (sent->effect.isAmbiguousIn && sent->effect.isAmbiguousIn(*seen))
+            handler({ WriteCheck::State::Ambiguous, *seen, *wasCutOff });
         else if (sent->effect.isVisibleIn(*seen))
             handler({ WriteCheck::State::Confirmed, *seen });
         else

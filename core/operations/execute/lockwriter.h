@@ -11,6 +11,7 @@ struct WriteCheck {
     enum class State : quint8 {
         Confirmed, ///< there was no failover, the new master shows the write, or the write changed nothing
         Missing, ///< the new master does not show the write
+        Ambiguous, ///< the new master has the token, but other clients write the same one
         Unknown, ///< the failover has not ended, or the new master could not be read
     };
     State state = State::Confirmed;
@@ -27,6 +28,8 @@ struct WriteCheck {
 struct WriteEffect {
     /// Empty if there is nothing to check, as when the write changed nothing.
     std::function<bool(const LockInspection&)> isVisibleIn {};
+    /// If set and true, the hold on the new master may be another client's. This is checked first.
+    std::function<bool(const LockInspection&)> isAmbiguousIn {};
     SteadyTime validUntil = noDeadline; ///< of a lease that the write has granted; limits the time of the check
     bool isCancelable = false; ///< the caller reverts the write after LockWriter::cancel()
 };
@@ -71,14 +74,19 @@ public:
     }
 
     [[nodiscard]] LockRouter& router() const { return m_router; }
+    [[nodiscard]] Milliseconds timeout() const { return m_timeout; }
+    [[nodiscard]] bool canFailOver() const { return m_router.map().kind != Topology::Standalone; }
+    [[nodiscard]] bool isFailingOver() const { return m_topology.isFailingOver(); }
     /// Writes that wait for the end of a failover end as Unknown.
-    void cancel() { m_failovers.cancel(); }
+    void cancel();
+    [[nodiscard]] SteadyTime canceledAt() const { return m_canceledAt; } ///< of the last cancel() or close()
     /// Ends all checks now. Call it after LockRouter::close().
-    void close() { m_failovers.close(); }
+    void close();
     [[nodiscard]] bool isIdle() const { return m_checks == 0; }
 
 Q_SIGNALS:
     void idle();
+    void canceled(); ///< by cancel() or close()
 
 private:
     using CheckHandler = UniqueFunction<void(const WriteCheck&)>;
@@ -92,14 +100,15 @@ private:
         WriteEffect effect {};
     };
 
-    [[nodiscard]] bool canFailOver() const { return m_router.map().kind != Topology::Standalone; }
     void noteMaster(const std::shared_ptr<Sent>& sent, LockTarget& target) const;
     void check(const std::shared_ptr<Sent>& sent, CheckHandler handler);
     void readNewMaster(const std::shared_ptr<Sent>& sent, CheckHandler handler);
 
     LockRouter& m_router;
+    const ServerTopology& m_topology;
     FailoverWait m_failovers;
     const Milliseconds m_timeout;
+    SteadyTime m_canceledAt {};
     int m_checks = 0;
 };
 

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/lockwrites.h"
 
-#include "base/text/bytetext.h"
+#include "operations/execute/acquireflow.h"
+#include "operations/execute/holdeffects.h"
+#include "operations/execute/lockcleanup.h"
 #include "operations/execute/quorumverdict.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
+#include "operations/model/leftovernote.h"
 #include "operations/model/operationtext.h"
 
 #include <algorithm>
-#include <variant>
 
 namespace lockscope {
 
@@ -16,24 +18,13 @@ namespace {
 
 using GrantHandler = LockRouter::Handler<AcquireGrant>;
 
-WriteEffect presenceOfHold(const QByteArray& token)
-{
-    return { [token](const LockInspection& seen) { return seen.exists && isHeldWith(seen, token); } };
-}
-
-WriteEffect absenceOfHold(const QByteArray& token)
-{
-    return { [token](const LockInspection& seen) {
-        const bool hasOnlyOtherHolders = seen.hasToken && !token.isEmpty() && !mayBeHeldWith(seen, token);
-        return !seen.exists || !seen.held || hasOnlyOtherHolders;
-    } };
-}
-
 WriteEffect effectOfAction(const ForceReleaseResult& result)
 {
     const ForceReleaseTarget& target = result.target;
-    if (result.outcome != ReleaseOutcome::Released && result.outcome != ReleaseOutcome::Done)
+    if (!isAchieved(result.outcome) || target.act == LockAct::KillConnection)
         return {};
+    if (result.outcome == ReleaseOutcome::AlreadyGone)
+        return absenceOfHold(target.anyToken ? QByteArray() : target.expectedToken);
 
     switch (target.act) {
     case LockAct::Release:
@@ -43,9 +34,10 @@ WriteEffect effectOfAction(const ForceReleaseResult& result)
         return presenceOfHold(target.newToken);
     case LockAct::Shorten:
     case LockAct::AddTtl:
-        return { [target](const LockInspection& seen) {
+        return { [target, isUnneeded = result.outcome == ReleaseOutcome::Unneeded](const LockInspection& seen) {
             const qint64 ttlMs = describeHolder(seen, target.expectedToken).ttlMs;
-            return absenceOfHold(target.expectedToken).isVisibleIn(seen) || (ttlMs >= 0 && ttlMs <= target.ttlMs);
+            const bool isShortEnough = ttlMs <= target.ttlMs || (isUnneeded && target.act == LockAct::AddTtl);
+            return absenceOfHold(target.expectedToken).isVisibleIn(seen) || (ttlMs >= 0 && isShortEnough);
         } };
     case LockAct::KillConnection:
         break;
@@ -71,18 +63,20 @@ AcquireRequest withWaitUntil(AcquireRequest request, SteadyTime deadline)
     return request;
 }
 
-/// The release may go to the old master too, so its reply does not prove that no lock is left.
-void abandonGrant(LockRouter& router, const AcquireGrant& grant, bool namesToken, Error error, GrantHandler done)
+/// Fails an acquisition with `cause`, once its lock is gone from the current master or that cannot be confirmed.
+void abandonAcquisition(LockWriter& writer, LockCleanup::Plan plan, Milliseconds ttl, Error cause, GrantHandler done)
 {
-    if (namesToken)
-        error.detail
-            += OperationText::tr("; if the lock was acquired anyway, its token is %1").arg(displayText(grant.token));
+    plan.retryUntil = steadyNow() + writer.timeout();
+    auto cleaned = [token = plan.lock.token, ttl, cause = std::move(cause), done = std::move(done)](
+                       const Status& released) mutable {
+        if (!released && released.error().kind != ErrorKind::NotHeld)
+            return done(fail(withLeftoverNote(cause, { token }, ttl)));
 
-    const auto release = [grant](LockTarget& target, LockRouter::Handler<void> replied) {
-        target.release({ grant.key, grant.token, grant.place }, std::move(replied));
+        if (cause.kind == ErrorKind::OutcomeUnknown)
+            cause.detail += OperationText::tr("; the lock is not held by this request");
+        done(fail(cause));
     };
-    router.perform<void>(router.routeTo(grant.key, grant.place), release,
-        [error, done = std::move(done)](const Status& /*released*/) mutable { done(fail(error)); });
+    (new LockCleanup(writer, std::move(plan), std::move(cleaned)))->start();
 }
 
 /// What a replaced master says about the lock is irrelevant.
@@ -102,18 +96,29 @@ void writeAcquisition(
     LockWriter& writer, const AcquireRequest& request, const std::function<bool()>& isCanceled, GrantHandler done)
 {
     const SteadyTime deadline = steadyNow() + request.wait;
-    const auto send = [request, deadline, isCanceled](LockTarget& target, GrantHandler replied) {
+    const auto leftover = std::make_shared<AcquireLeftover>();
+    const auto send = [request, deadline, isCanceled, leftover](LockTarget& target, GrantHandler replied) {
         if (isCanceled())
             replied(fail(ErrorKind::Cancelled));
         else
-            target.acquire(withWaitUntil(request, deadline), std::move(replied));
+            target.acquire(withWaitUntil(request, deadline), std::move(replied), leftover);
     };
     const auto effectOf = [](const AcquireGrant& grant) {
-        return WriteEffect { presenceOfHold(grant.token).isVisibleIn, grant.validUntil, true };
+        WriteEffect effect = presenceOfHold(grant.token);
+        effect.validUntil = grant.validUntil;
+        effect.isCancelable = true;
+        return effect;
     };
 
-    auto checked = [&writer, request, deadline, isCanceled, done = std::move(done)](
+    auto checked = [&writer, request, deadline, isCanceled, leftover, done = std::move(done)](
                        Result<AcquireGrant> grant, const WriteCheck& check) mutable {
+        LockCleanup::Plan plan { .lock = { request.key, grant ? grant->token : leftover->token, request.place },
+            .isSent = !grant,
+            .isCanceled = isCanceled() };
+
+        // The failed attempt has cleaned up only the master that it was sent to.
+        if (!grant && !leftover->token.isEmpty() && writer.canFailOver())
+            return abandonAcquisition(writer, std::move(plan), request.ttl, leftover->cause, std::move(done));
         if (check.isConfirmed())
             return done(grantAfterCheck(std::move(grant)));
         if (check.state == WriteCheck::State::Missing)
@@ -122,7 +127,11 @@ void writeAcquisition(
         Error error = check.error();
         if (isCanceled())
             error.detail = OperationText::tr("the request was canceled during the check for a failover");
-        abandonGrant(writer.router(), *grant, request.token.isEmpty(), error, std::move(done));
+        if (check.state != WriteCheck::State::Ambiguous && !isTokenOfMany(grant->token))
+            return abandonAcquisition(writer, std::move(plan), request.ttl, error, std::move(done));
+
+        error.detail += OperationText::tr("; Lockscope has released nothing, because the token is shared");
+        done(fail(error));
     };
     writer.write<AcquireGrant>(
         { writer.router().routeTo(request.key, request.place, request.wait), send, effectOf }, std::move(checked));
@@ -134,8 +143,10 @@ void writeExtension(LockWriter& writer, const ExtendRequest& request, GrantHandl
         = [request](LockTarget& target, GrantHandler replied) { target.extend(request, std::move(replied)); };
     const auto effectOf = [isRenewal = request.isRenewal](const AcquireGrant& grant) {
         // A TTL does not show which extension has set it, and a second extension is harmless.
-        const auto never = [](const LockInspection& /*seen*/) { return false; };
-        return isRenewal ? WriteEffect() : WriteEffect { never, grant.validUntil };
+        WriteEffect effect = presenceOfHold(grant.token);
+        effect.isVisibleIn = [](const LockInspection& /*seen*/) { return false; };
+        effect.validUntil = grant.validUntil;
+        return isRenewal ? WriteEffect() : effect;
     };
 
     auto checked
@@ -153,27 +164,43 @@ void writeExtension(LockWriter& writer, const ExtendRequest& request, GrantHandl
 
 void writeRelease(LockWriter& writer, const ReleaseRequest& request, LockRouter::Handler<void> done)
 {
-    using Released = std::monostate;
-    const auto send = [request](LockTarget& target, LockRouter::Handler<Released> replied) {
+    // "Not held" needs the check too: the successor of that master may still have the hold.
+    struct Reply {
+        Status status;
+    };
+    const auto send = [request](LockTarget& target, LockRouter::Handler<Reply> replied) {
         target.release(request, [replied = std::move(replied)](const Status& status) mutable {
-            replied(status ? Result<Released>() : fail(status.error()));
+            if (status || status.error().kind == ErrorKind::NotHeld)
+                replied(Reply { status });
+            else
+                replied(fail(status.error()));
         });
     };
-    const auto effectOf = [token = request.token](Released /*reply*/) { return absenceOfHold(token); };
+    const auto effectOf = [token = request.token](const Reply& /*reply*/) { return absenceOfHold(token); };
 
     auto checked
-        = [&writer, request, done = std::move(done)](const Result<Released>& reply, const WriteCheck& check) mutable {
+        = [&writer, request, done = std::move(done)](const Result<Reply>& reply, const WriteCheck& check) mutable {
               if (check.isConfirmed())
-                  return done(reply ? Status() : fail(reply.error()));
-
-              const bool isSameHold = check.onNewMaster
-                  && !actingFamily(FamilyRegistry::instance(), check.onNewMaster->family).isSharedToken(request.token);
-              if (isSameHold)
+                  done(reply ? reply->status : fail(reply.error()));
+              else if (check.state == WriteCheck::State::Missing)
                   writeRelease(writer, request, std::move(done));
               else
                   done(fail(check.error()));
           };
-    writer.write<Released>({ writer.router().routeTo(request.key, request.place), send, effectOf }, std::move(checked));
+    writer.write<Reply>({ writer.router().routeTo(request.key, request.place), send, effectOf }, std::move(checked));
+}
+
+void writeCleanup(LockWriter& writer, const ReleaseRequest& request, LockRouter::Handler<void> done)
+{
+    const SteadyTime leaseEnd = request.leaseEnd.value_or(SteadyTime());
+    auto cleaned = [token = request.token, leaseEnd, done = std::move(done)](const Status& released) mutable {
+        if (released || released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired)
+            return done(released);
+
+        const auto left = std::chrono::ceil<Milliseconds>(leaseEnd - steadyNow());
+        done(fail(withLeftoverNote(released.error(), { token }, left)));
+    };
+    (new LockCleanup(writer, { request, leaseEnd }, std::move(cleaned)))->start();
 }
 
 void writeAction(LockWriter& writer, const ForceReleaseTarget& target, const ActContinuity& continuity,

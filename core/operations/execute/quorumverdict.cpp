@@ -243,7 +243,11 @@ void sumUpAct(ForceReleaseResult& result)
     const bool swaps = result.target.act == LockAct::TakeOver || result.target.act == LockAct::HandBack;
     const qsizetype swapped = countOf(result.nodes, ReleaseOutcome::Done);
     // To end a lock, or its lease, one master may be enough; to hold it takes a quorum.
-    if (swaps && result.outcome == ReleaseOutcome::Done && swapped < quorumOf(result.nodes.size())) {
+    const qsizetype quorum = quorumOf(result.nodes.size());
+    const bool lacksQuorum = swaps && result.outcome == ReleaseOutcome::Done && swapped < quorum;
+    if (lacksQuorum && swapped + countOf(result.nodes, ReleaseOutcome::OutcomeUnknown) >= quorum) {
+        result.outcome = ReleaseOutcome::OutcomeUnknown;
+    } else if (lacksQuorum) {
         result.outcome = ReleaseOutcome::Refused;
         result.error = makeError(ErrorKind::NoQuorum,
             OperationText::tr("only %1 of %2 masters accepted the new token, so the lock is not held with that token")

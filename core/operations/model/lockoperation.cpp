@@ -45,6 +45,15 @@ QLatin1StringView releaseOutcomeName(ReleaseOutcome outcome)
     return QLatin1StringView("outcome_unknown");
 }
 
+bool ForceReleaseResult::mayBeTakenOver() const
+{
+    const auto isTaken = [](ReleaseOutcome ending) {
+        return ending == ReleaseOutcome::Done || ending == ReleaseOutcome::OutcomeUnknown;
+    };
+    return target.act == LockAct::TakeOver
+        && (isTaken(outcome) || std::ranges::any_of(nodes, isTaken, &NodeRelease::outcome));
+}
+
 void ForceReleaseResult::noteFailover(const Error& cause)
 {
     outcome = ReleaseOutcome::OutcomeUnknown;

@@ -88,8 +88,17 @@ struct ReleaseRequest {
     QByteArray token;
     LockLocation place {};
     std::optional<QString> audit {}; ///< as in AcquireRequest
-    /// The token may be an application's: read the lock, and release it as its library does. Not on a quorum.
+    /// The token may be an application's: read the lock, and release it as its library does, except on a quorum. A
+    /// hold that Lockscope cannot have acquired is audited with its value, even without `audit`.
     bool asItsLibrary = false;
+    /// Set to clean up a lock that this process has acquired: the release is retried until then. If the lock may
+    /// remain, the error has a note with its token (leftovernote.h).
+    std::optional<SteadyTime> leaseEnd {};
+};
+struct ReleaseReceipt {
+    bool wasForeign = false; ///< Lockscope cannot have acquired the hold
+    qint64 auditId = 0; ///< 0: no entry was needed, or the log could not be written
+    QString noWayBack {}; ///< `wasForeign`: why `restore` cannot undo the release, translated; empty if it can
 };
 /// Identifies one WATCH of a key, which lasts as long as a copy of the ticket exists.
 using WatchTicket = std::shared_ptr<const char>;
@@ -290,6 +299,8 @@ struct ForceReleaseResult {
 
     /// Turns a success into an unknown outcome, because the new master may not have the change.
     void noteFailover(const Error& cause);
+    /// Whether this is a take-over whose token may be on a master, so that the operator needs that token.
+    [[nodiscard]] bool mayBeTakenOver() const;
 };
 
 /// `nobody`, `other`, `same_again`, `unknown`, `unidentified`, `restored`.

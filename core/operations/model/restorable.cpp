@@ -46,11 +46,19 @@ bool changedNothing(const AuditEntry& entry)
     static const QStringList outcomes { QStringLiteral("already_gone"), QStringLiteral("holder_changed"),
         QStringLiteral("refused"), QStringLiteral("not_sent"), QStringLiteral("key_exists"),
         QStringLiteral("unneeded") };
-    return outcomes.contains(entry.outcome);
+    const bool isFailedRelease = entry.action == QLatin1StringView(auditaction::release)
+        && entry.oldValueState != OldValueState::None && !takesLockAway(entry);
+    return isFailedRelease || outcomes.contains(entry.outcome);
 }
 
 bool takesLockAway(const AuditEntry& entry)
 {
+    // Only the release of another client's hold saves a value. Its other outcomes are the names of errors.
+    if (entry.action == QLatin1StringView(auditaction::release)) {
+        const bool mayHaveRun = entry.outcome.isEmpty() || entry.outcome == releaseOutcomeName(ReleaseOutcome::Released)
+            || entry.outcome == releaseOutcomeName(ReleaseOutcome::OutcomeUnknown);
+        return mayHaveRun && entry.oldValueState != OldValueState::None;
+    }
     return entry.action == QLatin1StringView(auditaction::forceRelease)
         || entry.action == QLatin1StringView(auditaction::takeOver);
 }

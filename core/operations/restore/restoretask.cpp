@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerfield.h"
+#include "operations/execute/holdeffects.h"
 #include "operations/execute/lockwrites.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
@@ -203,7 +204,8 @@ void RestoreTask::askAll(const Send& send, void (RestoreTask::*next)())
     const QPointer self(this);
     const auto effectOf = [self](const NodeRestore& reply) {
         const auto isVisible = [self](const LockInspection& seen) { return self && self->isRestoredIn(seen); };
-        return reply.outcome == RestoreOutcome::Restored ? WriteEffect { isVisible } : WriteEffect();
+        const auto isAmbiguous = [self](const LockInspection& seen) { return self && self->mayBeOtherHold(seen); };
+        return reply.outcome == RestoreOutcome::Restored ? WriteEffect { isVisible, isAmbiguous } : WriteEffect();
     };
 
     const bool isWriting = m_result.restoreId > 0;
@@ -271,6 +273,14 @@ bool RestoreTask::isRestoredIn(const LockInspection& seen) const
 
     const qint64 ttlMs = describeHolder(seen, m_ttlChange->token).ttlMs;
     return seen.exists && isHeldWith(seen, m_ttlChange->token) && (ttlMs < 0 || ttlMs > m_ttlChange->ttlMs);
+}
+
+/// Only owner fields tell a restored hold from a new one with the same shared token.
+bool RestoreTask::mayBeOtherHold(const LockInspection& seen) const
+{
+    const QByteArray token = m_ttlChange ? m_ttlChange->token
+                                         : tokenWithFingerprint(seen, m_result.tokenFingerprint).value_or(QByteArray());
+    return isRestoredIn(seen) && isTokenOfMany(token, seen.family) && seen.ownerFields.value(token).isEmpty();
 }
 
 /// Writing the saved value to a master that did not have it could create a quorum that no client has ever had.

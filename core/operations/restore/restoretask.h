@@ -54,6 +54,7 @@ private:
     void ask(qsizetype node, const Send& send, LockTarget& target, LockRouter::Handler<NodeRestore> replied) const;
     void takeReply(qsizetype node, const Result<NodeRestore>& reply, const WriteCheck& check);
     [[nodiscard]] bool isRestoredIn(const LockInspection& seen) const;
+    [[nodiscard]] bool mayBeOtherHold(const LockInspection& seen) const;
     void rollBack(qsizetype node);
     void onRolledBack(qsizetype node, const Status& released);
     void lookAfterwards();

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "operations/durationedit.h"
+#include "operations/model/leftovernote.h"
 #include "support/fakedeployment.h"
 #include "support/testsupport.h"
 #include "ui/onscreen.h"
@@ -40,6 +41,7 @@ private Q_SLOTS:
     void showsTheWaitAndStopsIt();
     void closesAtOnceWithoutALock();
     void closedWhileWaitingGivesTheLockBack();
+    void returnsIfTheLockMayRemain();
 
 private:
     QCheckBox* box(const QString& start) const;
@@ -273,6 +275,21 @@ void AcquireDialogTest::closedWhileWaitingGivesTheLockBack()
     QTRY_COMPARE(m_fake->releases().size(), 1);
     QCOMPARE(m_fake->releases().first().key, QByteArray("lock:mine"));
     QTRY_VERIFY(!m_dialog);
+}
+
+void AcquireDialogTest::returnsIfTheLockMayRemain()
+{
+    m_fake->setReleaseError(withLeftoverNote(makeError(ErrorKind::Timeout), { "web-1:11" }, 30s));
+    m_fake->holdAnswers();
+    QTest::keyClicks(m_dialog->findChild<QLineEdit*>(), QStringLiteral("lock:mine"));
+    QTest::mouseClick(buttonIn(*m_dialog, QStringLiteral("Acquire")), Qt::LeftButton);
+    QTRY_COMPARE(m_fake->acquires().size(), 1);
+    m_dialog->reject();
+    m_fake->answerHeld();
+
+    QTRY_VERIFY(m_dialog && m_dialog->isVisible());
+    QVERIFY(m_fake->releases().first().leaseEnd);
+    QVERIFY(visibleText(*m_dialog).contains(u"its token is web-1:11"));
 }
 
 } // namespace lockscope

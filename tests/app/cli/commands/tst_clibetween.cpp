@@ -85,7 +85,8 @@ void CliBetweenTest::aReleaseThatCannotBeSentIsLeftToTheTtl()
     process->write("go on\n");
     const CliResult result = CliFixture::finish(*process);
     QCOMPARE(result.status, 7);
-    QVERIFY2(result.err.contains("not released"), result.err.constData());
+    QVERIFY2(result.err.contains("release is unconfirmed"), result.err.constData());
+    QVERIFY(result.err.contains(m_cli->ask({ "GET", "lock:b" })));
     const QByteArray sent = QByteArray::number(scripts() - before);
     QVERIFY2(sent.toInt() <= 4, sent.constData());
 }

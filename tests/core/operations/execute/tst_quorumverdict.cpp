@@ -273,6 +273,7 @@ void QuorumVerdictTest::anActIsWhatTheMastersMadeOfIt_data()
     row("dgg", LockAct::TakeOver, ReleaseOutcome::Refused, true);
     row("dgg", LockAct::HandBack, ReleaseOutcome::Refused);
     row("duu", LockAct::TakeOver, ReleaseOutcome::OutcomeUnknown); // the others may have it, too
+    row("dug", LockAct::TakeOver, ReleaseOutcome::OutcomeUnknown);
     row("xxg", LockAct::TakeOver, ReleaseOutcome::Refused);
 }
 

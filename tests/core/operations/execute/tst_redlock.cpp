@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/randomtoken.h"
 #include "operations/execute/acquireflow.h"
+#include "operations/model/leftovernote.h"
 #include "support/redlockfixture.h"
 #include "support/scriptedserver.h"
 #include "support/steppedclock.h"
@@ -35,6 +37,8 @@ private Q_SLOTS:
     void aLateAcquireIsNotSentAgain();
     void twoMastersLost_data();
     void twoMastersLost();
+    void stalledMastersKeepNoLockWithoutItsToken_data();
+    void stalledMastersKeepNoLockWithoutItsToken();
     void whatALostMasterTookIsReleasedWhenItIsBack();
     void aMasterRestartedEmpty();
     void aClockJumpEndsTheLease();
@@ -338,7 +342,9 @@ void RedlockTest::aLateAcquireIsNotSentAgain()
     QTRY_VERIFY(quorum.operations().isIdle());
     quorum.connection(2).send({ "ECHO", "last" }, [](const Result<ReplyView>&) {});
     QTRY_VERIFY(slow.commandsSeen().contains("ECHO"));
-    QCOMPARE(slow.commandsSeen().count("EVAL"), 0);
+    // The acquisition, and the release that was queued behind it.
+    QCOMPARE(slow.commandsSeen().count("EVALSHA"), 1);
+    QCOMPARE(slow.commandsSeen().count("EVAL"), 1);
 }
 
 void RedlockTest::twoMastersLost_data()
@@ -377,6 +383,41 @@ void RedlockTest::twoMastersLost()
     const Status released = quorum.release({ "lock:a", "first" });
     QVERIFY(!released);
     QCOMPARE(released.error().kind, ErrorKind::NoQuorum);
+}
+
+void RedlockTest::stalledMastersKeepNoLockWithoutItsToken_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<int>("mastersLeft");
+    QTest::newRow("generated") << QByteArray() << 0;
+    QTest::newRow("shared") << QByteArray("1") << 2;
+}
+
+void RedlockTest::stalledMastersKeepNoLockWithoutItsToken()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const int, mastersLeft);
+    RedlockFixture quorum(3);
+    QVERIFY(quorum.waitUntilReady());
+    quorum.server(1).suspend();
+    quorum.server(2).suspend();
+    AcquireRequest stalled = request(20s);
+    stalled.token = token;
+
+    const Result<AcquireGrant> grant = quorum.acquire(stalled);
+    QCOMPARE(grant.error().kind, ErrorKind::NoQuorum);
+    const QByteArray named = leftoverNoteOf(grant.error()).section(u' ', -1).toUtf8();
+    QVERIFY(token.isEmpty() ? isSignedToken(named) : named == token);
+
+    // No event loop runs from here on, as after the exit of the CLI.
+    for (const int master : { 1, 2 }) {
+        quorum.server(master).resume();
+        for (const QDeadlineTimer limit(10s); !limit.hasExpired(); QTest::qSleep(10)) {
+            if (quorum.ask(master, { "INFO", "commandstats" }).contains("cmdstat_set:"))
+                break;
+        }
+    }
+    QCOMPARE(quorum.votes("lock:a", named), mastersLeft);
 }
 
 void RedlockTest::whatALostMasterTookIsReleasedWhenItIsBack()

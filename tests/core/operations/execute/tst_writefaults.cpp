@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/lease/ownlease.h"
+#include "operations/model/leftovernote.h"
 #include "operations/restore/formerservers.h"
 #include "support/await.h"
 #include "support/clusterfixture.h"
+#include "support/commandproxy.h"
 #include "support/deploymentfixture.h"
 #include "support/sentinelfixture.h"
 #include "support/tcpproxy.h"
@@ -32,6 +34,7 @@ constexpr WriteKind writeKinds[] = {
     { "acquire", "free", "web-1:11 long", "success" },
     { "extend", "web-1:11 short", "web-1:11 long", "success" },
     { "release", "web-1:11 long", "free", "success" },
+    { "cleanup", "web-1:11 long", "free", "success" },
     { "force-release", "web-1:11 long", "free", "unknown" },
     { "shorten", "web-1:11 long", "web-1:11 short", "unknown", LockAct::Shorten },
     { "add-ttl", "web-1:11 forever", "web-1:11 short", "unknown", LockAct::AddTtl },
@@ -136,6 +139,21 @@ bool settleWithoutFailover(SentinelFixture& sentinels)
     return sentinels.waitUntilSettled();
 }
 
+bool hasRunScript(GroupFixture& servers)
+{
+    return servers.run(0, { "INFO", "commandstats" }).text.contains("cmdstat_eval:");
+}
+
+/// Closes the connection of a SET that waits for the end of CLIENT PAUSE, so that its client gets no reply.
+bool killPausedSet(GroupFixture& servers)
+{
+    for (const QByteArray& client : servers.run(0, { "CLIENT", "LIST" }).text.split('\n')) {
+        if (client.contains(" cmd=set ") && client.contains(" flags=b"))
+            return servers.run(0, { "CLIENT", "KILL", "ID", client.split(' ').first().sliced(3) }).number == 1;
+    }
+    return false;
+}
+
 } // namespace
 
 #define COMPARE_WRITE(actual, expected)                                                                                \
@@ -149,10 +167,20 @@ private Q_SLOTS:
     void cleanup() { m_deployment.reset(); }
     void changedHolder();
     void lostReply();
+    void twoClosedConnections();
     void redirect_data();
     void redirect();
     void replacedMaster_data();
     void replacedMaster();
+    void aFailoverAndALostSentinel();
+    void aMissingLockOnTheOldMasterProvesNothing();
+    void aSharedTokenProvesNothing();
+    void aSharedTokenInDoubtIsNotReleased();
+    void aLostAcquisitionAndAFailover_data();
+    void aLostAcquisitionAndAFailover();
+    void aCleanupOutlastsAnOutage_data();
+    void aCleanupOutlastsAnOutage();
+    void aCanceledCleanupNamesItsToken();
     void anEndlessFailoverLeavesNoLock();
     void aFailoverIsNoticedAfterTheWrite();
     void anUndoThatMayHaveArrivedIsNotRepeated();
@@ -164,6 +192,7 @@ private:
     void open(const ConnectionSpec& spec, Milliseconds timeout = 60s);
     void prepare(const WriteKind& kind, const StoredLock& lock);
     RunningWrite send(const WriteKind& kind);
+    QFuture<Result<ReleaseReceipt>> cleanUp(const QByteArray& key, const QByteArray& token);
 
     std::unique_ptr<LiveDeployment> m_deployment;
     qint64 m_releaseEntry = 0;
@@ -200,11 +229,18 @@ RunningWrite WriteFaultsTest::send(const WriteKind& kind)
         return running(m_deployment->extend({ kind.key(), "web-1:11", 1h }));
     if (kind.is("release"))
         return running(m_deployment->release({ kind.key(), "web-1:11" }));
+    if (kind.is("cleanup"))
+        return running(cleanUp(kind.key(), "web-1:11"));
     if (kind.is("undo"))
         return running(m_deployment->restore({ m_releaseEntry, {} }));
 
     const ForceReleaseTarget target { kind.key(), FamilyId::None, "web-1:11", false, kind.act, 600'000, "web-2:22" };
     return running(m_deployment->forceRelease({ { target }, QStringLiteral("test") }));
+}
+
+QFuture<Result<ReleaseReceipt>> WriteFaultsTest::cleanUp(const QByteArray& key, const QByteArray& token)
+{
+    return m_deployment->release({ .key = key, .token = token, .leaseEnd = steadyNow() + 1h });
 }
 
 void WriteFaultsTest::changedHolder()
@@ -241,8 +277,24 @@ void WriteFaultsTest::lostReply()
         link.cut();
         link.setDelay(0ms);
 
-        COMPARE_WRITE(write(), "unknown");
-        COMPARE_WRITE(lock.state(), kind.before);
+        // Only a cleanup goes on, after a read has shown that the hold is still there.
+        COMPARE_WRITE(write(), kind.is("cleanup") ? "success" : "unknown");
+        COMPARE_WRITE(lock.state(), kind.is("cleanup") ? kind.after : kind.before);
+    }
+}
+
+/// The second connection is closed at the test for scripts, which does not prove that the write has not run.
+void WriteFaultsTest::twoClosedConnections()
+{
+    GroupFixture servers(1);
+    for (const WriteKind& kind : writeKinds) {
+        CommandProxy proxy({ servers.server(0).socketPath() });
+        open(proxy.spec());
+        prepare(kind, { servers, 0, kind.key() });
+        for (const char* command : { "EVALSHA", "EVAL", "SET", "RESTORE" })
+            proxy.closeAt(command);
+
+        COMPARE_WRITE(send(kind)(), "unknown");
     }
 }
 
@@ -310,6 +362,191 @@ void WriteFaultsTest::replacedMaster()
         if (kind.is("undo"))
             COMPARE_WRITE(send(kind)(), isLost ? "success" : "failure");
     }
+}
+
+void WriteFaultsTest::aFailoverAndALostSentinel()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    open(sentinels.spec(), 3s);
+    for (const WriteKind& kind : writeKinds)
+        prepare(kind, { sentinels.servers(), 0, kind.key() });
+    QVERIFY(beginFailover(sentinels));
+    QTRY_COMPARE_WITH_TIMEOUT(
+        verdictOf(await(m_deployment->release({ "lock:none", "web-1:11" }))), "unknown", patienceMs);
+
+    sentinels.killSentinel(1);
+    QList<RunningWrite> writes;
+    for (const WriteKind& kind : writeKinds)
+        writes += send(kind);
+    for (const WriteKind& kind : writeKinds)
+        COMPARE_WRITE(writes.takeFirst()(), "unknown");
+
+    const auto cleaned = await(cleanUp("lock:cleanup", "web-1:11"));
+    QCOMPARE(verdictOf(cleaned), "unknown");
+    QVERIFY(leftoverNoteOf(cleaned.error()).endsWith(u"web-1:11"));
+}
+
+/// An earlier attempt has removed these locks from the old master only.
+void WriteFaultsTest::aMissingLockOnTheOldMasterProvesNothing()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    GroupFixture& servers = sentinels.servers();
+    open(sentinels.spec());
+    QList<WriteKind> kinds(std::begin(writeKinds), std::end(writeKinds));
+    kinds.removeIf([](const WriteKind& kind) { return qstrcmp(kind.after, "free") != 0; });
+    for (const WriteKind& kind : kinds)
+        prepare(kind, { servers, 0, kind.key() });
+    QVERIFY(beginFailover(sentinels));
+    servers.run(0, { "FLUSHALL" });
+
+    QList<RunningWrite> writes;
+    for (const WriteKind& kind : kinds) {
+        servers.run(0, { "SCRIPT", "FLUSH" });
+        servers.run(0, { "CONFIG", "RESETSTAT" });
+        writes += send(kind);
+        QTRY_VERIFY_WITH_TIMEOUT(hasRunScript(servers), patienceMs);
+    }
+    finishFailover(sentinels);
+
+    for (const WriteKind& kind : kinds) {
+        COMPARE_WRITE(writes.takeFirst()(), kind.afterFailover);
+        COMPARE_WRITE(
+            (StoredLock { servers, 1, kind.key() }.state()), kind.is("force-release") ? kind.before : kind.after);
+    }
+}
+
+/// The application acquires each lock on the new master, with the token that the operator has written to the old one.
+void WriteFaultsTest::aSharedTokenProvesNothing()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    GroupFixture& servers = sentinels.servers();
+    open(sentinels.spec());
+    const QByteArrayList keys { "lock:acquire", "lock:extend", "lock:cleanup", "lock:hand-back", "lock:undo" };
+    for (const QByteArray& key : keys)
+        StoredLock { servers, 0, key }.set("1 short");
+    const auto released
+        = await(m_deployment->forceRelease({ { { "lock:undo", FamilyId::None, "1" } }, QStringLiteral("test") }));
+    VERIFY_RESULT(released);
+    StoredLock { servers, 0, "lock:undo" }.set("1 short");
+    QVERIFY(beginFailover(sentinels));
+    servers.run(0, { "DEL", "lock:acquire", "lock:undo" });
+    StoredLock { servers, 0, "lock:hand-back" }.set("web-1:11 long");
+
+    const ForceReleaseTarget handBack { "lock:hand-back", FamilyId::None, "web-1:11", false, LockAct::HandBack, 600'000,
+        "1" };
+    const QList<RunningWrite> writes { running(m_deployment->acquire({ "lock:acquire", "1", 1h })),
+        running(m_deployment->extend({ "lock:extend", "1", 1h })), running(cleanUp("lock:cleanup", "1")),
+        running(m_deployment->forceRelease({ { handBack }, QStringLiteral("test") })),
+        running(m_deployment->restore({ released->first().auditId, {} })) };
+    const QByteArrayList written { "1 long", "1 long", "free", "1 short", "1 short" };
+    for (qsizetype i = 0; i < keys.size(); ++i)
+        QTRY_COMPARE_WITH_TIMEOUT((StoredLock { servers, 0, keys.at(i) }.state()), written.at(i), patienceMs);
+    finishFailover(sentinels);
+
+    // Replication offsets prove that the undo was lost.
+    const QByteArrayList verdicts { "unknown", "unknown", "unknown", "unknown", "failure" };
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        QCOMPARE(QByteArray(keys.at(i) + ' ' + writes.at(i)()), QByteArray(keys.at(i) + ' ' + verdicts.at(i)));
+        QCOMPARE((StoredLock { servers, 1, keys.at(i) }.state()), "1 short");
+    }
+}
+
+void WriteFaultsTest::aSharedTokenInDoubtIsNotReleased()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    QVERIFY(beginFailover(sentinels));
+    open(sentinels.spec(), 3s);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        verdictOf(await(m_deployment->release({ "lock:none", "web-1:11" }))), "unknown", patienceMs);
+
+    QCOMPARE(verdictOf(await(m_deployment->acquire({ "lock:a", "1", 1h }))), "unknown");
+    QCOMPARE((StoredLock { sentinels.servers(), 0, "lock:a" }.state()), "1 long");
+}
+
+void WriteFaultsTest::aLostAcquisitionAndAFailover_data()
+{
+    QTest::addColumn<bool>("ends");
+    QTest::newRow("finished") << true;
+    QTest::newRow("endless") << false;
+}
+
+/// The release on the acquisition's own connection reaches only the old master.
+void WriteFaultsTest::aLostAcquisitionAndAFailover()
+{
+    QFETCH(const bool, ends);
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    GroupFixture& servers = sentinels.servers();
+    QVERIFY(beginFailover(sentinels));
+    open(sentinels.spec(), ends ? 60s : 3s);
+
+    servers.run(0, { "CONFIG", "RESETSTAT" });
+    servers.run(0, { "CLIENT", "PAUSE", "600000", "WRITE" });
+    const auto future = m_deployment->acquire({ "lock:a", {}, 1h });
+    QVERIFY(QTest::qWaitFor([&] { return killPausedSet(servers); }, patienceMs));
+    servers.run(0, { "CLIENT", "UNPAUSE" });
+    QTRY_VERIFY_WITH_TIMEOUT(hasRunScript(servers), patienceMs);
+    if (ends)
+        finishFailover(sentinels);
+
+    const Result<AcquireGrant> grant = await(future);
+    QCOMPARE(verdictOf(grant), "unknown");
+    QCOMPARE(leftoverNoteOf(grant.error()).isEmpty(), ends);
+    QCOMPARE(grant.error().detail.contains(u"not held by this request"), ends);
+}
+
+void WriteFaultsTest::aCleanupOutlastsAnOutage_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<bool>("isRepeated");
+    QTest::newRow("unique") << QByteArray("web-1:11") << true;
+    QTest::newRow("shared") << QByteArray("1") << false;
+}
+
+/// The reply is lost, and then the next connection stalls.
+void WriteFaultsTest::aCleanupOutlastsAnOutage()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const bool, isRepeated);
+    GroupFixture servers(1);
+    TcpProxy link(servers.server(0).socketPath());
+    open(link.spec());
+    const StoredLock lock { servers, 0, "lock:a" };
+    lock.set(token + " long");
+
+    servers.run(0, { "CLIENT", "PAUSE", "600000", "WRITE" });
+    const auto future = cleanUp(lock.key, token);
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO", "clients" }).text.contains("blocked_clients:1"), patienceMs);
+    link.setStalled(true);
+    link.cut();
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO", "clients" }).text.contains("blocked_clients:0"), patienceMs);
+    servers.run(0, { "CLIENT", "UNPAUSE" });
+    QTest::qWait(1000);
+    QVERIFY(!future.isFinished());
+    link.setStalled(false);
+
+    const auto cleaned = await(future);
+    QCOMPARE(verdictOf(cleaned), isRepeated ? "success" : "unknown");
+    QCOMPARE(lock.state(), isRepeated ? "free" : "1 long");
+}
+
+void WriteFaultsTest::aCanceledCleanupNamesItsToken()
+{
+    GroupFixture servers(1);
+    open(servers.server(0).spec());
+    servers.run(0, { "CLIENT", "PAUSE", "600000", "WRITE" });
+    const auto future = cleanUp("lock:a", "web-1:11");
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO", "clients" }).text.contains("blocked_clients:1"), patienceMs);
+    m_deployment->cancelPending();
+
+    const auto cleaned = await(future);
+    servers.run(0, { "CLIENT", "UNPAUSE" });
+    QCOMPARE(verdictOf(cleaned), "unknown");
+    QVERIFY(leftoverNoteOf(cleaned.error()).endsWith(u"web-1:11"));
 }
 
 void WriteFaultsTest::anEndlessFailoverLeavesNoLock()
