@@ -131,6 +131,22 @@ Status checkOptions(const QCommandLineParser& parser, const Command& command, co
     return {};
 }
 
+/// Whether the command can fall back to the URI's database. `wait` cannot: in the wrong database, every lock is free.
+bool acceptsEmptyDatabase(const QCommandLineParser& parser, const Command& command)
+{
+    if (command.invocation().worksInOneDatabase)
+        return command.name() == u"show";
+    return !parser.optionNames().contains(u"mark");
+}
+
+void noteEmptyDatabase(const QCommandLineParser& parser, Invocation& invocation)
+{
+    if (!parser.optionNames().contains(u"db") || !invocation.typed.databases.trimmed().isEmpty())
+        return;
+    invocation.typed.databases.clear();
+    invocation.remarks += Cli::tr("warning: --db is empty, so the default database of the connection is used");
+}
+
 /// An unset shell variable leaves an option without its value, so that the option swallows the next one, or leaves it
 /// with an empty value. Neither may widen a release or turn a dry run into a real one.
 Status checkValues(const QCommandLineParser& parser, const Command& command, const std::vector<Option>& shared)
@@ -148,7 +164,7 @@ Status checkValues(const QCommandLineParser& parser, const Command& command, con
         for (const QString& value : takesBytes ? QStringList() : parser.values(name)) {
             if (value.startsWith(dashDash) && known.contains(value.mid(dashDash.size())))
                 return usage(Cli::tr("--%1 requires a value, but the next argument is the option %2").arg(name, value));
-            if (name == u"db" && value.trimmed().isEmpty())
+            if (name == u"db" && value.trimmed().isEmpty() && !acceptsEmptyDatabase(parser, command))
                 return usage(Cli::tr("%1 requires a value").arg(u"--db"));
         }
     }
@@ -209,6 +225,7 @@ Status readCommand(const QCommandLineParser& parser, Command& command, const std
         status = readOptions(parser, shared);
     if (status)
         status = readOptions(parser, command.options());
+    noteEmptyDatabase(parser, command.invocation());
     if (status)
         status = settleTargets(command.invocation());
     if (status)

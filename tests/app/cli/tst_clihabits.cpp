@@ -162,7 +162,9 @@ void CliHabitsTest::misuseIsExplained_data()
     for (const char* line : { "-h wait k", "wait k -h", "wait -h --for 1s k", "-h acquire k -- true", "-h list --json",
              "list -h -p 6379", "-h diagnose --fail-on-findings", "-h alerts silence k --for 1h" })
         row(line, "-h requires a value");
-    for (const char* line : { "wait k --db ", "list --db=", "list --database=\t", "force-release k --db  --any-token" })
+    for (const char* line : { "wait k --db ", "wait k --database=\t", "force-release k --db  --any-token",
+             "acquire k --db=", "extend k --db=", "release k --token t --db=", "restore 1 --db=", "ask k --db=",
+             "families --mark k lock --db=" })
         row(line, "--db requires a value");
     row("watch --in a --snapshot-at-end b", "cannot be used with --in");
     row("ask k -h -p 6379", "-h requires a value");
