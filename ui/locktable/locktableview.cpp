@@ -608,8 +608,10 @@ void LockTableView::selectAll()
         Q_EMIT selectionRefused(selectionLimit);
         return;
     }
-    if (!d->hasRangeRows())
+    if (!d->hasRangeRows()) {
+        selectionModel()->clear(); // otherwise Del would act on a pinned lock, which Ctrl+A never selects
         return;
+    }
 
     d->holds->forgetAll(); // a new choice, of the current holders
     const QModelIndex first = d->model->index(d->pinnedCount(), 0);

@@ -293,6 +293,7 @@ private Q_SLOTS:
     void anActionTakesExactlyTheSelectedHolds();
     void theSuccessorNeedsANewClick();
     void aSelectionSurvivesRegrouping();
+    void selectAllDropsAPinnedLockFromAnEmptyList();
     void aSearchResultGainsNoHold_data();
     void aSearchResultGainsNoHold();
 };
@@ -354,6 +355,22 @@ void ListSelectionTest::aSelectionSurvivesRegrouping()
             QCOMPARE(ui.window.view()->selectedLocks().value(0).token, "web-2:77:bb22bb22");
         }
     }
+}
+
+void ListSelectionTest::selectAllDropsAPinnedLockFromAnEmptyList()
+{
+    WindowFixture ui({ .locks = 0 });
+    LockTableView* view = ui.window.view();
+    ui.fake->put("lock:own", "me:1:1", 1h);
+    const quint64 id = ui.window.heldLocks()->add(
+        { .key = "lock:own", .token = "me:1:1", .ttl = 1h, .validUntil = steadyNow() + 1h }, false);
+    QVERIFY(ui.settle());
+    view->selectLock(pinnedIdOf(id));
+    QCOMPARE(ui.window.model()->rowCount(), 1);
+    QCOMPARE(view->selectedLocks().size(), 1);
+
+    QTest::keyClick(view, Qt::Key_A, Qt::ControlModifier);
+    QVERIFY(view->selectedLocks().isEmpty());
 }
 
 void ListSelectionTest::aSearchResultGainsNoHold_data()
