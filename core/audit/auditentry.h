@@ -148,6 +148,7 @@ struct AuditQuery {
     QStringList nodes; ///< `host:port` or socket paths, of which the entry names at least one; none: all
     std::optional<Environment> orEnvironment; ///< with `nodes`: also the entries of other nodes in this environment
     qint64 batch = 0; ///< the entries of this batch only
+    std::optional<QByteArray> key {}; ///< exactly this key
     bool foldsBatches = false; ///< the first entry of a batch stands for all of them; count() ignores this
 };
 

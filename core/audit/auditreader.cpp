@@ -120,6 +120,8 @@ Condition conditionOf(const AuditQuery& query)
         }
         condition.add(u'(' + anyForm + u')', forms);
     }
+    if (query.key)
+        condition.add(QStringLiteral("i.key = ?"), { QVariant(*query.key) });
     QStringList matches;
     for (const QByteArray& glob : query.matches)
         matches += sqliteGlob(glob);

@@ -27,6 +27,9 @@ public:
     void appendAftermaths(const QList<AuditAftermath>& aftermaths, UniqueFunction<void(Status)> handler);
     /// AuditLog::oldValues(), for `restore`.
     void readOldValues(const QList<qint64>& ids, UniqueFunction<void(QList<Result<AuditOldValue>>)> handler);
+    /// The newest entries that saw `key` exist, the newest first, with their old values if those were kept. Empty if
+    /// the log cannot be read.
+    void readHoldsOf(const QByteArray& key, UniqueFunction<void(QList<AuditOldValue>)> handler);
 
 Q_SIGNALS:
     void answersReady(); ///< internal: from the writing thread to this object's

@@ -2,6 +2,7 @@
 #include "base/diagnosis.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <array>
 
@@ -107,6 +108,10 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
         nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis", "bring the failed nodes back online. To list them, run this command"),
         "CLUSTER NODES" },
+    { "slot_migrating", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "this key's slot is being migrated to another node"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis", "locks can still be read, and they still expire after their TTL"),
+        QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "wait for the migration to finish. If it was interrupted, complete it with redis-cli --cluster fix") },
     { "too_many_clients", QT_TRANSLATE_NOOP("lockscope::Diagnosis", "the server has reached its client limit"), nullptr,
         QT_TRANSLATE_NOOP("lockscope::Diagnosis",
             "use an existing connection to disconnect idle clients or raise the client limit. Retrying only adds load"),
@@ -166,12 +171,25 @@ Trouble misconfiguration(const Error& error)
     return error.detail.contains(QLatin1StringView("AOF")) ? Trouble::AppendingFails : Trouble::SavingFails;
 }
 
+/// Each server that can turn scripts off has its own message, such as Garnet's "Lua scripting support disabled".
+bool saysThatScriptsAreOff(const Error& error)
+{
+    static const QRegularExpression refusal(
+        QStringLiteral(R"(\b(lua|scripts?|scripting|eval|evalsha)\b.*\b(disabled|not (allowed|enabled|support)))"),
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression raisedByScript(QStringLiteral("user_script|from script|running script|script: "));
+
+    const bool isScriptCommand = error.command.startsWith("EVAL") || error.command.startsWith("SCRIPT");
+    return isScriptCommand && error.detail.contains(refusal) && !error.detail.contains(raisedByScript);
+}
+
 /// Some proxies have words of their own for what they do not pass on.
 bool saysThatCommandIsMissing(const Error& error)
 {
     static const QLatin1StringView unsupported("unsupported command");
     const bool isRefusal = error.kind == ErrorKind::Server
-        && (error.detail.startsWith(unsupported) || error.detail.startsWith(QLatin1StringView("ERR ") + unsupported));
+        && (error.detail.startsWith(unsupported) || error.detail.startsWith(QLatin1StringView("ERR ") + unsupported)
+            || saysThatScriptsAreOff(error));
     return isRefusal || (error.kind == ErrorKind::NotSupported && !error.serverCode.isEmpty());
 }
 
@@ -187,6 +205,7 @@ Trouble troubleByWords(const Error& error)
         { "LOADING", Trouble::Loading },
         { "MASTERDOWN", Trouble::MasterDown },
         { "CLUSTERDOWN", Trouble::ClusterDown },
+        { "TRYAGAIN", Trouble::SlotMigrating },
         { "DENIED", Trouble::ProtectedMode },
     };
     for (const auto& [word, trouble] : table) {

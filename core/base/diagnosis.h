@@ -29,6 +29,7 @@ enum class Trouble : quint8 {
     Loading,
     MasterDown, ///< a replica that refuses to serve old data
     ClusterDown,
+    SlotMigrating, ///< TRYAGAIN: the keys of one command are on both nodes of a slot migration
     // Nobody gets in, or not so.
     TooManyClients,
     ProtectedMode,

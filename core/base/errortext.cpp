@@ -271,6 +271,8 @@ QString errorHint(const Error& error)
     if (error.kind == ErrorKind::Connect && error.elsewhere == u"free port") // Lockscope itself had to listen
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "nothing was started; stop the process that uses this port, or choose another port"));
+    if (error.kind == ErrorKind::Taken && error.elsewhere == u"no wait") // acquire --wait would be refused
+        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "contact the holder"));
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",

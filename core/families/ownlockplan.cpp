@@ -2,6 +2,7 @@
 #include "families/ownlockplan.h"
 
 #include "families/model/elements.h"
+#include "families/model/valuekind.h"
 #include "families/ownlocks.h"
 
 #include <QCoreApplication>
@@ -18,7 +19,7 @@ struct OwnLockText {
 };
 
 /// Why a key is attributed to a family, from the weakest reason to the strongest.
-enum class Attribution : quint8 { None, PossibleName, Name, RelatedKeys, Declaration, Hold };
+enum class Attribution : quint8 { None, PossibleName, FormerHold, Name, RelatedKeys, Declaration, Hold };
 
 struct AttributedFamily {
     FamilyId id = FamilyId::None;
@@ -45,6 +46,13 @@ Attribution attributionOf(const OwnLockRule& rule, const OwnLockEvidence& eviden
     return rule.claim == NameClaim::Possible ? Attribution::PossibleName : Attribution::None;
 }
 
+/// The current hold overrides an earlier one, unless its type could not be read.
+const SeenHold* formerHoldIn(const OwnLockEvidence& evidence)
+{
+    const bool isOverridden = evidence.hold && evidence.hold->type != KeyType::Other;
+    return evidence.formerHold && !isOverridden ? &*evidence.formerHold : nullptr;
+}
+
 AttributedFamily attributeKey(const FamilyRegistry& registry, const OwnLockWish& wish, const OwnLockEvidence& evidence)
 {
     AttributedFamily best;
@@ -64,7 +72,12 @@ AttributedFamily attributeKey(const FamilyRegistry& registry, const OwnLockWish&
         const bool isGeneric = candidate.by == Attribution::None && candidate.rule.obstacle && evidence.hold
             && evidence.hold->type != KeyType::String;
         if (isHolder && !isGeneric)
-            candidate.by = Attribution::Hold;
+            candidate.by
+                = std::max(candidate.by, candidate.rule.needsProof ? Attribution::PossibleName : Attribution::Hold);
+
+        const SeenHold* former = formerHoldIn(evidence);
+        if (former && former->family == id && !candidate.rule.needsProof)
+            candidate.by = std::max(candidate.by, Attribution::FormerHold);
 
         if (candidate.rule.obstacle && candidate.by >= Attribution::Name)
             refusing = candidate;
@@ -128,23 +141,76 @@ Result<OwnLockPlan> planChosenFormat(
     return OwnLockPlan { library.rule.format, conflict };
 }
 
+/// Why the clients of a string lock with this value may not cope with a token; empty if the value is a token itself.
+QString storedValueCaution(const QByteArray& value)
+{
+    if (const double stored = value.toDouble(); isEpochMs(stored) || isEpochMs(stored * 1000))
+        return OwnLockText::tr(ownLockMayBeDeadline);
+    if (value.size() <= maximumTokenBytes && valueSenseOf(value).kind != ValueKind::Data)
+        return {};
+    return OwnLockText::tr(
+        "the application stores structured data, such as JSON, in this lock, so its clients may fail "
+        "when they parse a token");
+}
+
+QString markCaution(const AttributedFamily& library, const OwnLockEvidence& evidence)
+{
+    if (evidence.marks.mark == KeyMark::None)
+        return OwnLockText::tr("this key is marked as “not a lock”, so clients may read the token as their data");
+
+    const bool isTypeKnown = evidence.hold || evidence.formerHold || library.by >= Attribution::Name;
+    if (!evidence.marks.isMarkedAsLock() || isTypeKnown)
+        return {};
+    return OwnLockText::tr(
+        "this key is marked as a lock, but its type is unknown. If its clients store a set, a string "
+        "makes them fail with WRONGTYPE. If they store a string, choose the format plain (--family)");
+}
+
+/// The strongest evidence against a string, other than the server's scripts; empty if there is none.
+QString stringCaution(const FamilyRegistry& registry, const AttributedFamily& library, const OwnLockWish& wish,
+    const OwnLockEvidence& evidence)
+{
+    const SeenHold* former = formerHoldIn(evidence);
+    if (former && former->type != KeyType::String && former->type != KeyType::Other) {
+        return OwnLockText::tr("the last known holder stored this lock as a %1, so a string makes such clients fail "
+                               "with WRONGTYPE instead of waiting")
+            .arg(keyTypeName(former->type));
+    }
+    if (const char* reason = library.rule.obstacle ? library.rule.obstacle : library.rule.doubt) {
+        return OwnLockText::tr("this key may belong to %1. If so, %2")
+            .arg(registry.name(library.id), OwnLockText::tr(reason));
+    }
+    if (library.rule.format) {
+        return OwnLockText::tr(
+            "this key may belong to %1, whose clients wait only for a lock in their own format (--family)")
+            .arg(registry.name(library.id));
+    }
+
+    const SeenHold* hold = former || !evidence.hold ? former : &*evidence.hold;
+    const bool storesRecordToo = valueSenseOf(wish.token).kind == ValueKind::Data;
+    if (QString caution = hold && !storesRecordToo ? storedValueCaution(hold->token) : QString(); !caution.isEmpty())
+        return caution;
+    return wish.usesName ? markCaution(library, evidence) : QString();
+}
+
+/// The formats that would not be refused in turn, separated by commas.
+QString usableOwnLockFamilies(const FamilyRegistry& registry, OwnLockWish wish, const OwnLockEvidence& evidence)
+{
+    QByteArrayList names = ownLockFamilies();
+    names.removeIf([&](const QByteArray& name) {
+        wish.family = name;
+        return !planChosenFormat(registry, wish, evidence);
+    });
+    return QString::fromLatin1(names.join(", "));
+}
+
 /// A string for a key whose family is unknown or uncertain.
 Result<OwnLockPlan> planStringInDoubt(const FamilyRegistry& registry, const AttributedFamily& library,
     const OwnLockWish& wish, const OwnLockEvidence& evidence)
 {
     QStringList cautions;
-    if (const char* reason = library.rule.obstacle ? library.rule.obstacle : library.rule.doubt) {
-        cautions += OwnLockText::tr("this key may belong to %1. If so, %2")
-                        .arg(registry.name(library.id), OwnLockText::tr(reason));
-    } else if (library.rule.format) {
-        cautions += OwnLockText::tr(
-            "this key may belong to %1, whose clients wait only for a lock in their own format (--family)")
-                        .arg(registry.name(library.id));
-    } else if (evidence.hold) {
-        const double stored = evidence.hold->token.toDouble();
-        if (isEpochMs(stored) || isEpochMs(stored * 1000))
-            cautions += OwnLockText::tr(ownLockMayBeDeadline);
-    }
+    if (const QString caution = stringCaution(registry, library, wish, evidence); !caution.isEmpty())
+        cautions += caution;
 
     for (const FamilyId id : registry.ids()) {
         const char* doubt
@@ -153,7 +219,7 @@ Result<OwnLockPlan> planStringInDoubt(const FamilyRegistry& registry, const Attr
             continue;
 
         cautions += OwnLockText::tr("%1. Choose the format of the lock (--family): %2")
-                        .arg(OwnLockText::tr(doubt), QString::fromLatin1(ownLockFamilies().join(", ")));
+                        .arg(OwnLockText::tr(doubt), usableOwnLockFamilies(registry, wish, evidence));
         if (wish.canChoose)
             return fail(ErrorKind::NotSupported, cautions.last());
         break;
@@ -207,15 +273,21 @@ Result<OwnLockPlan> planOwnLock(
     if (const QString conflict = heldTypeConflict(evidence); !conflict.isEmpty() && !explainsHold) {
         // The hold may have ended before it could be read, but its type agrees with the other evidence.
         const bool hasSameType = isKnown && rule.format && evidence.hold && rule.format->type == evidence.hold->type;
-        if (!hasSameType)
+        if (!hasSameType && evidence.hold && evidence.hold->canBeTakenOver)
             return refuseOwnLock(
                 OwnLockText::tr("%1. To keep them out, take the lock over from its holder").arg(conflict), wish);
+        if (!hasSameType)
+            return refuseOwnLock(conflict, wish);
     }
+
+    // The key may have changed hands since, so a former hold causes a warning where its format cannot be used.
+    const bool usesFormerFormat = library.by == Attribution::FormerHold && rule.format && !wish.isRedlock
+        && structureConflict(registry, library, wish).isEmpty();
 
     if (isKnown && rule.obstacle)
         return refuseOwnLock(
             QStringLiteral("%1: %2").arg(registry.name(library.id), OwnLockText::tr(rule.obstacle)), wish);
-    if (!isKnown || !rule.format)
+    if (!(isKnown || usesFormerFormat) || !rule.format)
         return planStringInDoubt(registry, library, wish, evidence);
     if (const QString conflict = structureConflict(registry, library, wish); !conflict.isEmpty())
         return refuseOwnLock(QStringLiteral("%1; %2").arg(conflict, OwnLockText::tr(ownLockOfWrongType)), wish);

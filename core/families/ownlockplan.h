@@ -3,6 +3,7 @@
 
 #include "families/familyregistry.h"
 #include "families/model/ownlockrule.h"
+#include "families/model/seenhold.h"
 
 #include <QHash>
 
@@ -10,16 +11,11 @@
 
 namespace lockscope {
 
-/// The hold that an acquire waits for.
-struct AwaitedHold {
-    KeyType type = KeyType::String;
-    FamilyId family = FamilyId::None; ///< None if the hold could not be read, or its library is only a guess
-    QByteArray token {};
-};
-
-/// What the server has shown about a key. Reads that failed are left out.
+/// What Lockscope knows about a key. Reads that failed are left out.
 struct OwnLockEvidence {
-    std::optional<AwaitedHold> hold {};
+    std::optional<SeenHold> hold {}; ///< the hold that the acquire waits for
+    std::optional<SeenHold> formerHold {}; ///< from the selected row or the audit log; never a reason to refuse
+    KeyMarks::Entry marks {};
     QHash<QByteArrayList, QByteArray> replies {}; ///< to relatedKeyReads()
     FamilySet served {}; ///< the families whose scripts the server has cached
 };
@@ -27,6 +23,7 @@ struct OwnLockEvidence {
 struct OwnLockWish {
     QByteArray key;
     QByteArray family {}; ///< the user's choice; empty: by the evidence
+    QByteArray token {}; ///< the user's choice; empty: a new one
     bool needsString = false; ///< the user has chosen a token, or wants a fencing token
     bool isRedlock = false;
     bool usesName = true; ///< the key's name counts as evidence

@@ -4,6 +4,7 @@
 #include "families/model/lockscripts.h"
 #include "families/model/ownlockrule.h"
 #include "families/model/releasescripts.h"
+#include "families/model/sidekeys.h"
 #include "locks/fencing.h"
 
 namespace lockscope {
@@ -104,7 +105,7 @@ OwnLockCall ownAcquireCall(const OwnLockFormat& format, const QByteArray& key, c
     source += format.type == KeyType::String ? "redis.call('SET', key, token, 'PX', ttl)"
                                              : "redis.call('PEXPIRE', key, ttl)";
     arguments += QByteArray::number(ttl.count());
-    return { LuaScript(source + "\nreturn {1, 0}"), keys, arguments };
+    return { LuaScript(withSideKeyAccess(source + "\nreturn {1, 0}")), keys, arguments };
 }
 
 OwnLockCall ownExtendCall(
@@ -120,7 +121,8 @@ OwnLockCall ownExtendCall(
     QByteArray source = ownLockPrelude(*format) + ownLockState;
     source += "if kind == own_type then\nif " + format->isShared + " then return -1 end\n" + format->renew + "\nend\n";
     source += "return redis.call('PEXPIRE', key, ttl)";
-    return { LuaScript(source), { key }, QByteArrayList { token } + format->arguments + QByteArrayList { ttlText } };
+    return { LuaScript(withSideKeyAccess(source)), { key },
+        QByteArrayList { token } + format->arguments + QByteArrayList { ttlText } };
 }
 
 OwnLockCall ownReleaseCall(const FamilyRegistry& registry, const QByteArray& key, const QByteArray& token)
@@ -145,7 +147,7 @@ OwnLockCall ownReleaseCall(const FamilyRegistry& registry, const QByteArray& key
     source += "if state() == 1 then " + format.remove + " end\n";
     if (format.persistsRest)
         source += "redis.pcall('PERSIST', key)\n";
-    return { LuaScript(source + "return 1"), { key }, arguments };
+    return { LuaScript(withSideKeyAccess(source + "return 1", SideKeyUse::Optional)), { key }, arguments };
 }
 
 KeptLease ownLease(const QByteArray& key, const QByteArray& token, SteadyTime until)

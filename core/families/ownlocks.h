@@ -11,7 +11,7 @@ namespace lockscope {
 
 struct OwnLockFormat;
 
-/// The parameters of runScript().
+/// The parameters of runOwnLockScript(), which also handles the replies of sidekeys.h.
 struct OwnLockCall {
     LuaScript script;
     QByteArrayList keys;

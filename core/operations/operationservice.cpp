@@ -7,6 +7,7 @@
 #include "families/ownlocks.h"
 #include "operations/execute/askflow.h"
 #include "operations/execute/lockwrites.h"
+#include "operations/inspect/auditedhold.h"
 #include "operations/inspect/countersearch.h"
 #include "operations/inspect/releaseobserver.h"
 #include "operations/inspect/valuereader.h"
@@ -433,10 +434,53 @@ void OperationService::setLaterHolderSource(LaterHolderSource source)
     m_restoreSteps->setLaterHolderSource(std::move(source));
 }
 
+/// The audit log is only evidence, so the acquisition proceeds without it after any error.
+void OperationService::addFormerHold(const AcquireRequest& request, UniqueFunction<void(AcquireRequest)> next)
+{
+    if (request.check == LibraryCheck::None || !request.family.isEmpty() || request.formerHold)
+        return next(request);
+
+    ++m_tasks;
+    m_audit.readHoldsOf(
+        request.key, [this, request, next = std::move(next)](const QList<AuditOldValue>& holds) mutable {
+            auto proceed
+                = [this, request, next = std::move(next)](const Result<std::optional<SeenHold>>& hold) mutable {
+                      AcquireRequest completed = request;
+                      completed.formerHold = hold.value_or(std::nullopt);
+                      next(std::move(completed));
+                      endTask();
+                  };
+            if (holds.isEmpty())
+                return proceed(std::optional<SeenHold>());
+
+            const Act<std::optional<SeenHold>> choose
+                = [this, holds](LockTarget& target, Handler<std::optional<SeenHold>> chosen) {
+                      QStringList nodes;
+                      for (const MasterNode& master : m_router.map().masters)
+                          nodes += master.name();
+                      chosen(auditedHold(FamilyRegistry::instance(), holds, nodes, target.anyMaster().spec().database));
+                  };
+            m_router.perform<std::optional<SeenHold>>(
+                m_router.routeTo(request.key, request.place), choose, std::move(proceed));
+        });
+}
+
 void OperationService::acquire(const AcquireRequest& request, Completion<AcquireGrant> completion)
 {
     if (const Status writable = checkWritable(auditaction::acquire, request.key); !writable)
         return completion.finish(fail(writable.error()));
+    addFormerHold(request,
+        [this, cancellations = m_cancellations, completion = std::move(completion)](
+            const AcquireRequest& completed) mutable {
+            if (m_cancellations == cancellations)
+                startAcquisition(completed, std::move(completion));
+            else
+                completion.finish(fail(ErrorKind::Cancelled));
+        });
+}
+
+void OperationService::startAcquisition(const AcquireRequest& request, Completion<AcquireGrant> completion)
+{
     const SteadyTime waitUntil = SystemClock::instance().now() + request.wait;
     // The router cannot cancel a request while its audit entry is being written.
     const auto isCanceled = [this, cancellations = m_cancellations] { return m_cancellations != cancellations; };

@@ -125,6 +125,8 @@ private:
     /// Errors name what was asked for. A lock of our own that was taken while writes were armed may be kept and given
     /// back.
     [[nodiscard]] Status checkWritable(const char* what, const QByteArray& key, const QByteArray& token = {}) const;
+    void addFormerHold(const AcquireRequest& request, UniqueFunction<void(AcquireRequest)> next);
+    void startAcquisition(const AcquireRequest& request, Completion<AcquireGrant> completion);
     void releaseHold(
         const ReleaseRequest& request, std::optional<ForeignHold> foreign, Completion<ReleaseReceipt> completion);
     void keepLease(const Result<AcquireGrant>& grant);

@@ -55,6 +55,8 @@ QString missingConnectionText(const HolderEvidence& evidence)
     case HolderEvidence::Verdict::Undecidable:
         return ImpactCardWords::tr("The token does not identify a connection.");
     case HolderEvidence::Verdict::NotPermitted:
+        if (evidence.isListUnavailable)
+            return ImpactCardWords::tr("The server or a proxy does not support CLIENT LIST.");
         return ImpactCardWords::tr("This user lacks permission to list clients (+client|list).");
     case HolderEvidence::Verdict::Connected:
     case HolderEvidence::Verdict::Unasked:

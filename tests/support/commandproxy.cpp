@@ -59,7 +59,10 @@ private:
     void next()
     {
         while (!m_isWaiting && !m_queue.isEmpty()) {
-            const Command command(m_queue.takeFirst());
+            QList<QByteArray> words = m_queue.takeFirst();
+            if (words.size() > 1 && words.first() == "EVAL")
+                words[1].prepend(m_proxy.m_scriptPrefix);
+            const Command command(words);
             const QByteArray& name = command.name();
             const QByteArray word = name.left(name.indexOf(' ') < 0 ? name.size() : name.indexOf(' '));
             ++m_proxy.m_seen[name];

@@ -30,6 +30,8 @@ public:
     /// `command`: a name as Command::name() has it (`CLIENT SETNAME`), or its first word for all of them.
     void closeAt(const QByteArray& command) { m_rules.insert(command, QByteArray()); }
     void refuse(const QByteArray& command, const QByteArray& error) { m_rules.insert(command, error); }
+    /// Puts this Lua before the text of every EVAL, which can imitate another server's rules for scripts.
+    void prefixScripts(const QByteArray& lua) { m_scriptPrefix = lua; }
     void allow(const QByteArray& command) { m_rules.remove(command); }
 
     [[nodiscard]] ConnectionSpec spec() const;
@@ -47,6 +49,7 @@ private:
     std::vector<std::unique_ptr<Link>> m_links;
     QHash<QByteArray, QByteArray> m_rules; ///< an empty error: the connection is closed
     QHash<QByteArray, int> m_seen;
+    QByteArray m_scriptPrefix;
     int m_connectionsSeen = 0;
 };
 

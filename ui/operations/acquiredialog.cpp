@@ -38,6 +38,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     : QDialog(parent)
     , m_deployment(deployment)
     , m_locks(locks)
+    , m_start(start)
     , m_key(new KeyField(deployment, this))
     , m_database(new QComboBox(this))
     , m_family(new QComboBox(this))
@@ -213,6 +214,13 @@ void AcquireDialog::take(const QByteArray& key)
     request.fence = m_fence->isChecked();
     request.family = m_family->currentData().toByteArray();
     request.check = LibraryCheck::Refuse;
+    const bool isSelectedDatabase = m_database->count() == 0 || request.place.database == m_start.database;
+    if (key == m_start.key && isSelectedDatabase)
+        request.formerHold = m_start.hold;
+    const OwnLockWish wish {
+        .key = key, .family = request.family, .needsString = request.fence, .isRedlock = m_locks->masters() > 1
+    };
+    m_canWait = planOwnLock(FamilyRegistry::instance(), wish, { .hold = request.formerHold }).has_value();
     request.audit = QStringLiteral("acquired manually in the window");
     m_message->clear();
     m_since.start();
@@ -246,7 +254,8 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
     } else {
         m_message->showError(grant.error());
         if (grant.error().kind == ErrorKind::Taken)
-            m_message->showMessage(Tone::Warning, m_message->text(), tr("Set a wait time, or contact the holder."));
+            m_message->showMessage(Tone::Warning, m_message->text(),
+                m_canWait ? tr("Set a wait time, or contact the holder.") : tr("Contact the holder."));
     }
     growToFit();
 }

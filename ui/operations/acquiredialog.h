@@ -30,6 +30,7 @@ public:
         QByteArray key;
         QList<qint32> databases {}; ///< to choose from; none: that of the URI
         qint32 database = -1; ///< the first choice, if it is among them
+        std::optional<SeenHold> hold {}; ///< of the selected row; evidence while the key and database are unchanged
     };
     /// `locks` outlives it.
     AcquireDialog(Deployment* deployment, HeldLocks* locks, const Start& start, QWidget* parent = nullptr);
@@ -58,7 +59,9 @@ private:
 
     QPointer<Deployment> m_deployment;
     HeldLocks* m_locks;
+    const Start m_start;
     bool m_busy = false;
+    bool m_canWait = true; // false if a wait for the selected hold would be refused
     bool m_isAbandoned = false; // closed while waiting
     QElapsedTimer m_since; // the request was sent
     KeyField* m_key;

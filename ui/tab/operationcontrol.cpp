@@ -185,7 +185,14 @@ QWidget* OperationControl::makeAcquireDialog()
     const WatchStatus& status = m_context.session.status();
     const LockSubject::Lock lock
         = (m_toAcquire ? *m_toAcquire : m_subject.all()).locks.value(0, { {}, status.database });
-    const AcquireDialog::Start start { lock.key, status.databases, lock.database };
+    AcquireDialog::Start start { lock.key, status.databases, lock.database };
+    if (lock.hold) {
+        start.hold = seenHoldOf(*lock.hold);
+    } else if (const std::optional<SubjectLock> shown = m_subject.one()) {
+        // The card stays with a lock that has ended.
+        if (shown->record.key == lock.key && shown->record.database == lock.database)
+            start.hold = seenHoldOf(shown->record);
+    }
     auto* dialog = new AcquireDialog(deployment, &m_held, start, m_context.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);

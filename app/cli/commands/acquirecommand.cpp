@@ -11,6 +11,7 @@
 #include "cli/session/sharedoptions.h"
 #include "cli/session/terminalprompt.h"
 #include "cli/session/typedlock.h"
+#include "families/ownlockplan.h"
 #include "locks/fencing.h"
 #include "operations/model/leftovernote.h"
 
@@ -24,13 +25,25 @@ namespace lockscope::cli {
 
 namespace {
 
+bool isWaitingRefused(const AcquireRequest& request, const LockInspection& seen, bool isRedlock)
+{
+    const OwnLockWish wish { .key = request.key,
+        .family = request.family,
+        .needsString = request.fence || !request.token.isEmpty(),
+        .isRedlock = isRedlock };
+    const FamilyId library = seen.confidence >= leastSeenHoldConfidence ? seen.family : FamilyId::None;
+    return !planOwnLock(FamilyRegistry::instance(), wish, { .hold = SeenHold { keyTypeByName(seen.type), library } });
+}
+
 /// One line for the mail of a cron job: which lock, who has it, until when.
-Error withHolder(Session& session, Error error)
+Error withHolder(Session& session, const AcquireRequest& request, Error error)
 {
     const Result<LockInspection> seen = session.await(session.deployment().inspect({ session.invocation().key() }));
     error.detail = displayText(session.invocation().key());
     if (!seen || !seen->exists)
         return error;
+    if (isWaitingRefused(request, *seen, session.deployment().quorumMasters() > 1))
+        error.elsewhere = QStringLiteral("no wait");
     if (seen->hasToken)
         error.detail
             += QStringLiteral(", ") + Cli::tr("held by %1").arg(displayText(signatureOf(withoutFence(seen->token))));
@@ -156,7 +169,7 @@ Result<int> AcquireCommand::run(Session& session)
         return session.awaitWrite(session.deployment().acquire(request));
     }();
     if (!grant && grant.error().kind == ErrorKind::Taken) {
-        Error taken = withHolder(session, grant.error());
+        Error taken = withHolder(session, request, grant.error());
         if (const QString note = leftoverNoteOf(grant.error()); !note.isEmpty())
             taken.detail += QStringLiteral("; ") + note;
         (void)session.report(taken);

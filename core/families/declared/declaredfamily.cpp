@@ -514,7 +514,12 @@ OwnerFieldsByToken DeclaredFamily::ownerFields(const KeySample& sample) const
 
 OwnLockRule DeclaredFamily::ownLockRule(const QByteArray& key) const
 {
-    return declaredOwnLockRule(m_declared, key, [this](const QByteArray& token) { return isToken(token); });
+    OwnLockRule rule = declaredOwnLockRule(m_declared, key, [this](const QByteArray& token) { return isToken(token); });
+    if (m_declared.readerCount && !rule.obstacle && rule.literalBytes >= 0) {
+        rule.format = OwnLockFormat { .arguments = { nameOf(m_declared.readerCount, key) },
+            .isBusy = "(tonumber(redis.pcall('GET', args[1])) or 0) > 0" };
+    }
+    return rule;
 }
 
 int DeclaredFamily::ownLockFit(const QByteArray& key, const QByteArray& token) const

@@ -38,7 +38,8 @@ NameClaim declaredNameClaim(const FamilyDeclaration& declared, int literalBytes)
         return literalBytes > 0 ? NameClaim::Declared : NameClaim::None;
     if (literalBytes >= distinctiveBytes)
         return NameClaim::Certain;
-    return literalBytes >= unusualBytes ? NameClaim::Possible : NameClaim::None;
+    const bool hasWarning = literalBytes > 0 && !declared.acquireWarning.isEmpty();
+    return literalBytes >= unusualBytes || hasWarning ? NameClaim::Possible : NameClaim::None;
 }
 
 const char* declaredOwnLockObstacle(const FamilyDeclaration& declared)
@@ -123,10 +124,12 @@ OwnLockRule declaredOwnLockRule(
     if (rule.obstacle)
         return rule;
 
+    rule.doubt = declared.acquireWarning.isEmpty() ? nullptr : declared.acquireWarning.constData();
     if (declared.type == KeyType::String) {
         const bool storesOnlyTimes = rule.claim != NameClaim::None
             && (hasForm("1800000000") || hasForm("1800000000000")) && !hasForm("18000") && !hasForm("180000000a");
-        rule.doubt = storesOnlyTimes ? ownLockMayBeDeadline : nullptr;
+        if (storesOnlyTimes && !rule.doubt)
+            rule.doubt = ownLockMayBeDeadline;
         return rule;
     }
 
@@ -136,7 +139,7 @@ OwnLockRule declaredOwnLockRule(
     format.newToken = [hasForm] { return newDeclaredToken(hasForm); };
     format.persistsRest = !declared.hasTtl.value_or(false);
     rule.format = std::move(format);
-    if (declared.holder == HolderPlace::Fields && !declared.countInValue && hasForm("resource"))
+    if (declared.holder == HolderPlace::Fields && !declared.countInValue && hasForm("resource") && !rule.doubt)
         rule.doubt = ownLockMayBeOneField;
     return rule;
 }

@@ -64,6 +64,7 @@ struct FamilyDeclaration {
     QByteArray afterwards {};
     QByteArray danger {}; ///< FamilyFacts::danger
     std::optional<LockAct> gentler {}; ///< FamilyFacts::gentler
+    QByteArray acquireWarning {}; ///< OwnLockRule::doubt
     QByteArray evidence {}; ///< what a lock is recognised by
     QByteArray waiters {}; ///< why nobody is seen to wait
     QByteArray release {}; ///< what a force-release does
@@ -96,6 +97,7 @@ struct FamilyDeclaration {
     std::vector<NameTemplate> auxiliary {}; ///< deleted with the lock
     std::vector<NameTemplate> kept {}; ///< stay when it is deleted
     std::optional<NameTemplate> fence {};
+    std::optional<NameTemplate> readerCount {}; ///< string: the lock is free only while this number is not positive
     QList<OwnerPattern> owners {};
     QByteArray rule {}; ///< UTF-8; what it is recognised by, or which file and line
     std::optional<LockRole> role {}; ///< of all its locks; no value: the library has many uses

@@ -120,6 +120,7 @@ const std::vector<FamilySection::EntryFacts>& FamilySection::entryTable()
         { "afterwards", Kind::Family, &S::readAfterwards, false, EntryFacts::Form::Prose },
         { "danger", Kind::Family, &S::readDanger, false, EntryFacts::Form::Prose },
         { "gentler", Kind::Family, &S::readGentler },
+        { "acquire-warning", Kind::Family, &S::readAcquireWarning, false, EntryFacts::Form::Prose },
         { "evidence", Kind::Family, &S::readEvidence, false, EntryFacts::Form::Prose },
         { "waiters", Kind::Family, &S::readWaiters, false, EntryFacts::Form::Prose },
         { "release", Kind::Family, &S::readRelease, false, EntryFacts::Form::Prose },
@@ -148,6 +149,7 @@ const std::vector<FamilySection::EntryFacts>& FamilySection::entryTable()
         { "auxiliary", Kind::Family, &S::keepTemplate, true },
         { "keep", Kind::Family, &S::keepTemplate, true },
         { "fence", Kind::Family, &S::keepTemplate },
+        { "reader-count", Kind::Family, &S::keepTemplate },
         { "owner", Kind::Family, &S::readOwner, true, EntryFacts::Form::Expression },
         { "role", Kind::Family, &S::readRole },
         { "key", Kind::Group, &S::readKey, true },
@@ -695,6 +697,7 @@ void FamilySection::finishHolder()
     onlyFor("count",
         m_family.countInValue ? m_family.holder == HolderPlace::Fields : m_family.holder == HolderPlace::Field,
         "type = hash: count = value (holder = fields), count = field NAME (holder = field NAME)");
+    onlyFor("reader-count", m_family.type == KeyType::String, "type = string");
     onlyFor("message", m_lines.contains("channel"), "channel");
     onlyFor("wake-value", m_lines.contains("wake-list"), "wake-list");
     onlyFor("wake-ttl", m_lines.contains("wake-list"), "wake-list");
@@ -721,6 +724,8 @@ void FamilySection::finishTemplates()
             m_family.wakeList = std::move(name);
         } else if (kept.entry == "fence") {
             m_family.fence = std::move(name);
+        } else if (kept.entry == "reader-count") {
+            m_family.readerCount = std::move(name);
         } else if (kept.entry == "keep") {
             m_family.kept.push_back(std::move(*name));
         } else {

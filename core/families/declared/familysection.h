@@ -45,6 +45,7 @@ private:
     void readAbout(QByteArrayView value) { m_family.about = proseOf(value); }
     void readRenewal(QByteArrayView value) { m_family.renewal = proseOf(value); }
     void readAfterwards(QByteArrayView value) { m_family.afterwards = proseOf(value); }
+    void readAcquireWarning(QByteArrayView value) { m_family.acquireWarning = proseOf(value); }
     void readDanger(QByteArrayView value) { m_family.danger = proseOf(value); }
     void readGentler(QByteArrayView value);
     void readEvidence(QByteArrayView value) { m_family.evidence = proseOf(value); }

@@ -62,6 +62,13 @@ constexpr const char* bullOverwritesLock = QT_TRANSLATE_NOOP("lockscope::OwnLock
     "Bull and BullMQ overwrite a job's lock when they start the job, so this lock would not keep a worker out. Pause "
     "the queue instead");
 
+/// Bull numbers its jobs, and names the runs of a repeatable job `repeat:KEY:TIME`.
+bool isGeneratedBullJobId(QByteArrayView id)
+{
+    return isDigits(id.startsWith("repeat:") ? id.sliced(id.lastIndexOf(':') + 1) : id);
+}
+
+/// A queue proves only the IDs that Bull generates, because scripts keep their own mutexes under a queue's prefix.
 /// Applications also have keys that end in `:id` or `:meta`, so one of those alone proves nothing.
 QList<QList<RelatedKeyTest>> bullJobProofs(const QByteArray& job)
 {
@@ -76,12 +83,15 @@ QList<QList<RelatedKeyTest>> bullJobProofs(const QByteArray& job)
     qsizetype end = job.lastIndexOf(':');
     for (int parts = 1; parts <= mostIdParts && end > job.indexOf(':'); ++parts) {
         const QByteArray queue = job.first(end + 1);
+        end = job.lastIndexOf(':', end - 1);
+        if (!isGeneratedBullJobId(QByteArrayView(job).sliced(queue.size())))
+            continue;
+
         const RelatedKeyTest counter = relatedKeyOfType(queue + "id", "string");
         proofs += QList<QList<RelatedKeyTest>> { { hasField(queue + "meta", "opts.maxLenEvents") },
             { relatedKeyOfType(queue + "stalled-check", "string") },
             { counter, relatedKeyOfType(queue + "meta", "hash"), relatedKeyOfType(queue + "events", "stream") },
             { counter, relatedKeyOfType(queue + "wait", "list") } };
-        end = job.lastIndexOf(':', end - 1);
     }
     return proofs;
 }
@@ -110,7 +120,7 @@ public:
 
     [[nodiscard]] OwnLockRule ownLockRule(const QByteArray& key) const override
     {
-        OwnLockRule rule { .obstacle = bullOverwritesLock };
+        OwnLockRule rule { .needsProof = true, .obstacle = bullOverwritesLock };
         if (!key.endsWith(bullSuffix) || key.count(':') < 3)
             return rule;
 

@@ -46,6 +46,10 @@ public:
         return { LockMode::Read, { { sample.value, -1, std::max<qint64>(readers, 1), LockMode::Read } }, readers > 0,
             std::nullopt };
     }
+    [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& /*key*/) const override
+    {
+        return ReleaseTransaction { .countsReaders = true };
+    }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
         static const QByteArray source = recipeFor(KeyType::String, nextcloudReleaseBody);

@@ -42,7 +42,7 @@ local function holds(reader)
     return keys
 end
 local longest = -1
-local ended = { KEYS[1] }
+local ended = {}
 for _, reader in ipairs(readers) do
     for _, hold in ipairs(holds(reader)) do
         if holder == writer or reader == holder then
@@ -52,16 +52,15 @@ for _, reader in ipairs(readers) do
         end
     end
 end
-if holder == writer then
-    wake(ARGV[3], '1')
-elseif #readers == 1 and not writer then
-    wake(ARGV[3], '0')
+local is_last = holder == writer or (#readers == 1 and not writer)
+if is_last then wake(ARGV[3], holder == writer and '1' or '0') end
+if #ended > 0 then redis.call('DEL', unpack(ended)) end
+if is_last then
+    redis.call('DEL', KEYS[1])
 else
     redis.call('HDEL', KEYS[1], holder)
     if not writer and longest > 0 then redis.call('PEXPIRE', KEYS[1], longest) end
-    table.remove(ended, 1)
 end
-if #ended > 0 then redis.call('DEL', unpack(ended)) end
 return {'released', holder}
 )";
 

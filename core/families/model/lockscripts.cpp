@@ -2,6 +2,7 @@
 #include "families/model/lockscripts.h"
 
 #include "families/model/releasescripts.h"
+#include "families/model/sidekeys.h"
 
 // A key of another type is not held with this token; any other error of GET is the caller's to see.
 
@@ -50,7 +51,8 @@ const LuaScript& releaseScript()
 
 const LuaScript& wakingReleaseScript()
 {
-    static const LuaScript script(whileHeld(sharedFormWakeUpScript() + "return redis.call('DEL', KEYS[1])"));
+    static const LuaScript script(withSideKeyAccess(
+        whileHeld(sharedFormWakeUpScript() + "return redis.call('DEL', KEYS[1])"), SideKeyUse::Optional));
     return script;
 }
 

@@ -45,6 +45,7 @@ struct OwnLockRule {
     int literalBytes = 0; ///< of the matching pattern; the longest one decides between equal claims
     /// The key is this family's if all tests of any one list pass.
     QList<QList<RelatedKeyTest>> proofs {};
+    bool needsProof = false; ///< other programs write the same tokens, so a hold alone justifies only a warning
     const char* obstacle = nullptr; ///< why no own lock can keep the library out
     const char* doubt = nullptr; ///< why an own lock may not keep it out
     const char* servedDoubt = nullptr; ///< the risk for any key on a server that has the library's scripts

@@ -22,11 +22,9 @@ end
 )";
 
 // python-redis-lock with an id of the program's own leaves any text under lock:NAME, and its waiters sleep on a list
-// until a release puts something there. Where no client is blocked at all, nobody does. pcall: who may not wake may
-// still release.
-constexpr const char* signalToPython = R"(local function signal(list)
-    local clients = redis.pcall('INFO', 'clients')
-    if type(clients) == 'string' and string.find(clients, 'blocked_clients:0', 1, true) then return end
+// until a release puts something there. So do those of walrus, on another list. Where no client is blocked at all,
+// nobody does. pcall: who may not wake may still release.
+constexpr const char* signalToPython = R"(local function push(list)
     local known, allowed = pcall(redis.acl_check_cmd, 'LPUSH', list, '1')
     if known and not allowed then return end
     local kind = redis.pcall('TYPE', list).ok
@@ -35,12 +33,22 @@ constexpr const char* signalToPython = R"(local function signal(list)
     redis.pcall('LPUSH', list, '1')
     redis.pcall('PEXPIRE', list, 1000)
 end
+local function signal()
+    if string.sub(KEYS[1], 1, 5) ~= 'lock:' then return end
+    local clients = redis.pcall('INFO', 'clients')
+    if type(clients) == 'string' and string.find(clients, 'blocked_clients:0', 1, true) then return end
+    push('lock-signal:' .. string.sub(KEYS[1], 6))
+    push('lock.event:' .. string.sub(KEYS[1], 6))
+end
 )";
 
-constexpr const char* wakeSleepers = R"(if not string.match(shown, '^%d+$') then
-    if ARGV[5] ~= '' then signal(ARGV[5]) end
-    for i = 6, #ARGV do announce(ARGV[i]) end
+// After the deletion, so that a server with strict key checks never makes the release depend on the lists.
+constexpr const char* deleteAndWakeSleepers = R"(redis.call('DEL', KEYS[1])
+if not string.match(shown, '^%d+$') then
+    signal()
+    for i = 5, #ARGV do announce(ARGV[i]) end
 end
+return {'released', shown}
 )";
 
 // Spring's waiters sleep behind any token. Most users have no Spring channels, so denials stay out of the ACL log where
@@ -53,10 +61,13 @@ end
 
 constexpr qsizetype mostChannels = 8;
 
-QByteArray pythonSignalList(const QByteArray& key)
+QList<QByteArrayList> pythonWakeUps(const QByteArray& key)
 {
     constexpr QByteArrayView prefix = "lock:";
-    return key.startsWith(prefix) ? "lock-signal:" + key.sliced(prefix.size()) : QByteArray();
+    if (!key.startsWith(prefix))
+        return {};
+    const QByteArray name = key.sliced(prefix.size());
+    return listWakeUps("lock-signal:" + name, "1", 1000) + listWakeUps("lock.event:" + name, "1", 1000);
 }
 
 } // namespace
@@ -79,19 +90,19 @@ bool isTokenOfSeveralKeys(QByteArrayView token)
 
 QByteArray sharedFormReleaseScript()
 {
-    return compareAndDeleteScript(
-        QByteArray(announceToSpring).append(signalToPython).append(wakeSleepers), countGuard(3));
+    return releaseLook + countGuard(3) + releaseCompare + announceToSpring + signalToPython + deleteAndWakeSleepers;
 }
 
 QByteArray sharedFormWakeUpScript()
 {
     return QByteArray(announceToSpring) + signalToPython + "local most = " + QByteArray::number(mostChannels) + R"(
-if string.sub(KEYS[1], 1, 5) == 'lock:' then signal('lock-signal:' .. string.sub(KEYS[1], 6)) end
+signal()
 for colon in string.gmatch(KEYS[1], '():') do
     if colon == 1 or most == 0 then break end
-    local channel = string.sub(KEYS[1], 1, colon - 1) .. '-channel'
-    announce(channel .. ':' .. KEYS[1])
-    announce(channel)
+    local prefix = string.sub(KEYS[1], 1, colon - 1)
+    announce(prefix .. '-channel:' .. KEYS[1])
+    announce(prefix .. '-channel')
+    announce(prefix .. '-release')
     most = most - 1
 end
 )";
@@ -99,10 +110,7 @@ end
 
 QByteArray sharedFormActScript(LockAct act) { return stringActScript(act, {}, {}, countGuard(4)); }
 
-QList<QByteArray> sharedFormArguments(const QByteArray& key)
-{
-    return countArguments(key) + QList<QByteArray> { pythonSignalList(key) } + springChannels(key);
-}
+QList<QByteArray> sharedFormArguments(const QByteArray& key) { return countArguments(key) + springChannels(key); }
 
 QList<QByteArray> springChannels(const QByteArray& key)
 {
@@ -135,8 +143,7 @@ QList<QByteArrayList> sharedFormWakeUps(const QByteArray& key, const QByteArray&
 {
     if (isDecimal(token))
         return {};
-    const QByteArray list = mayBeBlocked ? pythonSignalList(key) : QByteArray();
-    return (list.isEmpty() ? QList<QByteArrayList>() : listWakeUps(list, "1", 1000)) + springWakeUps(key);
+    return (mayBeBlocked ? pythonWakeUps(key) : QList<QByteArrayList>()) + springWakeUps(key);
 }
 
 } // namespace lockscope

@@ -27,7 +27,8 @@ namespace lockscope {
 /// The first half are the per-key channels of Spring Integration 6.4.8, 6.5.3 and later. The second half are the
 /// per-registry channels of earlier versions.
 [[nodiscard]] QList<QByteArray> springChannels(const QByteArray& key);
-/// Lua that wakes the same waiters of KEYS[1] as sharedFormReleaseScript(), needs no arguments, and never fails.
+/// Lua that wakes the same waiters of KEYS[1] as sharedFormReleaseScript(), and also those of ioredfour, which wait for
+/// a string but never write one. It needs no arguments, and never fails.
 [[nodiscard]] QByteArray sharedFormWakeUpScript();
 
 // Wake-up commands for ReleaseTransaction::wakeUps.

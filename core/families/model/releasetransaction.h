@@ -14,6 +14,7 @@ struct ReleaseTransaction {
     QList<QByteArrayList> wakeUps {};
     /// The library is unknown: a counter is refused, and waiters are woken as sharedFormWakeUps() specifies.
     bool isSharedForm = false;
+    bool countsReaders = false; ///< a value above 1 is decremented, which releases one reader
 };
 
 } // namespace lockscope

@@ -9,6 +9,7 @@
 #include "operations/execute/leftoverrelease.h"
 #include "operations/execute/lockcleanup.h"
 #include "operations/execute/quorumverdict.h"
+#include "operations/execute/sidekeyscript.h"
 #include "operations/model/leftovernote.h"
 #include "operations/model/operationtext.h"
 #include "redis/link/linkwaiter.h"
@@ -152,6 +153,8 @@ void AcquireFlow::start(std::shared_ptr<AcquireLeftover> leftover)
 {
     m_leftover = std::move(leftover);
     m_giveUpAt = m_clock.now() + m_request.wait;
+    m_evidence.formerHold = m_request.formerHold;
+    m_evidence.marks = m_registry.marks().entryOf(m_masters.first()->spec().database, m_request.key);
     if (m_request.family.isEmpty() && m_request.check != LibraryCheck::None && m_masters.size() == 1)
         check(
             *m_masters.first(), { .key = m_request.key, .readsSurroundings = true, .readsHold = m_request.wait > 0ms });
@@ -184,6 +187,7 @@ void AcquireFlow::plan()
 {
     const OwnLockWish wish { .key = m_request.key,
         .family = m_request.family,
+        .token = m_isOwnToken ? QByteArray() : m_request.token,
         .needsString = m_request.fence || !m_isOwnToken,
         .isRedlock = m_masters.size() > 1,
         .usesName = m_request.check != LibraryCheck::None,
@@ -274,7 +278,7 @@ void AcquireFlow::attempt()
         const std::optional<qint64> fence = m_request.fence ? std::optional(m_fence) : std::nullopt;
         const OwnLockCall call = ownAcquireCall(*m_plan.format, m_request.key, m_request.token, m_request.ttl, fence);
         question.ask = [call, isWanted](Connection& master, ReplyHandler handler) {
-            runScript(master, call.script, call.keys, call.arguments, std::move(handler), 0ms, isWanted);
+            runOwnLockScript(master, call, std::move(handler), isWanted);
         };
         question.judge = judgeFenced;
     } else if (m_request.fence) {

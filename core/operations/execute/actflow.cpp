@@ -2,6 +2,8 @@
 #include "operations/execute/actflow.h"
 
 #include "families/model/ownerfield.h"
+#include "families/model/sidekeys.h"
+#include "operations/execute/sidekeyscript.h"
 #include "operations/execute/transactionrelease.h"
 #include "operations/inspect/lockinspector.h"
 #include "operations/inspect/outcomelink.h"
@@ -72,26 +74,47 @@ void ActFlow::send(bool otherSlots)
 {
     if (m_result.target.withoutScript)
         return sendTransaction(otherSlots);
-    const ActCall call
-        = withOwnerCheck(m_continuity.guarded(actCall(m_family, m_result.target, otherSlots), m_clock.now()),
-            m_result.target.ownerFields);
+    ActCall call = withOwnerCheck(m_continuity.guarded(actCall(m_family, m_result.target, otherSlots), m_clock.now()),
+        m_result.target.ownerFields);
+    call.source = withSideKeyAccess(call.source);
     // EXEC ends a WATCH, and a reconnection or a redirect loses it.
     if (Connection* watcher = std::exchange(m_continuity.watcher, nullptr); watcher && watcher->isReady()
         && watcher->traffic().reconnects == 0 && watcher->spec().endpoint() == m_connection.spec().endpoint())
         return sendWatched(*watcher, call);
 
-    const auto observe = [self = QPointer(this)] {
+    runScript(
+        m_connection, scriptOf(call.source), call.keys, call.arguments,
+        [self = QPointer(this), call](const Result<ReplyView>& reply) {
+            if (self)
+                self->completeScript(call, reply);
+        },
+        Milliseconds(0), {}, scriptObserver());
+}
+
+std::function<void()> ActFlow::scriptObserver()
+{
+    return [self = QPointer(this)] {
         // A refusal can arrive at once, and start a transaction instead.
         if (self && !self->m_result.target.withoutScript)
             self->observeRelease(self->m_connection);
     };
-    runScript(
-        m_connection, scriptOf(call.source), call.keys, call.arguments,
-        [self = QPointer(this)](const Result<ReplyView>& reply) {
-            if (self)
-                self->onScriptAnswer(reply);
-        },
-        Milliseconds(0), {}, observe);
+}
+
+void ActFlow::completeScript(const ActCall& call, const Result<ReplyView>& reply)
+{
+    using InOpenSlot = SideKeyScript::InOpenSlot;
+    const QPointer self(this);
+    SideKeyScript script { call, m_result.target.partly ? InOpenSlot::RunPartly : InOpenSlot::Run,
+        [self] { return !self.isNull(); }, scriptObserver() };
+
+    completeSideKeyScript(
+        m_connection, std::move(script), reply, [self](const Result<ReplyView>& last, const QByteArrayList& left) {
+            if (!self)
+                return;
+            if (last)
+                self->m_result.left += left;
+            self->onScriptAnswer(last);
+        });
 }
 
 void ActFlow::observeRelease(Connection& link)
@@ -107,7 +130,7 @@ void ActFlow::sendWatched(Connection& watcher, const ActCall& call)
     const Command script(
         QByteArrayList { "EVAL", call.source, QByteArray::number(call.keys.size()) } + call.keys + call.arguments);
     // Not pipelined: if MULTI were rejected, the script would run at once, and then again.
-    watcher.send({ "MULTI" }, [self = QPointer(this), &watcher, script](const Result<ReplyView>& begun) {
+    watcher.send({ "MULTI" }, [self = QPointer(this), &watcher, script, call](const Result<ReplyView>& begun) {
         if (!self)
             return;
         if (!begun)
@@ -117,15 +140,15 @@ void ActFlow::sendWatched(Connection& watcher, const ActCall& call)
             if (!queued)
                 *queueError = queued.error();
         });
-        watcher.send({ "EXEC" }, [self, queueError](const Result<ReplyView>& reply) {
+        watcher.send({ "EXEC" }, [self, call, queueError](const Result<ReplyView>& reply) {
             if (self)
-                self->onExecuted(reply, *queueError);
+                self->onExecuted(call, reply, *queueError);
         });
         self->observeRelease(watcher);
     });
 }
 
-void ActFlow::onExecuted(const Result<ReplyView>& reply, const std::optional<Error>& queueError)
+void ActFlow::onExecuted(const ActCall& call, const Result<ReplyView>& reply, const std::optional<Error>& queueError)
 {
     // Nothing ran. A full server, for example, rejects transactions but still runs a script that only deletes.
     if ((queueError && !queueError->serverCode.isEmpty()) || (!reply && reply.error().serverCode == "EXECABORT"))
@@ -137,7 +160,7 @@ void ActFlow::onExecuted(const Result<ReplyView>& reply, const std::optional<Err
     else if (reply->at(0).isError())
         setActFailure(m_result, errorFromReply(reply->at(0).toByteArray(), m_connection.spec().endpoint().text()));
     else
-        readActOutcome(m_result, reply->at(0));
+        return completeScript(call, reply->at(0));
     conclude();
 }
 

@@ -29,8 +29,10 @@ public:
 private:
     void send(bool otherSlots);
     void sendWatched(Connection& watcher, const ActCall& call);
+    [[nodiscard]] std::function<void()> scriptObserver();
     void observeRelease(Connection& link);
-    void onExecuted(const Result<ReplyView>& reply, const std::optional<Error>& queueError);
+    void onExecuted(const ActCall& call, const Result<ReplyView>& reply, const std::optional<Error>& queueError);
+    void completeScript(const ActCall& call, const Result<ReplyView>& reply);
     void sendTransaction(bool otherSlots);
     void onScriptAnswer(const Result<ReplyView>& reply);
     void conclude();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/leftoverrelease.h"
 
+#include "operations/execute/sidekeyscript.h"
 #include "redis/link/linkwaiter.h"
 
 #include <QPointer>
@@ -33,9 +34,10 @@ void LeftoverRelease::send()
                 return self->finish({});
 
             // Behind a stalled acquisition, the release must run even if this process has exited by then.
-            const OwnLockCall& call = self->m_lease.release;
-            const LuaScript script = self->m_connection.pendingCommands() > 0 ? call.script.asText() : call.script;
-            runScript(self->m_connection, script, call.keys, call.arguments, [self](const Result<ReplyView>& reply) {
+            OwnLockCall call = self->m_lease.release;
+            if (self->m_connection.pendingCommands() > 0)
+                call.script = call.script.asText();
+            runOwnLockScript(self->m_connection, call, [self](const Result<ReplyView>& reply) {
                 if (self)
                     self->onReply(reply);
             });

@@ -12,7 +12,8 @@ namespace {
 
 constexpr int mostRedirects = 8;
 /// A proxy may close the connection at several commands, of which each ends a link or two before it is done without.
-constexpr int mostCuts = 12;
+/// twemproxy closes at about 15 of the commands that the preview of a hash sends.
+constexpr int mostCuts = 40;
 
 /// Where masters change places: whether the way may be another one soon. Nothing has happened where these are told.
 bool isPassing(const Error& error)

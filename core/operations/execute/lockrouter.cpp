@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/lockrouter.h"
 
+#include "base/diagnosis.h"
 #include "base/text/processname.h"
 #include "locks/evidence/clientlist.h"
+#include "operations/execute/sidekeyscript.h"
+#include "operations/model/operationtext.h"
 #include "redis/link/linkoptions.h"
 #include "redis/servertroubles.h"
 
@@ -18,6 +21,24 @@ namespace lockscope {
 namespace {
 
 constexpr auto retryPause = 100ms;
+
+/// The router follows redirects, so one that remains is a symptom of the migration, and not of a wrong URI.
+Error withMigratingSlot(Error error, const QByteArray& key)
+{
+    error.trouble = Trouble::SlotMigrating;
+    error.detail = OperationText::tr("slot %1: %2").arg(QString::number(clusterSlotOf(key)), error.detail);
+    return error;
+}
+
+SideKeyRouter::Sender sideKeySenderOf(LockRouter& router, int database)
+{
+    return [&router, database](const QByteArrayList& command, SideKeyRouter::Handler done) {
+        const LockRouter::Act<QByteArray> send = [command](LockTarget& target, SideKeyRouter::Handler replied) {
+            SideKeyRouter::sendDirectly(target.anyMaster(), command, std::move(replied));
+        };
+        router.perform<QByteArray>(router.routeTo(command.value(1), { database, {} }), send, std::move(done));
+    };
+}
 
 } // namespace
 
@@ -112,6 +133,9 @@ void LockRouter::Trip::onAnswer(const Status& answer)
         m_router.m_topology.refresh();
         return m_timer.start(next == LockRoute::Next::TryNow ? 0ms : retryPause);
     }
+    const QByteArray code = answer ? QByteArray() : answer.error().serverCode;
+    if (m_router.map().kind == Topology::Cluster && (code == "TRYAGAIN" || code == "ASK"))
+        return end(fail(withMigratingSlot(answer.error(), m_route.key)));
     if (answer || m_asked == Endpoint() || !m_target || !isWorthExplaining(answer.error()))
         return end(answer);
     explain(m_target->anyMaster(), answer.error(), [self = QPointer(this)](Error error) {
@@ -220,6 +244,8 @@ LockRouter::Server& LockRouter::serverAt(ConnectionSpec spec, int database, bool
         options.keepsIdleTimes = true;
         server.link = std::make_unique<Connection>(spec, m_gate, options);
         server.target = makeTarget({ server.link.get() });
+        if (spec.memberOf == Topology::Cluster)
+            new SideKeyRouter(sideKeySenderOf(*this, spec.database), *server.link);
         // Whoever was the master may not be it any more.
         connect(server.link.get(), &Connection::lost, &m_topology, &ServerTopology::refresh);
     }

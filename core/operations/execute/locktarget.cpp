@@ -7,6 +7,7 @@
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/actflow.h"
 #include "operations/execute/quorumverdict.h"
+#include "operations/execute/sidekeyscript.h"
 #include "operations/inspect/holdersnapshot.h"
 #include "operations/inspect/impactreader.h"
 #include "operations/inspect/lockinspector.h"
@@ -50,9 +51,8 @@ RoundAnswer judgeHeld(const ReplyView& reply)
 
 auto askingFor(OwnLockCall call)
 {
-    return [call = std::move(call)](Connection& master, ReplyHandler answered) {
-        runScript(master, call.script, call.keys, call.arguments, std::move(answered));
-    };
+    return [call = std::move(call)](
+               Connection& master, ReplyHandler answered) { runOwnLockScript(master, call, std::move(answered)); };
 }
 
 /// What a family's own release says, as the release script would.

@@ -207,6 +207,8 @@ void TransactionQueue::compare()
 Command TransactionQueue::deletion() const
 {
     const TransactionJob& job = m_jobs.front();
+    if (job.transaction.countsReaders && m_lock.sample.value.toLongLong() > 1)
+        return { "DECR", job.target.key };
     return Command(QByteArrayList { "DEL", job.target.key } + m_lock.sameValueKeys + job.transaction.deletedKeys);
 }
 
@@ -337,7 +339,8 @@ QStringList transactionPreview(const ForceReleaseTarget& target, const ReleaseTr
     if (!target.anyToken)
         lines.append(OperationText::tr("%1 (continue only if the value is %2)")
                          .arg(transactionLine("GET", { target.key }), redisCliQuoted(target.expectedToken)));
-    return lines << QStringLiteral("MULTI") << transactionLine("DEL", keys) << QStringLiteral("EXEC");
+    const char* removal = transaction.countsReaders && target.expectedToken.toLongLong() > 1 ? "DECR" : "DEL";
+    return lines << QStringLiteral("MULTI") << transactionLine(removal, keys) << QStringLiteral("EXEC");
 }
 
 } // namespace lockscope

@@ -116,6 +116,7 @@ void ImpactReader::begin(LockInspection seen, bool findsOtherKeys)
             self->m_impact.evidence = holderEvidence(reply->bytes(), lock.token, lock.owner);
         else
             self->m_impact.evidence.verdict = HolderEvidence::Verdict::NotPermitted;
+        self->m_impact.evidence.isListUnavailable = !reply && reply.error().kind == ErrorKind::NotSupported;
         if (reply && lock.holders.size() > 1)
             self->m_impact.clientList = reply->toByteArray();
         if (!reply)

@@ -14,6 +14,9 @@ struct Reading {
     OldValue value;
     std::optional<Error> error;
     UniqueFunction<void(Result<OldValue>)> handler;
+    Result<qint64> memoryBytes;
+    /// TYPE, PTTL and MEMORY. A command at which a proxy is known to close fails at once, ahead of earlier replies.
+    int awaited = 3;
 
     void finish(OldValueState state)
     {
@@ -30,6 +33,11 @@ struct Reading {
     }
 };
 
+Result<qint64> sizeInReply(const Result<ReplyView>& reply)
+{
+    return reply ? Result<qint64>(reply->toInteger()) : fail(reply.error());
+}
+
 void takeDump(Reading& reading, const Result<ReplyView>& reply)
 {
     if (!reply)
@@ -43,11 +51,11 @@ void takeDump(Reading& reading, const Result<ReplyView>& reply)
 }
 
 void dumpIfSmall(Connection& connection, const QByteArray& key, const std::shared_ptr<Reading>& reading,
-    const Result<ReplyView>& size, qint64 limit)
+    const Result<qint64>& size, qint64 limit)
 {
     if (!size)
         return reading->leave(size.error());
-    if (size->toInteger() > limit)
+    if (*size > limit)
         return reading->finish(OldValueState::TooLarge);
 
     if (reading->value.type == "string") {
@@ -60,7 +68,7 @@ void dumpIfSmall(Connection& connection, const QByteArray& key, const std::share
     connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
 }
 
-/// For servers that block MEMORY, such as ElastiCache Serverless.
+/// For servers that block MEMORY, such as ElastiCache Serverless and twemproxy.
 void dumpIfShort(Connection& connection, const QByteArray& key, const std::shared_ptr<Reading>& reading)
 {
     constexpr qint64 usualHolderBytes = 32;
@@ -72,8 +80,22 @@ void dumpIfShort(Connection& connection, const QByteArray& key, const std::share
 
     const qint64 limit = command == "STRLEN" ? maximumOldValueBytes : maximumOldValueBytes / usualHolderBytes;
     connection.send({ command, key }, [reading, &connection, key, limit](const Result<ReplyView>& length) {
-        dumpIfSmall(connection, key, reading, length, limit);
+        dumpIfSmall(connection, key, reading, sizeInReply(length), limit);
     });
+}
+
+/// The size decides whether the value is asked for at all: a lock is small, and a dump blocks the server.
+void dumpBySize(Connection& connection, const QByteArray& key, const std::shared_ptr<Reading>& reading)
+{
+    if (reading->error)
+        return reading->handler(fail(*reading->error));
+    if (reading->value.type == "none")
+        return reading->finish(OldValueState::None);
+    if (!reading->memoryBytes && !isNoAnswer(reading->memoryBytes.error()))
+        return dumpIfShort(connection, key, reading);
+
+    constexpr qint64 overhead = 4; // a structure takes several times its serialised size
+    dumpIfSmall(connection, key, reading, reading->memoryBytes, overhead * maximumOldValueBytes);
 }
 
 } // namespace
@@ -83,27 +105,27 @@ void readOldValue(
 {
     auto reading = std::make_shared<Reading>();
     reading->handler = std::move(handler);
-    connection.send({ "TYPE", key }, [reading](const Result<ReplyView>& reply) {
+    const auto finishOne = [reading, &connection, key] {
+        if (--reading->awaited == 0)
+            dumpBySize(connection, key, reading);
+    };
+
+    connection.send({ "TYPE", key }, [reading, finishOne](const Result<ReplyView>& reply) {
         if (reply)
             reading->value.type = displayText(reply->bytes()).toUtf8();
         else
             reading->error = reply.error();
+        finishOne();
     });
-    connection.send({ "PTTL", key }, [reading, &clock](const Result<ReplyView>& reply) {
+    connection.send({ "PTTL", key }, [reading, &clock, finishOne](const Result<ReplyView>& reply) {
         if (reply)
             reading->value.ttlMs = reply->toInteger();
         reading->value.readAtMs = clock.wallNow().toMSecsSinceEpoch();
+        finishOne();
     });
-    // The size decides whether it is asked for at all: a lock is small, and a dump blocks the server.
-    connection.send({ "MEMORY", "USAGE", key }, [reading, &connection, key](const Result<ReplyView>& reply) {
-        if (reading->error)
-            return reading->handler(fail(*reading->error));
-        if (reading->value.type == "none")
-            return reading->finish(OldValueState::None);
-        if (!reply && !isNoAnswer(reply.error()))
-            return dumpIfShort(connection, key, reading);
-        constexpr qint64 overhead = 4; // a structure takes several times its serialised size
-        dumpIfSmall(connection, key, reading, reply, overhead * maximumOldValueBytes);
+    connection.send({ "MEMORY", "USAGE", key }, [reading, finishOne](const Result<ReplyView>& reply) {
+        reading->memoryBytes = sizeInReply(reply);
+        finishOne();
     });
 }
 

@@ -22,14 +22,34 @@ struct OwnLockReads {
     }
 };
 
+bool allowsTakeOver(const FamilyRegistry& registry, const LockInspection& seen)
+{
+    const bool hasOneExclusiveHolder = seen.hasToken && seen.holders.size() <= 1
+        && (seen.mode == LockMode::Exclusive || seen.mode == LockMode::Write);
+    return seen.family != FamilyId::None && seen.noLock.isEmpty() && hasOneExclusiveHolder
+        && registry.family(seen.family).actRecipe(LockAct::TakeOver).isPossible();
+}
+
+/// An inspection skips a value that is too long for a token.
+void readAwaitedValue(Connection& connection, const QByteArray& key, const std::shared_ptr<OwnLockReads>& reads)
+{
+    connection.send(
+        { "GETRANGE", key, "0", QByteArray::number(maximumTokenBytes) }, [reads](const Result<ReplyView>& value) {
+            if (value && reads->evidence.hold)
+                reads->evidence.hold->token = value->toByteArray();
+        });
+}
+
 void readAwaitedHold(Connection& connection, const Clock& clock, const FamilyRegistry& registry, const QByteArray& key,
     const std::shared_ptr<OwnLockReads>& reads)
 {
-    const auto inspected = [reads, key](const Result<LockInspection>& seen) {
-        constexpr float leastConfidence = 0.5F;
+    const auto inspected = [&registry, reads, key](const Result<LockInspection>& seen) {
         if (seen && seen->exists && seen->key == key) {
-            const FamilyId library = seen->confidence >= leastConfidence ? seen->family : FamilyId::None;
-            reads->evidence.hold = AwaitedHold { keyTypeByName(seen->type), library, seen->token };
+            const FamilyId library = seen->confidence >= leastSeenHoldConfidence ? seen->family : FamilyId::None;
+            const QByteArray value
+                = seen->token.isEmpty() && reads->evidence.hold ? reads->evidence.hold->token : seen->token;
+            reads->evidence.hold
+                = SeenHold { keyTypeByName(seen->type), library, value, allowsTakeOver(registry, *seen) };
         }
         reads->finishOne();
     };
@@ -39,11 +59,13 @@ void readAwaitedHold(Connection& connection, const Clock& clock, const FamilyReg
     connection.send(
         { "TYPE", key }, [&connection, &clock, &registry, key, reads, inspected](const Result<ReplyView>& reply) {
             if (!reply && isRefusal(reply.error()))
-                reads->evidence.hold = AwaitedHold { KeyType::Other };
+                reads->evidence.hold = SeenHold { KeyType::Other };
             if (!reply || reply->bytes() == "none")
                 return reads->finishOne();
 
-            reads->evidence.hold = AwaitedHold { keyTypeByName(reply->bytes()) };
+            reads->evidence.hold = SeenHold { keyTypeByName(reply->bytes()) };
+            if (reply->bytes() == "string")
+                readAwaitedValue(connection, key, reads);
             inspectLock(connection, clock, key, inspected, registry);
         });
 }

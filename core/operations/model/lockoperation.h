@@ -3,6 +3,7 @@
 
 #include "base/result.h"
 #include "families/model/lockfamily.h"
+#include "families/model/seenhold.h"
 #include "locks/lockrecord.h"
 #include "locks/oldvalue.h"
 #include "locks/status/serveridentity.h"
@@ -61,6 +62,7 @@ struct AcquireRequest {
     std::optional<QString> audit {}; ///< recorded, with this reason, before anything is sent; else not
     QByteArray family {}; ///< one of ownLockFamilies(); empty: chosen as `check` says
     LibraryCheck check = LibraryCheck::None;
+    std::optional<SeenHold> formerHold {}; ///< what the user last saw of the key; no value: the audit log is consulted
 };
 struct AcquireGrant {
     QByteArray key;
@@ -366,6 +368,7 @@ struct HolderEvidence {
     Verdict verdict = Verdict::Unasked;
     qint64 connections = 0; ///< in the whole list
     QList<ClientSeen> clients {}; ///< the likeliest first
+    bool isListUnavailable = false; ///< NotPermitted: the server or a proxy lacks the command, so no permission helps
 };
 
 /// Everything that an operator should know before acting on a lock, read at one moment.

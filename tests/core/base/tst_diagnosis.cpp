@@ -52,6 +52,7 @@ void DiagnosisTest::wordsOfServersAreUnderstood_data()
     row("OOM command not allowed when used memory > 'maxmemory'.", Trouble::OutOfMemory);
     row("ERR max number of clients reached", Trouble::TooManyClients);
     row("DENIED Redis is running in protected mode", Trouble::ProtectedMode);
+    row("TRYAGAIN Multiple keys request during rehashing of slot", Trouble::SlotMigrating);
     row("CLUSTERDOWN Hash slot not served", Trouble::ClusterDown);
     row("ERR syntax error", Trouble::None);
 }

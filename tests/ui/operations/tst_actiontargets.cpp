@@ -41,6 +41,7 @@ private Q_SLOTS:
     void cleanup() { m_live.reset(); }
     void anIncidentDoesNotReleaseTheOtherLocksOfItsAlert();
     void acquireWritesToTheSelectedDatabase();
+    void acquireUsesTheFormatOfTheSelectedRow();
     void aReleaseInAnotherDatabaseIsUndoneThere();
     void aRecordedHoldIsTheTarget();
     void aShortcutIgnoresTheSelectionOfAnotherPage();
@@ -178,6 +179,26 @@ void ActionTargetsTest::acquireWritesToTheSelectedDatabase()
 
     m_live->part<QPushButton>("releaseOwnLock")->click();
     QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "0", releasePatience);
+}
+
+void ActionTargetsTest::acquireUsesTheFormatOfTheSelectedRow()
+{
+    // The application releases the lock, so the audit log knows nothing of it.
+    const QByteArray holder = "b983c153-7421-469a-addb-44fb92259a1b:31";
+    m_live->cli.ask({ "HSET", "lock:orders", holder, "1" });
+    m_live->cli.ask({ "EXPIRE", "lock:orders", "600" });
+    const SharedLock lock = listed("lock:orders", holder);
+    QVERIFY(lock);
+    m_live->window->view()->selectLock(lock->id);
+    m_live->cli.ask({ "DEL", "lock:orders" });
+    QVERIFY(m_live->settle());
+
+    m_live->action(ActionId::Acquire)->trigger();
+    const QPointer<AcquireDialog> form = m_live->part<AcquireDialog>();
+    QVERIFY(QTest::qWaitForWindowActive(form.data()));
+    buttonIn(*form, u"Acquire"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(form.isNull(), releasePatience);
+    QCOMPARE(m_live->cli.ask({ "TYPE", "lock:orders" }), "hash");
 }
 
 void ActionTargetsTest::aReleaseInAnotherDatabaseIsUndoneThere()

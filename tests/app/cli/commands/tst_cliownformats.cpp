@@ -76,6 +76,11 @@ private Q_SLOTS:
     void applicationDataOutlivesTheLock();
     void aWriterWaitsForReaders();
     void theGateAllowsEveryFormat();
+    void theLastReleaseIsEvidence_data();
+    void theLastReleaseIsEvidence();
+    void aMarkIsEvidence();
+    void aRefusalAdvisesOnlyWhatWorks();
+    void anEmptyDatabaseOnlyWarnsAReader();
 
 private:
     CliResult run(const QByteArray& line)
@@ -131,7 +136,27 @@ void CliOwnFormatsTest::theFamilyDecides_data()
     row("Bull", "bull:mail:7:lock", "none", "Pause");
     row("Bull's queue", "app:mail:repeat:a:1:lock", "none", "Pause", { "SET app:mail:id 7", "LPUSH app:mail:wait 7" });
     row("Bull despite a broad declaration", "bull:mail:8:lock", "none", "Pause");
+    const QByteArrayList mailQueue { "HSET shop:mail:meta opts.maxLenEvents 10000", "SET shop:mail:id 1",
+        "LPUSH shop:mail:wait 1" };
+    row("Bull's next job", "shop:mail:2:lock", "none", "Pause", mailQueue);
+    row("Bull's named job", "shop:mail:weekly:lock", "none", "Pause",
+        { "HSET shop:mail:weekly data {} opts {} timestamp 1" });
+    row("mutex beside a Bull queue", "shop:mail:drain:lock", "string", "", mailQueue);
+    row("numbered mutex beside a Bull queue", "shop:mail:drain:7:lock", "string", "", mailQueue);
+    row("only Bull's token", "shop:mail:drain:lock", "string", "may belong",
+        { "SET shop:mail:drain:lock b983c153-7421-469a-addb-44fb92259a1b:31 EX 600" });
     row("possibly Bull", "app_bull:mail:7:lock", "string", "may belong");
+    row("JSON hold", "sync", "string", "structured data", { R"(SET sync {"owner":"web-1","version":7})" });
+    row("long JSON hold", "sync", "string", "structured data",
+        { R"(SET sync {"owner":")" + QByteArray(3000, 'x') + R"("})" });
+    row("serialized token", "sync", "string", "", { R"(SET sync "b983c153-7421-469a-addb-44fb92259a1b")" });
+    row("Atlantis", "pr/ops/infra/network/default", "string", "as JSON");
+    row("not Atlantis", "pr/4711/deploy", "string");
+    row("Redash", "query_hash_job:1:9f86d081", "string", "job ID");
+    row("RSSHub", "rsshub:path-requested:9f86d081", "string", "value is 1");
+    row("Suo's hold", "render", "string", "Suo treats",
+        { "SET render \x91\x92\xcb\x41" + QByteArray(7, '\xda') + '\xb8' + QByteArray(16, 'x').toBase64() });
+    row("Solid without readers", "__RW__/pod/a.wlock", "string", "", { "SET __RW__/pod/a.count 0" });
     row("queued locks", "rql:lock:a", "hash");
 
     row("Redisson's counter", "orders", "hash", "", { "SET redisson_lock_token:{orders} 4" });
@@ -205,6 +230,8 @@ void CliOwnFormatsTest::releaseWakesWaiters_data()
         QTest::newRow(name) << key << options << waiting;
     };
     row("python-redis-lock", "lock:a", "", "BLPOP lock-signal:a 0");
+    row("walrus", "lock:a", "", "BLPOP lock.event:a 0");
+    row("ioredfour", "mail:lock:a", "", "SUBSCRIBE mail:lock-release");
     row("numeric token", "lock:a", " --token 4711", "BLPOP lock-signal:a 0");
     row("declared string", "bill:7", "", "BLPOP signal:7 0");
     row("declared hash", "import:7", "", "SUBSCRIBE wake:7");
@@ -284,6 +311,107 @@ void CliOwnFormatsTest::aWriterWaitsForReaders()
     QCOMPARE(run("acquire report.writer --conflict-exit 75").status, 75);
     ask("DEL report.readers");
     QCOMPARE(run("acquire report.writer").status, 0);
+
+    ask("SET __RW__/pod/notes.count 2");
+    QCOMPARE(run("acquire __RW__/pod/notes.wlock --conflict-exit 75").status, 75);
+}
+
+void CliOwnFormatsTest::theLastReleaseIsEvidence_data()
+{
+    QTest::addColumn<QByteArray>("hold"); // a command without its key
+    QTest::addColumn<QByteArray>("options");
+    QTest::addColumn<QByteArray>("type");
+    QTest::addColumn<QByteArray>("warning");
+    const auto row = [](const char* key, const QByteArray& hold, const QByteArray& options, const QByteArray& type,
+                         const QByteArray& warning = {}) { QTest::newRow(key) << hold << options << type << warning; };
+
+    const QByteArray redisson = "HSET b983c153-7421-469a-addb-44fb92259a1b:31 1";
+    row("lock:plain", "SET b983c153-7421-469a-addb-44fb92259a1b", "", "string");
+    row("shop:order:9:lock", "SET b983c153-7421-469a-addb-44fb92259a1b EX 600", "", "string");
+    row("redisson", redisson, "", "hash");
+    row("redisson:fenced", redisson, " --fence", "string", "WRONGTYPE");
+    row("redisson:elsewhere", redisson, " --db 3", "string");
+    row("lock:record", R"(SET {"owner":"web-1"})", "", "string", "structured data");
+    row("lock:compressed", R"(SET {"owner":")" + QByteArray(200, 'x') + R"("})", "", "string", "structured data");
+    row("lock:deadline", "SET 1900000000", "", "string", "stores a time");
+}
+
+void CliOwnFormatsTest::theLastReleaseIsEvidence()
+{
+    QFETCH(QByteArray, hold);
+    QFETCH(QByteArray, options);
+    QFETCH(QByteArray, type);
+    QFETCH(QByteArray, warning);
+    const QByteArray key = QTest::currentDataTag();
+    ask(hold.insert(hold.indexOf(' '), ' ' + key));
+    QCOMPARE(run("force-release " + key + " --any-token --reason stuck --yes").status, 0);
+
+    const CliResult result = run("acquire " + key + options);
+    QCOMPARE(result.status, 0);
+    QVERIFY2(warning.isEmpty() ? result.err.isEmpty() : result.err.contains(warning), result.err.constData());
+    QCOMPARE(ask("TYPE " + key), options.contains("--db") ? QByteArray("none") : type);
+}
+
+void CliOwnFormatsTest::aMarkIsEvidence()
+{
+    const auto warningFor = [this](const QByteArray& words) {
+        const CliResult result = run("acquire " + words + " -- true");
+        return result.status == 0 ? result.err : QByteArray("refused");
+    };
+    QCOMPARE(run("families --mark tenant:7 lock").status, 0);
+    QVERIFY(warningFor("tenant:7").contains("its type is unknown"));
+    QCOMPARE(warningFor("tenant:7 --family plain"), QByteArray());
+
+    ask("SET tenant:7 worker-3:4242");
+    QCOMPARE(run("force-release tenant:7 --any-token --reason stuck --yes").status, 0);
+    QCOMPARE(warningFor("tenant:7"), QByteArray());
+
+    ask("SADD tenant:7 msg_k3x9q0");
+    QCOMPARE(run("force-release tenant:7 --expect-token msg_k3x9q0 --reason leaked --yes").status, 0);
+    QVERIFY(warningFor("tenant:7").contains("stored this lock as a set"));
+
+    QCOMPARE(run("families --mark tenant:8 none").status, 0);
+    QVERIFY(warningFor("tenant:8").contains("not a lock"));
+}
+
+void CliOwnFormatsTest::aRefusalAdvisesOnlyWhatWorks()
+{
+    const QByteArray holder = "b983c153-7421-469a-addb-44fb92259a1b";
+    ask("HSET locks invoice-17 " + holder);
+    ask("SADD seats:7 " + holder);
+    QCOMPARE(run("families --mark seats:7 lock").status, 0);
+    ask("HSET uniquejobs:9f86d081884c7d659a2feaa0c55ad015:LOCKED 3f2b8c1e7a4d4e6f9b0a1c2d 1800000000.5");
+
+    for (const QByteArray key : { "locks", "seats:7", "uniquejobs:9f86d081884c7d659a2feaa0c55ad015:LOCKED" }) {
+        ask("EXPIRE " + key + " 600");
+        QVERIFY(!run("acquire " + key).err.contains("--wait"));
+        const CliResult refused = run("acquire " + key + " --wait 1s");
+        QVERIFY2(refused.status == 2, refused.err.constData());
+        const QByteArray token = tokenOf(run("show --json " + key));
+        const CliResult taken
+            = run("force-release " + key + " --act take-over --ttl 1m --reason repair --yes --expect-token " + token);
+        QCOMPARE(refused.err.contains("take the lock over"), taken.status == 0);
+    }
+
+    ask("SET lock:a " + holder);
+    QVERIFY(run("acquire lock:a").err.contains("--wait"));
+
+    OwnLockEvidence evidence;
+    evidence.served.set(size_t(FamilyRegistry::builtIn().byName("redisson")));
+    const auto plan
+        = planOwnLock(FamilyRegistry::builtIn(), { .key = "a", .needsString = true, .canChoose = true }, evidence);
+    QVERIFY(!plan && plan.error().detail.contains(u"plain") && !plan.error().detail.contains(u"redisson"));
+}
+
+void CliOwnFormatsTest::anEmptyDatabaseOnlyWarnsAReader()
+{
+    const QByteArray uri = " --uri " + m_cli->uri().toUtf8() + "?db=3";
+    QVERIFY(!acquire("lock:migration" + uri).isEmpty());
+    for (const QByteArray command : { "list --db=", "list --database=\t", "show lock:migration --db=" }) {
+        const CliResult result = run(command + uri);
+        QVERIFY2(result.status == 0 && result.out.contains("lock:migration"), result.err.constData());
+        QVERIFY2(result.err.contains("--db is empty"), result.err.constData());
+    }
 }
 
 void CliOwnFormatsTest::theGateAllowsEveryFormat()
