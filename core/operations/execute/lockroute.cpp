@@ -14,6 +14,8 @@ constexpr int mostRedirects = 8;
 /// A proxy may close the connection at several commands, of which each ends a link or two before it is done without.
 /// twemproxy closes at about 15 of the commands that the preview of a hash sends.
 constexpr int mostCuts = 40;
+/// Reconnecting after such a cut takes time that is not the server's delay, so it does not count against the timeout.
+constexpr Milliseconds reconnectAllowance { 400 };
 
 /// Where masters change places: whether the way may be another one soon. Nothing has happened where these are told.
 bool isPassing(const Error& error)
@@ -60,6 +62,8 @@ LockRoute::Next LockRoute::goOn(const Error& error, const Endpoint& asked, const
     const bool isAwaited = error.kind == ErrorKind::Loading && now < waitsUntil;
     const bool isCutOff
         = map.kind == Topology::Standalone && error.kind == ErrorKind::ConnectionLost && ++cuts < mostCuts;
+    if (isCutOff && asked != Endpoint())
+        giveUpAt += reconnectAllowance;
     const bool isFixed = map.kind == Topology::Standalone && !isAwaited && !isCutOff;
     if (isFixed || (!pointed && !isPassing(error)) || now >= giveUpAt)
         return Next::Report;
