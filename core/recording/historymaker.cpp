@@ -352,6 +352,8 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
     const quint32 lock = lockIn(event.slot);
     const HoldEnd end = holdEndOf(event.kind, event.forced).value_or(HoldEnd::Unknown);
     noteLength(lock, event);
+    if (event.kind != LockEventKind::Renewed)
+        m_present[lock].lacksTtl = event.ttlMs < 0;
     switch (event.kind) {
     case LockEventKind::Found:
     case LockEventKind::Acquired:
@@ -360,7 +362,8 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
     case LockEventKind::Renewed: {
         const quint32 own = openOf(lock, event.token.value_or(0));
         const quint32 renewed = own == none ? m_present[lock].firstOpen : own;
-        if (renewed == none)
+        // A first TTL prolongs nothing, and often comes from an operator.
+        if (std::exchange(m_present[lock].lacksTtl, false) || renewed == none)
             break;
         ++m_open[renewed].held.renewals;
         if (m_open[renewed].place < m_beginning.renewed.size())
@@ -492,6 +495,7 @@ void HistoryMaker::onLock(quint32 slot)
     const quint32 lock = lockIn(slot);
     const RecordedLock& now = m_reader->lockIn(slot);
     noteHolders(lock, now);
+    m_present[lock].lacksTtl = now.deadlineMs < 0;
     m_present[lock].segment = m_segment;
     noteWaiters(lock, now.waiters);
     qint64& staleSinceMs = m_present[lock].staleSinceMs;
@@ -589,6 +593,7 @@ void HistoryMaker::finish(qint64 lastMs, bool isLive)
         const bool isUnknown = isLost(m_present[lock]) || m_present[lock].staleSinceMs != 0;
         held.untilMs = std::max(held.fromMs, lastKnownMs(m_present[lock]));
         held.ended = continues && !isUnknown ? HoldEnd::StillHeld : HoldEnd::Unknown;
+        held.outlivesRecording = held.ended == HoldEnd::Unknown;
         held.isUncertain = held.isUncertain || isUnknown || m_openGaps > 0;
         m_history->intervals[m_open[open].place] = held;
     });

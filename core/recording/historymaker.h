@@ -50,6 +50,7 @@ private:
         quint32 segment = 0; // that told of it last
         qint64 staleSinceMs = 0; // since when it is unknown whether the lock is held; 0 if it is confirmed
         bool wasShared = false; // the latest holder joined another
+        bool lacksTtl = false;
     };
 
     /// A hold that goes on. Apart from the intervals, which are many: these few are looked at all the time.

@@ -38,11 +38,13 @@ struct HeldInterval {
     bool isOnlyEndingUncertain : 1 = false; ///< the hold was observed throughout, but how it ended was inferred
     bool wasShortened : 1 = false; ///< for an expiry, as HoldSummary::wasShortened
     bool isLengthEstimated : 1 = false; ///< as HoldSummary::isAmbiguous
+    bool outlivesRecording : 1 = false; ///< it was held when last seen; `ended` is Unknown, because nothing follows
     quint32 ttlMs = 0; ///< as read just after the acquisition; 0: none, or not read then
     qint32 measuredMs = -1; ///< the length without the network delay; -1 if it was not recorded
 
     /// `fromMs` and `untilMs` are the times of two reads, so their difference is only the fallback.
     [[nodiscard]] qint64 lengthMs() const { return measuredMs >= 0 ? measuredMs : untilMs - fromMs; }
+    [[nodiscard]] bool hasEnded() const { return ended != HoldEnd::StillHeld && !outlivesRecording; }
     /// Whether the lock may have been free for a part of this time.
     [[nodiscard]] bool isPartlyUnobserved() const { return isUncertain && !isOnlyEndingUncertain; }
 

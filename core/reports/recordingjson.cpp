@@ -2,6 +2,7 @@
 #include "reports/recordingjson.h"
 
 #include "recording/recordedcoverage.h"
+#include "recording/restoredholds.h"
 #include "reports/coveragejson.h"
 #include "reports/serverjson.h"
 
@@ -111,6 +112,7 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
     json.field("mode", lockModeName(held.mode));
     json.timeField("from", held.fromMs);
     json.timeField("until", held.ended == HoldEnd::StillHeld ? std::nullopt : std::optional<qint64>(held.untilMs));
+    json.field("held_ms", held.lengthMs());
     json.field("ended", holdEndName(held.ended));
     json.fieldOrNull("loss", QString(lossCauseName(held.loss)));
     json.field("unread", held.isUnread);
@@ -122,6 +124,8 @@ QByteArray heldToJson(const LockHistory& history, const HeldInterval& held)
     json.field("audit_id", held.act == 0 || act.isAnnounced ? std::nullopt : std::optional(act.id));
     if (act.isAnnounced)
         json.field("announced", true);
+    if (const QString restorer = restorerOf(history, held); !restorer.isEmpty())
+        json.field("restorer", restorer);
     if (const QLatin1StringView origin = serverOriginName(history.originOf(held)); !origin.isEmpty())
         json.field("origin", origin);
     json.endObject();

@@ -32,7 +32,7 @@ public:
         forEachBar(startMs, hold.untilMs, [&bars](size_t bar, qint64 ms) { bars[bar].heldMs += ms; });
         if (hold.isFromKnown && hold.fromMs >= m_fromMs)
             ++bars[barAt(hold.fromMs)].acquisitions;
-        if (hold.ended == HoldEnd::StillHeld || hold.untilMs >= m_endMs)
+        if (!hold.hasEnded() || hold.untilMs >= m_endMs)
             return;
 
         ActivitySums& last = bars[barAt(hold.untilMs)];

@@ -346,7 +346,7 @@ std::optional<qint64> PastControl::changeBeside(qint64 atMs, bool next) const
         if (m_steppedLock && (name.key != m_steppedLock->key || name.database != m_steppedLock->database))
             continue;
         consider(held.fromMs);
-        if (held.ended != HoldEnd::StillHeld)
+        if (held.hasEnded())
             consider(held.untilMs);
     }
     return nearest;

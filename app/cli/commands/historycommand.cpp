@@ -22,6 +22,7 @@
 #include "recording/announcements/announcementfile.h"
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
+#include "recording/restoredholds.h"
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
@@ -344,7 +345,12 @@ void HistoryCommand::noteForced(Session& session, LockHistory& history) const
         noteForcedEnds(history, *entries);
     else
         session.note(Cli::tr("cannot determine who force-released the locks: %1").arg(entries.error().detail));
-    noteAnnouncedEnds(history, announcementsBeside(recordingFile(session)));
+    query.action = QString::fromLatin1(auditaction::restore);
+    noteRestores(history, book.entriesNow(query).value_or(QList<AuditEntry>()));
+
+    const QList<Announcement> announcements = announcementsBeside(recordingFile(session));
+    noteAnnouncedEnds(history, announcements);
+    noteAnnouncedRestores(history, announcements);
 }
 
 void HistoryCommand::writeHolds(Session& session, const LockHistory& history) const

@@ -30,7 +30,7 @@ void addRecordedHold(LockStory& story, const LockHistory& history, const HeldInt
         renewals.step = StoryStep::Renewed;
         renewals.count = held.renewals;
     }
-    if (held.ended == HoldEnd::StillHeld)
+    if (!held.hasEnded())
         return;
     event.step = storyStepOf(held.ended);
     event.atMs = held.untilMs;

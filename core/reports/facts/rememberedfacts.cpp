@@ -29,7 +29,7 @@ void addRecordedEndings(RememberedFacts& facts, const LockHistory& history)
 {
     for (size_t i = history.intervals.size(); i-- > 0 && facts.lastHolds.size() < mostEndedHolds;) {
         const HeldInterval& held = history.intervals[i];
-        if (held.ended == HoldEnd::StillHeld)
+        if (!held.hasEnded())
             continue;
 
         const bool hasLength = !held.isPartlyUnobserved();

@@ -130,6 +130,20 @@ std::optional<HoldTiming> AnnouncedHolds::timingOfKnown(
     return HoldTiming { entry->touchAt(0), entry->hasCarry || touches > explained };
 }
 
+std::span<const SteadyTime> AnnouncedHolds::touchesOf(QByteArrayView key) const
+{
+    const Entry* entry = find(key);
+    if (!entry || entry->hasCarry)
+        return {};
+    return { entry->touchTimes.constData(), size_t(entry->touchTimes.size()) };
+}
+
+bool AnnouncedHolds::isReopened(QByteArrayView key) const
+{
+    const Entry* entry = find(key);
+    return entry && entry->openedAt && entry->endOfKnown.value_or(KeyVerb::Ignored) != KeyVerb::Ignored;
+}
+
 bool AnnouncedHolds::hasUnread(QByteArrayView key, bool countsTouches) const
 {
     const Entry* entry = find(key);

@@ -10,6 +10,7 @@
 
 #include <array>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace lockscope {
@@ -55,6 +56,10 @@ public:
     [[nodiscard]] std::optional<HoldTiming> timingOfKnown(
         QByteArrayView key, SteadyTime sentAt, SteadyTime receivedAt, bool isReplaced) const;
 
+    /// The arrival of the messages of client tracking since the key was last read; only the first ones of a long burst.
+    [[nodiscard]] std::span<const SteadyTime> touchesOf(QByteArrayView key) const;
+    /// Whether notifications have announced the end of the known holder, and then an acquisition that has not ended.
+    [[nodiscard]] bool isReopened(QByteArrayView key) const;
     /// Whether other holds lie between the known holder and a new one.
     [[nodiscard]] bool hasUnread(QByteArrayView key, bool countsTouches) const;
     /// The known holder is gone. Returns the holds that came and went after it. `countsTouches`: every write of this

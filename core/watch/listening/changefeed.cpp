@@ -67,6 +67,13 @@ void ChangeFeed::recheck()
 {
     if (needsConfig(m_options.choice))
         m_setup.recheck();
+
+    // Without CONFIG, only silence can show that notifications were turned off.
+    constexpr int mostSilentChecks = 3;
+    m_silentChecks = std::min(m_silentChecks + 1, mostSilentChecks + 1);
+    const bool restsOnProof = hearsVerbs() && m_setup.setting() != NotificationSetting::Sufficient;
+    if (m_silentChecks > mostSilentChecks && restsOnProof && !std::exchange(m_isProofDoubted, true))
+        update();
 }
 
 void ChangeFeed::stop()
@@ -88,8 +95,9 @@ void ChangeFeed::answerNotificationQuestion(bool enable)
 
 bool ChangeFeed::hearsVerbs() const
 {
-    return m_keyspaceListener.isSubscribed()
-        && (m_setup.setting() == NotificationSetting::Sufficient || m_proof.isComplete());
+    // Notifications that have arrived count only while the setting cannot be read.
+    const bool isProved = m_proof.isComplete() && !m_configReadable && m_setup.missing().isEmpty();
+    return m_keyspaceListener.isSubscribed() && (m_setup.setting() == NotificationSetting::Sufficient || isProved);
 }
 
 ListenMode ChangeFeed::mode() const
@@ -110,7 +118,7 @@ void ChangeFeed::update()
     facts.enabling = m_setup.isEnabling();
     facts.notificationsDenied = m_notifications.denied.has_value();
     facts.trackingDenied = m_tracking.denied.has_value();
-    facts.verbsHeard = hearsVerbs() && !m_takeover.isActive();
+    facts.verbsHeard = hearsVerbs() && !m_takeover.isActive() && !m_isProofDoubted;
     facts.trackingOpen = m_tracking.open;
     applyPlan(planListening(facts));
     const ListenMode before = std::exchange(m_relied, mode());
@@ -154,7 +162,8 @@ void ChangeFeed::applyPlan(const ListenPlan& plan)
 void ChangeFeed::handleSubscribed(Ear& ear)
 {
     const bool isNotifications = &ear == &m_notifications;
-    if (isNotifications)
+    // Tracking takes over from silent notifications, until these prove themselves again.
+    if (const bool wasDoubted = std::exchange(m_isProofDoubted, false); isNotifications || wasDoubted)
         m_proof.reset();
     // Where tracking hears already, nothing was missed.
     const bool covered = isNotifications && (m_trackingListener.isSubscribed() || (m_tracking.open && !hearsVerbs()));
@@ -183,6 +192,7 @@ void ChangeFeed::hear(const KeyEvent& event)
 {
     const bool wasProved = m_proof.isComplete();
     m_proof.note(event.verb);
+    m_silentChecks = 0;
     m_handler(event);
     if (wasProved || !m_proof.isComplete() || m_setup.setting() == NotificationSetting::Sufficient)
         return;

@@ -94,6 +94,8 @@ private:
     Ear m_notifications { m_keyspaceListener };
     Ear m_tracking { m_trackingListener };
     NotificationProof m_proof;
+    int m_silentChecks = 0; ///< calls of recheck() since the last notification
+    bool m_isProofDoubted = false; ///< tracking is being subscribed, because notifications have stopped
     bool m_configReadable = true;
     bool m_probed = false; ///< once
     ListenMode m_relied = ListenMode::Polling; ///< what the picture rests on

@@ -38,7 +38,7 @@ constexpr std::array verbPrefixes {
     VerbPrefix { "hincr", KeyVerb::ElementSet },
     VerbPrefix { "hset", KeyVerb::ElementSet },
     VerbPrefix { "hdel", KeyVerb::ElementRemoved },
-    VerbPrefix { "hexpired", KeyVerb::ElementRemoved },
+    VerbPrefix { "hexpired", KeyVerb::FieldExpired },
     VerbPrefix { "hexpire", KeyVerb::ElementSet },
     VerbPrefix { "hpersist", KeyVerb::ElementSet },
     VerbPrefix { "zadd", KeyVerb::ElementSet },

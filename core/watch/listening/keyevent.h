@@ -20,6 +20,7 @@ enum class KeyVerb : quint8 {
     Arrived, ///< `rename_to`, `move_to`, `restore`, `copy_to`
     ElementSet, ///< `hset`, `hincrby`, `sadd`, `zadd`, `rpush`…: a part of the key was set
     ElementRemoved, ///< `hdel`, `srem`, `zrem`, `lpop`…
+    FieldExpired, ///< `hexpired`; a `del` follows if that was the last field
     OtherType, ///< `xadd`…: no lock is kept in this type
     Other, ///< any other: something changed
     Touched, ///< no verb: client tracking named the key; it may be gone, and may lie in another database

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/holdendings.h"
 
+#include "families/model/valuekind.h"
+#include "locks/renewalrhythm.h"
+#include "watch/lockexaminer.h"
+
+#include <array>
+
 namespace lockscope {
 
 namespace {
@@ -13,6 +19,25 @@ constexpr auto invalidationAge = 250ms;
 constexpr auto derivedStartTolerance = 50ms;
 /// The length of an expired hold counts as exact if it is this many times the uncertainty of its deadline.
 constexpr int exactExpiryFactor = 20;
+/// A handover that races with a read can look like a renewal, but rarely several times in a row.
+constexpr quint32 mostMistakenRenewals = 2;
+
+/// Whether `touches` are releases that were each followed at once by an acquisition. Renewals are evenly spaced
+/// instead, and a watchdog lets at least a third of the lease pass.
+bool areHandovers(std::span<const SteadyTime> touches, SteadyTime heldSince, const LockRecord& record)
+{
+    if (touches.empty() || touches.size() % 2 != 0)
+        return false;
+
+    for (size_t i = 0; i < touches.size(); i += 2) {
+        const auto held = touches[i] - std::exchange(heldSince, touches[i + 1]);
+        const auto free = touches[i + 1] - touches[i];
+        const bool isRenewalDue = record.hasDeadline() && 4 * held > Milliseconds(record.lease);
+        if (2 * free >= held || isRenewalDue)
+            return false;
+    }
+    return true;
+}
 
 } // namespace
 
@@ -131,6 +156,41 @@ HoldTiming HoldEndings::timingOf(
     // A flush names no key, so the first message after a loss is the next holder's.
     timing.isAmbiguous = timing.isAmbiguous || evidence.loss.isLikely;
     return timing;
+}
+
+bool HoldEndings::isReacquired(const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const
+{
+    const LockRecord& record = slot.record();
+    if (!hints.byEvent || record.state == LockState::Stale)
+        return false;
+
+    const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
+    const bool hasDeadlines = fresh.at != noDeadline && slot.deadline != noDeadline;
+    if (hints.finalVerb != KeyVerb::Ignored) {
+        // An ambiguous end may be the previous holder's, unless the lease has restarted since the last read.
+        const auto error = fresh.uncertainty + std::chrono::microseconds(slot.uncertaintyUs);
+        const bool isRestarted = hasDeadlines && fresh.at - slot.deadline > error;
+        return m_announced.isReopened(record.key) && (isRestarted || !m_announced.isEndAmbiguous(record.key));
+    }
+
+    // The writes to a structure can also be re-entries.
+    if (!hints.touched || record.type != KeyType::String || record.acquiredAt == unknownTime
+        || record.renewals > mostMistakenRenewals || (hasDeadlines && fresh.at < slot.deadline - fresh.uncertainty))
+        return false;
+
+    const std::span<const SteadyTime> touches = m_announced.touchesOf(record.key);
+    const SteadyTime lastWrite = record.extras->rhythm ? record.extras->rhythm->lastBeat : record.acquiredAt;
+    // If a reply overtook the second message of a handover, the first one was taken for a renewal.
+    const bool isHandover = touches.size() == 1 && record.renewals == 1
+        ? areHandovers(std::array { lastWrite, touches.front() }, record.acquiredAt, record)
+        : areHandovers(touches, lastWrite, record);
+    if (!isHandover)
+        return false;
+
+    // A token that names its holder may be renewed with two commands, unless this key is known to be released.
+    const ValueKind kind = valueSenseOf(record.token).kind;
+    return (kind != ValueKind::Random && kind != ValueKind::Holder)
+        || m_announced.familyOfName(record.key) != FamilyId::None;
 }
 
 /// Replies and announcements travel on different sockets. If the first read of this holder overtook the announcements

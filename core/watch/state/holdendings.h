@@ -30,6 +30,10 @@ public:
     /// If the reading shows that the hold ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+    /// The reading has the token of the hold in `slot`. Returns whether the lock was nevertheless released and acquired
+    /// again since the last read.
+    [[nodiscard]] bool isReacquired(
+        const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
     /// The known holder was read again. Returns how many earlier holds can no longer be reported.
     [[nodiscard]] quint32 confirmHolder(const LockRecord& record, const ChangeHints& hints, const Clock& clock);
     /// Call for every ending that was decided.

@@ -55,6 +55,13 @@ bool isSameString(const LockRecord& record, const KeyReading& reading)
     return record.hasToken == isTokenKnown(reading) && (!record.hasToken || record.token == reading.sample.value);
 }
 
+/// A hash whose only field is the same holder as before.
+bool isSameHashHolder(const LockRecord& record, const KeySample& sample)
+{
+    return record.type == KeyType::Hash && sample.type == KeyType::Hash && record.hasToken
+        && sample.elements.size() == 1 && sample.elements.front().name == record.token;
+}
+
 /// Some libraries release a lock by writing a flag or an empty string, but none writes a document or a text.
 bool isReplacedByData(const LockRecord& record, const KeyReading& reading)
 {
@@ -257,6 +264,8 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         }
         return false;
     }
+    if (slot && endIfReacquired(*slot, reading, hints))
+        slot = nullptr;
     if (m_classifier.observeRenewal(reading, slot ? &slot->record() : nullptr) && slot)
         --slot->families; // examined again
     LockLook look { reading, hints, {}, {}, {} };
@@ -279,6 +288,23 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         insert(look);
     }
     return look.deadline.uncertainty > preciseDeadline;
+}
+
+/// Consecutive holds can have the same token.
+bool LockTracker::endIfReacquired(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
+{
+    const bool hasSameToken = isSameString(slot.record(), reading) || isSameHashHolder(slot.record(), reading.sample);
+    if (!hasSameToken || !m_endings.isReacquired(slot, reading, hints))
+        return false;
+
+    const LeaseEnd lease = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
+    const EndEvidence evidence = m_endings.evidenceOf(slot, reading, hints, &lease);
+    const bool isNotified = evidence.verb != KeyVerb::Ignored;
+    HoldTiming timing = m_endings.timingOf(slot, reading, hints, evidence);
+    timing.isAmbiguous = timing.isAmbiguous || !isNotified;
+    remove(slot, isNotified ? decideEnding(evidence) : HoldEnding { LockEventKind::Released, false }, timing,
+        isNotified ? LockEventSource::Notification : LockEventSource::Tracking);
+    return true;
 }
 
 void LockTracker::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
@@ -531,11 +557,17 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
     record.extras.set(&LockExtras::owner, ownerOf(record));
 }
 
+FamilyId LockTracker::familyByName(QByteArrayView key)
+{
+    const FamilyId ofKey = m_endings.announced().familyOfName(key);
+    return ofKey != FamilyId::None ? ofKey : m_nameForms.familyOf(key);
+}
+
 void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName)
 {
     using Known = AnnouncedHolds::Known;
     const LockStore::Slot* slot = find(key);
-    if (!m_options.keepEvents || (!slot && !isLockName && m_endings.announced().familyOfName(key) == FamilyId::None))
+    if (!m_options.keepEvents || (!slot && !isLockName && familyByName(key) == FamilyId::None))
         return;
     const Known known = !slot                      ? Known::Nothing
         : slot->record().state == LockState::Stale ? Known::StaleHolder
@@ -548,7 +580,7 @@ void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLock
 /// The announced holds of a key that is neither in the table nor on the server.
 void LockTracker::reportMissing(QByteArrayView key)
 {
-    const FamilyId remembered = m_endings.announced().familyOfName(key);
+    const FamilyId remembered = familyByName(key);
     const bool isTouched = m_endings.announced().firstTouch(key).has_value();
     const std::vector<UnreadHold> holds
         = m_endings.announced().takeOfMissing(key, remembered != FamilyId::None, m_clock.now());

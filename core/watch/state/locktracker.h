@@ -7,6 +7,7 @@
 #include "watch/state/idlememory.h"
 #include "watch/state/keyclassifier.h"
 #include "watch/state/lockdeadlines.h"
+#include "watch/state/nameforms.h"
 #include "watch/state/passhistory.h"
 #include "watch/state/unreadablekeys.h"
 
@@ -65,6 +66,9 @@ public:
     {
         return m_classifier.examiner().recogniseNew(reading).id;
     }
+    /// The family of the locks that had this name, or a name of its form; None if there were none.
+    [[nodiscard]] FamilyId familyByName(QByteArrayView key);
+    [[nodiscard]] NameForms& nameForms() { return m_nameForms; }
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
     void setPlace(qint32 database, quint16 node);
@@ -171,6 +175,7 @@ private:
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);
     void setHolder(LockRecord& record, const LockLook& look);
     [[nodiscard]] QString ownerOf(const LockRecord& record) const;
+    [[nodiscard]] bool endIfReacquired(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void removeAnnounced(LockStore::Slot& slot, KeyVerb verb);
     void remove(LockStore::Slot& slot, const HoldEnding& ending, const HoldTiming& timing, LockEventSource source);
@@ -187,6 +192,7 @@ private:
     LockDeadlines m_deadlines;
     HoldReviewer m_reviewer;
     HoldEndings m_endings;
+    NameForms m_nameForms;
     PassHistory m_passes;
     UnreadableKeys m_unreadable;
     IdleMemory m_idleTimes;

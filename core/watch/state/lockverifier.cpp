@@ -49,6 +49,7 @@ LockVerifier::LockVerifier(
     , m_isEager(options.probesEagerly)
     , m_batchesReads(options.batchesChanges)
     , m_explicitMatch(!options.matches.isEmpty())
+    , m_wantsAllFamilies(options.families.isEmpty())
     , m_backlogLimit(size_t(options.backlogLimit))
     , m_budget(clock, LoadBudget::limitsAt(options.pace, options.verifyRate))
     , m_queue(connection, clock, m_budget,
@@ -63,7 +64,7 @@ LockVerifier::LockVerifier(
 {
     m_queue.setExplicitMatch(m_explicitMatch);
     m_queue.setPlanner(&m_routineReads);
-    m_queue.setTypeLookup([this](QByteArrayView key) { return m_tracker.typeOf(key); });
+    m_queue.setTypeLookup([this](QByteArrayView key) { return likelyTypeOf(key); });
     m_queue.setKnownTest([this](QByteArrayView key) { return m_tracker.knows(key); });
     m_queue.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
     m_queue.setNameTest([this](QByteArrayView key) { return m_tracker.registry().isDeclaredName(key); });
@@ -138,16 +139,72 @@ void LockVerifier::learnBatching(const KeyEvent& event)
         m_batching.noteChange(event.key, slot->record().surelyHeldFor(m_clock.now()));
 }
 
+KeyType LockVerifier::likelyTypeOf(QByteArrayView key)
+{
+    const KeyType known = m_tracker.typeOf(key);
+    if (known != KeyType::String)
+        return known;
+
+    const KeyType likely = m_tracker.nameForms().likelyTypeOf(key);
+    return likely == known || m_tracker.knows(key) ? known : likely;
+}
+
+/// For a key with an ordinary name, before the change is queued.
+void LockVerifier::learnFromChange(const KeyEvent& event)
+{
+    const bool mayBeEnd = event.verb == KeyVerb::Touched || event.verb == KeyVerb::Deleted;
+    if (mayBeEnd && m_queue.hasUnreadChange(event.key) && !m_tracker.knows(event.key)
+        && m_tracker.familyByName(event.key) == FamilyId::None)
+        m_tracker.nameForms().noteOutrun(event.key);
+}
+
+void LockVerifier::learnFromReading(const KeyReading& reading, const LockStore::Slot* slot)
+{
+    const QByteArray& key = reading.sample.key;
+    const bool isLock = slot && verdictAt(slot->record().confidence) == Verdict::Lock;
+    if (reading.outcome == KeyReading::Outcome::Missing)
+        probe(key);
+    else if (!isLock)
+        m_tracker.nameForms().noteData(key);
+    else if (slot->record().type == KeyType::Hash && !isLockName(key))
+        m_tracker.nameForms().noteHashLock(key, slot->record().family);
+}
+
+void LockVerifier::probe(QByteArrayView key)
+{
+    if (m_tracker.nameForms().takeProbe(key) && m_tracker.familyByName(key) == FamilyId::None)
+        readChanged(key, {});
+}
+
 void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
 {
-    learnBatching(event);
-    m_tracker.noteAnnouncement(event.key, event.verb, isLockName(event.key));
-    m_lossCheck.release(event.key);
-    m_nonLocks.remove(event.key);
-    if (event.verb == KeyVerb::Touched) {
-        handleTouch(event, heardAll);
-        return;
-    }
+    KeyEvent change = event;
+    const KeyVerb previous
+        = event.verb == KeyVerb::Touched ? KeyVerb::Ignored : m_verbPairs.exchange(event, m_clock.now(), socketSkew);
+    // The server deletes a hash whose last field has expired.
+    if (event.verb == KeyVerb::Deleted && previous == KeyVerb::FieldExpired)
+        change.verb = KeyVerb::Expired;
+
+    const bool hasLockName = isLockName(change.key);
+    if (!hasLockName)
+        learnFromChange(change);
+    if (const QByteArrayView lock = lockOfUnlockLatch(change.key);
+        !lock.isEmpty() && m_wantsAllFamilies && !isLockName(lock))
+        m_tracker.nameForms().noteHashLock(lock, m_tracker.registry().byName("redisson"));
+
+    learnBatching(change);
+    m_tracker.noteAnnouncement(change.key, change.verb, hasLockName);
+    m_lossCheck.release(change.key);
+    m_nonLocks.remove(change.key);
+    if (change.verb == KeyVerb::Touched)
+        handleTouch(change, heardAll);
+    else
+        handleNotification(change, previous);
+}
+
+/// `previous`: the verb that the same command or script has published before this one, if any.
+void LockVerifier::handleNotification(const KeyEvent& event, KeyVerb previous)
+{
     const SteadyTime now = m_clock.now();
     ChangeHints hints;
     hints.byEvent = true;
@@ -157,13 +214,17 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
             m_queue.request(event.key, VerifyQueue::Priority::Normal, hints);
         } else {
             m_queue.cancel(event.key);
+            probe(event.key);
             Q_EMIT changed();
         }
         return;
     }
     if (!isWorthReading(event))
         return;
-    hints.written = event.verb == KeyVerb::Set || event.verb == KeyVerb::Arrived || event.verb == KeyVerb::ElementSet;
+    // A structure with an ordinary name is read only when it gets its TTL, which then stands for the write too.
+    const bool completesWrite = event.verb == KeyVerb::ExpireSet && previous == KeyVerb::ElementSet;
+    hints.written = completesWrite || event.verb == KeyVerb::Set || event.verb == KeyVerb::Arrived
+        || event.verb == KeyVerb::ElementSet;
     hints.writtenAt = hints.written ? now : SteadyTime();
     hints.extended = event.verb == KeyVerb::ExpireSet;
     readChanged(event.key, hints);
@@ -183,7 +244,8 @@ void LockVerifier::readChanged(QByteArrayView key, const ChangeHints& hints)
 {
     // Of a busy cache everything that is written would be read: what is hardly a lock is read within the budget, and
     // what that cannot do within a second is left to the next pass.
-    const bool isLikely = isLockName(key) || m_tracker.knows(key);
+    const bool isLikely
+        = isLockName(key) || m_tracker.knows(key) || m_tracker.nameForms().familyOf(key) != FamilyId::None;
     const VerifyQueue::Priority priority = isLikely ? VerifyQueue::Priority::Normal : VerifyQueue::Priority::Changed;
     const size_t unlikelyLimit = m_budget.isLimited()
         ? std::min(size_t(m_budget.keysPerSecond()) + 1, m_backlogLimit / unlikelyShare)
@@ -200,7 +262,8 @@ void LockVerifier::readChanged(QByteArrayView key, const ChangeHints& hints)
 
 bool LockVerifier::isWorthReading(const KeyEvent& event)
 {
-    if (event.verb != KeyVerb::OtherType && event.verb != KeyVerb::ElementSet && event.verb != KeyVerb::ElementRemoved)
+    if (event.verb != KeyVerb::OtherType && event.verb != KeyVerb::ElementSet && event.verb != KeyVerb::ElementRemoved
+        && event.verb != KeyVerb::FieldExpired)
         return true;
     if (m_tracker.knows(event.key) || m_queue.contains(event.key))
         return true;
@@ -270,7 +333,10 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
 void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hints)
 {
     const bool imprecise = m_tracker.apply(reading, hints);
-    if (const LockStore::Slot* slot = m_tracker.find(reading.sample.key)) {
+    const LockStore::Slot* slot = m_tracker.find(reading.sample.key);
+    if (m_follow && m_nonLocks.isHeard())
+        learnFromReading(reading, slot);
+    if (slot) {
         m_nonLocks.remove(reading.sample.key);
         if (reading.outcome == KeyReading::Outcome::Present)
             m_polls.observe(slot->record(), reading, hints);

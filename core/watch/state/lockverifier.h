@@ -2,6 +2,7 @@
 #pragma once
 
 #include "watch/holderwatch.h"
+#include "watch/listening/verbpairs.h"
 #include "watch/load/readbatching.h"
 #include "watch/pollwatch.h"
 #include "watch/state/imprecisedeadlines.h"
@@ -68,6 +69,11 @@ private:
     void noteNonLock(const KeyReading& reading);
     [[nodiscard]] bool isLockName(QByteArrayView key) const;
     [[nodiscard]] bool isWorthReading(const KeyEvent& event);
+    void handleNotification(const KeyEvent& event, KeyVerb previous);
+    void learnFromChange(const KeyEvent& event);
+    void learnFromReading(const KeyReading& reading, const LockStore::Slot* slot);
+    void probe(QByteArrayView key);
+    [[nodiscard]] KeyType likelyTypeOf(QByteArrayView key);
     void handleTouch(const KeyEvent& event, bool heardAll);
     void learnBatching(const KeyEvent& event);
     void readChanged(QByteArrayView key, const ChangeHints& hints);
@@ -85,6 +91,7 @@ private:
     const bool m_isEager;
     const bool m_batchesReads;
     const bool m_explicitMatch;
+    const bool m_wantsAllFamilies;
     const size_t m_backlogLimit;
     LoadBudget m_budget;
     VerifyQueue m_queue;
@@ -100,6 +107,7 @@ private:
     std::optional<SteadyTime> m_armedFor;
     ImpreciseDeadlines m_imprecise;
     ReadBatching m_batching;
+    VerbPairs m_verbPairs;
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     quint64 m_deferred = 0;

@@ -25,10 +25,10 @@ public:
     void postpone(const QByteArray& key) { m_postponed.push_back(key); }
     [[nodiscard]] std::vector<QByteArray> takePostponed() { return std::exchange(m_postponed, {}); }
 
-private:
     /// A hash of the name without its numbers and identifiers.
     [[nodiscard]] static size_t formOf(QByteArrayView key);
 
+private:
     QSet<size_t> m_longLived;
     QHash<size_t, QSet<QByteArray>> m_few; ///< by form
     std::vector<QByteArray> m_postponed;

@@ -33,6 +33,8 @@ private Q_SLOTS:
     void aSignalEndsTheReading();
     void wrongUsageIsStatusTwo();
     void aForceReleaseIsMarkedEverywhere();
+    void anOperatorIsNotTheHolder();
+    void aHoldOutlivesItsRecorder();
     void nothingAbortsWithoutThreads();
     void anUnreadableLockIsNotStillHeld_data();
     void anUnreadableLockIsNotStillHeld();
@@ -171,6 +173,40 @@ void CliRecordingsTest::anUnwritableRecordingIsNotCalledSaved()
     QVERIFY2(result.err.contains("check free space"), result.err.constData());
     QVERIFY2(!result.err.contains("saved to"), result.err.constData());
 #endif
+}
+
+void CliRecordingsTest::anOperatorIsNotTheHolder()
+{
+    const auto recorder = m_cli->startWithProgress({ QStringLiteral("record"), QStringLiteral("--out"), m_file });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    m_cli->ask({ "SET", "lock:job", "7f9c2ba4e88f827d616045507605853e" });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+
+    const QString action = QStringLiteral("force-release lock:job --any-token --reason stuck --yes");
+    QCOMPARE(run(action).status, 0);
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    QCOMPARE(run(QStringLiteral("restore 1 --yes")).status, 0);
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    QCOMPARE(run(action + QStringLiteral(" --act add-ttl --ttl 600000")).status, 0);
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+
+    const QByteArray story = run(QStringLiteral("history lock:job --in ") + m_file).out;
+    QVERIFY2(story.contains("restored by ") && !story.contains("renewed"), story.constData());
+    QVERIFY(run(QStringLiteral("history --json --in ") + m_file).out.contains(R"("restorer":")"));
+    stop(*recorder);
+}
+
+void CliRecordingsTest::aHoldOutlivesItsRecorder()
+{
+    m_cli->ask({ "SET", "lock:job", "7f9c2ba4e88f827d616045507605853e", "PX", "600000" });
+    const auto recorder = m_cli->startWithProgress({ QStringLiteral("record") });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    stop(*recorder);
+
+    const QByteArray story = run(QStringLiteral("history lock:job")).out;
+    QVERIFY2(story.contains("already held") && !story.contains("no longer held"), story.constData());
+    const QByteArray shown = run(QStringLiteral("show lock:job --json")).out;
+    QVERIFY2(shown.contains("lock:job") && !shown.contains(R"("last_holds":[{)"), shown.constData());
 }
 
 void CliRecordingsTest::aCountOfOneIsSingular()

@@ -73,6 +73,9 @@ private Q_SLOTS:
     void consentTakesOverWithoutAGap();
     void switchedOffTakesOverWithAGap();
     void trackingUntilNotificationsProveThemselves();
+    void trackingResumesAfterProvedNotifications_data();
+    void trackingResumesAfterProvedNotifications();
+    void anExpiredFieldIsNoRelease();
     void trackingRefused();
     void pollsWhileNoSubscriptionComesUp();
     void keyeventChannels();
@@ -303,6 +306,56 @@ void TestHearing::trackingUntilNotificationsProveThemselves()
     fixture.run({ "SET", "k", "t", "PX", "100" });
     QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
     QVERIFY(!hasGap(fixture));
+}
+
+void TestHearing::trackingResumesAfterProvedNotifications_data()
+{
+    QTest::addColumn<bool>("mayReadConfig");
+    QTest::newRow("the setting is read") << true;
+    QTest::newRow("only the silence shows it") << false;
+}
+
+void TestHearing::trackingResumesAfterProvedNotifications()
+{
+    QFETCH(const bool, mayReadConfig);
+    WatchFixture fixture;
+    if (!mayReadConfig)
+        fixture.run({ "ACL", "SETUSER", "default", "-config" });
+    fixture.watch(listeningBy(ListenChoice::Auto));
+    QVERIFY(fixture.settle());
+    fixture.run({ "SET", "k", "t", "PX", "50" });
+    QTRY_VERIFY_WITH_TIMEOUT(
+        !fixture.lock("k") && fixture.mirror().kindsOf("k").contains(LockEventKind::Expired), patience);
+    lookAtMode(fixture, ListenMode::Notifications);
+    QTRY_VERIFY_WITH_TIMEOUT(!hasTrackingClient(fixture), patience);
+
+    fixture.run({ "ACL", "SETUSER", "default", "+config" });
+    fixture.run({ "CONFIG", "SET", "notify-keyspace-events", "" });
+    if (!mayReadConfig)
+        fixture.run({ "ACL", "SETUSER", "default", "-config" });
+    fixture.run({ "SET", "new", "t", "PX", "600000" });
+
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Tracking, 3 * patience);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("new"), patience);
+}
+
+// Older servers have no field TTLs, so the test publishes the notifications that Redis 8 sends.
+void TestHearing::anExpiredFieldIsNoRelease()
+{
+    WatchFixture fixture(publishing("Kg$hszlxe"));
+    fixture.watch(listeningBy(ListenChoice::Notifications));
+    for (const char* key : { "expired", "deleted" })
+        fixture.run({ "HSET", key, "0f8fad5b-d9cb-469f-a165-70867728950e:36", "1" });
+    QVERIFY(fixture.settle());
+
+    fixture.run({ "EVAL",
+        "redis.call('PUBLISH', '__keyspace@0__:expired', 'hexpired') redis.call('DEL', 'expired') "
+        "redis.call('PUBLISH', '__keyspace@0__:deleted', 'hexpired') redis.call('HDEL', 'deleted', ARGV[1])",
+        "0", "0f8fad5b-d9cb-469f-a165-70867728950e:36" });
+    QVERIFY(fixture.settle());
+
+    QVERIFY(fixture.mirror().kindsOf("expired").endsWith(LockEventKind::Expired));
+    QVERIFY(fixture.mirror().kindsOf("deleted").endsWith(LockEventKind::Released));
 }
 
 void TestHearing::nothingIsHeardWithoutALink()

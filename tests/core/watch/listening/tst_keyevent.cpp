@@ -120,7 +120,7 @@ void TestKeyEvent::verbs_data()
     row("hset", KeyVerb::ElementSet, false);
     row("hdel", KeyVerb::ElementRemoved, false);
     row("hexpire", KeyVerb::ElementSet, false);
-    row("hexpired", KeyVerb::ElementRemoved, false);
+    row("hexpired", KeyVerb::FieldExpired, false);
     row("sadd", KeyVerb::ElementSet, false);
     row("srem", KeyVerb::ElementRemoved, false);
     row("zadd", KeyVerb::ElementSet, false);

@@ -68,6 +68,9 @@ private Q_SLOTS:
     void aRestartLosesALockThatIsTakenAgain();
     void aFailoverLosesOnlyWhatWasNotReplicated();
     void holdsShorterThanARoundTripAreCounted();
+    void aHashLockWithAnOrdinaryNameIsTimed();
+    void briefHashLocksWithOrdinaryNamesAreCounted_data();
+    void briefHashLocksWithOrdinaryNamesAreCounted();
     void aHoldEndsWithItsMessageAndNotWithTheRead();
     void aRestartLosesOnlyWhatItsSnapshotLacks();
     void aSnapshotWithEveryKeyIsProbablyComplete();
@@ -77,6 +80,13 @@ private:
     void take(const QByteArray& key, const QByteArray& token = firstLockToken(), int server = 0)
     {
         m_servers->run(server, { "SET", key, token, "NX", "PX", "600000" });
+    }
+
+    void takeAsRedisson(const QByteArray& key)
+    {
+        m_servers->run(0,
+            { "EVAL", "redis.call('HINCRBY', KEYS[1], ARGV[1], 1) redis.call('PEXPIRE', KEYS[1], 600000)", "1", key,
+                "0f8fad5b-d9cb-469f-a165-70867728950e:36" });
     }
 
     std::unique_ptr<GroupFixture> m_servers;
@@ -243,6 +253,59 @@ void HoldEndingsTest::holdsShorterThanARoundTripAreCounted()
         QVERIFY(event.key == "lock:stock" && event.unread && !event.hasToken);
     QVERIFY(infoCalls(*m_servers) - callsBefore < holds);
     QVERIFY(m_servers->isConsistent());
+    m_servers->stopWatching();
+}
+
+void HoldEndingsTest::aHashLockWithAnOrdinaryNameIsTimed()
+{
+    if (m_listen == ListenChoice::Poll)
+        QSKIP("nothing is announced");
+    watch(m_servers->server(0).spec());
+
+    takeAsRedisson("seatmap:7");
+    QVERIFY(m_servers->settle());
+    m_servers->run(0, { "DEL", "seatmap:7" });
+    QVERIFY(m_servers->settle());
+
+    const HoldSummary hold = firstEnding(*m_servers, "seatmap:7").hold;
+    QVERIFY(hold.isStartKnown && hold.heldMs >= 0);
+}
+
+void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted_data()
+{
+    QTest::addColumn<bool>("hasLatch");
+    QTest::newRow("a probe meets a hold") << false;
+    QTest::newRow("the unlock latch names the lock") << true;
+}
+
+void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted()
+{
+    if (m_listen == ListenChoice::Poll)
+        QSKIP("nothing is announced");
+    QFETCH(const bool, hasLatch);
+    TcpProxy link(m_servers->server(0).socketPath());
+    watch(link.spec());
+    link.setDelay(30ms);
+
+    if (hasLatch)
+        m_servers->run(0, { "SET", "redisson_unlock_latch:{seatmap:1}:4be1c0de", "1", "PX", "600000" });
+    // Each hold is too short for the three round trips that a key of unknown type takes.
+    for (int hold = 0; !hasLatch && hold < 40 && !holdEndOf(firstEnding(*m_servers, "seatmap:1")); ++hold) {
+        takeAsRedisson("seatmap:1");
+        QTest::qWait(70);
+        m_servers->run(0, { "DEL", "seatmap:1" });
+        QTest::qWait(150);
+    }
+    QVERIFY(m_servers->settle());
+
+    for (const char* key : { "seatmap:2", "page:2" }) {
+        takeAsRedisson(key);
+        m_servers->run(0, { "DEL", key });
+    }
+    QVERIFY(m_servers->settle());
+    const LockEvent ending = firstEnding(*m_servers, "seatmap:2");
+    QVERIFY(ending.unread && ending.hold.isStartKnown);
+    QVERIFY(m_servers->mirror().kindsOf("page:2").isEmpty());
     m_servers->stopWatching();
 }
 

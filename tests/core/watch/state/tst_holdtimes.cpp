@@ -128,6 +128,8 @@ private Q_SLOTS:
     void theDelayIsExcluded();
     void messagesArePaired_data();
     void messagesArePaired();
+    void holdsWithOneValueAreSeparate();
+    void renewalsAreNoHandovers();
     void aLongBurstKeepsItsCount();
     void pollingIsNeverExact();
     void theAgeOfAHeldLockStartsAtItsLastMessage();
@@ -182,6 +184,43 @@ void HoldTimesTest::messagesArePaired()
     DelayedWatch notifications(ListenMode::Notifications, 30);
     notifications.run(writes, 500);
     QTEST(notifications.endedHolds(), "notified");
+}
+
+void HoldTimesTest::holdsWithOneValueAreSeparate()
+{
+    const KeyWrites writes { { 0, "1" }, { 100, "" }, { 102, "1" }, { 200, "" }, { 202, "1" }, { 300, "" } };
+    for (const int roundTripMs : { 3, 30 }) {
+        DelayedWatch watch(ListenMode::Tracking, roundTripMs);
+        watch.run(writes, 500);
+        QCOMPARE(watch.endedHolds(), u"0+100? 102+98? 202+98"_s);
+    }
+
+    // The reply shows the second hold before its message arrives.
+    DelayedWatch overtaken(ListenMode::Tracking, 1);
+    overtaken.run({ { 0, "1" }, { 100, "1" }, { 102, "1" }, { 300, "" } }, 500);
+    QCOMPARE(overtaken.endedHolds().count(u'+'), 2);
+
+    // An end that closely follows a read is checked by another read, which finds the same value.
+    DelayedWatch notified(ListenMode::Notifications, 3);
+    notified.run({ { 0, "1" }, { 10, "" }, { 11, "1" }, { 100, "" } }, 500);
+    QCOMPARE(notified.endedHolds().remove(u'?'), u"0+10 11+89"_s);
+}
+
+// A release can depend on the age, which a mistaken handover would reset.
+void HoldTimesTest::renewalsAreNoHandovers()
+{
+    KeyWrites frequent;
+    for (int ms = 0; ms < 2000; ms += 10)
+        frequent.insert(ms, "1");
+    const QByteArray token = "7f9c2ba4e88f827d616045507605853e";
+    const KeyWrites byWatchdog { { 0, "1" }, { 1700, "1" }, { 1701, "1" } };
+    const KeyWrites withTwoCommands { { 0, token }, { 200, token }, { 201, token } };
+
+    for (const KeyWrites& writes : { frequent, byWatchdog, withTwoCommands }) {
+        DelayedWatch watch(ListenMode::Tracking, 25);
+        watch.run(writes, 2100);
+        QVERIFY(watch.provenAgeMs() >= 2000);
+    }
 }
 
 void HoldTimesTest::aLongBurstKeepsItsCount()
