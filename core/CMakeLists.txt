@@ -16,7 +16,7 @@ set(fast
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|retryloops|capturefilter)"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"
-    "trends/(activitylog|activitytable|groupcensus|locktrends)"
+    "trends/(activitylog|activitytable|groupcensus|liveactivity|locktrends|permitevents)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/(lockjson|diagnosis/hold(chart|period|plot))"

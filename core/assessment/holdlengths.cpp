@@ -8,9 +8,6 @@ namespace lockscope {
 
 namespace {
 
-/// A maximum cannot be subtracted, so a running total forgets it once every sampler has seen it.
-constexpr quint32 longestHoldMemorySeconds = 6;
-
 /// The position of the highest bit, and the two bits after it.
 qint32 holdLengthBucket(qint64 lengthMs)
 {
@@ -35,7 +32,7 @@ HoldLengths::Bucket& HoldLengths::bucketAt(qint32 index)
     return m_buckets[at];
 }
 
-void HoldLengths::add(qint64 lengthMs, qint64 endedMs)
+void HoldLengths::add(qint64 lengthMs)
 {
     if (lengthMs < 0)
         return;
@@ -44,11 +41,7 @@ void HoldLengths::add(qint64 lengthMs, qint64 endedMs)
     ++bucket.count;
     bucket.sumMs += lengthMs;
 
-    const auto second = quint32(endedMs / 1000);
-    if (lengthMs >= bucket.longestMs || second > bucket.longestSecond + longestHoldMemorySeconds) {
-        bucket.longestMs = lengthMs;
-        bucket.longestSecond = second;
-    }
+    bucket.longestMs = std::max(bucket.longestMs, lengthMs);
 }
 
 void HoldLengths::add(const HoldLengths& other)
@@ -59,28 +52,6 @@ void HoldLengths::add(const HoldLengths& other)
         bucket.sumMs += added.sumMs;
         bucket.longestMs = std::max(bucket.longestMs, added.longestMs);
     }
-}
-
-HoldLengths HoldLengths::since(const HoldLengths& earlier) const
-{
-    HoldLengths added;
-    if (m_buckets.constData() == earlier.m_buckets.constData())
-        return added;
-
-    auto before = earlier.m_buckets.cbegin();
-    for (Bucket bucket : m_buckets) {
-        if (before != earlier.m_buckets.cend() && before->index == bucket.index) {
-            bucket.count -= before->count;
-            bucket.sumMs -= before->sumMs;
-            ++before;
-        }
-        if (bucket.count <= 0)
-            continue;
-
-        bucket.longestMs = std::max(std::min(bucket.longestMs, bucket.sumMs), bucket.sumMs / bucket.count);
-        added.m_buckets.append(bucket);
-    }
-    return added;
 }
 
 qint64 HoldLengths::count() const
@@ -110,13 +81,5 @@ qint64 HoldLengths::percentileMs(int percent) const
 }
 
 qint64 HoldLengths::longestMs() const { return m_buckets.isEmpty() ? -1 : m_buckets.constLast().longestMs; }
-
-qint64 HoldLengths::sumMs(qint64 limitMs) const
-{
-    qint64 sum = 0;
-    for (const Bucket& bucket : m_buckets)
-        sum += std::min(bucket.sumMs, bucket.count * limitMs);
-    return sum;
-}
 
 } // namespace lockscope

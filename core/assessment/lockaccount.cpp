@@ -45,10 +45,6 @@ void noteHoldEnding(Totals& totals, HoldEnd ending, const LockEvent& event, qint
         totals.longestEndedMs = std::max(totals.longestEndedMs, event.hold.heldMs);
     if (!event.inGap && !event.hold.isAgeProven)
         totals.longestUnprovenMs = std::max(totals.longestUnprovenMs, event.hold.heldMs);
-    if (!event.inGap && event.hold.isStartKnown) {
-        totals.lengths.add(event.hold.heldMs, event.atMs);
-        totals.ambiguousLengths += event.hold.isAmbiguous ? 1 : 0;
-    }
 
     if (isExpiryUnderHolder(event)) {
         ++totals.expiries;

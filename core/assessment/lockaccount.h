@@ -100,8 +100,6 @@ public:
         ShortLease shortLease {};
         qint64 lastAcquiredMs = 0; ///< wall clock; 0: never
         Lapses lapses {};
-        HoldLengths lengths {}; ///< of the holds whose start and end were seen, however they ended
-        qint64 ambiguousLengths = 0; ///< how many of `lengths` are estimates
 
         /// Whether the keys are left to expire, and neither holders nor waiters act as if that were a surprise.
         [[nodiscard]] bool isThrottle() const;

@@ -4,6 +4,7 @@
 #include "deployment/traceflow.h"
 #include "problems/watchedproblems.h"
 #include "recording/lockrecorder.h"
+#include "trends/liveactivity.h"
 
 #include <span>
 
@@ -14,7 +15,7 @@ namespace {
 constexpr Milliseconds problemUpdateInterval { 1000 };
 /// Displaying a problem takes time for each of its locks, so each candidate beyond these delays the next view by 1 ms.
 constexpr qsizetype mostPromptCandidates = 200;
-/// The pause in which deltas collect. A view samples its rates from the account, which must therefore be recent.
+/// The pause in which deltas collect. A view samples its rates from their sums, which must therefore be recent.
 constexpr Milliseconds shortestKeeperRest { 50 };
 constexpr Milliseconds longestKeeperRest { 200 };
 /// Between these limits, the pause is this multiple of the time that the last deltas took.
@@ -50,6 +51,7 @@ private:
     ProblemKeeper& m_keeper;
     const Clock& m_clock;
     WatchedProblems m_problems;
+    LiveActivity m_activity; // only while there is a view
     std::shared_ptr<LockRecorder> m_recorder; // while the entries are stored
     HostNames m_names; // for the latest trace
     SteadyTime m_restsUntil {};
@@ -69,8 +71,10 @@ void ProblemKeeper::Worker::process(Inbox inbox, const EvidenceMoment& now)
     takeDeltas(inbox);
     takeTrace(inbox);
 
-    if (m_isViewed && inbox.events > 0)
-        m_keeper.publish({}, { .account = m_problems.account() });
+    if (m_isViewed) {
+        const std::lock_guard guard(m_keeper.m_mutex);
+        m_activity.flushInto(m_keeper.m_activities, now.steady);
+    }
     if (!inbox.deltas.empty())
         m_restsUntil = m_clock.now() + restAfter(m_clock.now() - now.steady);
 
@@ -104,6 +108,8 @@ void ProblemKeeper::Worker::takeDeltas(Inbox& inbox)
         for (const Taken& taken : deltas) {
             m_problems.followClock(taken.at);
             m_problems.take(taken.delta);
+            if (m_isViewed)
+                m_activity.take(taken.delta, taken.at);
             m_hasDelta = true;
         }
     };
@@ -321,6 +327,12 @@ void ProblemKeeper::update(Milliseconds longestWait)
     if (m_isFinished)
         return;
     m_answered.wait_for(guard, longestWait, [this, request = requestUpdate()] { return m_answeredRequest >= request; });
+}
+
+GroupActivities ProblemKeeper::takeActivities()
+{
+    const std::lock_guard guard(m_mutex);
+    return std::exchange(m_activities, {});
 }
 
 ProblemKeeper::View ProblemKeeper::takeView()

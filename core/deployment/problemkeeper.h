@@ -7,6 +7,7 @@
 #include "locks/evidence/tracerequest.h"
 #include "memory/recall.h"
 #include "problems/firingalert.h"
+#include "trends/activitylog.h"
 
 #include <condition_variable>
 #include <functional>
@@ -59,6 +60,8 @@ public:
     /// Has a report made of all input so far, and waits at most this long for it.
     void update(Milliseconds longestWait);
     [[nodiscard]] View takeView();
+    /// What the lock groups did since the previous call, or since openView(). At most about a second behind.
+    [[nodiscard]] GroupActivities takeActivities();
 
 private:
     class Worker;
@@ -98,6 +101,7 @@ private:
     quint64 m_answeredRequest = 0;
     std::shared_ptr<const ProblemReport> m_report;
     View m_view;
+    GroupActivities m_activities;
     bool m_isResting = false; // deltas need not wake the thread
     bool m_isFinished = false;
 

@@ -91,6 +91,12 @@ const TraceReport* ProblemWatch::traceOfAllLocks() const
     return report && !m_trace.reportKey() ? &*report : nullptr;
 }
 
+GroupActivities ProblemWatch::takeActivities() const
+{
+    ProblemKeeper* log = problemLog();
+    return log ? log->takeActivities() : GroupActivities();
+}
+
 void ProblemWatch::updateNow(Milliseconds longestWait)
 {
     if (ProblemKeeper* log = problemLog()) {

@@ -4,6 +4,7 @@
 #include "deployment/memory/memoryfollower.h"
 #include "deployment/traceflow.h"
 #include "reports/facts/keyjournal.h"
+#include "trends/activitylog.h"
 
 namespace lockscope {
 
@@ -26,6 +27,8 @@ public:
 
     [[nodiscard]] const ProblemReport& diagnosis() const { return m_diagnosis; }
     [[nodiscard]] const LockAccount& account() const { return m_account; }
+    /// As ProblemKeeper::takeActivities(), for the one LockTrends of the view.
+    [[nodiscard]] GroupActivities takeActivities() const;
     [[nodiscard]] const KeyJournal& journal() const { return m_journal; }
     /// The running or latest trace, unless it covers only one key; else null.
     [[nodiscard]] const TraceReport* traceOfAllLocks() const;

@@ -4,7 +4,6 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
-#include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "problemlines/rowfacts.h"
 
@@ -64,39 +63,9 @@ QString groupRowName(const GroupTrend& group)
     return group.place.first == 0 ? name : OutlineText::tr("%1 (db %2)").arg(name, QString::number(group.place.first));
 }
 
-QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& hold,
-    const QString& rate, qint64 recentHoldMs)
+QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& held)
 {
-    if (group.activity.seconds().empty() || !group.activity.seconds().back().isObserved)
-        return OutlineText::tr("Not observed");
-    QStringList parts { quietSinceText(group), outlineRoleText(group, standbys), hold };
-    // Other roles refuse clients by design, and the row of a problem counts its own waiters.
-    if (group.holds.waiters > 0 && group.role == LockRole::Mutex && !standbys && !group.problem)
-        parts += OutlineText::tr("%1 waiting")
-                     .arg(waiterCountNumber(group.holds.waiters, group.holds.isWaiterCountExact));
-    parts += rate;
-    if (const qint64 ms = recentHoldMs >= 0 ? recentHoldMs : group.usualHoldMs; ms >= 0) {
-        parts += OutlineText::tr("usually %1")
-                     .arg(ms < 1000 ? OutlineText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)));
-    }
-    return joinedOutlineParts(parts);
-}
-
-QString laneSentence(const ActivityTrend& activity, qsizetype span)
-{
-    qint64 active = 0;
-    qint64 troubled = 0;
-    qint64 unobserved = 0;
-    qsizetype known = 0;
-    for (; known < span && activity.secondAgo(known); ++known) {
-        const ActivitySecond& second = *activity.secondAgo(known);
-        active += second.isHeld || second.acquisitions > 0 ? 1 : 0;
-        troubled += second.urgency > Urgency::WorthChecking ? 1 : 0;
-        unobserved += second.isObserved ? 0 : 1;
-    }
-    const auto time = [](qint64 seconds) { return wholeSecondsText(Milliseconds(seconds * 1000)); };
-    return OutlineText::tr("In the last %1: active for %2, a problem for %3, not observed for %4.")
-        .arg(time(known), time(active), time(troubled), time(unobserved));
+    return joinedOutlineParts({ outlineRoleText(group, standbys), held });
 }
 
 QString diagnosisLimitText(const Coverage& diagnosis, const Coverage& list)

@@ -13,13 +13,8 @@ namespace lockscope {
 
 /// The pattern or the only key, with the database unless that is 0.
 [[nodiscard]] QString groupRowName(const GroupTrend& group);
-/// `semaphore · 9 held · 2.7/s · usually 4.0 s`. `hold` describes the held locks; it and `rate` may be empty.
-/// `standbys` is set for a leader whose standbys retry.
-/// Unless it is -1, `recentHoldMs` replaces the group's usual hold time.
-[[nodiscard]] QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& hold,
-    const QString& rate, qint64 recentHoldMs = -1);
-/// What the last `span` seconds of a lane show, as a sentence.
-[[nodiscard]] QString laneSentence(const ActivityTrend& activity, qsizetype span);
+/// `semaphore · 9 held`. `held` is the count as text. `standbys` is set for a leader whose standbys retry.
+[[nodiscard]] QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& held);
 
 /// The first gap of a diagnosis that could hide a problem, except for the lack of a trace and the gaps of the lock
 /// list, which listStatusOf() names. Empty if there is none.

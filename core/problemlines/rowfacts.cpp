@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/rowfacts.h"
 
-#include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "trends/activitytext.h"
 
 #include <QCoreApplication>
 
@@ -16,18 +16,12 @@ struct RowFactText {
 
 } // namespace
 
-QString quietSinceText(const GroupTrend& group)
-{
-    const qint64 since = group.activity.quietSinceMs();
-    return since == 0 ? QString() : RowFactText::tr("Quiet since %1").arg(wallTimeText(since).section(u'.', 0, -2));
-}
-
 QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTrend* group)
 {
     // The hold of a group's only key explains the silence.
     const bool isExplained = !group || (!group->hasOtherKeys && group->holds.held > 0)
         || (row.lead && row.lead->lead.cause == LeadCause::Overdue);
-    const QString quiet = isExplained ? QString() : quietSinceText(*group);
+    const QString quiet = isExplained ? QString() : quietSinceText(group->quietSinceMs);
     QStringList parts = row.lead ? QStringList { quiet, text } : QStringList { text, quiet };
     parts.removeAll(QString());
     return parts.join(u" \u00b7 ");
@@ -39,8 +33,7 @@ QString quietGroupsText(const LockTrends& trends)
     const qsizetype count = trends.quietGroupCount();
     if (count == 0)
         return {};
-    const GroupTrend& latest = *std::ranges::max_element(
-        trends.groups(), {}, [](const GroupTrend& group) { return group.activity.quietSinceMs(); });
+    const GroupTrend& latest = *std::ranges::max_element(trends.groups(), {}, &GroupTrend::quietSinceMs);
     const QString name
         = latest.name().isEmpty() ? RowFactText::tr("(other groups)") : displayText(latest.name(), longestName);
     return count == 1 ? RowFactText::tr("%1 is quiet").arg(name)

@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "families/heuristics/plainfamily.h"
+#include "families/lockrole.h"
 #include "problems/incidentending.h"
 #include "problems/incidenthold.h"
 #include "problems/incidentset.h"
@@ -107,6 +108,20 @@ QList<RecordedIncident> openIncidentsOf(ProblemReport report)
 }
 
 } // namespace
+
+Urgency urgencyOf(const RecordedIncident& incident)
+{
+    // The problem disappeared while its hold continued, and a declaration explains why.
+    const KnownRole known = knownRoleOf(incident.keys.value(0), FamilyId::None);
+    if (incident.kind == ProblemKind::Blocking && incident.ending == HoldEnd::Unknown
+        && known.source == RoleSource::Declared && known.role != LockRole::Mutex)
+        return Urgency::WorthChecking;
+    Problem problem;
+    problem.kind = incident.kind;
+    problem.isContended = incident.wasContended && !incident.isUnconfirmed;
+    problem.rule = incident.rule == ruleName(Rule::WritesRefused) ? Rule::WritesRefused : problem.rule;
+    return urgencyOf(problem);
+}
 
 Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present)
 {

@@ -3,6 +3,7 @@
 
 #include "assessment/evidenceledger.h"
 #include "assessment/problemreport.h"
+#include "assessment/results/urgency.h"
 #include "problems/recordedincident.h"
 
 // Between the problems of a diagnosis and the incidents of memory. No I/O; any thread.
@@ -20,6 +21,8 @@ struct PresentLocks {
 /// The problem that an incident stands for now. It is over if the present no longer confirms the incident. Only holds
 /// that compareHolds() accepts are in Problem::locks, and they are presumed unless it is certain.
 [[nodiscard]] Problem problemOfIncident(RecordedIncident incident, const PresentLocks& present);
+/// How urgent the incident was at its worst.
+[[nodiscard]] Urgency urgencyOf(const RecordedIncident& incident);
 /// Orders the problems, the current and worst first, and keeps only the latest of those that recur in one group.
 void rankRememberedProblems(std::vector<Problem>& problems);
 /// What a diagnosis stores: its warnings, its vacant leaders, and the ends that it has found for the problems of

@@ -142,6 +142,11 @@ void LockMeter::take(const LockDelta& delta)
     m_locks.apply(delta);
     for (const LockEvent& event : delta.events)
         count(event);
+    // Expiries and losses count keys, whatever the number of their holders.
+    for (const LockEvent& event : m_permits.take(delta, EvidenceMoment::of(m_clock))) {
+        if (event.kind == LockEventKind::Acquired || (event.kind == LockEventKind::Released && !event.inGap))
+            count(event);
+    }
     m_eventsMissed += delta.eventsDropped;
     m_announcedEnds += quint64(std::ranges::count(delta.announcements.ends, false, &AnnouncedEnd::isAudited));
 }

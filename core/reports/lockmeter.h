@@ -8,6 +8,7 @@
 #include "recording/lockrecorder.h"
 #include "reports/holdhistogram.h"
 #include "reports/metricswriter.h"
+#include "trends/permitevents.h"
 
 #include <array>
 #include <span>
@@ -68,6 +69,7 @@ private:
 
     const Clock& m_clock;
     LockMirror m_locks;
+    PermitEvents m_permits;
     HoldHistogram m_holds;
     std::vector<Counts> m_counts;
     std::array<quint8, 256> m_places {}; // by FamilyId, from 1; 0: not seen yet

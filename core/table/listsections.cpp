@@ -116,18 +116,13 @@ void ListSections::update()
     if (!grouper)
         return;
 
-    const bool showsIdle = grouper->grouping() == ListGrouping::LockGroup && m_view.filter().isEmpty();
-    QSet<ListGroup> idle = showsIdle ? QSet<ListGroup>(m_known.cbegin(), m_known.cend()) : QSet<ListGroup>();
     const QHash<quint16, qsizetype> ghosts = m_view.ghostsByGroup();
     QList<ListSection> sections;
     for (qsizetype first = 0; first < m_view.rowCount(); first += sections.constLast().lockRows) {
         const quint16 number = m_view.groupAt(first);
         const qsizetype rows = endOfGroup(first) - first;
         sections.append({ grouper->group(number), number, first, rows, rows - ghosts.value(number) });
-        idle.remove(sections.constLast().group);
     }
-    for (const ListGroup& group : std::as_const(idle))
-        sections.append({ group });
 
     describeHolders(sections);
     sort(sections);
@@ -151,22 +146,14 @@ QList<ListSection> ListSections::recount(const LockView::Pending& pending)
         return missing;
 
     for (auto growth = pending.growth.cbegin(); growth != pending.growth.cend(); ++growth) {
-        if (m_indexByNumber.contains(growth.key()) || *growth <= 0)
-            continue;
-        const ListGroup group = m_view.grouper()->group(growth.key());
-        if (const ListSection* idle = sectionOf(group)) {
-            const qsizetype index = idle - m_sections.constData();
-            m_sections[index].number = growth.key();
-            m_indexByNumber.insert(growth.key(), index);
-        } else {
-            missing.append({ .group = group, .number = growth.key(), .held = *growth });
-        }
+        if (!m_indexByNumber.contains(growth.key()) && *growth > 0)
+            missing.append({ .group = m_view.grouper()->group(growth.key()), .number = growth.key(), .held = *growth });
     }
 
     const QHash<quint16, qsizetype> ghosts = m_view.ghostsByGroup();
     for (ListSection& section : m_sections) {
-        if (const auto number = quint16(section.number); section.number >= 0)
-            section.held = section.lockRows - ghosts.value(number) + pending.growth.value(number);
+        const auto number = quint16(section.number);
+        section.held = section.lockRows - ghosts.value(number) + pending.growth.value(number);
     }
     describeHolders(m_sections);
     return missing;

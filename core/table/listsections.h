@@ -8,7 +8,7 @@ namespace lockscope {
 /// The row of one group, which is followed by the rows of its locks if it is expanded. A value.
 struct ListSection {
     ListGroup group {};
-    int number = -1; ///< from the LockGrouper; -1: the group has had no lock yet
+    int number = -1; ///< from the LockGrouper
     qsizetype firstLock = 0; ///< row of the LockView
     qsizetype lockRows = 0; ///< in the LockView, including ended locks
     qsizetype held = 0;
@@ -33,9 +33,6 @@ public:
     void update();
     /// The rows above it are pinned. Call update() afterwards.
     void setFirstRow(qsizetype row) { m_firstRow = row; }
-    /// Lock groups that get a row even while none of their locks is held, with the next update. Returns whether they
-    /// have changed.
-    bool setKnownGroups(const QList<ListGroup>& groups) { return std::exchange(m_known, groups) != groups; }
     /// The lock groups that have a problem, each with a rank above 0; the highest is listed first. Takes effect with
     /// the next update. Returns whether they have changed.
     bool setProblemRanks(const QHash<ListGroup, int>& ranks) { return std::exchange(m_problemRanks, ranks) != ranks; }
@@ -51,7 +48,6 @@ public:
     [[nodiscard]] qsizetype firstRow() const { return m_firstRow; }
     /// Includes the rows above firstRow(), so it is also the first extra row.
     [[nodiscard]] qsizetype rowCount() const { return m_isGrouped ? m_rowCount : m_firstRow + m_view.rowCount(); }
-    [[nodiscard]] qsizetype mostIdleRows() const { return m_known.size(); }
     /// The section that contains the row; null without groups, and beyond the end.
     [[nodiscard]] const ListSection* sectionAt(qsizetype row) const;
     [[nodiscard]] const ListSection* sectionOf(const ListGroup& group) const;
@@ -67,7 +63,6 @@ private:
     const LockView& m_view;
     QList<ListSection> m_sections;
     QHash<int, qsizetype> m_indexByNumber;
-    QList<ListGroup> m_known;
     QHash<ListGroup, int> m_problemRanks;
     QHash<ListGroup, bool> m_expanded; // as the user has chosen
     qsizetype m_firstRow = 0;

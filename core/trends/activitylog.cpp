@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/activitylog.h"
 
+#include "locks/expirykind.h"
+#include "recording/lockhistory.h"
+
 #include <algorithm>
 #include <array>
 
@@ -25,20 +28,19 @@ qint64 activityBarMs(ActivityPeriod period)
     return minutes[size_t(period)] * 60'000 / activityBarCount;
 }
 
-ActivitySums ActivitySums::of(const LockAccount::Totals& totals)
+void ActivitySums::addEnding(const HeldInterval& hold)
 {
-    return { .acquisitions = totals.acquisitions,
-        .endings = totals.releases + totals.expiries + totals.overwritten + totals.removed + totals.unknownEndings,
-        .expiries = totals.lapses.count,
-        .estimates = totals.ambiguousLengths,
-        .lengths = totals.lengths };
-}
-
-ActivitySums ActivitySums::since(const ActivitySums& earlier) const
-{
-    const auto growth = [&](qint64 ActivitySums::*count) { return std::max<qint64>(this->*count - earlier.*count, 0); };
-    return { growth(&ActivitySums::acquisitions), growth(&ActivitySums::endings), growth(&ActivitySums::expiries),
-        growth(&ActivitySums::heldMs), growth(&ActivitySums::estimates), lengths.since(earlier.lengths) };
+    // An unread hold is always uncertain, but the server's messages have timed it.
+    const bool wasObserved = hold.isUnread ? hold.measuredMs >= 0 : !hold.isPartlyUnobserved();
+    const ExpiryKind expiry = expiryKindOf(hold.ended, wasObserved, hold.wasShortened);
+    ++endings;
+    isShared = isShared || hold.mode == LockMode::Semaphore || hold.mode == LockMode::Read;
+    expiries += expiry == ExpiryKind::Lapsed ? 1 : 0;
+    shortened += expiry == ExpiryKind::Shortened ? 1 : 0;
+    if (hold.isFromKnown && wasObserved) {
+        lengths.add(hold.lengthMs());
+        estimates += hold.isLengthEstimated || hold.measuredMs < 0 ? 1 : 0;
+    }
 }
 
 void ActivitySums::add(const ActivitySums& other)
@@ -46,9 +48,21 @@ void ActivitySums::add(const ActivitySums& other)
     acquisitions += other.acquisitions;
     endings += other.endings;
     expiries += other.expiries;
+    shortened += other.shortened;
     heldMs += other.heldMs;
     estimates += other.estimates;
+    isShared = isShared || other.isShared;
     lengths.add(other.lengths);
+}
+
+void GroupActivity::add(const GroupActivity& other)
+{
+    if (firstKey.isEmpty()) {
+        firstKey = other.firstKey;
+        family = other.family;
+    }
+    hasOtherKeys = hasOtherKeys || other.hasOtherKeys || firstKey != other.firstKey;
+    sums.add(other.sums);
 }
 
 void ActivityLog::moveTo(qint64 endMs)
@@ -77,8 +91,18 @@ void ActivityLog::add(const ActivityGroup& group, qint64 bar, const ActivitySums
 {
     Entry& entry = m_entries[group.place];
     entry.group = group;
-    if ((sums.hasEvents() || sums.heldMs > 0) && covers(bar))
+    if ((sums.hasEvents() || sums.heldMs != 0) && covers(bar))
         entry.bars[bar].add(sums);
+}
+
+void ActivityLog::merge(const LockPlace& place, const LockPlace& heir)
+{
+    const Entry entry = m_entries.take(place);
+    for (auto bar = entry.bars.cbegin(); bar != entry.bars.cend(); ++bar) {
+        Entry& heirEntry = m_entries[heir];
+        heirEntry.group.place = heir;
+        heirEntry.bars[bar.key()].add(*bar);
+    }
 }
 
 void ActivityLog::addEarlier(const ActivityLog& earlier)
@@ -92,14 +116,6 @@ void ActivityLog::addEarlier(const ActivityLog& earlier)
         for (auto bar = entry.bars.lowerBound(firstBar()); bar != entry.bars.cend(); ++bar)
             add(group, bar.key(), *bar);
     }
-}
-
-ActivitySums ActivityLog::totalOf(const LockPlace& place) const
-{
-    ActivitySums total;
-    for (const Entry entry = m_entries.value(place); const ActivitySums& sums : entry.bars)
-        total.add(sums);
-    return total;
 }
 
 } // namespace lockscope

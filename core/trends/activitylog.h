@@ -8,6 +8,8 @@
 
 namespace lockscope {
 
+struct HeldInterval;
+
 /// How far back the activity is shown. Settings store these numbers.
 enum class ActivityPeriod : quint8 { TwoMinutes, QuarterHour, TwoHours, Day };
 inline constexpr int activityPeriodCount = int(ActivityPeriod::Day) + 1;
@@ -20,16 +22,29 @@ struct ActivitySums {
     qint64 acquisitions = 0;
     qint64 endings = 0;
     qint64 expiries = 0; ///< without those that a holder brought about by shortening the TTL
-    qint64 heldMs = 0; ///< summed over the locks
+    qint64 shortened = 0; ///< those other expiries
+    qint64 heldMs = 0; ///< summed over the holders; a later part can correct an earlier one, and be negative
     qint64 estimates = 0; ///< how many of `lengths` could not be timed exactly
+    bool isShared = false; ///< a key had permits or readers, so `heldMs` is no share of the time
     HoldLengths lengths {};
 
-    /// The running totals of a watch, without `heldMs`.
-    [[nodiscard]] static ActivitySums of(const LockAccount::Totals& totals);
-    [[nodiscard]] ActivitySums since(const ActivitySums& earlier) const;
+    /// Counts the ending and the length of a live or a recorded hold.
+    void addEnding(const HeldInterval& hold);
     void add(const ActivitySums& other);
     [[nodiscard]] bool hasEvents() const { return acquisitions > 0 || endings > 0; }
 };
+
+/// What the keys of one lock group did during some time. A value.
+struct GroupActivity {
+    QByteArray firstKey {};
+    FamilyId family = FamilyId::None; ///< of `firstKey`
+    bool hasOtherKeys = false;
+    ActivitySums sums {};
+
+    void add(const GroupActivity& other);
+};
+/// An empty pattern stands for the groups that had no room.
+using GroupActivities = QHash<LockPlace, GroupActivity>;
 
 /// Describes a lock group. A value.
 struct ActivityGroup {
@@ -39,6 +54,7 @@ struct ActivityGroup {
     LockRole role = LockRole::Mutex;
     bool isSemaphore = false;
     qint64 held = 0; ///< at present
+    qint64 quietSinceMs = 0; ///< as GroupTrend::quietSinceMs
 };
 
 /// How much of one bar was observed.
@@ -68,7 +84,8 @@ public:
     void add(const ActivityGroup& group, qint64 bar, const ActivitySums& sums);
     /// Adds a log of the same period that ended before this one began to observe.
     void addEarlier(const ActivityLog& earlier);
-    void remove(const LockPlace& place) { m_entries.remove(place); }
+    /// Removes a group. Its bars are added to those of `heir`.
+    void merge(const LockPlace& place, const LockPlace& heir);
 
     [[nodiscard]] ActivityPeriod period() const { return m_period; }
     [[nodiscard]] qint64 endMs() const { return m_endMs; }
@@ -76,7 +93,6 @@ public:
     [[nodiscard]] qint64 firstBar() const { return lastBar() - activityBarCount + 1; }
     [[nodiscard]] ObservedTime observed(qint64 bar) const { return m_observed.value(bar); }
     [[nodiscard]] const QHash<LockPlace, Entry>& entries() const { return m_entries; }
-    [[nodiscard]] ActivitySums totalOf(const LockPlace& place) const;
 
 private:
     [[nodiscard]] bool covers(qint64 bar) const { return bar >= firstBar() && bar <= lastBar(); }

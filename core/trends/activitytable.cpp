@@ -97,7 +97,7 @@ ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& lo
 
     if (table.observedMs > 0) {
         row.rate = double(row.total.acquisitions) * 1000 / double(table.observedMs);
-        row.use = double(row.total.heldMs) / double(table.observedMs);
+        row.use = double(std::max<qint64>(row.total.heldMs, 0)) / double(table.observedMs);
     }
     row.isEstimated = table.isIncomplete || row.total.estimates * holdsPerToleratedEstimate > row.total.lengths.count();
     if (row.group.role == LockRole::Mutex && !row.group.place.second.isEmpty())

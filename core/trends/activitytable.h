@@ -41,7 +41,7 @@ struct ActivityRow {
     qint64 waitTotalMs = -1;
     qint64 waitMaxMs = -1;
 
-    [[nodiscard]] bool isActive() const { return total.hasEvents() || waitTotalMs > 0; }
+    [[nodiscard]] bool isActive() const { return total.hasEvents() || waitTotalMs > 0 || group.quietSinceMs != 0; }
     /// Other roles, such as a throttle, leave their keys to expire.
     [[nodiscard]] bool shouldRelease() const { return group.role == LockRole::Mutex || group.role == LockRole::Leader; }
     [[nodiscard]] double rateScale() const; ///< the rate of a bar of full height; above 0

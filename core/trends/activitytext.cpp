@@ -33,6 +33,12 @@ QString acquisitionRateText(std::optional<double> perSecond)
         : ActivityRowText::tr("%1/h").arg(activityNumberText(std::max(*perSecond * 3600, 0.1)));
 }
 
+QString quietSinceText(qint64 wallMs)
+{
+    return wallMs == 0 ? QString()
+                       : ActivityRowText::tr("Quiet since %1").arg(wallTimeText(wallMs).section(u'.', 0, -2));
+}
+
 QString ActivityRowText::length(qint64 ms)
 {
     if (ms < 0)
@@ -87,7 +93,7 @@ QString ActivityRowText::use() const
     if (m_row.use < 0)
         return unknownActivityFigure();
 
-    const bool isOneKey = !m_row.group.hasOtherKeys;
+    const bool isOneKey = !m_row.group.hasOtherKeys && !m_row.total.isShared;
     const double least = isOneKey ? 0.01 : 0.1;
     const bool isTiny = m_row.use < least / 2;
     if (isTiny && m_table.isIncomplete)
@@ -107,8 +113,11 @@ QString ActivityRowText::expired() const
         return unknownActivityFigure();
 
     const QString count = QLocale().toString(m_row.total.expiries);
-    return atLeast(
-        m_row.total.expiries == 0 ? count : tr("%1 of %2").arg(count, QLocale().toString(m_row.total.endings)));
+    const QString lapsed
+        = m_row.total.expiries == 0 ? count : tr("%1 of %2").arg(count, QLocale().toString(m_row.total.endings));
+    return atLeast(m_row.total.shortened == 0
+            ? lapsed
+            : tr("%1 (%2 shortened)").arg(lapsed, QLocale().toString(m_row.total.shortened)));
 }
 
 QString ActivityRowText::waited() const
@@ -122,6 +131,11 @@ QString ActivityRowText::waitDetails() const
         return {};
     return tr("During the trace, clients waited for %1 in total. The longest wait was %2.")
         .arg(waited(), length(m_row.waitMaxMs));
+}
+
+QString ActivityRowText::note() const
+{
+    return m_row.group.quietSinceMs != 0 ? quietSinceText(m_row.group.quietSinceMs) : slowdown();
 }
 
 QString ActivityRowText::slowdown() const

@@ -10,6 +10,9 @@ namespace lockscope {
 /// `7.1/s`, `4.0/min`, `2.0/h`, or a dash if the rate is unknown.
 [[nodiscard]] QString acquisitionRateText(std::optional<double> perSecond);
 
+/// `Quiet since 07:22:49`; empty if `wallMs` is 0.
+[[nodiscard]] QString quietSinceText(qint64 wallMs);
+
 /// The translated plain texts of one row. Lower bounds begin with ≥ and estimates with ≈, and a dash means unknown.
 /// Any thread.
 class ActivityRowText {
@@ -32,10 +35,11 @@ public:
     [[nodiscard]] QString median() const;
     [[nodiscard]] QString longest() const;
     [[nodiscard]] QString use() const; ///< `53% of the time` for one key, and `1.2 at a time` for several
-    [[nodiscard]] QString expired() const; ///< `3 of 12`
+    [[nodiscard]] QString expired() const; ///< `3 of 12`, or `0 (12 shortened)`
     [[nodiscard]] QString waited() const;
     [[nodiscard]] QString waitDetails() const;
 
+    [[nodiscard]] QString note() const; ///< below the name: quietSinceText(), or else slowdown()
     // These are empty without a slowdown.
     [[nodiscard]] QString slowdown() const; ///< `16× slower, 14:03:06–14:03:22`
     [[nodiscard]] QString slowdownSentence() const;

@@ -37,7 +37,6 @@ void addGroupHold(GroupCensus& census, const SharedLock& shared)
         group.isSemaphore = lock.mode == LockMode::Semaphore;
     }
     noteOldGroupHold(group.oldest, shared);
-    group.lasting += holdStartOf(lock) <= census.now - GroupHolds::lastingAge ? 1 : 0;
     group.hasLeader = group.hasLeader || (lock.renewals > 0 && isLeaderName(lock.key));
     if (!mayHaveProblem(lock))
         return;

@@ -17,8 +17,6 @@ struct GroupHolds {
     bool isSemaphore = false;
     static constexpr qsizetype mostOldest = 16;
     QList<SharedLock> oldest {}; ///< the locks that have been held for longest, the oldest first
-    static constexpr Milliseconds lastingAge { 1000 };
-    qint64 lasting = 0; ///< how many have been held for at least `lastingAge`
 };
 
 /// Counts the held locks by group. The group with an empty pattern has those beyond LockAccount::mostGroups.

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/locktrends.h"
 
+#include "families/lockrole.h"
+
 #include <QSet>
+
+#include <tuple>
 
 namespace lockscope {
 
@@ -11,15 +15,6 @@ namespace {
 constexpr qint64 longestSampleGap = 5;
 /// The keys of a problem have one cause, so a few of them find its groups.
 constexpr qsizetype mostGroupedProblemKeys = 50;
-
-qsizetype trendSpanFor(qsizetype seconds)
-{
-    for (const qsizetype span : { 60, 120, 180, 300, 420, 600, 900, 1800, 3600 }) {
-        if (seconds <= span)
-            return span;
-    }
-    return RecordedTrends::mostSeconds;
-}
 
 /// The report lags behind a role that has just been declared or observed.
 bool isOutdatedByRole(const Problem& problem, LockRole role, SteadyTime now)
@@ -37,33 +32,36 @@ void addKeyToTrend(GroupTrend& group, const QByteArray& key, FamilyId family)
     if (!group.firstKey.isEmpty())
         return;
     group.firstKey = key;
+    group.family = family;
     const KnownRole known = knownRoleOf(key, family);
     group.role = known.role;
     group.isDeclared = known.source == RoleSource::Declared;
-    group.usualHoldMs = known.usualHold.count() > 0 ? known.usualHold.count() : -1;
+}
+
+/// A new declaration can join groups that were counted separately.
+LockPlace currentPlaceOf(const LockPlace& place, const QByteArray& key)
+{
+    return place.second.isEmpty() ? LockPlace() : LockPlace(place.first, groupPatternOf(key));
 }
 
 } // namespace
 
-QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& reading)
+QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& reading) const
 {
     QHash<LockPlace, Current> current;
-    const LockAccount& account = reading.account;
-    for (const QList<GroupSummary> all = account.groups({}, nullptr, reading.now); const GroupSummary& summary : all) {
-        const auto named = account.totals().constFind({ summary.database, summary.glob });
-        const LockAccount::Totals* totals = named != account.totals().cend() ? &*named : nullptr;
-        const QByteArray& key = totals ? totals->firstKey : summary.pattern;
-        const FamilyId family = totals ? totals->family : FamilyId::None;
-        // A new declaration can join groups that were counted separately.
-        Current& one
-            = current[summary.pattern.isEmpty() ? LockPlace() : LockPlace(summary.database, groupPatternOf(key))];
-        addKeyToTrend(one.group, key, family);
-        one.group.hasOtherKeys = one.group.hasOtherKeys || (totals && totals->hasOtherKeys);
-        one.group.role = summary.role;
-        one.group.usualHoldMs = summary.holdP50Ms >= 0 ? summary.holdP50Ms : one.group.usualHoldMs;
-        const ActivitySums sums = totals ? ActivitySums::of(*totals) : ActivitySums();
-        one.sums.add(sums.since(std::exchange(m_counted[{ summary.database, key }], sums)));
+    for (const GroupTrend& known : m_groups) {
+        GroupTrend& group = current[currentPlaceOf(known.place, known.firstKey)].group;
+        addKeyToTrend(group, known.firstKey, known.family);
+        group.hasOtherKeys = group.hasOtherKeys || known.hasOtherKeys;
     }
+
+    for (auto activity = m_unsampled.cbegin(); activity != m_unsampled.cend(); ++activity) {
+        Current& one = current[currentPlaceOf(activity.key(), activity->firstKey)];
+        addKeyToTrend(one.group, activity->firstKey, activity->family);
+        one.group.hasOtherKeys = one.group.hasOtherKeys || activity->hasOtherKeys;
+        one.sums.add(activity->sums);
+    }
+
     for (auto holds = reading.holds.cbegin(); holds != reading.holds.cend(); ++holds) {
         GroupTrend& group = current[holds.key()].group;
         addKeyToTrend(group, holds->firstKey, holds->family);
@@ -72,16 +70,16 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
         if (holds->hasLeader && knownRoleOf(holds->firstKey, holds->family).source == RoleSource::Observed)
             group.role = LockRole::Leader;
     }
-    for (auto recorded = m_recorded.groups.cbegin(); recorded != m_recorded.groups.cend(); ++recorded) {
-        // A group may have been declared since the recording was read.
-        if (!recorded.key().second.isEmpty() && groupPatternOf(recorded->firstKey) != recorded.key().second)
-            continue;
-        GroupTrend& group = current[recorded.key()].group;
-        addKeyToTrend(group, recorded->firstKey, FamilyId::None);
-        group.hasOtherKeys = group.hasOtherKeys || recorded->hasOtherKeys;
+    for (auto totals = reading.account.totals().cbegin(); totals != reading.account.totals().cend(); ++totals) {
+        const auto found = totals->isThrottle() ? current.find(totals.key()) : current.end();
+        if (found != current.end() && found->group.role == LockRole::Mutex
+            && knownRoleOf(totals->firstKey, totals->family).source == RoleSource::Observed)
+            found->group.role = LockRole::Throttle;
     }
+
     for (const Problem& problem : reading.report.problems) {
-        const Urgency urgency = isLeaderWithStandbys(problem) ? Urgency::None : urgencyOf(problem);
+        const Urgency urgency
+            = isLeaderWithStandbys(problem) || !problem.isCurrent() ? Urgency::None : urgencyOf(problem);
         for (const QByteArray& key : problem.keys.mid(0, mostGroupedProblemKeys)) {
             const auto found = current.find({ problem.database, groupPatternOf(key) });
             if (found != current.end() && urgency > found->group.urgency
@@ -94,32 +92,60 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
     return current;
 }
 
-void LockTrends::placeGroups(const QHash<LockPlace, Current>& current)
+void LockTrends::removeGroup(const LockPlace& place, const LockPlace& heir)
 {
-    for (const GroupTrend& group : m_groups) {
-        if (!current.contains(group.place))
-            std::ranges::for_each(m_logs, [&group](ActivityLog& log) { log.remove(group.place); });
-    }
-    std::erase_if(m_groups, [&current](const GroupTrend& group) { return !current.contains(group.place); });
-    if (qsizetype(m_groups.size()) == current.size())
-        return;
+    for (ActivityLog& log : m_logs)
+        log.merge(place, heir);
+}
+
+/// Afterwards, `current` has exactly the places of m_groups.
+void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
+{
+    const auto surplus = [&current] { return current.size() - current.count(LockPlace()) - LockAccount::mostGroups; };
+    const auto moveToOthers = [&current](const LockPlace& place) {
+        const ActivitySums sums = current.take(place).sums;
+        Current& others = current[LockPlace()];
+        others.group.hasOtherKeys = true;
+        others.sums.add(sums);
+    };
+
     QSet<LockPlace> placed;
-    for (const GroupTrend& group : m_groups)
-        placed.insert(group.place);
+    std::erase_if(m_groups, [&](const GroupTrend& group) {
+        const auto now = current.constFind(group.place);
+        const bool isRegrouped = now == current.cend();
+        const bool makesRoom = !isRegrouped && surplus() > 0 && !group.place.second.isEmpty()
+            && group.acquisitions + now->sums.acquisitions <= 1 && now->group.holds.held == 0 && !now->group.problem;
+        if (isRegrouped || makesRoom)
+            removeGroup(group.place, makesRoom ? LockPlace() : currentPlaceOf(group.place, group.firstKey));
+        else
+            placed.insert(group.place);
+        if (makesRoom)
+            moveToOthers(group.place);
+        return isRegrouped || makesRoom;
+    });
+
+    // If there is still no room for all new groups, those with a held lock and then the busiest ones get it.
     QList<LockPlace> added = current.keys();
-    added.removeIf([&placed](const LockPlace& place) { return placed.contains(place); });
+    added.removeIf([&placed](const LockPlace& place) { return placed.contains(place) || place.second.isEmpty(); });
+    std::ranges::sort(added, {}, [&current](const LockPlace& place) {
+        const Current& group = *current.constFind(place);
+        return std::tuple(group.group.holds.held == 0, -group.sums.acquisitions, place);
+    });
+    while (surplus() > 0 && !added.isEmpty())
+        moveToOthers(added.takeLast());
+
     std::ranges::sort(added);
-    for (const LockPlace& place : std::as_const(added)) {
-        GroupTrend& group = m_groups.emplace_back(GroupTrend { .place = place });
-        // A group that has had no event and no lock was idle whenever the deployment was observed.
-        for (const ActivitySecond& second : m_activity.seconds())
-            group.activity.append({ .isObserved = second.isObserved, .isCounted = second.isCounted }, 0);
-        addRecordingTo(group);
-    }
+    if (current.contains(LockPlace()) && !placed.contains(LockPlace()))
+        added.append(LockPlace());
+    for (const LockPlace& place : std::as_const(added))
+        m_groups.push_back({ .place = place });
 }
 
 void LockTrends::sample(const TrendReading& reading)
 {
+    for (auto activity = reading.activities.cbegin(); activity != reading.activities.cend(); ++activity)
+        m_unsampled[activity.key()].add(*activity);
+
     using std::chrono::seconds;
     const SteadyTime from = m_sampledUntil.value_or(reading.now - seconds(1));
     const qint64 elapsed = std::chrono::round<seconds>(reading.now - from).count();
@@ -128,44 +154,46 @@ void LockTrends::sample(const TrendReading& reading)
     m_sampledUntil = from + seconds(elapsed);
     m_endMs = reading.wallMs;
     m_missesHolds = reading.missesHolds || reading.health == Health::Partial;
-    const bool isObserved = isCurrent(reading.health) && elapsed <= longestSampleGap;
+    m_isObserved = isCurrent(reading.health) && elapsed <= longestSampleGap;
     // Until a scan is complete, a watch cannot tell a new hold from one that it has not listed yet.
-    const bool isCounted = reading.health == Health::Live || reading.health == Health::Partial;
-    const qint64 count = std::min<qint64>(elapsed, ActivityTrend::mostSeconds);
-    const auto append = [&](ActivityTrend& trend, qint64 acquisitions, Urgency urgency, bool isHeld) {
-        const ActivitySecond second { float(acquisitions) / float(count), urgency, true, isHeld, isCounted };
-        for (qint64 ago = count - 1; ago >= 0; --ago)
-            trend.append(isObserved ? second : ActivitySecond(), reading.wallMs - ago * 1000);
+    const bool wasCounting = std::exchange(
+        m_isCounting, m_isObserved && (reading.health == Health::Live || reading.health == Health::Partial));
+    const qint64 countedSeconds = m_isCounting ? elapsed : 0;
+    const auto addSeconds = [&](ActivityRhythm& rhythm, qint64 acquisitions) {
+        for (qint64 ago = countedSeconds - 1; ago >= 0; --ago)
+            rhythm.add(acquisitions > 0, reading.wallMs - ago * 1000);
     };
-    const QHash<LockPlace, Current> current = read(reading);
+
+    QHash<LockPlace, Current> current = read(reading);
+    m_unsampled.clear();
     placeGroups(current);
     qint64 acquisitions = 0;
     for (GroupTrend& group : m_groups) {
         const Current& now = *current.constFind(group.place);
         GroupTrend next = now.group;
         next.place = group.place;
-        next.hasOtherKeys = next.hasOtherKeys || group.hasOtherKeys;
-        next.activity = std::move(group.activity);
+        next.acquisitions = group.acquisitions + now.sums.acquisitions;
+        next.rhythm = group.rhythm;
         // Only a held lock shows that its group is a leader.
         if (group.role == LockRole::Leader && !group.isDeclared && !next.isDeclared && next.holds.held == 0)
             next.role = LockRole::Leader;
         // The locks of workers that have died also expire, but nobody acquires them.
         const bool isNewThrottle = next.role == LockRole::Throttle && group.role != next.role && !next.isDeclared;
-        if (isNewThrottle && !group.firstKey.isEmpty() && next.activity.currentRate().value_or(1) <= 0)
+        if (isNewThrottle && !group.firstKey.isEmpty() && wasCounting && next.rhythm.isIdle())
             next.role = group.role;
-        else if (isNewThrottle || (next.isDeclared && !group.isDeclared))
-            next.activity.forgetVerdicts(); // that behavior has just turned out to be normal
-        append(next.activity, now.sums.acquisitions, next.urgency, next.holds.held > 0);
+
+        addSeconds(next.rhythm, now.sums.acquisitions);
+        next.quietSinceMs = m_isCounting ? next.rhythm.quietSinceMs() : 0;
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
-    append(m_activity, acquisitions, reading.tally.worst, reading.held > 0);
-    logSample(current, isObserved && isCounted ? elapsed : 0);
-    DeploymentSecond totals;
-    if (isObserved && reading.tally.isKnown())
-        totals.blocked = float(reading.tally.blocked);
-    m_totals.insert(m_totals.end(), size_t(count), totals);
-    m_totals.erase(m_totals.begin(), m_totals.end() - qsizetype(m_activity.seconds().size()));
+    addSeconds(m_rhythm, acquisitions);
+    logSample(current, countedSeconds);
+
+    const DeploymentSecond second { m_isCounting ? float(acquisitions) / float(elapsed) : -1,
+        m_isObserved && reading.tally.isKnown() ? float(reading.tally.blocked) : -1, reading.tally.worst };
+    m_totals.insert(m_totals.end(), size_t(std::min<qint64>(elapsed, mostSeconds)), second);
+    m_totals.erase(m_totals.begin(), m_totals.end() - std::min(qsizetype(m_totals.size()), mostSeconds));
 }
 
 void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds)
@@ -178,13 +206,9 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
     }
 
     for (const GroupTrend& trend : m_groups) {
-        ActivitySums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : ActivitySums();
-        // A census misses brief holds, and a long hold must count before it ends. Each hold's first second therefore
-        // comes from its length, and the rest from the census.
-        sums.heldMs = sums.lengths.sumMs(GroupHolds::lastingAge.count()) + trend.holds.lasting * countedSeconds * 1000;
-
+        const ActivitySums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : ActivitySums();
         const ActivityGroup group { trend.place, trend.firstKey, trend.hasOtherKeys, trend.role,
-            trend.holds.isSemaphore, trend.holds.held };
+            trend.holds.isSemaphore, trend.holds.held, trend.quietSinceMs };
         for (ActivityLog& log : m_logs)
             log.add(group, log.lastBar(), sums);
     }
@@ -196,29 +220,33 @@ void LockTrends::setHolds(const QHash<LockPlace, GroupHolds>& holds)
         group.holds = holds.value(group.place);
 }
 
-void LockTrends::setRecorded(RecordedTrends recorded)
+qsizetype LockTrends::totalsSpan() const
 {
-    m_recorded = std::move(recorded);
-    for (GroupTrend& group : m_groups)
-        addRecordingTo(group);
+    for (const qsizetype span : { 60, 120, 180, 300, 420, 600 }) {
+        if (qsizetype(m_totals.size()) <= span)
+            return span;
+    }
+    return mostSeconds;
 }
 
-void LockTrends::addRecordingTo(GroupTrend& group) const
+std::optional<double> LockTrends::currentRate() const
 {
-    const auto found = m_recorded.groups.constFind(group.place);
-    group.activity.setRecorded(found == m_recorded.groups.cend() ? m_recorded.idle : found->activity);
-}
+    if (!m_isCounting)
+        return std::nullopt;
 
-qsizetype LockTrends::span() const
-{
-    return std::max(totalsSpan(), m_recorded.fromMs == 0 ? 0 : trendSpanFor((m_endMs - m_recorded.fromMs) / 1000));
+    double sum = 0;
+    int counted = 0;
+    const qint64 seconds = std::min(m_rhythm.longestUsualPause(), qint64(m_totals.size()));
+    for (auto second = m_totals.end() - seconds; second != m_totals.end(); ++second) {
+        sum += std::max(second->acquisitions, 0.0F);
+        counted += second->acquisitions >= 0 ? 1 : 0;
+    }
+    return sum / counted;
 }
-
-qsizetype LockTrends::totalsSpan() const { return trendSpanFor(qsizetype(m_totals.size())); }
 
 qsizetype LockTrends::quietGroupCount() const
 {
-    return std::ranges::count_if(m_groups, [](const GroupTrend& group) { return group.activity.quietSinceMs() != 0; });
+    return std::ranges::count_if(m_groups, [](const GroupTrend& group) { return group.quietSinceMs != 0; });
 }
 
 } // namespace lockscope

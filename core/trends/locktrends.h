@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "problems/problemtally.h"
 #include "trends/activitylog.h"
+#include "trends/activityrhythm.h"
 #include "trends/groupcensus.h"
-#include "trends/recordedtrends.h"
+
+#include <deque>
 
 namespace lockscope {
 
@@ -11,14 +14,16 @@ namespace lockscope {
 struct GroupTrend {
     LockPlace place {}; ///< an empty pattern stands for all groups beyond LockAccount::mostGroups
     QByteArray firstKey {};
+    FamilyId family = FamilyId::None; ///< of `firstKey`
     bool hasOtherKeys = false;
     LockRole role = LockRole::Mutex;
     bool isDeclared = false; ///< the families file states the role
     GroupHolds holds {};
-    qint64 usualHoldMs = -1; ///< the median, or else as declared; -1: unknown
     Urgency urgency = Urgency::None;
-    std::optional<ProblemKind> problem {}; ///< the worst one
-    ActivityTrend activity {};
+    std::optional<ProblemKind> problem {}; ///< the worst current one
+    qint64 acquisitions = 0; ///< since the group got its place
+    ActivityRhythm rhythm {};
+    qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
 
     /// The pattern, or the key if the group has had only one.
     [[nodiscard]] const QByteArray& name() const
@@ -29,7 +34,9 @@ struct GroupTrend {
 
 /// One second of a deployment. -1 means unknown.
 struct DeploymentSecond {
+    float acquisitions = -1;
     float blocked = -1;
+    Urgency worst = Urgency::None;
 };
 
 /// What a watch knows at one moment. The references are used only during LockTrends::sample().
@@ -38,56 +45,54 @@ struct TrendReading {
     const QHash<LockPlace, GroupHolds>& holds; ///< from the latest census
     const ProblemReport& report;
     ProblemTally tally {};
-    qint64 held = 0; ///< all locks
     Health health = Health::Disconnected;
     SteadyTime now {};
     qint64 wallMs = 0;
     bool missesHolds = false; ///< the watch polls, or has dropped events
+    GroupActivities activities {}; ///< since the previous reading
 };
 
-/// The recent past of a deployment and of its lock groups. It samples totals that the watch keeps anyway, so it
-/// adds no work for a lock or an event. No I/O and no clock; one thread.
+/// The recent past of a deployment and of its lock groups. It gets sums, and handles no lock or event itself.
+/// No I/O and no clock; one thread.
 class LockTrends {
 public:
+    static constexpr qsizetype mostSeconds = 900;
+
     /// Call it about once a second.
     void sample(const TrendReading& reading);
     /// Replaces the holds of the groups between two samples.
     void setHolds(const QHash<LockPlace, GroupHolds>& holds);
-    /// Extends the groups into the past. Groups that only the recording has appear with the next sample.
-    void setRecorded(RecordedTrends recorded);
 
-    /// A group keeps its index, and new groups are appended. Only a group that has become part of a declared group, or
-    /// whose locks have vanished without an event, is removed.
+    /// A group keeps its index, and new groups are appended. A group is removed if it has become part of a declared
+    /// group. One that was used at most once, and has no held lock or problem, also makes room for a new one.
     [[nodiscard]] const std::vector<GroupTrend>& groups() const { return m_groups; }
-    [[nodiscard]] const ActivityTrend& activity() const { return m_activity; } ///< of all groups
     [[nodiscard]] const std::deque<DeploymentSecond>& totals() const { return m_totals; } ///< the oldest first
-    [[nodiscard]] qint64 endMs() const { return m_endMs; } ///< the wall time at which the latest second ended
-    /// The number of seconds worth showing of the groups: from one minute to two hours.
-    [[nodiscard]] qsizetype span() const;
-    /// The same for totals() and activity(), which a recording does not extend: up to 15 minutes.
+    /// The number of seconds worth showing of totals(): from one minute to `mostSeconds`.
     [[nodiscard]] qsizetype totalsSpan() const;
+    /// Acquisitions of all locks per second. Rare ones are averaged over a longer time. Empty while nothing is counted.
+    [[nodiscard]] std::optional<double> currentRate() const;
+    /// As GroupTrend::quietSinceMs, for all locks.
+    [[nodiscard]] qint64 quietSinceMs() const { return m_isCounting ? m_rhythm.quietSinceMs() : 0; }
+    [[nodiscard]] bool isObserved() const { return m_isObserved; } ///< during the latest second
     [[nodiscard]] qsizetype quietGroupCount() const;
     /// The rates, hold times, use and expiries of the groups.
     [[nodiscard]] const ActivityLog& log(ActivityPeriod period) const { return m_logs[size_t(period)]; }
     /// The wall time at which the logs begin; 0 until the first scan is complete.
     [[nodiscard]] qint64 countedSinceMs() const { return m_countedSinceMs; }
-    /// Whether the current rates are only lower bounds.
-    [[nodiscard]] bool missesHolds() const { return m_missesHolds; }
 
 private:
     struct Current {
-        GroupTrend group {}; ///< without its activity
+        GroupTrend group {}; ///< without its rhythm
         ActivitySums sums {}; ///< since the previous sample
     };
-    [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading);
-    void placeGroups(const QHash<LockPlace, Current>& current);
+    [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading) const;
+    void placeGroups(QHash<LockPlace, Current>& current);
+    void removeGroup(const LockPlace& place, const LockPlace& heir);
     void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds);
-    void addRecordingTo(GroupTrend& group) const;
 
     std::vector<GroupTrend> m_groups;
-    QHash<LockPlace, ActivitySums> m_counted; // the totals at the previous sample, by the first key of a group
-    RecordedTrends m_recorded;
-    ActivityTrend m_activity;
+    GroupActivities m_unsampled; // of readings that came too early for a sample
+    ActivityRhythm m_rhythm; // of all groups
     std::deque<DeploymentSecond> m_totals;
     std::optional<SteadyTime> m_sampledUntil;
     qint64 m_endMs = 0;
@@ -96,6 +101,8 @@ private:
         ActivityLog(ActivityPeriod::Day) };
     qint64 m_countedSinceMs = 0;
     bool m_missesHolds = false;
+    bool m_isObserved = false;
+    bool m_isCounting = false;
 };
 
 } // namespace lockscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/recordedactivity.h"
 
-#include "locks/expirykind.h"
 #include "recording/lockhistory.h"
 
 #include <map>
@@ -20,11 +19,12 @@ public:
         , m_endMs(log.endMs())
         , m_byLock(history.locks.size(), nullptr)
     {
+        chooseGroups();
     }
 
     void add(const HeldInterval& hold)
     {
-        if (hold.untilMs < m_fromMs || hold.fromMs >= m_endMs)
+        if (!covers(hold))
             return;
 
         auto& bars = groupOf(hold.lock).bars;
@@ -32,19 +32,8 @@ public:
         forEachBar(startMs, hold.untilMs, [&bars](size_t bar, qint64 ms) { bars[bar].heldMs += ms; });
         if (hold.isFromKnown && hold.fromMs >= m_fromMs)
             ++bars[barAt(hold.fromMs)].acquisitions;
-        if (!hold.hasEnded() || hold.untilMs >= m_endMs)
-            return;
-
-        ActivitySums& last = bars[barAt(hold.untilMs)];
-        ++last.endings;
-        if (expiryKindOf(hold.ended, !hold.isPartlyUnobserved(), hold.wasShortened) == ExpiryKind::Lapsed)
-            ++last.expiries;
-        // An unread hold is always uncertain, but the server's messages have timed it.
-        const bool isTimed = hold.isUnread ? hold.measuredMs >= 0 : !hold.isPartlyUnobserved();
-        if (hold.isFromKnown && isTimed) {
-            last.lengths.add(hold.lengthMs());
-            last.estimates += hold.isLengthEstimated || hold.measuredMs < 0 ? 1 : 0;
-        }
+        if (hold.hasEnded() && hold.untilMs < m_endMs)
+            bars[barAt(hold.untilMs)].addEnding(hold);
     }
 
     void writeTo(ActivityLog& log)
@@ -76,6 +65,33 @@ private:
         ActivityGroup group {};
         std::array<ActivitySums, activityBarCount> bars {};
     };
+
+    [[nodiscard]] bool covers(const HeldInterval& hold) const
+    {
+        return hold.untilMs >= m_fromMs && hold.fromMs < m_endMs;
+    }
+
+    /// Of too many groups, those with the most holds get the rows.
+    void chooseGroups()
+    {
+        if (std::ssize(m_history.locks) <= LockAccount::mostGroups)
+            return;
+
+        std::vector<qint64> byLock(m_history.locks.size());
+        for (const HeldInterval& hold : m_history.intervals)
+            byLock[hold.lock] += covers(hold) ? 1 : 0;
+        QHash<LockPlace, qint64> holds;
+        for (size_t lock = 0; lock < byLock.size(); ++lock) {
+            if (const RecordedName& name = m_history.locks[lock]; byLock[lock] > 0)
+                holds[{ name.database, groupPatternOf(name.key) }] += byLock[lock];
+        }
+
+        QList<LockPlace> places = holds.keys();
+        std::ranges::sort(
+            places, {}, [&holds](const LockPlace& place) { return std::pair(-holds.value(place), place); });
+        for (qsizetype i = 0; i < std::min(places.size(), LockAccount::mostGroups); ++i)
+            m_groups.try_emplace(places.at(i));
+    }
 
     [[nodiscard]] size_t barAt(qint64 ms) const { return size_t((ms - m_fromMs) / m_barMs); }
 

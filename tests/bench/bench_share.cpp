@@ -4,9 +4,10 @@
 #include "bench/benchreport.h"
 #include "bench/recordedweek.h"
 #include "deployment/livedeployment.h"
-#include "locktable/trendsampler.h"
 #include "redis/sandboxserver.h"
 #include "sharing/shareserver.h"
+#include "trends/activitypane.h"
+#include "trends/groupmetricsmodel.h"
 #include "ui/tabinshell.h"
 
 #include <QApplication>
@@ -61,15 +62,15 @@ double millisecondsToShow(const ConnectionChoice& choice)
             return LiveDeployment::create(options);
         },
         settings);
-    const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
-    const auto hasLastHour = [](const GroupTrend& group) {
-        const ActivitySecond* second = group.activity.secondAgo(hourMs / 1000);
-        return second && second->isHeld;
+    host.window.findChild<ActivityPane*>()->setPeriod(ActivityPeriod::TwoHours);
+    const GroupMetricsModel* pane = host.window.findChild<GroupMetricsModel*>();
+    const auto hasLastHour = [pane](const ActivityRow& row) {
+        return row.bars.at(activityBarCount - hourMs / pane->table().barMs).rate > 0;
     };
     QElapsedTimer timer;
     timer.start();
     host.window.connectTo(choice);
-    const auto isShown = [&] { return std::ranges::any_of(trends.groups(), hasLastHour); };
+    const auto isShown = [&] { return std::ranges::any_of(pane->rows(), hasLastHour); };
     if (!QTest::qWaitFor(isShown, 120'000))
         return bench::notMeasured;
     host.shell.repaint();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "trends/activitytable.h"
+#include "trends/liveactivity.h"
 #include "trends/locktrends.h"
 
 namespace lockscope {
@@ -9,6 +10,16 @@ namespace lockscope {
 /// Lock traffic on a virtual clock, with the trends that a watch makes of it.
 struct BusyShop {
     static constexpr qint64 startMs = 1'800'000'000'000; ///< the start of a bar in every period
+
+    [[nodiscard]] EvidenceMoment now() const { return { SteadyTime(Milliseconds(wallMs - startMs)), wallMs }; }
+
+    void take(const LockEvent& event)
+    {
+        LockDelta delta;
+        delta.events = { event };
+        account.take(event);
+        live.take(delta, now());
+    }
 
     /// Completes `count` holds in the current second.
     void use(const QByteArray& key, int count, qint64 heldMs, LockEventKind ending = LockEventKind::Released)
@@ -18,10 +29,10 @@ struct BusyShop {
             event.atMs = wallMs;
             event.key = key;
             event.kind = LockEventKind::Acquired;
-            account.take(event);
+            take(event);
             event.kind = ending;
             event.hold = { .heldMs = heldMs, .isStartKnown = true, .isAmbiguous = isAmbiguous };
-            account.take(event);
+            take(event);
         }
     }
 
@@ -29,8 +40,9 @@ struct BusyShop {
     {
         for (int i = 0; i < seconds; ++i) {
             wallMs += 1000;
-            trends.sample(
-                { account, holds, report, {}, 0, health, SteadyTime(Milliseconds(wallMs - startMs)), wallMs, polls });
+            GroupActivities activities;
+            live.flushInto(activities, now().steady);
+            trends.sample({ account, holds, report, {}, health, now().steady, wallMs, polls, activities });
         }
     }
 
@@ -51,6 +63,7 @@ struct BusyShop {
     }
 
     LockAccount account;
+    LiveActivity live;
     QHash<LockPlace, GroupHolds> holds;
     ProblemReport report;
     LockTrends trends;

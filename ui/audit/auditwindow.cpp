@@ -110,13 +110,6 @@ void AuditWindow::build()
     addParts(new QVBoxLayout(this), { buildFilters(), m_message, { m_splitter, 1 }, buildButtons() });
 }
 
-void AuditWindow::setPeriod(const SelectedPeriod& period)
-{
-    m_period = period;
-    m_since->setEnabled(!period.isSet());
-    applyFilters();
-}
-
 // Other programs write to the log while the page is hidden.
 void AuditWindow::showEvent(QShowEvent* event)
 {
@@ -324,10 +317,6 @@ AuditQuery AuditWindow::queryNow() const
     const qint64 since = m_since->currentData().toLongLong();
     if (since > 0)
         query.sinceMs = SystemClock::instance().wallNow().toMSecsSinceEpoch() - since;
-    if (m_period.isSet()) {
-        query.sinceMs = m_period.fromMs;
-        query.untilMs = m_period.untilMs;
-    }
     return query;
 }
 
@@ -354,7 +343,7 @@ void AuditWindow::updateState()
 {
     const bool isEmpty = m_model->rowCount() == 0;
     const bool isFiltered = !m_text->text().isEmpty() || m_action->currentIndex() > 0 || m_outcome->currentIndex() > 0
-        || m_since->currentIndex() > 0 || m_period.isSet();
+        || m_since->currentIndex() > 0;
     m_empty->setVisible(isEmpty);
     if (m_model->isLoading())
         m_empty->setText(tr("Reading…"));

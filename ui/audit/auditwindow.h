@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/selectedperiod.h"
 #include "memory/auditbook.h"
 #include "redis/connectionuri.h"
 
@@ -34,8 +33,6 @@ public:
 
     /// Limits the list to this deployment until the user selects all servers.
     void setServers(const QList<ConnectionSpec>& masters);
-    /// While a period is set, it replaces the time filter.
-    void setPeriod(const SelectedPeriod& period);
     [[nodiscard]] bool hasSelectedEntry() const;
     /// Opens the restore dialog for the selected entry, or says why it cannot be restored.
     void restoreSelected();
@@ -93,7 +90,6 @@ private:
     QPushButton* m_reload;
     QPushButton* m_toggleBatch;
     QPointer<RestoreDialog> m_restoreDialog;
-    SelectedPeriod m_period;
     QStringList m_nodes; // every address that the deployment has had in this session
     bool m_hasMovingMasters = false; // Sentinel or Cluster: entries may name a former master
     qint64 m_batch = 0; // whose entries are listed; 0: all entries, with one row for each batch

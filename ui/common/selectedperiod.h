@@ -14,12 +14,6 @@ struct SelectedPeriod {
     qint64 untilMs = 0;
 
     [[nodiscard]] bool isSet() const { return untilMs != 0; }
-    /// True if no period is selected. An `endMs` of 0 means that something has not ended.
-    [[nodiscard]] bool overlaps(qint64 startMs, qint64 endMs) const
-    {
-        return !isSet() || (startMs <= untilMs && (endMs == 0 || endMs >= fromMs));
-    }
-    [[nodiscard]] QString text() const { return wallSecondText(fromMs) + u" \u2013 " + wallSecondText(untilMs); }
 };
 
 } // namespace lockscope

@@ -25,8 +25,8 @@
 #include "incidents/timelineview.h"
 #include "memory/incidenthistory.h"
 #include "memory/othernames.h"
+#include "problems/incidentproblems.h"
 #include "problems/problemsubject.h"
-#include "trends/recordedtrends.h"
 
 #include <QHeaderView>
 #include <QLabel>
@@ -253,12 +253,6 @@ void IncidentsPage::setRecording(const QString& file, bool isRecorded, const QLi
     reload();
 }
 
-void IncidentsPage::setPeriod(const SelectedPeriod& period)
-{
-    m_period = period;
-    reload();
-}
-
 void IncidentsPage::showEvent(QShowEvent*) { reload(); }
 
 // In a narrow window, the card moves below the list.
@@ -282,10 +276,6 @@ void IncidentsPage::reload()
         return;
     showList();
     IncidentRead job { m_recording, {}, m_auditFile, m_specs, identifiedServers(m_problems.diagnosis().servers) };
-    if (m_period.isSet()) {
-        job.query.sinceMs = m_period.fromMs;
-        job.query.untilMs = m_period.untilMs;
-    }
     runInPool<IncidentRead>(
         this, job, &readIncidentList, [this, number, start = steadyNow()](const IncidentRead& read) {
             if (number != m_latestRead)
@@ -297,9 +287,7 @@ void IncidentsPage::reload()
                     Tone::Info, tr("Recording is off, so new incidents stay here for only 15 minutes."));
             else
                 m_message->clear();
-            m_empty->setText(!read.incidents ? QString()
-                    : m_period.isSet()       ? tr("No incidents were recorded in the selected period.")
-                                             : tr("No incidents have been recorded."));
+            m_empty->setText(read.incidents ? tr("No incidents have been recorded.") : QString());
             m_incidents = read.incidents.value_or(QList<RecordedIncident>());
             showList();
             const auto took = std::chrono::duration_cast<Milliseconds>(steadyNow() - start);
@@ -313,9 +301,6 @@ void IncidentsPage::showList()
         return;
     const ProblemListEntry before = selected();
     m_entries = problemList(m_problems.diagnosis(), m_incidents, m_alerts.notices());
-    m_entries.removeIf([this](const ProblemListEntry& entry) {
-        return m_period.isSet() && (entry.lead || !m_period.overlaps(entry.startedMs, entry.endedMs));
-    });
     for (ProblemListEntry& entry : m_entries)
         std::ranges::transform(entry.alerts, entry.alerts.begin(), presentableNotice);
     const QSignalBlocker quiet(m_list);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "base/result.h"
-#include "common/selectedperiod.h"
 #include "redis/connectionuri.h"
 #include "reports/diagnosis/problemlist.h"
 
@@ -38,8 +37,6 @@ public:
     /// Empty: there is no recording. `isRecorded`: new incidents are added to it. The page also lists what diagnoses
     /// have found for `specs`, if there are any.
     void setRecording(const QString& file, bool isRecorded, const QList<ConnectionSpec>& specs = {});
-    /// Lists only the incidents that overlap this period, if it is set.
-    void setPeriod(const SelectedPeriod& period);
     void selectAlert(const QString& noticeId); ///< empty: the first alert
 
 Q_SIGNALS:
@@ -65,7 +62,6 @@ private:
     const AlertWatch& m_alerts;
     QString m_recording;
     QList<ConnectionSpec> m_specs;
-    SelectedPeriod m_period;
     QList<RecordedIncident> m_incidents;
     QList<ProblemListEntry> m_entries; // in the order of the rows
     ProblemListEntry m_shown; // whose card and buttons are shown

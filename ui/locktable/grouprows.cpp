@@ -7,24 +7,27 @@
 #include "common/widgets/plaintip.h"
 #include "families/model/ownerhints.h"
 #include "problemlines/outlinetext.h"
-#include "trends/activitytext.h"
 
 namespace lockscope {
 
-QList<ListGroup> GroupRows::setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys)
+void GroupRows::setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys)
 {
     m_trends = trends;
     m_standbys = standbys;
     m_indexes.clear();
 
-    QList<ListGroup> groups;
-    for (size_t i = 0; trends && i < trends->groups().size(); ++i) {
-        const LockPlace& place = trends->groups()[i].place;
-        m_indexes.insert(place, i);
-        if (!place.second.isEmpty())
-            groups.append({ ListGroup::Kind::Pattern, place.second, place.first });
+    for (size_t i = 0; trends && i < trends->groups().size(); ++i)
+        m_indexes.insert(trends->groups()[i].place, i);
+}
+
+QHash<ListGroup, int> GroupRows::problemRanks() const
+{
+    QHash<ListGroup, int> ranks;
+    for (size_t i = 0; m_trends && i < m_trends->groups().size(); ++i) {
+        if (const GroupTrend& group = m_trends->groups()[i]; group.urgency > Urgency::WorthChecking)
+            ranks.insert({ ListGroup::Kind::Pattern, group.place.second, group.place.first }, int(group.urgency));
     }
-    return groups;
+    return ranks;
 }
 
 const GroupTrend* GroupRows::trendOf(const ListGroup& group) const
@@ -34,12 +37,6 @@ const GroupTrend* GroupRows::trendOf(const ListGroup& group) const
         return nullptr;
     const GroupTrend& trend = m_trends->groups()[*index];
     return trend.place == index.key() ? &trend : nullptr; // the indexes are not updated while the list is paused
-}
-
-const ActivityTrend* GroupRows::activityOf(const ListGroup& group) const
-{
-    const GroupTrend* trend = trendOf(group);
-    return trend ? &trend->activity : nullptr;
 }
 
 QString GroupRows::name(const ListSection& section) const
@@ -79,37 +76,24 @@ QString GroupRows::verdict(const ListSection& section) const
     return hasProblem ? problemTitle(*trend->problem, trend->urgency).toLower() : QString();
 }
 
-QString GroupRows::rateText(const ActivityTrend& activity) const
-{
-    const std::optional<double> rate = !m_period.isSet()
-        ? activity.currentRate()
-        : activity.rate(std::max<qint64>((m_period.untilMs - m_period.fromMs) / 1000, 1),
-            std::max<qint64>((m_trends->endMs() - m_period.untilMs) / 1000, 0));
-    if (rate.value_or(0) <= 0)
-        return {};
-    return (m_trends->missesHolds() ? u"\u2265 " : u"") + acquisitionRateText(rate);
-}
-
 QString GroupRows::status(const ListSection& section) const
 {
     const QString held = tr("%L1 held").arg(section.held);
     const GroupTrend* trend = trendOf(section.group);
     if (!trend)
         return held;
+    if (!m_trends->isObserved())
+        return tr("Not observed");
 
     const auto standbys = m_standbys.constFind(trend->place);
-    return groupRowStatus(*trend, standbys == m_standbys.cend() ? std::nullopt : std::optional(*standbys), held,
-        rateText(trend->activity), m_trends->log(ActivityPeriod::TwoMinutes).totalOf(trend->place).lengths.medianMs());
+    return groupRowStatus(*trend, standbys == m_standbys.cend() ? std::nullopt : std::optional(*standbys), held);
 }
 
 QString GroupRows::details(const ListSection& section) const
 {
     QStringList paragraphs { name(section), status(section).replace(QStringLiteral(" \u00b7 "), QStringLiteral("\n")) };
-    if (const GroupTrend* trend = trendOf(section.group)) {
-        if (trend->problem)
-            paragraphs += tr("Current finding: %1").arg(problemTitle(*trend->problem, trend->urgency));
-        paragraphs += laneSentence(trend->activity, m_trends->span());
-    }
+    if (const GroupTrend* trend = trendOf(section.group); trend && trend->problem)
+        paragraphs += tr("Current finding: %1").arg(problemTitle(*trend->problem, trend->urgency));
     if (section.worst)
         paragraphs += tr("Current finding: %1").arg(verdict(section));
     if (section.group.kind == ListGroup::Kind::UnknownHolder)

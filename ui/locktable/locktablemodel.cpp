@@ -195,7 +195,7 @@ void LockTableModel::Private::carryOut(LockViewPlan plan)
     const qsizetype mostLockRows
         = (isRearrangement ? std::max<qsizetype>(locks - unpinnedRows, 0) : locks) + rows.pinned().waitingCount();
     const QList<LockId> kept = isRearrangement && keptVisible ? keptVisible() : QList<LockId>();
-    relayOut(mostLockRows + std::min(locks, LockGrouper::mostGroups + 1) + rows.sections().mostIdleRows(), [&] {
+    relayOut(mostLockRows + std::min(locks, LockGrouper::mostGroups + 1), [&] {
         view.carryOut(std::move(plan));
         expandGroupsOf(kept);
         rows.placePinned();
@@ -655,7 +655,7 @@ void LockTableModel::setExpanded(const ListGroup& group, bool isExpanded)
     const ListSection* section = d->rows.sections().sectionOf(wanted);
     if (!section || section->isExpanded == isExpanded)
         return;
-    d->relayOut((isExpanded ? section->lockRows : 0) + d->rows.sections().mostIdleRows(), [&] {
+    d->relayOut(isExpanded ? section->lockRows : 0, [&] {
         d->rows.sections().setExpanded(wanted, isExpanded);
         d->rows.update();
     });
@@ -668,7 +668,7 @@ void LockTableModel::reveal(const QList<LockId>& ids)
     settle();
     if (!d->rows.sections().isGrouped())
         return;
-    d->relayOut(d->view.rowCount() + d->rows.sections().mostIdleRows(), [&] {
+    d->relayOut(d->view.rowCount(), [&] {
         d->expandGroupsOf(ids);
         d->rows.update();
     });
@@ -676,17 +676,10 @@ void LockTableModel::reveal(const QList<LockId>& ids)
 
 void LockTableModel::setKeptVisible(std::function<QList<LockId>()> ids) { d->keptVisible = std::move(ids); }
 
-void LockTableModel::setKnownGroups(const QList<ListGroup>& groups)
+void LockTableModel::setTrends(const LockTrends* trends, const QHash<LockPlace, qint64>& standbys)
 {
-    QHash<ListGroup, int> ranks;
-    for (const ListGroup& group : groups) {
-        if (const GroupTrend* trend = d->groupRows.trendOf(group); trend && trend->urgency > Urgency::WorthChecking)
-            ranks.insert(group, int(trend->urgency));
-    }
-
-    const bool hasOtherGroups = d->rows.sections().setKnownGroups(groups);
-    const bool hasOtherOrder = d->rows.sections().setProblemRanks(ranks);
-    if ((!hasOtherGroups && !hasOtherOrder) || d->grouping != ListGrouping::LockGroup)
+    d->groupRows.setTrends(trends, standbys);
+    if (!d->rows.sections().setProblemRanks(d->groupRows.problemRanks()) || d->grouping != ListGrouping::LockGroup)
         return;
     d->hasNewGroups = true;
     d->structureSoon();

@@ -17,6 +17,7 @@
 namespace lockscope {
 
 class GroupRows;
+class LockTrends;
 
 /// The lock list for views: an adapter over LockView and ListRows (core/table), which own rows, order, filter and
 /// groups. Brief holds come last, and are refreshed once a second. GUI thread.
@@ -58,9 +59,8 @@ public:
     /// A new filter or grouping expands the groups of the locks that this function returns. Their brief rows outlast a
     /// refresh.
     void setKeptVisible(std::function<QList<LockId>()> ids);
-    /// Lock groups that have a row even while none of their locks is held. Those with a problem in groupRows() come
-    /// first.
-    void setKnownGroups(const QList<ListGroup>& groups);
+    /// As GroupRows::setTrends(). Lock groups with a problem come first.
+    void setTrends(const LockTrends* trends, const QHash<std::pair<qint32, QByteArray>, qint64>& standbys);
     void setSearching(bool isSearching); ///< see LockView::setSearching()
     /// Results of the search, as rows below the locks. A result has a row only while its key has no other.
     void setMatches(const QList<ExtraRow>& matches);

@@ -10,7 +10,6 @@
 #include "locktable/frameclock.h"
 #include "locktable/locktablelayout.h"
 #include "locktable/locktablemodel.h"
-#include "locktable/periodpicker.h"
 #include "locktable/pointerguard.h"
 #include "locktable/recentchangepaint.h"
 #include "locktable/scrollanchor.h"
@@ -122,7 +121,6 @@ void LockTableView::Private::setUpView()
         q->setModel(model);
     }
     holds = std::make_unique<SelectedHolds>(*model, *q->selectionModel());
-    new PeriodPicker(*q, *model);
     guard = new PointerGuard(*q, *model); // last, so that it sees the events that the picker consumes
     q->setAccessibleName(tr("Locks"));
     q->setItemDelegate(new LockCellDelegate(q));

@@ -5,15 +5,12 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "locktable/locktablemodel.h"
-#include "problems/incidentfile.h"
 
 namespace lockscope {
 
 namespace {
 
 constexpr std::chrono::seconds droppedEventsMatter { 10 };
-/// The recording must reach the oldest second that the trends keep themselves.
-constexpr std::chrono::seconds recordingRereadInterval { ActivityTrend::mostSeconds * 2 / 3 };
 
 } // namespace
 
@@ -21,12 +18,7 @@ TrendSampler::TrendSampler(const Session& session, const LockTableModel& table, 
     : QObject(parent)
     , m_session(session)
     , m_table(table)
-    , m_reading(this, &TrendSampler::summarize, [this](const RecordingRead& read) {
-        if (read.trends)
-            m_trends.setRecorded(*read.trends);
-    })
 {
-    connect(&m_reread, &QTimer::timeout, this, [this] { readRecording(m_recording); });
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &TrendSampler::tick);
     connect(&session, &Session::deploymentChanged, this, &TrendSampler::restart);
@@ -45,29 +37,8 @@ bool TrendSampler::isRateExact() const
         && (!m_droppedAt || steadyNow() - *m_droppedAt > droppedEventsMatter);
 }
 
-void TrendSampler::readRecording(const QString& file)
-{
-    m_recording = file;
-    m_reread.start(recordingRereadInterval);
-    m_reading.start({ file });
-}
-
-void TrendSampler::summarize(RecordingRead& job)
-{
-    Result<Recording> recording = Recording::open(job.file);
-    if (!recording)
-        return; // the recorder has become unreachable, which the window reports anyway
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    HistoryQuery query;
-    query.sinceMs = nowMs - RecordedTrends::mostSeconds * 1000;
-    job.trends = recordedTrendsOf(historyOf(*recording, query),
-        readIncidents(incidentFileOf(job.file)).value_or(QList<RecordedIncident>()), nowMs);
-}
-
 void TrendSampler::restart()
 {
-    m_reading.forget();
-    m_reread.stop();
     ++m_generation;
     m_trends = {};
     m_holds.clear();
@@ -125,8 +96,8 @@ void TrendSampler::sample()
     const Health health = healthOf(status);
     if (!isCurrent(health) && m_trends.totals().empty())
         return;
-    m_trends.sample({ trace.problems().account(), m_holds, trace.problems().diagnosis(), trace.tally(),
-        qint64(status.locks), health, steadyNow(), QDateTime::currentMSecsSinceEpoch(), !isRateExact() });
+    m_trends.sample({ trace.problems().account(), m_holds, trace.problems().diagnosis(), trace.tally(), health,
+        steadyNow(), QDateTime::currentMSecsSinceEpoch(), !isRateExact(), trace.problems().takeActivities() });
     Q_EMIT sampled();
 }
 

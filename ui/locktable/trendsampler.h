@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "past/newestjob.h"
 #include "trends/locktrends.h"
 
 #include <QObject>
@@ -25,18 +24,11 @@ public:
     /// The watch has dropped events, so the current rate is a lower bound.
     void noteDroppedEvents() { m_droppedAt = steadyNow(); }
     [[nodiscard]] bool isRateExact() const;
-    /// Extends the groups with the last hours of this recording, which a worker reads now and every few minutes.
-    void readRecording(const QString& file);
 
 Q_SIGNALS:
     void sampled();
 
 private:
-    struct RecordingRead {
-        QString file;
-        std::optional<RecordedTrends> trends {};
-    };
-    static void summarize(RecordingRead& job);
     void restart();
     void tick();
     void countHolds();
@@ -47,9 +39,6 @@ private:
     LockTrends m_trends;
     QHash<LockPlace, GroupHolds> m_holds;
     QTimer m_timer;
-    QString m_recording;
-    NewestJob<RecordingRead> m_reading;
-    QTimer m_reread;
     SteadyTime m_nextCensus {};
     std::optional<SteadyTime> m_droppedAt;
     quint64 m_generation = 0; // counts deployments, so that a late census is dropped

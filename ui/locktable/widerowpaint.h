@@ -14,10 +14,6 @@ class LockTableModel;
 
 /// The part of a group's row that expands and collapses it.
 [[nodiscard]] QRect groupArrowRect(const QRect& row);
-/// The part of a group's row that shows its timeline; empty in a narrow list.
-[[nodiscard]] QRect groupLaneRect(const QRect& row);
-/// The wall time at `x`, limited to the timeline; 0 without trends.
-[[nodiscard]] qint64 groupLaneTimeAt(const LockTableModel& model, const QRect& row, int x);
 
 /// Where and how one row is painted, in the coordinates of the viewport.
 struct WideRow {

@@ -86,9 +86,13 @@ CardValue periodTtl(const HoldPeriod& figures)
         if (const qint64 count = figures.byMark[size_t(mark)]; count > 0)
             endings += QLocale().toString(count) + u' ' + holdMarkText(mark);
     }
+    const CardTone tone = endings.isEmpty() ? CardTone::Muted : CardTone::Warning;
+    if (figures.shortened > 0)
+        endings
+            += HoldChartText::tr("%1 expired after the TTL was shortened").arg(QLocale().toString(figures.shortened));
     return { .text = ttls.isEmpty() ? HoldChartText::tr("unknown") : ttls.join(u", "),
         .note = endings.isEmpty() ? HoldChartText::tr("no expiry seen") : endings.join(u", "),
-        .noteTone = endings.isEmpty() ? CardTone::Muted : CardTone::Warning };
+        .noteTone = tone };
 }
 
 CardValue periodRate(const HoldPeriod& figures)

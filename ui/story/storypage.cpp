@@ -252,13 +252,6 @@ void StoryPage::setRecording(const QString& file, bool isOpened)
     restart();
 }
 
-void StoryPage::setPeriod(const SelectedPeriod& period)
-{
-    m_period = period;
-    m_since->setDisabled(period.isSet());
-    restart();
-}
-
 void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint64 focusMs)
 {
     m_locks = locks;
@@ -307,8 +300,6 @@ qint64 StoryPage::presetMs() const { return m_since->currentData().toLongLong();
 
 SelectedPeriod StoryPage::presetPeriod(const HoldChart& chart) const
 {
-    if (m_period.isSet())
-        return m_period;
     const ChartPeriod& known = chart.known;
     return { presetMs() == 0 ? known.fromMs : std::max(known.fromMs, known.untilMs - presetMs()), known.untilMs };
 }
@@ -317,10 +308,7 @@ HistoryQuery StoryPage::query() const
 {
     HistoryQuery query;
     static_cast<LockSelection&>(query) = m_locks;
-    if (m_period.isSet()) {
-        query.sinceMs = m_period.fromMs;
-        query.untilMs = m_period.untilMs;
-    } else if (m_isOpened && !m_chart) {
+    if (m_isOpened && !m_chart) {
         query.lastMs = presetMs();
     } else if (presetMs() > 0) {
         query.sinceMs = (m_isOpened ? m_chart->known.untilMs : QDateTime::currentMSecsSinceEpoch()) - presetMs();

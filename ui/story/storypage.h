@@ -43,8 +43,6 @@ public:
     /// An empty `file` means that there is no recording. `isOpened`: the file is shown instead of a server.
     void setRecording(const QString& file, bool isOpened);
     void setUnrecordedSource(const UnrecordedSource& source);
-    /// While a period is set, it replaces the page's own choice.
-    void setPeriod(const SelectedPeriod& period);
     /// `title` is plain text. `focusMs` is the time of interest by the wall clock; 0 leaves it to the chronicle.
     void showLocks(const LockSelection& locks, const QString& title, qint64 focusMs);
     void showHoldsOf(const QString& holder);
@@ -129,7 +127,6 @@ private:
     QBoxLayout* m_body = nullptr; // the history and the card
     QTimer m_next;
     LockSelection m_locks;
-    SelectedPeriod m_period;
     SharedHoldChart m_chart;
     QList<RecordedIncident> m_incidents;
     qint64 m_focusMs = 0;

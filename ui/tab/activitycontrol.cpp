@@ -8,6 +8,7 @@
 #include "locktable/locktableview.h"
 #include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
+#include "recording/lockhistory.h"
 #include "tab/pastcontrol.h"
 #include "tab/tablecontrol.h"
 #include "trends/activitypane.h"

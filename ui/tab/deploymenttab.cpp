@@ -125,7 +125,7 @@ DeploymentTab::DeploymentTab(const Services& services, const ActionRegistry& app
     wireAlerts();
     wireSession();
     wirePast();
-    wireMonitor(*serverWindows);
+    m_pages->addPage(ActionId::ShowIncidents, [this] { return makeIncidentsPage(); });
     restoreSettings();
     m_session->setDeployment(nullptr);
     orderFocus();
@@ -252,7 +252,6 @@ void DeploymentTab::buildCentre()
     banners->add(m_linkQuestion, BannerArea::Kind::Question);
     banners->add(m_past->strip(), BannerArea::Kind::State);
     m_connection->addBanners(*banners);
-    banners->add(m_monitor->periodStrip(), BannerArea::Kind::State);
     banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
     banners->add(m_families, BannerArea::Kind::Hint);
     m_announcements = makeAnnouncementStrip(this);
@@ -426,22 +425,6 @@ void DeploymentTab::wirePast()
         [this] { details()->showEventsUntil(m_session->past() ? m_session->past()->atMs : 0); });
 }
 
-void DeploymentTab::wireMonitor(ServerWindows& serverWindows)
-{
-    m_pages->addPage(ActionId::ShowIncidents, [this] { return makeIncidentsPage(); });
-    connect(m_monitor, &MonitorControl::periodChanged, this, [this, &serverWindows] {
-        m_story->setPeriod(m_monitor->period());
-        serverWindows.setPeriod(m_monitor->period());
-    });
-    const RecordingKeeper* keeper = &m_past->keeper();
-    for (const auto signal : { &RecordingKeeper::sharedChanged, &RecordingKeeper::sharedExtended }) {
-        connect(keeper, signal, this, [this, keeper] {
-            if (keeper->isShared())
-                m_monitor->sampler().readRecording(keeper->file());
-        });
-    }
-}
-
 QWidget* DeploymentTab::makeIncidentsPage()
 {
     auto* page = new IncidentsPage(m_options.auditFile, *m_session, m_settings, *m_alerts, this);
@@ -450,13 +433,11 @@ QWidget* DeploymentTab::makeIncidentsPage()
         page->setRecording(m_past->file(),
             !deployment() || keeper.isShared() || (keeper.isWantedHere() && keeper.isWantedAtAll()),
             deployment() && !m_past->isFileOpened() ? connector().choice().masters() : QList<ConnectionSpec>());
-        page->setPeriod(m_monitor->period());
     };
     connect(&m_past->keeper(), &RecordingKeeper::changed, page, follow);
     connect(&m_past->keeper(), &RecordingKeeper::sharedChanged, page, follow);
     connect(m_session, &Session::deploymentChanged, page, follow);
     connect(m_past, &PastControl::fileOpened, page, follow);
-    connect(m_monitor, &MonitorControl::periodChanged, page, follow);
     connect(page, &IncidentsPage::momentWanted, m_past, &PastControl::go);
     connect(page, &IncidentsPage::exportRequested, this,
         [this](const RecordedIncident& incident) { m_problems->exportRecorded(incident, m_past->file()); });

@@ -33,7 +33,6 @@ class PageBar;
 class PageList;
 class PastControl;
 class ProblemControl;
-class ServerWindows;
 class SavedConnectionsFile;
 class SecretStore;
 class Settings;
@@ -137,7 +136,6 @@ private:
     void wireAlerts();
     void wireSession();
     void wirePast();
-    void wireMonitor(ServerWindows& serverWindows);
     [[nodiscard]] QWidget* makeIncidentsPage();
     void restoreSettings();
 

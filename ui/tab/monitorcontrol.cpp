@@ -4,18 +4,13 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/traceadvice.h"
-#include "common/widgets/messagestrip.h"
-#include "locktable/grouprows.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "locktable/periodpicker.h"
 #include "locktable/trendsampler.h"
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
 #include "tab/tablecontrol.h"
 #include "trends/trendstrip.h"
-
-#include <QPushButton>
 
 namespace lockscope {
 
@@ -27,7 +22,6 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_strip(new TrendStrip(m_sampler->trends(), context.window))
     , m_problems(new ProblemList(
           context.session.trace().problems().diagnosis(), *table.model(), m_sampler->trends(), context.window))
-    , m_periodStrip(new MessageStrip(context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
@@ -36,26 +30,18 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     connect(&context.session.trace().problems(), &ProblemWatch::changed, this, &MonitorControl::refreshRows);
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshStrip);
     connect(m_sampler, &TrendSampler::sampled, this,
-        [this] { m_context.session.trace().setQuietSince(m_sampler->trends().activity().quietSinceMs()); });
+        [this] { m_context.session.trace().setQuietSince(m_sampler->trends().quietSinceMs()); });
     connect(&context.session.trace(), &SessionTrace::tallyChanged, this, &MonitorControl::refreshStrip);
     connect(&context.session, &Session::statusChanged, this, &MonitorControl::followCircumstances);
     connect(&context.session.trace().flow(), &TraceFlow::changed, this, &MonitorControl::followCircumstances);
     connect(
         m_problems, &ProblemList::diagnoseRequested, context.registry.action(ActionId::Diagnose), &QAction::trigger);
     connect(&context.session, &Session::momentChanged, this, &MonitorControl::refreshRows);
-    connect(
-        table.view()->findChild<PeriodPicker*>(), &PeriodPicker::periodSelected, this, &MonitorControl::selectPeriod);
     connect(&context.session, &Session::deploymentChanged, this, [this] {
         m_problems->forget();
         refreshRows();
-        selectPeriod({});
     });
-    QPushButton* clear = m_periodStrip->addButton(tr("Clear period"));
-    clear->setObjectName(QStringLiteral("clearPeriod"));
-    connect(clear, &QPushButton::clicked, this, [this] { selectPeriod({}); });
 }
-
-const SelectedPeriod& MonitorControl::period() const { return m_table.model()->groupRows().period(); }
 
 void MonitorControl::refreshRows()
 {
@@ -65,10 +51,8 @@ void MonitorControl::refreshRows()
     const bool isPaused = m_table.view()->isPaused();
     m_problems->setPaused(isPaused);
 
-    if (LockTableModel* model = m_table.model(); showsPast || !isPaused) {
-        model->setKnownGroups(
-            model->groupRows().setTrends(showsPast ? nullptr : &m_sampler->trends(), m_problems->outline().standbys()));
-    }
+    if (showsPast || !isPaused)
+        m_table.model()->setTrends(showsPast ? nullptr : &m_sampler->trends(), m_problems->outline().standbys());
     if (!showsPast)
         m_problems->refresh();
 }
@@ -82,16 +66,5 @@ void MonitorControl::followCircumstances()
 }
 
 void MonitorControl::refreshStrip() { m_strip->refresh(m_context.session.trace().tally(), m_sampler->isRateExact()); }
-
-void MonitorControl::selectPeriod(const SelectedPeriod& period)
-{
-    m_table.model()->groupRows().setPeriod(period);
-    if (period.isSet())
-        m_periodStrip->showMessage(
-            Tone::Info, tr("Group rates, the history and the Incidents page show %1.").arg(period.text()));
-    else
-        m_periodStrip->clear();
-    Q_EMIT periodChanged();
-}
 
 } // namespace lockscope

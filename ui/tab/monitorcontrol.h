@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/selectedperiod.h"
 #include "tab/windowcontext.h"
 
 namespace lockscope {
@@ -13,8 +12,7 @@ class TableControl;
 class TrendSampler;
 class TrendStrip;
 
-/// Connects the trend strip, the problem lines and the group rows to the session, and owns the selected period. GUI
-/// thread.
+/// Connects the trend strip, the problem lines and the group rows to the session. GUI thread.
 class MonitorControl final : public QObject {
     Q_OBJECT
 public:
@@ -24,27 +22,20 @@ public:
     // Widgets for the tab to place.
     [[nodiscard]] TrendStrip* strip() const { return m_strip; }
     [[nodiscard]] ProblemList* problems() const { return m_problems; }
-    [[nodiscard]] MessageStrip* periodStrip() const { return m_periodStrip; }
 
     [[nodiscard]] TrendSampler& sampler() const { return *m_sampler; }
     [[nodiscard]] GroupDeclarer& declarer() const { return *m_declarer; }
-    [[nodiscard]] const SelectedPeriod& period() const;
-
-Q_SIGNALS:
-    void periodChanged();
 
 private:
     void refreshStrip();
     void refreshRows();
     void followCircumstances();
-    void selectPeriod(const SelectedPeriod& period);
 
     const WindowContext m_context;
     TableControl& m_table;
     TrendSampler* m_sampler;
     TrendStrip* m_strip;
     ProblemList* m_problems;
-    MessageStrip* m_periodStrip;
     GroupDeclarer* m_declarer;
 };
 

@@ -92,13 +92,6 @@ void ServerWindows::testLock(const LockSubject& subject)
         lab->setLike(planLike(lockTimingsOf(name, database, sources)));
 }
 
-void ServerWindows::setPeriod(const SelectedPeriod& period)
-{
-    m_period = period;
-    if (auto* audit = m_context.window->findChild<AuditWindow*>())
-        audit->setPeriod(period);
-}
-
 void ServerWindows::followStatus()
 {
     const WatchStatus& status = m_context.session.status();
@@ -151,8 +144,6 @@ QWidget* ServerWindows::makeAuditWindow()
     const auto tell = [this, audit] { audit->setServers(m_connector.choice().masters()); };
     connect(&m_context.session, &Session::deploymentChanged, audit, tell);
     tell();
-    if (m_period.isSet())
-        audit->setPeriod(m_period);
     return audit;
 }
 

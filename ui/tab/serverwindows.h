@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "common/selectedperiod.h"
 #include "server/ratehistory.h"
 #include "tab/windowcontext.h"
 
@@ -20,7 +19,6 @@ public:
     /// Both outlive it.
     ServerWindows(const WindowContext& context, Connector& connector);
 
-    void setPeriod(const SelectedPeriod& period); ///< of the audit log
     /// Opens the stress lab with the timings of the subject's group. LockRequest::Action::Test leads here.
     void testLock(const LockSubject& subject);
 
@@ -35,7 +33,6 @@ private:
 
     const WindowContext m_context;
     Connector& m_connector;
-    SelectedPeriod m_period;
     RateHistory m_rates; // kept while nobody looks
 };
 

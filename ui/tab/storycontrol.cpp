@@ -102,7 +102,6 @@ QWidget* StoryControl::makePage()
         = new StoryPage(m_context.session, *m_table.model(), m_context.settings, m_context.auditFile, m_context.window);
     m_page->setUnrecordedSource([this] { return unrecorded(); });
     m_page->setRecording(m_past.file(), m_past.isFileOpened());
-    m_page->setPeriod(m_period);
     m_page->showLocks({}, tr("All locks"), 0);
     connect(m_page, &StoryPage::momentWanted, &m_past, &PastControl::goToLock);
     connect(m_page, &StoryPage::timeEntryWanted, &m_past, &PastControl::askForTime);
@@ -163,13 +162,6 @@ StoryPage* StoryControl::show(const LockSubject& subject)
         subject.atMs);
     m_page->currentHold()->setLock(locks.key ? std::optional(subject.locks.constFirst()) : std::nullopt);
     return m_page;
-}
-
-void StoryControl::setPeriod(const SelectedPeriod& period)
-{
-    m_period = period;
-    if (m_page)
-        m_page->setPeriod(period);
 }
 
 void StoryControl::take(const LockDelta& delta, const RecentHolds::Events& events)

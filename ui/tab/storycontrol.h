@@ -2,7 +2,6 @@
 #pragma once
 
 #include "common/lockrequest.h"
-#include "common/selectedperiod.h"
 #include "past/historyreader.h"
 #include "tab/windowcontext.h"
 
@@ -26,7 +25,6 @@ public:
     [[nodiscard]] SearchResults* results() const { return m_results; } ///< for the tab to place
     /// A subject without keys or a pattern opens the holds and the trace of all locks.
     StoryPage* show(const LockSubject& subject);
-    void setPeriod(const SelectedPeriod& period);
     /// Takes every delta, whose events were moved to `events`.
     void take(const LockDelta& delta, const RecentHolds::Events& events);
 
@@ -48,7 +46,6 @@ private:
     const QString m_traceTip;
     SearchResults* m_results;
     StoryPage* m_page = nullptr; // until it is first opened
-    SelectedPeriod m_period;
     std::optional<RecentHolds> m_recent; // while the connection is not recorded
 };
 

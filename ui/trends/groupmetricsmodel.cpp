@@ -192,6 +192,8 @@ QString GroupMetricsModel::cellDetails(const ActivityRow& row, MetricColumn colu
 
     // A narrow pane omits columns, so the name offers all of them.
     QStringList lines;
+    if (row.group.quietSinceMs != 0)
+        lines += text.note();
     for (int other = 0; other < metricColumnCount; ++other) {
         if (MetricColumn(other) != MetricColumn::Waited || m_table.hasWaits)
             lines += tr("%1: %2").arg(tr(metricHeadings[size_t(other)].title), cellText(row, MetricColumn(other)));

@@ -126,17 +126,18 @@ private:
     {
         const ActivityRowText text(m_groups.table(), row);
         QFont font = painter.font();
-        if (row.slowdown) {
+        const QString note = text.note();
+        if (!note.isEmpty()) {
             painter.setFont(chartNoteFont(font));
-            paintMetricText(painter, cell.adjusted(0, cell.height() / 2 + 1, 0, 0), Qt::AlignTop, text.slowdown(),
-                currentColors().text);
+            paintMetricText(painter, cell.adjusted(0, cell.height() / 2 + 1, 0, 0), Qt::AlignTop, note,
+                row.group.quietSinceMs != 0 ? currentColors().warning : currentColors().text);
             cell.setHeight(cell.height() / 2);
         }
 
         const bool isLink = !row.group.place.second.isEmpty();
         font.setUnderline(isHovered && isLink);
         painter.setFont(font);
-        paintMetricText(painter, cell, row.slowdown ? Qt::AlignBottom : Qt::AlignVCenter, text.name(),
+        paintMetricText(painter, cell, note.isEmpty() ? Qt::AlignVCenter : Qt::AlignBottom, text.name(),
             isLink ? currentColors().link : currentColors().muted, Qt::ElideMiddle);
     }
 

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/trendpaint.h"
 
-#include "trends/laneruns.h"
-
 #include <QPainter>
+
+#include <algorithm>
+#include <array>
 
 namespace lockscope {
 
@@ -11,32 +12,7 @@ namespace {
 
 constexpr qsizetype sparklineBars = 15; // divides every span
 
-void paintTrendMark(QPainter& painter, const QRect& cell, TrendMark mark)
-{
-    const ThemeColors& colors = currentColors();
-    const auto bar = [&](int height, const QBrush& brush) {
-        painter.fillRect(cell.x(), cell.y() + (cell.height() - height) / 2, cell.width(), height, brush);
-    };
-    switch (mark) {
-    case TrendMark::Before:
-        return;
-    case TrendMark::Idle:
-        return bar(1, colors.border);
-    case TrendMark::Active:
-        return bar(cell.height() * 2 / 5, laneColor(Tone::Info));
-    case TrendMark::Unobserved:
-        return bar(cell.height(), QBrush(colors.muted, Qt::BDiagPattern));
-    case TrendMark::WorthChecking:
-        return bar(cell.height() * 3 / 5, laneColor(Tone::Neutral));
-    case TrendMark::Warning:
-        return bar(cell.height() * 4 / 5, laneColor(Tone::Warning));
-    case TrendMark::Blocking:
-        return bar(cell.height(), laneColor(Tone::Danger));
-    }
-}
-
-} // namespace
-
+/// The color of a tone in a chart, which is no heavier than a badge of that tone.
 QColor laneColor(Tone tone)
 {
     // The light theme's warning color is made for text, and looks brown as an area.
@@ -44,6 +20,8 @@ QColor laneColor(Tone tone)
     color.setAlphaF(tone == Tone::Warning || tone == Tone::Danger ? 0.6F : 0.45F);
     return color;
 }
+
+} // namespace
 
 void paintSparkline(QPainter& painter, const QRect& area, qsizetype span,
     const std::function<std::pair<float, Tone>(qsizetype)>& secondAgo)
@@ -72,13 +50,6 @@ void paintSparkline(QPainter& painter, const QRect& area, qsizetype span,
                 step > 2 ? step - 1 : step, height, laneColor(tones[size_t(bar)]));
         }
     }
-}
-
-void paintVerdictTimeline(
-    QPainter& painter, const QRect& area, qsizetype span, const ActivityTrend& trend, bool showsVerdicts)
-{
-    for (const QList<LaneRun> runs = laneRuns(trend, span, area.width(), showsVerdicts); const LaneRun& run : runs)
-        paintTrendMark(painter, { area.x() + run.left, area.y(), run.width, area.height() }, run.mark);
 }
 
 } // namespace lockscope

@@ -14,7 +14,7 @@ namespace lockscope {
 /// A title, a sparkline and a value, in one line.
 class TrendFigure final : public QWidget {
 public:
-    /// `member` selects the trend among the totals; null selects the acquisition rate.
+    /// `member` selects the trend among the totals.
     TrendFigure(
         const char* name, QString title, const LockTrends& trends, float DeploymentSecond::*member, QWidget* parent)
         : QWidget(parent)
@@ -76,11 +76,10 @@ private:
         const auto& totals = m_trends.totals();
         if (size_t(ago) >= totals.size())
             return { -1, Tone::Neutral };
-        if (!m_member)
-            return { float(m_trends.activity().rate(1, ago).value_or(-1)), Tone::Info };
-        const float value = totals[totals.size() - 1 - size_t(ago)].*m_member;
-        const Tone worst = value > 0 ? urgencyTone(m_trends.activity().secondAgo(ago)->urgency) : Tone::Neutral;
-        return { value, worst };
+        const DeploymentSecond& second = totals[totals.size() - 1 - size_t(ago)];
+        if (m_member == &DeploymentSecond::acquisitions)
+            return { second.acquisitions, Tone::Info };
+        return { second.blocked, second.blocked > 0 ? urgencyTone(second.worst) : Tone::Neutral };
     }
     [[nodiscard]] QFont valueFont() const
     {
@@ -105,7 +104,7 @@ private:
 TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     : QWidget(parent)
     , m_trends(trends)
-    , m_rate(new TrendFigure("trendRate", tr("Acquired"), trends, nullptr, this))
+    , m_rate(new TrendFigure("trendRate", tr("Acquired"), trends, &DeploymentSecond::acquisitions, this))
     , m_blocked(new TrendFigure("trendBlocked", tr("Blocked"), trends, &DeploymentSecond::blocked, this))
 {
     setAccessibleName(tr("Trends"));
@@ -121,8 +120,8 @@ TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
 
 void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)
 {
-    const std::optional<double> rate = m_trends.activity().currentRate();
-    const bool hasStopped = m_trends.activity().quietSinceMs() != 0;
+    const std::optional<double> rate = m_trends.currentRate();
+    const bool hasStopped = m_trends.quietSinceMs() != 0;
     m_rate->setValue((rate && !isRateExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
         hasStopped ? Tone::Warning : Tone::Neutral);
     m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral);

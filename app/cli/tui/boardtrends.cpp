@@ -44,8 +44,8 @@ void BoardTrends::tick()
 void BoardTrends::sample()
 {
     const bool missesHolds = std::exchange(m_hasDroppedEvents, false) || m_status.listening == ListenMode::Polling;
-    m_trends.sample({ m_problems.account(), m_holds, m_problems.diagnosis(), {}, qint64(m_status.locks),
-        healthOf(m_status), steadyNow(), QDateTime::currentMSecsSinceEpoch(), missesHolds });
+    m_trends.sample({ m_problems.account(), m_holds, m_problems.diagnosis(), {}, healthOf(m_status), steadyNow(),
+        QDateTime::currentMSecsSinceEpoch(), missesHolds, m_problems.takeActivities() });
     Q_EMIT sampled();
 }
 

@@ -63,6 +63,7 @@ HoldPeriod holdPeriod(const HoldChart& chart, const ChartPeriod& period)
 
         holds.push_back({ held.fromMs, held.fromMs + lengthMs });
         ++result.byMark[size_t(chart.holds[i].mark)];
+        result.shortened += held.wasShortened ? 1 : 0;
         ++result.byLane[chart.holds[i].lane];
         estimates += held.isLengthEstimated ? 1 : 0;
         result.mostWaiters = std::max(result.mostWaiters, held.waitersMax);

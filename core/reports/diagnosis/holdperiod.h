@@ -12,6 +12,7 @@ struct HoldPeriod {
     ChartPeriod period {};
     qint64 holds = 0;
     std::array<qint64, holdMarkCount> byMark {};
+    qint64 shortened = 0; ///< ordinary holds that expired because their holder had shortened the TTL
     QList<qint64> byLane {}; ///< by HoldChart::lanes
     QList<qint64> ttlsMs {}; ///< those of HoldChart::ttls that were in use
     qint64 medianMs = -1; ///< of the holds that were seen from start to end; -1 if there is none

@@ -7,11 +7,11 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "problems/incidentproblems.h"
 #include "problems/incidentstate.h"
 #include "recording/historytext.h"
 #include "reports/diagnosis/incidenttimeline.h"
 #include "reports/diagnosis/storyreport.h"
-#include "trends/recordedtrends.h"
 
 #include <QCoreApplication>
 #include <QSet>

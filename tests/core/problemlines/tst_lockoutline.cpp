@@ -4,7 +4,6 @@
 #include "problemlines/outlinetext.h"
 #include "problemlines/problemcells.h"
 #include "support/steppedclock.h"
-#include "trends/laneruns.h"
 
 #include <QTest>
 
@@ -43,8 +42,8 @@ struct OutlinedWatch {
         clock.advance(time);
         GroupCensus census { locks, clock.now() };
         countGroupHolds(census);
-        trends.sample({ account, census.groups, report, {}, locks->count(), Health::Live, clock.now(),
-            clock.wallNow().toMSecsSinceEpoch() });
+        trends.sample(
+            { account, census.groups, report, {}, Health::Live, clock.now(), clock.wallNow().toMSecsSinceEpoch() });
         outline.update({ report, trends.groups(), *locks });
         return outline.rows();
     }
@@ -81,7 +80,6 @@ private Q_SLOTS:
     void anIdFollowsTheLocksOfItsProblem();
     void onlyAStuckLockSuggestsARelease();
     void theAnswerDoesNotRepeatTheCount();
-    void aLaneKeepsAShortProblem();
     void anOldCountIsMarkedAndTheRowsMatchTheTotal();
 };
 
@@ -136,7 +134,7 @@ void LockOutlineTest::aLeaderIsAGroup()
     watch.addProblem(watch.hold("cron:leader"), TraceSeverity::Info);
     QVERIFY(watch.pass().isEmpty());
     const GroupTrend& group = watch.trends.groups().front();
-    QVERIFY(groupRowStatus(group, watch.outline.standbys().value(group.place), {}, {}).startsWith(leaderText(1)));
+    QVERIFY(groupRowStatus(group, watch.outline.standbys().value(group.place), {}).startsWith(leaderText(1)));
 }
 
 void LockOutlineTest::anIdFollowsTheLocksOfItsProblem()
@@ -189,18 +187,6 @@ void LockOutlineTest::theAnswerDoesNotRepeatTheCount()
     tally = { .state = ProblemTally::State::Incomplete };
     QCOMPARE(answerLine(tally, { .limit = diagnosisLimitText(diagnosis, list), .hasRows = true }),
         u"Problems may be missed: waiters cannot be seen."_s);
-}
-
-void LockOutlineTest::aLaneKeepsAShortProblem()
-{
-    ActivityTrend trend;
-    for (int second = 0; second < 60; ++second)
-        trend.append({ 1, second == 30 ? Urgency::Blocking : Urgency::None, true, true, true }, second * 1000LL);
-    const QList<LaneRun> runs = laneRuns(trend, 60, 10, true);
-    QCOMPARE(runs.size(), 3);
-    QVERIFY(runs[1].mark == TrendMark::Blocking && runs[1].left == 5 && runs[1].width == 1);
-    const QList<LaneRun> calm = laneRuns(trend, 60, 10, false);
-    QVERIFY(calm.size() == 1 && calm[0].mark == TrendMark::Active && calm[0].width == 10);
 }
 
 void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "demo/democlient.h"
+#include "recording/lockhistory.h"
 #include "support/busyshop.h"
 #include "trends/activitysearch.h"
 #include "trends/activitytext.h"
@@ -8,6 +9,8 @@
 #include <QDateTime>
 #include <QRandomGenerator>
 #include <QTest>
+
+#include <numeric>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -20,6 +23,10 @@ private Q_SLOTS:
     void aGroupHasItsRateHoldTimesUseAndExpiries();
     void theMedianIsAccurateAtTheEdgeOfABucket();
     void aLongHoldIsInUseBeforeItEnds();
+    void theUseDoesNotDependOnThePhaseOfAJob();
+    void shortenedHoldsAreNamedApart();
+    void singleUseGroupsMakeRoom();
+    void aQuietGroupKeepsItsRow();
     void aSlowdownIsDescribedButIsNoWarning();
     void anOutageDoesNotEndASlowdown();
     void theAccountAgreesOnTheUsualHold();
@@ -73,15 +80,98 @@ void ActivityTableTest::theMedianIsAccurateAtTheEdgeOfABucket()
 void ActivityTableTest::aLongHoldIsInUseBeforeItEnds()
 {
     BusyShop shop;
-    shop.holds.insert({ 0, "lock:import" }, { .firstKey = "lock:import", .held = 1, .lasting = 1 });
+    LockEvent event;
+    event.atMs = shop.wallMs;
+    event.key = "lock:import";
+    shop.take(event);
     shop.tick(29);
     QCOMPARE(shop.table().rows.at(0).use, 1.0);
     QVERIFY(!shop.table().rows.at(0).isActive());
 
-    shop.holds.clear();
-    shop.use("lock:import", 1, 30'000);
-    shop.tick(31);
+    shop.tick();
+    event.atMs = shop.wallMs;
+    event.kind = LockEventKind::Released;
+    shop.take(event);
+    shop.tick(30);
     QCOMPARE(shop.table().rows.at(0).use, 0.5);
+}
+
+void ActivityTableTest::theUseDoesNotDependOnThePhaseOfAJob()
+{
+    for (const qint64 phaseMs : { 0, 250, 500, 750 }) {
+        BusyShop shop;
+        LockEvent event;
+        event.key = "lock:cron";
+        for (int run = 0; run < 30; ++run) {
+            event.kind = LockEventKind::Acquired;
+            event.atMs = shop.wallMs + phaseMs;
+            shop.take(event);
+            shop.tick();
+
+            event.kind = LockEventKind::Released;
+            event.atMs += 1500;
+            event.hold = { .heldMs = 1500, .isStartKnown = true };
+            shop.take(event);
+            shop.tick();
+        }
+        QCOMPARE(shop.table().rows.at(0).use, 0.75);
+    }
+}
+
+void ActivityTableTest::shortenedHoldsAreNamedApart()
+{
+    BusyShop shop;
+    shop.use("lock:mailer", 1, 400, LockEventKind::Expired);
+    LockEvent event;
+    event.key = "lock:mailer";
+    event.kind = LockEventKind::Expired;
+    event.hold.wasShortened = true;
+    shop.take(event);
+    shop.tick();
+
+    const ActivityTable table = shop.table();
+    QCOMPARE(ActivityRowText(table, table.rows.at(0)).expired(), u"1 of 2 (1 shortened)"_s);
+}
+
+void ActivityTableTest::singleUseGroupsMakeRoom()
+{
+    BusyShop shop;
+    const auto userKey = [](int i) { return QByteArray("lock:" + QByteArray(1 + i / 26, 'x') + char('a' + i % 26)); };
+    shop.use("lock:recurring", 2, 5);
+    shop.use("lock:held", 1, 5);
+    shop.use("lock:lost", 1, 5);
+    shop.holds.insert({ 0, "lock:held" }, { .firstKey = "lock:held", .held = 1 });
+    shop.report.problems = { Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed) };
+    shop.report.problems.front().keys = { "lock:lost" };
+    for (int i = 0; i < 1100; ++i) {
+        if (i % 100 == 0)
+            shop.tick();
+        shop.use(userKey(i), 1, 5);
+    }
+    shop.tick();
+    shop.use("lock:inventory", 300, 5);
+    shop.tick();
+
+    const ActivityTable table = shop.table();
+    QCOMPARE(table.rows.size(), LockAccount::mostGroups + 1);
+    QHash<QByteArray, qint64> counts;
+    for (const ActivityRow& row : table.rows)
+        counts.insert(row.group.place.second, row.total.acquisitions);
+    QCOMPARE(counts.value("lock:inventory"), 300);
+    QVERIFY(counts.contains("lock:recurring") && counts.contains("lock:held") && counts.contains("lock:lost"));
+    QCOMPARE(std::accumulate(counts.cbegin(), counts.cend(), qint64(0)), 1404);
+}
+
+void ActivityTableTest::aQuietGroupKeepsItsRow()
+{
+    BusyShop shop;
+    shop.work(20);
+    shop.tick(200);
+
+    const ActivityTable table = shop.table();
+    QVERIFY(table.rows.at(0).isActive() && !table.rows.at(0).total.hasEvents());
+    const QString note = ActivityRowText(table, table.rows.at(0)).note();
+    QVERIFY2(note.startsWith(u"Quiet since ") && note.endsWith(timeAt(20)), qPrintable(note));
 }
 
 void ActivityTableTest::aSlowdownIsDescribedButIsNoWarning()
@@ -195,7 +285,7 @@ void ActivityTableTest::memoryIsBounded()
         event.kind = LockEventKind::Acquired;
         event.database = database;
         event.key = "lock:job";
-        shop.account.take(event);
+        shop.take(event);
     }
     shop.tick();
     const ActivityTable table = shop.table();

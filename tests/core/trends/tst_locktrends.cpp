@@ -4,6 +4,7 @@
 #include "problemlines/normalgroup.h"
 #include "problemlines/releaseadvice.h"
 #include "problemlines/rowfacts.h"
+#include "problems/incidentproblems.h"
 #include "support/steppedclock.h"
 #include "trends/locktrends.h"
 
@@ -27,6 +28,7 @@ struct TrendedWatch {
         event.key = key;
         event.kind = LockEventKind::Acquired;
         account.take(event);
+        activities[{ 0, groupPatternOf(key) }].add({ .firstKey = key, .sums = { .acquisitions = 1 } });
         event.kind = LockEventKind::Released;
         event.hold = { .heldMs = 200, .isStartKnown = true };
         account.take(event);
@@ -52,7 +54,8 @@ struct TrendedWatch {
             clock.advance(1s);
             GroupCensus census { rows, clock.now() };
             countGroupHolds(census);
-            trends.sample({ account, census.groups, report, {}, rows->count(), health, clock.now(), wallMs() });
+            trends.sample({ account, census.groups, report, {}, health, clock.now(), wallMs(), false,
+                std::exchange(activities, {}) });
         }
     }
     [[nodiscard]] qint64 wallMs() const { return clock.wallNow().toMSecsSinceEpoch(); }
@@ -60,6 +63,7 @@ struct TrendedWatch {
 
     SteppedClock clock;
     LockAccount account;
+    GroupActivities activities;
     std::shared_ptr<LockRows> rows = std::make_shared<LockRows>();
     ProblemReport report;
     LockTrends trends;
@@ -91,8 +95,7 @@ private Q_SLOTS:
     void stoppedWorkersAreQuietSinceTheirLastAcquisition();
     void aSlowGroupIsNotQuietBetweenItsRuns();
     void unobservedTimeIsNeitherActivityNorSilence();
-    void theTimelineKeepsAProblemThatHasEnded();
-    void aRecordingExtendsTheGroupsIntoThePast();
+    void aProblemThatHasEndedIsNotCurrent();
     void memoryIsBounded();
     void theFirstCheckTakesTime();
     void whatIsWorthCheckingIsNotCounted();
@@ -116,8 +119,7 @@ void LockTrendsTest::aGroupKeepsItsPlaceAndHasItsFigures()
     watch.pass(20, "lock:order:");
     QCOMPARE(watch.trends.groups().size(), 2U);
     QCOMPARE(watch.group(0).name(), "lock:order:*");
-    QCOMPARE(watch.group(0).activity.currentRate(), std::optional(2.0));
-    QCOMPARE(watch.group(0).usualHoldMs, 200);
+    QCOMPARE(watch.trends.currentRate(), std::optional(2.0));
     QCOMPARE(watch.group(0).holds.held, 1);
     QCOMPARE(watch.group(0).holds.waiters, 4);
     QCOMPARE(watch.group(1).role, LockRole::Leader);
@@ -133,10 +135,10 @@ void LockTrendsTest::stoppedWorkersAreQuietSinceTheirLastAcquisition()
         QCOMPARE(watch.trends.quietGroupCount(), 0);
         const qint64 stoppedMs = watch.wallMs();
         watch.pass(15);
-        QCOMPARE(watch.group(1).activity.quietSinceMs(), stoppedMs);
-        QCOMPARE(watch.trends.activity().currentRate(), std::optional(0.0));
+        QCOMPARE(watch.group(1).quietSinceMs, stoppedMs);
+        QCOMPARE(watch.trends.currentRate(), std::optional(0.0));
         watch.pass(1000);
-        QCOMPARE(watch.trends.activity().quietSinceMs(), stoppedMs);
+        QCOMPARE(watch.trends.quietSinceMs(), stoppedMs);
         QCOMPARE(watch.trends.quietGroupCount(), 1);
     }
     QCOMPARE(quietGroupsText(watch.trends), u"lock:order:* is quiet");
@@ -166,19 +168,19 @@ void LockTrendsTest::unobservedTimeIsNeitherActivityNorSilence()
     watch.pass(30, "lock:order:");
     watch.health = Health::Unreachable;
     watch.pass(30);
-    QVERIFY(!watch.group(0).activity.currentRate());
+    QVERIFY(!watch.trends.currentRate());
     QCOMPARE(watch.trends.totals().back().blocked, -1.0F);
     watch.health = Health::Rescanning;
     watch.pass(30);
-    QVERIFY(!watch.group(0).activity.currentRate());
+    QVERIFY(!watch.trends.currentRate());
     watch.health = Health::Live;
     watch.clock.advance(5min); // the computer slept
     watch.pass(2);
     QCOMPARE(watch.trends.quietGroupCount(), 0);
-    QVERIFY(!watch.group(0).activity.rate(300, 1));
+    QCOMPARE(watch.trends.totals().at(watch.trends.totals().size() - 2).acquisitions, -1.0F);
 }
 
-void LockTrendsTest::theTimelineKeepsAProblemThatHasEnded()
+void LockTrendsTest::aProblemThatHasEndedIsNotCurrent()
 {
     TrendedWatch watch;
     watch.hold("app:leader");
@@ -188,62 +190,17 @@ void LockTrendsTest::theTimelineKeepsAProblemThatHasEnded()
     watch.pass(3);
     QCOMPARE(watch.group(0).urgency, Urgency::None);
     QCOMPARE(watch.group(1).problem, std::optional(ProblemKind::Blocking));
-    watch.report.problems.clear();
+    watch.report.problems.front().endedAtMs = watch.wallMs();
+    watch.report.problems.front().resolution = Resolution::HoldEnded;
     watch.pass(3);
     QCOMPARE(watch.group(1).urgency, Urgency::None);
-    QCOMPARE(std::ranges::count(watch.group(1).activity.seconds(), Urgency::Blocking, &ActivitySecond::urgency), 3);
-
-    const auto declare = [](const QByteArray& text) {
-        FamilyRegistry::install(
-            FamilyRegistry::instance().withDeclared({}, {}, parseFamilyFile(text, {}).groups).value());
-    };
-    declare("[group orders]\nkey = lock:order:*\nrole = leader");
-    watch.pass(1);
-    declare({});
-    QCOMPARE(std::ranges::count(watch.group(1).activity.seconds(), Urgency::Blocking, &ActivitySecond::urgency), 0);
-}
-
-void LockTrendsTest::aRecordingExtendsTheGroupsIntoThePast()
-{
-    TrendedWatch watch;
-    const auto ago = [nowMs = watch.wallMs()](qint64 seconds) { return nowMs - seconds * 1000; };
-    LockHistory history;
-    history.locks = { { .key = "lock:order:1", .family = {} }, { .key = "lock:order:2", .family = {} },
-        { .key = "lock:billing", .family = {} } };
-    history.firstMs = ago(10'000);
-    history.lastMs = ago(0);
-    history.gaps = { { ago(600), ago(300) } };
-    history.intervals.push_back({ .lock = 2, .fromMs = ago(9000), .untilMs = ago(3000) });
-    for (qint64 second = 5000; second >= 1000; --second) {
-        history.intervals.push_back(
-            { .lock = quint32(second % 2), .fromMs = ago(second), .untilMs = ago(second) + 50, .isFromKnown = true });
-    }
-    RecordedIncident incident;
-    incident.keys = { "lock:billing" };
-    incident.wasContended = true;
-    incident.waiters = 3;
-    incident.startedMs = ago(4000);
-    incident.endedMs = incident.lastSeenMs = ago(3000);
-    watch.trends.setRecorded(recordedTrendsOf(history, { incident }, watch.wallMs()));
-    watch.pass(1);
-
-    QCOMPARE(watch.trends.span(), RecordedTrends::mostSeconds);
-    const ActivityTrend& billing = watch.group(0).activity;
-    QVERIFY(billing.secondAgo(7000)->isHeld && billing.secondAgo(7000)->urgency == Urgency::None);
-    QCOMPARE(billing.secondAgo(3500)->urgency, Urgency::Blocking);
-    QVERIFY(billing.secondAgo(2000)->isObserved && !billing.secondAgo(2000)->isHeld);
-    QVERIFY(!billing.secondAgo(450)->isObserved && !billing.secondAgo(7300));
-    QCOMPARE(watch.group(1).name(), "lock:order:*");
-    QCOMPARE(watch.group(1).activity.rate(1000, 2000), std::optional(1.0));
-    QCOMPARE(watch.group(1).activity.quietSinceMs(), ago(1000));
 }
 
 void LockTrendsTest::memoryIsBounded()
 {
     TrendedWatch watch;
-    watch.pass(int(ActivityTrend::mostSeconds) + 5, "lock:order:");
-    QCOMPARE(qsizetype(watch.trends.totals().size()), ActivityTrend::mostSeconds);
-    QCOMPARE(qsizetype(watch.group(0).activity.seconds().size()), ActivityTrend::mostSeconds);
+    watch.pass(int(LockTrends::mostSeconds) + 5, "lock:order:");
+    QCOMPARE(qsizetype(watch.trends.totals().size()), LockTrends::mostSeconds);
     for (int i = 0; i < 2 * LockAccount::mostGroups; ++i)
         watch.use("lock:" + QByteArray(1 + i / 26, 'x') + char('a' + i % 26));
     watch.pass(1);
@@ -347,11 +304,8 @@ void LockTrendsTest::aThrottleExplainsItsSilentHolders()
     watch.hold("lease:9");
     watch.report.problems = { contendedProblem("lease:9", TraceSeverity::Warning, -1) };
     watch.report.problems.front().locks = { lock };
-    LockEvent acquisition;
-    acquisition.key = "lease:9";
-    acquisition.kind = LockEventKind::Acquired;
     if (isInUse)
-        watch.account.take(acquisition);
+        watch.activities[{ 0, "lease:*" }].add({ .firstKey = "lease:9", .sums = { .acquisitions = 1 } });
     watch.pass(2);
     QCOMPARE(watch.group(0).urgency, Urgency::Blocking);
     const ProblemReport lagging = std::exchange(watch.report, {});
@@ -365,8 +319,7 @@ void LockTrendsTest::aThrottleExplainsItsSilentHolders()
     QVERIFY(isExplainedByRole(finding, watch.account, watch.report));
     watch.report = lagging;
     watch.pass(1);
-    QCOMPARE(std::ranges::count(watch.group(0).activity.seconds(), Urgency::None, &ActivitySecond::urgency),
-        isInUse ? 3 : 1);
+    QCOMPARE(watch.group(0).urgency, Urgency::None);
     QCOMPARE(watch.group(0).role, isInUse ? LockRole::Throttle : LockRole::Mutex);
     QVERIFY(!isExplainedByRole(finding, watch.account, watch.report));
 }

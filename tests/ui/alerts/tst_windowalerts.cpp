@@ -5,7 +5,6 @@
 #include "connections/connectionopener.h"
 #include "deployment/alertwatch.h"
 #include "locktable/filterbar.h"
-#include "locktable/periodpicker.h"
 #include "memory/recordingplace.h"
 #include "support/secretservicefixture.h"
 #include "support/testprograms.h"
@@ -139,13 +138,6 @@ void WindowAlertsTest::aLockInTroubleIsToldQuietly()
     m_fixture->fake->remove("lock:payments");
     QTRY_VERIFY_WITH_TIMEOUT(!hasCount(), patience);
     QTRY_COMPARE_WITH_TIMEOUT(notices()->topLevelItem(0)->text(4), QStringLiteral("Ended"), patience);
-
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    constexpr qint64 hourMs = 3'600'000;
-    for (const qint64 fromMs : { nowMs - 2 * hourMs, nowMs - hourMs, nowMs + 1000 }) {
-        Q_EMIT m_fixture->window.findChild<PeriodPicker*>()->periodSelected({ fromMs, fromMs + hourMs });
-        QCOMPARE(notices()->topLevelItemCount(), fromMs == nowMs - hourMs ? 1 : 0);
-    }
 }
 
 void WindowAlertsTest::aStuckLockIsNeverAnAllClear()

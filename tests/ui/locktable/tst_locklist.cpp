@@ -160,7 +160,7 @@ private Q_SLOTS:
     void detailsWrapALongKey();
     void leadsFoldIntoOneLine();
     void allLocksAreTwoKeysAway();
-    void groupsKeepTheirRatesAndOpenOnlyOnRequest();
+    void groupsFoldHeldLocksAndOpenOnlyOnRequest();
     void aProcessIsOneHolder();
     void rowsStayUnderARestingPointer();
     void bannersMoveNoRowUnderThePointer_data();
@@ -361,7 +361,7 @@ void LockListTest::allLocksAreTwoKeysAway()
     QCOMPARE(ui.window.filterBar()->text(), u"video"_s);
 }
 
-void LockListTest::groupsKeepTheirRatesAndOpenOnlyOnRequest()
+void LockListTest::groupsFoldHeldLocksAndOpenOnlyOnRequest()
 {
     const ListWindow ui;
     QVERIFY(ui.waitForRows());
@@ -370,20 +370,14 @@ void LockListTest::groupsKeepTheirRatesAndOpenOnlyOnRequest()
     ui.shell.resize(1920, 1080);
     ui.fake->put("lock:cart:3", ListWindow::uuid(), 1h);
     const auto status = [&ui] { return ui.cell(ui.rowOf(u"lock:cart:*"_s), LockColumn::State); };
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        status().startsWith(u"3 held \u00b7 ") && status().contains(u'/'), qPrintable(status()), listPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(status(), u"3 held"_s, listPatience);
     QCOMPARE(ui.model->rowCount(), 12);
 
-    // A click on the timeline selects, like one on any other part of the row.
-    ui.click(u"lock:tax:*"_s);
-    QCoreApplication::processEvents();
-    const QPoint lane(
-        groupLaneRect(ui.view->viewport()->rect()).center().x(), cellCenter(*ui.view, ui.rowOf(u"lock:cart:*"_s)).y());
-    QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, lane);
+    ui.click(u"lock:cart:*"_s);
     QCOMPARE(ui.releasedKeys(), (QByteArrayList { "lock:cart:1", "lock:cart:2", "lock:cart:3" }));
     QVERIFY2(visibleText(*ui.window.details()).contains(u"lock:cart:*\n\n3 held"),
         qPrintable(visibleText(*ui.window.details())));
-    QVERIFY(ui.window.findChild<QWidget*>(u"normalButton"_s)->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(ui.window.findChild<QWidget*>(u"normalButton"_s)->isVisible(), listPatience);
 
     QTest::keyClick(ui.view, Qt::Key_Right);
     QCOMPARE(ui.model->rowCount(), 15);
@@ -392,15 +386,14 @@ void LockListTest::groupsKeepTheirRatesAndOpenOnlyOnRequest()
     QTest::keyClick(ui.view, Qt::Key_Down);
     QCOMPARE(ui.releasedKeys(), QByteArrayList { "lock:cart:1" });
 
-    // A group keeps its row between two holds.
+    // A group without a held lock has no row.
     for (const char* key : { "lock:cart:1", "lock:cart:2", "lock:cart:3" })
         ui.fake->remove(key);
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        ui.model->rowCount() == 12 && status().contains(u"0 held"), qPrintable(status()), listPatience);
-    ui.click(u"lock:cart:*"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), 11, listPatience);
+    ui.click(u"lock:tax:*"_s);
     QTest::keyClick(ui.view, Qt::Key_Return);
     QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
-    QVERIFY(allText(ui.window).contains(u"lock:cart:*"));
+    QVERIFY(allText(ui.window).contains(u"lock:tax:*"));
 }
 
 void LockListTest::aProcessIsOneHolder()

@@ -5,7 +5,6 @@
 #include "common/widgets/messagestrip.h"
 #include "deployment/livedeployment.h"
 #include "locktable/locktableview.h"
-#include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "story/storyview.h"
@@ -13,6 +12,7 @@
 #include "support/clifixture.h"
 #include "tab/pagelist.h"
 #include "tab/pastcontrol.h"
+#include "trends/groupmetricsmodel.h"
 #include "ui/onscreen.h"
 #include "ui/tabinshell.h"
 
@@ -58,15 +58,9 @@ void SharedHistoryTest::theWindowFollowsTheRecorderUntilItStops()
     TabInShell host(&connectLive, settings);
     host.window.connectTo(choice);
     // The lock had ended before the window opened, so only the recorder knows its group.
-    const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
-    const auto wasHeld = [](const GroupTrend& group) {
-        for (qsizetype ago = 0; const ActivitySecond* second = group.activity.secondAgo(ago); ++ago) {
-            if (second->isHeld && group.name() == "lock:before")
-                return true;
-        }
-        return false;
-    };
-    TRY_VERIFY_PATIENTLY(std::ranges::any_of(trends.groups(), wasHeld));
+    const GroupMetricsModel* pane = host.window.findChild<GroupMetricsModel*>();
+    const auto wasHeld = [](const ActivityRow& row) { return row.group.firstKey == "lock:before"; };
+    TRY_VERIFY_PATIENTLY(std::ranges::any_of(pane->rows(), wasHeld));
     sendLockRequest(*host.window.view(), LockRequest::Action::History, { .locks = {}, .pattern = "lock:*" });
     const auto isDrawn = [lanes = host.window.findChild<StoryView*>()](const QByteArray& key) {
         return std::ranges::count(lanes->chronicle().story, key, &StoryEvent::key) > 0;

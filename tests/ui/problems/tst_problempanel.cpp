@@ -694,13 +694,12 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         1 + std::ranges::count_if(report.problems, isCurrentOfJob), incidentPatience);
     const LockTrends& trends = host.window.findChild<TrendSampler*>()->trends();
     QVERIFY(std::ranges::count(trends.groups(), Urgency::None, &GroupTrend::urgency) >= 8);
-    QVERIFY(trends.activity().currentRate().value_or(0) > 1);
+    QVERIFY(trends.currentRate().value_or(0) > 1);
     if (!qEnvironmentVariableIsEmpty("LOCKSCOPE_SCREENS_DIR"))
         QTRY_VERIFY_WITH_TIMEOUT(trends.totals().size() >= 115, 3 * incidentPatience);
     for (const GroupTrend& group : trends.groups()) {
-        const auto wasProblem = [](const ActivitySecond& second) { return second.urgency >= Urgency::Warning; };
         QVERIFY2(group.name().startsWith("lock:account:") || group.name() == "lock:cron:monthlyReport"
-                || std::ranges::none_of(group.activity.seconds(), wasProblem),
+                || group.urgency < Urgency::Warning,
             group.name().constData());
     }
     keepPicture(host.shell, u"lockscope-light"_s); // the README's picture

@@ -7,6 +7,7 @@
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "past/recordingkeeper.h"
+#include "story/holdpicture.h"
 #include "story/holdtext.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
@@ -133,6 +134,7 @@ private Q_SLOTS:
     void polledHoldTimesAreMarked();
     void aTracedProcessHasOneLane();
     void aBusyLockHasASteadyCard();
+    void anIntendedExpiryIsNamedInGray();
 
 private:
     [[nodiscard]] static bool isRecorded()
@@ -141,6 +143,20 @@ private:
         return hasRecording;
     }
 };
+
+void HoldChartTest::anIntendedExpiryIsNamedInGray()
+{
+    LockHistory history;
+    history.intervals.push_back({ .fromMs = 100, .untilMs = 900, .ended = HoldEnd::Expired, .wasShortened = true });
+    history.lastMs = 1000;
+    HoldPicture picture;
+    picture.chart = holdChart(shareHistory(history), 0, nullptr);
+    picture.figures = holdPeriod(*picture.chart, { 0, 1000 });
+
+    const CardValue ttl = periodFacts(picture).at(3).value;
+    QCOMPARE(ttl.note, u"1 expired after the TTL was shortened"_s);
+    QCOMPARE(ttl.noteTone, CardTone::Muted);
+}
 
 void HoldChartTest::initTestCase_data()
 {

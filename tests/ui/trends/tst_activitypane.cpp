@@ -128,7 +128,7 @@ private Q_SLOTS:
     void theSizeIsRemembered();
     void theKeyboardReachesAGroupAndKeepsTheSelection();
     void historyExpandsThePaneWhichFollowsTheSearch();
-    void pollingIsMarkedInThePaneAndTheGroupedList();
+    void pollingIsMarked();
     void thePaneSendsNoRequests();
     void aRealServerIsMeasuredTracedAndRecorded();
 };
@@ -241,9 +241,10 @@ void ActivityPaneTest::withoutActivityOrRoomOnlyTheHeaderShows()
     QTRY_VERIFY(ui.view->isVisible() && ui.view->isColumnHidden(int(MetricColumn::RateChart)));
     QCOMPARE(ui.view->horizontalHeader()->length(), ui.view->viewport()->width());
 
+    host.shop.health = Health::Unreachable; // a group that has merely stopped would keep its row
     host.shop.tick(121);
     host.refresh();
-    QVERIFY(!ui.view->isVisible() && visibleText(host).contains(u"No acquisitions seen"));
+    QVERIFY(!ui.view->isVisible() && visibleText(host).contains(u"Not observed"));
     QTRY_COMPARE(ui.pane->height(), ui.pane->headerHeight());
 }
 
@@ -342,7 +343,7 @@ void ActivityPaneTest::historyExpandsThePaneWhichFollowsTheSearch()
     QTRY_VERIFY(tab->view()->isVisible());
 }
 
-void ActivityPaneTest::pollingIsMarkedInThePaneAndTheGroupedList()
+void ActivityPaneTest::pollingIsMarked()
 {
     const ShellFixture fixture;
     const DeploymentTab* tab = openActiveTab(fixture, u"shop"_s);
@@ -350,13 +351,6 @@ void ActivityPaneTest::pollingIsMarkedInThePaneAndTheGroupedList()
     auto* fake = static_cast<FakeDeployment*>(tab->deployment());
     fake->changeStatus([](WatchStatus& status) { status.listening = ListenMode::Polling; });
     QTRY_VERIFY_WITH_TIMEOUT(PaneParts(*tab).text(0, MetricColumn::Rate).startsWith(u"≥ "), panePatience);
-
-    groupList(*tab, ListGrouping::LockGroup);
-    fake->put("lock:basket:3", "web-1:201:0badcafe", 1h);
-    const auto status = [model = tab->model()] {
-        return model->index(listRowOf(*model, u"lock:basket:*"_s), int(LockColumn::State)).data().toString();
-    };
-    QTRY_VERIFY2_WITH_TIMEOUT(status().contains(u"≥ "), qPrintable(status()), panePatience);
 }
 
 void ActivityPaneTest::thePaneSendsNoRequests()

@@ -1,24 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "audit/auditmodel.h"
-#include "audit/auditwindow.h"
 #include "board/boardfigure.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "families/familyfilewatcher.h"
 #include "incidents/timelineview.h"
 #include "locktable/filterbar.h"
-#include "locktable/grouprows.h"
-#include "locktable/periodpicker.h"
-#include "locktable/trendsampler.h"
-#include "locktable/widerowpaint.h"
 #include "operations/forcereleasecontroller.h"
-#include "problemlines/outlinetext.h"
 #include "problems/groupdeclarer.h"
 #include "problems/normalgroupdialog.h"
 #include "problems/problempanel.h"
 #include "shell/deploymenttabbar.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
+#include "trends/activitytext.h"
+#include "trends/groupmetricsmodel.h"
 #include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/shell/shellfixture.h"
@@ -79,7 +74,6 @@ private Q_SLOTS:
     void everyViewHasTheSameCount();
     void stoppedWorkersAreObvious();
     void anIncidentTellsWhoReleasedItAndWhy();
-    void draggingSelectsAPeriod();
 
 private:
     static constexpr int patience = 60'000;
@@ -134,11 +128,11 @@ void MonitorTest::cleanupTestCase()
 void MonitorTest::groupsShowTheirActivity()
 {
     groupList(*m_tab, ListGrouping::LockGroup);
-    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:order:*"_s).contains(u"/s \u00b7 usually "), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(figure("trendRate").endsWith(u"/s"), patience);
     const QString problems = figure("trendBlocked");
     const bool mayBeChecked = Milliseconds(m_sinceOpened.elapsed()) >= ProblemCounter::firstCheckTime;
     QVERIFY2(problems == u"Blocked: Checking…" || mayBeChecked, qPrintable(problems));
-    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).contains(u"1 held"), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).endsWith(u"1 held"), patience);
 }
 
 void MonitorTest::aProblemWithoutALineIsNamed()
@@ -203,13 +197,14 @@ void MonitorTest::everyViewHasTheSameCount()
 
 void MonitorTest::stoppedWorkersAreObvious()
 {
-    // The last lock of the stopped workers may have turned the group's row into a lead or a problem.
-    const auto isQuiet = [](const GroupTrend& group) {
-        return group.name() == "lock:order:*" && groupRowStatus(group, {}, {}, {}).startsWith(u"Quiet since ");
+    const GroupMetricsModel* pane = m_tab->findChild<GroupMetricsModel*>();
+    const auto isQuiet = [pane](const ActivityRow& row) {
+        const ActivityRowText text(pane->table(), row);
+        return text.name() == u"lock:order:*" && text.note().startsWith(u"Quiet since ");
     };
-    const LockTrends& trends = m_tab->findChild<TrendSampler*>()->trends();
-    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(trends.groups(), isQuiet), patience);
-    QVERIFY(allText(*m_tab->findChild<ProblemPanel*>()).contains(u"No lock has been acquired since "));
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(pane->rows(), isQuiet), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        allText(*m_tab->findChild<ProblemPanel*>()).contains(u"No lock has been acquired since "), patience);
     ProblemTally calm = m_tab->summary().tally;
     calm.problems = 0;
     QVERIFY(!tallySentence(calm).contains(u"No problems"));
@@ -269,37 +264,6 @@ void MonitorTest::anIncidentTellsWhoReleasedItAndWhy()
     const QByteArray text = file.readAll();
     QVERIFY2(
         text.contains("lock:poller") && text.contains(" hung") && !text.contains(m_poller->token()), text.constData());
-}
-
-void MonitorTest::draggingSelectsAPeriod()
-{
-    const auto* list = m_tab->findChild<QTreeWidget*>(u"incidents"_s);
-    const int all = list->topLevelItemCount();
-    QVERIFY(m_fixture->clickView(ActionId::FocusTable));
-    groupList(*m_tab, ListGrouping::LockGroup);
-    QCoreApplication::processEvents(); // lays the page out
-    QWidget* rows = m_tab->view()->viewport();
-    const QRect timeline = groupLaneRect({ 0, 0, rows->width(), m_tab->view()->rowHeight(0) });
-    QTest::mousePress(rows, Qt::LeftButton, {}, timeline.center());
-    QTest::mouseRelease(rows, Qt::LeftButton, {}, timeline.topRight());
-    const SelectedPeriod period = m_tab->model()->groupRows().period();
-    QVERIFY(period.untilMs - period.fromMs >= 25'000);
-    QVERIFY(visibleText(*m_tab).contains(period.text()));
-    keepPicture(*m_fixture->shell, u"monitor-period"_s);
-
-    const qint64 longAgoMs = period.fromMs - 24 * 3'600'000LL;
-    Q_EMIT m_tab->findChild<PeriodPicker*>()->periodSelected({ longAgoMs, longAgoMs + 1000 });
-    QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
-    QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 0, patience);
-    QVERIFY(m_fixture->clickView(ActionId::ShowAudit));
-    const AuditModel* audit = m_tab->findChild<AuditWindow*>()->model();
-    QTRY_VERIFY_WITH_TIMEOUT(!audit->isLoading(), patience);
-    QCOMPARE(audit->rowCount(), 0);
-    QVERIFY(m_fixture->click("clearPeriod"));
-    QTRY_COMPARE_WITH_TIMEOUT(audit->rowCount(), 1, patience);
-    QVERIFY(m_fixture->clickView(ActionId::ShowIncidents));
-    // The last lock of the stopped workers may have become an incident meanwhile.
-    QTRY_VERIFY_WITH_TIMEOUT(list->topLevelItemCount() >= all, patience);
 }
 
 } // namespace lockscope

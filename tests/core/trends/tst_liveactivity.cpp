@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/familyregistry.h"
+#include "recording/deltawriter.h"
+#include "recording/holdstatistics.h"
+#include "reports/lockmeter.h"
+#include "reports/recordingjson.h"
+#include "trends/activitytable.h"
+#include "trends/liveactivity.h"
+#include "trends/recordedactivity.h"
+
+#include <QJsonDocument>
+#include <QRandomGenerator>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace lockscope {
+
+namespace {
+
+/// Passes one random workload to the live sums, to the metrics and to a recording.
+class ThreefoldWatch {
+public:
+    static constexpr qint64 startMs = 1'800'000'000'000;
+    static constexpr std::array keys { "lock:token", "lock:flag", "semaphore:export" };
+
+    ThreefoldWatch(const QString& file, quint32 seed)
+        : m_random(seed)
+        , m_writer(m_tokens)
+    {
+        m_writer.writeTo(std::move(*SegmentWriter::open(file, {}, startMs)));
+        send();
+    }
+
+    /// Changes one lock.
+    void step()
+    {
+        nowMs += 10 + m_random.bounded(200);
+        const quint32 slot = m_random.bounded(quint32(keys.size()));
+        const LockRecord& lock = m_locks[slot];
+        const size_t holders = lock.extras->holders ? lock.extras->holders->size() : 1;
+        if (!lock.id.isValid())
+            acquire(slot);
+        else if (lock.mode == LockMode::Semaphore && m_random.bounded(8) != 0)
+            changePermits(slot, holders == 1 || (holders < 5 && m_random.bounded(2) == 0));
+        else
+            end(slot, m_random.bounded(4) == 0 ? LockEventKind::Expired : LockEventKind::Released, false);
+        send();
+    }
+
+    /// All locks are released, within a gap or in plain view.
+    void endAll(bool inGap)
+    {
+        LockEvent gap;
+        gap.kind = LockEventKind::Gap;
+        gap.sinceMs = nowMs + 1;
+        gap.atMs = nowMs += 500;
+        if (inGap)
+            m_delta.events.push_back(gap);
+        for (quint32 slot = 0; slot < keys.size(); ++slot) {
+            if (m_locks[slot].id.isValid())
+                end(slot, LockEventKind::Released, inGap);
+        }
+        send();
+        m_writer.flush();
+    }
+
+    qint64 nowMs = startMs;
+    qint64 holds = 0;
+    GroupActivities activities;
+    LockMeter meter;
+
+private:
+    void addEvent(const LockRecord& lock, LockEventKind kind)
+    {
+        LockEvent& event = m_delta.events.emplace_back();
+        event.atMs = nowMs;
+        event.kind = kind;
+        event.id = lock.id;
+        event.key = lock.key;
+        event.family = lock.family;
+        event.token = lock.token;
+        event.hasToken = true;
+    }
+
+    void acquire(quint32 slot)
+    {
+        LockRecord& lock = m_locks[slot];
+        lock.id = { slot, quint32(++holds) };
+        lock.key = keys[slot];
+        lock.family = FamilyRegistry::instance().byName("plain");
+        lock.token = slot == 1 ? QByteArray("1") : QByteArray("holder-" + QByteArray::number(holds));
+        lock.firstSeen = lock.acquiredAt = lock.verifiedAt = pastTime(nowMs);
+        if (slot == 2) {
+            lock.mode = LockMode::Semaphore;
+            lock.type = KeyType::SortedSet;
+            setPermits(lock, { { .token = lock.token, .mode = lock.mode, .since = pastTime(nowMs) } });
+        }
+        addEvent(lock, LockEventKind::Acquired);
+        m_delta.changed.emplace_back(lock);
+    }
+
+    static void setPermits(LockRecord& lock, const std::vector<LockHolder>& holders)
+    {
+        lock.token = holders.front().token;
+        lock.acquiredAt = holders.front().since;
+        lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(holders));
+    }
+
+    void changePermits(quint32 slot, bool isJoined)
+    {
+        LockRecord& lock = m_locks[slot];
+        std::vector<LockHolder> holders = *lock.extras->holders;
+        if (isJoined)
+            holders.push_back(
+                { .token = "holder-" + QByteArray::number(++holds), .mode = lock.mode, .since = pastTime(nowMs) });
+        else
+            holders.erase(holders.begin() + m_random.bounded(int(holders.size())));
+        setPermits(lock, holders);
+        m_delta.changed.emplace_back(lock);
+    }
+
+    void end(quint32 slot, LockEventKind kind, bool inGap)
+    {
+        const LockRecord lock = std::exchange(m_locks[slot], {});
+        addEvent(lock, kind);
+        LockEvent& event = m_delta.events.back();
+        event.inGap = inGap;
+        event.hold = { .heldMs = (pastTime(nowMs) - lock.acquiredAt) / Milliseconds(1), .isStartKnown = !inGap };
+        m_delta.removed.push_back(lock.id);
+    }
+
+    void send()
+    {
+        LockDelta delta = std::exchange(m_delta, {});
+        delta.status.link = LinkState::Ready;
+        delta.status.listening = ListenMode::Notifications;
+        delta.status.completeness.complete = true;
+
+        m_writer.write(delta, pastTime(nowMs), nowMs);
+        meter.take(delta);
+        m_live.take(delta, { pastTime(nowMs), nowMs });
+        m_live.flushInto(activities, pastTime(nowMs));
+    }
+
+    QRandomGenerator m_random;
+    TokenSource m_tokens;
+    DeltaWriter m_writer;
+    LiveActivity m_live;
+    LockDelta m_delta;
+    std::array<LockRecord, keys.size()> m_locks {};
+};
+
+QString comparedFigures(const ActivitySums& sums, bool withHeldTime)
+{
+    return u"%1 acquired, %2 ended, %3 expired, %4 timed, median %5, longest %6, held %7"_s.arg(sums.acquisitions)
+        .arg(sums.endings)
+        .arg(sums.expiries)
+        .arg(sums.lengths.count())
+        .arg(sums.lengths.medianMs())
+        .arg(sums.lengths.longestMs())
+        .arg(withHeldTime ? sums.heldMs : 0);
+}
+
+} // namespace
+
+class LiveActivityTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aWatchAgreesWithItsRecording_data();
+    void aWatchAgreesWithItsRecording();
+    void aLockThatVanishesIsNoLongerInUse();
+    void aRecordingKeepsItsBusiestGroups();
+    void jsonHasTheMeasuredLength();
+};
+
+void LiveActivityTest::aWatchAgreesWithItsRecording_data()
+{
+    QTest::addColumn<quint32>("seed");
+    for (quint32 seed = 1; seed <= 8; ++seed)
+        QTest::addRow("seed %u", seed) << seed;
+}
+
+void LiveActivityTest::aWatchAgreesWithItsRecording()
+{
+    QFETCH(const quint32, seed);
+    const bool hasGap = seed % 2 == 0;
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"a.lockrec"_s);
+    ThreefoldWatch watch(file, seed);
+    for (const bool inGap : { hasGap, false }) {
+        for (int step = 0; step < 200; ++step)
+            watch.step();
+        watch.endAll(inGap);
+    }
+
+    Result<Recording> recording = Recording::open(file);
+    QVERIFY(recording);
+    const LockHistory history = historyOf(*recording, {});
+    const ActivityTable table
+        = activityTableOf(recordedActivityLog(history, ActivityPeriod::QuarterHour, watch.nowMs + 1));
+    QCOMPARE(table.rows.size(), std::ssize(ThreefoldWatch::keys));
+    // The time of a gap is left out later for the live sums, by LockTrends.
+    for (const ActivityRow& row : table.rows)
+        QCOMPARE(comparedFigures(watch.activities.value(row.group.place).sums, !hasGap),
+            comparedFigures(row.total, !hasGap));
+
+    for (const HoldStatistics& sum : statisticsOf(history, HistoryGrouping::Lock)) {
+        const ActivitySums live = watch.activities.value({ 0, sum.name }).sums;
+        QCOMPARE(live.acquisitions, sum.holds);
+        QCOMPARE(live.expiries, sum.expired);
+    }
+    const QByteArray sample
+        = "lockscope_acquisitions_total{family=\"plain\"} " + QByteArray::number(watch.holds) + '\n';
+    QVERIFY(watch.meter.text(MetricsForm::OpenMetrics, {}).contains(sample));
+}
+
+void LiveActivityTest::aLockThatVanishesIsNoLongerInUse()
+{
+    LockRecord lock;
+    lock.id = { 3, 1 };
+    lock.key = "lock:import";
+    LockDelta found;
+    found.changed = { lock };
+    LockDelta removed;
+    removed.removed = { lock.id };
+    LockDelta reset;
+    reset.reset = true;
+
+    for (const LockDelta& gone : { removed, reset }) {
+        LiveActivity live;
+        live.take(found, { pastTime(1000), 1000 });
+        live.take(gone, { pastTime(3000), 3000 });
+        GroupActivities activities;
+        live.flushInto(activities, pastTime(9000));
+        QCOMPARE(activities.value({ 0, "lock:import" }).sums.heldMs, 2000);
+
+        activities.clear();
+        live.flushInto(activities, pastTime(10'000));
+        QVERIFY(activities.isEmpty());
+    }
+}
+
+void LiveActivityTest::aRecordingKeepsItsBusiestGroups()
+{
+    LockHistory history;
+    history.firstMs = ThreefoldWatch::startMs;
+    history.lastMs = history.firstMs + 10'000;
+    for (quint32 lock = 0; lock < 1100; ++lock) {
+        history.locks.push_back({ .database = qint32(lock), .key = "lock:job", .family = {} });
+        history.intervals.push_back(
+            { .lock = lock, .fromMs = history.firstMs, .untilMs = history.firstMs, .isFromKnown = true });
+    }
+    history.intervals.push_back(history.intervals.back());
+
+    const ActivityLog log = recordedActivityLog(history, ActivityPeriod::TwoMinutes, history.lastMs);
+    QCOMPARE(log.entries().size(), LockAccount::mostGroups + 1);
+    QVERIFY(log.entries().contains({ 1099, "lock:job" }));
+}
+
+void LiveActivityTest::jsonHasTheMeasuredLength()
+{
+    LockHistory history;
+    history.locks.emplace_back().key = "lock:report";
+    const HeldInterval held { .fromMs = 1000, .untilMs = 1320, .ended = HoldEnd::Released, .measuredMs = 20 };
+    QCOMPARE(QJsonDocument::fromJson(heldToJson(history, held))[u"held_ms"].toInt(), 20);
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::LiveActivityTest)
+#include "tst_liveactivity.moc"
