@@ -26,20 +26,29 @@ ProcessMark::ProcessMark(ChildProcess& child)
     });
 }
 
+QList<qint64> ProcessMark::processes() const
+{
+    QList<qint64> marked;
+    const QStringList entries = QDir(QStringLiteral("/proc")).entryList(QDir::Dirs, QDir::Unsorted);
+    for (const QString& entry : entries) {
+        const pid_t process = entry.toInt();
+        rlimit limit {};
+        if (process > 0 && ::prlimit(process, RLIMIT_LOCKS, nullptr, &limit) == 0 && limit.rlim_max == m_value)
+            marked.append(process);
+    }
+    return marked;
+}
+
 void ProcessMark::killAll() const
 {
     // A process may start another one before it is killed, so the search repeats until it finds nothing new.
     QSet<pid_t> killed;
     for (qsizetype known = -1; known < killed.size();) {
         known = killed.size();
-        const QStringList entries = QDir(QStringLiteral("/proc")).entryList(QDir::Dirs, QDir::Unsorted);
-        for (const QString& entry : entries) {
-            const pid_t process = entry.toInt();
-            rlimit limit {};
-            const bool isMarked
-                = process > 0 && ::prlimit(process, RLIMIT_LOCKS, nullptr, &limit) == 0 && limit.rlim_max == m_value;
-            if (isMarked && ::kill(process, SIGKILL) == 0)
-                killed.insert(process);
+        const QList<qint64> marked = processes();
+        for (const qint64 process : marked) {
+            if (::kill(pid_t(process), SIGKILL) == 0)
+                killed.insert(pid_t(process));
         }
     }
 }
@@ -47,6 +56,8 @@ void ProcessMark::killAll() const
 #else
 
 ProcessMark::ProcessMark(ChildProcess& /*child*/) { }
+
+QList<qint64> ProcessMark::processes() const { return {}; }
 
 void ProcessMark::killAll() const { }
 

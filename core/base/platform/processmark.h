@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QtGlobal>
+#include <QList>
 
 namespace lockscope {
 
@@ -14,6 +14,8 @@ public:
     /// Call it before the child is launched.
     explicit ProcessMark(ChildProcess& child);
 
+    /// The marked processes of this user.
+    [[nodiscard]] QList<qint64> processes() const;
     /// Kills every marked process that this user may signal, without waiting.
     void killAll() const;
 

@@ -374,10 +374,12 @@ void StepProxy::takeDown(int server)
     }
 }
 
-void StepProxy::closeConnections()
+void StepProxy::closeConnections(std::optional<int> kept)
 {
-    for (Pipe* pipe : std::vector<Pipe*>(m_pipes))
-        pipe->end();
+    for (Pipe* pipe : std::vector<Pipe*>(m_pipes)) {
+        if (pipe->number() != kept)
+            pipe->end();
+    }
 }
 
 void StepProxy::forgetScripts() { m_loadedScripts.assign(size_t(m_servers.size()), {}); }

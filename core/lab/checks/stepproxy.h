@@ -70,7 +70,8 @@ public:
     /// Closes all connections to the server, including future ones.
     void takeDown(int server);
     [[nodiscard]] bool hasServerDown() const { return !m_down.isEmpty(); }
-    void closeConnections();
+    /// Closes every connection except `kept`, which is a Waiting::connection. The server drops their blocked commands.
+    void closeConnections(std::optional<int> kept = {});
     /// EVALSHA fails with NOSCRIPT until the client loads the script again.
     void forgetScripts();
     /// Ends every fault except takeDown(), and delivers what was withheld.

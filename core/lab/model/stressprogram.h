@@ -63,7 +63,7 @@ struct ProgramReport {
     QList<LockCheck> checks {};
     int runs = 0;
     qint64 elapsedMs = 0;
-    QString obstacle {}; ///< why the test ended early; empty if it did not
+    QString obstacle {}; ///< why the test ended early, or cannot pass; usually empty
     std::optional<int> exitCode {}; ///< of the first run, as a shell gives it; empty if the run had to be ended
     QStringList output {}; ///< the last lines of an undisturbed run, without passwords
     QStringList triggerOutput {}; ///< the same for its trigger

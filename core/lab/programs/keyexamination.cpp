@@ -2,19 +2,13 @@
 #include "lab/programs/keyexamination.h"
 
 #include "lab/model/stresstext.h"
+#include "lab/programs/keylatewrites.h"
+#include "lab/programs/missedruns.h"
+#include "lab/programs/programrejection.h"
 
 #include <algorithm>
 
 namespace lockscope {
-
-namespace {
-
-QString unrepeatedStepText()
-{
-    return StressText::tr("The program did not repeat the commands that this check needs.");
-}
-
-} // namespace
 
 KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin)
     : m_context(context)
@@ -51,20 +45,26 @@ ProgramPlan KeyExamination::planRuns() const
 
 Task<> KeyExamination::run(QByteArrayList suspects)
 {
-    const auto wants = [&suspects](const char* name) { return suspects.isEmpty() || suspects.contains(name); };
+    const auto wants = [&suspects](ProgramCheck check) {
+        return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
+    };
     co_await m_exclusion.checkExclusion();
-    if (!m_exclusion.isLock())
+
+    // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
+    const bool isKnownLock = !suspects.isEmpty() && m_context.otherServers.areSeen() && m_exclusion.refusal();
+    if (!m_exclusion.isLock() && !isKnownLock)
         co_return;
 
+    noteRejections();
     judgeRefusedAttempt();
-    if (wants("interrupted_acquire"))
+    if (wants(ProgramCheck::InterruptedAcquire))
         co_await checkCrash();
 
-    const QList<qsizetype> writes = m_hold.ownWrites();
+    KeyLateWrites late(m_context, m_hold, m_twin, m_plan, m_exclusion, m_checks);
+    const QList<qsizetype> writes = late.writes();
     for (const qsizetype write : writes) {
-        const bool isWanted = wants(m_hold.isRelease(write) ? "late_release" : "late_renewal");
-        if (m_hasOwner && isWanted)
-            co_await checkLateWrite(write);
+        if (m_hasOwner && wants(late.checkOf(write)))
+            co_await late.examine(write);
     }
     if (!m_hold.isReleased())
         m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
@@ -72,7 +72,11 @@ Task<> KeyExamination::run(QByteArrayList suspects)
         m_checks.skip(
             ProgramCheck::LateRelease, StressText::tr("The lock has no TTL, so the lab cannot make it expire."));
 
-    if (wants("acquire_error"))
+    if (m_context.otherServers.areSeen()) {
+        m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
+        co_return;
+    }
+    if (wants(ProgramCheck::AcquireError))
         co_await checkOutages();
 
     // These two passes rest on a missing line.
@@ -117,6 +121,22 @@ std::optional<ProgramLock> KeyExamination::lock() const
     return found;
 }
 
+void KeyExamination::noteRejections()
+{
+    const QString& server = m_context.sandbox.version();
+    if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(m_exclusion.rival(), m_key))
+        m_checks.block(ProgramCheck::RefusedAttempt, rejection->text(m_exclusion.rival(), server, m_context.secrets));
+
+    const QList<ProgramRejection> rejections = ProgramRejection::allOf(m_context.first);
+    for (const ProgramRejection& rejection : rejections) {
+        if (rejection.key != m_key || rejection.purpose == ProgramRejection::Purpose::Acquisition)
+            continue;
+        const bool isRenewal = rejection.purpose == ProgramRejection::Purpose::Renewal;
+        m_checks.skip(isRenewal ? ProgramCheck::LateRenewal : ProgramCheck::LateRelease,
+            rejection.text(m_context.first, server, m_context.secrets));
+    }
+}
+
 void KeyExamination::judgeRefusedAttempt()
 {
     constexpr ProgramCheck check = ProgramCheck::RefusedAttempt;
@@ -139,7 +159,8 @@ void KeyExamination::judgeRefusedAttempt()
 Task<> KeyExamination::checkCrash()
 {
     const QString fix = explainMistake(Mistake::TtlSetSeparately, QString()).fix;
-    if (!m_hold.ttl()) {
+    const bool getsTtlAtRelease = m_hold.isReleasedByNewExpiry && m_hold.steps.last().stateAfter(m_key)->ttlMs >= 0;
+    if (!m_hold.ttl() && !getsTtlAtRelease) {
         m_checks.remark(ProgramCheck::Ttl,
             StressText::tr(
                 "Redis never expires this key. After a crash, it blocks other runs unless the program replaces it."),
@@ -155,10 +176,20 @@ Task<> KeyExamination::checkCrash()
         co_return;
     }
 
+    const MissableSchedule schedule = [this](bool) { return crashBeforeTtl(); };
+    co_await repeatMissedRuns(
+        m_checks, ProgramCheck::InterruptedAcquire, isProgramsOwnKey(m_context.config, m_key), schedule);
+}
+
+Task<QString> KeyExamination::crashBeforeTtl()
+{
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
     co_await resetProgramServer(m_context);
     ProgramRun crashed(m_context, m_plan);
     const bool isHeld = co_await crashed.killWhenHolding(m_key, false);
+    if (!isHeld)
+        co_return missedRunText(crashed.trace(), m_context.secrets);
+
     co_await m_context.sandbox.skipTime();
     ProgramRun successor(m_context, m_plan);
     co_await successor.finish();
@@ -167,117 +198,24 @@ Task<> KeyExamination::checkCrash()
     const auto attempt = std::ranges::find_if(steps, [this](const ProgramStep& step) { return step.names(m_key); });
     const QByteArrayList names(1, m_key.name);
     const KeySnapshot left = co_await m_context.sandbox.read(m_key.database, names);
-    if (!isHeld || attempt == steps.end()) {
-        m_checks.skip(check, unrepeatedStepText());
+    if (attempt == steps.end()) {
+        if (!isLockedOut(successor.trace(), m_context.first, m_key))
+            co_return missedRunText(successor.trace(), m_context.secrets);
+        m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
     } else if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after)) {
         m_checks.pass(check);
     } else if (!successor.trace().hasFinished() || mayHoldTime(left.keys.first())) {
         m_checks.remark(check,
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
-            fix);
+            explainMistake(Mistake::TtlSetSeparately, QString()).fix);
     } else {
         m_checks.noteAcquisition(programA, crashed.step());
         m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
         m_checks.noteRefusal(programB, *attempt);
         m_checks.convict(check, Mistake::TtlSetSeparately);
     }
-}
-
-// A reentrant lock is released by the last of several equal commands, so the commands are counted.
-Task<bool> KeyExamination::runUpTo(ProgramRun& run, qsizetype write)
-{
-    const QByteArray shape = m_hold.steps[write].shape;
-    auto predecessors
-        = std::ranges::count(m_hold.steps.begin(), m_hold.steps.begin() + write, shape, &ProgramStep::shape);
-    bool hasTtl = false;
-    bool hasAcquired = false;
-    for (;;) {
-        const bool hasStep = co_await run.next();
-        if (!hasStep)
-            co_return false;
-        const bool isAlike = hasAcquired && !run.step().isQueued && run.step().shape == shape;
-        if (isAlike && predecessors <= 0 && hasTtl)
-            co_return true;
-        predecessors -= isAlike ? 1 : 0;
-
-        co_await run.pass();
-        hasAcquired = hasAcquired || run.step().acquires(m_key);
-        if (const SnapshotKey* const state = run.step().stateAfter(m_key))
-            hasTtl = state->ttlMs >= 0;
-    }
-}
-
-// The former holder is killed, so that its ports and file locks do not stop the rival. Its command stays in the proxy.
-Task<> KeyExamination::checkLateWrite(qsizetype write)
-{
-    const ProgramCheck check = m_hold.isRelease(write) ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
-    co_await resetProgramServer(m_context);
-    ProgramRun former(m_context, m_plan);
-    const bool isDelayed = co_await runUpTo(former, write);
-    former.kill();
-    if (!isDelayed) {
-        m_checks.skip(check, unrepeatedStepText());
-        co_return;
-    }
-
-    co_await m_context.sandbox.skipTime();
-    ProgramRun rival(m_context, m_plan);
-    const bool isHeld = co_await rival.killWhenHolding(m_key, true);
-    if (!isHeld) {
-        m_checks.skip(check, StressText::tr("No second run acquired the lock after it had expired."));
-        co_return;
-    }
-
-    co_await m_context.trial.sleep(lateWriteDelay);
-    const bool hasReadClock = co_await former.passAndWatchClock();
-    judgeLateWrite(check, former, rival, hasReadClock);
-}
-
-void KeyExamination::judgeLateWrite(
-    ProgramCheck check, const ProgramRun& former, const ProgramRun& rival, bool hasReadClock)
-{
-    const ProgramStep& late = former.step();
-    const LockHarm harm = late.harmTo(m_key);
-    if (harm == LockHarm::Unknown || late.reply().isEmpty() || late.reply().startsWith("-NOSCRIPT"))
-        return m_checks.skip(
-            check, StressText::tr("The delayed command did not run while the second run held the lock."));
-    if (harm == LockHarm::None)
-        return m_checks.pass(check);
-
-    const ProgramHold first = ProgramHold::of(former.trace(), m_key);
-    const ProgramHold second = ProgramHold::of(rival.trace(), m_key);
-    const bool sharesToken = !late.blindlyWritten.contains(m_key.name) && first.token().dump == second.token().dump;
-    const bool isConstant = first.token().dump == m_hold.token().dump && first.token().dump == m_twin.token().dump
-        && !second.hasDerivedToken();
-    const bool isObsoleteKey
-        = isNamedAfterPeriod(m_key.name, m_hold.ttl().value_or(Milliseconds(0)), QDateTime::currentDateTime());
-    if (hasReadClock || isObsoleteKey || (sharesToken && !isConstant))
-        return m_checks.skip(check, StressText::tr("The result may depend on the time that the lab skipped."));
-
-    const bool isRelease = check == ProgramCheck::LateRelease;
-    const ProgramSteps& sent = former.trace().steps;
-    const auto previous
-        = std::find_if(sent.rbegin() + 1, sent.rend(), [this](const ProgramStep& step) { return step.names(m_key); });
-    const bool hasCompared = previous->name().endsWith("GET");
-
-    m_checks.noteAcquisition(programA, first.acquisition);
-    if (hasCompared)
-        m_checks.noteCommands(programA, StressText::tr("%1 reads the token."), { *previous });
-    m_checks.noteFault(programA, StressText::tr("%1's next command on the lock is delayed."));
-    m_checks.noteWait(StressText::tr("The TTL elapses."));
-    m_checks.noteAcquisition(programB, second.acquisition);
-    m_checks.noteCommands(programA, StressText::tr("%1's command arrives."), { late },
-        isRelease ? CheckStep::Hold::Ends : CheckStep::Hold::Unchanged);
-    m_checks.noteWait(harmText(harm).arg(checkClientName(programB)));
-
-    const Mistake separate = isRelease ? Mistake::ReleaseNotAtomic : Mistake::RenewalNotAtomic;
-    const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
-    m_checks.convict(check,
-        sharesToken       ? Mistake::SharedToken
-            : hasCompared ? separate
-                          : unchecked,
-        isConstant && !sharesToken);
+    co_return QString();
 }
 
 // Clients report the two kinds of failure in different ways, and a program may handle only one.
@@ -291,13 +229,19 @@ Task<> KeyExamination::checkOutages()
         co_return;
     }
 
-    const bool hasWorked = co_await checkOutage(StepProxy::Failure::LostCommand);
+    bool hasWorked = false;
+    StepProxy::Failure failure = StepProxy::Failure::LostCommand;
+    const bool isRequired = isProgramsOwnKey(m_context.config, m_key);
+    const MissableSchedule schedule = [this, &failure, &hasWorked](bool) { return checkOutage(failure, hasWorked); };
+    co_await repeatMissedRuns(m_checks, ProgramCheck::AcquireError, isRequired, schedule);
+
+    failure = StepProxy::Failure::ErrorReply;
     if (!hasWorked)
-        co_await checkOutage(StepProxy::Failure::ErrorReply);
+        co_await repeatMissedRuns(m_checks, ProgramCheck::AcquireError, isRequired, schedule);
 }
 
 // Other commands still pass, because the work may need them.
-Task<bool> KeyExamination::checkOutage(StepProxy::Failure failure)
+Task<QString> KeyExamination::checkOutage(StepProxy::Failure failure, bool& hasWorked)
 {
     co_await resetProgramServer(m_context);
     ProgramRun run(m_context, m_plan);
@@ -320,13 +264,12 @@ Task<bool> KeyExamination::checkOutage(StepProxy::Failure failure)
             co_await run.pass();
     }
 
-    if (!attempt) {
-        m_checks.skip(ProgramCheck::AcquireError, unrepeatedStepText());
-        co_return false;
-    }
+    if (!attempt)
+        co_return missedRunText(run.trace(), m_context.secrets);
     ProgramTrace outage = run.trace();
     outage.steps.remove(0, stepsBefore);
-    co_return judgeOutage(failure, *attempt, outage);
+    hasWorked = judgeOutage(failure, *attempt, outage);
+    co_return QString();
 }
 
 bool KeyExamination::judgeOutage(StepProxy::Failure failure, const ProgramStep& attempt, const ProgramTrace& outage)

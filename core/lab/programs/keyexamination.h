@@ -21,27 +21,24 @@ public:
     /// Whether the key is known not to be a lock.
     [[nodiscard]] bool isData() const;
     [[nodiscard]] const ProgramLines& linesOfRefusedRun() const { return m_exclusion.rival().lines; }
-    /// Why the test must not pass; usually empty.
-    [[nodiscard]] QString obstacle() const
-    {
-        return m_exclusion.hasRunOutOfWork() ? KeyExclusion::exhaustedWorkText() : QString();
-    }
+    /// Whether further runs would be useless, because undisturbed runs no longer do the work.
+    [[nodiscard]] bool hasRunOutOfWork() const { return m_exclusion.hasRunOutOfWork(); }
+    /// Why a check that should have run did not, so that the test must not pass; usually empty.
+    [[nodiscard]] const QString& obstacle() const { return m_checks.obstacle(); }
 
 private:
     [[nodiscard]] ProgramPlan planRuns() const;
 
+    void noteRejections();
     void judgeRefusedAttempt();
 
+    // The schedules return what repeatMissedRuns() expects.
     Task<> checkCrash();
-
-    /// `write` is an index into the hold's steps.
-    Task<> checkLateWrite(qsizetype write);
-    Task<bool> runUpTo(ProgramRun& run, qsizetype write);
-    void judgeLateWrite(ProgramCheck check, const ProgramRun& former, const ProgramRun& rival, bool hasReadClock);
+    Task<QString> crashBeforeTtl();
 
     Task<> checkOutages();
-    /// Both return whether the program worked without its lock.
-    Task<bool> checkOutage(StepProxy::Failure failure);
+    Task<QString> checkOutage(StepProxy::Failure failure, bool& hasWorked);
+    /// Returns whether the program worked without its lock.
     bool judgeOutage(StepProxy::Failure failure, const ProgramStep& attempt, const ProgramTrace& outage);
     void convictOfOutage(
         StepProxy::Failure failure, const ProgramStep& attempt, const ProgramSteps& work, const WorkSighting& printed);

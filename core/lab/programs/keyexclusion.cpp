@@ -2,14 +2,12 @@
 #include "lab/programs/keyexclusion.h"
 
 #include "lab/model/stresstext.h"
+#include "lab/programs/missedruns.h"
 
 #include <algorithm>
 
 namespace lockscope {
 
-namespace {
-
-/// As if the holder kept renewing its lock, so that a waiter shows what it does when it gives up.
 SnapshotKey withLastingTtl(SnapshotKey key)
 {
     constexpr Milliseconds lastingTtl = std::chrono::minutes(10);
@@ -17,8 +15,6 @@ SnapshotKey withLastingTtl(SnapshotKey key)
         key.ttlMs = std::max<qint64>(key.ttlMs, lastingTtl.count());
     return key;
 }
-
-} // namespace
 
 KeyExclusion::KeyExclusion(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin,
     const ProgramWork& work, const ProgramPlan& plan, ProgramChecks& checks)
@@ -32,11 +28,27 @@ KeyExclusion::KeyExclusion(ProgramContext& context, const ProgramHold& hold, con
 {
 }
 
+// An attempt that begins with a key of its own run never recurs.
+bool KeyExclusion::isRequired() const
+{
+    return isProgramsOwnKey(m_context.config, m_key)
+        && (m_isLock || (m_hold.mayBeLock() && m_hold.attemptShape() == m_twin.attemptShape()));
+}
+
 Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
+{
+    ProgramTrace trace;
+    const MissableSchedule schedule = [this, &placements, &trace](bool) { return tryAgainst(placements, trace); };
+    co_await repeatMissedRuns(m_checks, ProgramCheck::Exclusion, isRequired(), schedule);
+    co_return trace;
+}
+
+Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trace)
 {
     co_await resetProgramServer(m_context);
     ProgramRun rival(m_context, m_plan);
     bool isPlaced = false;
+    bool hasMetLock = false;
     for (;;) {
         const bool hasStep = co_await rival.next();
         if (!hasStep)
@@ -45,6 +57,7 @@ Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
         const QList<SnapshotKey> due = placements.take(rival.step().shape);
         for (const SnapshotKey& held : due) {
             isPlaced = isPlaced || held.name == m_key.name;
+            hasMetLock = hasMetLock || isPlaced || !isBrokerMutex(ProgramKey { held.database, held.name });
             co_await m_context.sandbox.restore(held);
             co_await m_context.trial.sleep(lateWriteDelay);
         }
@@ -55,21 +68,32 @@ Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
             break;
         }
     }
-    co_return rival.trace();
+    trace = rival.trace();
+    co_return hasMetLock ? QString() : missedRunText(trace, m_context.secrets);
 }
 
-// The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
-// read beforehand would make it skip work like a lock.
-Task<> KeyExclusion::provokeRefusal()
+Task<QString> KeyExclusion::takeHoldersValue()
 {
     co_await resetProgramServer(m_context);
     ProgramRun holder(m_context, m_plan);
     const bool hasTtl = m_hold.ttl().has_value();
     const bool isHeld = co_await holder.killWhenHolding(m_key, hasTtl);
     if (!isHeld)
-        co_return;
+        co_return missedRunText(holder.trace(), m_context.secrets);
 
     m_held = *holder.step().stateAfter(m_key);
+    co_return QString();
+}
+
+// The rival meets only this key, and only at its attempt. An outer lock would stop it too early, and a cache that it
+// read beforehand would make it skip work like a lock.
+Task<> KeyExclusion::provokeRefusal()
+{
+    const MissableSchedule schedule = [this](bool) { return takeHoldersValue(); };
+    const bool isHeld = co_await repeatMissedRuns(m_checks, ProgramCheck::Exclusion, isRequired(), schedule);
+    if (!isHeld)
+        co_return;
+
     if (m_work.isKnown())
         m_held = withLastingTtl(m_held);
     Placements placements;
@@ -78,11 +102,18 @@ Task<> KeyExclusion::provokeRefusal()
     m_refusal = ProgramRefusal::of(m_rival, m_hold, m_twin);
 }
 
+// A program that replaces a value may also do something special if there was none.
+bool KeyExclusion::mayBeSwappedData() const
+{
+    return m_hold.acquisition.isSwap && !m_refusal->hasSkippedOwnWrite && !hasLockName(m_key)
+        && !m_hold.hasMarkerValue();
+}
+
 Task<> KeyExclusion::checkExclusion()
 {
     co_await provokeRefusal();
     const bool isAtomic = m_hold.acquisition.isConditional;
-    m_isLock = isAtomic && m_refusal && m_refusal->provesLock();
+    m_isLock = isAtomic && m_refusal && m_refusal->provesLock() && !mayBeSwappedData();
     if (!m_refusal || m_refusal->isData || !m_work.isKnown()) {
         judgeExclusionByWrites();
         co_return;
@@ -117,10 +148,17 @@ Task<> KeyExclusion::confirmStoppedWork()
 
 Task<bool> KeyExclusion::stillWorks()
 {
-    co_await resetProgramServer(m_context);
-    ProgramRun control(m_context, m_plan);
-    co_await control.finish();
-    m_hasRunOutOfWork = !m_work.appearsIn(control.trace());
+    for (int tries = 0; tries < triesOfMissedRun; ++tries) {
+        co_await resetProgramServer(m_context);
+        ProgramRun control(m_context, m_plan);
+        co_await control.finish();
+        m_hasRunOutOfWork = !m_work.appearsIn(control.trace());
+
+        const bool hasReachedLock
+            = std::ranges::count(control.trace().steps, m_hold.attemptShape(), &ProgramStep::shape) > 0;
+        if (hasReachedLock || !m_hasRunOutOfWork)
+            break;
+    }
     co_return !m_hasRunOutOfWork;
 }
 
@@ -137,6 +175,10 @@ bool KeyExclusion::mayIgnoreRefusal() const
         return false;
     if (m_isLock)
         return true;
+
+    // A cache may get its TTL after the work, too.
+    if (m_hold.isReleasedByNewExpiry && !hasLockName(m_key))
+        return false;
 
     const QList<ProgramHold> others = releasedHoldsBeside(m_context.first, m_key);
     return !m_hold.isReadAsData() && std::ranges::none_of(others, &ProgramHold::hasCheckedRelease);
@@ -233,7 +275,7 @@ void KeyExclusion::judgeExclusionByWrites()
     if (m_refusal->isData)
         return m_checks.skip(
             check, StressText::tr("The program uses this key as data or for a queued job, so it is not a lock."));
-    if (m_refusal->hasSkippedWork())
+    if (m_refusal->hasSkippedWork() && !mayBeSwappedData())
         return m_checks.pass(check);
 
     m_needsWork = m_context.config.work.isEmpty() && !isBrokerMutex(m_key);

@@ -12,6 +12,9 @@ inline constexpr int programB = 1;
 /// Separates the expiry times that two runs set by more than a snapshot's tolerance.
 inline constexpr Milliseconds lateWriteDelay { 25 };
 
+/// As if the holder kept renewing its lock, so that a waiter shows what it does when it gives up.
+[[nodiscard]] SnapshotKey withLastingTtl(SnapshotKey key);
+
 /// The schedules that decide whether a key is a lock, and whether that lock excludes other runs. One thread.
 class KeyExclusion {
 public:
@@ -41,7 +44,13 @@ private:
     /// The values that a run meets, by the shape of the step that they precede.
     using Placements = QHash<QByteArray, QList<SnapshotKey>>;
 
+    /// Whether a run that misses the key is repeated, and finally prevents a pass.
+    [[nodiscard]] bool isRequired() const;
     Task<ProgramTrace> runAgainst(Placements placements);
+    // These two return what repeatMissedRuns() expects.
+    Task<QString> tryAgainst(Placements placements, ProgramTrace& trace);
+    Task<QString> takeHoldersValue();
+    [[nodiscard]] bool mayBeSwappedData() const;
     Task<> provokeRefusal();
     Task<> confirmStoppedWork();
     [[nodiscard]] bool mayIgnoreRefusal() const;

@@ -23,7 +23,39 @@ bool isVainAttempt(const ProgramStep& step)
     return step.isConditional && !step.keys.isEmpty() && step.after.keys.isEmpty() && step.before.keys.isEmpty();
 }
 
-/// The source of a script that the run has loaded, or else `word` itself.
+QString stepReplyText(const ProgramStep& step)
+{
+    const QByteArray& reply = step.reply();
+    if (reply.isEmpty())
+        return StressText::tr("no reply");
+    if (step.hasNilReply())
+        return QStringLiteral("nil");
+    const bool isPlain = QByteArrayView("+-:#").contains(reply.front());
+    if (!isPlain)
+        return QStringLiteral("<value>");
+
+    // The error for an unknown command repeats its arguments, and thus the token.
+    return QString::fromUtf8(reply.mid(1, reply.indexOf('\r') - 1)).section(QStringLiteral(", with args"), 0, 0);
+}
+
+/// A program that cannot reach the address in its own configuration also fails, but needs other advice.
+bool hasCrashedBeforeLock(const ProgramTrace& trace)
+{
+    static const QRegularExpression unreachable(
+        QStringLiteral(R"(refused|ECONN|\bconnect(?:ing|ion)?\b|timed out|getaddrinfo|ENOTFOUND\b|no such host|NOAUTH)"
+                       R"(|name resolution|service not known|UnknownHost|ConnectionE)"),
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression missingCode(
+        QStringLiteral("No module named|ImportError|Cannot find (?:module|package)|NoClassDefFound|LoadError"));
+    const auto prints = [&trace](const QRegularExpression& pattern) {
+        return std::ranges::any_of(trace.lines,
+            [&pattern](const ProgramLine& line) { return !line.isFromTrigger && line.text.contains(pattern); });
+    };
+    return (!trace.connectedAt && prints(missingCode)) || (trace.exitCode.value_or(0) != 0 && !prints(unreachable));
+}
+
+} // namespace
+
 QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word)
 {
     for (const ProgramStep& step : trace.steps) {
@@ -34,17 +66,6 @@ QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word)
             return source;
     }
     return word;
-}
-
-QString stepReplyText(const ProgramStep& step)
-{
-    const QByteArray& reply = step.reply();
-    if (reply.isEmpty())
-        return StressText::tr("no reply");
-    if (step.hasNilReply())
-        return QStringLiteral("nil");
-    const bool isPlain = QByteArrayView("+-:#").contains(reply.front());
-    return isPlain ? QString::fromUtf8(reply.mid(1, reply.indexOf('\r') - 1)) : QStringLiteral("<value>");
 }
 
 QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, const ProgramSecrets& secrets)
@@ -73,11 +94,12 @@ QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, co
     return commands.join(QStringLiteral("; ")) + QStringLiteral(" → ") + secrets.shown(stepReplyText(step));
 }
 
-} // namespace
-
 QString missingLockText(const ProgramTrace& trace)
 {
     const auto attempt = std::ranges::find_if(trace.steps, isVainAttempt);
+    if (attempt == trace.steps.end() && hasCrashedBeforeLock(trace))
+        return StressText::tr("The program failed before it acquired a lock, so it was not run again. Fix the error "
+                              "that its last output shows.");
     if (attempt == trace.steps.end() && trace.triggeredAt && !trace.exitCode)
         return StressText::tr(
                    "The program acquired no lock after the trigger. Make sure that the trigger fails until the "
@@ -164,18 +186,13 @@ void addHolderLines(ProgramReport& report, const QStringList& lines, const Progr
     for (const QString& line : candidates) {
         const QString text = secrets.shown(line);
         const QString pattern = workPatternOf(text);
-        if (!pattern.isEmpty() && std::ranges::count(known, text, &ProgramHolderLine::text) == 0)
+        if (!pattern.isEmpty() && mayShowWork(text) && std::ranges::count(known, text, &ProgramHolderLine::text) == 0)
             known.append({ text, pattern });
     }
 
     // "Lock acquired" is missing from a refused run even if that run does the work.
     std::stable_partition(
         known.begin(), known.end(), [](const ProgramHolderLine& line) { return !mentionsLock(line.pattern); });
-
-    // An access log has a line for every request, even if no work was done.
-    static const QRegularExpression request(QStringLiteral(R"(\b(?:GET|POST|PUT|PATCH|DELETE)\s+"?/)"));
-    std::stable_partition(
-        known.begin(), known.end(), [](const ProgramHolderLine& line) { return !line.text.contains(request); });
     known = known.mid(0, holderLinesShown);
 }
 

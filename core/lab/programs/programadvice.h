@@ -8,6 +8,12 @@ namespace lockscope {
 
 // Why the undisturbed runs of a program allow no verdict, and what to try next. No I/O; texts are translated.
 
+/// The source of a script that the run has loaded, or else `word` itself.
+[[nodiscard]] QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word);
+/// The commands of a step and its reply. Values are left out.
+[[nodiscard]] QString stepWithReplyText(
+    const ProgramStep& step, const ProgramTrace& trace, const ProgramSecrets& secrets);
+
 /// For a run that created no possible lock.
 [[nodiscard]] QString missingLockText(const ProgramTrace& trace);
 /// The last distinct commands of a run with their replies, preferring attempts to acquire. Values are left out.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programchecks.h"
 
+#include "base/text/bytetext.h"
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
 #include "lab/model/stresstext.h"
@@ -58,9 +59,42 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqu
         text.fix += u' '
             + StressText::tr(
                 "Every holder writes the same value, so also generate a unique, random token for each acquisition.");
+    addFailure(check, text, exception);
+}
+
+void ProgramChecks::convict(ProgramCheck check, MistakeText text)
+{
+    addFailure(
+        check, std::move(text), StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."));
+}
+
+void ProgramChecks::addFailure(ProgramCheck check, MistakeText text, const QString& exception)
+{
+    if (check == ProgramCheck::Exclusion || check == ProgramCheck::AcquireError)
+        text.fix += u' '
+            + StressText::tr("A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
+                             "case, test the program with only the private server.");
     text.fix += u' ' + exception.arg(ignorePatternOf(m_key));
     m_steps.last().isWrong = true;
     add(check, CheckResult::Failed, text);
+}
+
+void ProgramChecks::block(ProgramCheck check, const QString& reason)
+{
+    skip(check, reason);
+    if (m_obstacle.isEmpty())
+        m_obstacle = reason;
+}
+
+QString ProgramChecks::keyText() const
+{
+    constexpr int keyCharacters = 80;
+    return displayText(m_key, keyCharacters);
+}
+
+QString ProgramChecks::nameOf(ProgramCheck check)
+{
+    return QString::fromLatin1(programCheckNames.at(size_t(check)).name);
 }
 
 void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeText& text)

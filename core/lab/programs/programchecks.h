@@ -31,12 +31,16 @@ public:
     // A check that gets several results keeps the worst one.
     void pass(ProgramCheck check) { add(check, CheckResult::Passed, {}); }
     void skip(ProgramCheck check, const QString& reason) { add(check, CheckResult::NotTested, { reason, {} }); }
+    /// Skips a check that should have run, so that the test must not pass. `reason` names the key.
+    void block(ProgramCheck check, const QString& reason);
     void remark(ProgramCheck check, const QString& cause, const QString& fix)
     {
         add(check, CheckResult::Remark, { cause, fix });
     }
     /// The last step shows the mistake. With `needsUniqueToken`, the fix also asks for one.
     void convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken = false);
+    /// For a mistake that only programs make.
+    void convict(ProgramCheck check, MistakeText text);
 
     /// `client` is 0 for A. `%1` in `text` becomes its name.
     void noteCommands(
@@ -49,14 +53,21 @@ public:
     void noteWait(const QString& text) { m_steps.append({ CheckStep::Kind::Wait, -1, text, {} }); }
 
     [[nodiscard]] const QList<LockCheck>& results() const { return m_results; }
+    /// The first reason that block() was given; usually empty.
+    [[nodiscard]] const QString& obstacle() const { return m_obstacle; }
+    /// The key, fit for display.
+    [[nodiscard]] QString keyText() const;
+    [[nodiscard]] static QString nameOf(ProgramCheck check);
 
 private:
     void add(ProgramCheck check, CheckResult result, const MistakeText& text);
+    void addFailure(ProgramCheck check, MistakeText text, const QString& exception);
 
     const QByteArray m_key;
     const std::optional<Milliseconds> m_ttl;
     QList<CheckStep> m_steps;
     QList<LockCheck> m_results;
+    QString m_obstacle;
 };
 
 } // namespace lockscope

@@ -241,6 +241,59 @@ QList<ProgramKey> keysAcquiredIn(const ProgramSteps& steps, bool isConditional)
     return created;
 }
 
+/// Printed work decides if there is any. A note about the holder, in a key that is named after the lock, is not work.
+bool followsWorkOfHold(const ProgramTrace& trace, const ProgramHold& hold, const ProgramStep& step)
+{
+    const auto work = std::ranges::find_if(trace.lines, [&hold](const ProgramLine& line) {
+        return line.matchesWork && !line.isFromTrigger && line.at > hold.acquisition.sentAt();
+    });
+    if (work != trace.lines.end())
+        return work->at <= step.sentAt();
+
+    const auto isResponse = [&](const ProgramLine& line) {
+        return line.matchesWork && line.at > hold.acquisition.sentAt() && line.at <= step.sentAt();
+    };
+    const auto isWork = [&](const ProgramStep& other) {
+        return other.sentAt() < step.sentAt() && other.hasWritten() && !other.keys.value(0).startsWith(hold.key.name);
+    };
+    return std::ranges::any_of(trace.lines, isResponse) || std::ranges::any_of(hold.steps, isWork);
+}
+
+bool lowersDeadlineInValue(const SnapshotKey& before, const SnapshotKey& after)
+{
+    bool isNumber = false;
+    const double deadline = after.parts.value(0).toDouble(&isNumber);
+    return isNumber && before.type == "string" && mayHoldTime(before) && deadline < before.parts.value(0).toDouble();
+}
+
+/// Cuts the hold after a write that shortens its lease, unless a later write prolongs the lease again.
+void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
+{
+    qsizetype release = -1;
+    qint64 lease = hold.token().expiresAtMs;
+    for (qsizetype i = 0; i < hold.steps.size(); ++i) {
+        const ProgramStep& step = hold.steps.at(i);
+        if (!step.changes(hold.key))
+            continue;
+
+        const SnapshotKey& before = *step.stateBefore(hold.key);
+        const SnapshotKey& after = *step.stateAfter(hold.key);
+        const bool setsTtl = before.ttlMs < 0 && after.ttlMs >= 0;
+        const bool isSooner
+            = (setsTtl && (lease < 0 || after.expiresAtMs < lease)) || lowersDeadlineInValue(before, after);
+        if (step.shortens(hold.key) || (isSooner && followsWorkOfHold(trace, hold, step)))
+            release = i;
+        else if (before.expiresAtMs != after.expiresAtMs)
+            release = -1;
+        lease = after.ttlMs >= 0 ? after.expiresAtMs : lease;
+    }
+
+    if (release >= 0) {
+        hold.steps.resize(release + 1);
+        hold.isReleasedByNewExpiry = !hold.steps.constLast().shortens(hold.key);
+    }
+}
+
 } // namespace
 
 QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
@@ -281,28 +334,37 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     for (const ProgramStep& step : trace.steps)
         hold.shapesOfRun.insert(step.shape);
 
-    qsizetype lastChange = -1;
     for (auto step = first + 1; step != trace.steps.end(); ++step) {
         const bool hasExpired = step->names(key) && !step->isBlocking() && !step->stateBefore(key);
         if (hasExpired) {
             hold.hasOutlivedTtl = step->shape != first->shape && (step->hasWriteCommand || step->mayCompare);
             break;
         }
-        if (step->changes(key))
-            lastChange = hold.steps.size();
         hold.steps.append(*step);
         if (step->releases(key))
-            break;
+            return hold;
     }
 
-    if (lastChange >= 0 && hold.steps.at(lastChange).shortens(key))
-        hold.steps.resize(lastChange + 1);
+    findShorteningRelease(hold, trace);
     return hold;
 }
 
 bool ProgramHold::isReleased() const
 {
-    return !steps.isEmpty() && (steps.last().releases(key) || steps.last().shortens(key));
+    return !steps.isEmpty() && (isReleasedByNewExpiry || steps.last().releases(key) || steps.last().shortens(key));
+}
+
+bool ProgramHold::isRelease(qsizetype step) const
+{
+    const SnapshotKey* const state = steps[step].stateAfter(key);
+    const bool removesTtl = state && state->ttlMs < 0 && steps[step].changes(key);
+    return (isReleased() && step + 1 == steps.size()) || (isReleasedByNewExpiry && removesTtl);
+}
+
+bool ProgramHold::mayBeLock() const
+{
+    const bool isCreatedWithNx = acquisition.isConditional && !acquisition.mayCompare && !acquisition.isSwap;
+    return isReleased() || hasLockName(key) || (token().type == "string" && (isCreatedWithNx || ttl()));
 }
 
 bool ProgramHold::overlaps(const ProgramHold& other) const
@@ -369,9 +431,9 @@ QByteArray ProgramHold::attemptShape() const
 std::optional<Milliseconds> ProgramHold::ttl() const
 {
     const ProgramStep* setter = &acquisition;
-    for (const ProgramStep& step : steps) {
-        if (step.changes(key) && step.sentAt() < releasedAt())
-            setter = &step;
+    for (qsizetype i = 0; i < steps.size(); ++i) {
+        if (steps[i].changes(key) && !isRelease(i))
+            setter = &steps[i];
     }
     const Milliseconds left(setter->stateAfter(key)->ttlMs);
     if (left < 0ms)
@@ -446,7 +508,21 @@ Milliseconds timeToProveSkipping(SteadyTime::duration time)
     return 2 * std::chrono::ceil<Milliseconds>(time) + skippedWriteMargin;
 }
 
-bool isBrokerMutex(const ProgramKey& key) { return key.name.endsWith("unacked_mutex"); }
+// Celery, Bull and BullMQ, Bee-Queue, Kue, RQ, Sidekiq and Resque.
+bool isBrokerMutex(const ProgramKey& key)
+{
+    static const QRegularExpression name(
+        QStringLiteral(R"(unacked_mutex$|:stalled-check$|:stallBlock$|:(?:promotion|activeJobsTTL):lock$)"
+                       R"(|^rq:(?:clean_registries|scheduler-lock):|(?:^|:)process_cleanup$)"
+                       R"(|:pruning_dead_workers_in_progress$)"));
+    return QString::fromLatin1(key.name).contains(name);
+}
+
+bool belongsToBroker(const ProgramKey& key)
+{
+    static const QRegularExpression name(QStringLiteral(R"(^\{?bull(?:mq)?\}?:|_kombu\.binding\.|^arq:in-progress:)"));
+    return isBrokerMutex(key) || QString::fromLatin1(key.name).contains(name);
+}
 
 bool hasLockName(const ProgramKey& key)
 {
@@ -510,7 +586,7 @@ std::optional<ProgramRefusal> ProgramRefusal::of(
         return std::nullopt;
     const SnapshotKey* const before = attempt->stateBefore(hold.key);
     const SnapshotKey* const after = attempt->stateAfter(hold.key);
-    if (!before || !after || before->dump != after->dump)
+    if (!before || !after || (before->dump != after->dump && !attempt->isSwap))
         return std::nullopt;
 
     const ProgramSteps steps(attempt, trace.steps.end());

@@ -3,6 +3,7 @@
 
 #include "lab/programs/programline.h"
 #include "lab/programs/programstep.h"
+#include "lab/programs/programtokens.h"
 
 #include <QDateTime>
 
@@ -27,6 +28,7 @@ struct ProgramTrace {
     std::optional<SteadyTime> triggerEndedAt {};
     std::optional<int> triggerFailure {}; ///< the exit code of a trigger that never reached the program
     bool isAnswered = false; ///< the run was killed after it had finished the trigger's request
+    ProgramTokens tokens {};
 
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
@@ -46,6 +48,9 @@ struct ProgramHold {
     bool hasExited = false; ///< the run ended by itself
     bool hasOutlivedTtl = false; ///< the run tried to release or renew the key after it had expired
     QSet<QByteArray> shapesOfRun {};
+    /// The last step ends the lease without shortening a TTL: it gives the key a TTL, or lowers a deadline in its
+    /// value.
+    bool isReleasedByNewExpiry = false;
 
     /// `trace` must contain an acquisition of `key`.
     [[nodiscard]] static ProgramHold of(const ProgramTrace& trace, const ProgramKey& key);
@@ -54,9 +59,12 @@ struct ProgramHold {
     /// The step at which a rival has to meet the key: the acquisition, or its read or WATCH. A key that appears after
     /// WATCH aborts any transaction, which is no refusal.
     [[nodiscard]] QByteArray attemptShape() const;
-    /// A last write that shortens the TTL is a release too.
+    /// A last write that shortens the lease is a release too, and so is a first TTL that follows the work.
     [[nodiscard]] bool isReleased() const;
-    [[nodiscard]] bool isRelease(qsizetype step) const { return isReleased() && step + 1 == steps.size(); }
+    /// Also true for a write that removes the TTL before the release sets a shorter one.
+    [[nodiscard]] bool isRelease(qsizetype step) const;
+    /// Whether the key is released, named or created like a lock. Scripts and transactions also create plain data.
+    [[nodiscard]] bool mayBeLock() const;
     /// SteadyTime::max() if the key was not released.
     [[nodiscard]] SteadyTime releasedAt() const { return isReleased() ? steps.last().sentAt() : SteadyTime::max(); }
     [[nodiscard]] bool overlaps(const ProgramHold& other) const;
@@ -81,8 +89,10 @@ struct ProgramHold {
 /// How long a refused run has to be watched before it has skipped what a holder did after `time`.
 [[nodiscard]] Milliseconds timeToProveSkipping(SteadyTime::duration time);
 
-/// Every Celery worker takes this lock of its queue library. It protects none of the program's own work.
+/// Whether a queue library takes this lock for its housekeeping. It protects none of the program's own work.
 [[nodiscard]] bool isBrokerMutex(const ProgramKey& key);
+/// Also true for a queue library's other keys, such as its lock on a job.
+[[nodiscard]] bool belongsToBroker(const ProgramKey& key);
 /// Only used where the commands cannot tell a lock from a cache.
 [[nodiscard]] bool hasLockName(const ProgramKey& key);
 /// Whether a value may contain a time, which would differ if the skipped time had really passed.

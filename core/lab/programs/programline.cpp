@@ -79,13 +79,31 @@ ProgramLines ProgramLineReader::finish()
 ProgramLineForm ProgramLineForm::of(QString text)
 {
     static const QRegularExpression number(QStringLiteral(R"((?<![\w.-])-?\d{1,9}+(?:\.\d++)?+(?!\w|\.\d))"));
-    static const QRegularExpression filler(QStringLiteral(R"([\s.-]+)"));
+    static const QRegularExpression filler(QStringLiteral(R"([\s.*-]+)"));
     text = withoutTimesAndIds(text);
 
     ProgramLineForm form { withoutNumberedWords(text).remove(filler) };
     for (auto found = number.globalMatch(text); found.hasNext();)
         form.numbers += found.next().captured().toDouble();
     return form;
+}
+
+bool mayShowWork(const QString& line)
+{
+    constexpr qsizetype examinedCharacters = 1000;
+    static const QRegularExpression request(
+        QStringLiteral(R"(\b(?:GET|POST|PUT|PATCH|DELETE)\W{1,12}(?:/|http)|(?i:method)\W{1,4}(?:GET|POST|PUT)\b)"
+                       R"(|\bHTTP/\d)"));
+    static const QRegularExpression failure(
+        QStringLiteral(R"(\b(?:success|ok)\W{1,4}false\b)"
+                       R"(|(?<!\d )\b(?:error|exception|traceback|failed)\b(?!\W{1,4}(?:null|none|false|0)\b|":""))"),
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression structure(
+        QStringLiteral(R"(^(?:\W|\d|\b(?:array|object|stdClass|null|nil|none|undefined|bool|int|true|false)\b)*+$)"),
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
+
+    const QString text = line.left(examinedCharacters);
+    return !text.contains(request) && !text.contains(failure) && !text.contains(structure);
 }
 
 bool mentionsLock(const QString& phrase)

@@ -12,6 +12,10 @@ struct ProgramLine {
     QString text {}; ///< without colors; may contain secrets
     SteadyTime at {}; ///< before the ProgramStep::sentAt() of every command that followed it
     bool matchesWork = false; ///< ProgramConfig::work
+    bool isFromTrigger = false;
+    QString tokenless {}; ///< `text` with `***` for the run's tokens; empty until the run has ended
+
+    [[nodiscard]] const QString& comparable() const { return tokenless.isEmpty() ? text : tokenless; }
 };
 using ProgramLines = QList<ProgramLine>;
 
@@ -38,6 +42,8 @@ struct ProgramLineForm {
 
 /// A regular expression for the longest phrase of a displayed line that is the same in every run; empty if it has none.
 [[nodiscard]] QString workPatternOf(const QString& shownLine);
+/// False for an access log, a report of a failure, and a mere piece of a printed data structure.
+[[nodiscard]] bool mayShowWork(const QString& line);
 /// Whether a phrase is about locking or unlocking, rather than about the work.
 [[nodiscard]] bool mentionsLock(const QString& phrase);
 [[nodiscard]] bool mentionsUnlocking(const QString& phrase);

@@ -60,10 +60,10 @@ void ProgramProcess::launch(const ProgramConfig& config, quint16 port)
     if (programOutputKind(config) == ChildOutput::Kind::Terminal) {
         environment.insert(QStringLiteral("TERM"), QStringLiteral("dumb"));
         environment.insert(QStringLiteral("PAGER"), QStringLiteral("cat"));
-    } else {
-        // Python would write its lines only on exit, so none would seem to belong to a hold.
-        environment.insert(QStringLiteral("PYTHONUNBUFFERED"), QStringLiteral("1"));
     }
+
+    // Python writes to a pipe only on exit, and a start script may put a pipe in front of the terminal.
+    environment.insert(QStringLiteral("PYTHONUNBUFFERED"), QStringLiteral("1"));
 
     m_process.setProcessEnvironment(environment);
     m_process.setWorkingDirectory(config.folder);

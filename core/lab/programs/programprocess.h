@@ -33,6 +33,8 @@ public:
     void readOutput();
     /// As a shell gives it. Empty while the command runs, and if kill() has ended it.
     [[nodiscard]] std::optional<int> exitCode() const { return m_exitCode; }
+    /// Those that are alive; empty without Linux.
+    [[nodiscard]] QList<qint64> processes() const { return m_isKilled ? QList<qint64>() : m_mark.processes(); }
     /// The last 20 lines of both output streams. They may contain secrets.
     [[nodiscard]] const QStringList& lastLines() const { return m_lastLines; }
 

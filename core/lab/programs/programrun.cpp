@@ -5,6 +5,7 @@
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -16,6 +17,8 @@ constexpr Milliseconds lastCommandsLimit { 20 };
 constexpr Milliseconds lastResponseLimit { 1000 };
 /// For the lines that match the pattern of the work, and again for all others.
 constexpr qsizetype recordedLineBytes = qsizetype(4) * 1024 * 1024;
+/// Bounds how often a run's connections are examined.
+constexpr qsizetype observedShapesOfRun = 32;
 
 ProgramPlan withTriggerDelay(ProgramPlan plan, Milliseconds delay)
 {
@@ -43,6 +46,14 @@ qsizetype estimatedStepBytes(const ProgramStep& step)
 bool isSelectedProgramKey(const ProgramConfig& config, const ProgramKey& key)
 {
     return (config.matches.isEmpty() || globsMatch(config.matches, key.name)) && !globsMatch(config.ignores, key.name);
+}
+
+bool isProgramsOwnKey(const ProgramConfig& config, const ProgramKey& key)
+{
+    const auto names = [&key](const QByteArray& pattern) {
+        return globsMatch({ pattern }, key.name) && (!pattern.startsWith('*') || pattern.contains(key.name));
+    };
+    return !belongsToBroker(key) || std::ranges::any_of(config.matches, names);
 }
 
 Task<> resetProgramServer(ProgramContext& context)
@@ -86,10 +97,11 @@ std::unique_ptr<ProgramProcess> ProgramRun::launch(ProgramProcess::Role role)
 {
     ProgramProcess::Observer observer;
     observer.onExit = [this] { m_context.trial.wake(); };
-    observer.onLine = [this, role](const ProgramLine& line) {
-        if (role == ProgramProcess::Role::Program)
+    observer.onLine = [this, role](ProgramLine line) {
+        line.isFromTrigger = role == ProgramProcess::Role::Trigger;
+        if (!line.isFromTrigger)
             m_pace.noteProgramOutput(line.at);
-        recordLine(line);
+        recordLine(std::move(line));
     };
     return std::make_unique<ProgramProcess>(m_context.config, role, m_port, observer);
 }
@@ -97,8 +109,13 @@ std::unique_ptr<ProgramProcess> ProgramRun::launch(ProgramProcess::Role role)
 void ProgramRun::recordLine(ProgramLine line)
 {
     constexpr qsizetype perLine = 96;
-    line.matchesWork = !m_context.config.work.isEmpty() && line.text.contains(m_workPattern);
-    if (line.matchesWork) {
+    line.matchesWork = m_workPattern.matches(line.text);
+    if (m_workPattern.isTooSlow()) {
+        endBy(line.at);
+        m_context.trial.wake();
+    } else if (line.matchesWork) {
+        if (!std::exchange(m_hasPrintedWork, true))
+            observeConnections();
         m_pace.noteWork(line.at);
         m_context.trial.wake();
     }
@@ -110,6 +127,12 @@ void ProgramRun::recordLine(ProgramLine line)
     }
     bytes += perLine + 2 * line.text.size();
     m_trace.lines.append(std::move(line));
+}
+
+void ProgramRun::observeConnections()
+{
+    if (m_process)
+        m_context.otherServers.observe(m_process->processes(), m_port);
 }
 
 void ProgramRun::readOutput()
@@ -152,11 +175,10 @@ Task<> ProgramRun::awaitCommand()
 {
     Trial& trial = m_context.trial;
     const auto hasCommand = [this] { return m_proxy.waiting().has_value(); };
-    const auto nextEvent
-        = [this] { return std::min(m_pace.deadline(), m_pace.nextTrigger().value_or(SteadyTime::max())); };
+    const auto nextEvent = [this] { return std::min(deadline(), m_pace.nextTrigger().value_or(SteadyTime::max())); };
     while (!hasCommand() && !m_process->exitCode()) {
         tendTrigger();
-        if (steadyNow() >= m_pace.deadline())
+        if (steadyNow() >= deadline())
             co_return;
 
         const SteadyTime until = nextEvent();
@@ -180,13 +202,17 @@ Task<bool> ProgramRun::next()
 
     const std::optional<StepProxy::Waiting> command = m_proxy.waiting();
     m_trace.isFull = command && m_recordedBytes > qsizetype(m_context.budget.recordedMiB) * 1024 * 1024;
-    if (!command || steadyNow() > m_pace.deadline() || m_trace.isFull) {
+    if (!command || steadyNow() > deadline() || m_trace.isFull) {
         if (!command)
             m_trace.exitCode = m_process->exitCode();
         m_trace.isAnswered = m_pace.isAnswered() && !m_trace.isFull;
         if (m_pace.hasTriggerFailed())
             m_trace.triggerFailure = m_trigger->exitCode();
         kill();
+        if (m_workPattern.isTooSlow())
+            co_await m_context.trial.notTested(
+                StressText::tr("The pattern of --work backtracks too much on the program's output. Simplify the "
+                               "regular expression, and avoid nested repetitions such as (a+)+."));
         co_return false;
     }
 
@@ -204,12 +230,21 @@ void ProgramRun::announce(const StepProxy::Waiting& command)
     m_pace.noteCommand(m_step, m_step.isConditional || needsSnapshots());
     if (const qsizetype password = passwordPlace(command.words); password > 0)
         m_context.secrets.add(QString::fromUtf8(command.words[password]));
+    m_isStepWaiting = true;
+    m_trace.tokens.learn(m_step);
+
+    // The program is alive while it awaits this reply. A client may connect to further servers only after this one.
+    if (needsSnapshots() && m_observedShapes.size() < observedShapesOfRun && !m_observedShapes.contains(m_step.shape)) {
+        m_observedShapes.insert(m_step.shape);
+        observeConnections();
+    }
 }
 
 // Whatever has been printed by now cannot depend on the reply.
 void ProgramRun::send(std::optional<StepProxy::Failure> failure)
 {
     readOutput();
+    m_isStepWaiting = false;
     m_step.commands.back()->sentAt = steadyNow();
     m_proxy.pass(m_connection, m_step.commands.back(), failure);
 }
@@ -228,8 +263,8 @@ Task<> ProgramRun::forward()
 {
     send(std::nullopt);
     const auto isAnswered = [this] { return m_proxy.isAnswered(m_connection); };
-    const SteadyTime deadline = steadyNow() + programlimits::connection;
-    co_await m_context.trial.waitUntil(isAnswered, deadline);
+    const SteadyTime limit = steadyNow() + programlimits::connection;
+    co_await m_context.trial.waitUntil(isAnswered, limit);
 }
 
 Task<> ProgramRun::pass()
@@ -266,6 +301,7 @@ void ProgramRun::record()
         return;
 
     m_trace.steps.append(m_step);
+    m_trace.tokens.learn(m_step);
     for (const QByteArray& name : std::as_const(m_step.keys)) {
         const ProgramKey key { m_step.database, name };
         if (m_step.acquires(key)) {
@@ -311,10 +347,15 @@ Task<bool> ProgramRun::killWhenHolding(ProgramKey key, bool needsTtl)
 void ProgramRun::kill()
 {
     m_trace.endedAt = steadyNow();
+    observeConnections();
     if (m_trigger)
         m_trigger->kill();
     m_process->kill();
     m_proxy.stopListening();
+
+    // A blocked command such as BRPOP would take the job of the next run.
+    m_proxy.closeConnections(m_isStepWaiting ? std::optional(m_connection) : std::nullopt);
+    m_trace.tokens.hideIn(m_trace.lines, m_context.first.tokens, m_context.second.tokens);
 }
 
 } // namespace lockscope

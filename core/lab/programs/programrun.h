@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "lab/programs/otherservers.h"
 #include "lab/programs/programevidence.h"
 #include "lab/programs/programpace.h"
 #include "lab/programs/programprocess.h"
 #include "lab/programs/programsandbox.h"
 #include "lab/programs/programsecrets.h"
+#include "lab/programs/workpattern.h"
 
-#include <QRegularExpression>
+#include <algorithm>
 
 namespace lockscope {
 
@@ -29,6 +31,7 @@ struct ProgramContext {
     Trial& trial;
     ProgramSandbox& sandbox;
     ProgramSecrets& secrets;
+    OtherServers& otherServers;
     const ProgramTrace& first; ///< the undisturbed runs
     const ProgramTrace& second;
     std::function<void()> onRunStarted {};
@@ -41,6 +44,9 @@ struct ProgramContext {
 /// Whether the key patterns of `config` allow a test of the key.
 [[nodiscard]] bool isSelectedProgramKey(const ProgramConfig& config, const ProgramKey& key);
 
+/// False for a key of a queue library, unless a pattern of `config` names it. A leading wildcard alone names nothing.
+[[nodiscard]] bool isProgramsOwnKey(const ProgramConfig& config, const ProgramKey& key);
+
 /// Frees every possible lock, so that the next run is not affected by an earlier experiment.
 Task<> resetProgramServer(ProgramContext& context);
 
@@ -51,7 +57,8 @@ public:
     ProgramRun(ProgramContext& context, ProgramPlan plan);
 
     /// Waits for the next step; the first call starts the program. Returns false once the run has exited, or was killed
-    /// at one of its limits. Ends the trial if the test has used all of its runs.
+    /// at one of its limits. Ends the trial if the test has used all of its runs, or if the pattern of the work is too
+    /// slow.
     Task<bool> next();
     /// The step that next() has announced.
     [[nodiscard]] const ProgramStep& step() const { return m_step; }
@@ -66,7 +73,10 @@ public:
     /// Passes steps until the program has acquired the key, and given it a TTL if `needsTtl`, and then kills it.
     /// Returns whether it got that far.
     Task<bool> killWhenHolding(ProgramKey key, bool needsTtl);
+    /// Also closes the run's connections, except that of a step which has yet to be passed.
     void kill();
+    /// Brings the end of the run forward.
+    void endBy(SteadyTime time) { m_latestEnd = time; }
 
     [[nodiscard]] const ProgramTrace& trace() const { return m_trace; }
     /// Sets the report's output of the program and of the trigger.
@@ -74,7 +84,9 @@ public:
 
 private:
     Task<> start();
+    [[nodiscard]] SteadyTime deadline() const { return std::min(m_pace.deadline(), m_latestEnd); }
     Task<> awaitCommand();
+    void observeConnections();
     void tendTrigger();
     [[nodiscard]] std::unique_ptr<ProgramProcess> launch(ProgramProcess::Role role);
     void readOutput();
@@ -88,12 +100,16 @@ private:
     ProgramContext& m_context;
     StepProxy m_proxy;
     ProgramStepReader m_reader;
-    const QRegularExpression m_workPattern;
+    WorkPattern m_workPattern;
     ProgramPace m_pace;
     quint16 m_port = 0;
     QSet<ProgramKey> m_watched;
     ProgramStep m_step;
     int m_connection = 0; ///< of the step
+    bool m_isStepWaiting = false;
+    SteadyTime m_latestEnd = SteadyTime::max();
+    QSet<QByteArray> m_observedShapes;
+    bool m_hasPrintedWork = false;
     ProgramTrace m_trace;
     qsizetype m_recordedBytes = 0;
     qsizetype m_workLineBytes = 0;

@@ -76,6 +76,18 @@ Task<> ProgramSandbox::prepare(int memoryMiB)
     for (const QByteArray& name : names)
         m_writeCommands.insert(name.toUpper());
     m_writeCommands.insert("PUBLISH");
+
+    // Valkey also reports the Redis version with which it is compatible, before its own.
+    const QByteArrayList question = sandboxWords("INFO", "server");
+    const QByteArrayList info = co_await ask(question);
+    const QByteArrayList lines = info.value(0).split('\n');
+    for (const QByteArray& line : lines) {
+        const QString number = QString::fromLatin1(line.mid(line.indexOf(':') + 1).trimmed());
+        if (line.startsWith("redis_version:"))
+            m_version = QStringLiteral("Redis ") + number;
+        else if (line.startsWith("valkey_version:"))
+            m_version = QStringLiteral("Valkey ") + number;
+    }
 }
 
 Task<KeySnapshot> ProgramSandbox::read(int database, QByteArrayList names)

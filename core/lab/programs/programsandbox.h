@@ -20,6 +20,8 @@ public:
     Task<> prepare(int memoryMiB);
     [[nodiscard]] QList<ConnectionSpec> specs() const { return m_servers.specs(); }
     [[nodiscard]] const QSet<QByteArray>& writeCommands() const { return m_writeCommands; }
+    /// Such as "Redis 7.0.15".
+    [[nodiscard]] const QString& version() const { return m_version; }
 
     Task<KeySnapshot> read(int database, QByteArrayList names);
     /// Writes a key as it was read, with the TTL that it had left then.
@@ -40,6 +42,7 @@ private:
     Trial& m_trial;
     CheckServers& m_servers;
     QSet<QByteArray> m_writeCommands;
+    QString m_version;
 };
 
 } // namespace lockscope

@@ -17,9 +17,21 @@ QByteArray stepWordDigest(const QByteArray& word)
     return QCryptographicHash::hash(word, QCryptographicHash::Sha1).toHex();
 }
 
+/// The keys and values of MSETNX or MSETEX.
+QByteArrayList pairsOfMultiSet(const QByteArrayList& words)
+{
+    if (words.first() == "MSETEX")
+        return words.mid(2, 2 * qsizetype(std::max(0, words.value(1).toInt())));
+    return words.first() == "MSETNX" ? words.mid(1) : QByteArrayList();
+}
+
 bool hasSetOption(const QByteArrayList& words, const char* option)
 {
-    const QByteArrayList options = words.first() == "SET" ? words.mid(3) : QByteArrayList();
+    QByteArrayList options;
+    if (words.first() == "SET")
+        options = words.mid(3);
+    else if (words.first() == "MSETEX")
+        options = words.mid(2 + pairsOfMultiSet(words).size());
     return std::ranges::any_of(options, [option](const QByteArray& word) { return word.toUpper() == option; });
 }
 
@@ -27,6 +39,14 @@ QByteArrayList keysOfStep(const QByteArrayList& words)
 {
     if (isHousekeeping(words))
         return {};
+
+    QByteArrayList keys;
+    const QByteArrayList pairs = pairsOfMultiSet(words);
+    for (qsizetype i = 0; i < pairs.size(); i += 2)
+        keys.append(pairs[i]);
+    if (!keys.isEmpty())
+        return keys;
+
     const bool namesOnlyKeys
         = words.first() == "DEL" || words.first() == "UNLINK" || words.first() == "MGET" || words.first() == "WATCH";
     return namesOnlyKeys ? words.mid(1) : possibleKeys(words);
@@ -38,12 +58,26 @@ const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey
     return found != snapshot.keys.end() && found->database == key.database ? &*found : nullptr;
 }
 
+bool isPlainSet(const ProgramStep& step)
+{
+    return (step.name() == "SET" || step.name().endsWith("SETEX")) && !step.isConditional && !step.mayCompare;
+}
+
+bool overwritesWhatItReads(const ProgramStep& transaction, const ProgramStep& part)
+{
+    return isPlainSet(part) && std::ranges::any_of(transaction.commands, [&part](const auto& command) {
+        const ProgramStep earlier { { command } };
+        return earlier.isRead() && command->words.mid(1).contains(part.keys.value(0));
+    });
+}
+
 void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
 {
+    transaction.isSwap = transaction.isSwap || part.isSwap || overwritesWhatItReads(transaction, part);
     transaction.commands.push_back(part.commands.back());
     transaction.shape += part.shape;
     transaction.keys += part.keys;
-    transaction.isConditional = transaction.isConditional || part.isConditional;
+    transaction.isConditional = transaction.isConditional || part.isConditional || transaction.isSwap;
     transaction.followsRead = transaction.followsRead || part.followsRead;
     transaction.mayCompare = transaction.mayCompare || part.mayCompare;
     transaction.hasWriteCommand = transaction.hasWriteCommand || part.hasWriteCommand;
@@ -127,8 +161,8 @@ LockHarm ProgramStep::harmTo(const ProgramKey& key) const
 
 ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& words) const
 {
-    static const QSet<QByteArray> ignoreValue { "DEL", "EXPIRE", "EXPIREAT", "GETDEL", "GETEX", "GETSET", "PERSIST",
-        "PEXPIRE", "PEXPIREAT", "PSETEX", "SET", "SETEX", "SETNX", "UNLINK" };
+    static const QSet<QByteArray> ignoreValue { "DEL", "EXPIRE", "EXPIREAT", "GETDEL", "GETEX", "GETSET", "MSETEX",
+        "PERSIST", "PEXPIRE", "PEXPIREAT", "PSETEX", "SET", "SETEX", "SETNX", "UNLINK" };
     const QByteArray& name = words.first();
     const bool isScript = isScriptCall(name);
 
@@ -136,9 +170,15 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
     step.database = database;
     step.keys = keysOfStep(words);
     step.hasWriteCommand = m_writeCommands.contains(name);
-    step.isConditional = isScript || name.endsWith("SETNX") || hasSetOption(words, "NX");
-    step.mayCompare = isScript || hasSetOption(words, "IFEQ") || hasSetOption(words, "IFDEQ")
-        || (step.hasWriteCommand && !ignoreValue.contains(name));
+
+    const bool needsSameValue = hasSetOption(words, "IFEQ") || hasSetOption(words, "IFDEQ");
+    const bool needsOtherValue = hasSetOption(words, "IFNE") || hasSetOption(words, "IFDNE");
+    const bool needsAbsence = name.endsWith("SETNX") || hasSetOption(words, "NX");
+    const bool isUnconditional = !needsSameValue && !needsOtherValue && !needsAbsence && !hasSetOption(words, "XX");
+    const bool ignoresValue = ignoreValue.contains(name) || (name == "DELEX" && words.size() == 2);
+    step.isSwap = name == "GETSET" || (hasSetOption(words, "GET") && isUnconditional);
+    step.isConditional = isScript || needsAbsence || needsOtherValue || step.isSwap;
+    step.mayCompare = isScript || needsSameValue || needsOtherValue || (step.hasWriteCommand && !ignoresValue);
 
     if (step.hasWriteCommand && !step.mayCompare)
         step.blindlyWritten = step.keys;
@@ -159,13 +199,11 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
 
 void ProgramStepReader::followReads(ProgramStep& step)
 {
-    const bool sets = step.name() == "SET" || step.name().endsWith("SETEX");
-    const bool isBlind = !step.isConditional && !step.mayCompare && !hasSetOption(step.commands.back()->words, "GET");
     for (const QByteArray& name : std::as_const(step.keys)) {
         const ProgramKey key { step.database, name };
         if (step.isRead()) {
             m_readKeys.insert(key);
-        } else if (sets && isBlind && m_readKeys.contains(key) && m_setsAfterRead < mostComparedKeys) {
+        } else if (isPlainSet(step) && m_readKeys.contains(key) && m_setsAfterRead < mostComparedKeys) {
             step.followsRead = true;
             ++m_setsAfterRead;
         }

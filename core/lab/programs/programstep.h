@@ -31,6 +31,7 @@ struct ProgramStep {
     QByteArrayList blindlyWritten {}; ///< those of `keys` that the step writes whatever their values are
     bool isQueued = false; ///< part of a transaction, which becomes one step at its EXEC
     bool isConditional = false; ///< it can create a key only if that is absent
+    bool isSwap = false; ///< it reads and overwrites a key atomically, which also counts as conditional
     bool followsRead = false; ///< a plain SET of a key that the run has read before
     bool mayCompare = false; ///< its effect can depend on a key's value
     bool hasWriteCommand = false; ///< a script does not count

@@ -6,9 +6,12 @@
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyexamination.h"
+#include "lab/programs/missedruns.h"
 #include "lab/programs/programadvice.h"
+#include "lab/programs/programrejection.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -39,24 +42,20 @@ QSet<ProgramKey> keysCreatedByRelease(const ProgramHold& hold)
     return { keys.begin(), keys.end() };
 }
 
-QByteArrayList failedCheckNames(const QList<LockCheck>& checks)
+QByteArrayList checkNamesWith(const QList<LockCheck>& checks, CheckResult result)
 {
     QByteArrayList names;
     for (const LockCheck& check : checks) {
-        if (check.result == CheckResult::Failed)
+        if (check.result == result)
             names.append(check.name);
     }
     return names;
 }
 
-void withdrawUnconfirmed(QList<LockCheck>& checks, const QByteArrayList& confirmed)
+QString testedKeyText(const QByteArray& key)
 {
-    for (LockCheck& check : checks) {
-        if (check.result != CheckResult::Failed || confirmed.contains(check.name))
-            continue;
-        check.result = CheckResult::Remark;
-        check.cause = StressText::tr("This happened in only one of two attempts: %1").arg(check.cause);
-    }
+    constexpr int keyCharacters = 80;
+    return displayText(key, keyCharacters);
 }
 
 } // namespace
@@ -96,14 +95,21 @@ ProgramTester::ProgramTester(ProgramConfig config, Observer observer, const Prog
     });
 }
 
-// Few users wait for the limit of a first run in which nothing happens.
+// Few users wait for the limit of a first run that does not end.
 void ProgramTester::stop()
 {
-    if (m_trial && m_runningFirst && m_runningFirst->trace().createdKeys().isEmpty()) {
+    QString text = StressText::tr("The test was stopped.");
+    if (m_trial && m_runningFirst) {
+        const ProgramTrace& trace = m_runningFirst->trace();
         m_runningFirst->copyOutputTo(m_report);
-        adviseTrigger(m_report, m_config, m_runningFirst->trace());
+        if (trace.createdKeys().isEmpty())
+            adviseTrigger(m_report, m_config, trace);
+        else if (!m_config.duration)
+            text += u' '
+                + StressText::tr("The first run had acquired a lock, and was still running. If the program does not "
+                                 "exit, end each run with --duration, such as --duration 10s.");
     }
-    finish(StressText::tr("The test was stopped."));
+    finish(text);
 }
 
 void ProgramTester::finish(const QString& obstacle)
@@ -111,7 +117,15 @@ void ProgramTester::finish(const QString& obstacle)
     if (!m_trial)
         return;
     m_trial.reset();
-    m_report.obstacle = obstacle;
+    m_otherServers.withdrawVerdicts(m_report);
+    noteUntestedGroups();
+
+    // A program that never reached the private server has no quorum to speak of, only a wrong address.
+    QStringList causes { m_possibleLocks.isEmpty() ? QString() : m_otherServers.obstacle(), obstacleOfRejections(),
+        obstacle, m_blockedChecks.value(0), obstacleOfBroker() };
+    causes.removeAll(QString());
+    causes.removeDuplicates();
+    m_report.obstacle = causes.join(u' ');
     m_report.elapsedMs = std::chrono::ceil<Milliseconds>(steadyNow() - m_startedAt).count();
     m_observer(m_report, true);
 }
@@ -119,20 +133,16 @@ void ProgramTester::finish(const QString& obstacle)
 Task<> ProgramTester::test(Trial& trial)
 {
     ProgramSandbox sandbox(trial, m_servers);
-    ProgramContext context { m_config, m_budget, trial, sandbox, m_secrets, m_first, m_second };
+    ProgramContext context { m_config, m_budget, trial, sandbox, m_secrets, m_otherServers, m_first, m_second };
     context.onRunStarted = [this, &context] {
         m_report.runs = context.runs;
         m_observer(m_report, false);
     };
     co_await sandbox.prepare(m_budget.serverMiB);
+    m_serverVersion = sandbox.version();
     co_await runFirst(context);
-    co_await runSecond(context);
+    co_await findSecondRun(context);
 
-    // The first run may have left a note that its work is done.
-    if (sharedKeys().isEmpty() || !showsWork(sharedKeys(), m_second)) {
-        context.startsEmpty = true;
-        co_await runSecond(context);
-    }
     const QList<ProgramKey> keys = sharedKeys();
     if (keys.isEmpty())
         co_await trial.notTested(
@@ -153,7 +163,7 @@ Task<> ProgramTester::test(Trial& trial)
         m_report.checks += rest.results();
     }
 
-    noteUntestedGroups(keys.mid(examined.size()));
+    m_unexaminedKeys = keys.mid(examined.size());
     const QString obstacle = obstacleOfHolds(examined);
     if (!obstacle.isEmpty())
         co_await trial.notTested(obstacle);
@@ -285,19 +295,60 @@ QString ProgramTester::obstacleOfHolds(const QList<ProgramKey>& keys) const
     return {};
 }
 
-// A key that is released or named like a lock may be one, even if the lab could not judge it.
-void ProgramTester::noteUntestedGroups(const QList<ProgramKey>& unexamined)
+QString ProgramTester::obstacleOfRejections() const
+{
+    for (const ProgramTrace* trace : { &m_first, &m_second }) {
+        const QList<ProgramRejection> rejections = ProgramRejection::allOf(*trace);
+        for (const ProgramRejection& rejection : rejections) {
+            const ProgramKey& key = rejection.key;
+            const bool isAttempt = rejection.purpose == ProgramRejection::Purpose::Acquisition;
+            const bool mayBeLock
+                = m_locks.contains(key) || (m_possibleLocks.contains(key) && ProgramHold::of(m_first, key).mayBeLock());
+            if ((isAttempt || mayBeLock) && isSelectedProgramKey(m_config, key) && !m_dataKeys.contains(key))
+                return rejection.text(*trace, m_serverVersion, m_secrets);
+        }
+    }
+    return {};
+}
+
+QString ProgramTester::obstacleOfBroker() const
+{
+    QByteArray passed;
+    for (const LockCheck& check : m_report.checks) {
+        const bool isOwn = isProgramsOwnKey(m_config, { 0, check.key });
+        if (check.result == CheckResult::Failed || (check.result == CheckResult::Passed && isOwn))
+            return {};
+        if (check.result == CheckResult::Passed)
+            passed = check.key;
+    }
+
+    if (passed.isEmpty())
+        return {};
+    return StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
+                          "program's own lock, or name this key with --match.")
+        .arg(testedKeyText(passed));
+}
+
+// A key that is released, named or created like a lock may be one, even if the lab could not judge it.
+void ProgramTester::noteUntestedGroups()
 {
     const QHash<ProgramKey, SteadyTime> releases = m_first.firstReleases();
-    QList<ProgramKey> keys = m_possibleLocks;
-    keys.removeIf([&releases](const ProgramKey& key) { return !releases.contains(key) && !hasLockName(key); });
+    QList<ProgramKey> keys;
+    for (qsizetype i = 0; i < m_possibleLocks.size(); ++i) {
+        const ProgramKey& key = m_possibleLocks.at(i);
+        const bool isBrokersData = belongsToBroker(key) && !hasLockName(key);
+        const bool mayBeLock = releases.contains(key) || hasLockName(key)
+            || (i < mostComparedKeys && ProgramHold::of(m_first, key).mayBeLock());
+        if (mayBeLock && !isBrokersData)
+            keys.append(key);
+    }
 
     const QList<ProgramKey> flags = m_first.readThenSetKeys();
     for (const ProgramKey& key : flags) {
         if (hasLockName(key) || (releases.contains(key) && ProgramHold::of(m_first, key).hasMarkerValue()))
             keys.append(key);
     }
-    keys += unexamined;
+    keys += m_unexaminedKeys;
 
     QSet<QByteArray> known;
     for (const ProgramKey& key : std::as_const(m_locks))
@@ -311,9 +362,14 @@ void ProgramTester::noteUntestedGroups(const QList<ProgramKey>& unexamined)
     }
 }
 
+bool ProgramTester::hasOwnLock() const
+{
+    return std::ranges::any_of(m_locks, [this](const ProgramKey& key) { return isProgramsOwnKey(m_config, key); });
+}
+
 void ProgramTester::advise()
 {
-    const auto matters = [this](const ProgramKey& key) { return m_locks.isEmpty() || m_locks.contains(key); };
+    const auto matters = [this](const ProgramKey& key) { return !hasOwnLock() || m_locks.contains(key); };
     if (m_config.trigger.isEmpty() && isIdleWorker(m_first))
         adviseTrigger(m_report, m_config, m_first);
     else if (std::any_of(m_keysNeedingWork.cbegin(), m_keysNeedingWork.cend(), matters))
@@ -326,6 +382,37 @@ Task<> ProgramTester::runSecond(ProgramContext& context)
     ProgramRun run(context, context.plan);
     co_await run.finish();
     m_second = run.trace();
+    m_first.tokens.hideIn(m_first.lines, m_first.tokens, m_second.tokens);
+    m_second.tokens.hideIn(m_second.lines, m_first.tokens, m_second.tokens);
+}
+
+QList<ProgramKey> ProgramTester::missedKeys() const
+{
+    QList<ProgramKey> keys = selectedKeys();
+    keys.removeIf([this](const ProgramKey& key) { return !isProgramsOwnKey(m_config, key); });
+    return missedKeysOf(m_second, m_first, keys);
+}
+
+Task<> ProgramTester::findSecondRun(ProgramContext& context)
+{
+    co_await runSecond(context);
+
+    // The first run may have left a note that its work is done.
+    bool isIncomplete = sharedKeys().isEmpty() || !showsWork(sharedKeys(), m_second) || !missedKeys().isEmpty();
+    for (int tries = 1; isIncomplete && tries < triesOfMissedRun; ++tries) {
+        context.startsEmpty = true;
+        co_await runSecond(context);
+        isIncomplete = !missedKeys().isEmpty();
+    }
+
+    // A key that is neither released nor named like a lock may be a note that only the first run has to write.
+    const QList<ProgramKey> missed = missedKeys();
+    for (const ProgramKey& key : missed) {
+        if (hasLockName(key) || ProgramHold::of(m_first, key).isReleased())
+            m_blockedChecks += StressText::tr("The first run acquired %1, but later runs missed it. If that is "
+                                              "intended, exclude the key with --ignore. %2")
+                                   .arg(testedKeyText(key.name), missedRunText(m_second, m_secrets));
+    }
 }
 
 bool ProgramTester::isInsideAtomicLock(const ProgramKey& key) const
@@ -341,12 +428,45 @@ bool ProgramTester::isInsideAtomicLock(const ProgramKey& key) const
     return isInside(m_first) && isInside(m_second);
 }
 
-// A program's behavior may vary by itself, so a failure counts only if new runs repeat it.
+// A program's behavior may vary by itself, so a failure counts only if new runs repeat it. One of those runs may also
+// go wrong, so there are two chances.
+Task<QList<LockCheck>> ProgramTester::confirm(
+    ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, QList<LockCheck> checks)
+{
+    QByteArrayList suspects;
+    for (const LockCheck& check : std::as_const(checks)) {
+        if (check.result == CheckResult::Failed && !m_otherServers.canExplain(check))
+            suspects.append(check.name);
+    }
+
+    QByteArrayList refuted;
+    for (int chance = 0; chance < 2 && !suspects.isEmpty(); ++chance) {
+        KeyExamination confirmation(context, hold, twin);
+        co_await confirmation.run(suspects);
+        const QByteArrayList repeated = checkNamesWith(confirmation.checks(), CheckResult::Failed);
+        suspects.removeIf([&repeated](const QByteArray& name) { return repeated.contains(name); });
+        refuted += checkNamesWith(confirmation.checks(), CheckResult::Passed);
+    }
+
+    for (LockCheck& check : checks) {
+        if (!suspects.contains(check.name))
+            continue;
+        if (!refuted.contains(check.name) && isProgramsOwnKey(m_config, hold.key))
+            m_blockedChecks += StressText::tr("The check %1 failed once for %2, and later runs could not decide it. "
+                                              "Make sure that every run has the same work to do.")
+                                   .arg(QString::fromLatin1(check.name), testedKeyText(check.key));
+        check.result = CheckResult::Remark;
+        check.cause = StressText::tr("This happened in only one of three attempts: %1").arg(check.cause);
+    }
+    co_return checks;
+}
+
 Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
 {
     ProgramHold hold = ProgramHold::of(m_second, key);
     ProgramHold twin = ProgramHold::of(m_first, key);
-    if (twin.isReleased() && !hold.isReleased())
+    const auto extentOf = [](const ProgramHold& one) { return std::pair(one.isReleased(), one.ownWrites().size()); };
+    if (extentOf(twin) > extentOf(hold))
         std::swap(hold, twin);
 
     const bool isReadThenSet = !hold.acquisition.isConditional;
@@ -355,18 +475,14 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         co_return;
     }
 
-    QByteArrayList suspects;
+    const QByteArrayList noSuspects;
     KeyExamination examination(context, hold, twin);
-    co_await examination.run(suspects);
-    QList<LockCheck> checks = examination.checks();
+    co_await examination.run(noSuspects);
+    const QList<LockCheck> checks = co_await confirm(context, hold, twin, examination.checks());
+    if (!examination.obstacle().isEmpty())
+        m_blockedChecks += examination.obstacle();
 
-    suspects = failedCheckNames(checks);
-    if (!suspects.isEmpty()) {
-        KeyExamination confirmation(context, hold, twin);
-        co_await confirmation.run(suspects);
-        withdrawUnconfirmed(checks, failedCheckNames(confirmation.checks()));
-    }
-
+    const bool hadOwnLock = hasOwnLock();
     m_report.checks += checks;
     if (const std::optional<ProgramLock> lock = examination.lock()) {
         m_report.locks.append(*lock);
@@ -379,15 +495,14 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
         m_keysNeedingWork.insert(key);
 
     // The lines of a key that proves to be the first lock replace those of caches.
-    if (m_locks.size() == 1 && m_locks.contains(key))
+    if (!hadOwnLock && hasOwnLock())
         m_report.holderLines.clear();
     const bool isStartupLock = ProgramHold::of(m_first, key).acquisition.sentAt() < m_first.triggeredAt;
-    if (!isStartupLock && (m_locks.isEmpty() || m_locks.contains(key)))
+    if (!isStartupLock && (!hasOwnLock() || m_locks.contains(key)))
         addHolderLines(m_report, holderLinesOf(m_first, m_second, key, examination.linesOfRefusedRun()), m_secrets);
 
-    const QString obstacle = examination.obstacle();
-    if (!obstacle.isEmpty())
-        co_await context.trial.notTested(obstacle);
+    if (examination.hasRunOutOfWork() && !m_otherServers.areSeen())
+        co_await context.trial.notTested(KeyExclusion::exhaustedWorkText());
 }
 
 bool ProgramTester::mayBeFlag(const ProgramKey& key) const

@@ -25,9 +25,14 @@ private:
     Task<> test(Trial& trial);
     Task<> runFirst(ProgramContext& context);
     Task<> runSecond(ProgramContext& context);
+    /// Repeats the second run if it misses a lock or the work.
+    Task<> findSecondRun(ProgramContext& context);
+    /// Turns the failures that new runs do not repeat into remarks.
+    Task<QList<LockCheck>> confirm(
+        ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, QList<LockCheck> checks);
     Task<> examine(ProgramContext& context, ProgramKey key);
     void planLaterRuns(ProgramContext& context) const;
-    void noteUntestedGroups(const QList<ProgramKey>& unexamined);
+    void noteUntestedGroups();
     void advise();
 
     /// Of the first run. A key that is read and then set counts only if the printed work follows it.
@@ -35,6 +40,10 @@ private:
     [[nodiscard]] QList<ProgramKey> selectedKeys() const;
     /// The selected keys that both runs created, the likeliest locks first.
     [[nodiscard]] QList<ProgramKey> sharedKeys() const;
+    /// The program's own possible locks that the second run did not reach.
+    [[nodiscard]] QList<ProgramKey> missedKeys() const;
+    /// Whether a key other than a queue library's has proved to be a lock.
+    [[nodiscard]] bool hasOwnLock() const;
     /// When the first run had last released a selected key for the first time.
     [[nodiscard]] std::optional<SteadyTime> lastFirstRelease() const;
     [[nodiscard]] bool showsWork(const QList<ProgramKey>& keys, const ProgramTrace& second) const;
@@ -42,6 +51,8 @@ private:
     [[nodiscard]] bool mayBeFlag(const ProgramKey& key) const;
     [[nodiscard]] bool isInsideAtomicLock(const ProgramKey& key) const;
     [[nodiscard]] QString obstacleOfHolds(const QList<ProgramKey>& keys) const;
+    [[nodiscard]] QString obstacleOfRejections() const;
+    [[nodiscard]] QString obstacleOfBroker() const;
 
     // These return why the test cannot continue, if so, and add the details and the advice to the report.
     [[nodiscard]] QString explainFirstRun();
@@ -59,9 +70,13 @@ private:
     ProgramTrace m_first;
     ProgramTrace m_second;
     ProgramSecrets m_secrets { m_config };
+    OtherServers m_otherServers { m_config };
+    QString m_serverVersion;
+    QStringList m_blockedChecks; ///< why checks that should have run did not
     const ProgramRun* m_runningFirst = nullptr; ///< owned by the trial
     QList<ProgramKey> m_possibleLocks;
     QList<ProgramKey> m_locks;
+    QList<ProgramKey> m_unexaminedKeys; ///< beyond the limit of keys
     QSet<ProgramKey> m_dataKeys; ///< known not to be locks
     QSet<ProgramKey> m_keysNeedingWork;
     CheckServers m_servers;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programwork.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -23,7 +25,7 @@ QSet<QString> programWordingsOf(const ProgramLines& lines)
 {
     QSet<QString> wordings;
     for (const ProgramLine& line : lines)
-        wordings.insert(ProgramLineForm::of(line.text).wording);
+        wordings.insert(ProgramLineForm::of(line.comparable()).wording);
     return wordings;
 }
 
@@ -35,7 +37,7 @@ ProgramLines newLinesSinceHold(const ProgramTrace& trace, const ProgramHold& hol
 
     ProgramLines lines = programLinesBetween(trace, start);
     lines.removeIf(
-        [&early](const ProgramLine& line) { return early.contains(ProgramLineForm::of(line.text).wording); });
+        [&early](const ProgramLine& line) { return early.contains(ProgramLineForm::of(line.comparable()).wording); });
     return lines;
 }
 
@@ -54,6 +56,17 @@ bool isSeparatedFromHold(const ProgramTrace& trace, const ProgramHold& hold, Ste
     return printedAt > hold.releasedAt()
         && (std::ranges::any_of(trace.steps, intervenes)
             || std::ranges::any_of(releasedHoldsBeside(trace, hold.key), containsLine));
+}
+
+/// Whether the trigger's line only confirms that a job was handed over, as it does if no work follows.
+bool isReceiptOfJob(const ProgramLine& line, const ProgramTrace& trace, const ProgramHold& hold, bool isAlwaysPrinted)
+{
+    constexpr Milliseconds releaseTime { 100 };
+    static const QRegularExpression handover(
+        QStringLiteral(R"(queued|(?:accepted|scheduled|submitted|dispatched|pending)|(?:task|job)_?id)"),
+        QRegularExpression::CaseInsensitiveOption);
+    const bool isEarly = line.at + releaseTime < std::min(hold.releasedAt(), trace.endedAt);
+    return line.isFromTrigger && (line.text.contains(handover) || (isAlwaysPrinted && isEarly));
 }
 
 } // namespace
@@ -108,7 +121,7 @@ void ProgramWork::learnSigns(const ProgramLines& first, const ProgramLines& seco
         for (const ProgramLine& line : lines) {
             if (!line.matchesWork)
                 continue;
-            const ProgramLineForm form = ProgramLineForm::of(line.text);
+            const ProgramLineForm form = ProgramLineForm::of(line.comparable());
             (m_signs[form.wording].*run).append(form.numbers);
         }
     };
@@ -133,7 +146,7 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
 
 bool ProgramWork::isSign(const ProgramLine& line) const
 {
-    return line.matchesWork && m_signs.contains(ProgramLineForm::of(line.text).wording);
+    return line.matchesWork && m_signs.contains(ProgramLineForm::of(line.comparable()).wording);
 }
 
 /// The first line of each wording.
@@ -142,7 +155,7 @@ ProgramLines ProgramWork::signsAfter(const ProgramTrace& trace, SteadyTime since
     ProgramLines found;
     QHash<QString, Sign> missing = m_signs;
     for (const ProgramLine& line : trace.lines) {
-        if (line.at > since && line.matchesWork && missing.remove(ProgramLineForm::of(line.text).wording))
+        if (line.at > since && line.matchesWork && missing.remove(ProgramLineForm::of(line.comparable()).wording))
             found.append(line);
     }
     return found;
@@ -171,7 +184,7 @@ WorkSighting ProgramWork::withoutSign(const ProgramTrace& trace, SteadyTime sinc
 {
     QSet<QString> missing = m_wordingsOfHold;
     for (const ProgramLine& line : trace.lines) {
-        if (line.at > since && missing.remove(ProgramLineForm::of(line.text).wording) && missing.isEmpty())
+        if (line.at > since && missing.remove(ProgramLineForm::of(line.comparable()).wording) && missing.isEmpty())
             return { WorkSighting::Kind::Unclear, line.text };
     }
     return {};
@@ -188,7 +201,7 @@ WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) con
         return { WorkSighting::Kind::Excused, signs.first().text };
 
     const auto hasUsualNumbers = [this](const ProgramLine& line) {
-        const ProgramLineForm form = ProgramLineForm::of(line.text);
+        const ProgramLineForm form = ProgramLineForm::of(line.comparable());
         return m_signs.value(form.wording).allows(form.numbers);
     };
 
@@ -235,13 +248,14 @@ QStringList holderLinesOf(
     QStringList others;
     const auto add = [&](const ProgramLines& lines, bool isDuringHold) {
         for (const ProgramLine& line : lines) {
-            const QString wording = ProgramLineForm::of(line.text).wording;
-            if (!unlisted.remove(wording))
+            const QString wording = ProgramLineForm::of(line.comparable()).wording;
+            if (!unlisted.remove(wording) || isReceiptOfJob(line, first, hold, withoutLock.contains(wording))
+                || !mayShowWork(line.comparable()))
                 continue;
             if (!withoutLock.contains(wording))
-                telling.append(line.text);
+                telling.append(line.comparable());
             else if (isDuringHold && !mentionsLock(workPatternOf(line.text)))
-                others.append(line.text);
+                others.append(line.comparable());
         }
     };
     add(linesDuringHold(first, hold), true);

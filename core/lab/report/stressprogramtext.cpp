@@ -16,6 +16,7 @@ namespace {
 
 constexpr int longestProgramKey = 80;
 constexpr qsizetype programKeysNamed = 4;
+constexpr qsizetype untestedGroupsNamed = 100;
 
 QString programTimeText(Milliseconds time)
 {
@@ -31,17 +32,16 @@ QString programLockLine(const ProgramLock& lock)
         .arg(displayText(lock.key, longestProgramKey), QString::number(lock.database), ttl, held, lock.reason);
 }
 
-QString programKeysText(const QByteArrayList& keys)
+QString programKeysText(const QByteArrayList& keys, qsizetype named = programKeysNamed)
 {
     QStringList names;
     for (const QByteArray& key : keys)
         names += displayText(key, longestProgramKey);
     names.removeDuplicates();
 
-    const QString shown = names.mid(0, programKeysNamed).join(QStringLiteral(", "));
-    return names.size() <= programKeysNamed
-        ? shown
-        : StressText::tr("%1 and %2 more").arg(shown, QString::number(names.size() - programKeysNamed));
+    const QString shown = names.mid(0, named).join(QStringLiteral(", "));
+    return names.size() <= named ? shown
+                                 : StressText::tr("%1 and %2 more").arg(shown, QString::number(names.size() - named));
 }
 
 /// The checks of proven locks that were not decided, each with its locks unless it concerns all of them.
@@ -76,7 +76,7 @@ QString programPassText(const ProgramReport& report)
         locks += lock.key;
     QStringList untested = undecidedProgramChecks(report, locks);
     if (!report.untestedGroups.isEmpty())
-        untested += programKeysText(report.untestedGroups);
+        untested += programKeysText(report.untestedGroups, untestedGroupsNamed);
     if (untested.isEmpty())
         return StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
 
@@ -132,15 +132,21 @@ QString programProgressText(const ProgramReport& report)
 
 QString programHeadline(const ProgramReport& report)
 {
+    if (report.result() == CheckResult::Passed)
+        return programPassText(report);
+
+    QString text = report.obstacle;
     const auto failed = std::ranges::find(report.checks, CheckResult::Failed, &LockCheck::result);
     if (failed != report.checks.end())
-        return StressText::tr("The lock %1 is unsafe. %2")
-            .arg(displayText(failed->key, longestProgramKey), failed->cause);
-    if (!report.obstacle.isEmpty())
-        return report.obstacle;
-    if (report.result() != CheckResult::Passed)
-        return StressText::tr("None of the program's keys could be judged as a lock.");
-    return programPassText(report);
+        text = StressText::tr("The lock %1 is unsafe. %2")
+                   .arg(displayText(failed->key, longestProgramKey), failed->cause);
+    else if (text.isEmpty())
+        text = StressText::tr("None of the program's keys could be judged as a lock.");
+
+    if (!report.untestedGroups.isEmpty())
+        text += u' '
+            + StressText::tr("Not tested: %1.").arg(programKeysText(report.untestedGroups, untestedGroupsNamed));
+    return text;
 }
 
 QString programAdviceText(const ProgramReport& report)

@@ -27,6 +27,7 @@ private Q_SLOTS:
     void aFlagHasNoContent();
     void misleadingLinesAreNotOffered();
     void aShortenedTtlIsARelease();
+    void aSetOfSeveralKeysMayAcquire();
     void aCutHoldNamesItsCause();
     void aPassSaysWhatItCovers();
     void theReportLeadsToTheNextRun();
@@ -173,6 +174,10 @@ void ProgramWorkTest::misleadingLinesAreNotOffered()
     const ProgramTrace holder = traceOf("+k|释放锁|-k|receipt|done");
     QCOMPARE(holderLinesOf(holder, holder, key(), traceOf("!k|释放锁|done").lines), QStringList(u"receipt"_s));
 
+    ProgramTrace service = traceOf("+k|job queued|mailed|-k");
+    service.lines.first().isFromTrigger = true;
+    QCOMPARE(holderLinesOf(service, service, key(), {}), QStringList(u"mailed"_s));
+
     const ProgramKey mutex { 0, "unacked_mutex" };
     const ProgramTrace worker = traceOf("+unacked_mutex|-unacked_mutex|paid");
     QVERIFY(holderLinesOf(worker, worker, mutex, {}).isEmpty() && !ProgramWork(worker, worker, mutex).isKnown());
@@ -192,6 +197,14 @@ void ProgramWorkTest::aShortenedTtlIsARelease()
     const ProgramHold shortened = ProgramHold::of(traceOf("+k|<k|?k"), key());
     QVERIFY(shortened.isRelease(0) && shortened.ttl() == 60s);
     QVERIFY(ProgramHold::of(traceOf("+k|<k|-k"), key()).isRelease(1));
+}
+
+void ProgramWorkTest::aSetOfSeveralKeysMayAcquire()
+{
+    const ProgramStep step = ProgramStepReader({ "MSETEX" }).read(1, "MSETEX 2 a NX b 1 NX EX 60"_ba.split(' '));
+    QVERIFY(step.isConditional);
+    QCOMPARE(step.keys, QByteArrayList({ "a", "b" }));
+    QVERIFY(!ProgramStepReader({ "MSETEX" }).read(1, "MSETEX 1 a NX EX 60"_ba.split(' ')).isConditional);
 }
 
 void ProgramWorkTest::aCutHoldNamesItsCause()

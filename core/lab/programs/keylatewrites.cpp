@@ -1,0 +1,319 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/keylatewrites.h"
+
+#include "lab/model/stresstext.h"
+#include "lab/programs/missedruns.h"
+#include "lab/programs/programrejection.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// A lock with a shorter TTL is likely to expire before the delayed command has run.
+constexpr Milliseconds shortestTestableTtl = 4 * lateWriteDelay;
+/// How much later than a holder a run may act on what it has read.
+constexpr Milliseconds delayedReadMargin { 1500 };
+
+bool returnsLockValue(const ProgramStep& step, const ProgramKey& key)
+{
+    const bool hasText = !step.reply().isEmpty() && QByteArrayView("$*%~").contains(step.reply().front());
+    return step.names(key) && hasText && !step.hasNilReply() && !step.changes(key);
+}
+
+/// A snapshot takes a string without a TTL for a counter, but this key is known to be a lock.
+LockHarm harmOfLateWrite(const ProgramStep& step, const ProgramKey& key)
+{
+    const LockHarm harm = step.harmTo(key);
+    const SnapshotKey* const held = step.stateBefore(key);
+    if (harm != LockHarm::None || held->type != "string" || held->ttlMs >= 0 || !step.changes(key))
+        return harm;
+    return held->dump == step.stateAfter(key)->dump ? LockHarm::TtlChanged : LockHarm::Overwritten;
+}
+
+} // namespace
+
+KeyLateWrites::KeyLateWrites(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin,
+    const ProgramPlan& plan, const KeyExclusion& exclusion, ProgramChecks& checks)
+    : m_context(context)
+    , m_hold(hold)
+    , m_twin(twin)
+    , m_key(hold.key)
+    , m_plan(plan)
+    , m_exclusion(exclusion)
+    , m_checks(checks)
+{
+}
+
+// Without a TTL, a lease ends only if it has a time in its value, and rivals look at that value.
+QList<qsizetype> KeyLateWrites::writes() const
+{
+    QList<qsizetype> found = m_hold.ownWrites();
+    const auto examinesValue = [this](const ProgramStep& step) {
+        return step.names(m_key) && (step.mayCompare || returnsLockValue(step, m_key));
+    };
+    const bool hasDeadline
+        = mayHoldTime(m_hold.token()) && std::ranges::any_of(m_exclusion.rival().steps, examinesValue);
+    if (m_hold.isReleasedByNewExpiry && !m_hold.ttl() && hasDeadline)
+        found.append(m_hold.steps.size() - 1);
+    return found;
+}
+
+ProgramCheck KeyLateWrites::checkOf(qsizetype write) const
+{
+    return m_hold.isRelease(write) ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
+}
+
+Task<> KeyLateWrites::examine(qsizetype write)
+{
+    const bool isRequired = isProgramsOwnKey(m_context.config, m_key);
+    m_successor.reset();
+    const MissableSchedule lateWrite = [this, write](bool isRepeat) { return delayWrite(write, isRepeat); };
+    co_await repeatMissedRuns(m_checks, checkOf(write), isRequired, lateWrite);
+
+    const QList<qsizetype> reads = readsBefore(write);
+    for (const qsizetype read : reads) {
+        const MissableSchedule lateRead = [this, read, write](bool) { return delayRead(read, write); };
+        if (m_successor)
+            co_await repeatMissedRuns(m_checks, checkOf(write), isRequired, lateRead);
+    }
+}
+
+// A transaction may also write a key whose name differs in each run.
+bool KeyLateWrites::isAlike(const ProgramStep& step, qsizetype index) const
+{
+    const ProgramStep& model = m_hold.steps[index];
+    if (step.isQueued || step.shape == model.shape)
+        return !step.isQueued;
+
+    const auto nameOf = [](const auto& command) { return command->words.constFirst(); };
+    return model.name() == "EXEC" && !m_twin.shapesOfRun.contains(model.shape) && step.names(m_key)
+        && std::ranges::equal(step.commands, model.commands, {}, nameOf, nameOf);
+}
+
+// A reentrant lock is released by the last of several equal commands, so the commands are counted.
+Task<bool> KeyLateWrites::runUpTo(ProgramRun& run, qsizetype index)
+{
+    auto predecessors = std::ranges::count(
+        m_hold.steps.begin(), m_hold.steps.begin() + index, m_hold.steps[index].shape, &ProgramStep::shape);
+    const SnapshotKey* const usual = m_hold.steps[index].stateBefore(m_key);
+    const bool needsTtl = usual && usual->ttlMs >= 0;
+    bool hasTtl = false;
+    bool hasAcquired = false;
+    for (;;) {
+        const bool hasStep = co_await run.next();
+        if (!hasStep)
+            co_return false;
+        const bool isCounted = hasAcquired && isAlike(run.step(), index);
+        if (isCounted && predecessors <= 0 && (hasTtl || !needsTtl))
+            co_return true;
+        predecessors -= isCounted ? 1 : 0;
+
+        co_await run.pass();
+        hasAcquired = hasAcquired || run.step().acquires(m_key);
+        if (const SnapshotKey* const state = run.step().stateAfter(m_key))
+            hasTtl = state->ttlMs >= 0;
+    }
+}
+
+// The user's duration may end a daemon before a write that only one of the undisturbed runs has reached.
+QString KeyLateWrites::missOfHolder(const ProgramRun& run, qsizetype write)
+{
+    const auto acquires = [this](const ProgramStep& step) { return step.acquires(m_key); };
+    const auto isWrite = [this, write](const ProgramStep& step) { return isAlike(step, write); };
+    const bool isCutShort = m_context.config.duration && !run.trace().exitCode
+        && std::ranges::any_of(run.trace().steps, acquires) && std::ranges::none_of(m_twin.steps, isWrite);
+    if (!isCutShort)
+        return missedRunText(run.trace(), m_context.secrets);
+
+    m_checks.skip(checkOf(write), StressText::tr("The program did not repeat the commands that this check needs."));
+    return {};
+}
+
+Task<> KeyLateWrites::endLease()
+{
+    const QList<ProgramKey> keys(1, m_key);
+    co_await m_context.sandbox.skipTime();
+    co_await m_context.sandbox.remove(keys);
+}
+
+bool KeyLateWrites::mayDependOnTime(bool hasReadClock) const
+{
+    return hasReadClock
+        || isNamedAfterPeriod(m_key.name, m_hold.ttl().value_or(Milliseconds(0)), QDateTime::currentDateTime());
+}
+
+// The former holder is killed, so that its ports and file locks do not stop the rival. Its command stays in the proxy.
+Task<QString> KeyLateWrites::delayWrite(qsizetype write, bool isRepeat)
+{
+    const ProgramCheck check = checkOf(write);
+    co_await resetProgramServer(m_context);
+    ProgramRun former(m_context, m_plan);
+    const bool isDelayed = co_await runUpTo(former, write);
+    former.kill();
+    if (!isDelayed)
+        co_return missOfHolder(former, write);
+
+    // The former holder may have left a note that the work is done.
+    if (isRepeat)
+        co_await resetProgramServer(m_context);
+    co_await endLease();
+    ProgramRun rival(m_context, m_plan);
+    const bool isHeld = co_await rival.killWhenHolding(m_key, m_hold.ttl().has_value());
+    if (!isHeld)
+        co_return missOfRival(rival, check);
+
+    co_await m_context.trial.sleep(lateWriteDelay);
+    const bool hasReadClock = co_await former.passAndWatchClock();
+    const ProgramStep& late = former.step();
+    const bool hasMissedRival = late.harmTo(m_key) == LockHarm::Unknown || late.reply().isEmpty();
+    if (!hasMissedRival && !late.reply().startsWith("-NOSCRIPT")) {
+        judgeDelayedWrite(check, former, rival, hasReadClock);
+        co_return QString();
+    }
+
+    QString cause = StressText::tr("The delayed command did not run while the second run held the lock.");
+    if (hasMissedRival && m_hold.ttl().value_or(Milliseconds::max()) > shortestTestableTtl)
+        co_return cause;
+    m_checks.skip(check, cause);
+    co_return QString();
+}
+
+// A rival that is refused has met something that the skipped time did not remove.
+QString KeyLateWrites::missOfRival(const ProgramRun& rival, ProgramCheck check)
+{
+    const ProgramSteps& steps = rival.trace().steps;
+    const auto acquires = [this](const ProgramStep& step) { return step.acquires(m_key); };
+    const bool isRefused = std::ranges::count(steps, m_hold.acquisition.shape, &ProgramStep::shape) > 0
+        && std::ranges::none_of(steps, acquires);
+    if (!isRefused && !isLockedOut(rival.trace(), m_context.first, m_key))
+        return missedRunText(rival.trace(), m_context.secrets);
+
+    m_checks.skip(check, StressText::tr("No second run acquired the lock after it had expired."));
+    return {};
+}
+
+void KeyLateWrites::judgeDelayedWrite(
+    ProgramCheck check, const ProgramRun& former, const ProgramRun& rival, bool hasReadClock)
+{
+    const ProgramStep& late = former.step();
+    if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(former.trace(), m_key))
+        return m_checks.block(check, rejection->text(former.trace(), m_context.sandbox.version(), m_context.secrets));
+    const LockHarm harm = harmOfLateWrite(late, m_key);
+    if (harm == LockHarm::None) {
+        m_successor = rival.step();
+        return m_checks.pass(check);
+    }
+
+    const ProgramHold first = ProgramHold::of(former.trace(), m_key);
+    const ProgramHold second = ProgramHold::of(rival.trace(), m_key);
+    const bool sharesToken = !late.blindlyWritten.contains(m_key.name) && first.token().dump == second.token().dump;
+    const bool isConstant = first.token().dump == m_hold.token().dump && first.token().dump == m_twin.token().dump
+        && !second.hasDerivedToken();
+    if (mayDependOnTime(hasReadClock) || (sharesToken && !isConstant))
+        return m_checks.skip(check, StressText::tr("The result may depend on the time that the lab skipped."));
+
+    const bool isRelease = check == ProgramCheck::LateRelease;
+    const ProgramSteps& sent = former.trace().steps;
+    const auto previous
+        = std::find_if(sent.rbegin() + 1, sent.rend(), [this](const ProgramStep& step) { return step.names(m_key); });
+    const bool hasCompared = previous->name().endsWith("GET");
+
+    m_checks.noteAcquisition(programA, first.acquisition);
+    if (hasCompared)
+        m_checks.noteCommands(programA, StressText::tr("%1 reads the token."), { *previous });
+    m_checks.noteFault(programA, StressText::tr("%1's next command on the lock is delayed."));
+    m_checks.noteWait(
+        m_hold.ttl() ? StressText::tr("The TTL elapses.") : StressText::tr("The deadline in the lock's value passes."));
+    m_checks.noteAcquisition(programB, second.acquisition);
+    m_checks.noteCommands(programA, StressText::tr("%1's command arrives."), { late },
+        isRelease ? CheckStep::Hold::Ends : CheckStep::Hold::Unchanged);
+    m_checks.noteWait(harmText(harm).arg(checkClientName(programB)));
+
+    const Mistake separate = isRelease ? Mistake::ReleaseNotAtomic : Mistake::RenewalNotAtomic;
+    const Mistake unchecked = isRelease ? Mistake::UncheckedRelease : Mistake::UncheckedRenewal;
+    const Mistake withOwnToken = hasCompared ? separate : unchecked;
+    m_checks.convict(check, sharesToken ? Mistake::SharedToken : withOwnToken, isConstant && !sharesToken);
+}
+
+/// The last and the first step from which the write may take its token. WATCH counts, because a change that follows it
+/// only aborts the transaction.
+QList<qsizetype> KeyLateWrites::readsBefore(qsizetype write) const
+{
+    QList<qsizetype> reads;
+    bool isWatching = false;
+    for (qsizetype i = 0; i < write; ++i) {
+        const ProgramStep& step = m_hold.steps[i];
+        const bool watches = step.name() == "WATCH" && step.names(m_key);
+        if (watches || (!isWatching && returnsLockValue(step, m_key)))
+            reads.append(i);
+        isWatching = watches || (isWatching && step.name() != "EXEC" && step.name() != "UNWATCH");
+    }
+    return reads.size() > 1 ? QList<qsizetype> { reads.last(), reads.first() } : reads;
+}
+
+// The run has to stay alive to act on what it reads, so the lab writes the value of an earlier rival.
+Task<QString> KeyLateWrites::delayRead(qsizetype read, qsizetype write)
+{
+    co_await resetProgramServer(m_context);
+    ProgramRun former(m_context, m_plan);
+    const bool isDelayed = co_await runUpTo(former, read);
+    if (!isDelayed)
+        co_return missOfHolder(former, write);
+
+    const SnapshotKey placed = withLastingTtl(*m_successor->stateAfter(m_key));
+    if (placed.dump == ProgramHold::of(former.trace(), m_key).token().dump)
+        co_return QString();
+    co_await endLease();
+    co_await m_context.sandbox.restore(placed);
+    co_await former.pass();
+
+    const ProgramStep reading = former.step();
+    const auto usualDelay = m_hold.steps[write].sentAt() - m_hold.steps[read].sentAt();
+    former.endBy(steadyNow() + timeToProveSkipping(usualDelay) + delayedReadMargin);
+    for (;;) {
+        // After a new attempt to acquire, the run may rightly replace a lock whose holder is dead.
+        const bool hasStep = co_await former.next();
+        const bool isWrite = hasStep && isAlike(former.step(), write);
+        if (!hasStep || (!isWrite && former.step().shape == m_hold.attemptShape()))
+            co_return QString();
+        if (!isWrite) {
+            co_await former.pass();
+            continue;
+        }
+
+        const bool hasReadClock = co_await former.passAndWatchClock();
+        const LockHarm harm = harmOfLateWrite(former.step(), m_key);
+        if (harm == LockHarm::None || harm == LockHarm::Unknown)
+            continue;
+
+        const bool looksExpired = mayHoldTime(placed) && placed.expiresAtMs < QDateTime::currentMSecsSinceEpoch();
+        if (mayDependOnTime(hasReadClock) || looksExpired)
+            m_checks.skip(checkOf(write), StressText::tr("The result may depend on the time that the lab skipped."));
+        else
+            convictAfterRead(checkOf(write), former, reading);
+        m_successor.reset();
+        co_return QString();
+    }
+}
+
+void KeyLateWrites::convictAfterRead(ProgramCheck check, const ProgramRun& former, const ProgramStep& read)
+{
+    const bool isRelease = check == ProgramCheck::LateRelease;
+    m_checks.noteAcquisition(programA, ProgramHold::of(former.trace(), m_key).acquisition);
+    m_checks.noteFault(programA, StressText::tr("%1's next command on the lock is delayed."));
+    m_checks.noteWait(StressText::tr("The TTL elapses."));
+    m_checks.noteAcquisition(programB, *m_successor);
+    m_checks.noteCommands(programA, StressText::tr("%1's command arrives."), { read });
+    m_checks.noteCommands(programA, StressText::tr("%1 sends further commands."), { former.step() },
+        isRelease ? CheckStep::Hold::Ends : CheckStep::Hold::Unchanged);
+    m_checks.noteWait(harmText(harmOfLateWrite(former.step(), m_key)).arg(checkClientName(programB)));
+
+    const MistakeText text { StressText::tr("The program accepts whatever token it finds in Redis, so it changes the "
+                                            "next holder's lock."),
+        StressText::tr("Keep the token that the acquisition wrote, and compare the lock with that token.") };
+    m_checks.convict(check, text);
+}
+
+} // namespace lockscope

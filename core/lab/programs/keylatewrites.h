@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/keyexclusion.h"
+
+namespace lockscope {
+
+/// The schedules in which a holder's lease ends before one of its releases or renewals. One thread.
+class KeyLateWrites {
+public:
+    /// `exclusion` has found a lock. The results go to `checks`. All arguments outlive this object.
+    KeyLateWrites(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramPlan& plan,
+        const KeyExclusion& exclusion, ProgramChecks& checks);
+
+    /// The indexes of the hold's steps that can be tested.
+    [[nodiscard]] QList<qsizetype> writes() const;
+    [[nodiscard]] ProgramCheck checkOf(qsizetype write) const;
+    /// `write` is one of writes().
+    Task<> examine(qsizetype write);
+
+private:
+    [[nodiscard]] bool isAlike(const ProgramStep& step, qsizetype index) const;
+    Task<bool> runUpTo(ProgramRun& run, qsizetype index);
+    [[nodiscard]] QString missOfHolder(const ProgramRun& run, qsizetype write);
+    Task<> endLease();
+    [[nodiscard]] bool mayDependOnTime(bool hasReadClock) const;
+
+    // The schedules return what repeatMissedRuns() expects.
+    Task<QString> delayWrite(qsizetype write, bool isRepeat);
+    [[nodiscard]] QString missOfRival(const ProgramRun& rival, ProgramCheck check);
+    void judgeDelayedWrite(ProgramCheck check, const ProgramRun& former, const ProgramRun& rival, bool hasReadClock);
+
+    [[nodiscard]] QList<qsizetype> readsBefore(qsizetype write) const;
+    Task<QString> delayRead(qsizetype read, qsizetype write);
+    void convictAfterRead(ProgramCheck check, const ProgramRun& former, const ProgramStep& read);
+
+    ProgramContext& m_context;
+    const ProgramHold& m_hold;
+    const ProgramHold& m_twin;
+    const ProgramKey m_key;
+    const ProgramPlan& m_plan;
+    const KeyExclusion& m_exclusion;
+    ProgramChecks& m_checks;
+    std::optional<ProgramStep> m_successor; ///< gave a rival the lock, which the delayed write then left alone
+};
+
+} // namespace lockscope

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/programevidence.h"
+#include "lab/programs/programsecrets.h"
+
+namespace lockscope {
+
+/// A command that the private server rejected, and that the run did not replace with another. A newer server may run
+/// it, so its effect is unknown. No I/O. A value.
+struct ProgramRejection {
+    enum class Purpose : quint8 { Acquisition, Renewal, Release, Unknown };
+
+    ProgramKey key {};
+    ProgramStep step {};
+    Purpose purpose = Purpose::Unknown;
+
+    /// For an undisturbed run: the rejected attempts to acquire a key, and the rejected commands on a held one.
+    [[nodiscard]] static QList<ProgramRejection> allOf(const ProgramTrace& trace);
+    /// For a run that met another holder's `key`. Its scripts may report that with errors of their own.
+    [[nodiscard]] static std::optional<ProgramRejection> ofRival(const ProgramTrace& trace, const ProgramKey& key);
+
+    /// Translated. `server` is the private server's name and version.
+    [[nodiscard]] QString text(const ProgramTrace& trace, const QString& server, const ProgramSecrets& secrets) const;
+};
+
+} // namespace lockscope

@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "redis/sandboxserver.h"
+#include "support/buildpaths.h"
+#include "support/clifixture.h"
+#include "support/testfiles.h"
+#include "support/testprograms.h"
+#include "support/testsupport.h"
+
+#include <QJsonArray>
+#include <QTcpServer>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+/// The exit code of `stress --program` for Bash jobs that meet accidents, or spell their locks in unusual ways.
+class CliStressVerdictsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { SKIP_WITHOUT(u"bash"_s); }
+    void init();
+    void theExitCodeIsEarned_data();
+    void theExitCodeIsEarned();
+    void aQuorumIsNotAccused();
+    void aUnixSocketIsSeenToo();
+    void aKilledRunTakesNoJob();
+    void pythonIsUnbufferedBehindAPipe();
+    void aStoppedDaemonIsAdvisedADuration();
+
+private:
+    static void addAccidents();
+    static void addSpellings();
+    static void addPrintedLines();
+    static void addRow(
+        const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
+
+    /// The script may use `r COMMAND…`, `acquire`, `release`, `$token`, `$reply`, and `$run`, which counts from 1.
+    [[nodiscard]] QStringList arguments(const QStringList& options, const QString& script) const;
+    CliResult stress(const QStringList& options, const QString& script)
+    {
+        return m_cli->run(arguments(options, script));
+    }
+    /// The exit code, and the names of the failed checks.
+    [[nodiscard]] static QString verdictOf(const CliResult& result);
+
+    std::unique_ptr<CliFixture> m_cli;
+};
+
+void CliStressVerdictsTest::init()
+{
+    m_cli = std::make_unique<CliFixture>(cliPath());
+    m_cli->setEnvironment(u"RUNS"_s, m_cli->path(u"runs"_s));
+    m_cli->setEnvironment(u"PYTHON"_s, testPython());
+    m_cli->setEnvironment(u"PYTHONUNBUFFERED"_s, QString());
+}
+
+// Bash's own printf would send each line of a command in a packet of its own, and wait for its acknowledgment.
+QStringList CliStressVerdictsTest::arguments(const QStringList& options, const QString& script) const
+{
+    QFile::remove(m_cli->path(u"runs"_s));
+    const QString prelude = uR"sh(
+        echo >>"$RUNS"; run=0; while read -r; do run=$((run + 1)); done <"$RUNS"
+        key=export token=t$RANDOM$RANDOM$run
+        exec 3<>/dev/tcp/$REDIS_HOST/$REDIS_PORT
+        answer() {
+            local left; IFS=$'\r' read -r reply _ <&3
+            case $reply in
+                '$-1') reply= ;;
+                '$'*) IFS=$'\r' read -r reply _ <&3 ;;
+                '*'*) left=${reply#?}; local all=; while ((left-- > 0)); do answer; all+=$reply; done; reply=$all ;;
+            esac
+        }
+        r() {
+            local word frame="*$#"$'\r\n'
+            for word; do frame+="\$${#word}"$'\r\n'"$word"$'\r\n'; done
+            env printf %s "$frame" >&3; answer
+        }
+        acquire() { r SET $key $token NX EX 60; [[ $reply == +OK ]]; }
+        release() { r EVAL "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1])" 1 $key $token; }
+    )sh"_s;
+    return QStringList { u"stress"_s, u"--json"_s } + options + u"--program -- bash -c"_s.split(u' ')
+        << prelude + script;
+}
+
+QString CliStressVerdictsTest::verdictOf(const CliResult& result)
+{
+    QStringList words(QString::number(result.status));
+    const QJsonArray checks = result.json().value(u"checks").toArray();
+    for (const QJsonValue& check : checks) {
+        if (check[u"result"].toString() == u"failed")
+            words += check[u"name"].toString();
+    }
+    return words.join(u' ');
+}
+
+void CliStressVerdictsTest::addRow(
+    const char* name, const char* options, const char* script, const char* verdict, const char* phrase)
+{
+    QTest::newRow(name) << QString::fromLatin1(options).split(u' ', Qt::SkipEmptyParts) << QString::fromLatin1(script)
+                        << QString::fromLatin1(verdict) << QByteArray(phrase);
+}
+
+void CliStressVerdictsTest::addAccidents()
+{
+    const char* const work = "--work=done";
+    addRow("every other run is lost", work,
+        "((run > 2 && run % 2 && run % 4 != 1)) && exit 1;"
+        "acquire && { echo done; r DEL $key; }",
+        "4 late_release", "");
+    addRow("a check never runs", work,
+        "((run > 4 && run < 8)) && { echo busy; exit 9; };"
+        "acquire && { echo done; r DEL $key; }",
+        "1", "code 9. Its last line was \\\"busy");
+    addRow("a failure is not confirmed", work, "((run > 9)) && exit; acquire && { echo done; r DEL $key; }", "1",
+        "failed once");
+    addRow("the second run misses one lock", "",
+        "acquire && release; ((run == 2)) && exit;"
+        "key=other; acquire && r DEL $key",
+        "4 late_release", "");
+    addRow("a key of each run", "", "acquire && release; key=run:$run; acquire && r DEL $key", "0", "run:*");
+
+    addRow("rejected release", work, "acquire && { echo done; r DELNEW $key; }", "1", "DELNEW export");
+    addRow("rejected renewal", work, "acquire && { echo done; r SET $key $token IFNEW; release; }", "1",
+        "rejected a command");
+    addRow("rejected acquisition", "", "acquire && release; r SET other $token NX NEW", "1", "command on other");
+    addRow("fallback", work,
+        "acquire && { echo done; r DELNEW $key; r EVALSHA 0123456789012345678901234567890123456789 1 $key;"
+        "release; }",
+        "0", "no mistake");
+    addRow("excluded rejection", "--ignore=other", "acquire && release; r SET other $token NX NEW", "0", "");
+
+    const char* const worker = "key=unacked_mutex; acquire && release; r SET task:mail 1 NX EX 60";
+    addRow("broker's mutex", "", worker, "1", "this key with --match. Not tested: task:mail.");
+    addRow("any key", "--match=*", worker, "1", "queue library");
+    addRow("named mutex", "--match=unacked_mutex", worker, "0", "");
+}
+
+void CliStressVerdictsTest::addSpellings()
+{
+    const char* const work = "--work=done";
+    addRow("transaction", work,
+        "r MULTI; r GET $key; r SETEX $key 60 $token; r EXEC;"
+        "[[ $reply == +OK ]] && { echo done; r DEL $key; }",
+        "4 refused_attempt late_release", "");
+    addRow("first TTL", work,
+        "now=$(date +%s); r SETNX $key $((now + 900)); [[ $reply == :1 ]] || { r GET $key; exit; };"
+        "echo done; r GETSET $key $((now + 30)); r EXPIREAT $key $((now + 30))",
+        "4 late_release", "deadline in the");
+    addRow("shorter TTL in two steps", work, "acquire && { echo done; r SET $key over; r EXPIRE $key 5; }",
+        "4 late_release", "");
+    addRow("token read back", work, "acquire && { echo done; r GET $key; token=$reply; release; }", "4 late_release",
+        "whatever token");
+    addRow("token compared", work, "acquire && { echo done; r GET $key; [[ $reply == $token ]] && release; }", "0",
+        "no mistake");
+}
+
+void CliStressVerdictsTest::addPrintedLines()
+{
+    addRow("token of letters", "--work=done", "token=$(tr 0-9 g-p <<<$token); acquire; echo done as $token; release",
+        "4 exclusion", "A quorum on other Redis servers");
+    addRow("backtracking", "--work=^(a+)+$", "printf %060d! | tr 0 a; echo; sleep 300", "1", "backtracks");
+    addRow("slow on long lines", "--work=a*a*a*[bc]", "printf %030000d | tr 0 a; echo; sleep 300", "1", "backtracks");
+    addRow("poor lines", "",
+        "acquire && { echo Array; echo '{\"success\":false}'; echo 'served GET /a 200'; echo mailed; release; }", "0",
+        "\"holder_lines\":[\"mailed\"]");
+    addRow("crash", "", "echo No module named shop; exit 1", "1", "failed before it acquired");
+    addRow("wrong address", "", "echo Connection refused; exit 1", "1", "REDIS_URL");
+}
+
+void CliStressVerdictsTest::theExitCodeIsEarned_data()
+{
+    QTest::addColumn<QStringList>("options");
+    QTest::addColumn<QString>("script");
+    QTest::addColumn<QString>("verdict");
+    QTest::addColumn<QByteArray>("phrase");
+    addAccidents();
+    addSpellings();
+    addPrintedLines();
+}
+
+void CliStressVerdictsTest::theExitCodeIsEarned()
+{
+    QFETCH(const QStringList, options);
+    QFETCH(const QString, script);
+    QFETCH(const QString, verdict);
+    QFETCH(const QByteArray, phrase);
+    const CliResult result = stress(options, script);
+    QVERIFY2(verdictOf(result) == verdict && result.out.contains(phrase), result.out.constData());
+}
+
+void CliStressVerdictsTest::aQuorumIsNotAccused()
+{
+    if (QSysInfo::kernelType() != u"linux")
+        QSKIP("only Linux shows the connections of a process");
+
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto other = SandboxServer::start(options);
+    VERIFY_RESULT(other);
+    const quint16 port = (*other)->tcpSpec().endpoint().port;
+    const auto judge = [this](quint16 peer, const QString& release) {
+        return stress(
+            { u"--work=done"_s }, u"acquire; exec 4<>/dev/tcp/127.0.0.1/%1; echo done; %2"_s.arg(peer).arg(release));
+    };
+
+    const CliResult sound = judge(port, u"release"_s);
+    QCOMPARE(verdictOf(sound), u"1");
+    QVERIFY(sound.out.contains(u"127.0.0.1:%1"_s.arg(port).toLatin1()) && sound.out.contains("only one server"));
+    QCOMPARE(verdictOf(judge(port, u"r DEL $key"_s)), u"4 refused_attempt late_release");
+
+    // Any other service excuses nothing, and gets only the program's own connections.
+    QTcpServer database;
+    QVERIFY(database.listen(QHostAddress::LocalHost));
+    const CliResult faulty = judge(database.serverPort(), u"release"_s);
+    QCOMPARE(verdictOf(faulty), u"4 exclusion");
+    int connections = 0;
+    while (database.waitForNewConnection() && database.nextPendingConnection())
+        ++connections;
+    QCOMPARE_LE(connections, faulty.json().value(u"runs").toInt());
+}
+
+void CliStressVerdictsTest::aUnixSocketIsSeenToo()
+{
+    SKIP_WITHOUT(testPython());
+    if (QSysInfo::kernelType() != u"linux")
+        QSKIP("only Linux shows the connections of a process");
+
+    const auto other = SandboxServer::start({});
+    VERIFY_RESULT(other);
+    m_cli->setEnvironment(u"OTHER"_s, (*other)->spec().endpoint().path);
+    const CliResult result = stress({}, uR"sh(acquire && release; $PYTHON -Sc "import os, socket
+other = socket.socket(socket.AF_UNIX); other.connect(os.environ['OTHER']); other.send(b'PING\n'); other.recv(9)
+os.write(3, b'GET export\r\n'); os.read(3, 99)")sh"_s);
+    QVERIFY2(result.status == 1 && result.out.contains("another Redis server (/"), result.out.constData());
+}
+
+// The worker waits for its next job while it runs the current one.
+void CliStressVerdictsTest::aKilledRunTakesNoJob()
+{
+    const QString trigger = u"bash -c 'exec 3<>/dev/tcp/{host}/{port}; echo LPUSH jobs 1 >&3; read <&3'"_s;
+    const CliResult result = stress({ u"--work=done"_s, u"--trigger"_s, trigger },
+        u"r BRPOP jobs 2; [[ $reply == jobs1 ]] || exit; exec 4<>/dev/tcp/{host}/{port}; echo BRPOP jobs 0 >&4;"
+        "r PING; acquire && { echo done; r DEL $key; }"_s);
+    QCOMPARE(verdictOf(result), u"4 late_release");
+}
+
+void CliStressVerdictsTest::pythonIsUnbufferedBehindAPipe()
+{
+    SKIP_WITHOUT(testPython());
+    const CliResult result = stress({ u"--work=done"_s }, u"$PYTHON -Sc 'import os; print(42); os._exit(0)' | cat"_s);
+    QCOMPARE(result.json().value(u"program_output").toString(), u"42");
+}
+
+void CliStressVerdictsTest::aStoppedDaemonIsAdvisedADuration()
+{
+    const auto cli = m_cli->start(arguments({}, u"acquire; r GET $key; echo held >$RUNS; sleep 300"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(fileContents(m_cli->path(u"runs"_s)), "held\n", 60'000);
+    cli->terminate();
+    QVERIFY(CliFixture::finish(*cli).out.contains("--duration 10s"));
+}
+
+QTEST_GUILESS_MAIN(CliStressVerdictsTest)
+#include "tst_clistressverdicts.moc"
