@@ -489,6 +489,23 @@ QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, si
     return steps;
 }
 
+/// A client that spins resumes its loop at the next hold, so a release alone does not relieve the server.
+void addPauseBeforeRelease(QList<NextStep>& steps, const Problem& problem)
+{
+    const auto hasSpinningClient = [](const SharedLock& lock) {
+        return std::ranges::count(evidenceIn(*lock).findings, TraceFinding::Kind::BusyRetry, &TraceFinding::kind) > 0;
+    };
+    const auto release = std::ranges::find(std::as_const(steps), StepAction::ForceRelease, &NextStep::action);
+    if (release == steps.cend() || problem.kind == ProblemKind::Deadlock
+        || std::ranges::none_of(problem.locks, hasSpinningClient))
+        return;
+
+    steps.insert(release,
+        { StepText::tr("A client retries without a pause, and will do so again after a release. First make it wait "
+                       "at least 10 ms between attempts."),
+            {} });
+}
+
 } // namespace
 
 SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByteArray& reason,
@@ -572,6 +589,7 @@ QList<NextStep> nextSteps(const Problem& problem, const CommandTarget& target, i
         steps.insert(steps.size() - (endsWithDeclaration ? 1 : 0), step);
     }
 
+    addPauseBeforeRelease(steps, problem);
     for (NextStep& step : steps) {
         const bool isPlainAdvice = step.action == StepAction::None && step.declaration.isEmpty();
         if (isPlainAdvice && problem.kind == ProblemKind::LeaseTooShort)

@@ -121,6 +121,7 @@ struct ProblemReport {
     /// For each group whose holds expire under their holders, the streak from its first expiry on.
     std::vector<Problem> expiryStreaks;
     QList<GroupSummary> groups; ///< problems first, then leads; empty until addGroupResults() has run
+    std::shared_ptr<const Contention> contention {}; ///< that of the trace; null without one
     std::shared_ptr<const Recollection> memory; ///< what was known before the observation; null if nothing was
     Coverage coverage;
     QStringList nodes; ///< `host:port` or socket paths

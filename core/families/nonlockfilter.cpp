@@ -2,6 +2,7 @@
 #include "families/nonlockfilter.h"
 
 #include "families/familyregistry.h"
+#include "locks/evidence/contention.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -25,6 +26,9 @@ void removeNonLocks(TraceReport& report, const KeyMarks& marks, const FamilyRegi
     });
     report.groups.removeIf(
         [&](const TracedGroup& group) { return !group.pattern.isEmpty() && isData(group.database, group.pattern); });
+    report.contention = withoutContentionGroups(report.contention, [&](const ContentionGroup& group) {
+        return isData(group.database, group.pattern) || isData(group.database, group.topKey.key);
+    });
     QList<TraceFinding> findings = std::exchange(report.findings, {});
     for (TraceFinding& finding : findings) {
         const qsizetype count

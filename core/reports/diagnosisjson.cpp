@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/advice/contentioncause.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/results/groupresults.h"
@@ -9,6 +10,7 @@
 #include "families/secretvalue.h"
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"
+#include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosis/pastincidents.h"
@@ -230,6 +232,8 @@ QByteArray incidentToJson(const Incident& incident)
         writeFactSheet(json, sheet);
     json.endArray();
     writeGroups(json, diagnosis.groups, unrelated.groups);
+    if (diagnosis.wasTraced)
+        writeContention(json, explainedContention(diagnosis));
     if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())
         writeIncidentHistory(json, incident);
     json.endObject();

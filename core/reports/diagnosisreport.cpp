@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosisreport.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/nextsteps.h"
 #include "assessment/results/leadtext.h"
@@ -14,6 +15,7 @@
 #include "reports/auditwords.h"
 #include "reports/cardlines.h"
 #include "reports/diagnosis/answerreport.h"
+#include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/reportentries.h"
@@ -209,6 +211,28 @@ QList<IncidentSection> answerSections(const QueryAnswer& answer, const ProblemRe
     return sections;
 }
 
+QList<IncidentSection> contentionSections(const ProblemReport& diagnosis)
+{
+    QList<IncidentSection> sections;
+    const QList<ContentionTable> tables = contentionTables(explainedContention(diagnosis), true);
+    for (const ContentionTable& table : tables) {
+        IncidentSection& section = sections.emplace_back(IncidentSection { table.heading });
+        section.lines.append({ {}, contentionRowLines(table).join(u'\n'), true });
+        for (const QString& note : table.notes)
+            section.lines.append({ {}, note });
+    }
+    return sections;
+}
+
+/// Without `showsAll`, the screen is for the problems, whose cards name their holders and waiters.
+QString diagnosedContentionText(const ProblemReport& diagnosis, bool isFull, bool showsAll, int cells)
+{
+    Contention contention = explainedContention(diagnosis);
+    if (!showsAll)
+        contention.groups.removeIf([](const ContentionGroup& group) { return group.hasProblem; });
+    return contentionText(contentionTables(contention, isFull), cells);
+}
+
 QList<IncidentSection> incidentSections(const Incident& incident)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
@@ -245,7 +269,7 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     IncidentSection groups { IncidentText::tr("Groups") };
     if (!diagnosis.groups.isEmpty())
         groups.lines.append({ {}, groupTable(diagnosis.groups, mostFullGroups).join(u'\n'), true });
-    sections << timeline << actions << groups;
+    sections << contentionSections(diagnosis) << timeline << actions << groups;
     sections.removeIf([](const IncidentSection& section) { return section.lines.isEmpty(); });
     return sections;
 }
@@ -331,6 +355,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
     for (const QString& line : std::as_const(closing))
         text += wrap.line({}, line);
     text += answerDetailsText(incident, isFull, showsTables, wrap) + latestActionsText(incident, isFull);
+    text += diagnosedContentionText(diagnosis, isFull, showsTables, cells);
     const QStringList groups = groupTable(diagnosis.groups, isFull ? mostFullGroups : mostBriefGroups);
     if (showsTables && !groups.isEmpty())
         text += u'\n' + groups.join(u'\n') + u'\n';

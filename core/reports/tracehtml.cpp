@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracehtml.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "assessment/traceproblems.h"
 #include "base/clock.h"
+#include "reports/diagnosis/contentionreport.h"
 #include "reports/tracetext.h"
 
 #include <QCoreApplication>
@@ -28,6 +30,18 @@ QString traceSectionHtml(
             "p", label.isEmpty() ? value : QCoreApplication::translate("lockscope::Trace", "%1: %2").arg(label, value));
     }
     return html + u"</section>\n";
+}
+
+QString traceContentionHtml(const Contention& contention)
+{
+    QString html;
+    const QList<ContentionTable> tables = contentionTables(contention, true);
+    for (const ContentionTable& table : tables) {
+        html += htmlElement("h2", table.heading) + htmlElement("pre", contentionRowLines(table).join(u'\n'));
+        for (const QString& note : table.notes)
+            html += htmlElement("p", note);
+    }
+    return html;
 }
 
 QString traceTreeHtml(const TraceReport& report)
@@ -79,6 +93,7 @@ QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further)
         if (!isSupersededFinding(finding, further))
             html += traceSectionHtml(finding.severity, traceFindingHeading(finding), traceFindingFields(finding));
     }
+    html += traceContentionHtml(explainedContention(report, further));
     if (!report.locks.isEmpty())
         html += htmlElement("h2", QCoreApplication::translate("lockscope::Trace", "Blocking tree"))
             + traceTreeHtml(report);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracejson.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "assessment/problemtext.h"
 #include "assessment/traceproblems.h"
 #include "base/text/bytetext.h"
 #include "reports/coveragejson.h"
+#include "reports/diagnosis/contentionreport.h"
 
 #include <array>
 
@@ -207,6 +209,7 @@ QByteArray traceToJson(const TraceReport& report, const ProblemReport& further)
     for (const Problem& problem : further.problems)
         writeFurtherProblem(json, problem);
     json.endArray();
+    writeContention(json, explainedContention(report, further));
     writeTracedTexts(json, "notes", report.notes);
     writeTracedTexts(json, "warnings", report.warnings);
     json.endObject();

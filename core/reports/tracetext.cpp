@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/tracetext.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/results/urgency.h"
 #include "assessment/traceproblems.h"
@@ -10,6 +11,7 @@
 #include "base/text/plural.h"
 #include "families/lockrole.h"
 #include "reports/cardlines.h"
+#include "reports/diagnosis/contentionreport.h"
 #include "reports/diagnosis/wordwrap.h"
 
 #include <QCoreApplication>
@@ -425,6 +427,7 @@ QString traceToText(
         text += traceSectionText(traceFindingHeading(finding, reader), traceFindingFields(finding), width);
     }
 
+    text += contentionText(contentionTables(explainedContention(report, further), false), width);
     if (!report.locks.isEmpty())
         text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(report, mostLocks);
     else if (!report.coverage.isComplete())

@@ -9,6 +9,14 @@
 
 namespace lockscope {
 
+namespace {
+
+constexpr size_t longestFlagOffer = 4;
+
+bool isNumberOffer(std::string_view value) { return value.find_first_not_of("0123456789.-") == std::string_view::npos; }
+
+} // namespace
+
 void DataCollision::noteOffer(const LockEffect& effect)
 {
     // A script that only tested the key's existence does not reveal the type that it would write.
@@ -22,6 +30,14 @@ void DataCollision::noteOffer(const LockEffect& effect)
         m_areTimesOffered = time && time->ms > effect.timeUs / traceMillisecond - longestWaitMs;
     }
 
+    if (effect.kind == LockEffect::Kind::Attempt && !effect.hasNoToken && (m_isData || !m_areOffersTimed)) {
+        const bool isData = isCounterOrDocument(traceBytes(effect.token));
+        m_areOffersTimed = m_areOffersTimed.value_or(true) && effect.expiresUs != traceNever;
+        m_hasFlagOffers = m_hasFlagOffers || effect.token.size() <= longestFlagOffer;
+        m_hasNumberOffers = m_hasNumberOffers || (isData && isNumberOffer(effect.token));
+        m_hasDocumentOffers = m_hasDocumentOffers || (isData && !isNumberOffer(effect.token));
+    }
+
     // Once a client has offered data itself, no later offer matters. A busy key is sampled, to keep the trace cheap.
     if (effect.hasNoToken || effect.token.empty() || m_hasOtherOffers || (m_hasTokenOffers && !m_isData))
         return;
@@ -31,8 +47,11 @@ void DataCollision::noteOffer(const LockEffect& effect)
         m_hasOtherOffers = isCounterOrDocument(traceBytes(effect.token));
 }
 
-void DataCollision::noteString(std::string_view value)
+void DataCollision::noteString(std::string_view value, bool hasTtl)
 {
+    m_isNumber = isNumberOffer(value);
+    m_isPermanent = !hasTtl;
+    m_isZero = value == "0";
     m_isData = isCounterOrDocument(traceBytes(value)) || (m_isIncremented && value == "1");
     m_storedType = !m_isData && looksLikeLockToken(value) ? std::nullopt : std::optional(KeyType::String);
 }
@@ -47,7 +66,7 @@ void DataCollision::noteEffect(const LockEffect& effect, bool hasAcquired)
     if (isOffer)
         noteOffer(effect);
     if (effect.kind == Overwrite && effect.type == KeyType::String)
-        noteString(effect.token);
+        noteString(effect.token, effect.expiresUs != traceNever || effect.ttlRule == LockEffect::TtlRule::Never);
     else if ((isOffer && hasAcquired) || effect.kind == Delete || effect.kind == Release)
         noteReading(nullptr);
 }
@@ -59,13 +78,21 @@ void DataCollision::noteReading(const KeySample* sample)
     if (!sample)
         return;
     if (sample->type == KeyType::String)
-        return noteString(traceView(sample->value));
+        return noteString(traceView(sample->value), sample->ttlMs >= 0);
     // The lock of another library is no data.
     const auto namesThread = [sample](const KeyElement& element) {
         return TokenFacts::of(traceView(element.name), sample->type).owner != 0;
     };
     if (std::ranges::none_of(sample->elements, namesThread))
         m_storedType = sample->type;
+}
+
+/// Clients that always set a TTL, and never offer this kind of value, have not written it, whatever their tokens are.
+bool DataCollision::differsFromAllOffers() const
+{
+    const bool mayBeReleasedFlag = m_isZero && m_hasFlagOffers;
+    return m_isPermanent && !mayBeReleasedFlag && m_areOffersTimed == true
+        && !(m_isNumber ? m_hasNumberOffers : m_hasDocumentOffers);
 }
 
 bool DataCollision::isEvident() const
@@ -77,7 +104,8 @@ bool DataCollision::isEvident() const
         && (m_offeredType != KeyType::Other || m_storedType == KeyType::String);
     // The readers of some read-write locks count themselves in the key to which a writer writes its token.
     const bool countsReaders = m_storedType == KeyType::String && m_isIncremented && m_isDecremented;
-    return !countsReaders && (hasOtherType || (m_isData && m_hasTokenOffers && !m_hasOtherOffers));
+    const bool isForeignValue = (m_hasTokenOffers && !m_hasOtherOffers) || differsFromAllOffers();
+    return !countsReaders && (hasOtherType || (m_isData && isForeignValue));
 }
 
 } // namespace lockscope

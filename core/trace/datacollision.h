@@ -16,7 +16,8 @@ public:
     /// `sample`: null if the key does not exist.
     void noteReading(const KeySample* sample);
 
-    /// Whether the key stores another type than its clients write, or a counter or document where they offer tokens.
+    /// Whether the key stores another type than its clients write, or a counter or document that none of them can have
+    /// written.
     [[nodiscard]] bool isEvident() const;
     /// See TracedLock::areTimesOffered.
     [[nodiscard]] std::optional<bool> areTimesOffered() const { return m_areTimesOffered; }
@@ -25,11 +26,19 @@ public:
 
 private:
     void noteOffer(const LockEffect& effect);
-    void noteString(std::string_view value);
+    void noteString(std::string_view value, bool hasTtl);
+    [[nodiscard]] bool differsFromAllOffers() const;
 
     std::optional<KeyType> m_offeredType;
     std::optional<bool> m_areTimesOffered;
     std::optional<KeyType> m_storedType; // empty if the key is free, unknown or evidently a lock
+    std::optional<bool> m_areOffersTimed; // each attempt has set a TTL; empty before the first
+    bool m_hasFlagOffers = false;
+    bool m_hasNumberOffers = false;
+    bool m_hasDocumentOffers = false;
+    bool m_isNumber = false; // of the stored string
+    bool m_isZero = false;
+    bool m_isPermanent = false; // it has no TTL
     bool m_isData = false; // the stored string is a counter or a document
     bool m_hasTokenOffers = false;
     bool m_hasOtherOffers = false;

@@ -16,10 +16,12 @@ void readClientCommand(const MonitorLine& line, TracePeer& peer)
     if (peer.isAnonymous || arguments.size() < 2)
         return;
     const QByteArrayView value = traceBytes(arguments.back().substr(0, longestName));
-    if (isMonitorWord(arguments[0], "setname"))
+    if (isMonitorWord(arguments[0], "setname")) {
         peer.name = value.toByteArray();
-    else if (isMonitorWord(arguments[0], "setinfo") && isMonitorWord(arguments[1], "lib-name"))
+        peer.namedUs = -1;
+    } else if (isMonitorWord(arguments[0], "setinfo") && isMonitorWord(arguments[1], "lib-name")) {
         peer.library = value.toByteArray();
+    }
 }
 
 /// A transaction appears in the stream only if no watched key changed, so the client's earlier check still holds.

@@ -14,6 +14,7 @@ namespace lockscope {
 struct TracedHold {
     TokenFacts token;
     PeerSet peers; ///< empty if the holder is unknown
+    std::optional<quint64> clientId; ///< in the key's tally, if the trace saw the hold begin
     qint64 sinceUs = 0; ///< held at least since then
     qint64 expiresUs = traceNever;
     qint64 leaseUs = 0; ///< the last TTL that the holder set; 0 if unknown
@@ -34,6 +35,7 @@ struct TracedHold {
     bool hasRefusedHolder = false; ///< the holder's connection tried to acquire the key again
     /// A plain write stored the value, and no client has used it as a token. It keeps others out, but is not counted.
     bool isPlainWrite = false;
+    bool isTallied = false; ///< it seemed to have ended, so the tally already has it
     bool mayBeLost = false; ///< its latest script call looked like a refused renewal
 
     /// An attempt that may have been refused does not show that the lock stayed held.

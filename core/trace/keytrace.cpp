@@ -4,6 +4,7 @@
 #include "assessment/thresholds.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace lockscope {
 
@@ -113,8 +114,23 @@ bool KeyTrace::apply(LockEffect effect)
 
     TokenFacts token = tokenFactsOfEffect(effect);
     token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
+    const bool writes = effect.kind == Attempt || effect.kind == Grant || effect.kind == Overwrite;
+    const bool asks = writes || effect.asksToAcquire || effect.isAcquiringScript;
+    if (!effect.token.empty() && (asks || (token.instance != 0 && (effect.kind == Release || effect.kind == Renew))))
+        noteTokenProcess(*effect.peer(), token, effect.token);
+    if (writes && state() == TracedLock::State::Free && m_waits.entryCount() > 0)
+        m_waits.tally().noteFreePeriod(m_changedUs, effect.timeUs);
+    if (writes)
+        m_waits.noteWrite(effect);
+
     judgeWakeup(effect, token);
     m_usage.countUseOfFreeKey(*this, effect, token);
+    return dispatch(effect, token);
+}
+
+bool KeyTrace::dispatch(const LockEffect& effect, const TokenFacts& token)
+{
+    using enum LockEffect::Kind;
     switch (effect.kind) {
     case Attempt:
         return onAttempt(effect, token);
@@ -182,6 +198,7 @@ void KeyTrace::advance(qint64 nowUs)
         m_counts.ignoredHolds += hold.hasRefusedHolder ? 1 : 0;
         m_counts.contendedExpiries += hold.isCertain && !hold.isPlainWrite && waiter ? 1 : 0;
         m_mistakes.noteExpiry(hold, waiter, m_counts.releases > 0);
+        tallyHold(m_waits.tally(), hold, std::min(hold.expiresUs, nowUs));
         m_waits.noteHandover();
         m_mayAssume = true;
         m_isKnown = m_isKnown && hold.isCertain;
@@ -189,9 +206,52 @@ void KeyTrace::advance(qint64 nowUs)
     }
 }
 
+/// Every hold that leaves `m_holds` passes through here, unless it has turned out never to have existed.
+void KeyTrace::tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const
+{
+    if (hold.isPlainWrite || hold.isTallied)
+        return;
+
+    const quint64 id = hold.clientId ? *hold.clientId : tally.admit(hold.peers.latest());
+    tally.addHold(id, std::min(endUs, hold.expiresUs) - std::max(hold.sinceUs, m_startUs), !hold.clientId);
+}
+
+/// A client releases a hold that the trace has not seen begin.
+void KeyTrace::tallyEarlierHold(const LockEffect& release)
+{
+    // Without a refusal, the key may also have been acquired just now, in a way that looks like data.
+    if (m_waits.entryCount() == 0)
+        return;
+
+    KeyTally& tally = m_waits.tally();
+    tally.addHold(tally.admit(release.peer()), release.timeUs - m_changedUs, true);
+}
+
+template <typename Predicate> size_t KeyTrace::removeHolds(const Predicate& hasEnded, qint64 nowUs)
+{
+    for (const TracedHold& hold : m_holds) {
+        if (hasEnded(hold))
+            tallyHold(m_waits.tally(), hold, nowUs);
+    }
+    return std::erase_if(m_holds, hasEnded);
+}
+
+void KeyTrace::clearHolds(qint64 nowUs)
+{
+    removeHolds([](const TracedHold&) { return true; }, nowUs);
+}
+
+KeyTally KeyTrace::tally(qint64 nowUs, std::span<const TracedWait* const> present) const
+{
+    KeyTally tally = m_waits.settledTally(nowUs, present);
+    for (const TracedHold& hold : m_holds)
+        tallyHold(tally, hold, nowUs);
+    return tally;
+}
+
 void KeyTrace::forget(qint64 nowUs)
 {
-    m_holds.clear();
+    clearHolds(nowUs);
     m_mistakes.forgetLostHolds();
     m_waits.dropPossibleAcquisitions();
     m_isKnown = false;
@@ -201,7 +261,7 @@ void KeyTrace::forget(qint64 nowUs)
 
 void KeyTrace::flush(qint64 nowUs)
 {
-    const std::vector<TracedHold> flushed = std::exchange(m_holds, {});
+    const std::vector<TracedHold> flushed = m_holds;
     forget(nowUs);
     for (const TracedHold& hold : flushed) {
         m_counts.removed += hold.isCertain && !hold.isPlainWrite && hold.expiresUs > nowUs ? 1 : 0;
@@ -233,9 +293,14 @@ void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bo
     if (m_holds.size() == 1 && m_holds.front().isExact && effect.timeUs - m_holds.front().sinceUs < longestRaceUs)
         m_waits.excuseRefusal();
     m_usage.noteProtocol(failure.repeatsUniqueToken && !m_usage.isReadAsCache());
+    reportBusyRetry(failure, effect.peer());
+}
+
+void KeyTrace::reportBusyRetry(const KeyWaits::Failure& failure, const PeerRef& peer)
+{
     if (const TracedWait* wait = failure.busyWait) {
         TracedIncident& incident = m_mistakes.addIncident(TraceFinding::Kind::BusyRetry, TraceSeverity::Warning,
-            failure.isBusyByToken ? TraceCertainty::Observed : TraceCertainty::Probable, effect.peer());
+            failure.isBusyByToken ? TraceCertainty::Observed : TraceCertainty::Probable, peer);
         incident.count = std::max(incident.count, wait->fastRetries);
         incident.measureUs = wait->fastUs / wait->fastRetries;
     }
@@ -262,6 +327,7 @@ void KeyTrace::noteChange(qint64 nowUs)
 TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs, const PeerRef& peer)
 {
     if (m_holds.size() == mostTracedHolds) {
+        tallyHold(m_waits.tally(), m_holds.front(), std::max(sinceUs, m_changedUs));
         m_holds.erase(m_holds.begin());
         m_hasDroppedHolds = true;
     }
@@ -276,6 +342,7 @@ TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token,
 {
     m_mistakes.noteAcquisition(effect.peer(), token);
     TracedHold& hold = addHold(token, effect.timeUs, effect.peer());
+    hold.clientId = m_waits.tally().admit(effect.peer());
     hold.expiresUs = effect.expiresUs;
     hold.isExact = true;
     hold.isPlainWrite = isPlainWrite;
@@ -313,8 +380,16 @@ void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
     m_checkedToken = 0;
     if (effect.ttlRule == LockEffect::TtlRule::Never)
         return;
-    // Assuming an unchanged lease, the previous expiry time tells when the TTL was last set, even before the trace.
     const qint64 leaseUs = effect.leaseUs();
+
+    // A watchdog repeats its lease and knows nothing of a failed release. Any other change shows that the holder still
+    // has the right token, so the earlier script was a lookup.
+    const bool isDeliberate = std::abs(leaseUs - hold.leaseUs) > sameExpiryUs
+        || (hold.beats == 0 && effect.timeUs - hold.failedReleaseUs < longestAcquisitionUs);
+    if (isDeliberate && effect.checkedOwner && hold.token.owner == 0)
+        hold.failedReleaseUs = 0;
+
+    // Assuming an unchanged lease, the previous expiry time tells when the TTL was last set, even before the trace.
     const bool hasBothTtls = leaseUs > 0 && hold.expiresUs != traceNever;
     const qint64 previousUs = hold.lastRenewedUs > 0 ? hold.lastRenewedUs
         : hold.isExact                               ? hold.sinceUs
@@ -340,6 +415,8 @@ void KeyTrace::endHold(const TracedHold& hold, const LockEffect& effect)
     m_counts.heldUs += effect.timeUs - std::max(hold.sinceUs, m_startUs);
     m_mistakes.noteRelease(hold, effect.timeUs);
     m_counts.releases += hold.isPlainWrite ? 0 : 1;
+    tallyHold(m_waits.tally(), hold, effect.timeUs);
+    m_waits.noteRelease(effect.timeUs);
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
     effect.peer()->lastHandoverUs = effect.timeUs;
     noteChange(effect.timeUs);
@@ -355,8 +432,9 @@ TracedHold KeyTrace::holdFromTrail(TokenTrail trail)
     hold.expiresUs = trail.expiresUs;
     hold.leaseUs = m_leaseUs = trail.expiresUs == traceNever ? 0 : trail.expiresUs - trail.lastUs;
     hold.isExact = true;
+    hold.clientId = trail.clientId;
     ++m_counts.acquisitions;
-    m_waits.retractFailure();
+    m_waits.retractFailure(trail.clientId);
     confirm(hold);
     return hold;
 }
@@ -370,6 +448,7 @@ void KeyTrace::inferExpiredHold(const LockEffect& effect, const TokenFacts& toke
         return;
     TracedHold expired = holdFromTrail(*m_waits.trail(token.id));
     expired.isCertain = false;
+    tallyHold(m_waits.tally(), expired, expired.expiresUs);
     m_mistakes.noteExpiry(expired, nullptr, false);
     if (m_isKnown || !m_holds.empty())
         return;
@@ -482,14 +561,15 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
     if (trail && trail->count == 1 && !trail->isAmbiguous && !effect.isSoleKey && m_holds.empty()
         && m_waits.isForCurrentHold(*trail) && effect.timeUs - trail->lastUs < longestAcquisitionUs)
         m_waits.retractFailure();
-    if (!m_isKnown && effect.checkedOwner && !effect.asksToAcquire && !wasWaiting && (!isString || m_holds.empty())) {
+    if (!m_isKnown && effect.checkedOwner && !effect.asksToAcquire && !effect.isAcquiringScript && !wasWaiting
+        && (!isString || m_holds.empty())) {
         m_isShared = m_isShared || !m_holds.empty();
         m_isKnown = isString;
         renew(addHold(token, effect.timeUs, effect.peer()), effect);
         return true;
     }
     m_counts.overwritten += isString ? countedHolds(m_holds) : 0;
-    std::erase_if(m_holds, [&](const TracedHold& hold) { return isString || hold.token.id == 0; });
+    removeHolds([isString](const TracedHold& hold) { return isString || hold.token.id == 0; }, effect.timeUs);
     m_isShared = m_isShared || !m_holds.empty();
     m_isKnown = m_isKnown || isString;
     m_acquiringVerb = effect.verb;
@@ -517,8 +597,10 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
         hold = &m_holds.front();
     if (const TokenTrail* trail = m_waits.trail(token.id); !hold && trail && token.isDistinct)
         hold = &(addHold(token, 0) = holdFromTrail(*trail));
-    if (const std::optional<TracedHold> lost = m_mistakes.recoverHold(token); lost && !hold)
+    if (const std::optional<TracedHold> lost = m_mistakes.recoverHold(token); lost && !hold) {
         hold = &(addHold(token, 0) = *lost);
+        hold->isTallied = true;
+    }
     if (!hold)
         return nullptr;
     m_usage.noteProtocol(!isWatched || hold->token.isGenerated);
@@ -531,6 +613,10 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
     // A string has one holder, so evidence for one hold refutes the others.
     if (m_holds.size() > 1) {
         m_counts.acquisitions -= std::ranges::count(m_holds, false, &TracedHold::isCertain);
+        for (const TracedHold& other : m_holds) {
+            if (&other != hold && other.isCertain)
+                tallyHold(m_waits.tally(), other, std::max(hold->sinceUs, other.sinceUs));
+        }
         m_holds = { TracedHold(*hold) };
     }
     m_isKnown = true;
@@ -550,7 +636,7 @@ void KeyTrace::onRenew(const LockEffect& effect, const TokenFacts& token)
         if (!m_holds.empty() && !m_holds.front().isCertain)
             revokeAssumption();
         if (effect.type == KeyType::String) {
-            m_holds.clear();
+            clearHolds(m_changedUs);
             m_isKnown = true;
         }
         hold = &addHold(token, m_changedUs, effect.peer());
@@ -565,6 +651,7 @@ void KeyTrace::onRelease(const LockEffect& effect, const TokenFacts& token)
         endHold(*hold, effect);
         for (const TracedHold& other : effect.deletesKey ? std::exchange(m_holds, {}) : std::vector<TracedHold>()) {
             ++m_counts.removed;
+            tallyHold(m_waits.tally(), other, effect.timeUs);
             if (other.isCertain && other.token.isGenerated
                 && (other.token.owner == 0 || other.token.owner != token.owner))
                 m_mistakes.noteRemoved(other, LockLoss::SharedRelease);
@@ -577,8 +664,13 @@ void KeyTrace::onRelease(const LockEffect& effect, const TokenFacts& token)
         // The hold began before the trace.
         if (m_holds.empty())
             m_longestReleasedUs = std::max(m_longestReleasedUs, effect.timeUs - m_changedUs);
+        if (m_holds.empty() && !m_isKnown)
+            tallyEarlierHold(effect);
+        if (m_holds.size() == 1 && m_holds.front().peers.all().empty())
+            m_holds.front().peers.add(m_isShared ? PeerRef() : effect.peer());
         if (!m_isShared)
-            m_holds.clear();
+            clearHolds(effect.timeUs);
+        m_waits.noteRelease(effect.timeUs);
         noteChange(effect.timeUs);
     }
     m_isKnown = m_isKnown || !m_isShared;
@@ -641,8 +733,9 @@ void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
     } else if (effect.asksToAcquire) {
         onAskingScript(effect, token);
     } else if (!isLateUse(effect, token)) {
-        judgeForeignToken(effect, token);
-        if (effect.hasTtlArgument)
+        if (!effect.isAcquiringScript)
+            judgeForeignToken(effect, token);
+        if (effect.hasTtlArgument || effect.isAcquiringScript)
             onRefusedScript(effect, token);
     }
 }
@@ -720,7 +813,7 @@ void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token
         return;
 
     const qint64 earlierRefusals = m_waits.failedAttempts();
-    noteFailure(effect, token, true);
+    noteFailure(effect, token, !effect.isAcquiringScript);
     if (state() == TracedLock::State::Unknown)
         m_presumedRefusals += m_waits.failedAttempts() - earlierRefusals;
 }
@@ -792,8 +885,11 @@ void KeyTrace::onDelete(const LockEffect& effect)
     } else if (!m_holds.empty()) {
         m_counts.releases += countedHolds(m_holds);
         m_usage.noteDelete(nullptr);
+    } else if (!m_isKnown) {
+        tallyEarlierHold(effect);
     }
-    m_holds.clear();
+    clearHolds(effect.timeUs);
+    m_waits.noteRelease(effect.timeUs);
     m_isKnown = true;
     noteChange(effect.timeUs);
 }
@@ -851,7 +947,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
         m_mistakes.noteOverwritten(m_holds.front(), peer);
     const bool acquires = fitsLock(effect, token) && isCheckedWrite(effect);
     m_counts.overwritten += countedHolds(m_holds);
-    m_holds.clear();
+    clearHolds(effect.timeUs);
     m_isKnown = true;
     confirm(acquire(effect, token, !acquires));
     m_holds.front().isPeerCertain = false;
@@ -871,6 +967,26 @@ bool KeyTrace::onReplace(const LockEffect& effect, const TokenFacts& token)
     return isLateUse(effect, effect.expected.empty() ? token : TokenFacts { expectedId });
 }
 
+/// Counts a read of the held lock as a refusal if the client would have acquired the free lock.
+bool KeyTrace::refusesLook(const LockEffect& effect)
+{
+    const bool isScript = effect.verb == MonitorVerb::Script;
+    if (!effect.isOnKnownLock || m_holds.empty() || (effect.kind == LockEffect::Kind::Inspect && !isScript))
+        return false;
+
+    const TracedHold& hold = m_holds.front();
+    const bool mayCheckToken = effect.kind == LockEffect::Kind::Read && isSameHost(hold.peers.latest(), effect.peer());
+    if ((mayCheckToken && hold.peers.contains(effect.peer())) || !m_waits.isAttempt(effect, mayCheckToken))
+        return false;
+
+    // A read changes nothing, so it is no evidence about lost holds.
+    const KeyWaits::Failure failure = m_waits.noteFailure(effect, {}, m_isKnown, false);
+    if (hold.isExact && effect.timeUs - hold.sinceUs < longestRaceUs)
+        m_waits.excuseRefusal();
+    reportBusyRetry(failure, effect.peer());
+    return true;
+}
+
 void KeyTrace::onLook(const LockEffect& effect)
 {
     if (effect.kind == LockEffect::Kind::Read) {
@@ -885,6 +1001,9 @@ void KeyTrace::onLook(const LockEffect& effect)
                 effect, mayBeAnyConnection && !m_waits.wasJustRefused(effect.peer(), effect.timeUs)))
             m_usage.noteProtocol();
     }
+    if (refusesLook(effect))
+        return;
+
     if (effect.verb == MonitorVerb::Script && effect.checkedOwner && !holdOf(effect, {}))
         judgeForeignToken(effect, {});
     if (effect.kind == LockEffect::Kind::Inspect)
@@ -907,6 +1026,7 @@ void KeyTrace::applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64
     if (!hold->isCertain && !hold->token.isGenerated && holder.ttlMs < 0) {
         hold->peers = {};
         hold->lastActiveUs = 0;
+        hold->clientId.reset();
         --m_counts.acquisitions;
     }
     prove(*hold);
@@ -943,7 +1063,7 @@ bool KeyTrace::apply(const KeyState& state, qint64 readUs)
         if (hold.mayBeLost && isGone && !m_isShared && hold.expiresUs > readUs + traceSecond)
             m_mistakes.reportLoss(hold, LockLoss::Unknown, nullptr);
     }
-    if (std::erase_if(m_holds, [&](const TracedHold& hold) { return !isListed(hold); }) > 0 && m_holds.empty())
+    if (removeHolds(std::not_fn(isListed), readUs) > 0 && m_holds.empty())
         m_waits.noteHandover();
     for (const KeyState::Holder& holder : state.holders)
         applyHolder(holder, readUs, state.holders.size() == 1 ? state.idleSeconds : -1);
@@ -968,7 +1088,8 @@ size_t KeyTrace::approximateBytes() const
 {
     // An entry can keep connections alive that the peer table would otherwise drop.
     constexpr size_t perEntry = 700;
-    return perEntry * (m_holds.size() + m_waits.entryCount() + m_mistakes.entryCount());
+    return perEntry * (m_holds.size() + m_waits.entryCount() + m_mistakes.entryCount())
+        + m_waits.tally().approximateBytes();
 }
 
 } // namespace lockscope

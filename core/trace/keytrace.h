@@ -63,6 +63,8 @@ public:
     [[nodiscard]] const KeyMistakes& mistakes() const { return m_mistakes; }
     [[nodiscard]] const KeyUsage& usage() const { return m_usage; }
     [[nodiscard]] const KeyCounts& counts() const { return m_counts; }
+    /// The sums by client, with the current holds and waits cut off at that time. See KeyWaits for `present`.
+    [[nodiscard]] KeyTally tally(qint64 nowUs, std::span<const TracedWait* const> present = {}) const;
     [[nodiscard]] TracedLock::State state() const;
     /// Whether reading the key would tell the analysis something new.
     [[nodiscard]] bool needsReading() const;
@@ -82,6 +84,7 @@ public:
 private:
     void retractFailedScripts();
     [[nodiscard]] bool applyTtlRule(LockEffect& effect) const;
+    [[nodiscard]] bool dispatch(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onAttempt(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onGrant(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onConditional(const LockEffect& effect, const TokenFacts& token);
@@ -101,6 +104,8 @@ private:
     [[nodiscard]] bool isCheckedWrite(const LockEffect& effect) const;
     [[nodiscard]] bool onReplace(const LockEffect& effect, const TokenFacts& token);
     void onLook(const LockEffect& effect);
+    [[nodiscard]] bool refusesLook(const LockEffect& effect);
+    void reportBusyRetry(const KeyWaits::Failure& failure, const PeerRef& peer);
     void noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous = false);
     [[nodiscard]] bool isLateUse(const LockEffect& effect, const TokenFacts& token);
 
@@ -113,6 +118,10 @@ private:
     void prove(TracedHold& hold);
     void renew(TracedHold& hold, const LockEffect& effect);
     void endHold(const TracedHold& hold, const LockEffect& effect);
+    void tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const;
+    void tallyEarlierHold(const LockEffect& release);
+    template <typename Predicate> size_t removeHolds(const Predicate& hasEnded, qint64 nowUs);
+    void clearHolds(qint64 nowUs);
     void applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64 idleSeconds);
     void inferExpiredHold(const LockEffect& effect, const TokenFacts& token);
     void revokeAssumption();

@@ -80,7 +80,7 @@ bool KeyUsage::isThrottle(const KeyTrace& trace) const
     if (m_hasProtocol || trace.counts().releases > 0 || trace.counts().renewals > 0 || !trace.mistakes().isEmpty())
         return false;
     // A thread that has acquired a mutex stops asking for it.
-    return trace.waits().waitedUs() == 0 || 2 * trace.counts().ignoredHolds >= trace.counts().expiries;
+    return trace.waits().tally().waits().totalUs == 0 || 2 * trace.counts().ignoredHolds >= trace.counts().expiries;
 }
 
 bool KeyUsage::mayProveToBeLock(const KeyTrace& trace) const

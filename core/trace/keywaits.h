@@ -2,8 +2,7 @@
 #pragma once
 
 #include "locks/evidence/tracereport.h"
-#include "trace/lockeffect.h"
-#include "trace/tokenfacts.h"
+#include "trace/keytally.h"
 
 namespace lockscope {
 
@@ -25,7 +24,10 @@ struct TracedWait {
     qint64 longestGapUs = 0; ///< between two attempts
     qint64 shortestGapUs = 0;
     qint64 lastGapUs = 0;
-    qint64 countedUs = 0; ///< KeyWaits::waitedUs() includes this wait up to then
+    qint64 pauseUs = 0; ///< like `lastGapUs`, but it outlasts the wait
+    /// For the tally. It starts again when the client has probably given up, whereas the client remains a waiter.
+    WaitSpan span;
+    quint64 clientId = 0; ///< in the tally
     qint64 leaseUs = 0; ///< the TTL that it asked for; 0 if unknown
     qint64 ttlArgument = 0; ///< see LockEffect
     qint64 parkedUntilUs = 0; ///< it sleeps until a notification arrives, or until then
@@ -36,6 +38,7 @@ struct TracedWait {
     bool repeatsToken = false; ///< it used one distinct token for several attempts
     bool repeatsUniqueToken = false; ///< that token identifies one request for the lock
     bool hasAskedTwice = false; ///< its last two script calls came in quick succession, as they do around a SUBSCRIBE
+    bool sleeps = false; ///< it has blocked or subscribed during this wait, or has asked as subscribers do
     bool onlyReads = false; ///< the attempts are reads
     bool isObserver = false; ///< it reads the key as a monitoring tool does
     qint64 otherCommands = 0; ///< what the connection sent between the attempts, apart from retries and renewals
@@ -43,6 +46,11 @@ struct TracedWait {
     quint64 generation = 0;
     quint64 workCount = 0;
     qint64 streak = 0; ///< consecutive retries against one holder, or consecutive reads of the free key
+    // Polls only.
+    quint64 scriptId = 0; ///< of the latest read; see LockEffect
+    qint64 freeUs = 0; ///< when the latest read found the key free; else 0
+    qint64 endedReads = 0; ///< of the wait that this read has ended, until the client shows what it waited for
+    qint64 ignoredChances = 0; ///< how often it found the key free and just kept reading
     // Busy retry.
     qint64 retries = 0;
     qint64 fastRetries = 0;
@@ -74,6 +82,8 @@ struct TokenTrail {
     qint64 streak = 0;
     qint64 sinceUs = 0; ///< the first attempt of the current request; some clients keep a token for several requests
     qint64 longestGapUs = 0; ///< between two attempts of that request; 0 after only one
+    WaitSpan span; ///< see TracedWait
+    quint64 clientId = 0;
     qint32 retries = 0; ///< of that request
     bool mayHaveAcquired = false; ///< the last attempt counts as a failure only because the state was unknown
     bool isAmbiguous = false; ///< each of its attempts could also be a refused renewal
@@ -103,11 +113,17 @@ public:
 
     /// `isStateKnown`: the attempt has certainly failed. `isAmbiguous`: it could also be a refused renewal.
     Failure noteFailure(const LockEffect& effect, const TokenFacts& token, bool isStateKnown, bool isAmbiguous);
-    /// Records a read of the key while its state is known.
+    /// Records a read of the key while its state is known, unless it is an attempt.
     void notePoll(const LockEffect& effect, bool isHeld);
+    /// Whether this read of the held key is an attempt, because the client acquires the key when it finds it free.
+    /// `mayBeHolder`: the read may also be the holder's check of its token.
+    [[nodiscard]] bool isAttempt(const LockEffect& look, bool mayBeHolder);
+    /// Call this before a write that asks for the key is applied. The reads that led to it were attempts.
+    void noteWrite(const LockEffect& effect);
     /// The client reads the TTL or the type, so its other reads are those of a monitoring tool.
     void noteInspection(const PeerRef& peer);
     void noteHandover();
+    void noteRelease(qint64 timeUs) { m_releasedUs = timeUs; }
     /// Several threads use one token, so a repeated token does not identify a thread.
     void noteSharedToken() { m_hasSharedTokens = true; }
     /// Ends the wait of a client that has acquired the key. Returns the mean time between its attempts if there were at
@@ -115,8 +131,8 @@ public:
     qint64 endWait(const PeerRef& peer, const TokenFacts& token, qint64 timeUs = 0);
     /// The latest refusal came too soon after the acquisition to say anything about the length of the hold.
     void excuseRefusal() { m_refusalsOnHold = std::max<qint64>(m_refusalsOnHold - 1, 0); }
-    /// An attempt that was counted as failed has succeeded.
-    void retractFailure();
+    /// An attempt that was counted as failed has succeeded. Without `clientId`, it is the latest attempt.
+    void retractFailure(std::optional<quint64> clientId = {});
     /// The attempts since the last handover have failed with an error, so no client was refused or has waited.
     void retractRefusalsOnHold();
     /// Marks the latest waiter on this peer's connection (blocking) or host (subscription). False if there is none.
@@ -155,9 +171,11 @@ public:
     [[nodiscard]] bool hasConstantToken() const { return m_hasConstantToken; } ///< different hosts wrote one value
     [[nodiscard]] qint64 failedAttempts() const { return m_failedAttempts; }
     [[nodiscard]] qint64 refusalsOnHold() const { return m_refusalsOnHold; } ///< since the last handover
-    /// The time that clients have waited, each up to its latest attempt or its acquisition.
-    [[nodiscard]] qint64 waitedUs() const { return m_waitedUs; }
-    [[nodiscard]] qint64 longestWaitUs() const { return m_longestWaitUs; }
+    [[nodiscard]] KeyTally& tally() { return m_tally; }
+    /// It contains each wait up to its latest attempt at most.
+    [[nodiscard]] const KeyTally& tally() const { return m_tally; }
+    /// The same with all that is known at that time. `present` are the clients that wait without making attempts.
+    [[nodiscard]] KeyTally settledTally(qint64 nowUs, std::span<const TracedWait* const> present) const;
     [[nodiscard]] Departures departures(qint64 nowUs) const;
     [[nodiscard]] size_t entryCount() const { return m_trails.size() + m_waits.size() + m_polls.size(); }
 
@@ -169,12 +187,35 @@ private:
         qint64 evenGaps = 0; ///< about as long as the gap before
     };
 
+    /// A refusal in relation to the client's previous one.
+    struct Retry {
+        qint64 timeUs = 0;
+        qint64 pauseUs = 0;
+        qint64 previousPauseUs = 0;
+        bool isSameHold = false;
+        bool wasParked = false;
+
+        /// Whether the client has asked twice in a row after a long pause, as it does when it subscribes.
+        [[nodiscard]] bool completesPair() const;
+    };
+
     template <typename Entries> void makeRoom(Entries& table, qint64 nowUs);
     TokenTrail& trailOf(const PeerRef& peer, const TokenFacts& token, qint64 nowUs);
     void addAttempt(TracedWait& wait, const LockEffect& effect, bool isSameRequest) const;
     void extendTrail(TokenTrail& trail, const LockEffect& effect) const;
-    void addWaitingTime(qint64 sinceUs, qint64 countedUs, qint64 nowUs);
-    void measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure) const;
+    void noteReturn(
+        RetryHabit& habit, TracedWait& wait, const TokenTrail* trail, const TokenFacts& token, qint64 nowUs);
+    static void presumeSleep(TracedWait& wait, const LockEffect& effect, const Retry& retry);
+    void countRetry(TracedWait& wait, TokenTrail& trail, const Retry& retry);
+    void countSleep(TracedWait& wait, const Retry& retry);
+    void countAcquisition(
+        const PeerRef& peer, const TokenFacts& token, TracedWait* wait, TokenTrail* trail, qint64 nowUs);
+    void countLastPause(TracedWait& wait, const TracePeer& peer, qint64 nowUs);
+    [[nodiscard]] bool hasGivenUp(const TracedWait& wait, qint64 nowUs);
+    void adoptReads(const LockEffect& effect, TracedWait& wait);
+    void addRefusals(quint64 clientId, qint64 count);
+    void noteEndOfReading(TracedWait& poll, const LockEffect& effect);
+    void measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure);
     void measureRhythm(quint64 host, qint64 nowUs);
     [[nodiscard]] bool hasDeparted(const TokenTrail& trail, qint64 nowUs) const;
 
@@ -182,6 +223,8 @@ private:
     Table m_waits;
     Table m_polls;
     std::unordered_map<quint64, Rhythm> m_rhythms; // by host
+    std::vector<std::pair<PeerRef, quint32>> m_subscribers; // each with its TokenFacts::instance
+    KeyTally m_tally;
     PeerSet m_observers;
     Departures m_departures; // without those that m_trails still shows
     quint64 m_generation = 1; // counts changes of holder
@@ -189,8 +232,8 @@ private:
     qint64 m_droppedUs = 0; // when entries were last dropped that may have been waiters
     qint64 m_failedAttempts = 0;
     qint64 m_refusalsOnHold = 0;
-    qint64 m_waitedUs = 0;
-    qint64 m_longestWaitUs = 0;
+    qint64 m_releasedUs = 0; // the latest release; 0 if there was none
+    bool m_hasPolls = false; // now or earlier
     bool m_hasSharedTokens = false;
     bool m_hasConstantToken = false;
 };

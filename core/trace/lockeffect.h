@@ -57,7 +57,8 @@ struct LockEffect {
     std::span<const quint64> argumentIds; ///< traceTokenId() of each argument of the script
     qint64 expiresUs = traceNever;
     TtlRule ttlRule = TtlRule::Always;
-    qint64 ttlArgument = 0; ///< Check: the script's only numeric argument, which may be a TTL; else 0
+    qint64 ttlArgument = 0; ///< the script's only numeric argument, which may be a TTL; else 0
+    quint64 scriptId = 0; ///< equal for the calls of one script; 0 outside a script
     bool isOnMember = false; ///< the effect applies to `member` alone, and `token` is the member's value
     bool isCounter = false; ///< Attempt: HINCRBY, which succeeded if it returned 1
     bool isByDigest = false; ///< RenewIf: the command compared a digest, which may be that of another value
@@ -75,6 +76,8 @@ struct LockEffect {
     bool isRenewal = false; ///< Check: the script's text or hash shows that it can only renew the lock
     bool hasWrongType = false; ///< the key is known to have another type, so the script returned an error
     bool readsTtl = false; ///< Check: the script read the TTL, as clients do that sleep until a notification
+    bool isAcquiringScript = false; ///< other calls of the script have acquired a lock, and none has done anything else
+    bool isOnKnownLock = false; ///< for a read: the key has shown that it is a lock
 
     [[nodiscard]] const PeerRef& peer() const { return *client; }
     [[nodiscard]] bool isRead() const { return kind == Kind::Read || kind == Kind::Poll || kind == Kind::Inspect; }

@@ -404,9 +404,8 @@ void NodeSummarizer::addToGroup(const TracedLockSummary& summary)
     const TracedLock& lock = summary.lock;
     if (!isInTraceScope(m_scope, lock.database, lock.key, lock.family))
         return;
-    m_groups.add(lock.database, lock.key, summary.key->trace, lock.isRecognised);
-    if (summary.sleptUs > 0)
-        m_groups.addRunningWaits(lock.database, lock.key, summary.sleptUs, lock.waitMaxMs * traceMillisecond);
+    const KeyTrace& trace = summary.key->trace;
+    m_groups.add(lock.database, lock.key, trace, trace.tally(m_node.nowUs(), summary.presentWaits), lock.isRecognised);
 }
 
 const TracedKey* NodeSummarizer::wholeKeyOf(const TracedKey& member) const
@@ -485,7 +484,6 @@ void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
     TracedLock& lock = summary.lock;
     const KeyWaits& recorded = summary.key->trace.waits();
     const CurrentWaits waits = currentWaits(m_node, summary.key->trace, summary.key->queued);
-    qint64 longestUs = recorded.longestWaitUs();
     for (const CurrentWait& current : waits.clients) {
         const TracedWait& wait = *current.wait;
         // A single attempt does not show that the client has been waiting ever since.
@@ -497,10 +495,8 @@ void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
         lock.waiters.append({ describeTracedPeer(m_node, *wait.peers.latest(), m_scope.names, wait.token),
             isSubscribed ? TracedWaiter::Style::Subscribed : wait.style, current.attempts, waitingUs / traceMillisecond,
             {}, current.isWaiting });
-        if (current.isAsleep || (current.isWaiting && wait.onlyReads)) {
-            summary.sleptUs += std::max<qint64>(m_node.nowUs() - std::max(wait.sinceUs, wait.countedUs), 0);
-            longestUs = std::max(longestUs, waitingUs);
-        }
+        if (current.isAsleep || (current.isWaiting && wait.onlyReads))
+            summary.presentWaits.push_back(&wait);
     }
     lock.onlyChecked = !summary.waits.empty() && std::ranges::all_of(summary.waits, &TracedWait::onlyReads);
     // The threads of a process share one subscription.
@@ -511,8 +507,12 @@ void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
         lock.waitingCount = 0;
     lock.isWaiterCountExact
         = waits.isExact && lock.queued <= waits.threads && !m_node.keys().hasReached(TraceLimit::NotableKeys);
-    lock.waitTotalMs = (recorded.waitedUs() + summary.sleptUs) / traceMillisecond;
-    lock.waitMaxMs = longestUs / traceMillisecond;
+    if (recorded.entryCount() == 0 && recorded.failedAttempts() == 0)
+        return;
+
+    const PeriodSum waited = recorded.settledTally(m_node.nowUs(), summary.presentWaits).waits();
+    lock.waitTotalMs = waited.totalUs / traceMillisecond;
+    lock.waitMaxMs = waited.longestUs / traceMillisecond;
 }
 
 void NodeSummarizer::addTimes(TracedLockSummary& summary) const

@@ -16,7 +16,7 @@ struct TracedLockSummary {
     /// find a probable holder, and must not be reported as an age.
     qint64 presumedWriteUs = 0;
     qint64 clockOffsetMs = 0; ///< added to server times in `lock`
-    qint64 sleptUs = 0; ///< the waiting time of sleeping clients that the key's trace has not counted yet
+    std::vector<const TracedWait*> presentWaits; ///< of `waits`, those that continue without attempts
     bool isSelected = true; ///< within the scope of the report
     bool isLossOutvoted = false; ///< only a minority of the Redlock masters shows that the lock was lost
 

@@ -17,6 +17,7 @@ namespace lockscope {
 namespace {
 
 constexpr size_t mostQueuedReadings = 20'000;
+constexpr size_t mostLearnedScripts = 1000;
 constexpr size_t mostTracedChannels = 10'000;
 
 /// `redisson_lock__channel:{NAME}` belongs to `NAME`, and `lock-signal:NAME` to `lock:NAME`.
@@ -252,6 +253,22 @@ bool NodeTrace::onEffect(const LockEffect& effect)
     return named ? isWaiting : onKeyEffect(effect) || isWaiting;
 }
 
+TracedKey* NodeTrace::admit(const LockEffect& effect)
+{
+    if (effect.kind != LockEffect::Kind::Grant || !isAcquiringScript(effect))
+        return m_keys.admit(effect);
+
+    LockEffect acquisition = effect;
+    acquisition.isAcquiringScript = true;
+    return m_keys.admit(acquisition);
+}
+
+bool NodeTrace::isAcquiringScript(const LockEffect& effect) const
+{
+    const auto script = effect.scriptId != 0 ? m_acquiringScripts.find(effect.scriptId) : m_acquiringScripts.end();
+    return script != m_acquiringScripts.end() && script->second;
+}
+
 bool NodeTrace::onKeyEffect(const LockEffect& effect)
 {
     const bool mayRelease = effect.kind == LockEffect::Kind::Check && effect.isSoleKey && !effect.asksToAcquire
@@ -261,7 +278,7 @@ bool NodeTrace::onKeyEffect(const LockEffect& effect)
     TracedKey* key = m_keys.find(effect.keyId);
     if (key && key->isOnlyDeleted && !key->wasWritten)
         m_keys.noteUnmatchedDelete(effect);
-    if (!key && (key = m_keys.admit(effect)) == nullptr)
+    if (!key && (key = admit(effect)) == nullptr)
         return false;
     if (isFailedIncrement(*key, effect)) {
         LockEffect refusal = effect;
@@ -366,6 +383,42 @@ bool NodeTrace::applyToMember(TracedKey& member, const LockEffect& effect)
     return apply(member, own, effect.token);
 }
 
+void NodeTrace::updateName(TracePeer& peer) const
+{
+    if (std::exchange(peer.namedUs, m_clientsListedUs) == m_clientsListedUs || peer.isAnonymous)
+        return;
+
+    const ListedClient* listed = peer.name.isEmpty() ? listedClient(peer.address) : nullptr;
+    if (listed || !peer.name.isEmpty())
+        peer.knownName = listed ? listed->name : peer.name;
+    peer.knownNameId = peer.knownName.isEmpty() ? 0 : traceHash(traceView(peer.knownName));
+}
+
+/// A script that only reads a held lock looks like a query. Its calls on a free lock show whether it was refused.
+bool NodeTrace::applyToTrace(TracedKey& key, const LockEffect& effect)
+{
+    using enum LockEffect::Kind;
+    if (effect.peer())
+        updateName(*effect.peer());
+
+    LockEffect known = effect;
+    known.isAcquiringScript = isAcquiringScript(effect);
+    known.isOnKnownLock = known.isAcquiringScript || (effect.isRead() && key.isLock());
+
+    const KeyCounts before = key.trace.counts();
+    const bool wasUnknown = key.trace.state() == TracedLock::State::Unknown;
+    const bool isWaiting = key.trace.apply(known);
+    if (effect.scriptId == 0 || m_acquiringScripts.size() >= mostLearnedScripts)
+        return isWaiting;
+
+    const KeyCounts& after = key.trace.counts();
+    if (after.releases > before.releases || (after.renewals > before.renewals && !wasUnknown))
+        m_acquiringScripts[effect.scriptId] = false;
+    else if (effect.kind == Grant && effect.wasChecked && after.acquisitions > before.acquisitions && key.isLock())
+        m_acquiringScripts.try_emplace(effect.scriptId, true);
+    return isWaiting;
+}
+
 /// `value`: what the client wrote or compared, which can differ from the effect's token.
 bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view value)
 {
@@ -373,7 +426,7 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
     const qint64 bytesBefore = key.approximateBytes();
     const qint64 failuresBefore = key.trace.waits().failedAttempts();
     const CommandJudge judge(key, effect);
-    const bool isWaiting = key.trace.apply(effect);
+    const bool isWaiting = applyToTrace(key, effect);
     m_commands->note(effect.keyId, judge.verdict());
     key.story.follow(key.trace, &effect, effect.timeUs);
     const qint64 failures = key.trace.waits().failedAttempts();

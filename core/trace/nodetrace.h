@@ -127,6 +127,8 @@ private:
     void onLine(const MonitorLine& line);
     void onAnnouncement(std::string_view message);
     void onMalformed(const MonitorLine* line);
+    [[nodiscard]] TracedKey* admit(const LockEffect& effect);
+    [[nodiscard]] bool isAcquiringScript(const LockEffect& effect) const;
     bool onKeyEffect(const LockEffect& effect);
     [[nodiscard]] bool onMemberEffect(const LockEffect& effect);
     [[nodiscard]] TracedKey* heldPartOf(const LockEffect& effect);
@@ -134,6 +136,8 @@ private:
     void adoptMember(TracedKey& member, const LockEffect& effect);
     bool applyToMember(TracedKey& member, const LockEffect& effect);
     bool apply(TracedKey& key, const LockEffect& effect, std::string_view value);
+    [[nodiscard]] bool applyToTrace(TracedKey& key, const LockEffect& effect);
+    void updateName(TracePeer& peer) const;
     void requestReading(TracedKey& key);
     [[nodiscard]] KeyState stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const;
 
@@ -147,6 +151,7 @@ private:
     RetryLoops m_loops;
     const std::unique_ptr<CommandRecorder> m_commands;
     std::unordered_map<quint64, TraceSeed> m_seeds; // until the first reading
+    std::unordered_map<quint64, bool> m_acquiringScripts; // by LockEffect::scriptId; false if it has other uses too
     std::deque<quint64> m_toRead;
     std::array<quint64, 32> m_recentlyRefused {}; // a ring of keys
     size_t m_refusals = 0;

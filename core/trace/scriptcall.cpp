@@ -63,6 +63,7 @@ void ScriptCall::begin(const MonitorLine& line)
     if (line.arguments.size() < 2)
         return;
     m_script.assign(line.arguments[0].size() > MonitorParser::longestArgument ? "" : line.arguments[0]);
+    m_scriptId = traceHash(line.arguments[0]) * 31 + line.arguments.size();
     const auto rest = line.arguments.subspan(2);
     const auto keys = size_t(std::clamp<qint64>(monitorInteger(line.arguments[1]), 0, qint64(rest.size())));
     // Some scripts receive their token as the last key.
@@ -334,6 +335,7 @@ std::optional<LockEffect> ScriptCall::effect(size_t index) const
     effect.expiresUs = use.expiresUs;
     effect.ttlRule = use.ttlRule;
     effect.ttlArgument = m_numberCount == 1 ? m_number : 0;
+    effect.scriptId = m_scriptId;
     effect.isOnMember = use.attemptsMember;
     effect.isByDigest = use.isByDigest;
     effect.isAtomic = true;

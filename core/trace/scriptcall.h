@@ -8,7 +8,8 @@
 namespace lockscope {
 
 /// Reduces one script call to one effect for each key. A script is classified by the commands that it ran, never by
-/// its text or hash. Reused for all calls of a server. No I/O. Not thread-safe.
+/// its text or hash, which only tell which calls belong to one script. Reused for all calls of a server. No I/O. Not
+/// thread-safe.
 class ScriptCall {
 public:
     /// `line` is the EVAL, EVALSHA or FCALL.
@@ -80,6 +81,7 @@ private:
     bool m_hasMoreKeys = false;
     int m_numberCount = 0;
     qint64 m_number = 0; // the last numeric argument
+    quint64 m_scriptId = 0;
     std::string m_script; // the text or the SHA1; empty if it was clipped
     std::vector<quint64> m_argumentIds;
     std::array<std::string, 8> m_candidates; // for the token; the first m_candidateCount are current

@@ -8,6 +8,7 @@
 #include "locks/keysample.h"
 
 #include <charconv>
+#include <utility>
 
 namespace lockscope {
 
@@ -64,6 +65,19 @@ TokenFacts TokenFacts::of(std::string_view token, KeyType type)
     facts.isDistinct = scope != TokenScope::Shared;
     facts.isUnique = identifiesHold(scope);
     return facts;
+}
+
+void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view token)
+{
+    // The version 1 UUIDs of one process can differ in every part.
+    const quint64 process = facts.instance != 0 ? facts.instance : (facts.createdUs == 0 ? facts.process : 0);
+    if (std::exchange(peer.process, process) == process || process == 0)
+        return;
+
+    constexpr size_t uuidBeginning = 8;
+    const std::optional<HostAndPid> named = facts.instance == 0 ? decodeHostAndPid(traceBytes(token)) : std::nullopt;
+    peer.processName
+        = named ? QByteArray(named->host + ':' + named->pid) : traceBytes(token.substr(0, uuidBeginning)).toByteArray();
 }
 
 bool looksLikeLockToken(std::string_view value) { return isGeneratedToken(value, tracedShapeOf(value)); }

@@ -153,6 +153,15 @@ void addTracedNode(TraceReport& report, const NodeTrace& node, qint64 clockOffse
     report.coverage.merge(node.coverage());
 }
 
+void addTracedSums(TraceReport& report, const TraceGroups& groups, const HostNames& names)
+{
+    Contention contention = groups.contention().result(names);
+    contention.durationMs = report.durationMs;
+    contention.commands = report.commands;
+    report.contention = std::make_shared<const Contention>(std::move(contention));
+    report.groups = groups.list();
+}
+
 /// A blocking command appears in the stream only when it is sent.
 qint64 blockedBeforeTrace(const NodeTrace& node)
 {
@@ -315,7 +324,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
     report.activity = makeTraceActivity(std::move(activities), m_scope);
     if (m_nodes.size() > 1)
         locks = mergeTracedNodes(std::move(locks), m_quorum);
-    report.groups = groups.list();
+    addTracedSums(report, groups, m_scope.names);
     addBlockedHolders(locks, m_nodes, m_scope.names);
     WaitGraph graph = findWaitEdges(locks);
     selectTracedLocks(locks, graph.edges, m_scope);

@@ -147,6 +147,10 @@ bool TracedKeys::isCandidate(const LockEffect& effect) const
     // A key without a TTL that refuses clients does so forever, whatever its value.
     if (isLockName(key) || (effect.verb == MonitorVerb::SetNx && effect.token.size() <= size_t(maximumShapeBytes)))
         return true;
+    // Rate limiters write times too, so only the release shows that a time stands for a holder.
+    if (effect.isAcquiringScript
+        || (effect.kind == Release && effect.isSoleKey && unixTimeMs(QByteArray::number(effect.ttlArgument))))
+        return true;
     if (effect.kind == Grant && (!effect.wasChecked || effect.expiresUs == traceNever))
         return false;
     const bool isBareWrite = effect.kind == Attempt || (effect.kind == Grant && effect.verb != MonitorVerb::Script);
@@ -207,7 +211,7 @@ TracedKey* TracedKeys::admit(const LockEffect& effect)
 }
 
 /// Considers only the oldest member, so that a hash with endless new fields costs constant time.
-bool TracedKeys::makeRoomForMember(std::vector<quint64>& members)
+bool TracedKeys::makeRoomForMember(std::vector<quint64>& members, qint64 nowUs)
 {
     if (members.size() < mostTracedMembers)
         return true;
@@ -220,7 +224,7 @@ bool TracedKeys::makeRoomForMember(std::vector<quint64>& members)
         return false;
     }
     m_bytes -= oldest.approximateBytes();
-    evict(members.back());
+    evict(members.back(), nowUs);
     members.pop_back();
     return true;
 }
@@ -237,7 +241,7 @@ TracedKey* TracedKeys::admitMember(const LockEffect& effect)
         isPlausible = isLockName(traceBytes(effect.key)) && !looksLikeLockToken(effect.member);
     else if (!effect.isCounter)
         isPlausible = !isUnlockedValue(effect.token) && (isLockField || mayBeLockValue(effect.token));
-    if (!isPlausible || !makeRoomForMember(m_members[effect.keyId]))
+    if (!isPlausible || !makeRoomForMember(m_members[effect.keyId], effect.timeUs))
         return nullptr;
     const quint64 id = traceMemberId(effect.keyId, effect.member);
     m_members[effect.keyId].push_back(id);
@@ -250,7 +254,7 @@ TracedKey* TracedKeys::admitMember(const LockEffect& effect)
     return &added;
 }
 
-void TracedKeys::evict(quint64 id)
+void TracedKeys::evict(quint64 id, qint64 nowUs)
 {
     const auto found = m_keys.find(id);
     if (const TracedKey& key = found->second; key.isLock() || key.guess.own == Verdict::Lock) {
@@ -260,7 +264,7 @@ void TracedKeys::evict(quint64 id)
         const FamilyId family = key.isRecognised ? key.family : key.guess.id;
         const QString name = m_scope.families.isEmpty() ? QString() : tracedFamilyName(m_registry, family, key.type);
         if (isInTraceScope(m_scope, key.database, key.key, name) && !m_registry.isAuxiliary(key.key, key.type))
-            m_evictedGroups.addEvicted(key.database, key.key, key.trace);
+            m_evictedGroups.addEvicted(key.database, key.key, key.trace, nowUs);
     }
     m_keys.erase(found);
 }
@@ -309,7 +313,7 @@ void TracedKeys::limitMemory(qint64 nowUs)
     std::ranges::sort(ranks, {}, [](const Rank& rank) { return std::pair(rank.importance, rank.touchedUs); });
     for (auto rank = ranks.begin(); m_bytes > traceMemoryBudget / 2 + m_reservedBytes; ++rank) {
         m_bytes -= rank->bytes;
-        evict(rank->id);
+        evict(rank->id, nowUs);
     }
     for (auto& [keyId, members] : m_members)
         std::erase_if(members, [this](quint64 id) { return !m_keys.contains(id); });

@@ -53,7 +53,10 @@ struct TracedKey {
     mutable bool wasExamined = false; ///< `guess` is up to date
     mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
 
-    [[nodiscard]] bool isLock() const { return isRecognised || (isNamedLock && wasWritten) || trace.isUsedAsLock(); }
+    [[nodiscard]] bool isLock() const
+    {
+        return isRecognised || (isNamedLock && wasWritten) || trace.isUsedAsLock();
+    }
     /// Whether the key is known to exist, and clients have been refused it or keep reading it under a lock's name.
     [[nodiscard]] bool mayBeStalled() const
     {
@@ -111,8 +114,8 @@ private:
     void noteIfSought(TracedKey& key, QByteArrayView name);
     void catchUp(TracedKey& key) const;
     [[nodiscard]] bool isCountingLock(const LockEffect& effect) const;
-    [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members);
-    void evict(quint64 id);
+    [[nodiscard]] bool makeRoomForMember(std::vector<quint64>& members, qint64 nowUs);
+    void evict(quint64 id, qint64 nowUs);
 
     const TraceScope& m_scope;
     const FamilyRegistry& m_registry;

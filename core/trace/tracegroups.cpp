@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracegroups.h"
 
+#include "families/heuristics/plainfamily.h"
 #include "families/lockrole.h"
 #include "trace/keytrace.h"
 
@@ -14,7 +15,7 @@ constexpr qsizetype mostListedTraceGroups = 1000;
 /// More are counted than listed, so that a busy group is listed even if it appears late.
 constexpr qsizetype mostCountedTraceGroups = 20'000;
 
-TracedGroup pastTotalsOf(const KeyTrace& trace)
+TracedGroup pastTotalsOf(const KeyTrace& trace, const PeriodSum& waits)
 {
     const KeyCounts& counts = trace.counts();
     TracedGroup totals;
@@ -26,8 +27,8 @@ TracedGroup pastTotalsOf(const KeyTrace& trace)
     totals.plainWrites = counts.plainWrites;
     totals.failedCommands = trace.usage().errors();
     totals.refusals = trace.waits().failedAttempts();
-    totals.waitTotalMs = trace.waits().waitedUs() / traceMillisecond;
-    totals.waitMaxMs = trace.waits().longestWaitUs() / traceMillisecond;
+    totals.waitTotalMs = waits.totalUs / traceMillisecond;
+    totals.waitMaxMs = waits.longestUs / traceMillisecond;
     return totals;
 }
 
@@ -44,31 +45,37 @@ TracedGroup& TraceGroups::groupOf(qint32 database, const QByteArray& pattern)
     return m_rest;
 }
 
-void TraceGroups::add(qint32 database, const QByteArray& key, const KeyTrace& trace, bool isListed)
+TracedGroup& TraceGroups::addPast(qint32 database, const QByteArray& key, const KeyTrace& trace, const KeyTally& tally)
 {
-    TracedGroup totals = pastTotalsOf(trace);
-    totals.ongoing = std::ranges::count(trace.holds(), false, &TracedHold::isPlainWrite);
-    totals.unlistedHolds = std::max<qint64>(totals.ongoing - (isListed ? 1 : 0), 0);
-    groupOf(database, groupPatternOf(key)).add(totals);
+    const QByteArray pattern = groupPatternOf(key);
+    const PeriodSum waits = tally.waits();
+    const bool isThrottle = waits.count > 0 && trace.usage().isThrottle(trace) && !hasLockLikeName(key);
+    m_contention.add({ database, key, pattern, !trace.mayBeShared(), isThrottle }, tally);
+
+    TracedGroup& group = groupOf(database, pattern);
+    group.add(pastTotalsOf(trace, waits));
+    return group;
 }
 
-void TraceGroups::addEvicted(qint32 database, const QByteArray& key, const KeyTrace& trace)
+void TraceGroups::add(
+    qint32 database, const QByteArray& key, const KeyTrace& trace, const KeyTally& tally, bool isListed)
 {
-    groupOf(database, groupPatternOf(key)).add(pastTotalsOf(trace));
+    TracedGroup current;
+    current.ongoing = std::ranges::count(trace.holds(), false, &TracedHold::isPlainWrite);
+    current.unlistedHolds = std::max<qint64>(current.ongoing - (isListed ? 1 : 0), 0);
+    addPast(database, key, trace, tally).add(current);
 }
 
-void TraceGroups::addRunningWaits(qint32 database, const QByteArray& key, qint64 totalUs, qint64 longestUs)
+void TraceGroups::addEvicted(qint32 database, const QByteArray& key, const KeyTrace& trace, qint64 nowUs)
 {
-    TracedGroup running;
-    running.waitTotalMs = totalUs / traceMillisecond;
-    running.waitMaxMs = longestUs / traceMillisecond;
-    groupOf(database, groupPatternOf(key)).add(running);
+    addPast(database, key, trace, trace.tally(nowUs));
 }
 
 void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks)
 {
     for (const TracedGroup& group : other.m_groups)
         groupOf(group.database, group.pattern).add(group, hasSameLocks);
+    m_contention.merge(other.m_contention, hasSameLocks);
     m_rest.add(other.m_rest, hasSameLocks);
     m_hasRest = m_hasRest || other.m_hasRest;
 }

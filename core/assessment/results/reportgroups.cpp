@@ -183,6 +183,7 @@ void addGroupsToReport(ProblemReport& report, const ProblemFinder& finder, const
     const TraceReport* trace, const QHash<LockPlace, qint64>& counts)
 {
     trace = report.wasTraced ? trace : nullptr;
+    report.contention = trace ? trace->contention : nullptr;
     report.groups = finder.account().groups(held, trace, report.takenAt);
     for (GroupSummary& group : report.groups)
         addUnsampledHolds(group, std::max<qint64>(counts.value({ group.database, group.glob }) - group.held, 0));

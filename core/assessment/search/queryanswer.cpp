@@ -11,6 +11,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/model/jobname.h"
 #include "families/separatelocks.h"
+#include "locks/evidence/contention.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -107,6 +108,11 @@ void limitGroupsToMatches(ProblemReport& report, const QueryMatcher& matcher, co
     report.groups.removeIf([&](const GroupSummary& group) {
         const auto isMatch = [&](const QByteArray& key) { return matcher.concerns(group.database, key); };
         return !matcher.concernsGroup(group.database, group.glob) && std::ranges::none_of(group.keys, isMatch);
+    });
+    report.contention = withoutContentionGroups(report.contention, [&](const ContentionGroup& group) {
+        const auto isSame
+            = [&group](const GroupSummary& own) { return own.database == group.database && own.glob == group.pattern; };
+        return std::ranges::none_of(std::as_const(report.groups), isSame);
     });
 }
 

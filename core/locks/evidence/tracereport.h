@@ -20,6 +20,7 @@ namespace lockscope {
 // clock for a live trace, and by the server's clock for a saved capture.
 
 class TraceActivity;
+struct Contention;
 
 enum class TraceCertainty : quint8 { Observed, Probable };
 enum class TraceSeverity : quint8 { Info, Warning, Critical };
@@ -270,6 +271,7 @@ struct TraceReport {
     QList<TracedLock> otherFields;
     QList<TraceFinding> findings; ///< most severe first
     QList<TracedGroup> groups; ///< at most 1,000, and one for the rest
+    std::shared_ptr<const Contention> contention {}; ///< who holds and who waits; null if MONITOR did not run
     QList<UnmatchedDeletes> unmatchedDeletes; ///< of at most 100 groups on each server
     LockStory story; ///< of TraceScope::key or TraceScope::query; only in the final report
     std::shared_ptr<const TraceActivity> activity {}; ///< see keyActivityOf(); may be null

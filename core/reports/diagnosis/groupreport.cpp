@@ -125,6 +125,25 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
     write("group_count", groups.size());
 }
 
+QStringList alignedLines(QList<QStringList> rows, int widestName)
+{
+    QList<int> widths(rows.first().size());
+    for (const QStringList& row : std::as_const(rows)) {
+        for (qsizetype i = cellWidth(row.first()) > widestName ? 1 : 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], cellWidth(row[i]));
+    }
+    QStringList lines;
+    for (QStringList& row : rows) {
+        if (cellWidth(row.first()) > widestName)
+            lines += std::exchange(row.first(), {});
+        QString line;
+        for (qsizetype i = 0; i < row.size(); ++i)
+            line += row[i] + QString(i + 1 < row.size() ? widths[i] - cellWidth(row[i]) + 2 : 0, u' ');
+        lines += line;
+    }
+    return lines;
+}
+
 QStringList groupTable(const QList<GroupSummary>& groups, qsizetype most)
 {
     if (groups.isEmpty())
@@ -134,20 +153,7 @@ QStringList groupTable(const QList<GroupSummary>& groups, qsizetype most)
         GroupText::tr("WAITED") } };
     for (const GroupSummary& group : groups.mid(0, most))
         rows.append(groupCells(group));
-    QList<int> widths(rows.first().size());
-    for (const QStringList& row : std::as_const(rows)) {
-        for (qsizetype i = cellWidth(row.first()) > widestGroupPattern ? 1 : 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], cellWidth(row[i]));
-    }
-    QStringList lines;
-    for (QStringList& row : rows) {
-        if (cellWidth(row.first()) > widestGroupPattern)
-            lines += std::exchange(row.first(), {});
-        QString line;
-        for (qsizetype i = 0; i < row.size(); ++i)
-            line += row[i] + QString(i + 1 < row.size() ? widths[i] - cellWidth(row[i]) + 2 : 0, u' ');
-        lines += line;
-    }
+    QStringList lines = alignedLines(rows, widestGroupPattern);
     if (groups.size() > most)
         lines += GroupText::tr("%n more groups are not shown.", nullptr, pluralCount(groups.size() - most));
     if (std::ranges::any_of(groups, isOtherGroup))

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "locks/evidence/contention.h"
+
+// Explains why clients wait for a lock that works. An explanation is no finding: it has no severity, and never suggests
+// a release. Pure functions, for any thread.
+
+namespace lockscope {
+
+struct ProblemReport;
+struct TraceReport;
+
+/// The contention of a trace, with the cause of each group whose figures show one. A group with a problem has none,
+/// because the problem explains its waits. `further`: see problemsBeyondFindings(). Empty if MONITOR did not run.
+[[nodiscard]] Contention explainedContention(const TraceReport& trace, const ProblemReport& further);
+/// The same for a diagnosis.
+[[nodiscard]] Contention explainedContention(const ProblemReport& diagnosis);
+
+/// `5 ms`, or from one second on as durationText() gives it.
+[[nodiscard]] QString contentionSpanText(qint64 ms);
+
+} // namespace lockscope

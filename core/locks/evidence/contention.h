@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+#include <QList>
+#include <QString>
+
+#include <functional>
+#include <memory>
+
+// Who held and who waited during a trace. All types are values and may cross threads.
+
+namespace lockscope {
+
+/// How far a waiting time can be trusted. A sum has the later of its parts' bounds.
+enum class WaitBound : quint8 {
+    Exact,
+    About, ///< the end of a wait is estimated
+    AtLeast, ///< some waiters cannot be told apart
+};
+
+/// The holds that began during the trace, and the waits. Both are cut off at the ends of the trace.
+struct ContentionFigures {
+    qint64 holds = 0;
+    qint64 heldMs = 0;
+    qint64 holdP50Ms = 0; ///< within 5%
+    qint64 holdMaxMs = 0;
+    qint64 earlierHeldMs = 0; ///< the time within the trace of holds that began before it; not part of `heldMs`
+    qint64 earlierMaxMs = 0; ///< the longest of these
+    qint64 waits = 0;
+    qint64 waitedMs = 0;
+    qint64 waitMaxMs = 0;
+    WaitBound bound = WaitBound::Exact;
+    qint64 refusals = 0;
+
+    [[nodiscard]] qint64 allHeldMs() const { return heldMs + earlierHeldMs; }
+};
+
+/// A host, or one process on it; never a single connection.
+struct ContentionClient {
+    QByteArray host; ///< the address without its port; `unix:PATH` for all clients of a Unix socket
+    QString hostName; ///< from the names file; may be empty
+    QByteArray clientName; ///< from CLIENT SETNAME; may be empty
+    QByteArray process; ///< the part of its tokens that identifies the process; may be empty
+    ContentionFigures figures;
+    qint64 fastRetries = 0; ///< attempts that followed a refusal without a pause; 0 unless the client spins
+    qint64 retriesPerSecond = 0; ///< while it spins
+
+    [[nodiscard]] bool isProcess() const { return !clientName.isEmpty() || !process.isEmpty(); }
+};
+
+/// The key of a group with the most time waited, or else held.
+struct ContendedKey {
+    QByteArray key;
+    qint64 waitedMs = 0;
+    qint64 heldMs = 0; ///< including a hold that began before the trace
+    qint64 freeWhileWaitingMs = 0; ///< for how long the lock was free although clients waited
+    qint64 retryMs = 0; ///< the mean pause between attempts; 0 if most waiters sleep until a notification
+    bool isExclusive = true; ///< false: it can have several holders at once
+};
+
+enum class ContentionCause : quint8 { None, SlowClient, HotKey, AlwaysHeld, RareRetries, NoPause };
+
+/// One lock group in one database.
+struct ContentionGroup {
+    QByteArray pattern; ///< groupPatternOf()
+    qint32 database = 0;
+    qint64 keyCount = 0; ///< of the keys that had a hold or a refusal
+    bool isThrottle = false; ///< its top key is meant to refuse clients until it expires
+    ContendedKey topKey;
+    ContentionFigures figures; ///< including the hosts that are omitted
+    QList<ContentionClient> hosts; ///< one for each address, the most time waited first
+    QList<ContentionClient> clients; ///< the same by process where that is known, the most time held or waited first
+    bool hasMoreHosts = false; ///< `hosts` and `clients` omit some
+
+    // Set by explainedContention().
+    bool hasProblem = false;
+    ContentionCause cause = ContentionCause::None;
+    QString explanation; ///< one translated sentence with the figures; empty without a cause
+    QString nextStep; ///< likewise
+};
+
+struct Contention {
+    qint64 durationMs = 0;
+    qint64 commands = 0; ///< that the trace saw on all keys
+    QList<ContentionGroup> groups; ///< the most time waited first
+    qint64 omittedGroups = 0; ///< a lower bound if the trace has also dropped locks
+};
+
+/// A copy without some groups; null for null.
+[[nodiscard]] std::shared_ptr<const Contention> withoutContentionGroups(
+    const std::shared_ptr<const Contention>& contention, const std::function<bool(const ContentionGroup&)>& isRemoved);
+
+/// `billing-7d9f/worker (10.0.3.7)`, or the address alone. Control characters are escaped.
+[[nodiscard]] QString contentionClientText(const ContentionClient& client);
+
+// Stable names for JSON.
+[[nodiscard]] QLatin1StringView waitBoundName(WaitBound bound);
+[[nodiscard]] QLatin1StringView contentionCauseName(ContentionCause cause); ///< empty for None
+
+} // namespace lockscope

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "trace/clientsums.h"
+
+#include <QHash>
+
+namespace lockscope {
+
+class HostNames;
+class KeyTally;
+
+/// Adds up the tallies of keys by lock group and client. Memory use is bounded. A value; not thread-safe.
+class ContentionSums {
+public:
+    /// What a tally does not say about its key.
+    struct KeyTraits {
+        qint32 database = 0;
+        QByteArray key;
+        QByteArray pattern; ///< of its group
+        bool isExclusive = true;
+        bool isThrottle = false;
+    };
+
+    /// `tally` is settled.
+    void add(const KeyTraits& traits, const KeyTally& tally);
+    /// Adds the sums of another server. `hasSameLocks`: both servers see each operation, as Redlock masters do.
+    void merge(const ContentionSums& other, bool hasSameLocks);
+    /// At most 100 groups with 100 hosts each. The caller sets the duration and the number of commands.
+    [[nodiscard]] Contention result(const HostNames& names) const;
+
+private:
+    using Place = std::pair<qint32, QByteArray>;
+    struct Group {
+        ClientSums all;
+        QHash<quint64, ClientSums> clients;
+        ContendedKey topKey;
+        qint64 keyCount = 0;
+        bool isThrottle = false;
+        bool hasMoreClients = false;
+
+        /// Greater for a group that matters more.
+        [[nodiscard]] std::pair<qint64, qint64> weight() const;
+        void offerTopKey(const ContendedKey& key, bool isThrottleKey);
+    };
+
+    void addClient(Group& group, const ClientSums& sums);
+    void limitSize();
+    [[nodiscard]] QList<Place> rankedPlaces() const;
+    [[nodiscard]] static ContentionGroup describe(const Place& place, const Group& group, const HostNames& names);
+
+    QHash<Place, Group> m_groups;
+    qint64 m_clientCount = 0; // of all groups
+    qint64 m_droppedGroups = 0;
+};
+
+} // namespace lockscope
