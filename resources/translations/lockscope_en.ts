@@ -673,6 +673,23 @@
     </message>
 </context>
 <context>
+    <name>lockscope::Contention</name>
+    <message numerus="yes">
+        <source>%n more clients are not shown.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The JSON output has %n more groups with waits.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Coverage</name>
     <message numerus="yes">
         <source>%n keys were not read because their names are too long</source>

@@ -642,6 +642,10 @@
         <source>Reason: %1.</source>
         <translation>原因：%1。</translation>
     </message>
+    <message>
+        <source>Contact the holder.</source>
+        <translation>请联系持有者。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ActChoice</name>
@@ -1488,6 +1492,14 @@
     <message>
         <source>Some or all of this time was not observed.</source>
         <translation>这段时间部分或全部未被观测。</translation>
+    </message>
+    <message>
+        <source>Quiet since %1</source>
+        <translation>自 %1 起无活动</translation>
+    </message>
+    <message>
+        <source>%1 (%2 shortened)</source>
+        <translation>%1（另有 %2 个缩短了 TTL）</translation>
     </message>
 </context>
 <context>
@@ -2498,6 +2510,10 @@
     <message>
         <source>Ask the operator who took this lock over before you change it.</source>
         <translation>更改此锁之前，请先询问接管它的运维人员。</translation>
+    </message>
+    <message>
+        <source>%1 Write one rule for each alternative.</source>
+        <translation>%1请为每个可选项单独编写一条规则。</translation>
     </message>
 </context>
 <context>
@@ -4219,6 +4235,10 @@
     <message>
         <source>Earlier</source>
         <translation>先前</translation>
+    </message>
+    <message>
+        <source>A client retries without a pause, and will do so again after a release. First make it wait at least 10 ms between attempts.</source>
+        <translation>有客户端在不间断地重试，释放锁后它仍会如此。请先让它在两次尝试之间至少等待 10 ms。</translation>
     </message>
 </context>
 <context>
@@ -7571,10 +7591,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>命令运行期间锁已丢失；现在发送 SIGTERM，五秒后发送 SIGKILL</translation>
     </message>
     <message>
-        <source>the lock was not released and will expire in %1</source>
-        <translation>锁未释放，将在 %1后过期</translation>
-    </message>
-    <message>
         <source>maximum size of the recording in MiB; the oldest data is deleted first (default: 256)</source>
         <translation>录制文件的大小上限（MiB）；最旧的数据最先删除（默认：256）</translation>
     </message>
@@ -9746,6 +9762,22 @@ To declare what is normal for some keys, add lines like these to
         <source>IN USE</source>
         <translation>占用</translation>
     </message>
+    <message>
+        <source>warning: --db is empty, so the default database of the connection is used</source>
+        <translation>警告：--db 为空，将使用连接的默认数据库</translation>
+    </message>
+    <message>
+        <source>this was another client&apos;s hold, and it cannot be restored: %1</source>
+        <translation>这是其他客户端持有的锁，且无法恢复：%1</translation>
+    </message>
+    <message>
+        <source>this was another client&apos;s hold; to undo: %1</source>
+        <translation>这是其他客户端持有的锁；如需撤销：%1</translation>
+    </message>
+    <message>
+        <source>the lock may now have your token %1</source>
+        <translation>该锁现在可能带有您的令牌 %1</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -10884,6 +10916,105 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::Contention</name>
+    <message>
+        <source>%1 retries without a pause, about %2 times per second, and its refused attempts were %3% of the server&apos;s commands.</source>
+        <translation>%1 不间断地重试，每秒约 %2 次，其被拒绝的尝试占服务器命令的 %3%。</translation>
+    </message>
+    <message>
+        <source>Check what that client does while it holds the lock.</source>
+        <translation>请检查该客户端在持有锁期间执行的操作。</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock far longer than the other clients: usually %2 instead of %3, which makes %4% of the time held.</source>
+        <translation>%1 持有锁的时间远长于其他客户端：通常为 %2，而其他客户端为 %3，占总持有时间的 %4%。</translation>
+    </message>
+    <message>
+        <source>%1 held the lock far longer than the other clients: at least %2 in a hold that began before the trace, instead of the usual %3.</source>
+        <translation>%1 持有锁的时间远长于其他客户端：一次在跟踪前开始的持有至少持续了 %2，而通常为 %3。</translation>
+    </message>
+    <message>
+        <source>%1 held the lock far longer than the other clients: %2 in one hold, instead of the usual %3.</source>
+        <translation>%1 持有锁的时间远长于其他客户端：一次持有持续了 %2，而通常为 %3。</translation>
+    </message>
+    <message>
+        <source>One of %1 keys has most of the waits: %2 has %3% of the time waited.</source>
+        <translation>%1 个键中的一个集中了大部分等待：%2 占总等待时间的 %3%。</translation>
+    </message>
+    <message>
+        <source>Find out why so much work needs that key, and split or batch the work.</source>
+        <translation>请查明为何有这么多任务需要该键，并拆分或合并处理这些任务。</translation>
+    </message>
+    <message>
+        <source>%1 is nearly always held: for %2% of the trace, while on average %3 clients waited.</source>
+        <translation>%1 几乎一直被持有：占跟踪时间的 %2%，平均有 %3 个客户端在等待。</translation>
+    </message>
+    <message>
+        <source>Shorten the work under the lock, or use finer-grained locks. More workers would only wait longer.</source>
+        <translation>请缩短持锁期间的工作，或使用粒度更细的锁。增加工作进程只会使等待更久。</translation>
+    </message>
+    <message>
+        <source>%1 is often free while clients wait, for %2% of the trace, because they retry only every %3.</source>
+        <translation>%1 在客户端等待时经常处于空闲状态，占跟踪时间的 %2%，因为客户端每 %3 才重试一次。</translation>
+    </message>
+    <message>
+        <source>Shorten the retry interval, or use a lock that notifies its waiters.</source>
+        <translation>请缩短重试间隔，或使用会通知等待者的锁。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Waits for %1: %2 in total, at most %3 at a time</source>
+        <translation>%1 的等待：共 %2，单次最长 %3</translation>
+    </message>
+    <message>
+        <source>CLIENT</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>HOLDS</source>
+        <translation>持有次数</translation>
+    </message>
+    <message>
+        <source>USUAL</source>
+        <translation>通常</translation>
+    </message>
+    <message>
+        <source>TIME HELD</source>
+        <translation>持有时间</translation>
+    </message>
+    <message>
+        <source>WAITS</source>
+        <translation>等待次数</translation>
+    </message>
+    <message>
+        <source>WAITED</source>
+        <translation>等待时间</translation>
+    </message>
+    <message>
+        <source>REFUSED</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>More clients are not shown.</source>
+        <translation>还有更多客户端未显示。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more clients are not shown.</source>
+        <translation>
+            <numerusform>另有 %n 个客户端未显示。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The JSON output has %n more groups with waits.</source>
+        <translation>
+            <numerusform>JSON 输出中另有 %n 个存在等待的分组。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Counters</name>
     <message>
         <source>and %1 more</source>
@@ -11472,6 +11603,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>to create one, run %2, or open the server in the Lockscope window</source>
         <translation>如需创建，请运行 %2，或在 Lockscope 窗口中打开该服务器</translation>
+    </message>
+    <message>
+        <source>this key&apos;s slot is being migrated to another node</source>
+        <translation>此键所在的槽正在迁移到另一个节点</translation>
+    </message>
+    <message>
+        <source>wait for the migration to finish. If it was interrupted, complete it with redis-cli --cluster fix</source>
+        <translation>请等待迁移完成。如果迁移已中断，请使用 redis-cli --cluster fix 完成迁移</translation>
     </message>
 </context>
 <context>
@@ -13467,6 +13606,14 @@ To declare what is normal for some keys, add lines like these to
         <source>nothing was started; stop the process that uses this port, or choose another port</source>
         <translation>未启动任何程序；请停止占用此端口的进程，或选择其他端口</translation>
     </message>
+    <message>
+        <source>outcome unknown (possible cause: %1)</source>
+        <translation>结果未知（可能的原因：%1）</translation>
+    </message>
+    <message>
+        <source>contact the holder</source>
+        <translation>请联系持有者</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Facts</name>
@@ -14094,6 +14241,10 @@ To declare what is normal for some keys, add lines like these to
         <source>the groups have more than %1 &apos;key&apos; patterns. Use * to cover several keys with one pattern</source>
         <translation>各分组的“key”模式总数超过 %1 个。请使用 * 让一个模式匹配多个键</translation>
     </message>
+    <message>
+        <source>this is one pattern, not a list. Write one &apos;%1&apos; line for each pattern, or enclose the pattern in double quotes</source>
+        <translation>这是一个模式，而不是列表。请为每个模式单独写一行“%1”，或用双引号括住该模式</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FamilyPreview</name>
@@ -14412,6 +14563,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Without a unit, %1 means seconds. For minutes, use %1m.</source>
         <translation>%1 不带单位时表示秒。要表示分钟，请使用 %1m。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is one term, not a list of alternatives.</source>
+        <translation>“%1”是一个条件，而不是多个可选项的列表。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; are not alternatives: a lock must match both.</source>
+        <translation>“%1”和“%2”不是可选项：锁必须同时匹配两者。</translation>
     </message>
 </context>
 <context>
@@ -14968,8 +15127,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>已折叠的分组 %1，%2</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>现在</translation>
+        <source>Not observed</source>
+        <translation>未观测</translation>
     </message>
 </context>
 <context>
@@ -15845,6 +16004,10 @@ To declare what is normal for some keys, add lines like these to
         <comment>a phrase as a sentence</comment>
         <translation>%1。</translation>
     </message>
+    <message>
+        <source>The server or a proxy does not support CLIENT LIST.</source>
+        <translation>服务器或代理不支持 CLIENT LIST。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ImportDialog</name>
@@ -16428,10 +16591,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Export…</source>
         <translation>导出…</translation>
-    </message>
-    <message>
-        <source>No incidents were recorded in the selected period.</source>
-        <translation>所选时间段内没有事故记录。</translation>
     </message>
     <message>
         <source>No incidents have been recorded.</source>
@@ -18273,22 +18432,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1（数据库 %2）</translation>
     </message>
     <message>
-        <source>Not observed</source>
-        <translation>未观测</translation>
-    </message>
-    <message>
-        <source>Quiet since %1</source>
-        <translation>自 %1 起无活动</translation>
-    </message>
-    <message>
-        <source>%1 waiting</source>
-        <translation>%1 个在等待</translation>
-    </message>
-    <message>
-        <source>usually %1</source>
-        <translation>通常 %1</translation>
-    </message>
-    <message>
         <source>%1 is quiet</source>
         <translation>%1 无活动</translation>
     </message>
@@ -18336,21 +18479,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This role needs a TTL, but the key has none. The group would still be worth checking.</source>
         <translation>此角色需要 TTL，但该键没有 TTL。该锁组仍会标为“值得检查”。</translation>
-    </message>
-    <message>
-        <source>In the last %1: active for %2, a problem for %3, not observed for %4.</source>
-        <translation>最近 %1：活跃 %2，存在问题 %3，未观测 %4。</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::MonitorControl</name>
-    <message>
-        <source>Clear period</source>
-        <translation>清除时间段</translation>
-    </message>
-    <message>
-        <source>Group rates, the history and the Incidents page show %1.</source>
-        <translation>锁组速率、历史和“事故”页面显示 %1。</translation>
     </message>
 </context>
 <context>
@@ -18745,10 +18873,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>服务器既不允许脚本（EVAL），也不允许事务（WATCH、MULTI 和 EXEC），因此无法以原子方式检查令牌。请启用脚本或事务，或从持有锁的应用程序中释放锁</translation>
     </message>
     <message>
-        <source>; if the lock was acquired anyway, its token is %1</source>
-        <translation>；如果请求实际上已成功，则锁的令牌为 %1</translation>
-    </message>
-    <message>
         <source>the lock changed during every release attempt, which means that its holder is still running. Nothing was deleted</source>
         <translation>每次尝试释放时锁都被修改，说明其持有者仍在运行。未删除任何内容</translation>
     </message>
@@ -18787,6 +18911,58 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the hash field no longer names the holder that you selected</source>
         <translation>该哈希字段记录的已不是你选择的持有者</translation>
+    </message>
+    <message>
+        <source>%1:%2: expected announce-actions=yes or announce-actions=no. The action was not announced.</source>
+        <translation>%1:%2：应为 announce-actions=yes 或 announce-actions=no。此操作未通告。</translation>
+    </message>
+    <message>
+        <source>another client may now hold the lock with the same token</source>
+        <translation>其他客户端现在可能正以相同的令牌持有该锁</translation>
+    </message>
+    <message>
+        <source>slot %1: %2</source>
+        <translation>槽 %1：%2</translation>
+    </message>
+    <message>
+        <source>the master that confirmed this action was replaced in a failover. The new master has the same token, but other clients may write that token too</source>
+        <translation>确认此操作的主节点已在故障转移中被替换。新的主节点上有相同的令牌，但其他客户端也可能写入该令牌</translation>
+    </message>
+    <message>
+        <source>; Lockscope has released nothing, because the token is shared</source>
+        <translation>；由于该令牌是共用的，Lockscope 未释放任何锁</translation>
+    </message>
+    <message>
+        <source>the lock and these related keys are on different nodes: %1. To act on the lock alone, use --partly</source>
+        <translation>锁与以下相关键位于不同的节点：%1。如需仅对锁执行操作，请使用 --partly</translation>
+    </message>
+    <message>
+        <source>the server does not let a script access the lock&apos;s related keys</source>
+        <translation>服务器不允许脚本访问此锁的相关键</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s release is unconfirmed</source>
+        <translation>锁的释放未得到确认</translation>
+    </message>
+    <message>
+        <source>; its token is </source>
+        <translation>；其令牌为 </translation>
+    </message>
+    <message>
+        <source>the request was canceled</source>
+        <translation>请求已取消</translation>
+    </message>
+    <message>
+        <source>, so the lock may remain and will expire in %1</source>
+        <translation>，因此锁可能仍然存在，并将在 %1 后过期</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation> 或 </translation>
+    </message>
+    <message>
+        <source>the audit log could not be written</source>
+        <translation>无法写入审计日志</translation>
     </message>
 </context>
 <context>
@@ -19082,6 +19258,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1. To keep them out, take the lock over from its holder</source>
         <translation>%1。如要阻止这些客户端，请从持有者处接管此锁</translation>
+    </message>
+    <message>
+        <source>the application stores structured data, such as JSON, in this lock, so its clients may fail when they parse a token</source>
+        <translation>应用在此锁中存储 JSON 等结构化数据，因此其客户端在解析令牌时可能出错</translation>
+    </message>
+    <message>
+        <source>this key is marked as “not a lock”, so clients may read the token as their data</source>
+        <translation>此键已被标记为“不是锁”，因此客户端可能把令牌当作自己的数据读取</translation>
+    </message>
+    <message>
+        <source>this key is marked as a lock, but its type is unknown. If its clients store a set, a string makes them fail with WRONGTYPE. If they store a string, choose the format plain (--family)</source>
+        <translation>此键已被标记为锁，但其类型未知。如果其客户端存储的是集合，字符串会使它们因 WRONGTYPE 而失败。如果存储的是字符串，请选择 plain 格式（--family）</translation>
+    </message>
+    <message>
+        <source>the last known holder stored this lock as a %1, so a string makes such clients fail with WRONGTYPE instead of waiting</source>
+        <translation>已知的上一个持有者以 %1 类型存储此锁，因此字符串会使这类客户端因 WRONGTYPE 而失败，而不是等待</translation>
     </message>
 </context>
 <context>
@@ -21015,6 +21207,10 @@ To declare what is normal for some keys, add lines like these to
         <source>. If its members are the holders, you can mark the key as a lock instead</source>
         <translation>。如果其成员就是持有者，也可以将该键标记为锁</translation>
     </message>
+    <message>
+        <source>The lock may now have your token %1.</source>
+        <translation>该锁现在可能带有您的令牌 %1。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseSelection</name>
@@ -21882,10 +22078,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>php-redis-lock 格式的进程 ID 和时间戳</translation>
     </message>
     <message>
-        <source>a key prefixed with &quot;redlock:&quot; that contains a random UUID (RedLock.net or pottery)</source>
-        <translation>前缀为“redlock:”且包含随机 UUID 的键（RedLock.net 或 pottery）</translation>
-    </message>
-    <message>
         <source>a key prefixed with &quot;redlock:&quot; that contains a random UUID (pottery or RedLock.net)</source>
         <translation>前缀为“redlock:”且包含随机 UUID 的键（pottery 或 RedLock.net）</translation>
     </message>
@@ -22361,6 +22553,14 @@ To declare what is normal for some keys, add lines like these to
         <source>the key is marked as a lock, so its members are its holders</source>
         <translation>该键已标记为锁，因此其成员就是持有者</translation>
     </message>
+    <message>
+        <source>a key prefixed with &quot;redlock:&quot; (RedLock.net or pottery) or &quot;redlock-&quot; (older RedLock.net) that contains a random UUID</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a key prefixed with `SEATA_LOCK_` whose JSON value contains a global transaction ID</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -22574,6 +22774,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1:%2: maximum-locks-per-act must be a number, 1 or greater</source>
         <translation>%1:%2：maximum-locks-per-act 必须是不小于 1 的数字</translation>
+    </message>
+    <message>
+        <source>%1:%2: expected a line such as maximum-locks-per-act=5</source>
+        <translation>%1:%2：应为类似 maximum-locks-per-act=5 的行</translation>
     </message>
 </context>
 <context>
@@ -24177,6 +24381,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>unknown for %1 of the holds</source>
         <translation>其中 %1 次持有的持有者未知</translation>
+    </message>
+    <message>
+        <source>%1 expired after the TTL was shortened</source>
+        <translation>%1 个在缩短 TTL 后过期</translation>
     </message>
 </context>
 <context>
@@ -26164,10 +26372,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>测试已达到 %1 次运行的上限。请选择更少的键。</translation>
     </message>
     <message>
-        <source>This happened in only one of two attempts: %1</source>
-        <translation>两次尝试中只出现了一次：%1</translation>
-    </message>
-    <message>
         <source>The test reached its limit of %1 minutes. Select fewer keys, or give the program less work.</source>
         <translation>测试已达到 %1 分钟的上限。请选择更少的键，或减少程序的工作量。</translation>
     </message>
@@ -26450,6 +26654,86 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Example of the next run:</source>
         <translation>下一次运行的示例：</translation>
+    </message>
+    <message>
+        <source>The deadline in the lock&apos;s value passes.</source>
+        <translation>锁的值中记录的截止时间已过。</translation>
+    </message>
+    <message>
+        <source>The program accepts whatever token it finds in Redis, so it changes the next holder&apos;s lock.</source>
+        <translation>程序接受它在 Redis 中读到的任何令牌，因此会修改下一个持有者的锁。</translation>
+    </message>
+    <message>
+        <source>Keep the token that the acquisition wrote, and compare the lock with that token.</source>
+        <translation>请保存获取锁时写入的令牌，并用该令牌与锁比较。</translation>
+    </message>
+    <message>
+        <source>The last run reached its time limit.</source>
+        <translation>最后一次运行达到了时间限制。</translation>
+    </message>
+    <message>
+        <source>The last run exited with code %1.</source>
+        <translation>最后一次运行以退出码 %1 退出。</translation>
+    </message>
+    <message>
+        <source>The last run&apos;s trigger failed with exit code %1.</source>
+        <translation>最后一次运行的触发命令失败，退出码为 %1。</translation>
+    </message>
+    <message>
+        <source>Its last line was &quot;%1&quot;.</source>
+        <translation>其最后一行输出为“%1”。</translation>
+    </message>
+    <message>
+        <source>The check %1 could not run, because the program missed its commands on %2 in %3 tries. %4</source>
+        <translation>检查 %1 无法执行，因为程序在 %3 次尝试中都没有发出针对 %2 的相应命令。%4</translation>
+    </message>
+    <message>
+        <source>The program is also connected to another Redis server (%1), where it may have a quorum, so exclusion and acquire_error are undecided. To test them, configure the program with only one server, the private one in REDIS_URL.</source>
+        <translation>程序还连接了其他 Redis 服务器（%1），可能在那里获得了法定多数，因此无法判定 exclusion 和 acquire_error。如需测试这两项，请将程序配置为只使用一台服务器，即 REDIS_URL 中的私有服务器。</translation>
+    </message>
+    <message>
+        <source>The program may have a quorum on its other Redis servers.</source>
+        <translation>程序可能在其他 Redis 服务器上获得了法定多数。</translation>
+    </message>
+    <message>
+        <source>The program failed before it acquired a lock, so it was not run again. Fix the error that its last output shows.</source>
+        <translation>程序在获取锁之前就已失败，因此没有再次运行。请修复其最后输出中显示的错误。</translation>
+    </message>
+    <message>
+        <source>A quorum on other Redis servers, as in Redlock, would also explain this result; in that case, test the program with only the private server.</source>
+        <translation>如果程序像 Redlock 那样在其他 Redis 服务器上获得了法定多数，也会出现这一结果；此时请只使用私有服务器测试程序。</translation>
+    </message>
+    <message>
+        <source>The private server (%1) rejected a command on %2, and the program has no fallback that could be tested: %3. Correct the command, or put a newer redis-server in PATH.</source>
+        <translation>私有服务器（%1）拒绝了针对 %2 的一条命令，且程序没有可供测试的回退方案：%3。请修正该命令，或在 PATH 中提供更新版本的 redis-server。</translation>
+    </message>
+    <message>
+        <source>The pattern of --work backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
+        <translation>--work 的模式在匹配程序输出时回溯过多。请简化正则表达式，并避免 (a+)+ 这样的嵌套重复。</translation>
+    </message>
+    <message>
+        <source>The first run had acquired a lock, and was still running. If the program does not exit, end each run with --duration, such as --duration 10s.</source>
+        <translation>第一次运行已获取锁，且仍在运行。如果程序不会退出，请用 --duration 结束每次运行，例如 --duration 10s。</translation>
+    </message>
+    <message>
+        <source>Only %1 was tested, which belongs to the queue library. Make sure that a job takes the program&apos;s own lock, or name this key with --match.</source>
+        <translation>只测试了 %1，而它属于队列组件。请确保有任务获取程序自己的锁，或用 --match 指定此键。</translation>
+    </message>
+    <message>
+        <source>The first run acquired %1, but later runs missed it. If that is intended, exclude the key with --ignore. %2</source>
+        <translation>第一次运行获取了 %1，但之后的运行都没有获取。如果这是预期行为，请用 --ignore 排除该键。%2</translation>
+    </message>
+    <message>
+        <source>The check %1 failed once for %2, and later runs could not decide it. Make sure that every run has the same work to do.</source>
+        <translation>%2 的检查 %1 失败了一次，而之后的运行无法判定。请确保每次运行都有相同的工作可做。</translation>
+    </message>
+    <message>
+        <source>This happened in only one of three attempts: %1</source>
+        <translation>三次尝试中只出现了一次：%1</translation>
+    </message>
+    <message>
+        <source>Not tested: %1.</source>
+        <translation>未测试：%1。</translation>
     </message>
 </context>
 <context>
