@@ -676,16 +676,16 @@
     <name>lockscope::Contention</name>
     <message numerus="yes">
         <source>%n more clients are not shown.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n more client is not shown.</numerusform>
+            <numerusform>%n more clients are not shown.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>The JSON output has %n more groups with waits.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>The JSON output has %n more group with waits.</numerusform>
+            <numerusform>The JSON output has %n more groups with waits.</numerusform>
         </translation>
     </message>
 </context>

@@ -148,6 +148,7 @@ void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)
     ReleaseRequest request { grant->key, grant->token, grant->place,
         QStringLiteral("released because the request was canceled") };
     request.leaseEnd = grant->validUntil;
+    request.deadline = grant->deadline();
     onFinished(m_deployment->release(request), this, [this](const Result<ReleaseReceipt>& released) {
         if (released)
             deleteLater();

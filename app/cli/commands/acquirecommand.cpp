@@ -60,6 +60,7 @@ void giveBack(Session& session, const AcquireGrant& grant)
     constexpr auto retryTime = 1s;
     ReleaseRequest request { grant.key, grant.token, grant.place };
     request.leaseEnd = grant.validUntil;
+    request.deadline = grant.deadline();
     QTimer retryLimit;
     retryLimit.callOnTimeout([&session] { session.deployment().cancelPending(); });
     retryLimit.start(retryTime);

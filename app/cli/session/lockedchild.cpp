@@ -132,6 +132,7 @@ void LockedChild::release()
     const AcquireGrant& grant = m_lease.grant();
     ReleaseRequest request { grant.key, grant.token, grant.place };
     request.leaseEnd = m_lost ? steadyNow() : grant.validUntil;
+    request.deadline = grant.deadline();
 
     // A renewal whose reply was lost may have extended a lock that counts as expired.
     const std::optional<Error>& renewalError = m_lease.renewalError();

@@ -364,7 +364,8 @@ void AcquireFlow::releaseLeftover(Connection& master)
         + (isShared ? remainingValidity(m_request.ttl, m_sentAt, now, m_masters.size())
                     : m_request.ttl + settlePatience);
     new LeftoverRelease(
-        master, m_clock, { ownReleaseCall(m_registry, m_request.key, m_request.token), until, !isShared },
+        master, m_clock,
+        { ownReleaseCall(m_registry, m_request.key, m_request.token), until, !mayTokenRecur(m_request.token) },
         [this, token = m_request.token](std::optional<qint64> answer) { onReleased(token, answer); }, this);
 }
 

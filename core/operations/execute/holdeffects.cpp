@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/execute/holdeffects.h"
 
+#include "assessment/holdidentity.h"
+#include "base/randomtoken.h"
+#include "families/model/operatortoken.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/model/actanswer.h"
 
 namespace lockscope {
 
 namespace {
+
+/// A replica has the deadline of its master, but its clock differs a little.
+constexpr Milliseconds replicatedDeadlineTolerance { 50 };
 
 bool showsHold(const LockInspection& seen, const QByteArray& token) { return seen.exists && isHeldWith(seen, token); }
 
@@ -21,6 +27,22 @@ bool showsNoHold(const LockInspection& seen, const QByteArray& token)
 bool isTokenOfMany(const QByteArray& token, FamilyId family)
 {
     return actingFamily(FamilyRegistry::instance(), family).isSharedToken(token);
+}
+
+bool mayTokenRecur(const QByteArray& token)
+{
+    return !isSignedToken(token) && !isOperatorToken(token) && !identifiesHold(tokenScopeOf(token));
+}
+
+bool mayBeOtherClientsHold(const LockInspection& seen, const QByteArray& token, DeadlineRange deadline)
+{
+    if (!showsHold(seen, token))
+        return false;
+
+    const SteadyTime latest = seen.at + Milliseconds(seen.ttlMs) + replicatedDeadlineTolerance;
+    const SteadyTime earliest = seen.at + Milliseconds(seen.ttlMs - seen.ttlErrorMs) - replicatedDeadlineTolerance;
+    const bool hasOwnDeadline = seen.ttlMs >= 0 && earliest <= deadline.latest && latest >= deadline.earliest;
+    return isTokenOfMany(token, seen.family) || (mayTokenRecur(token) && !hasOwnDeadline);
 }
 
 WriteEffect presenceOfHold(const QByteArray& token)

@@ -18,7 +18,7 @@ public:
     struct Lease {
         OwnLockCall release;
         SteadyTime until {}; ///< when nothing can be left of it
-        bool isRepeatable = true; ///< false for a shared token: the release is not sent again after a lost reply
+        bool isRepeatable = true; ///< false if the token may recur: the release is not sent again after a lost reply
     };
     /// What the release script answered; nothing where no answer came before the end.
     using Callback = UniqueFunction<void(std::optional<qint64> answer)>;

@@ -60,12 +60,11 @@ void LockCleanup::attempt()
 
 void LockCleanup::release()
 {
-    if (isTokenOfMany(m_plan.lock.token)) {
-        if (m_plan.isSent || m_isPartlyReleased)
-            return finish(fail(sharedTokenCleanupError(ErrorKind::OutcomeUnknown)));
-        if (steadyNow() >= m_plan.retryUntil)
-            return finish(fail(sharedTokenCleanupError(ErrorKind::Expired)));
-    }
+    const QByteArray& token = m_plan.lock.token;
+    if (isTokenOfMany(token) && (m_plan.isSent || m_isPartlyReleased))
+        return finish(fail(sharedTokenCleanupError(ErrorKind::OutcomeUnknown)));
+    if (isTokenOfMany(token) && steadyNow() >= m_plan.lock.leaseEnd)
+        return finish(fail(sharedTokenCleanupError(ErrorKind::Expired)));
 
     writeRelease(m_writer, m_plan.lock, [self = QPointer(this)](const Status& released) {
         if (self)
@@ -108,15 +107,18 @@ void LockCleanup::read()
 void LockCleanup::onRead(const Result<LockInspection>& seen, const WriteCheck& check)
 {
     // A release needs fewer permissions than an inspection.
-    if (!seen && isRefusal(seen.error()))
+    if (!seen && isRefusal(seen.error()) && !mayTokenRecur(m_plan.lock.token))
         return release();
     if (!seen)
         return retryOrFail(seen.error());
     if (check.state == WriteCheck::State::Unknown)
         return m_writer.isFailingOver() ? finish(fail(check.error())) : retryOrFail(check.error());
 
-    if (absenceOfHold(m_plan.lock.token).isVisibleIn(check.onNewMaster.value_or(*seen)))
+    const LockInspection& current = check.onNewMaster ? *check.onNewMaster : *seen;
+    if (absenceOfHold(m_plan.lock.token).isVisibleIn(current))
         finish({});
+    else if (mayBeOtherClientsHold(current, m_plan.lock.token, m_plan.lock.deadline))
+        finish(fail(sharedTokenCleanupError(ErrorKind::OutcomeUnknown)));
     else
         release();
 }
@@ -127,7 +129,7 @@ void LockCleanup::retryOrFail(const Error& error)
     if (m_error.kind != ErrorKind::OutcomeUnknown)
         m_error = error;
 
-    if (m_done && !m_plan.isCanceled && isWorthAnotherCleanup(error) && steadyNow() < m_plan.retryUntil)
+    if (m_done && !m_plan.isCanceled && isWorthAnotherCleanup(error) && steadyNow() < m_plan.lock.leaseEnd)
         m_pause.start(cleanupRetryPause);
     else
         finish(fail(m_error));

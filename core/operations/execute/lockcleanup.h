@@ -8,17 +8,16 @@
 namespace lockscope {
 
 /// Releases a lock that Lockscope has acquired, and retries until the current master confirms that the hold is gone.
-/// After a lost reply, it reads the lock, and sends another release only if the token is still there. A shared token
-/// gets at most one release, and none after `retryUntil`. A failover that outlasts the timeout ends the retries.
-/// Deletes itself when done. Engine thread.
+/// After a lost reply, it reads the lock, and sends another release only if the hold there is provably its own. A
+/// shared token gets no release after the lease. A failover that outlasts the timeout ends the retries. Deletes itself
+/// when done. Engine thread.
 class LockCleanup final : public QObject {
 public:
     /// How long a cleanup may take after a cancellation. The CLI must still be able to print the token.
     static constexpr Milliseconds cancelPatience { 700 };
 
     struct Plan {
-        ReleaseRequest lock;
-        SteadyTime retryUntil {};
+        ReleaseRequest lock; ///< with `leaseEnd`, at which the retries end
         bool isSent = false; ///< a release may already have run, on any master
         bool isCanceled = false; ///< by the writer's last cancel()
     };

@@ -66,7 +66,7 @@ AcquireRequest withWaitUntil(AcquireRequest request, SteadyTime deadline)
 /// Fails an acquisition with `cause`, once its lock is gone from the current master or that cannot be confirmed.
 void abandonAcquisition(LockWriter& writer, LockCleanup::Plan plan, Milliseconds ttl, Error cause, GrantHandler done)
 {
-    plan.retryUntil = steadyNow() + writer.timeout();
+    plan.lock.leaseEnd = steadyNow() + writer.timeout();
     auto cleaned = [token = plan.lock.token, ttl, cause = std::move(cause), done = std::move(done)](
                        const Status& released) mutable {
         if (!released && released.error().kind != ErrorKind::NotHeld)
@@ -107,6 +107,9 @@ void writeAcquisition(
         WriteEffect effect = presenceOfHold(grant.token);
         effect.validUntil = grant.validUntil;
         effect.isCancelable = true;
+        effect.isAmbiguousIn = [grant](const LockInspection& seen) {
+            return mayBeOtherClientsHold(seen, grant.token, grant.deadline());
+        };
         return effect;
     };
 
@@ -124,13 +127,16 @@ void writeAcquisition(
         if (check.state == WriteCheck::State::Missing)
             return writeAcquisition(writer, withWaitUntil(request, deadline), isCanceled, std::move(done));
 
+        // If the new master could not be read, the token there may be another client's.
+        plan.isSent = !isCanceled() && !writer.isFailingOver();
+        plan.lock.deadline = grant->deadline();
         Error error = check.error();
         if (isCanceled())
             error.detail = OperationText::tr("the request was canceled during the check for a failover");
         if (check.state != WriteCheck::State::Ambiguous && !isTokenOfMany(grant->token))
             return abandonAcquisition(writer, std::move(plan), request.ttl, error, std::move(done));
 
-        error.detail += OperationText::tr("; Lockscope has released nothing, because the token is shared");
+        error.detail += OperationText::tr("; Lockscope has released nothing, because the token may be shared");
         done(fail(error));
     };
     writer.write<AcquireGrant>(
@@ -176,7 +182,14 @@ void writeRelease(LockWriter& writer, const ReleaseRequest& request, LockRouter:
                 replied(fail(status.error()));
         });
     };
-    const auto effectOf = [token = request.token](const Reply& /*reply*/) { return absenceOfHold(token); };
+    const auto effectOf = [request](const Reply& /*reply*/) {
+        WriteEffect effect = absenceOfHold(request.token);
+        if (request.leaseEnd)
+            effect.isAmbiguousIn = [request](const LockInspection& seen) {
+                return mayBeOtherClientsHold(seen, request.token, request.deadline);
+            };
+        return effect;
+    };
 
     auto checked
         = [&writer, request, done = std::move(done)](const Result<Reply>& reply, const WriteCheck& check) mutable {
@@ -200,7 +213,7 @@ void writeCleanup(LockWriter& writer, const ReleaseRequest& request, LockRouter:
         const auto left = std::chrono::ceil<Milliseconds>(leaseEnd - steadyNow());
         done(fail(withLeftoverNote(released.error(), { token }, left)));
     };
-    (new LockCleanup(writer, { request, leaseEnd }, std::move(cleaned)))->start();
+    (new LockCleanup(writer, { request }, std::move(cleaned)))->start();
 }
 
 void writeAction(LockWriter& writer, const ForceReleaseTarget& target, const ActContinuity& continuity,

@@ -167,6 +167,12 @@ void SideKeyCompletion::onLocalType(const QByteArray& key, const Result<QByteArr
         return onLocated(key, Place::Here);
 
     const bool isRedirect = !type && (type.error().serverCode == "ASK" || type.error().serverCode == "MOVED");
+    if (isRedirect && !m_isCluster && m_openSlot && key != lock()) {
+        Error error = *m_openSlot;
+        error.detail = OperationText::tr("to reach both nodes of the migration, connect to redis-cluster://%1")
+                           .arg(error.endpoint);
+        return onLocated(key, fail(error));
+    }
     if ((!type && !isRedirect) || !m_isCluster || !m_connection)
         return onLocated(key, fail(type ? makeError(ErrorKind::ConnectionLost) : type.error()));
     if (isRedirect && key == lock())

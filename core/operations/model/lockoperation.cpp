@@ -45,6 +45,9 @@ QLatin1StringView releaseOutcomeName(ReleaseOutcome outcome)
     return QLatin1StringView("outcome_unknown");
 }
 
+/// `validUntil` lies a hundredth of the TTL before the deadline, to allow for clock drift.
+DeadlineRange AcquireGrant::deadline() const { return { validUntil + ttl / 100, validUntil + ttl - validity }; }
+
 bool ForceReleaseResult::mayBeTakenOver() const
 {
     const auto isTaken = [](ReleaseOutcome ending) {

@@ -64,6 +64,11 @@ struct AcquireRequest {
     LibraryCheck check = LibraryCheck::None;
     std::optional<SeenHold> formerHold {}; ///< what the user last saw of the key; no value: the audit log is consulted
 };
+/// When a hold expires on its server, as far as the round trip of its last write allows to tell.
+struct DeadlineRange {
+    SteadyTime earliest {};
+    SteadyTime latest {};
+};
 struct AcquireGrant {
     QByteArray key;
     QByteArray token;
@@ -74,6 +79,8 @@ struct AcquireGrant {
     QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs
     LockLocation place {};
     QString caution {}; ///< translated: how this lock may harm a library's clients; usually empty
+
+    [[nodiscard]] DeadlineRange deadline() const;
 };
 
 struct ExtendRequest {
@@ -96,6 +103,8 @@ struct ReleaseRequest {
     /// Set to clean up a lock that this process has acquired: the release is retried until then. If the lock may
     /// remain, the error has a note with its token (leftovernote.h).
     std::optional<SteadyTime> leaseEnd {};
+    /// With `leaseEnd`: AcquireGrant::deadline(), which tells this hold from a later one with a reused token.
+    DeadlineRange deadline {};
 };
 struct ReleaseReceipt {
     bool wasForeign = false; ///< Lockscope cannot have acquired the hold

@@ -193,6 +193,9 @@ void CliSideKeysTest::aLockThatAMigrationHasSplitNamesItsSlot()
     QVERIFY2(said.contains("being migrated") && said.contains(queue), said.constData());
     QCOMPARE(askCluster("TYPE " + key), QByteArray("hash"));
 
+    const CliResult alone = forceRelease(QStringLiteral("redis://") + m_cluster->nameOf(0), key, sideKeyHolder);
+    QVERIFY2(alone.out.contains("being migrated") && alone.out.contains("redis-cluster://"), alone.out.constData());
+
     const CliResult partly = forceRelease(clusterUri(), key, QByteArray(sideKeyHolder) + " --partly");
     QVERIFY2(partly.status == 0 && partly.out.contains(QByteArray("left alone: " + queue)), partly.out.constData());
     QCOMPARE(askCluster("TYPE " + key), QByteArray("none"));

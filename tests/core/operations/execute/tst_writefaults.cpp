@@ -175,6 +175,7 @@ private Q_SLOTS:
     void aFailoverAndALostSentinel();
     void aMissingLockOnTheOldMasterProvesNothing();
     void aSharedTokenProvesNothing();
+    void aReusedNameProvesNothing();
     void aSharedTokenInDoubtIsNotReleased();
     void aLostAcquisitionAndAFailover_data();
     void aLostAcquisitionAndAFailover();
@@ -240,7 +241,9 @@ RunningWrite WriteFaultsTest::send(const WriteKind& kind)
 
 QFuture<Result<ReleaseReceipt>> WriteFaultsTest::cleanUp(const QByteArray& key, const QByteArray& token)
 {
-    return m_deployment->release({ .key = key, .token = token, .leaseEnd = steadyNow() + 1h });
+    const SteadyTime end = steadyNow() + 1h;
+    return m_deployment->release(
+        { .key = key, .token = token, .leaseEnd = end, .deadline = { end - 5min, end + 5min } });
 }
 
 void WriteFaultsTest::changedHolder()
@@ -452,6 +455,31 @@ void WriteFaultsTest::aSharedTokenProvesNothing()
         QCOMPARE(QByteArray(keys.at(i) + ' ' + writes.at(i)()), QByteArray(keys.at(i) + ' ' + verdicts.at(i)));
         QCOMPARE((StoredLock { servers, 1, keys.at(i) }.state()), "1 short");
     }
+}
+
+/// Only the expiry time tells the application's hold on the new master from the operator's.
+void WriteFaultsTest::aReusedNameProvesNothing()
+{
+    SentinelFixture sentinels;
+    QVERIFY(settleWithoutFailover(sentinels));
+    GroupFixture& servers = sentinels.servers();
+    open(sentinels.spec());
+    const QByteArrayList keys { "lock:acquire", "lock:cleanup" };
+    for (const QByteArray& key : keys)
+        StoredLock { servers, 0, key }.set("nightly-import short");
+    QVERIFY(beginFailover(sentinels));
+    servers.run(0, { "DEL", "lock:acquire" });
+
+    const RunningWrite acquisition = running(m_deployment->acquire({ "lock:acquire", "nightly-import", 1h }));
+    const RunningWrite cleanup = running(cleanUp("lock:cleanup", "nightly-import"));
+    QTRY_COMPARE_WITH_TIMEOUT((StoredLock { servers, 0, keys.first() }.state()), "nightly-import long", patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT((StoredLock { servers, 0, keys.last() }.state()), "free", patienceMs);
+    finishFailover(sentinels);
+
+    QCOMPARE(acquisition(), "unknown");
+    QCOMPARE(cleanup(), "unknown");
+    for (const QByteArray& key : keys)
+        QCOMPARE((StoredLock { servers, 1, key }.state()), "nightly-import short");
 }
 
 void WriteFaultsTest::aSharedTokenInDoubtIsNotReleased()
