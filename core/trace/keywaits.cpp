@@ -60,13 +60,13 @@ quint64 askerId(const PeerRef& peer, const TokenFacts& token)
     return token.owner != 0 ? token.owner : connectionId(peer);
 }
 
-/// Whether the connection has only repeated a few commands on the same few keys since its previous attempt. A
-/// connection that serves requests keeps using new keys.
+/// Whether the connection has only repeated a few commands on the same few keys since its previous attempt, ending
+/// with a read. A connection that serves requests keeps using new keys, and a worker takes another job from its queue.
 bool repeatsOneRound(const TracedWait& wait, const TracePeer& peer)
 {
     constexpr quint64 mostCommands = 8;
     return wait.peers.latest().get() == &peer && peer.workCount - wait.workCount <= mostCommands
-        && peer.lastNewKeyUs < wait.lastUs;
+        && peer.lastNewKeyUs < wait.lastUs && peer.lastPolledUs >= peer.lastWorkUs;
 }
 
 /// Whether the threads of a client offer nothing that tells them apart.

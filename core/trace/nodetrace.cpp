@@ -88,6 +88,18 @@ bool asksCollectionForToken(const LockEffect& effect)
         && effect.type != KeyType::String && !effect.servesOtherWork && looksLikeLockToken(effect.token);
 }
 
+/// Whether a client that waits with one token is kept out by a counter or a document.
+bool isRetryAgainstData(const TracedKey& key, const LockEffect& effect)
+{
+    constexpr qint64 leastAttempts = 3;
+    if (effect.kind != LockEffect::Kind::Attempt || effect.expiresUs == traceNever || key.type != KeyType::String
+        || !key.collision.isEvident())
+        return false;
+
+    const TokenTrail* trail = key.trace.waits().trail(traceTokenId(traceBytes(effect.token)));
+    return trail && trail->count >= leastAttempts;
+}
+
 bool isOneLockInHash(const TracedKey& key)
 {
     return key.isRecognised && key.type == KeyType::Hash && !habitsOf(key.family).hasSeparateFields;
@@ -437,6 +449,7 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
                 || key.trace.mistakes().has(TraceFinding::Kind::NonAtomicAcquire)));
     rememberTracedValue(key, effect, value);
     key.collision.noteEffect(effect, !isWaiting);
+    key.refusesWithData = key.refusesWithData || isRetryAgainstData(key, effect);
     if (effect.isRead() && !isOfLockscope(*effect.peer()))
         key.unexplainedReads.take(effect, key.trace);
     const bool wasRefused = failures > failuresBefore || (effect.kind == Attempt && isWaiting);

@@ -147,6 +147,11 @@ bool TracedKeys::isCandidate(const LockEffect& effect) const
     // A key without a TTL that refuses clients does so forever, whatever its value.
     if (isLockName(key) || (effect.verb == MonitorVerb::SetNx && effect.token.size() <= size_t(maximumShapeBytes)))
         return true;
+    // A client that fills a cache reads the key first. One that just tries again waits, whatever its token looks like.
+    const TracePeer& peer = *effect.peer();
+    if (effect.kind == Attempt && effect.expiresUs != traceNever && effect.token.size() <= size_t(maximumShapeBytes)
+        && peer.lastPolledKey != effect.keyId && std::ranges::count(peer.cycledKeys, effect.keyId) > 0)
+        return true;
     // Rate limiters write times too, so only the release shows that a time stands for a holder.
     if (effect.isAcquiringScript
         || (effect.kind == Release && effect.isSoleKey && unixTimeMs(QByteArray::number(effect.ttlArgument))))

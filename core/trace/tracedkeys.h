@@ -29,6 +29,7 @@ struct TracedKey {
     bool isCounter = false; ///< a field that clients increment, and that locks its whole hash
     bool countsFreePermits = false; ///< a number above 0 means that the lock is available
     bool wasWritten = false; ///< a client tried to acquire it, or a reading found it
+    bool refusesWithData = false; ///< a client keeps offering one value with a TTL, but the key stores data
     bool isOnlyDeleted = false; ///< it is followed only for the story of its deletions
     bool isMissing = false; ///< at the latest reading
     bool wasReadHeld = false; ///< a reading has shown its content
@@ -55,7 +56,7 @@ struct TracedKey {
 
     [[nodiscard]] bool isLock() const
     {
-        return isRecognised || (isNamedLock && wasWritten) || trace.isUsedAsLock();
+        return isRecognised || refusesWithData || (isNamedLock && wasWritten) || trace.isUsedAsLock();
     }
     /// Whether the key is known to exist, and clients have been refused it or keep reading it under a lock's name.
     [[nodiscard]] bool mayBeStalled() const

@@ -541,6 +541,15 @@ void ContentionTest::dataIsNoLockWhateverTheTokens()
             capture.setNx(Contended::client(1), contendedKey, offer);
         QVERIFY2(capture.lock(contendedKey).holdsData == isData, offer.constData());
     }
+
+    // Neither the key nor the token suggests a lock.
+    Contended capture(QStringLiteral("server"));
+    for (int step = 0; step < 10; ++step, capture.wait(100)) {
+        capture.setNx(Contended::client(1), "depot:stock:1", offers.first().first);
+        if (step == 4)
+            capture.node().applyReading({ 0, { "depot:stock:1", "250", -1 }, true, true, 0 }, capture.node().nowUs());
+    }
+    QVERIFY(capture.lock("depot:stock:1").holdsData);
 }
 
 void ContentionTest::aLookupIsNoFailedRelease()
