@@ -146,7 +146,9 @@ QString storedValueCaution(const QByteArray& value)
 {
     if (const double stored = value.toDouble(); isEpochMs(stored) || isEpochMs(stored * 1000))
         return OwnLockText::tr(ownLockMayBeDeadline);
-    if (value.size() <= maximumTokenBytes && valueSenseOf(value).kind != ValueKind::Data)
+
+    const bool isNameInBrackets = value.startsWith('[') && !value.contains(',') && !value.contains('"');
+    if (value.size() <= maximumTokenBytes && (isNameInBrackets || valueSenseOf(value).kind != ValueKind::Data))
         return {};
     return OwnLockText::tr(
         "the application stores structured data, such as JSON, in this lock, so its clients may fail "

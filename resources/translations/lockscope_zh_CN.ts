@@ -18929,10 +18929,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>确认此操作的主节点已在故障转移中被替换。新的主节点上有相同的令牌，但其他客户端也可能写入该令牌</translation>
     </message>
     <message>
-        <source>; Lockscope has released nothing, because the token is shared</source>
-        <translation>；由于该令牌是共用的，Lockscope 未释放任何锁</translation>
-    </message>
-    <message>
         <source>the lock and these related keys are on different nodes: %1. To act on the lock alone, use --partly</source>
         <translation>锁与以下相关键位于不同的节点：%1。如需仅对锁执行操作，请使用 --partly</translation>
     </message>
@@ -18963,6 +18959,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the audit log could not be written</source>
         <translation>无法写入审计日志</translation>
+    </message>
+    <message>
+        <source>; Lockscope has released nothing, because the token may be shared</source>
+        <translation>；由于该令牌可能是共用的，Lockscope 未释放任何锁</translation>
+    </message>
+    <message>
+        <source>to reach both nodes of the migration, connect to redis-cluster://%1</source>
+        <translation>如需访问迁移涉及的两个节点，请连接到 redis-cluster://%1</translation>
     </message>
 </context>
 <context>
@@ -22555,11 +22559,11 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>a key prefixed with &quot;redlock:&quot; (RedLock.net or pottery) or &quot;redlock-&quot; (older RedLock.net) that contains a random UUID</source>
-        <translation type="unfinished"></translation>
+        <translation>以“redlock:”（RedLock.net 或 pottery）或“redlock-”（旧版 RedLock.net）为前缀且包含随机 UUID 的键</translation>
     </message>
     <message>
         <source>a key prefixed with `SEATA_LOCK_` whose JSON value contains a global transaction ID</source>
-        <translation type="unfinished"></translation>
+        <translation>以 `SEATA_LOCK_` 为前缀且其 JSON 值包含全局事务 ID 的键</translation>
     </message>
 </context>
 <context>

@@ -149,6 +149,7 @@ void CliOwnFormatsTest::theFamilyDecides_data()
     row("JSON hold", "sync", "string", "structured data", { R"(SET sync {"owner":"web-1","version":7})" });
     row("long JSON hold", "sync", "string", "structured data",
         { R"(SET sync {"owner":")" + QByteArray(3000, 'x') + R"("})" });
+    row("name in brackets", "sync", "string", "", { "SET sync [worker-1]" });
     row("serialized token", "sync", "string", "", { R"(SET sync "b983c153-7421-469a-addb-44fb92259a1b")" });
     row("Atlantis", "pr/ops/infra/network/default", "string", "as JSON");
     row("not Atlantis", "pr/4711/deploy", "string");
