@@ -7,14 +7,14 @@ set_source_files_properties(base/version.cpp PROPERTIES
 # The hot paths, which tests/bench measures. The quick build optimizes only these fully; otherwise all sources get the same flags.
 set(fast
     "redis/(command|link/(connection|linkwaiter|reply|respreader|serverlink|subscriber|transport|tcptransport|unixtransport))"
-    "locks/(changes/changebacklog|names/(keypattern|namevocabulary|namewords)|renewalrhythm|verdict)"
+    "locks/(changes/changebacklog|evidence/contention|names/(keypattern|namevocabulary|namewords)|renewalrhythm|verdict)"
     "families/(familyregistry|leasedefaults|libraryhabits|librarysection|lockrole|declared/(namepattern|nameindex|declaredfamily)|heuristics/(plainfamily|plainname[a-z]+rules))"
     "families/model/(lockholders|operatortoken|stringfamily|tokenshape|valuekind|recordfields|countednumber|serialisedtext)"
     "watch/(nodewatcher|watchengine|lockexaminer|quorumtable|watcheddatabases|load/[a-z]+|listening/[a-z]+|scanning/(scanner|scansplit|typeprobe|passrunner|scanreplica|keysampler|keyselector)|discovery/(keytemplate|nameshapes))"
     "watch/holds/(announcedholds|holdending|lossevidence)"
-    "watch/state/(holdendings|holdreviewer|lockeventwriter|losscheck|renewalhistories|routinereads)"
+    "watch/state/(holdendings|holdreviewer|lockeventwriter|losscheck|nameforms|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
-    "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|retryloops|capturefilter)"
+    "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|retryloops|retryhabit|capturefilter|clientsums|contentionsums)"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"
     "trends/(activitylog|activitytable|groupcensus|liveactivity|locktrends|permitevents)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
