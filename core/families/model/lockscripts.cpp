@@ -51,8 +51,10 @@ const LuaScript& releaseScript()
 
 const LuaScript& wakingReleaseScript()
 {
-    static const LuaScript script(withSideKeyAccess(
-        whileHeld(sharedFormWakeUpScript() + "return redis.call('DEL', KEYS[1])"), SideKeyUse::Optional));
+    // Access to side keys doubles the server's time for this script, and most releases need none.
+    static constexpr const char* remove = "return redis.call('DEL', KEYS[1])";
+    static const LuaScript script(unlessListsAreNeeded(whileHeld(channelWakeUpScript() + remove))
+        + withSideKeyAccess(whileHeld(sharedFormWakeUpScript() + remove), SideKeyUse::Optional));
     return script;
 }
 

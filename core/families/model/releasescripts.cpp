@@ -21,6 +21,13 @@ constexpr const char* releaseCompare = R"(if ARGV[2] ~= '1' then
 end
 )";
 
+constexpr const char* listSleepersTest = R"(local function may_have_sleepers()
+    if string.sub(KEYS[1], 1, 5) ~= 'lock:' then return false end
+    local clients = redis.pcall('INFO', 'clients')
+    return type(clients) ~= 'string' or not string.find(clients, 'blocked_clients:0', 1, true)
+end
+)";
+
 // python-redis-lock with an id of the program's own leaves any text under lock:NAME, and its waiters sleep on a list
 // until a release puts something there. So do those of walrus, on another list. Where no client is blocked at all,
 // nobody does. pcall: who may not wake may still release.
@@ -34,9 +41,7 @@ constexpr const char* signalToPython = R"(local function push(list)
     redis.pcall('PEXPIRE', list, 1000)
 end
 local function signal()
-    if string.sub(KEYS[1], 1, 5) ~= 'lock:' then return end
-    local clients = redis.pcall('INFO', 'clients')
-    if type(clients) == 'string' and string.find(clients, 'blocked_clients:0', 1, true) then return end
+    if not may_have_sleepers() then return end
     push('lock-signal:' .. string.sub(KEYS[1], 6))
     push('lock.event:' .. string.sub(KEYS[1], 6))
 end
@@ -90,13 +95,23 @@ bool isTokenOfSeveralKeys(QByteArrayView token)
 
 QByteArray sharedFormReleaseScript()
 {
-    return releaseLook + countGuard(3) + releaseCompare + announceToSpring + signalToPython + deleteAndWakeSleepers;
+    return releaseLook + countGuard(3) + releaseCompare + announceToSpring + listSleepersTest + signalToPython
+        + deleteAndWakeSleepers;
 }
 
 QByteArray sharedFormWakeUpScript()
 {
-    return QByteArray(announceToSpring) + signalToPython + "local most = " + QByteArray::number(mostChannels) + R"(
-signal()
+    return QByteArray(listSleepersTest) + signalToPython + "signal()\n" + channelWakeUpScript();
+}
+
+QByteArray unlessListsAreNeeded(const QByteArray& script)
+{
+    return listSleepersTest + QByteArray("if not may_have_sleepers() then\n") + script + "\nend\n";
+}
+
+QByteArray channelWakeUpScript()
+{
+    return QByteArray(announceToSpring) + "local most = " + QByteArray::number(mostChannels) + R"(
 for colon in string.gmatch(KEYS[1], '():') do
     if colon == 1 or most == 0 then break end
     local prefix = string.sub(KEYS[1], 1, colon - 1)

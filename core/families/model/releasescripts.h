@@ -30,6 +30,10 @@ namespace lockscope {
 /// Lua that wakes the same waiters of KEYS[1] as sharedFormReleaseScript(), and also those of ioredfour, which wait for
 /// a string but never write one. It needs no arguments, and never fails.
 [[nodiscard]] QByteArray sharedFormWakeUpScript();
+/// The part of sharedFormWakeUpScript() that only publishes, and so uses no other key.
+[[nodiscard]] QByteArray channelWakeUpScript();
+/// Lua that runs `script` if no client can be blocked on a wake-up list of KEYS[1], and otherwise goes on.
+[[nodiscard]] QByteArray unlessListsAreNeeded(const QByteArray& script);
 
 // Wake-up commands for ReleaseTransaction::wakeUps.
 
