@@ -513,7 +513,7 @@ bool isBrokerMutex(const ProgramKey& key)
 {
     static const QRegularExpression name(
         QStringLiteral(R"(unacked_mutex$|:stalled-check$|:stallBlock$|:(?:promotion|activeJobsTTL):lock$)"
-                       R"(|^rq:(?:clean_registries|scheduler-lock):|(?:^|:)process_cleanup$)"
+                       R"(|^rq:(?:clean_registries|clean_started_registry|scheduler-lock):|(?:^|:)process_cleanup$)"
                        R"(|:pruning_dead_workers_in_progress$)"));
     return QString::fromLatin1(key.name).contains(name);
 }

@@ -76,6 +76,26 @@ bool hasFallback(const ProgramRejection& rejection, const ProgramSteps& steps, q
     return false;
 }
 
+/// A script that does not compile is rejected before its call names a key, so any key that stays may have needed it.
+QList<ProgramRejection> rejectionsOfScriptLoad(const ProgramTrace& trace)
+{
+    const auto isRejectedLoad = [](const ProgramStep& step) {
+        const bool isLoad = step.name() == "SCRIPT" || step.name() == "FUNCTION";
+        return isLoad && isFailedStep(step) && step.reply().contains("Error compiling");
+    };
+    const auto load = std::ranges::find_if(trace.steps, isRejectedLoad);
+    if (load == trace.steps.end())
+        return {};
+
+    const QHash<ProgramKey, SteadyTime> releases = trace.firstReleases();
+    QList<ProgramRejection> found;
+    for (const QList<ProgramKey> keys = trace.createdKeys().mid(0, mostComparedKeys); const ProgramKey& key : keys) {
+        if (!releases.contains(key))
+            found.append({ key, *load, RejectedPurpose::Release });
+    }
+    return found;
+}
+
 } // namespace
 
 QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
@@ -99,7 +119,7 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
                 found.append(rejection);
         }
     }
-    return found;
+    return found + rejectionsOfScriptLoad(trace);
 }
 
 std::optional<ProgramRejection> ProgramRejection::ofRival(const ProgramTrace& trace, const ProgramKey& key)

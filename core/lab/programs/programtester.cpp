@@ -52,6 +52,17 @@ QByteArrayList checkNamesWith(const QList<LockCheck>& checks, CheckResult result
     return names;
 }
 
+/// Whether `other` has acquired and released a lock of the program that `run` has not reached.
+bool hasMissedLock(const ProgramConfig& config, const ProgramTrace& run, const ProgramTrace& other)
+{
+    const QHash<ProgramKey, SteadyTime> releases = other.firstReleases();
+    QList<ProgramKey> keys = other.createdKeys();
+    keys.removeIf([&](const ProgramKey& key) {
+        return !releases.contains(key) || !isSelectedProgramKey(config, key) || !isProgramsOwnKey(config, key);
+    });
+    return !missedKeysOf(run, other, keys).isEmpty();
+}
+
 QString testedKeyText(const QByteArray& key)
 {
     constexpr int keyCharacters = 80;
@@ -284,7 +295,7 @@ bool ProgramTester::showsWork(const QList<ProgramKey>& keys, const ProgramTrace&
 QString ProgramTester::obstacleOfHolds(const QList<ProgramKey>& keys) const
 {
     for (const ProgramKey& key : keys) {
-        const bool isLock = m_locks.isEmpty() || m_locks.contains(key);
+        const bool isLock = m_locks.isEmpty() || m_locks.contains(key) || (hasLockName(key) && !belongsToBroker(key));
         for (const ProgramTrace* trace : { &m_first, &m_second }) {
             if (trace->steps.isEmpty() || m_dataKeys.contains(key))
                 continue;
@@ -396,6 +407,15 @@ QList<ProgramKey> ProgramTester::missedKeys() const
 Task<> ProgramTester::findSecondRun(ProgramContext& context)
 {
     co_await runSecond(context);
+
+    // Only the keys of the first run are examined, so the second run replaces one that has missed a lock.
+    if (missedKeys().isEmpty() && hasMissedLock(m_config, m_first, m_second)) {
+        m_first = m_second;
+        m_possibleLocks = possibleLocks();
+        m_report.exitCode = m_first.exitCode;
+        planLaterRuns(context);
+        co_await runSecond(context);
+    }
 
     // The first run may have left a note that its work is done.
     bool isIncomplete = sharedKeys().isEmpty() || !showsWork(sharedKeys(), m_second) || !missedKeys().isEmpty();

@@ -125,7 +125,7 @@ private:
 
     void end(quint32 slot, LockEventKind kind, bool inGap)
     {
-        const LockRecord lock = std::exchange(m_locks[slot], {});
+        const LockRecord lock = std::exchange(m_locks[slot], LockRecord());
         addEvent(lock, kind);
         LockEvent& event = m_delta.events.back();
         event.inGap = inGap;

@@ -116,9 +116,15 @@ void CliStressVerdictsTest::addAccidents()
         "acquire && release; ((run == 2)) && exit;"
         "key=other; acquire && r DEL $key",
         "4 late_release", "");
+    addRow("the first run misses one lock", "",
+        "acquire && release; ((run == 1)) && exit 1;"
+        "key=other; acquire && r DEL $key",
+        "4 late_release", "");
+    addRow("a crash under a second lock", "", "acquire && release; key=lock:job; acquire && exit 1", "1", "lock:job");
     addRow("a key of each run", "", "acquire && release; key=run:$run; acquire && r DEL $key", "0", "run:*");
 
     addRow("rejected release", work, "acquire && { echo done; r DELNEW $key; }", "1", "DELNEW export");
+    addRow("rejected script", work, "acquire && { echo done; r SCRIPT LOAD 'return end'; }", "1", "Error compiling");
     addRow("rejected renewal", work, "acquire && { echo done; r SET $key $token IFNEW; release; }", "1",
         "rejected a command");
     addRow("rejected acquisition", "", "acquire && release; r SET other $token NX NEW", "1", "command on other");
