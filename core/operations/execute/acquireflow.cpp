@@ -215,11 +215,11 @@ void AcquireFlow::cancel()
         reportFailure(makeError(ErrorKind::Cancelled));
         drain();
     } else if (m_state == State::Trying || m_state == State::Undoing) {
-        waitForReplies(LockCleanup::cancelPatience);
+        startPatience(LockCleanup::cancelPatience);
     }
 }
 
-void AcquireFlow::waitForReplies(Milliseconds patience)
+void AcquireFlow::startPatience(Milliseconds patience)
 {
     if (m_isCancelled)
         patience = std::clamp(std::chrono::ceil<Milliseconds>(m_cancelDeadline - m_clock.now()), 0ms, patience);
@@ -347,7 +347,7 @@ void AcquireFlow::undo(const std::vector<RoundAnswer>& answers, Error error)
 
     if (m_awaited == 0)
         return tryAgainOrReport();
-    waitForReplies(m_masters.size() > 1 ? roundTime(m_request.ttl, m_masters.size()) : settlePatience);
+    startPatience(m_masters.size() > 1 ? roundTime(m_request.ttl, m_masters.size()) : settlePatience);
 }
 
 void AcquireFlow::releaseLeftover(Connection& master)

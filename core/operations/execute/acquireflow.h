@@ -61,7 +61,7 @@ private:
     [[nodiscard]] AcquireGrant grantFrom(const std::vector<RoundAnswer>& answers, Milliseconds validity) const;
     void undo(const std::vector<RoundAnswer>& answers, Error error);
     void releaseLeftover(Connection& master);
-    void waitForReplies(Milliseconds patience);
+    void startPatience(Milliseconds patience);
     void onReleased(const QByteArray& token, std::optional<qint64> answer);
     void onPatienceOver();
     void tryAgainOrReport();
