@@ -184,7 +184,7 @@ void LostAnswersTest::acquireBehindARefusalIsNotRetried()
 {
     // Taken, taken, and the third SET is lost: the wait does not go on.
     Script script = ScriptedServer::handshake();
-    script.expect("SET").send("$-1\r\n").expect("TYPE").send("+string\r\n");
+    script.expect("SET").send("$-1\r\n").expect("TYPE").send("+string\r\n").expect("GETRANGE").send("-NOPERM\r\n");
     for (const char* read : { "HELLO", "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "OBJECT REFCOUNT", "MEMORY USAGE",
              "TYPE", "STRLEN", "GETRANGE", "PTTL" })
         script.expect(read).send("-NOPERM\r\n");
