@@ -11013,6 +11013,10 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>JSON 输出中另有 %n 个存在等待的分组。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Add a pause to the retry loop of this client.</source>
+        <translation>请在该客户端的重试循环中加入停顿。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Counters</name>

@@ -50,7 +50,7 @@ std::optional<FoundCause> spinningClientOf(const ContentionGroup& group, const C
                                 "%3% of the server's commands.")
             .arg(contentionClientText(*client), QString::number(client->retriesPerSecond),
                 contentionPercentText(client->figures.refusals, all.commands)),
-        traceKindFix(TraceFinding::Kind::BusyRetry) };
+        ContentionCauseText::tr("Add a pause to the retry loop of this client.") };
 }
 
 /// A row without a process may be any process of its host.
