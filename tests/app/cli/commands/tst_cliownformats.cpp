@@ -383,7 +383,8 @@ void CliOwnFormatsTest::aRefusalAdvisesOnlyWhatWorks()
     QCOMPARE(run("families --mark seats:7 lock").status, 0);
     ask("HSET uniquejobs:9f86d081884c7d659a2feaa0c55ad015:LOCKED 3f2b8c1e7a4d4e6f9b0a1c2d 1800000000.5");
 
-    for (const QByteArray key : { "locks", "seats:7", "uniquejobs:9f86d081884c7d659a2feaa0c55ad015:LOCKED" }) {
+    for (const QByteArray& key : std::initializer_list<QByteArray> {
+             "locks", "seats:7", "uniquejobs:9f86d081884c7d659a2feaa0c55ad015:LOCKED" }) {
         ask("EXPIRE " + key + " 600");
         QVERIFY(!run("acquire " + key).err.contains("--wait"));
         const CliResult refused = run("acquire " + key + " --wait 1s");
@@ -408,7 +409,8 @@ void CliOwnFormatsTest::anEmptyDatabaseOnlyWarnsAReader()
 {
     const QByteArray uri = " --uri " + m_cli->uri().toUtf8() + "?db=3";
     QVERIFY(!acquire("lock:migration" + uri).isEmpty());
-    for (const QByteArray command : { "list --db=", "list --database=\t", "show lock:migration --db=" }) {
+    for (const QByteArray& command :
+        std::initializer_list<QByteArray> { "list --db=", "list --database=\t", "show lock:migration --db=" }) {
         const CliResult result = run(command + uri);
         QVERIFY2(result.status == 0 && result.out.contains("lock:migration"), result.err.constData());
         QVERIFY2(result.err.contains("--db is empty"), result.err.constData());

@@ -219,8 +219,8 @@ void CliSideKeysTest::strictKeyChecksChangeNoResult()
 {
     checkKeysStrictly();
     const QString uri = m_proxy->uri();
-    for (const QByteArray line :
-        { "force-release lock:a --any-token --reason stuck --yes", "release lock:a --token web-1:4711" }) {
+    for (const QByteArray& line : std::initializer_list<QByteArray> {
+             "force-release lock:a --any-token --reason stuck --yes", "release lock:a --token web-1:4711" }) {
         ask("SET lock:a web-1:4711 EX 600");
         BlockingClient waiter(m_cli->server().socketPath());
         waiter.queue({ "BLPOP", "lock-signal:a", "0" });
@@ -255,7 +255,7 @@ void CliSideKeysTest::aDeniedKeyIsNotDeclared()
     worker.flush();
     QTRY_VERIFY_WITH_TIMEOUT(ask("INFO clients").contains("blocked_clients:1"), sideKeyPatienceMs);
 
-    for (const QByteArray token : { "web-1:4711", "4711" }) {
+    for (const QByteArray& token : std::initializer_list<QByteArray> { "web-1:4711", "4711" }) {
         ask("SET lock:a " + token + " EX 600");
         const CliResult result = forceRelease(uri, "lock:a", token);
         QVERIFY2(result.status == 0, QByteArray(result.out + result.err).constData());
