@@ -192,6 +192,10 @@ void UndoHonestyTest::aRestoreWithoutQuorumIsRolledBack()
     GroupFixture masters(3);
     masters.runAll({ "SET", "lock:a", "web-1:11", "EX", "600" });
     open(masters.specs());
+
+    // A release does not wait for a master that is slow to connect, and the undo would then leave that master out.
+    for (const QList<ConnectionSpec> specs = masters.specs(); const ConnectionSpec& master : specs)
+        VERIFY_RESULT(await(m_deployment->inspect({ "lock:a", { -1, master.endpoint().text() } })));
     const qint64 entry = release();
     masters.runAll({ "CONFIG", "RESETSTAT" });
 
