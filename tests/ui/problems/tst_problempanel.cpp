@@ -347,10 +347,17 @@ void ProblemPanelTest::theReleaseDialogIsShortAndStandsStill()
         release(kind);
         const QPushButton* button = buttonIn(*dialog(), u"Force-release"_s);
         const QRect place = button->geometry();
+        QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().allLooked(), incidentPatience);
         QTRY_VERIFY_WITH_TIMEOUT(visibleText(*dialog()).contains(advice), incidentPatience);
         dialog()->findChild<QLineEdit*>()->setText(u"INC-1"_s);
         dialog()->findChild<TypedConfirmation*>()->setText(distinctiveKeyPart(dialog()->review().at(0).seen.key));
+
+        // The dialog measures its content in a zero timer, and timers fire in the order in which they started.
+        bool isMeasured = false;
+        QTimer::singleShot(0, this, [&isMeasured] { isMeasured = true; });
+        QTRY_VERIFY(isMeasured);
         QCoreApplication::processEvents();
+
         QString text = visibleText(*dialog());
         for (const QRadioButton* choice : dialog()->findChildren<QRadioButton*>())
             text += u' ' + choice->text();
