@@ -282,9 +282,12 @@ void completeSideKeyScript(
 void runOwnLockScript(
     Connection& connection, const OwnLockCall& call, ReplyHandler handler, const std::function<bool()>& isWanted)
 {
-    SideKeyScript script { .call = { call.script.source(), call.keys, call.arguments }, .isWanted = isWanted };
-    auto replied = [&connection, script = std::move(script), handler = std::move(handler)](
-                       const Result<ReplyView>& first) mutable {
+    auto replied = [&connection, call, isWanted, handler = std::move(handler)](Result<ReplyView> first) mutable {
+        // Nearly every reply is a number, which needs no further step.
+        if (first && !first->isArray())
+            return handler(std::move(first));
+
+        SideKeyScript script { .call = { call.script.source(), call.keys, call.arguments }, .isWanted = isWanted };
         completeSideKeyScript(connection, std::move(script), first,
             [handler = std::move(handler)](
                 Result<ReplyView> reply, const QByteArrayList& /*left*/) mutable { handler(std::move(reply)); });
