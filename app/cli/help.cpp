@@ -34,10 +34,12 @@ QString helpLine(const QString& left, const QString& text, int column)
     return hangingLines(QStringLiteral("  ") + left, text, column, helpWidth);
 }
 
-QString optionLines(const std::vector<Option>& options)
+QString optionLines(const std::vector<Option>& options, const QString& section = {})
 {
     QString text;
     for (const Option& option : options) {
+        if (option.section != section)
+            continue;
         QString left = QStringLiteral("--") + QString::fromLatin1(option.name);
         if (option.value[0])
             left += QLatin1Char(' ') + QString::fromUtf8(option.value);
@@ -57,6 +59,41 @@ QString exampleLines(const QList<Command::Example>& examples)
 QString paragraph(const QString& title, const QString& lines)
 {
     return QLatin1Char('\n') + title + QStringLiteral(":\n") + lines;
+}
+
+/// The general options come first, and then each section in the order of its first option.
+QString optionSections(const std::vector<Option>& options)
+{
+    QStringList sections { QString() };
+    for (const Option& option : options)
+        sections += option.section;
+    sections.removeDuplicates();
+
+    QString text;
+    for (const QString& section : std::as_const(sections)) {
+        if (const QString lines = optionLines(options, section); !lines.isEmpty())
+            text += paragraph(section.isEmpty() ? Cli::tr("Options") : section, lines);
+    }
+    return text;
+}
+
+/// Compares `command` with the commands that are easily confused with it; empty if there are none.
+QString similarCommands(const QString& command)
+{
+    QList<std::pair<const char*, QString>> choices;
+    if (command == u"diagnose" || command == u"trace" || command == u"doctor") {
+        choices = { { "diagnose", Cli::tr("start here if work is stuck or slow; it scans, watches and traces") },
+            { "trace", Cli::tr("only reads MONITOR, or a saved capture, and reports how clients use their locks") },
+            { "doctor", Cli::tr("checks the server's configuration, such as eviction and replication") } };
+    } else if (command == u"audit" || command == u"history") {
+        choices = { { "audit", Cli::tr("reads your audit log, which has the values that restore needs") },
+            { "history --actions", Cli::tr("reads the actions that any operator announced while a recorder ran") } };
+    }
+
+    QString lines;
+    for (const auto& [name, purpose] : std::as_const(choices))
+        lines += helpLine(QString::fromLatin1(name), purpose, 22);
+    return lines.isEmpty() ? QString() : paragraph(Cli::tr("Similar commands"), lines);
 }
 
 QString filterHelp()
@@ -159,8 +196,7 @@ QString commandHelp(const Command& command)
     QString text
         = Cli::tr("Usage: lockscope-cli %1 [OPTIONS] %2").arg(command.name(), QString::fromUtf8(facts.synopsis));
     text = text.trimmed() + QStringLiteral("\n\n") + facts.summary + QLatin1Char('\n');
-    if (!command.options().empty())
-        text += paragraph(Cli::tr("Options"), optionLines(command.options()));
+    text += similarCommands(command.name()) + optionSections(command.options());
     text += paragraph(Cli::tr("Examples"), exampleLines(facts.examples)) + command.moreHelp();
     return text + QLatin1Char('\n') + Cli::tr("See also: lockscope-cli help, help connection and help scanning.")
         + QLatin1Char('\n');

@@ -26,7 +26,7 @@ class DoctorCommand final : public Command {
 public:
     DoctorCommand()
         : Command({ "doctor", CommandGroup::Deployment, Argument::None, "",
-            Cli::tr("check whether the deployment is safe for locks"),
+            Cli::tr("check whether the server settings are safe for locks"),
             { { QStringLiteral("lockscope-cli doctor"), Cli::tr("show every finding and its fix") },
                 { QStringLiteral("lockscope-cli doctor --quiet"),
                     Cli::tr("for cron jobs: print one line per finding, and exit with code 5 if any finding is "

@@ -49,6 +49,8 @@ private:
     void add(Option option);
     /// The first of these options that was given; empty if none was.
     [[nodiscard]] QString firstGiven(std::initializer_list<const char*> names) const;
+    void addGeneral();
+    void addStrategies();
     void addLoad();
     void addLocks();
     void addReports();
@@ -73,6 +75,7 @@ private:
     Milliseconds m_observation { 20'000 };
     StressOutputs m_outputs;
     QString m_expected;
+    QString m_section; ///< of the options that add() receives next
     QSet<QByteArray> m_given;
     bool m_skipsChecks = false;
     bool m_usesAdapter = false;
@@ -89,12 +92,21 @@ StressCommand::StressCommand()
             { QStringLiteral("lockscope-cli stress --uri sandbox: --compare set-nx,lua --duration 2s --repeats 2"),
                 Cli::tr("compare two strategies under the same load") } } })
 {
+    addGeneral();
+
+    m_section = Cli::tr("Test an unmodified program");
     addProgram();
+    m_section = Cli::tr("Test a lock library through an adapter");
+    addAdapter();
+    m_section = Cli::tr("Test or compare built-in strategies");
+    addStrategies();
+    m_section = Cli::tr("Find a TTL for a lock that is in use");
+    addLike();
+
+    m_section = Cli::tr("Load and results (not with --program)");
     addLoad();
     addLocks();
     addReports();
-    addAdapter();
-    addLike();
 }
 
 void StressCommand::add(Option option)
@@ -103,6 +115,7 @@ void StressCommand::add(Option option)
         m_given.insert(name);
         return read(typed);
     };
+    option.section = m_section;
     Command::add(std::move(option));
 }
 
@@ -110,6 +123,26 @@ QString StressCommand::firstGiven(std::initializer_list<const char*> names) cons
 {
     const auto* const given = std::ranges::find_if(names, [this](const char* name) { return m_given.contains(name); });
     return given == names.end() ? QString() : QString::fromLatin1(*given);
+}
+
+void StressCommand::addGeneral()
+{
+    add({ "yes", "", Cli::tr("do not ask for confirmation"), flag(invocation().yes) });
+    add({ "duration", "TIME",
+        Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run "
+                "this long after its first Redis command, or after its trigger"),
+        duration(m_duration, { Milliseconds(1000) }) });
+    add({ "out", "FILE", Cli::tr("write the report to FILE.json or FILE.html"), [this](const QString& file) -> Status {
+             m_outputs.reportFile = file;
+             const bool isKnown
+                 = file.endsWith(QLatin1StringView(".json")) || file.endsWith(QLatin1StringView(".html"));
+             return isKnown ? Status() : usage(Cli::tr("expected FILE.json or FILE.html"));
+         } });
+    add({ "junit", "FILE", Cli::tr("write the results of the checks and the load to FILE as JUnit XML"),
+        text(m_outputs.junitFile) });
+    add({ "fail-on-findings", "",
+        Cli::tr("exit with code 4 if any check fails, and with code 5 after a remark or an anti-pattern"),
+        flag(m_outputs.expectation.failsOnFindings) });
 }
 
 void StressCommand::addProgram()
@@ -133,7 +166,6 @@ void StressCommand::addProgram()
             return {};
         },
         true });
-    add({ "yes", "", Cli::tr("do not ask for confirmation"), flag(invocation().yes) });
 }
 
 /// Precedes the lookup of servers, which would read $LOCKSCOPE_URI, or run kubectl or a password command.
@@ -227,10 +259,6 @@ void StressCommand::addLoad()
     add({ "keys", "N", Cli::tr("number of shared locks (default: 4)"), number(m_config.keys) });
     add({ "hold", "TIME[..TIME]", Cli::tr("how long each client holds a lock (default: 1ms..5ms)"),
         durationRange(m_config.hold, { Milliseconds(1), Milliseconds(0), Milliseconds(86'400'000) }) });
-    add({ "duration", "TIME",
-        Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run "
-                "this long after its first Redis command, or after its trigger"),
-        duration(m_duration, { Milliseconds(1000) }) });
     add({ "sections", "N", Cli::tr("stop after this many critical sections"), number(m_config.sections) });
     add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
         rate(m_config.rate) });
@@ -257,7 +285,7 @@ void StressCommand::addLoad()
         } });
 }
 
-void StressCommand::addLocks()
+void StressCommand::addStrategies()
 {
     QStringList strategies;
     for (const StressChoice& choice : stressStrategies())
@@ -271,12 +299,6 @@ void StressCommand::addLocks()
             return m_compared.isEmpty() ? usage(Cli::tr("expected at least two strategies: A,B")) : Status();
         } });
     add({ "repeats", "N", Cli::tr("number of runs per strategy for --compare (default: 5)"), number(m_repeats) });
-    add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
-        duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
-    add({ "wait", "TIME", Cli::tr("how long a client waits for a lock (default: 10s)"), duration(m_config.wait) });
-    add({ "renew", "", Cli::tr("renew the lock at intervals of one third of its TTL"), flag(m_config.renew) });
-    add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
-        durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
     add({ "readers", "PERCENT",
         Cli::tr("percentage of read-only critical sections for the read-write strategy (default: 80)"),
         number(m_config.readers) });
@@ -284,21 +306,20 @@ void StressCommand::addLocks()
         number(m_config.permits) });
 }
 
+void StressCommand::addLocks()
+{
+    add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
+        duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
+    add({ "wait", "TIME", Cli::tr("how long a client waits for a lock (default: 10s)"), duration(m_config.wait) });
+    add({ "renew", "", Cli::tr("renew the lock at intervals of one third of its TTL"), flag(m_config.renew) });
+    add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
+        durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });
+}
+
 void StressCommand::addReports()
 {
-    add({ "out", "FILE", Cli::tr("write the report to FILE.json or FILE.html"), [this](const QString& file) -> Status {
-             m_outputs.reportFile = file;
-             const bool isKnown
-                 = file.endsWith(QLatin1StringView(".json")) || file.endsWith(QLatin1StringView(".html"));
-             return isKnown ? Status() : usage(Cli::tr("expected FILE.json or FILE.html"));
-         } });
-    add({ "junit", "FILE", Cli::tr("write the results of the checks and the load to FILE as JUnit XML"),
-        text(m_outputs.junitFile) });
     add({ "no-checks", "", Cli::tr("run only the load, without checking the lock's properties first"),
         flag(m_skipsChecks) });
-    add({ "fail-on-findings", "",
-        Cli::tr("exit with code 4 if any check fails, and with code 5 after a remark or an anti-pattern"),
-        flag(m_outputs.expectation.failsOnFindings) });
     add({ "history", "FILE",
         Cli::tr(
             "write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)"),

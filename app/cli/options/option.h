@@ -28,6 +28,7 @@ struct Option {
     Reader read;
     bool isRepeatable = false; ///< else only the last one counts
     bool needsTargets = false; ///< is read after settleTargets(), which loads the declared families
+    QString section {}; ///< translated heading in the command's help; empty: the general options
 };
 
 // Readers. The place where the value goes outlives them.

@@ -22,6 +22,8 @@ private Q_SLOTS:
     void theMainHelpIsShortAndTopicsHaveTheRest();
     void aCommandTellsItsOwnOptions_data();
     void aCommandTellsItsOwnOptions();
+    void similarCommandsAreCompared();
+    void stressGroupsItsOptionsByMode();
     void anOptionTakesAValueInAllCommandsOrInNone();
     void examplesWorkAsTyped_data();
     void examplesWorkAsTyped();
@@ -101,6 +103,31 @@ void CliHelpTest::aCommandTellsItsOwnOptions()
     QVERIFY(command.facts().examples.size() >= 2);
     for (const cli::Command::Example& example : command.facts().examples)
         QVERIFY2(help.out.contains(QByteArray("\n  " + example.line.toUtf8() + '\n')), qPrintable(example.line));
+}
+
+void CliHelpTest::similarCommandsAreCompared()
+{
+    for (const char* name : { "diagnose", "trace", "doctor" }) {
+        const QByteArray help = run(QStringLiteral("help ") + QLatin1StringView(name)).out;
+        QVERIFY2(
+            help.contains("\n  diagnose  ") && help.contains("\n  trace  ") && help.contains("\n  doctor  "), name);
+    }
+    QVERIFY(run(QStringLiteral("help audit")).out.contains("\n  history --actions  "));
+    QVERIFY(run(QStringLiteral("help history")).out.contains("\n  audit  "));
+    QVERIFY(!run(QStringLiteral("help list")).out.contains("Similar commands"));
+}
+
+void CliHelpTest::stressGroupsItsOptionsByMode()
+{
+    const QStringList sections
+        = QString::fromUtf8(run(QStringLiteral("help stress")).out).split(QStringLiteral("\n\n"));
+    const auto sectionOf = [&sections](const char* option) {
+        return sections.filter(QStringLiteral("\n  --%1 ").arg(QLatin1StringView(option))).join(u'\n');
+    };
+    QVERIFY(sectionOf("junit").startsWith(u"Options:"));
+    QVERIFY(sectionOf("work").startsWith(u"Test an unmodified program:"));
+    QCOMPARE(sectionOf("observe"), sectionOf("like"));
+    QVERIFY(sectionOf("clients").startsWith(u"Load and results"));
 }
 
 /// It may stand before the command, where nobody knows yet which one is meant.
