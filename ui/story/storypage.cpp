@@ -105,9 +105,9 @@ void StoryPage::buildTabs()
 {
     m_tabs->setAccessibleName(tr("Details of the history"));
     m_tabs->setDocumentMode(true);
+    m_tabs->addTab(m_trace, tr("Clients"));
     m_tabs->addTab(m_holds, tr("Holds"));
     m_tabs->addTab(m_events, tr("Events"));
-    m_tabs->addTab(m_trace, tr("Trace"));
     m_tabs->addTab(m_commands, tr("Commands"));
 
     m_count->setObjectName(QStringLiteral("holdCount"));
@@ -207,8 +207,6 @@ void StoryPage::wireSources()
     connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
         m_isTabChosen = true;
         showCount();
-        if (m_tabs->currentWidget() == m_trace)
-            m_trace->offerTrace();
     });
 }
 
@@ -271,7 +269,7 @@ void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint
     m_holds->setHolder({});
     m_trace->setLocks(locks);
     m_commands->setKey(locks.database.value_or(m_session.status().database), locks.key);
-    const QSignalBlocker noOffer(m_tabs);
+    const QSignalBlocker notChosenByUser(m_tabs);
     m_tabs->setTabVisible(m_tabs->indexOf(m_events), !locks.isEverything());
     m_export->setHidden(locks.isEverything());
     m_isTabChosen = m_trace->hasDeadlock();
@@ -290,7 +288,6 @@ void StoryPage::showHoldsOf(const QString& holder)
 
 void StoryPage::showTrace()
 {
-    const QSignalBlocker once(m_tabs);
     m_isTabChosen = true;
     m_tabs->setCurrentWidget(m_trace);
     m_trace->offerTrace();
@@ -323,9 +320,6 @@ HistoryQuery StoryPage::query() const
 void StoryPage::restart()
 {
     const bool mayTrace = !m_isOpened && !Presentation::isOn();
-    // Hiding the current tab selects its neighbor, which must not be the trace, because that asks for consent.
-    if (m_tabs->currentWidget() == m_commands && !(mayTrace && m_locks.key))
-        m_tabs->setCurrentWidget(m_events);
     m_tabs->setTabVisible(m_tabs->indexOf(m_trace), mayTrace);
     m_tabs->setTabVisible(m_tabs->indexOf(m_commands), mayTrace && m_locks.key);
     m_chart.reset();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracepanel.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "base/async/workerpool.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
@@ -15,10 +16,13 @@
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
+#include "locks/lockrecord.h"
 #include "problemlines/overruledfinding.h"
+#include "reports/diagnosis/contentionreport.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
+#include "trace/clienttable.h"
 #include "trace/traceconsent.h"
 #include "trace/tracefindingcard.h"
 
@@ -50,20 +54,13 @@ bool needsOwnCard(const Problem& problem)
     return !problem.finding && problem.locks.empty() && !problem.keys.isEmpty();
 }
 
-/// A long key must not widen the window.
-void limitToCharacters(QComboBox* box, int characters)
-{
-    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    box->setMinimumContentsLength(characters);
-}
-
 } // namespace
 
 TracePanel::TracePanel(const Session& session, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_trace(session.trace())
-    , m_scope(new QComboBox(this))
+    , m_find(new QPushButton(this))
     , m_names(new QPushButton(tr("H&ost names…"), this))
     , m_save(new QPushButton(tr("&Save"), this))
     , m_message(new MessageStrip(this))
@@ -72,6 +69,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     , m_summary(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_findings(new QScrollArea(this))
+    , m_tableColumn(new QVBoxLayout)
     , m_cardColumn(new QVBoxLayout)
     , m_moreFindings(textLabel({}, this))
     , m_offer(new QWidget(this))
@@ -97,33 +95,31 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     connect(&session, &Session::deploymentChanged, this, [this] {
         m_message->clear();
         m_namesFile.clear();
-        setLock({});
+        setLocks({});
     });
-    setLock({});
     refreshReport();
 }
 
 QLayout* TracePanel::buildHeader()
 {
-    m_scope->setObjectName(QStringLiteral("traceScope"));
-    m_scope->setAccessibleName(tr("Locks to trace"));
-    limitToCharacters(m_scope, 12);
+    m_find->setObjectName(QStringLiteral("findClients"));
     m_names->setToolTip(tr("Show host or pod names from a file in /etc/hosts format"));
     auto* formats = new QMenu(m_save);
     formats->addAction(tr("As &HTML…"), this, [this] { askForFile(true); });
     formats->addAction(tr("As &JSON…"), this, [this] { askForFile(false); });
     m_save->setMenu(formats);
-    connect(m_scope, &QComboBox::activated, this, &TracePanel::prepare);
+    connect(m_find, &QPushButton::clicked, this, &TracePanel::prepare);
     connect(m_names, &QPushButton::clicked, this, &TracePanel::askForNames);
-    return addParts(new QHBoxLayout, { { m_scope, 1 }, boxStretch(1), m_names, m_save });
+    return addParts(new QHBoxLayout, { m_find, boxStretch(1), m_names, m_save });
 }
 
 QWidget* TracePanel::buildResults()
 {
     auto* cards = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(cards), { m_cardColumn, m_moreFindings, m_origin, m_summary, boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(cards),
+        { m_tableColumn, m_cardColumn, m_moreFindings, m_origin, m_summary, boxStretch(1) });
     m_findings->setWidget(cards);
-    setUpScrolling(m_findings, tr("Findings"));
+    setUpScrolling(m_findings, tr("Clients and findings"));
     return m_findings;
 }
 
@@ -131,7 +127,9 @@ QWidget* TracePanel::buildOffer()
 {
     m_offeredKeys->setObjectName(QStringLiteral("offeredKeys"));
     m_offeredKeys->setAccessibleName(tr("Keys that are used as locks"));
-    limitToCharacters(m_offeredKeys, 16);
+    // A long key must not widen the window.
+    m_offeredKeys->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_offeredKeys->setMinimumContentsLength(16);
     auto* mark = new QPushButton(tr("&Mark as lock"), m_offer);
     connect(mark, &QPushButton::clicked, this, &TracePanel::markOfferedKey);
     addParts(flushLayout<QHBoxLayout>(m_offer),
@@ -140,23 +138,9 @@ QWidget* TracePanel::buildOffer()
     return m_offer;
 }
 
-void TracePanel::setLock(const std::optional<LockRecord>& lock)
-{
-    m_lock = lock;
-    m_scope->clear();
-    m_scope->addItem(tr("All locks"));
-    if (lock)
-        m_scope->addItem(tr("%1 and its wait chain").arg(displayText(lock->key, longestTracePanelKey)));
-    m_scope->setCurrentIndex(m_scope->count() - 1);
-}
-
 void TracePanel::setLocks(const LockSelection& locks)
 {
     m_locks = locks;
-    LockRecord lock;
-    lock.key = locks.key.value_or(QByteArray());
-    lock.database = locks.database.value_or(0);
-    setLock(locks.key ? std::optional(lock) : std::nullopt);
     refreshReport();
 }
 
@@ -165,7 +149,6 @@ void TracePanel::offerTrace()
     if (m_trace.flow().step() == TraceFlow::Step::Running || hasEvidence())
         return;
     prepare();
-    m_consent->focusStartWhenReady();
 }
 
 bool TracePanel::isSelected(qint32 database, const QList<QByteArray>& keys) const
@@ -185,17 +168,24 @@ bool TracePanel::hasDeadlock() const
 bool TracePanel::hasEvidence() const
 {
     const TraceReport* report = shownReport();
-    if (!report || !m_lock)
+    if (!report || !m_locks.key)
         return report && !m_trace.flow().reportKey();
-    const auto isAsked
-        = [this](const TracedLock& lock) { return lock.database == m_lock->database && lock.key == m_lock->key; };
+    const auto isAsked = [this](const TracedLock& lock) { return isSelected(lock.database, { lock.key }); };
     return std::ranges::any_of(report->locks, isAsked) || std::ranges::any_of(report->stalledKeys, isAsked);
 }
 
 void TracePanel::prepare()
 {
     m_message->clear();
-    m_trace.prepare(m_lock && m_scope->currentIndex() > 0 ? &*m_lock : nullptr);
+    LockRecord lock;
+    lock.key = m_locks.key.value_or(QByteArray());
+    lock.database = m_locks.database.value_or(0);
+
+    // A disabled button would pass the focus to its neighbor.
+    if (m_find->hasFocus())
+        setFocus();
+    m_trace.prepare(m_locks.key ? &lock : nullptr);
+    m_consent->focusStartWhenReady();
 }
 
 const TraceReport* TracePanel::shownReport() const
@@ -206,22 +196,14 @@ const TraceReport* TracePanel::shownReport() const
 
 void TracePanel::refreshControls()
 {
-    const TraceFlow& flow = m_trace.flow();
     const QString refusal = m_trace.refusal();
-    // The force-release dialog uses the same flow, and the page must not name another scope than the one in use.
-    if (const TraceScope& scope = flow.request().scope; flow.step() != TraceFlow::Step::Idle && !scope.key) {
-        m_scope->setCurrentIndex(0);
-    } else if (flow.step() != TraceFlow::Step::Idle) {
-        LockRecord lock;
-        lock.key = *scope.key;
-        lock.database = scope.databases.value(0);
-        if (!m_lock || m_lock->key != lock.key || m_lock->database != lock.database || m_scope->currentIndex() == 0)
-            setLock(lock);
-    }
-    m_scope->setEnabled(refusal.isEmpty() && flow.step() != TraceFlow::Step::Running);
+    m_find->setText(hasEvidence() ? tr("&Trace again…") : tr("Find &holders and waiters…"));
+    m_find->setEnabled(refusal.isEmpty() && m_trace.flow().step() == TraceFlow::Step::Idle);
+    m_names->setVisible(shownReport() != nullptr);
+    m_save->setVisible(shownReport() != nullptr);
     m_save->setEnabled(shownReport() && shownReport()->isFinal);
     m_empty->setText(refusal.isEmpty()
-            ? tr("A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.")
+            ? tr("Redis does not record which clients hold a lock or wait for it. A brief trace finds them.")
             : refusal);
 }
 
@@ -232,6 +214,7 @@ void TracePanel::refreshReport()
     m_empty->setVisible(!report);
     m_origin->setVisible(report != nullptr);
     m_findings->setVisible(report != nullptr);
+    showClients(report);
     showFindings(report ? *report : TraceReport());
     if (report) {
         showSummary(*report);
@@ -245,7 +228,7 @@ void TracePanel::refreshReport()
 
 void TracePanel::showSummary(const TraceReport& report)
 {
-    // The scope selector above may already name the lock of the next trace.
+    // The page may show another lock than the one that was traced.
     const std::optional<QByteArray>& key = m_trace.flow().reportKey();
     const QString start = m_trace.flow().reportStart().toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
     const QString origin = key
@@ -275,6 +258,23 @@ void TracePanel::showSummary(const TraceReport& report)
         tallySentence(m_trace.tally()) + u' ' + traceExtentText(report), details.join(u'\n'));
 }
 
+void TracePanel::showClients(const TraceReport* report)
+{
+    const QList<ContentionTable> tables = report
+        ? contentionTablesOf(explainedContention(*report, m_trace.problems().diagnosis()), m_locks)
+        : QList<ContentionTable>();
+    while (m_tables.size() > tables.size())
+        delete m_tables.takeLast();
+
+    for (qsizetype i = 0; i < tables.size(); ++i) {
+        if (i == m_tables.size()) {
+            m_tables += new ClientTable(m_findings->widget());
+            m_tableColumn->addWidget(m_tables.constLast());
+        }
+        m_tables.at(i)->showTable(tables.at(i));
+    }
+}
+
 void TracePanel::showFindings(const TraceReport& report)
 {
     const bool hasWarnings = report.hasWarnings();
@@ -300,7 +300,8 @@ void TracePanel::showFindings(const TraceReport& report)
     }
     for (const Problem& problem : diagnosis.problems) {
         const bool isAsked = isSelected(problem.database, problem.keys);
-        if (shownReport() && needsOwnCard(problem) && ((isAsked && m_lock) || problem.severity != TraceSeverity::Info))
+        if (shownReport() && needsOwnCard(problem)
+            && ((isAsked && m_locks.key) || problem.severity != TraceSeverity::Info))
             findings.append({ nullptr, &problem, isAsked, problem.severity });
     }
     std::ranges::stable_sort(

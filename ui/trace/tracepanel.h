@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/lockrecord.h"
 #include "recording/recordedscope.h"
 
 #include <QWidget>
-
-#include <optional>
 
 class QComboBox;
 class QLabel;
@@ -16,6 +13,7 @@ class QVBoxLayout;
 
 namespace lockscope {
 
+class ClientTable;
 class MessageStrip;
 class Session;
 class SessionTrace;
@@ -23,7 +21,8 @@ class TraceConsent;
 class TraceFindingCard;
 struct TraceReport;
 
-/// What the session's trace found about some locks, with the scope, consent and progress of a new trace. GUI thread.
+/// The clients and findings of some locks in the session's trace, with the consent and progress of a new trace. A
+/// single key is traced with its wait chain; anything else needs a trace of all locks. GUI thread.
 class TracePanel final : public QWidget {
     Q_OBJECT
 public:
@@ -43,27 +42,26 @@ private:
     [[nodiscard]] QLayout* buildHeader();
     [[nodiscard]] QWidget* buildResults();
     [[nodiscard]] QWidget* buildOffer();
-    void setLock(const std::optional<LockRecord>& lock);
     void prepare();
     void askForFile(bool isHtml);
     void askForNames();
     void markOfferedKey();
     [[nodiscard]] const TraceReport* shownReport() const;
-    [[nodiscard]] bool hasEvidence() const; ///< about m_lock
+    [[nodiscard]] bool hasEvidence() const; ///< about m_locks
     [[nodiscard]] bool isSelected(qint32 database, const QList<QByteArray>& keys) const;
     void refreshControls();
     void refreshReport();
     void showSummary(const TraceReport& report);
+    void showClients(const TraceReport* report); ///< null removes the tables
     void showFindings(const TraceReport& report);
     void showOffer();
 
     const Session& m_session;
     SessionTrace& m_trace;
     LockSelection m_locks;
-    std::optional<LockRecord> m_lock; // offered in m_scope
     QString m_namesFile;
     QList<quint64> m_marked; // TracedLock::id
-    QComboBox* m_scope;
+    QPushButton* m_find;
     QPushButton* m_names;
     QPushButton* m_save;
     MessageStrip* m_message;
@@ -72,6 +70,8 @@ private:
     MessageStrip* m_summary;
     QLabel* m_empty;
     QScrollArea* m_findings;
+    QVBoxLayout* m_tableColumn;
+    QList<ClientTable*> m_tables;
     QVBoxLayout* m_cardColumn;
     QList<TraceFindingCard*> m_cards;
     QLabel* m_moreFindings;

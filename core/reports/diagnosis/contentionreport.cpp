@@ -4,7 +4,9 @@
 #include "assessment/advice/contentioncause.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "families/lockrole.h"
 #include "locks/evidence/tracereport.h"
+#include "recording/recordedscope.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/wordwrap.h"
 
@@ -139,6 +141,24 @@ QList<ContentionTable> contentionTables(const Contention& contention, bool isFul
     if (omitted > 0) {
         tables.last().notes
             += ContentionText::tr("The JSON output has %n more groups with waits.", nullptr, pluralCount(omitted));
+    }
+    return tables;
+}
+
+QList<ContentionTable> contentionTablesOf(const Contention& contention, const LockSelection& locks)
+{
+    constexpr qsizetype mostGroups = 3;
+    constexpr qsizetype mostClients = 20;
+    if (locks.isEverything())
+        return contentionTables(contention, false);
+
+    QList<ContentionTable> tables;
+    for (const ContentionGroup& group : contention.groups) {
+        // The sums of a group include each of its keys.
+        const bool hasTheKey = locks.key && groupPatternOf(*locks.key) == group.pattern;
+        const bool isSelected = locks.accepts(hasTheKey ? *locks.key : group.topKey.key, group.database, {});
+        if (isSelected && !group.clients.isEmpty() && tables.size() < mostGroups)
+            tables.append(contentionTableOf(group, mostClients));
     }
     return tables;
 }

@@ -93,9 +93,7 @@ struct TracedWindow {
     {
         window.pages().open(ActionId::FocusTable);
         trigger(ActionId::Trace);
-        auto* scope = page().findChild<QComboBox*>(QStringLiteral("traceScope"));
-        if (flow().step() == TraceFlow::Step::Idle)
-            Q_EMIT scope->activated(scope->currentIndex());
+        button(page(), "findClients").click();
     }
     [[nodiscard]] TracePanel& page() const { return *window.findChild<TracePanel*>(); }
     [[nodiscard]] TraceFlow& flow() const { return *window.findChild<TraceFlow*>(); }
@@ -192,6 +190,7 @@ private Q_SLOTS:
     void namesSavesAndOffersKeys();
     void drawsTheSandboxDeadlock();
     void showsDatabasesAndBounds();
+    void oneButtonFindsTheClients();
 };
 
 void TracePanelTest::showsDatabasesAndBounds()
@@ -218,6 +217,41 @@ void TracePanelTest::showsDatabasesAndBounds()
     card->showFinding(report.findings.first(), report);
     QVERIFY(visibleText(*card).contains(u"(db 3)") && visibleText(*card).contains(u"and others (total: 30)"));
     keepTracePictures(page, QStringLiteral("trace-bounds"), { { 700, 480 }, { 1300, 520 } });
+}
+
+void TracePanelTest::oneButtonFindsTheClients()
+{
+    TracedWindow ui;
+    const ContendedLock other(ui.fixture.server->port(), "lock:other", "shipping");
+    const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "<b>billing</b>");
+    QVERIFY(ui.open() && ui.select("lock:invoices"));
+    ui.trigger(ActionId::ShowHistory);
+
+    // Opening the tab asks nothing.
+    auto* tabs = qobject_cast<QTabWidget*>(ui.page().parentWidget()->parentWidget());
+    tabs->setCurrentWidget(&ui.page());
+    QCOMPARE(tabs->tabText(tabs->currentIndex()), u"Clients");
+    QCOMPARE(ui.flow().step(), TraceFlow::Step::Idle);
+    keepTracePictures(ui.window, QStringLiteral("clients-before"), { { 1280, 720 } });
+
+    ui.button(ui.page(), "findClients").click();
+    QVERIFY(ui.consent(ui.page()));
+    const auto clients = [&ui] {
+        QStringList names;
+        for (const QTreeWidget* table : ui.page().findChildren<QTreeWidget*>(QStringLiteral("clientRows"))) {
+            for (int row = 0; row < table->topLevelItemCount(); ++row)
+                names += table->topLevelItem(row)->text(0);
+        }
+        return names.join(u'\n');
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(clients().contains(u"<b>billing</b>"), tracePatience);
+    QVERIFY(ui.cancel(ui.page()));
+    QVERIFY2(!clients().contains(u"shipping"), qPrintable(clients()));
+    QVERIFY(visibleText(ui.page()).contains(u"Waits for lock:invoices"));
+    QVERIFY(ui.button(ui.page(), "findClients").text().contains(u"again"));
+
+    Presentation::instance().setOn(true);
+    QCOMPARE(clients(), QString());
 }
 
 void TracePanelTest::needsConsentAndAnOverride()
