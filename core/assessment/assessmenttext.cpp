@@ -209,33 +209,17 @@ QString evidenceAgeText(Milliseconds age)
     return age < std::chrono::seconds(1) ? AssessmentText::tr("less than 1 s") : wholeSecondsText(age);
 }
 
-QString clientNameText(const TracedClient& client)
+QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken, ClientDetail detail)
 {
-    TracedClient brief = client;
-    brief.library.clear();
-    // The thread is all that tells the clients of a Unix socket apart.
-    if (!client.name.isEmpty() || !client.address.startsWith("unix:"))
-        brief.thread.clear();
-    return tracedClientText(brief);
-}
-
-QString shortClientName(const TracedClient& client)
-{
-    const QByteArray name = client.name.isEmpty() ? client.host.toUtf8() : client.name;
-    return name.isEmpty() ? clientNameText(client) : displayText(name, widestClientName);
-}
-
-QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken)
-{
-    QString text = clientNameText(holder.client);
+    TracedClient client = holder.client;
+    client.process.clear(); // the token says more
+    QString text = clientNameText(client, detail);
     if (holder.certainty == TraceCertainty::Probable)
         text = AssessmentText::tr("probably %1").arg(text);
-    if (ownerByToken.isEmpty())
-        return text;
+
     // A narrow column shows only the beginning, and a Unix socket address identifies nobody.
-    return (holder.client.address.startsWith("unix:") && holder.client.name.isEmpty() ? QStringLiteral("%2 \u00b7 %1")
-                                                                                      : QStringLiteral("%1 \u00b7 %2"))
-        .arg(text, ownerByToken);
+    const bool isAnonymous = holder.client.address.startsWith("unix:") && holder.client.name.isEmpty();
+    return isAnonymous ? placedName(ownerByToken, text) : placedName(text, ownerByToken);
 }
 
 QString holderName(const LockRecord& record)

@@ -14,12 +14,9 @@ namespace lockscope {
 /// `4 s`, `14 m 05 s`. Whole seconds, so that a line that is refreshed often stays readable.
 [[nodiscard]] QString evidenceAgeText(Milliseconds age);
 
-/// `billing-worker-1 (10.0.3.7:51234)`: the name first, or only the address.
-[[nodiscard]] QString clientNameText(const TracedClient& client);
-/// `billing-worker-1`: the address appears only if the client has no name.
-[[nodiscard]] QString shortClientName(const TracedClient& client);
 /// A traced holder together with what its token says, which may be empty.
-[[nodiscard]] QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken);
+[[nodiscard]] QString tracedOwnerText(
+    const TracedHolder& holder, const QString& ownerByToken, ClientDetail detail = ClientDetail::Connection);
 /// The best name of the holder: from a trace, else from the client list or the token. Empty if there is none.
 [[nodiscard]] QString holderName(const LockRecord& record);
 

@@ -47,6 +47,7 @@ template <typename Archive> void storedFields(Archive& field, TracedClient& clie
     field("host", client.host);
     field("thread", client.thread);
     field("pod", client.pod);
+    field("process", client.process);
 }
 
 template <typename Archive> void storedFields(Archive& field, TracedHolder& holder)
@@ -115,6 +116,8 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("refused", entry.refused);
     field("mistakes", entry.mistakes);
     field("mistakes_seen_at", entry.mistakesSeenAt);
+    if (placed.first.first < 0)
+        field("processes", entry.processes);
     field("holders", hold.holders);
     field("blocked_clients", hold.blockedClients);
     field("holder_gone", hold.isHolderGone);

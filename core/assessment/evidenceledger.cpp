@@ -15,6 +15,7 @@
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
 #include "families/secretvalue.h"
+#include "locks/evidence/contention.h"
 #include "locks/status/serverlineage.h"
 
 #include <algorithm>
@@ -30,6 +31,8 @@ constexpr Milliseconds ledgerSlack = threshold::slack;
 constexpr qsizetype mostIdleEntries = 2000;
 /// A cluster is recognized as long as one of these masters or its successor remains.
 constexpr qsizetype mostStampedServers = 3;
+/// Of the stored entry with the process labels, which belong to no key.
+constexpr qint32 labelsDatabase = -1;
 
 bool endsLedgerHold(LockEventKind kind)
 {
@@ -176,6 +179,13 @@ void EvidenceLedger::add(const TraceReport& report)
             addHold(lock, report, end);
     }
     addMistakes(report, end.steady);
+
+    // A trace that only confirms the labels extends their life in the file.
+    const QList<TracedClient> processes = report.contention ? report.contention->processes : QList<TracedClient>();
+    if (m_labels.add(processes) || (report.isFinal && !processes.isEmpty() && !m_labels.isEmpty())) {
+        m_labelsChangedAt = m_clock.now();
+        ++m_changes;
+    }
 }
 
 void EvidenceLedger::addHold(const TracedLock& lock, const TraceReport& report, const EvidenceMoment& end)
@@ -263,6 +273,7 @@ void EvidenceLedger::addMistakes(const TraceReport& report, SteadyTime end)
 
 void EvidenceLedger::applyNames(const HostNames& names)
 {
+    m_labels.applyNames(names);
     for (auto it = m_entries.begin(); it != m_entries.end(); ++it) {
         bool hasChanged = nameClients(it->hold, names);
         const bool isTraceCurrent = it->traceStartedMs != 0 && it->hold.tracedUntil > m_clock.now() - 20s;
@@ -304,6 +315,12 @@ void EvidenceLedger::merge(const LedgerEntries& stored)
     if (stored.size() >= mostEntries && std::ranges::all_of(stored, isRecentHold))
         m_fullUntil = m_clock.now() + threshold::freshWaiters;
     for (auto it = stored.begin(); it != stored.end(); ++it) {
+        if (it.key().first == labelsDatabase) {
+            m_labels.add(it->processes);
+            m_labelsChangedAt = std::max(m_labelsChangedAt, it->changedAt);
+            continue;
+        }
+
         Tracked* entry = entryFor(it.key());
         if (!entry)
             continue;
@@ -343,6 +360,12 @@ LedgerEntries EvidenceLedger::entries() const
             || (it->id.isValid() && it->published.first >= 0);
         if (isWorthStoring)
             addGroupFacts(result.insert(it.key(), *it)->hold, m_account.totalsOf(it.key().first, it.key().second));
+    }
+
+    if (!m_labels.isEmpty()) {
+        LedgerEntry& labels = result[{ labelsDatabase, {} }];
+        labels.processes = m_labels.list();
+        labels.changedAt = m_labelsChangedAt;
     }
     return result;
 }
@@ -400,7 +423,9 @@ std::optional<HoldEvidence> EvidenceLedger::presentEvidence(
     return present ? accumulated(*present, holder) : holder;
 }
 
-SharedLock EvidenceLedger::annotated(const SharedLock& lock) const
+SharedLock EvidenceLedger::annotated(const SharedLock& lock) const { return m_labels.labelled(judged(lock)); }
+
+SharedLock EvidenceLedger::judged(const SharedLock& lock) const
 {
     static const Tracked none;
     const auto found = m_entries.constFind({ lock->database, lock->key });
@@ -530,7 +555,7 @@ SharedLock EvidenceLedger::publish(const SharedLock& lock)
     if (entry == m_entries.end())
         return lock;
     m_news.remove(place);
-    SharedLock result = annotated(lock);
+    SharedLock result = judged(lock);
     entry->published = publishedVerdict(*result);
     return result;
 }
@@ -609,6 +634,8 @@ void EvidenceLedger::apply(LockDelta& delta, const Finder& find)
             delta.changed.push_back(publish(lock));
         }
     }
+    for (size_t i = 0; !m_labels.isEmpty() && i < delta.changed.size(); ++i)
+        delta.changed[i] = m_labels.labelled(delta.changed[i]);
 }
 
 void EvidenceLedger::apply(LockSnapshot& snapshot, const Finder& find)
@@ -624,7 +651,9 @@ void EvidenceLedger::apply(LockSnapshot& snapshot, const Finder& find)
     if (snapshot.status.completeness.complete)
         checkStoredDeadlocks(find);
     for (SharedLock* lock : known)
-        *lock = annotated(*lock);
+        *lock = judged(*lock);
+    for (size_t i = 0; !m_labels.isEmpty() && i < snapshot.locks.size(); ++i)
+        snapshot.locks[i] = m_labels.labelled(snapshot.locks[i]);
 }
 
 bool EvidenceLedger::review(const Finder& find, qsizetype most)

@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "assessment/holdidentity.h"
+#include "assessment/ledger/processlabels.h"
 #include "assessment/lockaccount.h"
 #include "assessment/results/owneractivity.h"
 #include "assessment/tracedevidence.h"
@@ -29,6 +30,7 @@ struct LedgerEntry {
     QList<TraceFinding> mistakes; ///< findings that outlast a hold, such as a lease that is too short
     SteadyTime mistakesSeenAt = unknownTime;
     SteadyTime changedAt = unknownTime; ///< the more recent entry wins when two processes have one for the same key
+    QList<TracedClient> processes {}; ///< of ProcessLabels; only in one entry, whose database is -1
 };
 using LedgerEntries = QHash<LockPlace, LedgerEntry>;
 
@@ -92,6 +94,7 @@ private:
     void noteEndings(const LockDelta& delta);
     void observe(const LockRecord& record);
     void checkStoredDeadlocks(const Finder& find);
+    [[nodiscard]] SharedLock judged(const SharedLock& lock) const;
     [[nodiscard]] SharedLock publish(const SharedLock& lock);
     void takeStatus(WatchStatus& status);
     [[nodiscard]] bool isNotable(const LockRecord& record) const;
@@ -120,6 +123,8 @@ private:
     QList<ServerIdentity> m_servers;
     LockAccount m_account;
     OwnerActivity m_owners;
+    ProcessLabels m_labels;
+    SteadyTime m_labelsChangedAt = unknownTime;
     QHash<LockPlace, Tracked> m_entries;
     QHash<LockId, LockPlace> m_listed; ///< the records that carry evidence about their hold
     QList<LockId> m_unreviewed; ///< the rest of a review that has begun

@@ -62,7 +62,7 @@ QString tracedHolderName(const QByteArray& token, const std::optional<TraceRepor
     for (const TracedLock& lock : trace->locks) {
         const auto holder = std::ranges::find(lock.holders, id, &TracedHolder::tokenId);
         if (holder != lock.holders.end() && holder->certainty == TraceCertainty::Observed)
-            return shortClientName(holder->client);
+            return clientNameText(holder->client, ClientDetail::Short);
     }
     // A short hold may have ended before the report was made.
     const auto acquired = std::ranges::find(trace->story, id, &StoryEvent::tokenId);

@@ -24,9 +24,9 @@ QString exitClientName(const Problem& problem, const DeadlockStep& step)
     for (const SharedLock& lock : problem.locks) {
         if (const QList<TracedHolder>& holders = evidenceIn(*lock).holders;
             lock->key == step.holds && holders.size() == 1)
-            return shortClientName(holders.first().client);
+            return clientNameText(holders.first().client, ClientDetail::Short);
     }
-    return shortClientName(step.client);
+    return clientNameText(step.client, ClientDetail::Short);
 }
 
 QList<DeadlockExit> exitsOfDeadlock(const Problem& problem)

@@ -334,21 +334,29 @@ void EntryWriter::tell(FamilyId family, const QByteArray& token)
         writeHolder(print, holder);
 }
 
-/// Records the client that a trace has identified as one more hint about its token.
+/// Records the client that a trace has identified, and the host of its process, as further hints about its token.
 void EntryWriter::tellTracedClient(const LockRecord& record)
 {
     constexpr qsizetype shortestUniqueToken = 16; // every holder may write the same short token
     const HoldEvidence* evidence = record.extras->evidence.get();
-    if (!evidence || evidence->holders.size() != 1 || !hasPublicToken(record)
-        || record.token.size() < shortestUniqueToken || (record.extras->holders && record.extras->holders->size() > 1))
+    const bool isTraced = evidence && evidence->holders.size() == 1;
+    const QString& host = record.extras->tracedHost;
+    if ((!isTraced && host.isEmpty()) || !hasPublicToken(record) || record.token.size() < shortestUniqueToken
+        || (record.extras->holders && record.extras->holders->size() > 1))
         return;
+
     const TokenPrint print = m_tokens.printOf(record.token);
-    const QString client = tracedOwnerText(evidence->holders.first(), {});
-    if (std::exchange(m_tracedClients[print], client) == client)
+    const QString client = isTraced ? tracedOwnerText(evidence->holders.first(), {}) : QString();
+    if ((!isTraced && m_tracedClients.contains(print))
+        || std::exchange(m_tracedClients[print], client + host) == client + host)
         return;
+
     tell(record.family, record.token);
     RecordedHolder holder = m_tokens.holderOf(record.family, record.token);
-    holder.owner.prepend({ "owner", client });
+    if (isTraced)
+        holder.owner.prepend({ "owner", client });
+    if (!host.isEmpty())
+        holder.owner.append({ "traced_host", host });
     writeHolder(print, holder);
 }
 

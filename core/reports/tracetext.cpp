@@ -92,7 +92,7 @@ QString tracedHolderText(const TracedHolder& holder, qint64 nowMs)
 {
     const bool isObserved = holder.certainty == TraceCertainty::Observed;
     QStringList facts { (isObserved ? TraceText::tr("holder %1") : TraceText::tr("probable holder %1"))
-                            .arg(tracedClientText(holder.client)) };
+                            .arg(clientNameText(holder.client, ClientDetail::Library)) };
     if (holder.lastRenewedMs > 0)
         facts += TraceText::tr("renewed %1 ago").arg(tracedMsText(nowMs - holder.lastRenewedMs));
     else if (holder.lastActiveMs > 0)
@@ -109,10 +109,10 @@ QString tracedWaiterText(const TracedWaiter& waiter)
         style = waiter.style == TracedWaiter::Style::Blocked ? TraceText::tr("blocked") : TraceText::tr("subscribed");
     if (!waiter.isWaiting) {
         return TraceText::tr("waiter %1 was refused, and may have moved on (%2)")
-            .arg(tracedClientText(waiter.client), style);
+            .arg(clientNameText(waiter.client, ClientDetail::Library), style);
     }
     return TraceText::tr("waiter %1 has waited at least %2 (%3)")
-        .arg(tracedClientText(waiter.client), tracedMsText(waiter.waitingMs), style);
+        .arg(clientNameText(waiter.client, ClientDetail::Library), tracedMsText(waiter.waitingMs), style);
 }
 
 /// The locks of one group that need no line of their own: nobody waits for them, and they are free or were not used.
@@ -337,7 +337,8 @@ QString traceFindingKeysText(const TraceFinding& finding)
 QString traceFindingClientsText(const QList<TracedClient>& clients, bool hasMore)
 {
     QStringList texts;
-    std::ranges::transform(clients, std::back_inserter(texts), tracedClientText);
+    for (const TracedClient& client : clients)
+        texts += clientNameText(client, ClientDetail::Library);
     return hasMore && !texts.isEmpty() ? TraceText::tr("%1, and others").arg(tracedList(texts)) : tracedList(texts);
 }
 

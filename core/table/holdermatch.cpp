@@ -28,9 +28,11 @@ LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder)
     } else if (holderCountOf(lock) > 1) {
         lock.acquiredAt = unknownTime; // it applies to one of the holders only
     }
-    if (holder.token != lock.token)
+    if (holder.token != lock.token) {
+        lock.extras.set(&LockExtras::tracedHost, {});
         lock.extras.set(&LockExtras::owner,
             ownerText(withJobName(FamilyRegistry::instance().ownerHints(lock.family, holder.token), lock.extras->job)));
+    }
     lock.token = holder.token;
     lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(1, holder));
     lock.extras.set(&LockExtras::holderCount, 0);

@@ -18,13 +18,17 @@ constexpr qsizetype mostDescribedHolderLocks = 2000;
 QString tracedProcessName(const ListGroup& group, const LockRecord& lock)
 {
     constexpr qsizetype shownIdLength = 8;
-    const HoldEvidence* evidence = lock.extras->evidence.get();
-    if (!evidence || evidence->holders.isEmpty() || !group.name.startsWith(processKeyPrefix))
-        return {};
-
     const QString id = QString::fromUtf8(group.name.mid(processKeyPrefix.size()));
     const bool namesHost = id.contains(u':');
-    return namesHost ? QString() : tracedOwnerText(evidence->holders.first(), id.left(shownIdLength));
+    if (!group.name.startsWith(processKeyPrefix) || namesHost)
+        return {};
+    if (!lock.extras->tracedHost.isEmpty())
+        return placedName(lock.extras->tracedHost, id.left(shownIdLength));
+
+    const HoldEvidence* evidence = lock.extras->evidence.get();
+    const bool isTraced = evidence && !evidence->holders.isEmpty();
+    return isTraced ? tracedOwnerText(evidence->holders.first(), id.left(shownIdLength), ClientDetail::Process)
+                    : QString();
 }
 
 } // namespace
@@ -65,7 +69,7 @@ void ListSections::describeHolders(QList<ListSection>& sections) const
         int worstScore = -1;
         for (qsizetype i = 0; i < std::min(section.lockRows, mostLocks); ++i) {
             const LockRecord& lock = *m_view.recordAt(section.firstLock + i);
-            const bool isNotable = lock.extras->evidence || isProbablyStuck(lock);
+            const bool isNotable = lock.extras->evidence || !lock.extras->tracedHost.isEmpty() || isProbablyStuck(lock);
             // While the rows are held still, a lock that has changed hands remains below its former holder.
             if (!isNotable || listGroupOf(lock, ListGrouping::Holder) != section.group)
                 continue;

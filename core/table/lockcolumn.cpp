@@ -4,6 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
+#include "assessment/ledger/processlabels.h"
 #include "assessment/suspiciontext.h"
 #include "assessment/unconfirmedblocking.h"
 #include "base/text/bytetext.h"
@@ -55,7 +56,8 @@ QString ownerCellValue(const ColumnCell& cell)
     if (isKeyWithoutHolder(cell.lock))
         return QCoreApplication::translate("lockscope::Assessment", "no holder");
 
-    const QString owner = displayText(cell.lock.extras->owner.toUtf8(), cell.style.longestHolder);
+    const QString owner
+        = displayText(labelledHolder(cell.lock, cell.lock.extras->owner).toUtf8(), cell.style.longestHolder);
     if (!cell.style.showsTokenAsOwner)
         return owner;
     return owner.isEmpty() ? tokenCellValue(cell) : QString(owner + otherHoldersSuffix(cell.lock));

@@ -61,6 +61,7 @@ void ClientSums::add(const ClientSums& more)
     waits.add(more.waits);
     bound = std::max(bound, more.bound);
     refusals += more.refusals;
+    causedWaitUs += more.causedWaitUs;
 
     if (more.fastRetries > fastRetries)
         fastRetryUs = more.fastRetryUs;

@@ -46,9 +46,6 @@ struct PeriodSum {
 
 /// What one client, one host or all clients did with one key or one group. A value.
 struct ClientSums {
-    QByteArray address; ///< of one of its connections; empty if the clients are unknown or too many
-    QByteArray name; ///< see ContentionClient
-    QByteArray process;
     HoldTimes holds;
     PeriodSum earlierHolds; ///< that began before the trace
     PeriodSum waits;
@@ -56,9 +53,10 @@ struct ClientSums {
     qint64 refusals = 0;
     qint64 fastRetries = 0;
     qint64 fastRetryUs = 0; ///< their mean interval
+    qint64 causedWaitUs = 0; ///< see ContentionClient
 
-    /// Keeps the address and the names.
     void add(const ClientSums& more);
+    [[nodiscard]] qint64 allHeldUs() const { return holds.totalUs() + earlierHolds.totalUs; }
     [[nodiscard]] bool isEmpty() const { return holds.count() + earlierHolds.count + waits.count + refusals == 0; }
     [[nodiscard]] ContentionFigures figures() const;
 };

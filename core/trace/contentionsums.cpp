@@ -4,6 +4,8 @@
 #include "locks/evidence/tracerequest.h"
 #include "trace/keytally.h"
 
+#include <QSet>
+
 #include <algorithm>
 #include <tuple>
 
@@ -17,38 +19,26 @@ constexpr qsizetype mostSummedGroups = 2000;
 constexpr qsizetype mostSummedClientsOfGroup = 1024;
 constexpr qint64 mostSummedClients = 16'384;
 
-QByteArray hostOfConnection(const QByteArray& address)
+TracedClient withHostName(TracedClient client, const HostNames& names)
 {
-    if (address.startsWith("unix:"))
-        return address;
-
-    const QByteArray host = address.left(address.lastIndexOf(':'));
-    return host.startsWith('[') && host.endsWith(']') ? host.sliced(1, host.size() - 2) : host;
+    client.host = names.nameOf(client.address);
+    return client;
 }
 
-quint64 summedClientId(const ClientSums& sums)
+ContentionClient contentionClientOf(const TracedClient& who, const ClientSums& sums, const HostNames& names)
 {
-    const QByteArray& identity = sums.process.isEmpty() ? sums.name : sums.process;
-    return traceHostId(traceView(sums.address)) * 31 + traceHash(traceView(identity));
+    return { withHostName(who, names), sums.figures(), sums.fastRetries,
+        sums.fastRetries > 0 ? traceSecond / std::max<qint64>(sums.fastRetryUs, 1) : 0,
+        sums.causedWaitUs / traceMillisecond };
 }
 
-ContentionClient contentionClientOf(const ClientSums& sums, const HostNames& names)
+/// Whether the address stands for clients elsewhere, whatever their commands.
+bool isRelayAddress(const TracedClient& client, const HostNames& names)
 {
-    return { hostOfConnection(sums.address), names.nameOf(sums.address), sums.name, sums.process, sums.figures(),
-        sums.fastRetries, sums.fastRetries > 0 ? traceSecond / std::max<qint64>(sums.fastRetryUs, 1) : 0 };
-}
-
-/// A host has a client name only if all of its clients agree on it.
-QHash<QByteArray, ClientSums> sumsByHost(const QHash<quint64, ClientSums>& clients)
-{
-    QHash<QByteArray, ClientSums> hosts;
-    for (const ClientSums& client : clients) {
-        ClientSums& host = hosts[hostOfConnection(client.address)];
-        host.name = host.address.isEmpty() || host.name == client.name ? client.name : QByteArray();
-        host.address = client.address;
-        host.add(client);
-    }
-    return hosts;
+    // Istio's sidecar connects from 127.0.0.6, and Upstash reports every client as 0.0.0.0.
+    const QByteArray ip = client.ip();
+    return ip.startsWith("unix:") || ip == "127.0.0.6" || ip == "0.0.0.0"
+        || std::ranges::any_of(names.podsAt(client.address), &HostNames::Pod::isRelay);
 }
 
 /// By the larger of a client's two shares, so that both the causes and the victims come first.
@@ -57,7 +47,7 @@ void sortByShare(QList<ContentionClient>& clients, const ContentionFigures& all)
     const auto rank = [&all](const ContentionClient& client) {
         const double held = double(client.figures.allHeldMs()) / double(std::max<qint64>(all.allHeldMs(), 1));
         const double waited = double(client.figures.waitedMs) / double(std::max<qint64>(all.waitedMs, 1));
-        return std::tuple(-std::max(held, waited), client.host, client.clientName, client.process);
+        return std::tuple(-std::max(held, waited), client.who.ip(), client.who.name, client.who.process);
     };
     std::sort(clients.begin(), clients.end(), [&rank](const auto& a, const auto& b) { return rank(a) < rank(b); });
 }
@@ -79,18 +69,36 @@ void ContentionSums::Group::offerTopKey(const ContendedKey& key, bool isThrottle
     }
 }
 
-void ContentionSums::addClient(Group& group, const ClientSums& sums)
+ContentionSums::Client* ContentionSums::clientOf(Group& group, quint64 id)
 {
-    const quint64 id = summedClientId(sums);
     if (const auto known = group.clients.find(id); known != group.clients.end())
-        return known->add(sums);
+        return &*known;
 
     if (group.clients.size() >= mostSummedClientsOfGroup) {
         group.hasMoreClients = true;
-        return;
+        return nullptr;
     }
-    group.clients.insert(id, sums);
     ++m_clientCount;
+    return &group.clients[id];
+}
+
+void ContentionSums::addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs)
+{
+    // CLIENT LIST can arrive after the client's first commands.
+    const TracePeer& peer = *tallied.peer;
+    const bool isNamedLate = tallied.name.isEmpty() && tallied.process.isEmpty();
+    Client* client = clientOf(group, isNamedLate ? peer.clientId(peer.knownNameId) : id);
+    if (!client)
+        return;
+
+    if (client->who.name.isEmpty()) {
+        client->who.address = peer.address;
+        client->who.name = tallied.name.isEmpty() ? peer.knownName : tallied.name;
+        client->who.process = tallied.process;
+    }
+    client->isRelayed = client->isRelayed || peer.hasSeveralProcesses;
+    client->sums.add(tallied.sums);
+    client->sums.causedWaitUs += causedWaitUs;
 }
 
 void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
@@ -103,24 +111,24 @@ void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
         tally.retryPauseUs() / traceMillisecond, traits.isExclusive };
     qint64 waitedUs = 0;
     qint64 heldUs = 0;
+    for (const auto& [id, client] : tally.clients()) {
+        waitedUs += client.sums.waits.totalUs;
+        heldUs += client.sums.allHeldUs();
+    }
+
     bool isUsed = false;
     for (const auto& [id, client] : tally.clients()) {
-        ClientSums sums = client.sums;
-        std::tie(sums.waits, sums.bound) = client.waits();
+        const ClientSums& sums = client.sums;
         if (sums.isEmpty())
             continue;
 
-        // CLIENT LIST can arrive after the client's first commands.
-        if (sums.name.isEmpty() && client.peer)
-            sums.name = client.peer->knownName;
-        if (!sums.address.isEmpty())
-            addClient(group, sums);
+        const double share = double(sums.allHeldUs()) / double(std::max<qint64>(heldUs, 1));
+        if (client.peer)
+            addClient(group, id, client, qint64(share * double(waitedUs - sums.waits.totalUs)));
         else
             group.hasMoreClients = group.hasMoreClients || sums.holds.count() + sums.refusals > 0;
 
         group.all.add(sums);
-        waitedUs += sums.waits.totalUs;
-        heldUs += sums.holds.totalUs() + sums.earlierHolds.totalUs;
         isUsed = isUsed || sums.holds.count() + sums.refusals + sums.waits.count > 0;
     }
 
@@ -150,8 +158,13 @@ void ContentionSums::merge(const ContentionSums& other, bool hasSameLocks)
         group.hasMoreClients = group.hasMoreClients || entry->hasMoreClients;
         if (entry->keyCount > 0)
             group.offerTopKey(entry->topKey, entry->isThrottle);
-        for (const ClientSums& sums : entry->clients)
-            addClient(group, sums);
+        for (auto more = entry->clients.cbegin(); more != entry->clients.cend(); ++more) {
+            if (Client* client = clientOf(group, more.key())) {
+                client->who = more->who;
+                client->isRelayed = client->isRelayed || more->isRelayed;
+                client->sums.add(more->sums);
+            }
+        }
     }
     limitSize();
 }
@@ -194,11 +207,18 @@ ContentionGroup ContentionSums::describe(const Place& place, const Group& group,
     described.topKey = group.topKey;
     described.figures = group.all.figures();
 
-    for (const ClientSums& client : group.clients)
-        described.clients.append(contentionClientOf(client, names));
-    const QHash<QByteArray, ClientSums> hosts = sumsByHost(group.clients);
-    for (const ClientSums& host : hosts)
-        described.hosts.append(contentionClientOf(host, names));
+    QHash<QByteArray, Client> hosts;
+    for (const Client& client : group.clients) {
+        described.clients.append(contentionClientOf(client.who, client.sums, names));
+
+        // A host has a client name only if all of its clients agree on it.
+        Client& host = hosts[client.who.ip()];
+        host.who.name = host.who.address.isEmpty() || host.who.name == client.who.name ? client.who.name : QByteArray();
+        host.who.address = client.who.address;
+        host.sums.add(client.sums);
+    }
+    for (const Client& host : std::as_const(hosts))
+        described.hosts.append(contentionClientOf(host.who, host.sums, names));
 
     described.hasMoreHosts = group.hasMoreClients || described.clients.size() > mostListedContention;
     for (QList<ContentionClient>* list : { &described.clients, &described.hosts }) {
@@ -210,9 +230,40 @@ ContentionGroup ContentionSums::describe(const Place& place, const Group& group,
     return described;
 }
 
+QList<TracedClient> ContentionSums::processes(const HostNames& names) const
+{
+    QHash<QString, TracedClient> found;
+    QSet<QString> moving;
+    QSet<QByteArray> proxies;
+    for (const Group& group : m_groups) {
+        for (const auto& [who, sums, isRelayed] : group.clients) {
+            if (isRelayed)
+                proxies += who.ip();
+
+            // Lockscope uses a holder's token when it releases or restores the lock.
+            const bool hasAsked = sums.holds.count() + sums.refusals > 0 && !isLockscopeClientName(who.name);
+            if (who.process.isEmpty() || !hasAsked)
+                continue;
+
+            if (found.value(who.process, who).ip() != who.ip())
+                moving += who.process;
+            found.insert(who.process, who);
+        }
+    }
+
+    QList<TracedClient> all;
+    for (const TracedClient& client : std::as_const(found)) {
+        const bool isHidden
+            = moving.contains(client.process) || proxies.contains(client.ip()) || isRelayAddress(client, names);
+        all += isHidden ? TracedClient { {}, {}, {}, {}, {}, {}, client.process } : withHostName(client, names);
+    }
+    return all;
+}
+
 Contention ContentionSums::result(const HostNames& names) const
 {
     Contention contention;
+    contention.processes = processes(names);
     contention.omittedGroups = m_droppedGroups;
 
     const QList<Place> places = rankedPlaces();

@@ -9,6 +9,7 @@ namespace lockscope {
 
 class HostNames;
 class KeyTally;
+struct TalliedClient;
 
 /// Adds up the tallies of keys by lock group and client. Memory use is bounded. A value; not thread-safe.
 class ContentionSums {
@@ -31,9 +32,14 @@ public:
 
 private:
     using Place = std::pair<qint32, QByteArray>;
+    struct Client {
+        TracedClient who;
+        ClientSums sums;
+        bool isRelayed = false; ///< one of its connections has served several processes
+    };
     struct Group {
         ClientSums all;
-        QHash<quint64, ClientSums> clients;
+        QHash<quint64, Client> clients;
         ContendedKey topKey;
         qint64 keyCount = 0;
         bool isThrottle = false;
@@ -44,8 +50,11 @@ private:
         void offerTopKey(const ContendedKey& key, bool isThrottleKey);
     };
 
-    void addClient(Group& group, const ClientSums& sums);
+    /// Null if the group has no room for another client.
+    [[nodiscard]] Client* clientOf(Group& group, quint64 id);
+    void addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs);
     void limitSize();
+    [[nodiscard]] QList<TracedClient> processes(const HostNames& names) const;
     [[nodiscard]] QList<Place> rankedPlaces() const;
     [[nodiscard]] static ContentionGroup describe(const Place& place, const Group& group, const HostNames& names);
 

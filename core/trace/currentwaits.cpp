@@ -56,7 +56,8 @@ bool isStillPolling(
     const auto isHolder = [&peer](const TracedHold& hold) { return hold.peers.contains(peer); };
     const auto isSameClient = [&](const CurrentWait& other) {
         const PeerRef& latest = other.wait->peers.latest();
-        return isSameHost(latest, peer) && (other.wait->peers.contains(peer) || trace.waits().isPolling(latest));
+        return isSameHost(latest, peer)
+            && (other.wait->peers.contains(peer) || trace.waits().polls().isPolling(latest));
     };
     if (node.isOfLockscope(*peer) || std::ranges::any_of(trace.holds(), isHolder)
         || std::ranges::any_of(attempting, isSameClient))
@@ -162,7 +163,7 @@ CurrentWaits currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 q
             current.push_back(currentWaitOf(node, trace, wait, queued));
     }
     const size_t attempting = current.size();
-    for (const auto& [id, poll] : trace.waits().polls()) {
+    for (const auto& [id, poll] : trace.waits().polls().all()) {
         if (!trace.holds().empty() && isStillPolling(node, trace, poll, std::span(current).first(attempting)))
             current.push_back(currentWaitOf(node, trace, poll, queued));
     }

@@ -34,6 +34,7 @@ void DataCollision::noteOffer(const LockEffect& effect)
         const bool isData = isCounterOrDocument(traceBytes(effect.token));
         m_areOffersTimed = m_areOffersTimed.value_or(true) && effect.expiresUs != traceNever;
         m_hasFlagOffers = m_hasFlagOffers || effect.token.size() <= longestFlagOffer;
+        m_hasDigitOffers = m_hasDigitOffers || isNumberOffer(effect.token);
         m_hasNumberOffers = m_hasNumberOffers || (isData && isNumberOffer(effect.token));
         m_hasDocumentOffers = m_hasDocumentOffers || (isData && !isNumberOffer(effect.token));
     }
@@ -87,12 +88,16 @@ void DataCollision::noteReading(const KeySample* sample)
         m_storedType = sample->type;
 }
 
-/// Clients that always set a TTL, and never offer this kind of value, have not written it, whatever their tokens are.
+/// Whether no attempt can have written the stored value, whatever the tokens look like.
 bool DataCollision::differsFromAllOffers() const
 {
+    // Where the TTL does not tell them apart, a flag may be the first value of a lock that counts.
+    if (!m_isPermanent || m_areOffersTimed != true)
+        return m_isNumber && m_areOffersTimed.has_value() && !m_hasFlagOffers && !m_hasDigitOffers;
+
     const bool mayBeReleasedFlag = m_isZero && m_hasFlagOffers;
-    return m_isPermanent && !mayBeReleasedFlag && m_areOffersTimed == true
-        && !(m_isNumber ? m_hasNumberOffers : m_hasDocumentOffers);
+    const bool mayBeOffered = m_isNumber ? m_hasNumberOffers && !m_isIncremented : m_hasDocumentOffers;
+    return !mayBeReleasedFlag && !mayBeOffered;
 }
 
 bool DataCollision::isEvident() const

@@ -34,7 +34,8 @@ private:
     std::optional<KeyType> m_storedType; // empty if the key is free, unknown or evidently a lock
     std::optional<bool> m_areOffersTimed; // each attempt has set a TTL; empty before the first
     bool m_hasFlagOffers = false;
-    bool m_hasNumberOffers = false;
+    bool m_hasDigitOffers = false; // including times and long random numbers
+    bool m_hasNumberOffers = false; // that could be counters
     bool m_hasDocumentOffers = false;
     bool m_isNumber = false; // of the stored string
     bool m_isZero = false;

@@ -2,6 +2,7 @@
 #include "trace/keytally.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace lockscope {
 
@@ -73,9 +74,8 @@ quint64 KeyTally::admit(const PeerRef& peer)
 
     if (TalliedClient& added = m_clients[id]; !added.peer) {
         added.peer = peer;
-        added.sums.address = peer->address;
-        added.sums.name = peer->knownName;
-        added.sums.process = peer->process != 0 ? peer->processName : QByteArray();
+        added.name = peer->knownName;
+        added.process = peer->process != 0 ? peer->processName : QString();
     }
     return id;
 }
@@ -136,7 +136,7 @@ void KeyTally::addWait(quint64 id, WaitProof proof, WaitSpan& span, qint64 until
 void KeyTally::addAbandonedWait(quint64 id, WaitSpan& span, qint64 latestUs)
 {
     if (m_abandonedWaits.size() == mostTalliedSamples)
-        settle();
+        estimateAbandonedWaits();
 
     addWait(id, WaitProof::Presence, span, span.sinceUs);
     m_abandonedWaits.push_back({ id, span.countedUs - span.sinceUs, latestUs - span.sinceUs });
@@ -145,7 +145,7 @@ void KeyTally::addAbandonedWait(quint64 id, WaitSpan& span, qint64 latestUs)
 
 void KeyTally::noteSleep(qint64 lengthUs) { keepLatestSample(m_sleeps, lengthUs); }
 
-void KeyTally::settle()
+void KeyTally::estimateAbandonedWaits()
 {
     if (m_abandonedWaits.empty())
         return;
@@ -207,18 +207,24 @@ PeriodSum KeyTally::waits() const
     return all;
 }
 
-qint64 KeyTally::retryPauseUs() const
+void KeyTally::settle()
 {
+    estimateAbandonedWaits();
+
     double pausesUs = 0;
     qint64 polledUs = 0;
     qint64 sleptUs = 0;
-    for (const auto& [id, waiter] : m_clients) {
-        const qint64 ownUs = std::max<qint64>(waiter.waits().first.totalUs - waiter.sums.waits.totalUs, 0);
+    for (auto& [id, waiter] : m_clients) {
+        const qint64 presentUs = waiter.sums.waits.totalUs;
+        std::tie(waiter.sums.waits, waiter.sums.bound) = waiter.waits();
+        waiter.retried = waiter.withNewTokens = waiter.jointWaits = {};
+
+        const qint64 ownUs = std::max<qint64>(waiter.sums.waits.totalUs - presentUs, 0);
         pausesUs += double(ownUs) * double(waiter.habit.pauseUs());
         polledUs += ownUs;
-        sleptUs += waiter.sums.waits.totalUs;
+        sleptUs += presentUs;
     }
-    return polledUs > sleptUs ? qint64(pausesUs / double(polledUs)) : 0;
+    m_retryPauseUs = polledUs > sleptUs ? qint64(pausesUs / double(polledUs)) : 0;
 }
 
 size_t KeyTally::approximateBytes() const

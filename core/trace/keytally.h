@@ -34,9 +34,11 @@ enum class WaitProof : quint8 {
 
 /// The sums of one client on one key, with the evidence that decides at the end which of its waits count.
 struct TalliedClient {
-    ClientSums sums; ///< `waits` has only those with WaitProof::Presence
+    ClientSums sums; ///< until the tally is settled, `waits` has only those with WaitProof::Presence
     RetryHabit habit;
-    PeerRef peer; ///< the first
+    PeerRef peer; ///< the first; null if the clients are unknown or too many
+    QByteArray name; ///< of that peer at that time, like `process`
+    QString process;
     PeriodSum retried; ///< no waits if the client turns out to skip its turn
     PeriodSum
         withNewTokens; ///< the same; nor if it turns out to repeat its tokens, so that these were several requests
@@ -77,15 +79,16 @@ public:
     /// The lock was free in this period. Call this before the waits that end with it.
     void noteFreePeriod(qint64 sinceUs, qint64 untilUs);
     void clearWaits();
-    /// Estimates the abandoned waits. The functions below omit them until then.
+    /// Decides which waits count, and estimates the abandoned ones. Nothing may be added afterwards.
     void settle();
 
     [[nodiscard]] bool hasAbandonedWaits() const { return m_hasAbandonedWaits; }
     [[nodiscard]] const std::map<quint64, TalliedClient>& clients() const { return m_clients; }
     [[nodiscard]] PeriodSum waits() const;
     [[nodiscard]] qint64 freeWhileWaitingUs() const { return m_freeWhileWaitingUs; }
-    /// The mean pause of the waiters; 0 if most of them sleep until a notification.
-    [[nodiscard]] qint64 retryPauseUs() const;
+    /// The mean pause of the waiters, once settled; 0 if most of them sleep until a notification.
+    [[nodiscard]] qint64 retryPauseUs() const { return m_retryPauseUs; }
+
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
@@ -99,6 +102,7 @@ private:
         qint64 mostUs = 0;
     };
 
+    void estimateAbandonedWaits();
     void extend(PeriodSum& sum, WaitSpan& span, qint64 untilUs);
 
     std::map<quint64, TalliedClient> m_clients;
@@ -107,6 +111,7 @@ private:
     std::vector<qint64> m_sleeps; // the latest
     quint64 m_lastRefused = 0;
     qint64 m_freeWhileWaitingUs = 0;
+    qint64 m_retryPauseUs = 0;
     size_t m_holdBytes = 0;
     bool m_hasAbandonedWaits = false;
 };

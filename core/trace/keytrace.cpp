@@ -40,7 +40,7 @@ void recognizeReturningHolder(TracedHold& hold, KeyWaits& waits, const LockEffec
     const PeerRef& peer = extension.peer();
     const TokenTrail* trail = hold.isCertain && hold.token.isDistinct ? waits.trail(hold.token.id) : nullptr;
     if (!trail || extension.timeUs - trail->lastUs > longestAcquisitionUs || !isSameHost(trail->peers.latest(), peer)
-        || (hold.token.process == 0 && !waits.isPolling(peer)))
+        || (hold.token.process == 0 && !waits.polls().isPolling(peer)))
         return;
     for (qint64 i = 0; i < trail->count; ++i)
         waits.retractFailure();
@@ -241,13 +241,22 @@ void KeyTrace::clearHolds(qint64 nowUs)
     removeHolds([](const TracedHold&) { return true; }, nowUs);
 }
 
-KeyTally KeyTrace::tally(qint64 nowUs, std::span<const TracedWait* const> present) const
+KeyTally KeyTrace::settled(KeyTally tally, qint64 nowUs, std::span<const TracedWait* const> present) const
 {
-    KeyTally tally = m_waits.settledTally(nowUs, present);
+    m_waits.addOpenWaits(tally, nowUs, present);
     for (const TracedHold& hold : m_holds)
         tallyHold(tally, hold, nowUs);
+
+    tally.settle();
     return tally;
 }
+
+KeyTally KeyTrace::tally(qint64 nowUs, std::span<const TracedWait* const> present) const
+{
+    return settled(m_waits.tally(), nowUs, present);
+}
+
+KeyTally KeyTrace::takeTally(qint64 nowUs) { return settled(std::move(m_waits.tally()), nowUs, {}); }
 
 void KeyTrace::forget(qint64 nowUs)
 {
@@ -272,6 +281,10 @@ void KeyTrace::flush(qint64 nowUs)
 
 bool KeyTrace::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
 {
+    // A connection that blocks until the lock is released has not acquired it.
+    if (!isSubscription && m_holds.size() == 1 && !m_holds.front().isCertain && m_holds.front().peers.contains(peer))
+        revokeAssumption();
+
     const bool isParked = m_waits.park(peer, isSubscription, untilUs);
     m_usage.noteProtocol(isParked);
     return isParked;
@@ -906,7 +919,7 @@ bool KeyTrace::isCheckedWrite(const LockEffect& effect) const
     if (effect.verb == MonitorVerb::GetSet || !effect.expected.empty())
         return true;
     const PeerRef& peer = effect.peer();
-    const qint64 freeUs = m_waits.foundFreeUs(peer);
+    const qint64 freeUs = m_waits.polls().foundFreeUs(peer);
     return (freeUs != 0 && effect.timeUs - freeUs < longestAcquisitionUs)
         || (!m_isKnown && peer->lastPolledKey == effect.keyId);
 }
@@ -917,7 +930,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
         return false;
     const PeerRef& peer = effect.peer();
     if (m_holds.size() == 1 && m_counts.releases > 0)
-        m_mistakes.judgeCheckedWrite(effect, m_holds.front(), m_waits.foundFreeUs(peer));
+        m_mistakes.judgeCheckedWrite(effect, m_holds.front(), m_waits.polls().foundFreeUs(peer));
     TracedHold* hold = m_holds.size() == 1 && m_holds.front().token.id == token.id ? &m_holds.front() : nullptr;
     const bool mayBeHolder = hold && isSameHost(hold->peers.latest(), peer)
         && (hold->peers.contains(peer) || !m_waits.wasJustRefused(peer, effect.timeUs));
@@ -970,8 +983,9 @@ bool KeyTrace::onReplace(const LockEffect& effect, const TokenFacts& token)
 /// Counts a read of the held lock as a refusal if the client would have acquired the free lock.
 bool KeyTrace::refusesLook(const LockEffect& effect)
 {
-    const bool isScript = effect.verb == MonitorVerb::Script;
-    if (!effect.isOnKnownLock || m_holds.empty() || (effect.kind == LockEffect::Kind::Inspect && !isScript))
+    const bool testsVacancy = effect.kind != LockEffect::Kind::Inspect || effect.verb == MonitorVerb::Script
+        || effect.verb == MonitorVerb::Ttl;
+    if (!effect.isOnKnownLock || m_holds.empty() || !testsVacancy)
         return false;
 
     const TracedHold& hold = m_holds.front();
@@ -1007,7 +1021,7 @@ void KeyTrace::onLook(const LockEffect& effect)
     if (effect.verb == MonitorVerb::Script && effect.checkedOwner && !holdOf(effect, {}))
         judgeForeignToken(effect, {});
     if (effect.kind == LockEffect::Kind::Inspect)
-        m_waits.noteInspection(effect.peer());
+        m_waits.noteInspection(effect, state() == TracedLock::State::Free);
     else if (state() != TracedLock::State::Unknown)
         m_waits.notePoll(effect, !m_holds.empty());
 }

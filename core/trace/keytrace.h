@@ -65,6 +65,8 @@ public:
     [[nodiscard]] const KeyCounts& counts() const { return m_counts; }
     /// The sums by client, with the current holds and waits cut off at that time. See KeyWaits for `present`.
     [[nodiscard]] KeyTally tally(qint64 nowUs, std::span<const TracedWait* const> present = {}) const;
+    /// The same without a copy, for a trace that is about to be dropped.
+    [[nodiscard]] KeyTally takeTally(qint64 nowUs);
     [[nodiscard]] TracedLock::State state() const;
     /// Whether reading the key would tell the analysis something new.
     [[nodiscard]] bool needsReading() const;
@@ -119,6 +121,7 @@ private:
     void renew(TracedHold& hold, const LockEffect& effect);
     void endHold(const TracedHold& hold, const LockEffect& effect);
     void tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const;
+    [[nodiscard]] KeyTally settled(KeyTally tally, qint64 nowUs, std::span<const TracedWait* const> present) const;
     void tallyEarlierHold(const LockEffect& release);
     template <typename Predicate> size_t removeHolds(const Predicate& hasEnded, qint64 nowUs);
     void clearHolds(qint64 nowUs);

@@ -72,6 +72,26 @@ void addUsage(TracedLockSummary& summary)
     lock.burstMs = (burst.untilUs - burst.sinceUs) / traceMillisecond;
 }
 
+/// Waits that the client has given up count only as far as the current hold has caused them.
+qint64 waitingSinceUs(const CurrentWait& current, const KeyTrace& trace)
+{
+    const TracedWait& wait = *current.wait;
+    const TokenTrail* trail = wait.token.isUnique ? trace.waits().trail(wait.token.id) : nullptr;
+    const qint64 latestUs = trail && wait.repeatsUniqueToken ? trail->span.sinceUs : wait.span.sinceUs;
+    const bool hasStartedAgain = latestUs > wait.sinceUs;
+    return hasStartedAgain ? std::max(current.sinceUs, std::min(latestUs, trace.changedUs())) : current.sinceUs;
+}
+
+/// Returns the tally from which the time is taken, because it is costly to make.
+KeyTally addWaitedTime(TracedLockSummary& summary)
+{
+    KeyTally tally = summary.key->trace.tally(summary.node->nowUs(), summary.presentWaits);
+    const PeriodSum waited = tally.waits();
+    summary.lock.waitTotalMs = waited.totalUs / traceMillisecond;
+    summary.lock.waitMaxMs = waited.longestUs / traceMillisecond;
+    return tally;
+}
+
 /// Whether only the subscribers of its channel show that an exhausted counter is a semaphore.
 bool hasOnlySleepingWaiters(const TracedLock& lock)
 {
@@ -84,7 +104,7 @@ bool isReadAsDefault(const TracedKey& key)
 {
     const KeyWaits& waits = key.trace.waits();
     return std::ranges::any_of(waits.attempts(), [](const auto& wait) { return wait.second.leaseUs == 0; })
-        && std::ranges::any_of(waits.polls(), [](const auto& poll) { return !poll.second.isObserver; });
+        && std::ranges::any_of(waits.polls().all(), [](const auto& poll) { return !poll.second.isObserver; });
 }
 
 QHash<std::pair<qint32, QByteArray>, KeyCounts> countsByGroup(const TracedKeys& keys)
@@ -234,6 +254,8 @@ TracedClient describeTracedPeer(
     }
     if (token.owner != 0)
         client.thread = QByteArray::number(token.thread);
+    if (peer.process != 0 && !peer.hasSeveralProcesses)
+        client.process = peer.processName;
     return client;
 }
 
@@ -330,6 +352,7 @@ void NodeSummarizer::addStalledKeys(
                        || (similar.acquisitions < threshold::conclusiveAcquisitions && !isReadAsDefault(*key)))
             && m_stalledKeys.size() < mostStalledKeys
             && isInTraceScope(m_scope, lock.database, lock.key, lock.family)) {
+            addWaitedTime(summary);
             m_stalledKeys += lock;
         }
     }
@@ -399,13 +422,12 @@ void NodeSummarizer::addRetryLoops(std::vector<TracedLockSummary>& summaries)
     }
 }
 
-void NodeSummarizer::addToGroup(const TracedLockSummary& summary)
+void NodeSummarizer::addToGroup(TracedLockSummary& summary)
 {
     const TracedLock& lock = summary.lock;
-    if (!isInTraceScope(m_scope, lock.database, lock.key, lock.family))
-        return;
-    const KeyTrace& trace = summary.key->trace;
-    m_groups.add(lock.database, lock.key, trace, trace.tally(m_node.nowUs(), summary.presentWaits), lock.isRecognised);
+    const KeyTally tally = addWaitedTime(summary);
+    if (isInTraceScope(m_scope, lock.database, lock.key, lock.family))
+        m_groups.add(lock.database, lock.key, summary.key->trace, tally, lock.isRecognised);
 }
 
 const TracedKey* NodeSummarizer::wholeKeyOf(const TracedKey& member) const
@@ -482,14 +504,13 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
 void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
 {
     TracedLock& lock = summary.lock;
-    const KeyWaits& recorded = summary.key->trace.waits();
     const CurrentWaits waits = currentWaits(m_node, summary.key->trace, summary.key->queued);
     for (const CurrentWait& current : waits.clients) {
         const TracedWait& wait = *current.wait;
         // A single attempt does not show that the client has been waiting ever since.
         const bool isBrief = current.attempts == 1 && wait.parkedUntilUs == 0 && !wait.readsTtl;
-        const qint64 waitingUs
-            = std::clamp<qint64>(m_node.nowUs() - current.sinceUs, 0, isBrief ? 2 * traceSecond : traceNever);
+        const qint64 waitingUs = std::clamp<qint64>(
+            m_node.nowUs() - waitingSinceUs(current, summary.key->trace), 0, isBrief ? 2 * traceSecond : traceNever);
         summary.waits.push_back(&wait);
         const bool isSubscribed = current.isAsleep && wait.hasAskedTwice && wait.style == TracedWaiter::Style::Polling;
         lock.waiters.append({ describeTracedPeer(m_node, *wait.peers.latest(), m_scope.names, wait.token),
@@ -507,12 +528,6 @@ void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
         lock.waitingCount = 0;
     lock.isWaiterCountExact
         = waits.isExact && lock.queued <= waits.threads && !m_node.keys().hasReached(TraceLimit::NotableKeys);
-    if (recorded.entryCount() == 0 && recorded.failedAttempts() == 0)
-        return;
-
-    const PeriodSum waited = recorded.settledTally(m_node.nowUs(), summary.presentWaits).waits();
-    lock.waitTotalMs = waited.totalUs / traceMillisecond;
-    lock.waitMaxMs = waited.longestUs / traceMillisecond;
 }
 
 void NodeSummarizer::addTimes(TracedLockSummary& summary) const

@@ -58,7 +58,7 @@ private:
     void addRetryLoops(std::vector<TracedLockSummary>& summaries);
     [[nodiscard]] TracedLock summarize(quint64 id, const RetryLoop& loop) const;
     void addWaiters(TracedLockSummary& summary) const;
-    void addToGroup(const TracedLockSummary& summary);
+    void addToGroup(TracedLockSummary& summary);
     void addHolds(TracedLockSummary& summary) const;
     void addTimes(TracedLockSummary& summary) const;
     void guessHolder(TracedLockSummary& summary);

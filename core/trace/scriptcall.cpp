@@ -55,7 +55,7 @@ void addPackedStringIds(std::string_view packed, std::vector<quint64>& ids)
 void ScriptCall::begin(const MonitorLine& line)
 {
     m_callUs = line.timeUs;
-    m_hasSteps = m_hasMoreKeys = false;
+    m_hasSteps = m_hasMoreKeys = m_hasIncremented = false;
     m_numberCount = 0;
     m_argumentIds.clear();
     m_candidateCount = 0;
@@ -113,6 +113,7 @@ ScriptCall::KeyUse* ScriptCall::useOf(qint32 database, std::string_view key)
 void ScriptCall::addStep(const MonitorLine& line, std::span<const CommandEffect> effects)
 {
     m_hasSteps = true;
+    m_hasIncremented = m_hasIncremented || line.verb == MonitorVerb::Increase;
     if (line.verb == MonitorVerb::Inspect)
         return;
     for (const CommandEffect& step : effects) {
@@ -207,7 +208,11 @@ void ScriptCall::addMemberStep(KeyUse& use, MonitorVerb verb, std::span<const Co
 void ScriptCall::addMemberWrite(KeyUse& use, MonitorVerb verb, std::span<const CommandEffect> steps) const
 {
     const CommandEffect& step = steps.front();
-    const std::string_view own = callersMember(steps);
+    // Some scripts find the key free, and then draw the token from a counter.
+    const bool storesDrawnNumber = m_hasIncremented && use.testsVacancy && use.memberReads == 0 && steps.size() == 1
+        && verb != MonitorVerb::HIncrBy && step.type == KeyType::Hash && isScriptNumber(step.token)
+        && lockWordIn(traceBytes(use.key)) == LockWord::Lock;
+    const std::string_view own = storesDrawnNumber ? step.token : callersMember(steps);
     use.changesMembers = true;
     if (own.empty() && use.companionField.empty() && step.type == KeyType::Hash) {
         use.companionField = step.member;

@@ -78,6 +78,7 @@ private:
 
     qint64 m_callUs = 0;
     bool m_hasSteps = false;
+    bool m_hasIncremented = false;
     bool m_hasMoreKeys = false;
     int m_numberCount = 0;
     qint64 m_number = 0; // the last numeric argument

@@ -2,6 +2,8 @@
 #include "trace/tokenfacts.h"
 
 #include "assessment/holdidentity.h"
+#include "assessment/ledger/processlabels.h"
+#include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 #include "locks/evidence/tracereport.h"
@@ -74,10 +76,12 @@ void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view
     if (std::exchange(peer.process, process) == process || process == 0)
         return;
 
-    constexpr size_t uuidBeginning = 8;
     const std::optional<HostAndPid> named = facts.instance == 0 ? decodeHostAndPid(traceBytes(token)) : std::nullopt;
-    peer.processName
-        = named ? QByteArray(named->host + ':' + named->pid) : traceBytes(token.substr(0, uuidBeginning)).toByteArray();
+    const QString name = named
+        ? ownerText({ { "host", QString::fromUtf8(named->host) }, { "pid", QString::fromUtf8(named->pid) } })
+        : redissonProcessOf(traceBytes(token));
+    peer.hasSeveralProcesses = peer.hasSeveralProcesses || (!peer.processName.isEmpty() && peer.processName != name);
+    peer.processName = name;
 }
 
 bool looksLikeLockToken(std::string_view value) { return isGeneratedToken(value, tracedShapeOf(value)); }

@@ -21,6 +21,8 @@ struct TokenFacts {
     quint64 process = 0;
     qint64 createdUs = 0; ///< by the client's clock, for a version 1 UUID; else 0
 
+    /// Whether it has nothing that tells the threads of a client apart.
+    [[nodiscard]] bool isAnonymous() const { return !isUnique && owner == 0; }
     [[nodiscard]] static TokenFacts of(std::string_view token, KeyType type);
 };
 

@@ -262,7 +262,7 @@ TracedKey* TracedKeys::admitMember(const LockEffect& effect)
 void TracedKeys::evict(quint64 id, qint64 nowUs)
 {
     const auto found = m_keys.find(id);
-    if (const TracedKey& key = found->second; key.isLock() || key.guess.own == Verdict::Lock) {
+    if (TracedKey& key = found->second; key.isLock() || key.guess.own == Verdict::Lock) {
         ++m_evictedLocks;
         setReached(
             isRefusingClients(key) || !key.trace.mistakes().isEmpty() ? TraceLimit::NotableKeys : TraceLimit::Keys);

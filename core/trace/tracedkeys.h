@@ -63,7 +63,7 @@ struct TracedKey {
     {
         return member.isEmpty() && !trace.holds().empty() && !trace.needsReading()
             && (trace.waits().refusalsOnHold() > (collision.isEvident() ? 0 : 1)
-                || (isNamedLock && !trace.waits().polls().empty()));
+                || (isNamedLock && !trace.waits().polls().all().empty()));
     }
     [[nodiscard]] bool showsRefusals() const { return trace.waits().failedAttempts() > 0 && isLock(); }
     [[nodiscard]] qint64 approximateBytes() const;

@@ -127,9 +127,10 @@ QString expiredLeaseEvidence(const ExpiredLease& lease)
 QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
 {
     const qint64 measureUs = first.incident.measureUs;
-    const QString client = tracedClientText(finding.clients.first());
+    const QString client = clientNameText(finding.clients.first(), ClientDetail::Library);
     const QString key = tracedKeyText(first.summary->lock);
-    const QString victim = first.incident.victims.latest() ? tracedClientText(finding.victims.first()) : QString();
+    const QString victim
+        = first.incident.victims.latest() ? clientNameText(finding.victims.first(), ClientDetail::Library) : QString();
     const QString takeover = successorEvidence(client, victim, first.incident.victims.latest());
     if (first.overruns)
         return overrunEvidence(first.summary->lock, *first.overruns, first.isReleaseUnseen);
@@ -364,7 +365,8 @@ TraceFinding cycleFinding(const std::vector<TracedLockSummary>& locks, const Wai
         finding.cycle.append({ waiter.client, held.key, wanted.key, held.database, wanted.database });
         finding.clients.append(waiter.client);
         sentences += TraceFindingText::tr("%1 holds %2 and is waiting for %3.")
-                         .arg(tracedClientText(waiter.client), tracedKeyText(held), tracedKeyText(wanted));
+                         .arg(clientNameText(waiter.client, ClientDetail::Library), tracedKeyText(held),
+                             tracedKeyText(wanted));
     }
     for (const WaitEdge& edge : cycle.edges) {
         for (const TracedWaiter& waiter : locks[edge.held].lock.waiters) {

@@ -66,9 +66,9 @@ void TraceGroups::add(
     addPast(database, key, trace, tally).add(current);
 }
 
-void TraceGroups::addEvicted(qint32 database, const QByteArray& key, const KeyTrace& trace, qint64 nowUs)
+void TraceGroups::addEvicted(qint32 database, const QByteArray& key, KeyTrace& trace, qint64 nowUs)
 {
-    addPast(database, key, trace, trace.tally(nowUs));
+    addPast(database, key, trace, trace.takeTally(nowUs));
 }
 
 void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks)

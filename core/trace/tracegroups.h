@@ -16,7 +16,7 @@ public:
     /// `tally`: from KeyTrace::tally(). `isListed`: a scan recognizes the key as a lock.
     void add(qint32 database, const QByteArray& key, const KeyTrace& trace, const KeyTally& tally, bool isListed);
     /// For a key that is no longer followed from that time on, so that its current holds end in an unknown way.
-    void addEvicted(qint32 database, const QByteArray& key, const KeyTrace& trace, qint64 nowUs);
+    void addEvicted(qint32 database, const QByteArray& key, KeyTrace& trace, qint64 nowUs);
     /// Adds the totals of another server. `hasSameLocks`: both servers see each operation, as Redlock masters do.
     void merge(const TraceGroups& other, bool hasSameLocks);
     /// The busiest groups first. Beyond 1,000 groups, the last entry has an empty pattern and contains the rest.

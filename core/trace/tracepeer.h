@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QString>
 
 #include <array>
 #include <memory>
@@ -39,7 +40,8 @@ struct TracePeer {
     quint64 knownNameId = 0; ///< its hash; 0 without a name
     qint64 namedUs = -1; ///< the time of the CLIENT LIST that `knownName` reflects; -1 if it is outdated
     quint64 process = 0; ///< identifies the process that its latest token names; 0 if the token names none
-    QByteArray processName; ///< valid with `process`
+    QString processName; ///< see TracedClient::process; of the latest token that named one
+    bool hasSeveralProcesses = false; ///< its tokens have named different processes, as those from a proxy do
     qint64 lastSeenUs = 0;
     qint64 lastWorkUs = 0; ///< the last command other than a retry, a renewal or housekeeping
     quint64 workCount = 0; ///< how many such commands there were
@@ -58,7 +60,8 @@ struct TracePeer {
     quint64 keyWithoutTtl = 0; ///< of its last command, if that was a conditional SET without a TTL
 
     /// Identifies its process if a token or a client name does, and else its host. It is a label, and no evidence.
-    [[nodiscard]] quint64 clientId() const { return host * 31 + (process != 0 ? process : knownNameId); }
+    [[nodiscard]] quint64 clientId() const { return clientId(process != 0 ? process : knownNameId); }
+    [[nodiscard]] quint64 clientId(quint64 identity) const { return host * 31 + identity; }
     void noteWork(qint64 timeUs);
     void noteKey(quint64 keyId, qint64 timeUs);
 };

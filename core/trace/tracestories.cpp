@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracestories.h"
 
-#include "assessment/assessmenttext.h"
 #include "assessment/finding.h"
 
 #include <algorithm>
@@ -37,7 +36,8 @@ LockStory storyOfTracedKey(const NodeTrace& node, const TracedKey& key, const Ho
             .tokenId = entry.tokenId,
             .hasOtherClients = entry.hasOtherClients,
             .isCertain = entry.isCertain,
-            .isTraced = true });
+            .isTraced = true,
+            .process = entry.peer ? describeTracedPeer(node, *entry.peer, names).process : QString() });
     }
     return story;
 }

@@ -35,7 +35,7 @@ struct StorySpan {
 /// Whose lane it is.
 struct StoryParty {
     enum class Kind : quint8 {
-        Client, ///< a process or a connection
+        Client, ///< a process or a host
         Unidentified, ///< any number of holders; `name` is their host or node, if that is known
         Lock, ///< one of the independent locks that a key stores, whoever held it
         Others, ///< all that did not fit

@@ -30,6 +30,7 @@ LockRecord presentable(const LockRecord& lock)
     shown.token = word;
     shown.extras.set(&LockExtras::owner, QString());
     shown.extras.set(&LockExtras::job, QString());
+    shown.extras.set(&LockExtras::tracedHost, QString());
     if (lock.extras->holders) {
         auto holders = std::make_shared<std::vector<LockHolder>>(*lock.extras->holders);
         for (LockHolder& holder : *holders)

@@ -33,8 +33,8 @@ void DeadlockGraph::setCycle(const QList<DeadlockStep>& cycle)
     QStringList sentences;
     for (const DeadlockStep& step : cycle) {
         sentences += tr("%1 holds %2 and is waiting for %3.")
-                         .arg(tracedClientText(step.client), displayText(step.holds, longestGraphKey),
-                             displayText(step.waitsFor, longestGraphKey));
+                         .arg(clientNameText(step.client, ClientDetail::Library),
+                             displayText(step.holds, longestGraphKey), displayText(step.waitsFor, longestGraphKey));
     }
     setAccessibleDescription(sentences.join(u'\n'));
     setToolTip(plainTip(accessibleDescription()));

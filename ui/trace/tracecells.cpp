@@ -15,12 +15,7 @@ constexpr int longestTracedName = 64;
 
 QString tracedAddressCell(const TracedClient& client)
 {
-    TracedClient bare;
-    bare.address = client.address;
-    const QString address = tracedClientText(bare);
-    return client.host.isEmpty()
-        ? address
-        : QStringLiteral("%1 (%2)").arg(displayText(client.host.toUtf8(), longestTracedName), address);
+    return clientNameText({ client.address, {}, {}, client.host, {} });
 }
 
 QString tracedNameCell(const TracedClient& client)

@@ -54,7 +54,7 @@ bool mayHoldApplicationData(const LockRecord& lock)
         return false;
     const ValueSense sense = valueSenseOf(lock.token);
     const bool mayBeSetting = !lock.hasDeadline() && (sense.kind == ValueKind::Word || sense.kind == ValueKind::Text);
-    // Refused attempts would have shown whether the clients write numbers too, such as their process IDs.
+    // After a refusal, DataCollision has compared the number with what the clients offer, such as their process IDs.
     const bool mayBeCounter = isCounterValue(lock.token, sense) && evidenceIn(lock).refusals == 0;
     return (sense.kind == ValueKind::Data || ((mayBeSetting || mayBeCounter) && !nameSuggestsWork(lock.key)))
         && !sense.namesHolder;

@@ -48,7 +48,7 @@ std::optional<FoundCause> spinningClientOf(const ContentionGroup& group, const C
     return FoundCause { ContentionCause::NoPause,
         ContentionCauseText::tr("%1 retries without a pause, about %2 times per second, and its refused attempts were "
                                 "%3% of the server's commands.")
-            .arg(contentionClientText(*client), QString::number(client->retriesPerSecond),
+            .arg(client->name(), QString::number(client->retriesPerSecond),
                 contentionPercentText(client->figures.refusals, all.commands)),
         ContentionCauseText::tr("Add a pause to the retry loop of this client.") };
 }
@@ -56,7 +56,7 @@ std::optional<FoundCause> spinningClientOf(const ContentionGroup& group, const C
 /// A row without a process may be any process of its host.
 bool areDistinctClients(const ContentionClient& one, const ContentionClient& other)
 {
-    return &one != &other && (one.host != other.host || (one.isProcess() && other.isProcess()));
+    return &one != &other && (one.who.ip() != other.who.ip() || (one.isProcess() && other.isProcess()));
 }
 
 /// The holds of the clients that are known to differ from `client`. The median is that of the slowest of them.
@@ -88,7 +88,11 @@ std::optional<FoundCause> slowClientOf(const ContentionGroup& group)
     if (others.holds < leastComparedHolds || others.waitedMs == 0 || 3 * own.allHeldMs() < allHeldMs)
         return {};
 
-    const QString name = contentionClientText(*client);
+    // Its long holds may be on keys that nobody else wants.
+    if (4 * client->causedWaitMs < others.waitedMs)
+        return {};
+
+    const QString name = client->name();
     const QString step = ContentionCauseText::tr("Check what that client does while it holds the lock.");
     if (own.holds >= leastComparedHolds && own.holdP50Ms >= slowClientFactor * std::max<qint64>(others.holdP50Ms, 1)) {
         return FoundCause { ContentionCause::SlowClient,
@@ -163,6 +167,10 @@ std::optional<FoundCause> contentionCauseOf(const ContentionGroup& group, const 
     // Standbys and throttled clients are meant to wait, and a few brief waits need no explanation.
     const bool isMutex = !group.isThrottle && knownRoleOf(group.topKey.key, FamilyId::None).role == LockRole::Mutex;
     if (!isMutex || group.figures.waitedMs <= std::min<qint64>(all.durationMs / 10, 1000))
+        return {};
+
+    // Clients that only read may be status pages.
+    if (group.figures.refusals == 0)
         return {};
 
     if (std::optional<FoundCause> slow = slowClientOf(group))

@@ -37,7 +37,12 @@ QString rowHolderName(const Problem& problem, Disclosure disclosure)
         return {};
     const QList<TracedHolder>& traced = evidenceIn(*lock).holders;
     const bool wasObserved = !traced.isEmpty() && traced.first().certainty == TraceCertainty::Observed;
-    return wasObserved ? shortClientName(traced.first().client) : cardHolderName(*lock);
+    if (!wasObserved)
+        return cardHolderName(*lock);
+
+    const TracedClient& client = traced.first().client;
+    const bool isNamed = !client.name.isEmpty() || !client.host.isEmpty();
+    return clientNameText(client, isNamed ? ClientDetail::Short : ClientDetail::Process);
 }
 
 QString holderCell(const Problem& problem, Disclosure disclosure)

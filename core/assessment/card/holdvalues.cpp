@@ -5,6 +5,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardwords.h"
 #include "assessment/holdage.h"
+#include "assessment/ledger/processlabels.h"
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
 #include "base/durationtext.h"
@@ -280,7 +281,7 @@ QString cardHolderName(const LockRecord& lock)
     // A recorded lock has the name of its holder, but no token from which to derive it.
     const QString name = holderName(lock);
     const bool isOwnerAName = lock.extras->job.isEmpty() && !isQueueOfFreeLock(lock);
-    return name.isEmpty() && isOwnerAName ? lock.extras->owner : name;
+    return name.isEmpty() && isOwnerAName ? lock.extras->owner : labelledHolder(lock, name);
 }
 
 QString usualHoldNote(const LockRecord& lock, const ProblemReport* report)

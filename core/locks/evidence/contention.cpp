@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "locks/evidence/contention.h"
 
-#include "locks/evidence/tracereport.h"
-
 #include <algorithm>
 #include <array>
 
@@ -17,15 +15,6 @@ std::shared_ptr<const Contention> withoutContentionGroups(
     Contention rest = *contention;
     rest.groups.removeIf(isRemoved);
     return std::make_shared<const Contention>(std::move(rest));
-}
-
-QString contentionClientText(const ContentionClient& client)
-{
-    // Several processes can have one client name, so the process stays in the name.
-    QByteArray name = client.clientName;
-    if (!client.process.isEmpty() && client.process != name)
-        name += name.isEmpty() ? client.process : QByteArray('/' + client.process);
-    return tracedClientText({ client.host, name, {}, client.hostName, {} });
 }
 
 QLatin1StringView waitBoundName(WaitBound bound)

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
-#include <QList>
-#include <QString>
+#include "locks/evidence/tracereport.h"
 
 #include <functional>
 #include <memory>
@@ -38,15 +36,14 @@ struct ContentionFigures {
 
 /// A host, or one process on it; never a single connection.
 struct ContentionClient {
-    QByteArray host; ///< the address without its port; `unix:PATH` for all clients of a Unix socket
-    QString hostName; ///< from the names file; may be empty
-    QByteArray clientName; ///< from CLIENT SETNAME; may be empty
-    QByteArray process; ///< the part of its tokens that identifies the process; may be empty
+    TracedClient who; ///< with the address of one of its connections
     ContentionFigures figures;
     qint64 fastRetries = 0; ///< attempts that followed a refusal without a pause; 0 unless the client spins
     qint64 retriesPerSecond = 0; ///< while it spins
+    qint64 causedWaitMs = 0; ///< the time that others waited for each key, times its share of that key's time held
 
-    [[nodiscard]] bool isProcess() const { return !clientName.isEmpty() || !process.isEmpty(); }
+    [[nodiscard]] bool isProcess() const { return !who.name.isEmpty() || !who.process.isEmpty(); }
+    [[nodiscard]] QString name() const { return clientNameText(who, ClientDetail::Process); }
 };
 
 /// The key of a group with the most time waited, or else held.
@@ -85,14 +82,13 @@ struct Contention {
     qint64 commands = 0; ///< that the trace saw on all keys
     QList<ContentionGroup> groups; ///< the most time waited first
     qint64 omittedGroups = 0; ///< a lower bound if the trace has also dropped locks
+    /// The processes that acquired a lock or were refused. One that was seen through a proxy has no address.
+    QList<TracedClient> processes;
 };
 
 /// A copy without some groups; null for null.
 [[nodiscard]] std::shared_ptr<const Contention> withoutContentionGroups(
     const std::shared_ptr<const Contention>& contention, const std::function<bool(const ContentionGroup&)>& isRemoved);
-
-/// `billing-7d9f/worker (10.0.3.7)`, or the address alone. Control characters are escaped.
-[[nodiscard]] QString contentionClientText(const ContentionClient& client);
 
 // Stable names for JSON.
 [[nodiscard]] QLatin1StringView waitBoundName(WaitBound bound);

@@ -45,6 +45,7 @@ struct StoryEvent {
     bool hasOtherClients = false; ///< not all repetitions came from `client`
     bool isCertain = true; ///< false: inferred
     bool isTraced = false; ///< from MONITOR, which alone shows refusals and late clients
+    QString process {}; ///< TracedClient::process of `client`
 
     friend bool operator==(const StoryEvent&, const StoryEvent&) = default;
 };
@@ -65,6 +66,7 @@ template <typename Field> void eachStoredStoryField(StoryEvent& event, Field& fi
     field("others", event.hasOtherClients);
     field("certain", event.isCertain);
     field("traced", event.isTraced);
+    field("process", event.process);
 }
 
 /// What clients did to some locks, oldest first.

@@ -259,24 +259,49 @@ QString tracedKeyText(qint32 database, const QByteArray& key)
         : QCoreApplication::translate("lockscope::Trace", "%1 (db %2)").arg(text, QString::number(database));
 }
 
-QString tracedClientText(const TracedClient& client)
+QByteArray TracedClient::ip() const
+{
+    if (address.startsWith("unix:"))
+        return address;
+
+    const QByteArray bare = address.left(address.lastIndexOf(':'));
+    return bare.startsWith('[') && bare.endsWith(']') ? bare.sliced(1, bare.size() - 2) : bare;
+}
+
+QString clientNameText(const TracedClient& client, ClientDetail detail)
 {
     constexpr int widest = 64;
     QStringList names { displayText(client.host.toUtf8(), widest), displayText(client.name, widest) };
     names.removeAll(QString());
     names.removeDuplicates();
-    // The socket path is the same for all clients, so it identifies none of them.
-    const QString address = client.address.startsWith("unix:")
-        ? QCoreApplication::translate("lockscope::Trace", "Unix socket client")
-        : displayText(client.address, widest);
-    QStringList parts { names.join(u'/'), address, displayText(client.library, widest) };
-    if (!client.thread.isEmpty())
+    if (detail == ClientDetail::Short && !names.isEmpty())
+        return names.constLast();
+
+    // The socket path is the same for all clients, so only the thread tells them apart.
+    const bool isSocket = client.address.startsWith("unix:");
+    const bool isProcess = detail == ClientDetail::Process;
+    QStringList parts { names.join(u'/'),
+        isSocket ? QCoreApplication::translate("lockscope::Trace", "Unix socket client")
+                 : displayText(isProcess ? client.ip() : client.address, widest) };
+    if (detail == ClientDetail::Library)
+        parts += displayText(client.library, widest);
+
+    const bool needsThread = detail == ClientDetail::Library || (isSocket && !isProcess && client.name.isEmpty());
+    if (needsThread && !client.thread.isEmpty())
         parts += QCoreApplication::translate("lockscope::Trace", "thread %1").arg(displayText(client.thread));
+
     parts.removeAll(QString());
     if (parts.isEmpty()) // stored evidence can lack the address
         return QCoreApplication::translate("lockscope::Trace", "unknown client");
+
     const QString first = parts.takeFirst();
-    return parts.isEmpty() ? first : QStringLiteral("%1 (%2)").arg(first, parts.join(QStringLiteral(", ")));
+    const QString name = parts.isEmpty() ? first : QStringLiteral("%1 (%2)").arg(first, parts.join(u", "));
+    return isProcess ? placedName(name, displayText(client.process.toUtf8(), widest)) : name;
+}
+
+QString placedName(const QString& place, const QString& name)
+{
+    return place.isEmpty() || name.isEmpty() ? QString(place + name) : QString(place + u" \u00b7 " + name);
 }
 
 } // namespace lockscope

@@ -33,6 +33,11 @@ struct TracedClient {
     QString host; ///< from the names file; may be empty
     QByteArray thread; ///< thread id, if the library puts one in its tokens (Redisson)
     QString pod {}; ///< HostNames::Pod::id of the pod that had the address when the client was seen; may be empty
+    /// `3f2a9c1b` or `web-1 · pid 4711`, if its tokens identify its process. It is a label, and no evidence.
+    QString process {};
+
+    /// `address` without its port and brackets; all of it for a Unix socket.
+    [[nodiscard]] QByteArray ip() const;
 
     friend bool operator==(const TracedClient&, const TracedClient&) = default;
 };
@@ -318,7 +323,17 @@ struct BlockingRow {
 [[nodiscard]] QString tracedCountText(qint64 count, bool isExact);
 /// `lock:a`, or `lock:a (db 3)` outside database 0. Long keys are shortened.
 [[nodiscard]] QString tracedKeyText(qint32 database, const QByteArray& key);
-/// `billing-7d9f/worker-3 (10.0.3.7:51234, ioredis)`, with control characters escaped.
-[[nodiscard]] QString tracedClientText(const TracedClient& client);
+
+/// How much a view says about a client.
+enum class ClientDetail : quint8 {
+    Short, ///< `worker-3`; as Connection if the client has no name
+    Process, ///< `billing-7d9f/worker-3 (10.0.3.7) · 3f2a9c1b`, for rows and lanes
+    Connection, ///< `billing-7d9f/worker-3 (10.0.3.7:51234)`, where the port tells clients apart
+    Library, ///< `billing-7d9f/worker-3 (10.0.3.7:51234, Redisson, thread 45)`
+};
+/// The name of a client in every view. Control characters are escaped.
+[[nodiscard]] QString clientNameText(const TracedClient& client, ClientDetail detail = ClientDetail::Connection);
+/// Joins where a client is with what its tokens say about it. Either may be empty.
+[[nodiscard]] QString placedName(const QString& place, const QString& name);
 
 } // namespace lockscope

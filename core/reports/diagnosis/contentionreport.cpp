@@ -55,8 +55,8 @@ void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
     json.beginArray("hosts");
     for (const ContentionClient& host : group.hosts) {
         json.beginObject();
-        json.field("host", contentionJsonText(host.host));
-        json.fieldOrNull("name", host.hostName.isEmpty() ? contentionJsonText(host.clientName) : host.hostName);
+        json.field("host", contentionJsonText(host.who.ip()));
+        json.fieldOrNull("name", host.who.host.isEmpty() ? contentionJsonText(host.who.name) : host.who.host);
         writeContentionFigures(json, host.figures);
         json.endObject();
     }
@@ -81,9 +81,9 @@ QStringList contentionRow(const ContentionClient& client, const ContentionGroup&
         = qRound64(100 * double(own.allHeldMs()) / double(std::max<qint64>(group.figures.allHeldMs(), 1)));
     const QString held = QStringLiteral("%1 (%2%)").arg(contentionSpanText(own.allHeldMs()), QString::number(percent));
 
-    return { contentionClientText(client), QString::number(own.holds),
-        own.holds > 0 ? contentionSpanText(own.holdP50Ms) : none, own.holds + own.allHeldMs() > 0 ? held : none,
-        QString::number(own.waits), own.waits > 0 ? waitedTimeText(own) : none, QString::number(own.refusals) };
+    return { client.name(), QString::number(own.holds), own.holds > 0 ? contentionSpanText(own.holdP50Ms) : none,
+        own.holds + own.allHeldMs() > 0 ? held : none, QString::number(own.waits),
+        own.waits > 0 ? waitedTimeText(own) : none, QString::number(own.refusals) };
 }
 
 ContentionTable contentionTableOf(const ContentionGroup& group, qsizetype mostClients)

@@ -22,17 +22,6 @@ HoldMark chartMarkOf(const HeldInterval& held)
     return isRemoved ? HoldMark::Removal : HoldMark::Ordinary;
 }
 
-/// A trace names the connection of only some holds, which must not give their process a second lane.
-StoryParty chartPartyOf(QList<OwnerHint> hints)
-{
-    const auto has = [&hints](const char* name) {
-        return std::ranges::any_of(std::as_const(hints), [name](const OwnerHint& hint) { return hint.name == name; });
-    };
-    if (has("owner") && has("host") && has("pid"))
-        hints.removeIf([](const OwnerHint& hint) { return hint.name == "owner"; });
-    return partyOfHolder({ 0, std::move(hints) });
-}
-
 /// The first party is that of unread and unidentified holds.
 struct ChartParties {
     QList<StoryParty> parties { StoryParty { StoryParty::Kind::Unidentified } };
@@ -43,6 +32,9 @@ struct ChartParties {
 ChartParties chartPartiesOf(const LockHistory& history)
 {
     constexpr qsizetype mostCachedOwners = 65'536;
+    PartyFinder finder;
+    finder.addPlaces(history);
+
     ChartParties found;
     QHash<std::pair<int, QString>, quint32> byName { { { int(StoryParty::Kind::Unidentified), QString() }, 0 } };
     QHash<const OwnerHint*, quint32> byHints; // the tokens of a process share their hints
@@ -50,7 +42,7 @@ ChartParties chartPartiesOf(const LockHistory& history)
         if (const auto cached = byHints.constFind(hints.constData()); cached != byHints.constEnd())
             return *cached;
 
-        const StoryParty party = chartPartyOf(hints);
+        const StoryParty party = finder.ofHolder(hints);
         const quint32 number = byName.value({ int(party.kind), party.name }, quint32(found.counts.size()));
         if (number == found.counts.size()) {
             byName.insert({ int(party.kind), party.name }, number);

@@ -247,8 +247,8 @@ void shortenTimeline(IncidentEvents& events)
 QString incidentHolderName(const IncidentHold& hold, HolderNaming naming)
 {
     if (hold.client) {
-        const QString name
-            = naming == HolderNaming::Full ? clientNameText(*hold.client) : shortClientName(*hold.client);
+        const QString name = naming == HolderNaming::Full ? clientNameText(*hold.client)
+                                                          : clientNameText(*hold.client, ClientDetail::Short);
         return hold.clientCertainty == TraceCertainty::Observed ? name : TimelineWords::tr("probably %1").arg(name);
     }
     if (const QString owner = ownerText(hold.owner); !owner.isEmpty())

@@ -72,10 +72,15 @@ public:
         if (m_focusMs == 0 && !m_sources.selection.isEverything() && !(m_problem && m_problem->isAboutCurrentHolds()))
             focusOnLatestMishap();
         if (m_sources.history)
+            m_finder.addPlaces(*m_sources.history);
+        if (m_sources.trace)
+            m_finder.addPlaces(*m_sources.trace);
+        if (m_sources.history)
             addRecordedHolds(*m_sources.history);
         addTraces();
         addTracedSpans();
-        const StoryParties parties = nameStoryParties(m_result.story, m_recordedParties, m_sources.hidesClients);
+        addTracedParties();
+        const StoryParties parties = nameStoryParties(m_result.story, m_parties, m_sources.hidesClients);
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
             m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
@@ -109,6 +114,8 @@ private:
     void addRecordedHolds(const LockHistory& history);
     void addTraces();
     void addTracedSpans();
+    void addTracedParties();
+    [[nodiscard]] QString admit(const TracedClient& client);
     void addTracedHolders(const TraceReport& trace);
     void addTracedWaiters(const TraceReport& trace);
     void choosePeriod();
@@ -125,7 +132,8 @@ private:
     const Problem* m_problem = nullptr;
     const HoldOverlap* m_overlap = nullptr; // the recorded one that is nearest to the focus
     LockStory m_earlierRun; // a traced double run before the mishap at the focus; its last event is the proof
-    StoryParties m_recordedParties; // by holderText()
+    PartyFinder m_finder;
+    StoryParties m_parties; // by StoryEvent::client
     QSet<std::pair<qint32, QByteArray>> m_keysOfSeveralLocks; // with their databases
     qint64 m_focusMs;
     qint64 m_endMs = 0;
@@ -251,8 +259,8 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
         part.locks.push_back(history.locks[std::exchange(held.lock, quint32(part.locks.size()))]);
         m_endMs = std::max(m_endMs, held.untilMs);
         const HistoryHolder holder = history.holderOf(held);
-        const StoryParty party = partyOfHolder(holder);
-        m_recordedParties.insert(holderText(holder), party);
+        const StoryParty party = m_finder.ofHolder(holder.owner);
+        m_parties.insert(holderText(holder), party);
         if (party.kind == StoryParty::Kind::Lock)
             m_keysOfSeveralLocks.insert({ part.locks.back().database, part.locks.back().key });
         part.intervals.push_back(held);
@@ -333,6 +341,22 @@ void ChronicleWriter::addTracedSpans()
     }
 }
 
+/// Returns the client's name in the story.
+QString ChronicleWriter::admit(const TracedClient& client)
+{
+    QString name = clientNameText(client, ClientDetail::Library);
+    m_parties.insert(name, m_finder.ofClient(client));
+    return name;
+}
+
+void ChronicleWriter::addTracedParties()
+{
+    for (const StoryEvent& event : std::as_const(m_result.story)) {
+        if (event.isTraced && !event.client.isEmpty() && !m_parties.contains(event.client))
+            m_parties.insert(event.client, m_finder.ofEvent(event));
+    }
+}
+
 /// Most locks have no story in a trace's report, but it knows their last holders.
 void ChronicleWriter::addTracedHolders(const TraceReport& trace)
 {
@@ -349,7 +373,7 @@ void ChronicleWriter::addTracedHolders(const TraceReport& trace)
                 .atMs = endMs - lock.heldMs.value_or(lock.observedMs),
                 .database = lock.database,
                 .key = lock.key,
-                .client = tracedClientText(holder.client),
+                .client = admit(holder.client),
                 .isCertain = holder.certainty == TraceCertainty::Observed,
                 .isTraced = true });
         }
@@ -376,7 +400,7 @@ void ChronicleWriter::addTracedWaiters(const TraceReport& trace)
                 .count = std::max<qint64>(waiter.attempts, 1),
                 .database = lock.database,
                 .key = lock.key,
-                .client = tracedClientText(waiter.client),
+                .client = admit(waiter.client),
                 .isTraced = true };
             if (waits.size() == mostChronicleWaiters)
                 break;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/storyparties.h"
 
+#include "assessment/ledger/processlabels.h"
 #include "families/model/ownerhints.h"
+#include "locks/evidence/contention.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -19,6 +22,29 @@ QList<OwnerHint> hintsOfParty(QList<OwnerHint> hints, const QByteArrayList& name
 {
     hints.removeIf([&names](const OwnerHint& hint) { return !names.contains(hint.name); });
     return hints;
+}
+
+QString partyHintValue(const QList<OwnerHint>& hints, QByteArrayView name)
+{
+    const auto found = std::ranges::find_if(hints, [name](const OwnerHint& hint) { return hint.name == name; });
+    return found == hints.end() ? QString() : found->value;
+}
+
+/// TracedClient::process; empty if a trace would find none in the token.
+QString processOfPartyHints(const QList<OwnerHint>& hints)
+{
+    if (!partyHintValue(hints, "host").isEmpty() && !partyHintValue(hints, "pid").isEmpty())
+        return ownerText({ { "host", partyHintValue(hints, "host") }, { "pid", partyHintValue(hints, "pid") } });
+
+    const QString token = partyHintValue(hints, "uuid") + u':' + partyHintValue(hints, "thread");
+    return redissonProcessOf(token.toUtf8());
+}
+
+/// Recordings and stories store the name of a connection as text. This turns it into ClientDetail::Process.
+StoryParty partyOfConnectionText(QString name)
+{
+    static const QRegularExpression address(QStringLiteral(R"((?:(\d+\.\d+\.\d+\.\d+)|\[([^\]]+)\]):\d+(\)?)$)"));
+    return { StoryParty::Kind::Client, name.replace(address, QStringLiteral("\\1\\2\\3")) };
 }
 
 /// Numbers the names in the order of their first use.
@@ -37,8 +63,8 @@ private:
 
 class StoryPartyNamer {
 public:
-    StoryPartyNamer(const StoryParties& recorded, bool hidesClients)
-        : m_recorded(recorded)
+    StoryPartyNamer(const StoryParties& known, bool hidesClients)
+        : m_known(known)
         , m_hidesClients(hidesClients)
     {
     }
@@ -48,7 +74,7 @@ public:
         if (client.isEmpty())
             return;
 
-        StoryParty party = m_recorded.value(client, { StoryParty::Kind::Client, client });
+        StoryParty party = m_known.value(client, { StoryParty::Kind::Client, client });
         if (party.kind == StoryParty::Kind::Lock) {
             client = StoryPartyText::tr("holder of %1").arg(party.name);
         } else if (party.kind == StoryParty::Kind::Unidentified && m_hidesClients) {
@@ -68,7 +94,7 @@ public:
     [[nodiscard]] const StoryParties& parties() const { return m_parties; }
 
 private:
-    const StoryParties& m_recorded;
+    const StoryParties& m_known;
     const bool m_hidesClients;
     StoryNameNumbers m_clients;
     StoryNameNumbers m_tokens;
@@ -78,27 +104,63 @@ private:
 
 } // namespace
 
-StoryParty partyOfHolder(const HistoryHolder& holder)
+void PartyFinder::addPlaces(const LockHistory& history)
 {
-    const auto valueOf = [&holder](const char* name) { return hintsOfParty(holder.owner, { name }).value(0).value; };
-    if (const QString lock = valueOf("lock"); !lock.isEmpty())
-        return { StoryParty::Kind::Lock, lock };
-    if (const QString client = valueOf("owner"); !client.isEmpty())
-        return { StoryParty::Kind::Client, client };
+    const OwnerHint* previous = nullptr; // the tokens of a process share their hints
+    for (const HeldInterval& held : history.intervals) {
+        const QList<OwnerHint>* hints = history.owners.find(held.holder);
+        if (!hints || hints->isEmpty() || std::exchange(previous, hints->constData()) == hints->constData())
+            continue;
 
-    const QByteArray process = processKeyOf(QByteArray(), holder.owner);
-    if (process.isEmpty())
-        return { StoryParty::Kind::Unidentified, ownerText(hintsOfParty(holder.owner, { "host", "node" })) };
-
-    const bool hasHostAndPid = !valueOf("host").isEmpty() && !valueOf("pid").isEmpty();
-    return { StoryParty::Kind::Client,
-        hasHostAndPid ? ownerText(hintsOfParty(holder.owner, { "host", "pid" }))
-                      : QString::fromUtf8(process.sliced(processKeyPrefix.size())) };
+        if (hints->constLast().name == "traced_host")
+            m_places.insert(processOfPartyHints(*hints), hints->constLast().value);
+    }
 }
 
-StoryParties nameStoryParties(LockStory& story, const StoryParties& recorded, bool hidesClients)
+void PartyFinder::addPlaces(const TraceReport& trace)
 {
-    StoryPartyNamer namer(recorded, hidesClients);
+    if (!trace.contention)
+        return;
+
+    for (const TracedClient& client : trace.contention->processes)
+        m_places.insert(client.process, processPlaceText(client));
+}
+
+StoryParty PartyFinder::ofProcess(const QString& process) const
+{
+    return { StoryParty::Kind::Client, placedName(m_places.value(process), process) };
+}
+
+StoryParty PartyFinder::ofHolder(const QList<OwnerHint>& hints) const
+{
+    if (const QString lock = partyHintValue(hints, "lock"); !lock.isEmpty())
+        return { StoryParty::Kind::Lock, lock };
+    if (const QString process = processOfPartyHints(hints); !process.isEmpty())
+        return ofProcess(process);
+    if (const QString client = partyHintValue(hints, "owner"); !client.isEmpty())
+        return partyOfConnectionText(client);
+
+    const QByteArray worker = processKeyOf(QByteArray(), hints);
+    if (worker.isEmpty())
+        return { StoryParty::Kind::Unidentified, ownerText(hintsOfParty(hints, { "host", "node" })) };
+    return { StoryParty::Kind::Client, QString::fromUtf8(worker.sliced(processKeyPrefix.size())) };
+}
+
+StoryParty PartyFinder::ofClient(const TracedClient& client) const
+{
+    return client.process.isEmpty()
+        ? StoryParty { StoryParty::Kind::Client, clientNameText(client, ClientDetail::Process) }
+        : ofProcess(client.process);
+}
+
+StoryParty PartyFinder::ofEvent(const StoryEvent& event) const
+{
+    return event.process.isEmpty() ? partyOfConnectionText(event.client) : ofProcess(event.process);
+}
+
+StoryParties nameStoryParties(LockStory& story, const StoryParties& known, bool hidesClients)
+{
+    StoryPartyNamer namer(known, hidesClients);
     for (StoryEvent& event : story) {
         if (hidesClients)
             event.field.clear(); // a member's name may be its holder's

@@ -1,18 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/tracereport.h"
 #include "recording/lockhistory.h"
 #include "trends/storylanes.h"
 
-// Decides who the holders of a story are. Pure functions, for any thread.
 namespace lockscope {
 
-/// The client that a trace has named, or else the process that processKeyOf() finds in the recorded hints. A token
-/// alone identifies nobody.
-[[nodiscard]] StoryParty partyOfHolder(const HistoryHolder& holder);
+/// Decides whose lane a hold or a wait is in: that of a process if one is known, and else that of a host. No I/O. Not
+/// thread-safe.
+class PartyFinder {
+public:
+    /// These learn the hosts of processes. Call them first, so that each process has one name.
+    void addPlaces(const LockHistory& history);
+    void addPlaces(const TraceReport& trace);
 
-/// Words the clients of `story` for display, and returns their parties by those words. `recorded` has the parties by
-/// holderText(). With `hidesClients`, numbers replace all names.
-[[nodiscard]] StoryParties nameStoryParties(LockStory& story, const StoryParties& recorded, bool hidesClients);
+    /// By the recorded hints about a token. A token alone identifies nobody.
+    [[nodiscard]] StoryParty ofHolder(const QList<OwnerHint>& hints) const;
+    [[nodiscard]] StoryParty ofClient(const TracedClient& client) const;
+    /// Of the client of a traced event.
+    [[nodiscard]] StoryParty ofEvent(const StoryEvent& event) const;
+
+private:
+    [[nodiscard]] StoryParty ofProcess(const QString& process) const;
+
+    QHash<QString, QString> m_places; // by TracedClient::process
+};
+
+/// Words the clients of `story` for display, and returns their parties by those words. `known` has the parties by
+/// StoryEvent::client. With `hidesClients`, numbers replace all names.
+[[nodiscard]] StoryParties nameStoryParties(LockStory& story, const StoryParties& known, bool hidesClients);
 
 } // namespace lockscope

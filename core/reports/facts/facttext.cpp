@@ -140,7 +140,7 @@ QString alikeClientsText(const QList<KeyAccess>& members, bool statesAge)
     std::optional<qint64> youngestMs;
     for (const KeyAccess& access : members) {
         const bool isNamed = !access.isSeveralConnections && !access.client.address.isEmpty();
-        names += isNamed ? shortClientName(access.client) : accessClientText(access);
+        names += isNamed ? clientNameText(access.client, ClientDetail::Short) : accessClientText(access);
         if (access.connectionAgeMs)
             youngestMs = std::min(*access.connectionAgeMs, youngestMs.value_or(*access.connectionAgeMs));
     }

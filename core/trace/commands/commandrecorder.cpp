@@ -274,7 +274,7 @@ int CommandRecorder::importanceOf(quint64 id, const Slot& slot) const
         const TracedKey& key = found->second;
         if (!key.trace.mistakes().isEmpty() || key.trace.usage().errors() > 0)
             return contendedCommandsImportance + 1;
-        if (key.trace.waits().refusalsOnHold() > 1 || !key.trace.waits().polls().empty())
+        if (key.trace.waits().refusalsOnHold() > 1 || !key.trace.waits().polls().all().empty())
             return contendedCommandsImportance;
         if (key.isSought || key.trace.waits().failedAttempts() > 0)
             return 3;

@@ -54,6 +54,7 @@ private Q_SLOTS:
     void rotatingPermitsAreNotBlocking();
     void aShortTraceDoesNotCallALiveHolderSilent();
     void aShortLeaseOutlastsItsHold();
+    void aPauseIsAdvisedBeforeARelease();
     void refusalsOnlyGrow();
     void aRefusedClientIsNotGuessedToBeTheHolder();
     void readsTheSampleFile();
@@ -364,6 +365,31 @@ void EvidenceLedgerTest::aShortLeaseOutlastsItsHold()
     QVERIFY(!locks.verdict("lock:a").problem);
 }
 
+void EvidenceLedgerTest::aPauseIsAdvisedBeforeARelease()
+{
+    for (const bool spins : { true, false }) {
+        AssessedLocks locks;
+        locks.put("lock:a", firstToken, 3'600'000);
+        locks.publish();
+        locks.clock.advance(60s);
+
+        TraceFinding busy;
+        busy.kind = TraceFinding::Kind::BusyRetry;
+        busy.severity = TraceSeverity::Warning;
+        busy.keys = { "lock:a" };
+        locks.ledger.add(locks.report({ locks.traced("lock:a", 60'000, 1) }, QList<TraceFinding>(spins ? 1 : 0, busy)));
+        locks.publish();
+
+        const ProblemReport report = locks.diagnose(nullptr);
+        const auto blocking = std::ranges::find(report.problems, ProblemKind::Blocking, &Problem::kind);
+        QVERIFY(blocking != report.problems.end());
+
+        const QList<NextStep> steps = nextSteps(*blocking, {}, 10);
+        QCOMPARE(steps.value(0).text.contains(u"without a pause"), spins);
+        QVERIFY(steps.value(spins ? 1 : 0).action == StepAction::ForceRelease);
+    }
+}
+
 void EvidenceLedgerTest::refusalsOnlyGrow()
 {
     auto locks = std::make_unique<AssessedLocks>();
@@ -426,7 +452,7 @@ void EvidenceLedgerTest::readsTheSampleFile()
 void EvidenceLedgerTest::aClientWithoutAnAddressIsUnknown()
 {
     TracedClient client;
-    QCOMPARE(tracedClientText(client), u"unknown client");
+    QCOMPARE(clientNameText(client, ClientDetail::Library), u"unknown client");
     client.library = "redis-py";
     QCOMPARE(clientNameText(client), u"unknown client");
 }

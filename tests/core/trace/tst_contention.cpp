@@ -7,6 +7,7 @@
 #include "reports/tracetext.h"
 #include "support/tracedcapture.h"
 
+#include <QHash>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -21,7 +22,18 @@ using Contended = TracedCapture;
 
 constexpr char contendedKey[] = "lock:stock";
 
-enum class AskingStyle : quint8 { Token, NewToken, Flag, ScriptRead, ExistsFirst, GetFirst, Thread };
+enum class AskingStyle : quint8 {
+    Token,
+    NewToken,
+    Flag,
+    ScriptRead,
+    ExistsFirst,
+    GetFirst,
+    TtlFirst,
+    BusyGetFirst,
+    Counter,
+    Thread
+};
 
 /// A thread that keeps asking for a lock. Times are ms.
 struct AskingThread {
@@ -117,23 +129,47 @@ private:
             return capture.script(client, { key }, { thread.token, "61" }, steps.first(isFree ? 2 : 1));
         }
 
-        const bool looksFirst = thread.style == AskingStyle::ExistsFirst || thread.style == AskingStyle::GetFirst;
-        if (looksFirst)
-            capture.command(client, { thread.style == AskingStyle::GetFirst ? "GET" : "EXISTS", key });
-        if (isFree || !looksFirst)
-            capture.setNx(client, key, thread.token, 60'000);
+        if (thread.style == AskingStyle::Counter) {
+            const QList<QByteArrayList> granted { { "EXISTS", key }, { "INCR", key + ":index" },
+                { "HMSET", key, "index", QByteArray::number(m_index + 1) }, { "PEXPIRE", key, "60000" } };
+            const QList<QByteArrayList> refused { { "EXISTS", key }, { "PTTL", key } };
+            m_index += isFree ? 1 : 0;
+            return capture.script(client, { key, key + ":index" }, { "60000" }, isFree ? granted : refused);
+        }
+
+        const QByteArray look = QHash<AskingStyle, QByteArray> {
+            { AskingStyle::ExistsFirst, "EXISTS" }, { AskingStyle::GetFirst, "GET" },
+            { AskingStyle::BusyGetFirst, "GET" }, { AskingStyle::TtlFirst, "PTTL" }
+        }.value(thread.style);
+        if (!look.isEmpty())
+            capture.command(client, { look, key });
+        if (isFree || look.isEmpty())
+            return capture.setNx(client, key, thread.token, 60'000);
+
+        if (thread.style == AskingStyle::BusyGetFirst) {
+            capture.command(client, { "GET", "cache:item" });
+            capture.command(client, { "INCR", "stats:tries" });
+        }
     }
 
     void release(const AskingThread& thread, const QByteArray& client)
     {
-        if (thread.style == AskingStyle::Thread)
-            capture.redissonUnlock(client, thread.key, thread.token);
-        else
-            capture.release(client, thread.key, thread.token);
+        const QByteArray& key = thread.key;
+        if (thread.style == AskingStyle::Thread) {
+            capture.redissonUnlock(client, key, thread.token);
+        } else if (thread.style == AskingStyle::Counter) {
+            capture.command(client, { "EVALSHA", QByteArray(40, 'b'), "1", key, QByteArray::number(m_index) });
+            for (const QByteArrayList& step :
+                QList<QByteArrayList> { { "EXISTS", key }, { "HGET", key, "index" }, { "DEL", key } })
+                capture.command("lua", step);
+        } else {
+            capture.release(client, key, thread.token);
+        }
     }
 
     QByteArrayList m_held;
     int m_tokens = 0;
+    int m_index = 0;
 };
 
 ContentionGroup contendedGroupOf(Contended& capture)
@@ -174,6 +210,11 @@ private Q_SLOTS:
     void eachCauseHasItsSentence();
     void anEarlierHoldCounts();
     void rowsAreProcessesOrHosts();
+    void aReadBeforeAWriteCountsOnASlowLink();
+    void aReaderThatLetsHoldsPassExplainsNothing();
+    void aClientForWhomNobodyWaitsIsNotBlamed();
+    void aWaiterDoesNotInheritItsAbandonedWaits();
+    void aBlockedClientHasNotAcquiredAnUnknownKey();
     void sumsAreBounded();
     void serversAreAddedUp();
     void dataIsNoLockWhateverTheTokens();
@@ -187,6 +228,9 @@ void ContentionTest::waitsAreMeasuredWhateverTheCommands_data()
     QTest::newRow("a new token each time") << int(AskingStyle::NewToken);
     QTest::newRow("a flag") << int(AskingStyle::Flag);
     QTest::newRow("a script that reads") << int(AskingStyle::ScriptRead);
+    QTest::newRow("a token from a counter") << int(AskingStyle::Counter);
+    QTest::newRow("PTTL first") << int(AskingStyle::TtlFirst);
+    QTest::newRow("GET first, and other commands") << int(AskingStyle::BusyGetFirst);
     QTest::newRow("EXISTS first") << int(AskingStyle::ExistsFirst);
     QTest::newRow("GET first") << int(AskingStyle::GetFirst);
     QTest::newRow("a thread's token") << int(AskingStyle::Thread);
@@ -460,15 +504,93 @@ void ContentionTest::rowsAreProcessesOrHosts()
     QStringList names;
     for (const ContentionClient& client : group.clients) {
         QCOMPARE(client.figures.holds, 2);
-        names += contentionClientText(client);
+        names += client.name();
     }
     QStringList expected { QStringLiteral("10.0.0.1"), displayText("mail\x1b") + u" (10.0.0.2)" };
     for (const int process : { 1, 2 })
-        expected += QString::fromLatin1(Contended::uuid(process).left(8)) + u" (10.0.0.3)";
+        expected += u"10.0.0.3 \u00b7 " + QString::fromLatin1(Contended::uuid(process).left(8));
     names.sort();
     expected.sort();
     QCOMPARE(names, expected);
     QCOMPARE(group.hosts.size(), 3);
+}
+
+void ContentionTest::aReadBeforeAWriteCountsOnASlowLink()
+{
+    // The client first finds the lock free a few times, and then waits for a second.
+    Contended capture;
+    capture.free(contendedKey);
+    for (int hold = 0; hold < 5; ++hold) {
+        capture.command(Contended::client(2), { "GET", contendedKey });
+        capture.wait(30);
+        capture.setNx(Contended::client(2), contendedKey, Contended::token(hold));
+        capture.release(Contended::client(2), contendedKey, Contended::token(hold));
+    }
+    capture.setNx(Contended::client(1), contendedKey, Contended::token(9));
+    for (int step = 0; step < 10; ++step, capture.wait(100))
+        capture.command(Contended::client(2), { "GET", contendedKey });
+
+    QCOMPARE(contendedGroupOf(capture).figures.refusals, 10);
+}
+
+void ContentionTest::aReaderThatLetsHoldsPassExplainsNothing()
+{
+    Contended capture;
+    for (int hold = 0; hold < 4; ++hold) {
+        capture.acquire(Contended::client(1), contendedKey, Contended::token(hold));
+        for (int step = 0; step < 10; ++step, capture.wait(250))
+            capture.command(Contended::client(2), { "EXISTS", contendedKey });
+        if (hold < 3)
+            capture.release(Contended::client(1), contendedKey, Contended::token(hold));
+    }
+
+    const ContentionGroup group = contendedGroupOf(capture);
+    QVERIFY(isWithinPercent(group.figures.waitedMs, 2500, 1));
+    QCOMPARE(group.explanation, QString());
+}
+
+void ContentionTest::aClientForWhomNobodyWaitsIsNotBlamed()
+{
+    ContendedStage stage;
+    for (int host = 1; host <= 4; ++host)
+        stage.threads.append({ .host = host, .holdMs = 20, .restMs = 20, .retryMs = 10, .key = "lock:job:1" });
+    stage.threads.append({ .host = 5, .holdMs = 1000, .restMs = 10, .key = "lock:job:99" });
+    stage.run(8000);
+
+    const ContentionGroup group = contendedGroupOf(stage.capture);
+    QVERIFY(group.figures.waitedMs > 5000);
+    QVERIFY2(group.cause != ContentionCause::SlowClient, qPrintable(group.explanation));
+}
+
+void ContentionTest::aWaiterDoesNotInheritItsAbandonedWaits()
+{
+    // The client tries for 250 ms during each hold.
+    Contended capture;
+    for (int hold = 0; hold < 5; ++hold) {
+        capture.acquire(Contended::client(1), contendedKey, Contended::token(hold));
+        capture.wait(1000);
+        for (int step = 0; step < 5; ++step, capture.wait(50))
+            capture.setNx(Contended::client(2), contendedKey, Contended::token(100 + hold));
+        if (hold < 4)
+            capture.release(Contended::client(1), contendedKey, Contended::token(hold));
+    }
+
+    const TracedLock lock = capture.lock(contendedKey);
+    QCOMPARE(lock.waiters.size(), 1);
+    QVERIFY(lock.waiters.first().waitingMs <= lock.heldMs.value_or(0));
+}
+
+void ContentionTest::aBlockedClientHasNotAcquiredAnUnknownKey()
+{
+    Contended capture(QStringLiteral("server"));
+    capture.setNx(Contended::client(2), contendedKey, Contended::token(2), 60'000);
+    capture.command(Contended::client(2), { "BLPOP", "lock-signal:stock", "60" });
+    capture.wait(100);
+    capture.read(contendedKey, Contended::token(1), 59'000);
+    capture.wait(4900);
+
+    QVERIFY(capture.lock(contendedKey).waiters.value(0).style == TracedWaiter::Style::Blocked);
+    QVERIFY(isWithinPercent(contendedGroupOf(capture).figures.waitedMs, 5000, 1));
 }
 
 void ContentionTest::sumsAreBounded()
@@ -541,6 +663,24 @@ void ContentionTest::dataIsNoLockWhateverTheTokens()
             capture.setNx(Contended::client(1), contendedKey, offer);
         QVERIFY2(capture.lock(contendedKey).holdsData == isData, offer.constData());
     }
+
+    // A TTL on the counter, or none on the attempts, changes nothing.
+    for (const bool hasTtl : { true, false }) {
+        Contended capture(QStringLiteral("server"));
+        capture.read(contendedKey, "250", hasTtl ? 600'000 : -1);
+        for (int step = 0; step < 10; ++step, capture.wait(100))
+            capture.command(Contended::client(1), { "SETNX", contendedKey, offers.first().first });
+        QVERIFY(capture.lock(contendedKey).holdsData);
+    }
+
+    // No attempt increments the key.
+    Contended counted(QStringLiteral("server"));
+    counted.setNx(Contended::client(1), contendedKey, "4711");
+    counted.command(Contended::client(2), { "INCR", contendedKey });
+    counted.wait(100);
+    counted.read(contendedKey, "1235");
+    counted.setNx(Contended::client(1), contendedKey, "4712");
+    QVERIFY(counted.lock(contendedKey).holdsData);
 
     // Neither the key nor the token suggests a lock.
     Contended capture(QStringLiteral("server"));

@@ -160,7 +160,7 @@ void StoryLanesTest::theFieldsOfAHashAreLocks()
     sources.trace = &trace;
 
     const QList<StoryLane> lanes = lockChronicle(sources).lanes;
-    QCOMPARE(namesOf(lanes), (QStringList { u"sync-invoices"_s, u"refresh-prices"_s, u"10.0.0.7:57646"_s }));
+    QCOMPARE(namesOf(lanes), (QStringList { u"sync-invoices"_s, u"refresh-prices"_s, u"10.0.0.7"_s }));
     QVERIFY(lanes[0].party.kind == StoryParty::Kind::Lock && lanes[0].spans.size() == 1);
     QCOMPARE(lanes[0].spans[0].untilMs, startMs + 120'000);
     QCOMPARE(lanes[1].spans.size(), 2);
@@ -178,7 +178,7 @@ void StoryLanesTest::aTraceFindsNoFurtherHolderOfASharedLock()
     sources.trace = &trace;
 
     const QList<StoryLane> lanes = lockChronicle(sources).lanes;
-    QCOMPARE(namesOf(lanes), (QStringList { u"10.0.0.7:57646"_s, QString() }));
+    QCOMPARE(namesOf(lanes), (QStringList { u"10.0.0.7"_s, QString() }));
     QCOMPARE(lanes[0].spans[0].fromMs, startMs);
 }
 

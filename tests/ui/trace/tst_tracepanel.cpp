@@ -129,8 +129,9 @@ struct TracedWindow {
 
     [[nodiscard]] bool showsParties(const ContendedLock& lock) const
     {
-        return hasLane(lock.holder.address(), StorySpan::Kind::Holding)
-            && hasLane(lock.waiter.address(), StorySpan::Kind::Waiting);
+        const auto hostOf = [](const TracedApplication& client) { return client.address().section(u':', 0, -2); };
+        return hasLane(hostOf(lock.holder), StorySpan::Kind::Holding)
+            && hasLane(hostOf(lock.waiter), StorySpan::Kind::Waiting);
     }
 
     /// Traces until the page shows both clients.
