@@ -16,12 +16,12 @@ set(fast
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|retryloops|retryhabit|capturefilter|clientsums|contentionsums)"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"
-    "trends/(activitylog|activitytable|groupcensus|liveactivity|locktrends|permitevents)"
+    "trends/(activitylog|activitytable|groupcensus|liveactivity|locktrends)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/(lockjson|diagnosis/hold(chart|period|plot))"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"
-    "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|segmentfile)")
+    "recording/(deltawriter|lockhistory|packedbytes|recordedlock|recording|recordingentries|historymaker|holdstatistics|holdsums|liveholds|segmentfile)")
 set(fast_sources "")
 foreach(names IN LISTS fast)
     set(found ${core_sources})

@@ -199,10 +199,50 @@ bool LockAccount::Totals::isThrottle() const
         && shortLease.streak.expiries < threshold::conclusiveExpiries;
 }
 
-Totals& LockAccount::add(qint32 database, const QByteArray& key, FamilyId family)
+/// Any ending but a release can belong to a problem, for as long as the rules report one.
+bool LockAccount::isDispensable(const LockPlace& place) const
+{
+    const auto totals = m_groups.constFind(place);
+    if (totals == m_groups.cend() || place.second.isEmpty() || totals->openHolds > 0)
+        return false;
+
+    const qint64 otherEndings = totals->expiries + totals->overwritten + totals->removed + totals->unknownEndings;
+    const bool mayBeProblem
+        = otherEndings > 0 && Milliseconds(m_latestMs - totals->changedMs) <= threshold::mistakeLifetime;
+    return totals->acquisitions <= 1 && totals->releases + otherEndings <= 1 && !mayBeProblem;
+}
+
+bool LockAccount::makeRoom()
+{
+    // A search visits every group, so it must not run for each event.
+    if (--m_untilSearch < 0 && m_dispensable.isEmpty()) {
+        m_untilSearch = mostGroups / 10;
+        m_dispensable = m_groups.keys();
+        m_dispensable.removeIf([this](const LockPlace& place) { return !isDispensable(place); });
+        std::ranges::sort(m_dispensable, std::greater(),
+            [this](const LockPlace& place) { return std::tie(m_groups.constFind(place)->changedMs, place); });
+    }
+
+    while (!m_dispensable.isEmpty() && !isDispensable(m_dispensable.constLast()))
+        m_dispensable.removeLast();
+    if (m_dispensable.isEmpty())
+        return false;
+
+    const Totals evicted = m_groups.take(m_dispensable.takeLast());
+    Totals& others = m_groups[LockPlace()];
+    for (qint64 Totals::*count : { &Totals::acquisitions, &Totals::releases, &Totals::expiries, &Totals::overwritten,
+             &Totals::removed, &Totals::unknownEndings })
+        others.*count += evicted.*count;
+    for (qint64 Totals::*longest : { &Totals::longestMeasuredMs, &Totals::longestEndedMs, &Totals::longestUnprovenMs })
+        others.*longest = std::max(others.*longest, evicted.*longest);
+    others.releasedLengths.add(evicted.releasedLengths);
+    return true;
+}
+
+Totals& LockAccount::add(qint32 database, const QByteArray& key, FamilyId family, bool mayDisplace)
 {
     LockPlace place = groupPlaceOf(database, key);
-    if (m_groups.size() >= mostGroups && !m_groups.contains(place))
+    if (m_groups.size() >= mostGroups && !m_groups.contains(place) && !(mayDisplace && makeRoom()))
         place = {};
     Totals& totals = m_groups[place];
     if (totals.firstKey.isEmpty())
@@ -242,7 +282,10 @@ void LockAccount::take(const LockEvent& event)
             std::ignore = m_streaks.take(event, event.hold, SteadyTime() + Milliseconds(event.atMs));
         return;
     }
+    m_latestMs = event.atMs;
     Totals& totals = add(event.database, event.key, event.family);
+    totals.changedMs = event.atMs;
+    totals.openHolds = std::max<qint64>(totals.openHolds - (ending ? 1 : 0), 0) + (begins ? 1 : 0);
     totals.acquisitions += (begins && !isOverwrittenHold(event) ? 1 : 0) + (wasAcquired ? 1 : 0);
     if (begins)
         totals.lastAcquiredMs = event.atMs;
@@ -291,9 +334,9 @@ QList<GroupSummary> LockAccount::groups(
     LockAccount all;
     all.m_groups = m_groups;
     for (const TracedLock& lock : trace ? trace->locks : QList<TracedLock>())
-        std::ignore = all.add(lock.database, lock.key, FamilyId::None);
+        std::ignore = all.add(lock.database, lock.key, FamilyId::None, false);
     for (const SharedLock& lock : held)
-        std::ignore = all.add(lock->database, lock->key, lock->family);
+        ++all.add(lock->database, lock->key, lock->family).openHolds;
     QHash<LockPlace, TracedGroup> traced;
     for (const TracedGroup& group : trace ? trace->groups : QList<TracedGroup>()) {
         const LockPlace place(group.database, group.pattern);

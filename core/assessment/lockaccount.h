@@ -54,7 +54,8 @@ struct GroupSummary {
 };
 
 /// Counts the events of a watch for each lock group. Its memory depends on the number of groups, not on keys or
-/// events. No I/O and no clock; one thread.
+/// events. When there is no room, a new group replaces the oldest one that was used only once, whose counts go to the
+/// group with the empty pattern. No I/O and no clock; one thread.
 class LockAccount {
 public:
     static constexpr qsizetype mostGroups = 1000;
@@ -100,6 +101,8 @@ public:
         ShortLease shortLease {};
         qint64 lastAcquiredMs = 0; ///< wall clock; 0: never
         Lapses lapses {};
+        qint64 openHolds = 0; ///< whose acquisition was seen
+        qint64 changedMs = 0; ///< wall clock
 
         /// Whether the keys are left to expire, and neither holders nor waiters act as if that were a surprise.
         [[nodiscard]] bool isThrottle() const;
@@ -120,9 +123,14 @@ public:
 private:
     [[nodiscard]] bool wasAcquiredDuringScan(const LockEvent& event);
     void noteLeader(const LockEvent& event);
-    [[nodiscard]] Totals& add(qint32 database, const QByteArray& key, FamilyId family);
+    [[nodiscard]] Totals& add(qint32 database, const QByteArray& key, FamilyId family, bool mayDisplace = true);
+    [[nodiscard]] bool isDispensable(const LockPlace& place) const;
+    [[nodiscard]] bool makeRoom();
 
     QHash<LockPlace, Totals> m_groups; // the group with an empty pattern has all those beyond the limit
+    QList<LockPlace> m_dispensable; // as of the last search, the oldest last
+    qsizetype m_untilSearch = 0; // calls of makeRoom()
+    qint64 m_latestMs = 0; // wall clock
     QMap<LockPlace, ExpiredLeader> m_expiredLeaders;
     ExpiryTally m_streaks;
     QSet<quint32> m_writtenDuringScan; // slots of current holds; see wasAcquiredDuringScan()

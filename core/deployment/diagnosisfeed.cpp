@@ -58,7 +58,7 @@ void DiagnosisFeed::pull()
     m_period.take(*delta);
     m_journal.take(*delta);
     if (const QueryMatcher* matcher = m_period.matcher())
-        m_story.take(*delta, *matcher, QDateTime::currentMSecsSinceEpoch());
+        m_story.take(*delta, *matcher, EvidenceMoment::of(SystemClock::instance()));
     m_wasConnected = m_wasConnected || delta->status.wasReady || delta->status.link == LinkState::Ready;
     if (!m_wasConnected && delta->status.link == LinkState::Lost && !m_failure)
         m_failure = delta->status.error;

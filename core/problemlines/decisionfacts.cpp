@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 
 #include <QCoreApplication>
 
@@ -13,11 +14,6 @@ namespace {
 struct DecisionText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
 };
-
-QString usualLengthText(qint64 ms)
-{
-    return ms < 1000 ? DecisionText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
-}
 
 /// Why the lead about an open hold would remain after the declaration of `role`; empty if nothing says so.
 QString openHoldContradiction(const Lead& lead, LockRole role)
@@ -45,7 +41,7 @@ QString roleContradiction(const QByteArray& key, LockRole role, const ProblemRep
         return DecisionText::tr("This group behaves like a mutex: clients have released its locks %L1 times, usually "
                                 "after %2. This role can hide a stuck lock.")
             .arg(group.releases)
-            .arg(usualLengthText(group.holdP50Ms));
+            .arg(measuredLengthText(group.holdP50Ms));
     }
     for (const GroupSummary& group : report.groups) {
         if (group.glob == pattern && group.result == GroupResult::Unverified && isAboutOpenHolds(group.lead.cause))

@@ -4,6 +4,7 @@
 #include "assessment/results/sameproblem.h"
 #include "assessment/thresholds.h"
 #include "families/secretvalue.h"
+#include "recording/search/eventstory.h"
 
 #include <QMultiHash>
 
@@ -15,6 +16,7 @@ namespace {
 
 /// The story of an incident follows so many of its keys.
 constexpr qsizetype mostIncidentStoryKeys = 3;
+constexpr size_t mostRecentEvents = 2048;
 
 } // namespace
 
@@ -30,6 +32,18 @@ void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemRepo
     }
 }
 
+void IncidentStories::take(const LockDelta& delta)
+{
+    for (const LockEvent& event : delta.events) {
+        if (event.kind != LockEventKind::Acquired && !holdEndOf(event))
+            continue;
+        if (m_recent.size() == mostRecentEvents)
+            m_recent.pop_front();
+        m_recent.push_back(event);
+        ++m_total;
+    }
+}
+
 void IncidentStories::continueStories(std::list<OpenIncident>& incidents) const
 {
     QMultiHash<LockPlace, OpenIncident*> told;
@@ -40,8 +54,8 @@ void IncidentStories::continueStories(std::list<OpenIncident>& incidents) const
         for (const QByteArrayList keys = incident.keys.mid(0, mostIncidentStoryKeys); const QByteArray& key : keys)
             told.insert({ incident.database, key }, &open);
     }
-    quint64 number = m_recent.total() - m_recent.events().size();
-    for (auto event = m_recent.events().begin(); !told.isEmpty() && event != m_recent.events().end(); ++event) {
+    quint64 number = m_total - m_recent.size();
+    for (auto event = m_recent.begin(); !told.isEmpty() && event != m_recent.end(); ++event) {
         ++number;
         for (auto [one, end] = std::as_const(told).equal_range({ event->database, event->key }); one != end; ++one) {
             RecordedIncident& incident = (*one)->incident;
@@ -60,7 +74,7 @@ void IncidentStories::continueStories(std::list<OpenIncident>& incidents) const
         }
     }
     for (OpenIncident& open : incidents)
-        open.toldEvents = m_recent.total();
+        open.toldEvents = m_total;
 }
 
 } // namespace lockscope

@@ -2,9 +2,10 @@
 #pragma once
 
 #include "assessment/problemreport.h"
+#include "locks/changes/lockdelta.h"
 #include "problems/openincident.h"
-#include "recording/search/recentevents.h"
 
+#include <deque>
 #include <list>
 
 namespace lockscope {
@@ -18,15 +19,16 @@ void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemRepo
 class IncidentStories {
 public:
     /// Every delta of one watch, in order.
-    void take(const LockDelta& delta) { m_recent.take(delta); }
+    void take(const LockDelta& delta);
     /// The story of a reopened incident continues only with later events.
-    void skipEarlierEvents(OpenIncident& open) const { open.toldEvents = m_recent.total(); }
+    void skipEarlierEvents(OpenIncident& open) const { open.toldEvents = m_total; }
     /// Adds the events that each story lacks. A story keeps its beginning when it is full, and a traced one is left as
     /// it is, because a trace tells it better than the watch.
     void continueStories(std::list<OpenIncident>& incidents) const;
 
 private:
-    RecentEvents m_recent;
+    std::deque<LockEvent> m_recent; // acquisitions and endings, because an incident is recognized after it began
+    quint64 m_total = 0; // including those that were dropped since
 };
 
 } // namespace lockscope

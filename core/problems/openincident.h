@@ -14,7 +14,7 @@ struct OpenIncident {
     QHash<QByteArray, qsizetype> heldKeys {}; ///< indexes of the holds that have not ended; FollowedHolds changes it
     qint64 reportedMs = 0; ///< of the first report with the problem; 0 if that was before an interruption
     qint64 absentSinceMs = 0; ///< of the first complete report without the problem
-    quint64 toldEvents = 0; ///< RecentEvents::total() when the story was last continued
+    quint64 toldEvents = 0; ///< how many events IncidentStories had kept when the story was last continued
     quint64 number = 0; ///< Problem::entry; 0 until a report has had the problem
     size_t notedDigest = 0; ///< of the records of the problem, when its holds were last brought up to date
     qint64 notedMs = 0;

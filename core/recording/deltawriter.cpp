@@ -20,7 +20,8 @@ QByteArray familyName(FamilyId family)
     return QByteArray::fromRawData(name.data(), name.size());
 }
 
-/// The start of the earliest gap that the delta reports, open or closed; 0 if there is none.
+} // namespace
+
 qint64 gapStartOf(const LockDelta& delta)
 {
     qint64 sinceMs = delta.status.gapOpen ? delta.status.gapSinceMs : 0;
@@ -30,8 +31,6 @@ qint64 gapStartOf(const LockDelta& delta)
     }
     return sinceMs;
 }
-
-} // namespace
 
 DeltaWriter::DeltaWriter(TokenSource& tokens)
     : m_entries(tokens, [this](QByteArrayView entries) { append(entries); })

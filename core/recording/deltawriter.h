@@ -7,6 +7,9 @@
 
 namespace lockscope {
 
+/// The start of the earliest gap that the delta reports, open or closed; 0 if there is none.
+[[nodiscard]] qint64 gapStartOf(const LockDelta& delta);
+
 /// Writes what a watch tells into segments, each of which begins with all that lives. Goes on knowing it while there is
 /// no file to write to, and tells that time as a gap. One thread.
 class DeltaWriter {

@@ -174,11 +174,11 @@ void HistoryMaker::noteOutage(const WatchStatus& status)
         m_outage = RecordedGap { status.gapSinceMs, 0, GapReason::LinkLost };
         m_outageHasEntry = true;
     } else if (status.link == LinkState::Lost && !m_outage) {
-        m_outage = RecordedGap { m_reader->nowMs(), 0, GapReason::LinkLost };
+        m_outage = RecordedGap { nowMs(), 0, GapReason::LinkLost };
         m_outageHasEntry = false;
     } else if (m_outage && (m_outageHasEntry || status.link == LinkState::Ready)) {
         if (!m_outageHasEntry)
-            onGap({ m_outage->sinceMs, m_reader->nowMs(), GapReason::LinkLost });
+            onGap({ m_outage->sinceMs, nowMs(), GapReason::LinkLost });
         m_outage.reset();
     }
 }
@@ -189,16 +189,16 @@ void HistoryMaker::onStatus(const WatchStatus& status)
     if (status.link == LinkState::Ready)
         addRecordedDatabases(*m_history, status.databases.isEmpty() ? QList { status.database } : status.databases);
     addStatusLimits(*m_history, status);
-    noteRecordedServers(*m_history, status, m_reader->nowMs());
+    noteRecordedServers(*m_history, status, nowMs());
     for (qsizetype node = 0; node < status.nodes.size(); ++node) {
         const QString& name = status.nodes[node].name;
         if (node == m_history->nodes.size())
             m_history->nodes.append(name);
         if (node == qsizetype(m_beginning.nodes.size()))
-            m_beginning.nodes.push_back({ m_reader->nowMs(), {}, name });
+            m_beginning.nodes.push_back({ nowMs(), {}, name });
         QString& known = m_history->nodes[node];
         if (name != known && !name.isEmpty() && !known.isEmpty())
-            m_history->takeovers.push_back({ m_reader->nowMs(), known, name });
+            m_history->takeovers.push_back({ nowMs(), known, name });
         known = name;
     }
     if (status.completeness.complete && !m_inState)
@@ -215,6 +215,20 @@ void HistoryMaker::onName(quint32 slot, bool isSame)
     quint32& lock = m_lockOf.at(slot); // often the same as in the last segment
     if (lock >= m_history->locks.size() || m_history->locks[lock] != name)
         lock = lockNamed(name);
+    setType(lock, m_history->locks[lock].type);
+}
+
+void HistoryMaker::setType(quint32 lock, KeyType type)
+{
+    if (lock >= m_present.size())
+        m_present.resize(size_t(lock) + 1);
+    m_present[lock].isString = type == KeyType::String;
+}
+
+void HistoryMaker::setTime(qint64 nowMs, qint64 outageSinceMs)
+{
+    m_liveMs = nowMs;
+    m_outage = outageSinceMs == 0 ? std::nullopt : std::optional(RecordedGap { outageSinceMs, 0, GapReason::LinkLost });
 }
 
 quint32 HistoryMaker::findLock(const RecordedName& name) const
@@ -233,7 +247,6 @@ quint32 HistoryMaker::lockNamed(const RecordedName& name)
         return known;
     }
     m_history->locks.push_back(name);
-    m_present.emplace_back();
     return m_locks.append(hashOfRecordedName(name));
 }
 
@@ -268,7 +281,7 @@ quint32 HistoryMaker::openOf(quint32 lock, TokenPrint token) const
     return open;
 }
 
-quint32 HistoryMaker::open(quint32 lock, TokenPrint token, bool isFromKnown)
+quint32 HistoryMaker::open(quint32 lock, TokenPrint token, bool isFromKnown, LockMode mode)
 {
     if (m_firstFree == none) {
         m_firstFree = quint32(m_open.size());
@@ -280,14 +293,19 @@ quint32 HistoryMaker::open(quint32 lock, TokenPrint token, bool isFromKnown)
     present.staleSinceMs = 0;
     present.wasShared = present.firstOpen != none;
     m_open[open] = { {}, quint32(m_history->intervals.size()), std::exchange(present.firstOpen, open) };
-    m_history->intervals.emplace_back(); // written when it ends
     HeldInterval& held = m_open[open].held;
     held.lock = lock;
     held.holder = token;
-    held.fromMs = m_reader->nowMs();
+    held.fromMs = nowMs();
     held.isFromKnown = isFromKnown;
+    held.mode = mode;
     if (present.waiting != none)
         held.waitersMax = m_history->waits[present.waiting].waiters;
+
+    if (m_listener)
+        m_listener(open, held);
+    else
+        m_history->intervals.emplace_back(); // written when it ends
     return open;
 }
 
@@ -296,14 +314,24 @@ void HistoryMaker::close(quint32 lock, quint32 open, HoldEnd end, bool certain, 
     const HeldInterval& held = m_open[open].held;
     // What was held before a time without a recording ended somewhere in it.
     const bool isFromBefore = m_present[lock].segment != m_segment && m_segment > 1;
-    // It lies far back in memory: only written to, nothing waits for it.
-    HeldInterval& told = m_history->intervals[m_open[open].place];
-    told = held;
+    HeldInterval told = held;
     told.ended = isFromBefore ? HoldEnd::Unknown : end;
     told.loss = isFromBefore ? LossCause::None : loss;
-    told.untilMs = std::max(held.fromMs, isFromBefore ? m_knownUntilMs : m_reader->nowMs());
+    told.untilMs = std::max(held.fromMs, isFromBefore ? m_knownUntilMs : nowMs());
     told.isUncertain = held.isUncertain || isFromBefore || !certain;
-    told.isOnlyEndingUncertain = !certain && !held.isUncertain && told.ended != HoldEnd::Unknown && !m_outage;
+    // An outage may concern another server, and a measured hold did not end in a gap.
+    const bool mayEndInOutage = m_outage && held.measuredMs < 0;
+    told.isOnlyEndingUncertain = !certain && !held.isUncertain && told.ended != HoldEnd::Unknown && !mayEndInOutage;
+    if (held.untilMs != 0) { // see endHolds()
+        told.untilMs = std::min(told.untilMs, held.untilMs);
+        told.isUncertain = true;
+    }
+
+    if (m_listener)
+        m_listener(open, told);
+    else
+        m_history->intervals[m_open[open].place] = told;
+
     quint32* link = &m_present[lock].firstOpen;
     while (*link != open)
         link = &m_open[*link].next;
@@ -349,7 +377,12 @@ void HistoryMaker::noteLength(quint32 lock, const RecordedEvent& event)
 
 void HistoryMaker::onEvent(const RecordedEvent& event)
 {
-    const quint32 lock = lockIn(event.slot);
+    const bool isExpiry = event.kind == LockEventKind::Expired;
+    takeEvent(lockIn(event.slot), event, isExpiry && wasRecordedAsShortened(m_reader->lockIn(event.slot), event));
+}
+
+void HistoryMaker::takeEvent(quint32 lock, const RecordedEvent& event, bool wasShortened)
+{
     const HoldEnd end = holdEndOf(event.kind, event.forced).value_or(HoldEnd::Unknown);
     noteLength(lock, event);
     if (event.kind != LockEventKind::Renewed)
@@ -374,8 +407,8 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         const quint32 previous = event.previous ? openOf(lock, *event.previous) : none;
         const bool othersHoldOn = event.previous && !event.token; // one of several has gone
         // If a string with a single holder remains but has no token, its value has become unreadable.
-        const bool isUnreadable = othersHoldOn && !event.forced && m_history->locks[lock].type == KeyType::String
-            && previous != none && m_present[lock].firstOpen == previous && m_open[previous].next == none;
+        const bool isUnreadable = othersHoldOn && !event.forced && m_present[lock].isString && previous != none
+            && m_present[lock].firstOpen == previous && m_open[previous].next == none;
         if (isUnreadable)
             close(lock, previous, HoldEnd::Unknown, false);
         else if (previous != none)
@@ -398,25 +431,21 @@ void HistoryMaker::onEvent(const RecordedEvent& event)
         break;
     default:
         m_present[lock].segment = m_segment; // it was there until now
-        endHolds(lock, end, event);
+        endHolds(lock, end, event, wasShortened);
     }
     m_present[lock].segment = m_segment;
 }
 
-void HistoryMaker::endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event)
+void HistoryMaker::endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event, bool wasShortened)
 {
     // The scan after a gap says only that the release happened in the gap, so the hold is known until its start.
     const bool isUndated = m_outage && end == HoldEnd::Released && isFoundAfterGap(event, false);
     const qint64 knownUntilMs = m_outage ? m_outage->sinceMs : 0;
-    const bool wasShortened = end == HoldEnd::Expired && wasRecordedAsShortened(m_reader->lockIn(event.slot), event);
     while (m_present[lock].firstOpen != none) {
-        HeldInterval& held = m_history->intervals[m_open[m_present[lock].firstOpen].place];
-        close(lock, m_present[lock].firstOpen, end, event.certain, event.loss);
+        HeldInterval& held = m_open[m_present[lock].firstOpen].held;
         held.wasShortened = wasShortened;
-        if (isUndated && held.fromMs <= knownUntilMs) {
-            held.untilMs = std::min(held.untilMs, knownUntilMs);
-            held.isUncertain = true;
-        }
+        held.untilMs = isUndated && held.fromMs <= knownUntilMs ? knownUntilMs : 0;
+        close(lock, m_present[lock].firstOpen, end, event.certain, event.loss);
     }
     endOverlap(lock);
     noteWaiters(lock, 0);
@@ -432,11 +461,12 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
     }
     if (tokens.empty())
         tokens.push_back(now.hasToken ? now.token : 0);
-    if (tokens.size() < 2 || now.mode != LockMode::Exclusive || storesSeparateLocks(m_history->locks[lock])) {
+    const bool mayOverlap = tokens.size() > 1 && now.mode == LockMode::Exclusive && !m_listener;
+    if (!mayOverlap || storesSeparateLocks(m_history->locks[lock])) {
         endOverlap(lock);
     } else if (quint32& overlap = m_present[lock].overlap; overlap == none) {
         overlap = quint32(m_history->overlaps.size());
-        m_history->overlaps.push_back({ lock, tokens.front(), tokens.back(), m_reader->nowMs(), 0 });
+        m_history->overlaps.push_back({ lock, tokens.front(), tokens.back(), nowMs(), 0 });
     }
     // The key of a shared lock outlives its holders, so its age is not theirs.
     const bool isShared
@@ -446,6 +476,9 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
         && m_open[m_present[lock].firstOpen].held.mode == now.mode;
     const bool isAll = !now.extras || now.extras->holderCount <= quint64(tokens.size());
     m_beginning.isAll = m_beginning.isAll && (isAll || !m_inState);
+    // Of very many holders only some are read, and not always the same ones. A watch would collect them without end.
+    if (m_listener && !isAll && m_present[lock].firstOpen != none)
+        return;
     for (quint32 open = m_present[lock].firstOpen; open != none && isAll;) {
         const quint32 next = m_open[open].next;
         if (std::find(tokens.begin(), tokens.end(), m_open[open].held.holder) == tokens.end())
@@ -454,7 +487,8 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
     }
     for (const TokenPrint token : tokens) {
         const quint32 known = openOf(lock, token);
-        HeldInterval& held = m_open[known == none ? open(lock, token, isShared && wasWatched && isAll) : known].held;
+        HeldInterval& held
+            = m_open[known == none ? open(lock, token, isShared && wasWatched && isAll, now.mode) : known].held;
         held.mode = now.mode;
         if (tokens.size() > 1 || isShared || held.isFromKnown)
             continue;
@@ -470,7 +504,7 @@ void HistoryMaker::endOverlap(quint32 lock)
 {
     quint32& overlap = m_present[lock].overlap;
     if (overlap != none)
-        m_history->overlaps[std::exchange(overlap, none)].untilMs = m_reader->nowMs();
+        m_history->overlaps[std::exchange(overlap, none)].untilMs = nowMs();
 }
 
 void HistoryMaker::noteWaiters(quint32 lock, qint32 waiters)
@@ -482,18 +516,18 @@ void HistoryMaker::noteWaiters(quint32 lock, qint32 waiters)
     if (isSame)
         return;
     if (present.waiting != none)
-        m_history->waits[present.waiting].untilMs = m_reader->nowMs();
+        m_history->waits[present.waiting].untilMs = nowMs();
     present.waiting = none;
     if (waiters > 0) {
         present.waiting = quint32(m_history->waits.size());
-        m_history->waits.push_back({ lock, waiters, m_reader->nowMs(), 0 });
+        m_history->waits.push_back({ lock, waiters, nowMs(), 0 });
     }
 }
 
-void HistoryMaker::onLock(quint32 slot)
+void HistoryMaker::onLock(quint32 slot) { takeState(lockIn(slot), m_reader->lockIn(slot)); }
+
+void HistoryMaker::takeState(quint32 lock, const RecordedLock& now)
 {
-    const quint32 lock = lockIn(slot);
-    const RecordedLock& now = m_reader->lockIn(slot);
     noteHolders(lock, now);
     m_present[lock].lacksTtl = now.deadlineMs < 0;
     m_present[lock].segment = m_segment;
@@ -502,14 +536,15 @@ void HistoryMaker::onLock(quint32 slot)
     if (now.state != LockState::Stale)
         staleSinceMs = 0;
     else if (staleSinceMs == 0)
-        staleSinceMs = m_inState ? now.verifiedMs : m_reader->nowMs();
+        staleSinceMs = m_inState ? now.verifiedMs : nowMs();
     // Only the earlier segments know when such a lock became stale.
     m_beginning.isAll = m_beginning.isAll && (staleSinceMs == 0 || m_beginning.atMs != 0);
 }
 
-void HistoryMaker::onGone(quint32 slot)
+void HistoryMaker::onGone(quint32 slot) { takeRemoval(lockIn(slot)); }
+
+void HistoryMaker::takeRemoval(quint32 lock)
 {
-    const quint32 lock = lockIn(slot);
     closeAll(lock, HoldEnd::Unknown, false);
     endOverlap(lock);
     noteWaiters(lock, 0);
@@ -553,19 +588,19 @@ void HistoryMaker::onStateEnds()
 {
     m_inState = false;
     if (m_history->firstMs == 0)
-        m_history->firstMs = m_reader->nowMs();
+        m_history->firstMs = nowMs();
     if (m_beginning.atMs == 0)
         noteBeginning();
     if (!m_isSettling || m_segment == 1)
         return;
     m_history->gaps.push_back(
-        { m_knownUntilMs, m_reader->nowMs(), m_followsDamage ? GapReason::Damaged : GapReason::NotRecorded });
+        { m_knownUntilMs, nowMs(), m_followsDamage ? GapReason::Damaged : GapReason::NotRecorded });
     doubtOpen();
 }
 
 void HistoryMaker::noteBeginning()
 {
-    m_beginning.atMs = m_reader->nowMs();
+    m_beginning.atMs = nowMs();
     m_beginning.renewed.resize(m_history->intervals.size());
     m_beginning.waits = m_history->waits.size();
     m_beginning.overlaps = m_history->overlaps.size();

@@ -7,7 +7,7 @@
 
 namespace lockscope {
 
-/// Follows the entries and keeps who holds what.
+/// Pairs changes into holds. It follows the entries of a recording, or LiveHolds gives it the changes of a watch.
 class HistoryMaker final : public Recording::Visitor {
 public:
     explicit HistoryMaker(const HistoryQuery& query)
@@ -39,6 +39,19 @@ public:
     /// Adds what that one has found until its finish(). This one is of no use then.
     void append(const HistoryMaker& later);
 
+    /// Gets each hold at its start and at its end. `number` is small, and is used again after the end.
+    using Listener = std::function<void(quint32 number, const HeldInterval& held)>;
+    /// From now on, `listener` gets the holds, and nothing is added to the history. For the functions below.
+    void passTo(Listener listener) { m_listener = std::move(listener); }
+    /// `outageSinceMs` is 0 unless changes cannot be received at present.
+    void setTime(qint64 nowMs, qint64 outageSinceMs);
+    /// The caller numbers the locks, and must say this before anything else about one.
+    void setType(quint32 lock, KeyType type);
+    void takeEvent(quint32 lock, const RecordedEvent& event, bool wasShortened);
+    void takeState(quint32 lock, const RecordedLock& now);
+    void takeRemoval(quint32 lock); ///< the lock has left the table, and nothing is known of its ending
+    void doubtOpen(); ///< the current holds lie across a gap
+
 private:
     static constexpr quint32 none = ~quint32(0);
 
@@ -51,6 +64,7 @@ private:
         qint64 staleSinceMs = 0; // since when it is unknown whether the lock is held; 0 if it is confirmed
         bool wasShared = false; // the latest holder joined another
         bool lacksTtl = false;
+        bool isString = false;
     };
 
     /// A hold that goes on. Apart from the intervals, which are many: these few are looked at all the time.
@@ -72,6 +86,7 @@ private:
         bool isAfterGap = false;
     };
 
+    [[nodiscard]] qint64 nowMs() const { return m_reader ? m_reader->nowMs() : m_liveMs; }
     void noteBeginning();
     [[nodiscard]] std::vector<quint32> joinLocks(const std::vector<RecordedName>& more);
     void joinTakeovers(const HistoryMaker& later);
@@ -84,9 +99,9 @@ private:
     [[nodiscard]] quint32 lockIn(quint32 slot) { return m_lockOf.at(slot); }
     void noteOwners();
     [[nodiscard]] quint32 openOf(quint32 lock, TokenPrint token) const;
-    quint32 open(quint32 lock, TokenPrint token, bool isFromKnown);
+    quint32 open(quint32 lock, TokenPrint token, bool isFromKnown, LockMode mode = LockMode::Exclusive);
     void close(quint32 lock, quint32 open, HoldEnd end, bool certain, LossCause loss = LossCause::None);
-    void endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event);
+    void endHolds(quint32 lock, HoldEnd end, const RecordedEvent& event, bool wasShortened);
     void closeAll(quint32 lock, HoldEnd end, bool certain, LossCause loss = LossCause::None);
     void noteOutage(const WatchStatus& status);
     void noteAcquisition(quint32 lock, const RecordedEvent& event);
@@ -94,14 +109,15 @@ private:
     void noteHolders(quint32 lock, const RecordedLock& now);
     void endOverlap(quint32 lock);
     void noteWaiters(quint32 lock, qint32 waiters);
-    void doubtOpen();
     void settle();
     void lose(quint32 lock);
     template <typename Function> void eachOpen(const Function& function);
 
     LockHistory* m_history = nullptr;
     const HistoryQuery& m_query;
-    std::shared_ptr<EntryReader> m_reader;
+    std::shared_ptr<EntryReader> m_reader; // null for a watch
+    Listener m_listener; // only for a watch
+    qint64 m_liveMs = 0;
     SlotTable<quint32> m_lockOf; // by slot; counts where that was named in this segment
     PositionIndex m_locks; // of LockHistory::locks
     std::vector<Present> m_present; // by lock

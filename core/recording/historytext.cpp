@@ -56,9 +56,11 @@ QString holdEndText(HoldEnd end)
 
 QString holdEndText(const LockHistory& history, const HeldInterval& held)
 {
-    if (held.ended == HoldEnd::Forced && held.act != 0) {
+    if (held.act != 0) {
         const AuditEntry& act = history.acts[held.act];
-        const QString text = !act.isAnnounced ? RecordingText::tr("force-released by %1: \"%2\"")
+        const QString text = held.ended == HoldEnd::Expired
+            ? RecordingText::tr("expired after %1 shortened the TTL: \"%2\"")
+            : !act.isAnnounced ? RecordingText::tr("force-released by %1: \"%2\"")
             : act.action == QLatin1StringView(auditaction::takeOver)
             ? RecordingText::tr("taken over by %1 (announced): \"%2\"")
             : RecordingText::tr("force-released by %1 (announced): \"%2\"");

@@ -14,35 +14,8 @@ namespace lockscope {
 
 namespace {
 
-void add(HoldStatistics& sum, const HoldStatistics& more)
-{
-    sum.holds += more.holds;
-    sum.totalMs += more.totalMs;
-    sum.longestMs = std::max(sum.longestMs, more.longestMs);
-    sum.waitersMax = std::max(sum.waitersMax, more.waitersMax);
-    sum.expired += more.expired;
-    sum.forced += more.forced;
-    sum.lost += more.lost;
-    sum.isLowerBound = sum.isLowerBound || more.isLowerBound;
-    sum.isUncertain = sum.isUncertain || more.isUncertain;
-}
-
-void add(HoldStatistics& sum, const HeldInterval& held)
-{
-    const qint64 heldMs = held.lengthMs();
-    ++sum.holds;
-    sum.totalMs += heldMs;
-    sum.longestMs = std::max(sum.longestMs, heldMs);
-    sum.waitersMax = std::max(sum.waitersMax, held.waitersMax);
-    sum.expired += held.ended == HoldEnd::Expired;
-    sum.forced += held.ended == HoldEnd::Forced;
-    sum.lost += held.ended == HoldEnd::Lost || held.ended == HoldEnd::Evicted;
-    sum.isLowerBound = sum.isLowerBound || !held.isFromKnown;
-    sum.isUncertain = sum.isUncertain || (held.isPartlyUnobserved() && !held.isUnread);
-}
-
 /// By the holder's print.
-LargeVector<HoldStatistics> sumsByPrint(const LargeVector<HeldInterval>& intervals)
+LargeVector<HoldStatistics> sumsByPrint(const LargeVector<HeldInterval>& intervals, const SummedPeriod& always)
 {
     constexpr size_t ahead = 16; // or each would wait for its place in a large table to come from memory
     TokenNumbers holders;
@@ -55,16 +28,16 @@ LargeVector<HoldStatistics> sumsByPrint(const LargeVector<HeldInterval>& interva
         const quint32 place = holders.of(intervals[i].holder);
         if (place == sums.size())
             sums.emplace_back().holder = intervals[i].holder;
-        add(sums[place], intervals[i]);
+        sums[place].add(intervals[i], always);
     }
     return sums;
 }
 
-LargeVector<HoldStatistics> sumsByLock(const LockHistory& history)
+LargeVector<HoldStatistics> sumsByLock(const LockHistory& history, const SummedPeriod& always)
 {
     LargeVector<HoldStatistics> sums(history.locks.size());
     for (const HeldInterval& held : history.intervals)
-        add(sums[held.lock], held);
+        sums[held.lock].add(held, always);
     return sums;
 }
 
@@ -82,7 +55,9 @@ void nameLoneKeys(LargeVector<HoldStatistics>& sums, const QHash<QByteArray, QBy
 LargeVector<HoldStatistics> statisticsOf(const LockHistory& history, HistoryGrouping grouping)
 {
     const bool isByHolder = grouping == HistoryGrouping::Holder;
-    LargeVector<HoldStatistics> sums = isByHolder ? sumsByPrint(history.intervals) : sumsByLock(history);
+    const SummedPeriod always { .keepsLengths = false };
+    LargeVector<HoldStatistics> sums
+        = isByHolder ? sumsByPrint(history.intervals, always) : sumsByLock(history, always);
     QHash<QByteArray, size_t> named;
     QHash<QByteArray, QByteArray> loneKeys; // by group; empty if the group has several
     size_t kept = 0; // the others were added to one of the same name
@@ -104,7 +79,7 @@ LargeVector<HoldStatistics> statisticsOf(const LockHistory& history, HistoryGrou
         }
         const size_t same = sum.holder == 0 ? named.value(sum.name, kept) : kept; // nobody else has its print
         if (same < kept) {
-            add(sums[same], sum);
+            sums[same].add(sum);
             continue;
         }
         if (sum.holder == 0)
@@ -130,11 +105,11 @@ LargeVector<quint32> longestFirst(const LargeVector<HoldStatistics>& sums)
     constexpr quint64 lastDigit = (1U << digitBits) - 1;
     qint64 mostMs = 0;
     for (const HoldStatistics& sum : sums)
-        mostMs = std::max(mostMs, sum.totalMs);
+        mostMs = std::max(mostMs, sum.heldMs);
     LargeVector<Sum> sorted;
     sorted.reserve(sums.size());
     for (const HoldStatistics& sum : sums)
-        sorted.push_back({ quint64(mostMs - sum.totalMs), quint32(sorted.size()) });
+        sorted.push_back({ quint64(mostMs - sum.heldMs), quint32(sorted.size()) });
     LargeVector<Sum> next(sums.size());
     for (int shift = 0; shift < 64 && quint64(mostMs) >> shift > 0; shift += digitBits) {
         std::array<quint32, lastDigit + 2> begins {};

@@ -126,6 +126,14 @@ private:
     WorkAhead m_reading; // its end waits for the thread
 };
 
+bool isShorteningOf(const AuditEntry& entry, qint32 database, const QString& fingerprint, const HeldInterval& held)
+{
+    const bool isOfHolder
+        = entry.tokenFingerprint.isEmpty() || fingerprint.isEmpty() || entry.tokenFingerprint == fingerprint;
+    return entry.action == QLatin1StringView(auditaction::shorten) && entry.outcome == u"done"
+        && entry.database == database && isOfHolder && entry.atMs >= held.fromMs && entry.atMs <= held.untilMs;
+}
+
 LockHistory wantedOf(LockHistory history, const HistoryQuery& query)
 {
     const HolderMatcher holders(history, query.holder);
@@ -289,8 +297,8 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
         servers.append({ takeover.from });
     for (HeldInterval& held : history.intervals) {
         // An unread hold has no token, so it would match every entry for its key.
-        const bool isSettled = held.ended == HoldEnd::StillHeld || held.ended == HoldEnd::Expired || held.act != 0
-            || (held.isUnread && held.ended != HoldEnd::Forced);
+        const bool isSettled
+            = held.ended == HoldEnd::StillHeld || held.act != 0 || (held.isUnread && held.ended != HoldEnd::Forced);
         if (byKey.isEmpty() || isSettled)
             continue;
         const RecordedName& name = history.locks[held.lock];
@@ -298,9 +306,11 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
         for (auto found = byKey.constFind(name.key); found != byKey.constEnd() && found.key() == name.key; ++found) {
             const AuditEntry& entry = entries[*found];
             const QString print = held.holder == 0 ? QString() : QString::fromLatin1(shownPrint(held.holder).mid(1));
+            const bool isCause = held.ended == HoldEnd::Expired
+                ? isShorteningOf(entry, name.database, print, held)
+                : isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored);
             // A recording has only addresses, but its recorder could recognize the server under another one.
-            if ((held.ended != HoldEnd::Forced && !wasSentTo(entry, servers))
-                || !isForcedReleaseOf(entry, { name.database, print, held.untilMs }, UnfinishedIntent::Ignored))
+            if ((held.ended != HoldEnd::Forced && !wasSentTo(entry, servers)) || !isCause)
                 continue;
             // A hold cannot end before its release was logged, unless the clocks differ.
             const auto distance = [&held](const AuditEntry& one) {
@@ -313,7 +323,7 @@ void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries)
             continue;
 
         held.loss = LossCause::None;
-        held.ended = HoldEnd::Forced;
+        held.ended = held.ended == HoldEnd::Expired ? HoldEnd::Expired : HoldEnd::Forced;
         held.act = quint32(history.acts.size());
         history.acts.append(*nearest);
     }

@@ -28,7 +28,7 @@ struct HeldInterval {
     qint64 untilMs = 0; ///< StillHeld: the last moment that is known
     quint32 renewals = 0;
     qint32 waitersMax = -1; ///< -1: nobody looked
-    quint32 act = 0; ///< Forced: index into LockHistory::acts; 0: this host's audit log lacks it
+    quint32 act = 0; ///< Forced, or Expired after `shorten`: index into LockHistory::acts; 0: no entry is known
     LockMode mode = LockMode::Exclusive;
     HoldEnd ended = HoldEnd::StillHeld;
     LossCause loss = LossCause::None; ///< as LockEvent::loss
@@ -188,7 +188,7 @@ private:
 /// has no present servers, those of the last period take their place.
 ServerLineage markOrigins(LockHistory& history, ServerLineage lineage);
 
-/// Notes which holders were ended by force, and by whom, as the audit log tells.
+/// Notes which holders were ended by force or by a shortened TTL, and by whom, as the audit log tells.
 void noteForcedEnds(LockHistory& history, const QList<AuditEntry>& entries);
 
 } // namespace lockscope

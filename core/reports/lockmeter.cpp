@@ -137,16 +137,31 @@ void LockMeter::count(const LockEvent& event)
     }
 }
 
+/// Permits and readers come and go without events. Expiries and losses count keys, whatever the number of holders.
+void LockMeter::countImplied(const HoldChange& change)
+{
+    const HeldInterval& held = change.held;
+    const bool isCounted = held.hasEnded() ? held.ended == HoldEnd::Released && !change.cause.inGap : held.isFromKnown;
+    if (!change.isImplied || !isCounted)
+        return;
+
+    LockEvent event = change.cause;
+    event.kind = held.hasEnded() ? LockEventKind::Released : LockEventKind::Acquired;
+    event.loss = LossCause::None;
+    event.hold = { .heldMs = held.lengthMs(), .isStartKnown = held.isFromKnown && !held.isPartlyUnobserved() };
+    count(event);
+}
+
 void LockMeter::take(const LockDelta& delta)
 {
     m_locks.apply(delta);
     for (const LockEvent& event : delta.events)
         count(event);
-    // Expiries and losses count keys, whatever the number of their holders.
-    for (const LockEvent& event : m_permits.take(delta, EvidenceMoment::of(m_clock))) {
-        if (event.kind == LockEventKind::Acquired || (event.kind == LockEventKind::Released && !event.inGap))
-            count(event);
-    }
+    m_sharedHolds.take(
+        delta, EvidenceMoment::of(m_clock), [this](const HoldChange& change) { countImplied(change); },
+        [](qint32 /*database*/, const QByteArray& /*key*/, LockMode mode) {
+            return mode == LockMode::Semaphore || mode == LockMode::Read;
+        });
     m_eventsMissed += delta.eventsDropped;
     m_announcedEnds += quint64(std::ranges::count(delta.announcements.ends, false, &AnnouncedEnd::isAudited));
 }

@@ -5,10 +5,10 @@
 #include "alerts/hookrunner.h"
 #include "audit/auditentry.h"
 #include "locks/changes/lockmirror.h"
+#include "recording/liveholds.h"
 #include "recording/lockrecorder.h"
 #include "reports/holdhistogram.h"
 #include "reports/metricswriter.h"
-#include "trends/permitevents.h"
 
 #include <array>
 #include <span>
@@ -61,6 +61,7 @@ private:
 
     [[nodiscard]] size_t placeOf(FamilyId family);
     void count(const LockEvent& event);
+    void countImplied(const HoldChange& change);
     void writeFamilies(MetricsWriter& writer);
     void writeUnexpected(MetricsWriter& writer, std::span<const Present> present) const;
     void writeEndings(MetricsWriter& writer) const;
@@ -69,7 +70,7 @@ private:
 
     const Clock& m_clock;
     LockMirror m_locks;
-    PermitEvents m_permits;
+    LiveHolds m_sharedHolds;
     HoldHistogram m_holds;
     std::vector<Counts> m_counts;
     std::array<quint8, 256> m_places {}; // by FamilyId, from 1; 0: not seen yet

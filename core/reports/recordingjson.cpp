@@ -137,11 +137,11 @@ QByteArray statisticsToJson(const HoldStatistics& statistics)
     JsonWriter json;
     json.beginObject();
     json.bytes("name", statistics.shownName());
-    json.field("holds", qint64(statistics.holds));
-    json.field("total_ms", statistics.totalMs);
+    json.field("holds", statistics.holds);
+    json.field("total_ms", statistics.heldMs);
     json.field("longest_ms", statistics.longestMs);
     json.field("waiters_max", statistics.waitersMax < 0 ? std::nullopt : std::optional<qint64>(statistics.waitersMax));
-    json.field("expired", qint64(statistics.expired));
+    json.field("expired", statistics.allExpiries);
     json.field("forced", qint64(statistics.forced));
     json.field("lost", qint64(statistics.lost));
     json.field("lower_bound", statistics.isLowerBound);

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/activitylog.h"
 
-#include "locks/expirykind.h"
-#include "recording/lockhistory.h"
-
 #include <algorithm>
 #include <array>
 
@@ -26,33 +23,6 @@ qint64 activityBarMs(ActivityPeriod period)
 {
     constexpr std::array<qint64, activityPeriodCount> minutes { 2, 15, 120, 1440 };
     return minutes[size_t(period)] * 60'000 / activityBarCount;
-}
-
-void ActivitySums::addEnding(const HeldInterval& hold)
-{
-    // An unread hold is always uncertain, but the server's messages have timed it.
-    const bool wasObserved = hold.isUnread ? hold.measuredMs >= 0 : !hold.isPartlyUnobserved();
-    const ExpiryKind expiry = expiryKindOf(hold.ended, wasObserved, hold.wasShortened);
-    ++endings;
-    isShared = isShared || hold.mode == LockMode::Semaphore || hold.mode == LockMode::Read;
-    expiries += expiry == ExpiryKind::Lapsed ? 1 : 0;
-    shortened += expiry == ExpiryKind::Shortened ? 1 : 0;
-    if (hold.isFromKnown && wasObserved) {
-        lengths.add(hold.lengthMs());
-        estimates += hold.isLengthEstimated || hold.measuredMs < 0 ? 1 : 0;
-    }
-}
-
-void ActivitySums::add(const ActivitySums& other)
-{
-    acquisitions += other.acquisitions;
-    endings += other.endings;
-    expiries += other.expiries;
-    shortened += other.shortened;
-    heldMs += other.heldMs;
-    estimates += other.estimates;
-    isShared = isShared || other.isShared;
-    lengths.add(other.lengths);
 }
 
 void GroupActivity::add(const GroupActivity& other)
@@ -87,7 +57,7 @@ void ActivityLog::observe(qint64 bar, const ObservedTime& time)
     sum.isIncomplete = sum.isIncomplete || time.isIncomplete;
 }
 
-void ActivityLog::add(const ActivityGroup& group, qint64 bar, const ActivitySums& sums)
+void ActivityLog::add(const ActivityGroup& group, qint64 bar, const HoldSums& sums)
 {
     Entry& entry = m_entries[group.place];
     entry.group = group;

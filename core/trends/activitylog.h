@@ -2,13 +2,12 @@
 #pragma once
 
 #include "assessment/lockaccount.h"
+#include "recording/holdsums.h"
 
 #include <QHash>
 #include <QMap>
 
 namespace lockscope {
-
-struct HeldInterval;
 
 /// How far back the activity is shown. Settings store these numbers.
 enum class ActivityPeriod : quint8 { TwoMinutes, QuarterHour, TwoHours, Day };
@@ -17,29 +16,12 @@ inline constexpr int activityPeriodCount = int(ActivityPeriod::Day) + 1;
 inline constexpr int activityBarCount = 60;
 [[nodiscard]] qint64 activityBarMs(ActivityPeriod period);
 
-/// What one lock group did during some time. A hold's length counts when the hold ends. A value.
-struct ActivitySums {
-    qint64 acquisitions = 0;
-    qint64 endings = 0;
-    qint64 expiries = 0; ///< without those that a holder brought about by shortening the TTL
-    qint64 shortened = 0; ///< those other expiries
-    qint64 heldMs = 0; ///< summed over the holders; a later part can correct an earlier one, and be negative
-    qint64 estimates = 0; ///< how many of `lengths` could not be timed exactly
-    bool isShared = false; ///< a key had permits or readers, so `heldMs` is no share of the time
-    HoldLengths lengths {};
-
-    /// Counts the ending and the length of a live or a recorded hold.
-    void addEnding(const HeldInterval& hold);
-    void add(const ActivitySums& other);
-    [[nodiscard]] bool hasEvents() const { return acquisitions > 0 || endings > 0; }
-};
-
 /// What the keys of one lock group did during some time. A value.
 struct GroupActivity {
     QByteArray firstKey {};
     FamilyId family = FamilyId::None; ///< of `firstKey`
     bool hasOtherKeys = false;
-    ActivitySums sums {};
+    HoldSums sums {};
 
     void add(const GroupActivity& other);
 };
@@ -69,7 +51,7 @@ class ActivityLog {
 public:
     struct Entry {
         ActivityGroup group {};
-        QMap<qint64, ActivitySums> bars {}; ///< by number, without the empty ones
+        QMap<qint64, HoldSums> bars {}; ///< by number, without the empty ones
     };
 
     explicit ActivityLog(ActivityPeriod period = ActivityPeriod::TwoMinutes)
@@ -81,7 +63,7 @@ public:
     void moveTo(qint64 endMs);
     void observe(qint64 bar, const ObservedTime& time);
     /// Also updates the description of the group.
-    void add(const ActivityGroup& group, qint64 bar, const ActivitySums& sums);
+    void add(const ActivityGroup& group, qint64 bar, const HoldSums& sums);
     /// Adds a log of the same period that ended before this one began to observe.
     void addEarlier(const ActivityLog& earlier);
     /// Removes a group. Its bars are added to those of `heir`.

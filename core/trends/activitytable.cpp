@@ -16,8 +16,6 @@ constexpr qint64 leastSlowdownFactor = 3;
 constexpr qint64 leastSlowdownMs = 20;
 /// Fewer long holds in a row occur by chance.
 constexpr qint64 leastSlowHolds = 8;
-/// A median is hardly affected while at most one hold time in this many is an estimate.
-constexpr qint64 holdsPerToleratedEstimate = 10;
 
 /// A slowdown can contain most of the bars or most of the holds, but rarely both.
 qint64 usualHoldOfRow(const ActivityRow& row)
@@ -99,7 +97,7 @@ ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& lo
         row.rate = double(row.total.acquisitions) * 1000 / double(table.observedMs);
         row.use = double(std::max<qint64>(row.total.heldMs, 0)) / double(table.observedMs);
     }
-    row.isEstimated = table.isIncomplete || row.total.estimates * holdsPerToleratedEstimate > row.total.lengths.count();
+    row.isEstimated = table.isIncomplete || row.total.isEstimated();
     if (row.group.role == LockRole::Mutex && !row.group.place.second.isEmpty())
         row.slowdown = slowdownOfRow(row, entry, firstBar);
     if (row.slowdown)

@@ -30,7 +30,7 @@ struct Slowdown {
 /// One lock group during a period. -1 means unknown.
 struct ActivityRow {
     ActivityGroup group {};
-    ActivitySums total {};
+    HoldSums total {};
     double rate = -1; ///< acquisitions per observed second
     double use = -1; ///< the average number of held locks
     bool isEstimated = false; ///< many hold times are inexact

@@ -2,6 +2,7 @@
 #include "trends/activitytext.h"
 
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 
 #include <QDateTime>
@@ -15,22 +16,11 @@ namespace {
 
 QString unknownActivityFigure() { return QStringLiteral("\u2013"); }
 
-QString activityNumberText(double number)
-{
-    return QLocale().toString(number, 'f', number > 0 && number < 9.95 ? 1 : 0);
-}
-
 } // namespace
 
 QString acquisitionRateText(std::optional<double> perSecond)
 {
-    if (!perSecond)
-        return unknownActivityFigure();
-    if (*perSecond <= 0 || *perSecond >= 0.1)
-        return ActivityRowText::tr("%1/s").arg(activityNumberText(*perSecond));
-    return *perSecond * 60 >= 0.1
-        ? ActivityRowText::tr("%1/min").arg(activityNumberText(*perSecond * 60))
-        : ActivityRowText::tr("%1/h").arg(activityNumberText(std::max(*perSecond * 3600, 0.1)));
+    return perSecond ? measuredRateText(*perSecond) : unknownActivityFigure();
 }
 
 QString quietSinceText(qint64 wallMs)
@@ -43,9 +33,7 @@ QString ActivityRowText::length(qint64 ms)
 {
     if (ms < 0)
         return unknownActivityFigure();
-    if (ms == 0)
-        return u"< " + tr("%1 ms").arg(1);
-    return ms < 1000 ? tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
+    return ms == 0 ? QString(u"< " + measuredLengthText(1)) : measuredLengthText(ms);
 }
 
 QString ActivityRowText::atLeast(const QString& figure) const
@@ -100,7 +88,7 @@ QString ActivityRowText::use() const
         return unknownActivityFigure();
 
     const double shown = std::max(m_row.use, least);
-    const QString number = isOneKey ? QString::number(qRound(std::min(shown, 1.0) * 100)) : activityNumberText(shown);
+    const QString number = isOneKey ? QString::number(qRound(std::min(shown, 1.0) * 100)) : measuredNumberText(shown);
     const QString text = isOneKey ? tr("%1% of the time") : tr("%1 at a time");
     if (m_table.isIncomplete)
         return text.arg(atLeast(number));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "recording/liveholds.h"
 #include "trends/activitylog.h"
-#include "trends/permitevents.h"
 
 #include <map>
 #include <vector>
@@ -24,24 +24,18 @@ private:
         GroupActivity activity {};
         qint64 holders = 0;
     };
-    struct Hold {
-        Group* group = nullptr; ///< null: the slot has no lock
-        qint64 sinceMs = 0; ///< by the steady clock
-        quint32 generation = 0;
-        bool isStartKnown = false;
+    /// A hold ends in the group in which it began, even if a declaration has regrouped its key since.
+    struct Start {
+        Group* group = nullptr;
+        qint64 atMs = 0;
     };
 
-    [[nodiscard]] Group& groupOf(qint32 database, const QByteArray& key, FamilyId family);
-    [[nodiscard]] Hold& holdIn(quint32 slot);
-    void takeEvent(const LockEvent& event, qint64 offsetMs);
-    void takePermit(const LockEvent& event, qint64 offsetMs);
-    static void begin(Hold& hold, const Hold& next);
-    static void end(Hold& hold, qint64 untilMs);
+    [[nodiscard]] Group& groupOf(const LockEvent& event);
+    void add(const HoldChange& change);
 
+    LiveHolds m_holds;
     std::map<LockPlace, Group> m_groups; // a map keeps the addresses of its values
-    std::vector<Hold> m_holds; // by slot
-    PermitEvents m_permits;
-    QHash<LockId, std::pair<Group*, qint64>> m_furtherHolders; // of shared locks, beyond the one in m_holds
+    std::vector<Start> m_starts; // by HoldChange::number
 };
 
 } // namespace lockscope

@@ -103,7 +103,7 @@ void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
 {
     const auto surplus = [&current] { return current.size() - current.count(LockPlace()) - LockAccount::mostGroups; };
     const auto moveToOthers = [&current](const LockPlace& place) {
-        const ActivitySums sums = current.take(place).sums;
+        const HoldSums sums = current.take(place).sums;
         Current& others = current[LockPlace()];
         others.group.hasOtherKeys = true;
         others.sums.add(sums);
@@ -206,7 +206,7 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
     }
 
     for (const GroupTrend& trend : m_groups) {
-        const ActivitySums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : ActivitySums();
+        const HoldSums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : HoldSums();
         const ActivityGroup group { trend.place, trend.firstKey, trend.hasOtherKeys, trend.role,
             trend.holds.isSemaphore, trend.holds.held, trend.quietSinceMs };
         for (ActivityLog& log : m_logs)

@@ -83,7 +83,7 @@ public:
 private:
     struct Current {
         GroupTrend group {}; ///< without its rhythm
-        ActivitySums sums {}; ///< since the previous sample
+        HoldSums sums {}; ///< since the previous sample
     };
     [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading) const;
     void placeGroups(QHash<LockPlace, Current>& current);

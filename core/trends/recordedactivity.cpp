@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/recordedactivity.h"
 
-#include "recording/lockhistory.h"
+#include "recording/holdsums.h"
 
 #include <map>
 
@@ -17,6 +17,7 @@ public:
         , m_barMs(activityBarMs(log.period()))
         , m_fromMs(log.firstBar() * m_barMs)
         , m_endMs(log.endMs())
+        , m_bar { .gaps = gapsOf(history, history.firstMs) }
         , m_byLock(history.locks.size(), nullptr)
     {
         chooseGroups();
@@ -28,42 +29,28 @@ public:
             return;
 
         auto& bars = groupOf(hold.lock).bars;
-        const qint64 startMs = hold.isFromKnown ? hold.untilMs - hold.lengthMs() : hold.fromMs;
-        forEachBar(startMs, hold.untilMs, [&bars](size_t bar, qint64 ms) { bars[bar].heldMs += ms; });
-        if (hold.isFromKnown && hold.fromMs >= m_fromMs)
-            ++bars[barAt(hold.fromMs)].acquisitions;
-        if (hold.hasEnded() && hold.untilMs < m_endMs)
-            bars[barAt(hold.untilMs)].addEnding(hold);
+        const qint64 startMs = std::min(hold.fromMs, hold.untilMs - hold.lengthMs());
+        const size_t lastBar = barAt(std::min(hold.untilMs, m_endMs - 1));
+        for (size_t bar = barAt(std::max(startMs, m_fromMs)); bar <= lastBar; ++bar)
+            bars[bar].add(hold, periodOf(bar));
     }
 
     void writeTo(ActivityLog& log)
     {
-        std::array<qint64, activityBarCount> recorded {};
-        forEachBar(m_history.firstMs, m_history.lastMs, [&recorded](size_t bar, qint64 ms) { recorded[bar] += ms; });
-        std::array<qint64, activityBarCount> observed = recorded;
-        for (const RecordedGap& gap : m_history.gaps) {
-            const qint64 untilMs = gap.untilMs == 0 ? m_history.lastMs : std::min(gap.untilMs, m_history.lastMs);
-            forEachBar(gap.sinceMs, untilMs, [&observed](size_t bar, qint64 ms) { observed[bar] -= ms; });
-        }
-
-        for (size_t bar = 0; bar < observed.size(); ++bar) {
-            if (observed[bar] <= 0)
+        for (size_t bar = 0; bar < activityBarCount; ++bar) {
+            const qint64 observedMs = periodOf(bar).observedMs(m_history.firstMs, m_history.lastMs);
+            if (observedMs <= 0)
                 continue;
-            log.observe(log.firstBar() + qint64(bar), { observed[bar], m_history.wasPolled });
-            for (auto& [place, sums] : m_groups) {
-                // Holds continue across a gap, but their use is compared with the observed time.
-                qint64& heldMs = sums.bars[bar].heldMs;
-                heldMs
-                    = std::min(heldMs, (heldMs / recorded[bar] + (heldMs % recorded[bar] > 0 ? 1 : 0)) * observed[bar]);
+            log.observe(log.firstBar() + qint64(bar), { observedMs, m_history.wasPolled });
+            for (const auto& [place, sums] : m_groups)
                 log.add(sums.group, log.firstBar() + qint64(bar), sums.bars[bar]);
-            }
         }
     }
 
 private:
     struct Sums {
         ActivityGroup group {};
-        std::array<ActivitySums, activityBarCount> bars {};
+        std::array<HoldSums, activityBarCount> bars {};
     };
 
     [[nodiscard]] bool covers(const HeldInterval& hold) const
@@ -95,14 +82,11 @@ private:
 
     [[nodiscard]] size_t barAt(qint64 ms) const { return size_t((ms - m_fromMs) / m_barMs); }
 
-    template <typename Visit> void forEachBar(qint64 fromMs, qint64 untilMs, Visit visit) const
+    const SummedPeriod& periodOf(size_t bar)
     {
-        const qint64 end = std::min(untilMs, m_endMs);
-        for (qint64 at = std::max(fromMs, m_fromMs); at < end;) {
-            const qint64 next = std::min(end, m_fromMs + qint64(barAt(at) + 1) * m_barMs);
-            visit(barAt(at), next - at);
-            at = next;
-        }
+        m_bar.fromMs = m_fromMs + qint64(bar) * m_barMs;
+        m_bar.endMs = std::min(m_bar.fromMs + m_barMs, m_endMs);
+        return m_bar;
     }
 
     Sums& groupOf(quint32 lock)
@@ -127,6 +111,7 @@ private:
     const qint64 m_barMs;
     const qint64 m_fromMs;
     const qint64 m_endMs;
+    SummedPeriod m_bar; // the latest result of periodOf()
     std::map<LockPlace, Sums> m_groups; // a map keeps the addresses of its values
     std::vector<Sums*> m_byLock;
 };

@@ -17,6 +17,8 @@ struct BusyShop {
     {
         LockDelta delta;
         delta.events = { event };
+        const LockPlace place(event.database, event.key);
+        delta.events.back().id = { *slotsByKey.insert(place, slotsByKey.value(place, quint32(slotsByKey.size()))), 1 };
         account.take(event);
         live.take(delta, now());
     }
@@ -64,6 +66,7 @@ struct BusyShop {
 
     LockAccount account;
     LiveActivity live;
+    QHash<LockPlace, quint32> slotsByKey;
     QHash<LockPlace, GroupHolds> holds;
     ProblemReport report;
     LockTrends trends;

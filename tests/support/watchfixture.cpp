@@ -26,6 +26,7 @@ bool DeltaMirror::pull(WatchEngine& engine)
         m_locks.insert(record.id.slot, record);
     }
     m_events.insert(m_events.end(), delta.events.begin(), delta.events.end());
+    m_eventsDropped += delta.eventsDropped;
     return consistent;
 }
 

@@ -23,11 +23,13 @@ public:
     /// All events so far, oldest first.
     [[nodiscard]] const std::vector<LockEvent>& events() const { return m_events; }
     [[nodiscard]] QList<LockEventKind> kindsOf(const QByteArray& key) const;
+    [[nodiscard]] quint64 eventsDropped() const { return m_eventsDropped; }
     void forgetEvents() { m_events.clear(); }
 
 private:
     QHash<quint32, LockRecord> m_locks; // by slot
     std::vector<LockEvent> m_events;
+    quint64 m_eventsDropped = 0;
 };
 
 /// Runs the event loop until WatchEngine::catchUp() has finished. False after a minute.

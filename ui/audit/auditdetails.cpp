@@ -3,6 +3,7 @@
 
 #include "audit/auditlabels.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "common/widgets/boxlayouts.h"
@@ -64,9 +65,7 @@ QString aftermathText(const AuditEntry& entry, const NextHolders& names)
         return {};
     if (entry.aftermath->afterMs < 0)
         return AuditDetails::tr("none seen within %1").arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
-    // Hand-overs take milliseconds, which a countdown's text would round away.
-    const qint64 after = entry.aftermath->afterMs;
-    const QString delay = after < 1000 ? QStringLiteral("%1 ms").arg(after) : durationText(Milliseconds(after));
+    const QString delay = measuredLengthText(entry.aftermath->afterMs);
     const QString& print = entry.aftermath->nextFingerprint;
     if (print.isEmpty())
         return AuditDetails::tr("an unidentified client after %1").arg(delay);

@@ -26,6 +26,7 @@ struct LockSubject {
     QByteArray pattern {}; ///< for History, instead of `locks`: the glob of a group
     qint64 atMs = 0; ///< for History: the time of interest by the wall clock; 0 if there is none
     quint64 deployment = 0; ///< deploymentTagOf() at the selection; 0: the tab's deployment when the request is sent
+    qint64 periodMs = 0; ///< for History: how far back the selected row counts; 0 leaves it to the page
 
     [[nodiscard]] bool isEmpty() const { return locks.isEmpty() && filter.isEmpty(); }
 };

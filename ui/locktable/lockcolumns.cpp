@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/suspiciontext.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/locktext.h"
@@ -55,9 +56,8 @@ QString translated(const char* text) { return QCoreApplication::translate("locks
 
 QString fineHoldTimeText(Milliseconds length)
 {
-    if (length >= std::chrono::seconds(1))
-        return calmDurationText(length);
-    return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "%1 ms")).arg(std::max<qint64>(length.count(), 0));
+    return length >= std::chrono::seconds(1) ? calmDurationText(length)
+                                             : measuredLengthText(std::max<qint64>(length.count(), 0));
 }
 
 QString holderText(const LockRecord& lock)

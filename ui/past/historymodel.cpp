@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/historymodel.h"
 
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "common/figure.h"
 #include "common/locktext.h"
@@ -32,8 +33,8 @@ template <typename Items, typename Value> void sortBy(Items& items, Qt::SortOrde
 QString boundedHeldText(qint64 ms, bool isLowerBound, bool isUncertain = false)
 {
     if (isUncertain)
-        return HistoryModel::tr("about %1").arg(heldForText(ms));
-    return isLowerBound ? HistoryModel::tr("at least %1").arg(heldForText(ms)) : heldForText(ms);
+        return HistoryModel::tr("about %1").arg(measuredLengthText(ms));
+    return isLowerBound ? HistoryModel::tr("at least %1").arg(measuredLengthText(ms)) : measuredLengthText(ms);
 }
 
 } // namespace
@@ -141,7 +142,7 @@ void HistoryModel::sortSums(Rows& rows)
     case MostWaiters:
         return by([](const HoldStatistics& sum) { return sum.waitersMax; });
     case Expired:
-        return by([](const HoldStatistics& sum) { return sum.expired; });
+        return by([](const HoldStatistics& sum) { return sum.expiries; });
     case Forced:
         return by([](const HoldStatistics& sum) { return sum.forced; });
     case Lost:
@@ -150,7 +151,7 @@ void HistoryModel::sortSums(Rows& rows)
     case sumColumnCount:
         break;
     }
-    by([](const HoldStatistics& sum) { return sum.totalMs; });
+    by([](const HoldStatistics& sum) { return sum.heldMs; });
 }
 
 const HeldInterval* HistoryModel::holdAt(int row) const
@@ -229,13 +230,13 @@ QString HistoryModel::sumCell(const HoldStatistics& sum, SumColumn column)
     case Holds:
         return QString::number(sum.holds);
     case InAll:
-        return boundedHeldText(sum.totalMs, sum.isLowerBound, sum.isUncertain);
+        return boundedHeldText(sum.heldMs, sum.isLowerBound, sum.isUncertain);
     case Longest:
         return boundedHeldText(sum.longestMs, sum.isLowerBound, sum.isUncertain);
     case MostWaiters:
         return waitersText(sum.waitersMax);
     case Expired:
-        return QString::number(sum.expired);
+        return QString::number(sum.expiries);
     case Forced:
         return QString::number(sum.forced);
     case Lost:

@@ -78,7 +78,7 @@ Result<SharedHistory> HistoryReader::answer(Job& job)
             return history.intervals.empty() ? QList<AuditEntry>()
                                              : AuditBook(job.auditFile).entriesNow(query).value_or(QList<AuditEntry>());
         };
-        noteForcedEnds(history, audited(auditaction::forceRelease));
+        noteForcedEnds(history, audited(auditaction::forceRelease) + audited(auditaction::shorten));
         noteRestores(history, audited(auditaction::restore));
 
         const QList<Announcement> announcements = announcementsBeside(job.file);

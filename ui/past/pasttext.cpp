@@ -78,11 +78,10 @@ QString shownEndText(const LockHistory& history, const HeldInterval& held)
     if (isOrdinary && held.loss == LossCause::None && endedBeforeTtl)
         return holdEndText(held.ended);
 
-    const QString text
-        = Presentation::isOn() && held.ended == HoldEnd::Forced ? holdEndText(held.ended) : holdEndText(history, held);
+    const QString text = Presentation::isOn() && (held.ended == HoldEnd::Forced || held.act != 0)
+        ? holdEndText(held.ended)
+        : holdEndText(history, held);
     return text.endsWith(u'?') ? PastText::tr("probably %1").arg(text.chopped(1)) : text;
 }
-
-QString heldForText(qint64 ms) { return ms < 1000 ? PastText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
 
 } // namespace lockscope

@@ -20,7 +20,5 @@ namespace lockscope {
 [[nodiscard]] QString recordedHolderTip(const HistoryHolder& holder);
 /// holdEndText(), without the operator and the reason in presentation mode.
 [[nodiscard]] QString shownEndText(const LockHistory& history, const HeldInterval& held);
-/// `12 m 03 s`, `40 ms`.
-[[nodiscard]] QString heldForText(qint64 ms);
 
 } // namespace lockscope

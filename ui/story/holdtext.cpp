@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/holdtext.h"
 
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
@@ -53,7 +54,7 @@ CardValue periodHolders(const HoldPicture& picture)
 
 CardValue periodWaiters(const HoldPicture& picture)
 {
-    const qint32 most = picture.figures.mostWaiters;
+    const qint32 most = picture.figures.waitersMax;
     if (most > 0)
         return { HoldChartText::tr("at most %1").arg(most) };
     if (hasPlottedColumn(picture.plot.waits))
@@ -65,15 +66,15 @@ CardValue periodWaiters(const HoldPicture& picture)
 
 CardValue periodLengths(const HoldPeriod& figures)
 {
-    if (figures.medianMs < 0)
-        return { figures.longestMs < 0 ? HoldChartText::tr("unknown")
-                                       : boundedChartText(heldForText(figures.longestMs), true) };
+    if (figures.lengths.count() == 0)
+        return { figures.holds == 0 ? HoldChartText::tr("unknown")
+                                    : boundedChartText(measuredLengthText(figures.longestMs), true) };
 
-    const QString usual = figures.isEstimated || figures.isIncomplete ? HoldChartText::tr("usually about %1")
-                                                                      : HoldChartText::tr("usually %1");
-    return { .text = usual.arg(heldForText(figures.medianMs)),
+    const QString usual = figures.isEstimated() || figures.isIncomplete ? HoldChartText::tr("usually about %1")
+                                                                        : HoldChartText::tr("usually %1");
+    return { .text = usual.arg(measuredLengthText(figures.lengths.medianMs())),
         .note = figures.isIncomplete ? HoldChartText::tr("incomplete: polling misses brief holds")
-                                     : HoldChartText::tr("at most %1").arg(heldForText(figures.longestMs)) };
+                                     : HoldChartText::tr("at most %1").arg(measuredLengthText(figures.longestMs)) };
 }
 
 CardValue periodTtl(const HoldPeriod& figures)
@@ -95,21 +96,24 @@ CardValue periodTtl(const HoldPeriod& figures)
         .noteTone = tone };
 }
 
-CardValue periodRate(const HoldPeriod& figures)
+CardValue periodRate(const HoldPicture& picture)
 {
+    const HoldPeriod& figures = picture.figures;
     if (figures.observedMs == 0)
         return { HoldChartText::tr("unknown") };
 
-    const double perSecond = 1000.0 * double(figures.observedStarts) / double(figures.observedMs);
-    const auto number = [](double value) { return QLocale().toString(value, 'f', value < 10 ? 1 : 0); };
-    const QString rate = perSecond >= 1 ? HoldChartText::tr("%1/s").arg(number(perSecond))
-        : perSecond * 60 >= 1           ? HoldChartText::tr("%1/min").arg(number(perSecond * 60))
-                                        : HoldChartText::tr("%1/h").arg(number(perSecond * 3600));
+    const QString rate = measuredRateText(1000.0 * double(figures.acquisitions) / double(figures.observedMs));
     if (figures.isIncomplete)
         return { .text = boundedChartText(rate, true),
             .note = HoldChartText::tr("incomplete: polling misses brief holds") };
 
-    const int percent = qRound(100.0 * double(figures.inUseMs) / double(figures.observedMs));
+    const double use = double(figures.heldMs) / double(figures.observedMs);
+    if (figures.isShared || picture.chart->history->locks.size() > 1) {
+        const QString number = (use < 0.05 ? u"< " : u"") + measuredNumberText(std::max(use, 0.1));
+        return { .text = rate, .note = HoldChartText::tr("%1 held at a time").arg(number) };
+    }
+
+    const int percent = qRound(100 * std::min(use, 1.0));
     const QString share = percent == 0 && figures.holds > 0 ? QStringLiteral("< 1") : QString::number(percent);
     return { .text = rate, .note = HoldChartText::tr("in use %1% of the time").arg(share) };
 }
@@ -122,7 +126,7 @@ QString roundLengthText(qint64 ms)
         return HoldChartText::tr("%1 h").arg(ms / 3'600'000);
     if (ms % 60'000 == 0)
         return HoldChartText::tr("%1 min").arg(ms / 60'000);
-    return ms % 1000 == 0 && ms < 60'000 ? wholeSecondsText(Milliseconds(ms)) : heldForText(ms);
+    return ms % 1000 == 0 && ms < 60'000 ? wholeSecondsText(Milliseconds(ms)) : measuredLengthText(ms);
 }
 
 QString ttlLineText(qint64 ttlMs, bool isLowerBound)
@@ -185,7 +189,7 @@ QList<FactRows::Row> periodFacts(const HoldPicture& picture)
         { cardFactLabel(CardFact::Waiters), periodWaiters(picture) },
         { cardFactLabel(CardFact::HeldFor), periodLengths(picture.figures) },
         { cardFactLabel(CardFact::Ttl), periodTtl(picture.figures) },
-        { HoldChartText::tr("Rate"), periodRate(picture.figures) } };
+        { HoldChartText::tr("Rate"), periodRate(picture) } };
 }
 
 QStringList pictureSentences(const HoldPicture& picture)

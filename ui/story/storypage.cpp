@@ -132,9 +132,11 @@ QLayout* StoryPage::buildHeader()
     m_since->setAccessibleName(tr("Time"));
     m_since->setObjectName(QStringLiteral("storyPeriod"));
     m_since->addItem(tr("Last minute"), storyMinuteMs);
+    m_since->addItem(tr("Last 2 minutes"), 2 * storyMinuteMs);
     m_since->addItem(tr("Last 5 minutes"), busyStoryMs);
     m_since->addItem(tr("Last 15 minutes"), 15 * storyMinuteMs);
     m_since->addItem(tr("Last hour"), storyHourMs);
+    m_since->addItem(tr("Last 2 hours"), 2 * storyHourMs);
     m_since->addItem(tr("Last 24 hours"), quietStoryMs);
     m_since->addItem(tr("Last 7 days"), 7 * quietStoryMs);
     m_since->addItem(tr("Entire recording"), 0);
@@ -250,20 +252,21 @@ void StoryPage::setRecording(const QString& file, bool isOpened)
     restart();
 }
 
-void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint64 focusMs)
+void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint64 focusMs, qint64 periodMs)
 {
     m_locks = locks;
     m_focusMs = focusMs;
     m_title->setText(title);
     m_message->clear();
     m_isTimeRequested = focusMs != 0;
+    m_isPeriodRequested = periodMs != 0;
     m_isPresetChosen = false;
     m_isOpening = !locks.isEverything();
 
     const qint64 usualMs = m_isOpened ? quietStoryMs : locks.isEverything() ? storyHourMs : busyStoryMs;
     const qint64 ageMs = focusMs == 0 ? 0 : QDateTime::currentMSecsSinceEpoch() - focusMs;
-    m_since->setCurrentIndex(m_since->findData(usualMs));
-    while (presetMs() > 0 && presetMs() < ageMs + storyMinuteMs)
+    m_since->setCurrentIndex(m_since->findData(m_isPeriodRequested ? periodMs : usualMs));
+    while (presetMs() > 0 && presetMs() < ageMs + (m_isPeriodRequested ? 0 : storyMinuteMs))
         m_since->setCurrentIndex(m_since->currentIndex() + 1);
 
     m_holds->setHolder({});
@@ -355,7 +358,7 @@ bool StoryPage::widenFor(const LockHistory& history)
 {
     if (!m_isOpening || presetMs() == 0 || std::ssize(history.intervals) > mostChronicleHolds)
         return false;
-    if (presetMs() >= quietStoryMs && !history.intervals.empty())
+    if ((m_isPeriodRequested || presetMs() >= quietStoryMs) && !history.intervals.empty())
         return false;
 
     m_since->setCurrentIndex(presetMs() < quietStoryMs ? m_since->findData(quietStoryMs) : m_since->count() - 1);

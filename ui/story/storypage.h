@@ -44,7 +44,8 @@ public:
     void setRecording(const QString& file, bool isOpened);
     void setUnrecordedSource(const UnrecordedSource& source);
     /// `title` is plain text. `focusMs` is the time of interest by the wall clock; 0 leaves it to the chronicle.
-    void showLocks(const LockSelection& locks, const QString& title, qint64 focusMs);
+    /// The page opens with the last `periodMs`, if that is not 0 and has any hold.
+    void showLocks(const LockSelection& locks, const QString& title, qint64 focusMs, qint64 periodMs = 0);
     void showHoldsOf(const QString& holder);
     /// Asks for consent to a trace if the latest one has nothing about the locks.
     void showTrace();
@@ -133,6 +134,7 @@ private:
     bool m_isOpened = false;
     bool m_isRead = false;
     bool m_isOpening = false; // the first history still chooses the period
+    bool m_isPeriodRequested = false;
     bool m_isTabChosen = false;
     bool m_isPresetChosen = false;
     bool m_isTimeRequested = false; // the page was opened for `m_focusMs`

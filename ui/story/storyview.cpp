@@ -2,6 +2,7 @@
 #include "story/storyview.h"
 
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "common/lanepainter.h"
 #include "common/selectedperiod.h"
@@ -396,7 +397,7 @@ QString StoryView::textAt(const QPoint& at) const
     const LaneFrame frame = m_axis.frame();
     if (const QRect area = holdLengthArea(frame); m_chart && area.contains(at)) {
         const double decades = double(area.bottom() - at.y()) / area.height() * m_chart->topLevel / holdLevelsPerDecade;
-        return wallTimeText(frame.timeAt(at.x())) + u'\n' + heldForText(std::llround(std::pow(10, decades)));
+        return wallTimeText(frame.timeAt(at.x())) + u'\n' + measuredLengthText(std::llround(std::pow(10, decades)));
     }
 
     const std::optional<size_t> lane = frame.laneAt(at.y());

@@ -159,7 +159,7 @@ StoryPage* StoryControl::show(const LockSubject& subject)
         !subject.pattern.isEmpty() ? displayText(subject.pattern)
             : named.keys.isEmpty() ? tr("All locks")
                                    : problemSubject(named),
-        subject.atMs);
+        subject.atMs, m_context.session.past() ? 0 : subject.periodMs);
     m_page->currentHold()->setLock(locks.key ? std::optional(subject.locks.constFirst()) : std::nullopt);
     return m_page;
 }

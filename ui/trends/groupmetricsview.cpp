@@ -135,7 +135,8 @@ void GroupMetricsView::openGroup(int row, qint64 atMs)
     sendLockRequest(*this, LockRequest::Action::History,
         { .locks = { { group.firstKey, group.place.first } },
             .pattern = group.hasOtherKeys ? group.place.second : QByteArray(),
-            .atMs = atMs });
+            .atMs = atMs,
+            .periodMs = m_groups.table().barMs * activityBarCount });
 }
 
 bool GroupMetricsView::viewportEvent(QEvent* event)

@@ -4,6 +4,7 @@
 #include "base/diagnosis.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "cli/commands/commands.h"
@@ -27,7 +28,6 @@
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyreport.h"
 #include "reports/recordingjson.h"
-#include "trends/activitytext.h"
 
 #include <algorithm>
 
@@ -102,7 +102,7 @@ QString holderCell(const HistoryHolder& holder)
 /// Many holds last only milliseconds. Zero is not `< 1 ms` here, because the text may follow a `≥`.
 QString recordedLengthText(Milliseconds length)
 {
-    return length.count() > 0 ? ActivityRowText::length(length.count()) : durationText(length);
+    return length.count() > 0 ? measuredLengthText(length.count()) : durationText(length);
 }
 
 HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
@@ -347,6 +347,8 @@ void HistoryCommand::noteForced(Session& session, LockHistory& history) const
         session.note(Cli::tr("cannot determine who force-released the locks: %1").arg(entries.error().detail));
     query.action = QString::fromLatin1(auditaction::restore);
     noteRestores(history, book.entriesNow(query).value_or(QList<AuditEntry>()));
+    query.action = QString::fromLatin1(auditaction::shorten);
+    noteForcedEnds(history, book.entriesNow(query).value_or(QList<AuditEntry>()));
 
     const QList<Announcement> announcements = announcementsBeside(recordingFile(session));
     noteAnnouncedEnds(history, announcements);
@@ -439,9 +441,9 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
         const bool isUnknown = grouping == HistoryGrouping::Holder && sum.name.isEmpty() && sum.holder == 0;
         if (!invocation().json)
             rows.push_back({ isUnknown ? Cli::tr("unknown") : displayText(sum.shownName(), longestHistoryCell),
-                QString::number(sum.holds), timeText(sum.totalMs), timeText(sum.longestMs),
+                QString::number(sum.holds), timeText(sum.heldMs), timeText(sum.longestMs),
                 sum.waitersMax < 0 ? QStringLiteral("-") : QString::number(sum.waitersMax),
-                QString::number(sum.expired), QString::number(sum.forced), QString::number(sum.lost) });
+                QString::number(sum.allExpiries), QString::number(sum.forced), QString::number(sum.lost) });
     }
     writeTable(session, rows);
 }

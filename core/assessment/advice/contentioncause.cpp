@@ -3,6 +3,7 @@
 
 #include "assessment/problemreport.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "families/lockrole.h"
 
 #include <QCoreApplication>
@@ -243,9 +244,6 @@ Contention explainedContention(const ProblemReport& diagnosis)
                                 : Contention();
 }
 
-QString contentionSpanText(qint64 ms)
-{
-    return ms < 1000 ? ContentionCauseText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
-}
+QString contentionSpanText(qint64 ms) { return measuredLengthText(ms); }
 
 } // namespace lockscope

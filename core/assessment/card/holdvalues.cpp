@@ -9,6 +9,7 @@
 #include "assessment/thresholds.h"
 #include "base/config/typedbytes.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
@@ -38,9 +39,7 @@ QString joinedCardNotes(QStringList notes)
 /// Many holds last only milliseconds.
 QString cardLengthText(Milliseconds length)
 {
-    if (length < std::chrono::seconds(1))
-        return CardWords::tr("%1 ms").arg(length.count());
-    return length < std::chrono::seconds(10) ? durationText(length) : wholeSecondsText(length);
+    return length < std::chrono::seconds(10) ? measuredLengthText(length.count()) : wholeSecondsText(length);
 }
 
 QString cardRangeText(const QString& least, const QString& most)

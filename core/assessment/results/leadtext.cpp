@@ -6,6 +6,7 @@
 #include "assessment/problemtext.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 
@@ -22,9 +23,6 @@ struct LeadWords {
 };
 
 QString leadSpan(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
-
-/// Some clients give up after a few milliseconds.
-QString leadWait(qint64 ms) { return ms < 1000 ? LeadWords::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
 
 QString leadTime(qint64 wallMs) { return wallTimeText(wallMs).section(u'.', 0, -2); }
 
@@ -93,7 +91,7 @@ LeadText unservedLeadText(const Lead& lead)
     }
     return { {},
         LeadWords::tr("%n waits ended without the lock after repeated attempts.", nullptr, pluralCount(lead.count))
-            + u' ' + LeadWords::tr("Longest wait: at least %1.").arg(leadWait(lead.durationMs)),
+            + u' ' + LeadWords::tr("Longest wait: at least %1.").arg(measuredLengthText(lead.durationMs)),
         LeadWords::tr("The application may be designed to skip its work after a timeout."),
         LeadWords::tr("Check what the application does when it cannot acquire the lock, and compare its wait limit "
                       "with the length of a hold.") };
@@ -110,7 +108,7 @@ LeadText unbalancedLeadText(const Lead& lead)
         return { {},
             LeadWords::tr("At %1, a holder released this lock after %2, and at once acquired %3 again, which it had "
                           "held inside this lock. It then continued without this lock.")
-                .arg(leadTime(lead.lastMs), leadWait(lead.durationMs), lead.name),
+                .arg(leadTime(lead.lastMs), measuredLengthText(lead.durationMs), lead.name),
             LeadWords::tr("The remaining work may need only the inner lock."),
             LeadWords::tr("Check whether a retry or an error handler releases the lock before its work has ended.") };
     }
@@ -187,7 +185,7 @@ QString openHoldFacts(const Lead& lead, const QByteArray& key)
     if (lead.total > 0)
         facts += LeadWords::tr("Refused attempts: %1.").arg(lead.total);
     if (lead.usualMs > 0)
-        facts += LeadWords::tr("Other holds took up to %1.").arg(leadWait(lead.usualMs));
+        facts += LeadWords::tr("Other holds took up to %1.").arg(measuredLengthText(lead.usualMs));
     facts += lead.ttlMs < 0 ? LeadWords::tr("The key has no TTL.")
                             : LeadWords::tr("The key expires in %1.").arg(leadSpan(lead.ttlMs));
     return facts.join(u' ');

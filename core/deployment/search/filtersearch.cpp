@@ -3,7 +3,7 @@
 
 #include "assessment/search/queryanswer.h"
 #include "base/config/typedbytes.h"
-#include "recording/search/recentevents.h"
+#include "recording/search/eventstory.h"
 #include "reports/diagnosis/answerreport.h"
 #include "reports/diagnosis/matchreport.h"
 #include "reports/diagnosis/storyreport.h"

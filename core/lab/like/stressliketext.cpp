@@ -2,6 +2,7 @@
 #include "lab/like/stressliketext.h"
 
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "lab/model/stresstext.h"
 
@@ -15,9 +16,7 @@ constexpr int longestLikeName = 80;
 
 QString likeTimeText(Milliseconds time)
 {
-    if (time < std::chrono::seconds(1))
-        return StressText::tr("%1 ms").arg(time.count());
-    return time.count() % 1000 == 0 ? wholeSecondsText(time) : durationText(time);
+    return time.count() > 0 && time.count() % 1000 == 0 ? wholeSecondsText(time) : measuredLengthText(time.count());
 }
 
 QString observedTimingsText(const LikePlan& plan)

@@ -2,6 +2,7 @@
 #include "lab/report/stressprogramtext.h"
 
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stresscommandline.h"
@@ -18,15 +19,11 @@ constexpr int longestProgramKey = 80;
 constexpr qsizetype programKeysNamed = 4;
 constexpr qsizetype untestedGroupsNamed = 100;
 
-QString programTimeText(Milliseconds time)
-{
-    return time < std::chrono::seconds(1) ? StressText::tr("%1 ms").arg(time.count()) : durationText(time);
-}
-
 QString programLockLine(const ProgramLock& lock)
 {
-    const QString ttl = lock.ttl ? StressText::tr("TTL %1").arg(programTimeText(*lock.ttl)) : StressText::tr("no TTL");
-    const QString held = lock.held ? StressText::tr("held for %1").arg(programTimeText(*lock.held))
+    const QString ttl
+        = lock.ttl ? StressText::tr("TTL %1").arg(measuredLengthText(lock.ttl->count())) : StressText::tr("no TTL");
+    const QString held = lock.held ? StressText::tr("held for %1").arg(measuredLengthText(lock.held->count()))
                                    : StressText::tr("no release seen");
     return StressText::tr("Lock %1 (database %2, %3, %4): %5")
         .arg(displayText(lock.key, longestProgramKey), QString::number(lock.database), ttl, held, lock.reason);

@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "operations/execute/transactionrelease.h"
@@ -28,9 +29,6 @@ struct RecipeText {
 };
 
 const LockFamily& familyOf(FamilyId family) { return actingFamily(FamilyRegistry::instance(), family); }
-
-/// Milliseconds matter here: a waiter that was woken comes within some dozens of them.
-QString spanText(qint64 ms) { return ms < 1000 ? QStringLiteral("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
 
 QString shortened(const QByteArray& token)
 {
@@ -108,7 +106,7 @@ QString actEffect(LockAct act, qint64 ttlMs)
 {
     if (!needsTtl(act) || ttlMs < 0)
         return actTitle(act);
-    return ImpactText::tr("%1 (new TTL: %2)").arg(actTitle(act), spanText(ttlMs));
+    return ImpactText::tr("%1 (new TTL: %2)").arg(actTitle(act), measuredLengthText(ttlMs));
 }
 
 QString actExplanation(FamilyId family, LockAct act)
@@ -277,8 +275,8 @@ QString missingRightsText(const ReleaseImpact& impact, LockAct act)
 
 QString nextHolderText(const NextHolder& next)
 {
-    const QString watched = spanText(next.watchedMs);
-    const QString after = spanText(next.afterMs);
+    const QString watched = measuredLengthText(next.watchedMs);
+    const QString after = measuredLengthText(next.afterMs);
     QStringList hints;
     for (const OwnerHint& hint : next.owner.mid(0, 2))
         hints.append(QString::fromLatin1(hint.name) + QLatin1Char(' ') + hint.value);

@@ -3,7 +3,7 @@
 
 #include "recording/historytext.h"
 #include "recording/restoredholds.h"
-#include "recording/search/recentevents.h"
+#include "recording/search/eventstory.h"
 
 #include <algorithm>
 

@@ -140,22 +140,6 @@ QList<ChartedTtl> chartedTtlsOf(const LockHistory& history)
     return ttls;
 }
 
-QList<ChartPeriod> chartGapsOf(const LockHistory& history, const ChartPeriod& known)
-{
-    std::vector<RecordedGap> recorded = history.gaps;
-    std::ranges::sort(recorded, {}, &RecordedGap::sinceMs);
-
-    QList<ChartPeriod> gaps { ChartPeriod { 0, known.fromMs } };
-    for (const RecordedGap& gap : recorded) {
-        const qint64 untilMs = gap.untilMs == 0 ? std::numeric_limits<qint64>::max() : gap.untilMs;
-        if (gap.sinceMs <= gaps.constLast().untilMs)
-            gaps.last().untilMs = std::max(gaps.constLast().untilMs, untilMs);
-        else
-            gaps += ChartPeriod { gap.sinceMs, untilMs };
-    }
-    return gaps;
-}
-
 /// An ending that is noticed after an outage may have happened at its start. Marked endings keep their own time.
 qint64 chartedLengthMs(const HeldInterval& held, const QList<ChartPeriod>& gaps)
 {
@@ -196,7 +180,7 @@ SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const Ho
 {
     HoldChart chart { history };
     chart.known = { std::min(std::max(history->firstMs, sinceMs), history->lastMs), history->lastMs };
-    chart.gaps = chartGapsOf(*history, chart.known);
+    chart.gaps = gapsOf(*history, chart.known.fromMs);
     chart.ttls = chartedTtlsOf(*history);
     chart.isBusy = isChartBusy(*history, previous && previous->isBusy);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "recording/lockhistory.h"
+#include "recording/holdsums.h"
 #include "trends/storylanes.h"
 
 #include <memory>
@@ -31,18 +31,6 @@ struct ChartedHold {
     quint8 lane = 0;
     HoldMark mark = HoldMark::Ordinary;
     qint64 lengthMs = 0; ///< a hold that was not seen again after a gap counts only until that gap
-};
-
-struct ChartPeriod {
-    qint64 fromMs = 0;
-    qint64 untilMs = 0;
-
-    [[nodiscard]] bool contains(const HeldInterval& held) const
-    {
-        return overlaps(held.fromMs, held.fromMs + held.lengthMs());
-    }
-    [[nodiscard]] bool overlaps(qint64 startMs, qint64 endMs) const { return startMs <= untilMs && endMs >= fromMs; }
-    friend bool operator==(const ChartPeriod&, const ChartPeriod&) = default;
 };
 
 /// A TTL, from the first to the last hold that was acquired with it.

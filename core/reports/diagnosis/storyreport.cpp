@@ -62,7 +62,9 @@ QString storyStepText(const StoryEvent& event)
     case StoryStep::Released:
         return StoryText::tr("released");
     case StoryStep::Expired:
-        return StoryText::tr("expired");
+        return event.other.isEmpty() || event.isTraced
+            ? StoryText::tr("expired")
+            : StoryText::tr("expired after %1 shortened the TTL").arg(storyClientText(event.other));
     case StoryStep::Deleted:
         return StoryText::tr("deleted the lock of %1").arg(storyClientText(event.other));
     case StoryStep::Overwrote:

@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "recording/historytext.h"
@@ -31,9 +32,6 @@ constexpr int widestRelatedKey = 80;
 constexpr qint64 oldestUndatedEndingMs = 120'000;
 
 QString factAge(qint64 ms) { return evidenceAgeText(Milliseconds(ms)); }
-
-/// Many holds last only milliseconds.
-QString factLength(qint64 ms) { return ms < 1000 ? FactWords::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms)); }
 
 QString joinedFacts(QStringList facts, const QString& separator)
 {
@@ -94,7 +92,7 @@ QString relatedKeysText(const QList<RelatedKeyFacts>& keys)
 
 QString leaseFactsText(const LeaseFacts& lease)
 {
-    const QString length = factLength(lease.lengthMs);
+    const QString length = measuredLengthText(lease.lengthMs);
     if (!lease.isExact)
         return FactWords::tr("at least %1").arg(length);
     return lease.command.isEmpty() ? length : FactWords::tr("%1, granted by %2").arg(length, lease.command);
@@ -253,7 +251,7 @@ QString endingRunText(const QList<HoldEndFacts>& run)
 
     if (last.heldMs) {
         ending = (last.isLengthExact ? FactWords::tr("%1 after %2") : FactWords::tr("%1 after at least %2"))
-                     .arg(ending, factLength(*last.heldMs));
+                     .arg(ending, measuredLengthText(*last.heldMs));
     }
     return run.size() == 1 ? ending : FactWords::tr("%1 (the last of %2 in a row)").arg(ending).arg(run.size());
 }

@@ -482,6 +482,11 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     noteVerified(slot, reading.receivedAt);
 }
 
+void LockTracker::noteHashLock(QByteArrayView key, FamilyId family)
+{
+    m_watched.events->noteMissed(2 * quint64(nameForms().noteHashLock(key, family)));
+}
+
 void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
 {
     slot.verifiedAt = at;

@@ -69,6 +69,8 @@ public:
     /// The family of the locks that had this name, or a name of its form; None if there were none.
     [[nodiscard]] FamilyId familyByName(QByteArrayView key);
     [[nodiscard]] NameForms& nameForms() { return m_nameForms; }
+    /// As in NameForms. The holds that were missed until now count as dropped events.
+    void noteHashLock(QByteArrayView key, FamilyId family);
     [[nodiscard]] LockStore& store() { return m_store; }
     [[nodiscard]] const LockStore& store() const { return m_store; }
     void setPlace(qint32 database, quint16 node);

@@ -3,6 +3,7 @@
 
 #include "assessment/assessment.h"
 #include "families/heuristics/plainfamily.h"
+#include "redis/link/connection.h"
 
 #include <algorithm>
 
@@ -43,7 +44,8 @@ bool isImprecise(const LockStore::Slot& slot)
 
 LockVerifier::LockVerifier(
     Connection& connection, const Clock& clock, LockTracker& tracker, const WatchOptions& options)
-    : m_clock(clock)
+    : m_connection(connection)
+    , m_clock(clock)
     , m_tracker(tracker)
     , m_follow(options.follow)
     , m_isEager(options.probesEagerly)
@@ -167,13 +169,24 @@ void LockVerifier::learnFromReading(const KeyReading& reading, const LockStore::
     else if (!isLock)
         m_tracker.nameForms().noteData(key);
     else if (slot->record().type == KeyType::Hash && !isLockName(key))
-        m_tracker.nameForms().noteHashLock(key, slot->record().family);
+        m_tracker.noteHashLock(key, slot->record().family);
 }
 
 void LockVerifier::probe(QByteArrayView key)
 {
     if (m_tracker.nameForms().takeProbe(key) && m_tracker.familyByName(key) == FamilyId::None)
         readChanged(key, {});
+}
+
+/// Valkey announces `PEXPIRE key 0` as an expiry, and Redis as a deletion. Any other new TTL has its own notification.
+bool LockVerifier::isExpiredByCommand(QByteArrayView key) const
+{
+    const LockStore::Slot* slot = m_tracker.find(key);
+    if (!slot || slot->record().state == LockState::Stale || m_queue.hasUnreadChange(key))
+        return false;
+
+    const SteadyTime latest = m_clock.now() + std::chrono::microseconds(slot->uncertaintyUs) + socketSkew;
+    return slot->deadline > latest && m_connection.traits().value_or(ServerTraits()).flavour == "valkey";
 }
 
 void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
@@ -184,13 +197,15 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
     // The server deletes a hash whose last field has expired.
     if (event.verb == KeyVerb::Deleted && previous == KeyVerb::FieldExpired)
         change.verb = KeyVerb::Expired;
+    if (event.verb == KeyVerb::Expired && isExpiredByCommand(event.key))
+        change.verb = KeyVerb::Deleted;
 
     const bool hasLockName = isLockName(change.key);
     if (!hasLockName)
         learnFromChange(change);
     if (const QByteArrayView lock = lockOfUnlockLatch(change.key);
         !lock.isEmpty() && m_wantsAllFamilies && !isLockName(lock))
-        m_tracker.nameForms().noteHashLock(lock, m_tracker.registry().byName("redisson"));
+        m_tracker.noteHashLock(lock, m_tracker.registry().byName("redisson"));
 
     learnBatching(change);
     m_tracker.noteAnnouncement(change.key, change.verb, hasLockName);

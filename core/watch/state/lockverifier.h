@@ -69,6 +69,7 @@ private:
     void noteNonLock(const KeyReading& reading);
     [[nodiscard]] bool isLockName(QByteArrayView key) const;
     [[nodiscard]] bool isWorthReading(const KeyEvent& event);
+    [[nodiscard]] bool isExpiredByCommand(QByteArrayView key) const;
     void handleNotification(const KeyEvent& event, KeyVerb previous);
     void learnFromChange(const KeyEvent& event);
     void learnFromReading(const KeyReading& reading, const LockStore::Slot* slot);
@@ -85,6 +86,7 @@ private:
     void verifyVisible(SteadyTime now);
     [[nodiscard]] bool isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const;
 
+    const Connection& m_connection;
     const Clock& m_clock;
     LockTracker& m_tracker;
     const bool m_follow;

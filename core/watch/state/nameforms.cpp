@@ -3,6 +3,8 @@
 
 #include "watch/state/similarkeys.h"
 
+#include <utility>
+
 namespace lockscope {
 
 namespace {
@@ -36,10 +38,12 @@ NameForms::Form& NameForms::formOf(QByteArrayView key)
     return form;
 }
 
-void NameForms::noteHashLock(QByteArrayView key, FamilyId family)
+quint32 NameForms::noteHashLock(QByteArrayView key, FamilyId family)
 {
-    formOf(key).family = family;
+    Form& form = formOf(key);
+    form.family = family;
     m_hasCandidates = true;
+    return std::exchange(form.outruns, 0);
 }
 
 void NameForms::noteData(QByteArrayView key)

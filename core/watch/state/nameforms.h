@@ -11,8 +11,9 @@ namespace lockscope {
 /// content, which a hold that is shorter than a read never shows. Memory use is bounded. No I/O; one thread.
 class NameForms {
 public:
-    /// A key was read as a lock that is stored in a hash.
-    void noteHashLock(QByteArrayView key, FamilyId family);
+    /// A key was read as a lock that is stored in a hash. Returns how many earlier holds of that form may have been
+    /// missed, as far as they were counted.
+    [[nodiscard]] quint32 noteHashLock(QByteArrayView key, FamilyId family);
     /// A key was read and is not a lock. From now on, the form says nothing about its keys.
     void noteData(QByteArrayView key);
     /// A key changed again or was deleted before its first change could be read.

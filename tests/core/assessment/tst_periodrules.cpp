@@ -10,7 +10,7 @@
 #include "families/suggestedgroup.h"
 #include "problems/observationperiod.h"
 #include "reports/diagnosis/groupreport.h"
-#include "reports/diagnosis/observedholds.h"
+#include "reports/diagnosis/observedstory.h"
 #include "reports/diagnosisreport.h"
 #include "support/assessedlocks.h"
 #include "watch/holds/holdreview.h"
@@ -117,6 +117,8 @@ private Q_SLOTS:
     void aCrashBeforeTheTraceIsOneProblem();
     void anEmptyObservationSaysSo();
     void eachPermitIsAHoldOfItsOwn();
+    void singleUseGroupsMakeRoom();
+    void theDiagnosedKeyKeepsItsHolds();
     void oneKeyForEachPeriodIsNoWarning();
     void aSubscribersRetryDoesNotClearItsLock();
     void newPermitsHaveMissedNoRenewal();
@@ -886,19 +888,85 @@ void PeriodRulesTest::eachPermitIsAHoldOfItsOwn()
     AssessedLocks locks;
     LockRecord record = locks.put("semaphore:render", periodToken(0), 600'000);
     record.mode = LockMode::Semaphore;
-    ObservedHolds observed;
+    const QueryMatcher matcher(LockQuery::ofArgument("semaphore:render"));
+    ObservedStory observed;
     for (int second = 1; second <= 10; ++second) {
         locks.clock.advance(1s);
         const std::vector<LockHolder> permits { { .token = periodToken(second - 1), .since = locks.clock.now() - 1s },
             { .token = periodToken(second), .since = locks.clock.now() } };
         record.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(permits));
-        observed.take(record, locks.now().wallMs);
+        LockDelta delta;
+        delta.changed = { record };
+        observed.take(delta, matcher, locks.now());
     }
-    const QList<NotedHold> holds = observed.holds(locks.now().wallMs);
+    QList<NotedHold> holds;
+    for (const auto timeline = observed.timeline(record.key, nullptr, locks.now().wallMs); const auto& entry : timeline)
+        holds += entry.second;
     QCOMPARE(holds.size(), 11);
     QCOMPARE(holds[5].untilMs - holds[5].fromMs, 2000);
     QCOMPARE(std::ranges::count(holds, HoldEnd::StillHeld, &NotedHold::ended), 2);
     QCOMPARE(LockAccount().groups({ record }, nullptr, locks.clock.now()).value(0).oldestHoldMs, 1000);
+}
+
+void PeriodRulesTest::theDiagnosedKeyKeepsItsHolds()
+{
+    const QueryMatcher matcher(LockQuery("lock:*", LockQuery::Kind::Pattern));
+    LockDelta delta;
+    for (quint32 hold = 1; hold <= 2000; ++hold) {
+        LockEvent event;
+        event.atMs = hold;
+        event.id = { 0, hold };
+        event.key = hold == 1 ? "lock:*" : "lock:busy";
+        for (const LockEventKind kind : { LockEventKind::Acquired, LockEventKind::Released }) {
+            event.kind = kind;
+            delta.events.push_back(event);
+        }
+    }
+
+    ObservedStory observed;
+    observed.take(delta, matcher, { pastTime(2000), 2000 });
+    QCOMPARE(observed.timeline("lock:*", nullptr, 2000).size(), 1);
+    QCOMPARE(observed.timeline("lock:busy", nullptr, 2000).size(), 2 * mostStoryEvents);
+}
+
+void PeriodRulesTest::singleUseGroupsMakeRoom()
+{
+    LockAccount account;
+    LockEvent event;
+    qint64 acquisitions = 0;
+    const auto use = [&](qint32 database, const char* key, std::optional<LockEventKind> ending) {
+        ++event.atMs;
+        ++acquisitions;
+        event.database = database;
+        event.key = key;
+        event.kind = LockEventKind::Acquired;
+        account.take(event);
+        event.kind = ending.value_or(LockEventKind::Renewed);
+        account.take(event);
+    };
+    use(0, "lock:held", {});
+    use(0, "lock:expired", LockEventKind::Expired);
+    use(0, "lock:recurring", LockEventKind::Released);
+    use(0, "lock:recurring", LockEventKind::Released);
+    for (qint32 database = 1; database <= 3 * LockAccount::mostGroups; ++database)
+        use(database, "lock:once", LockEventKind::Released);
+    for (int i = 0; i < 5; ++i)
+        use(0, "lock:late", LockEventKind::Released);
+
+    QCOMPARE(account.totals().size(), LockAccount::mostGroups + 1);
+    for (const char* key : { "lock:held", "lock:expired", "lock:recurring" })
+        QVERIFY2(account.totalsOf(0, key), key);
+    QVERIFY(!account.totalsOf(1, "lock:once"));
+    QCOMPARE(account.totals().value({ 0, "lock:late" }).acquisitions, 5);
+
+    // No count is lost, and a lock that was only found also gets a row.
+    LockRecord found;
+    found.key = "lock:found";
+    const QList<GroupSummary> groups = account.groups({ found }, nullptr, {});
+    QCOMPARE(std::ranges::count(groups, found.key, &GroupSummary::pattern), 1);
+    for (const GroupSummary& group : groups)
+        acquisitions -= group.acquisitions;
+    QCOMPARE(acquisitions, 0);
 }
 
 void PeriodRulesTest::oneKeyForEachPeriodIsNoWarning()

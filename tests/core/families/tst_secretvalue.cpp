@@ -3,7 +3,7 @@
 #include "memory/agefile.h"
 #include "problems/incidentvalues.h"
 #include "recording/recordingentries.h"
-#include "recording/search/recentevents.h"
+#include "recording/search/eventstory.h"
 
 #include <QTest>
 

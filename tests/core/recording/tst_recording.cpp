@@ -480,9 +480,9 @@ void RecordingTest::theStatisticsAddUp()
     QCOMPARE(locks.size(), size_t(2));
     const HoldStatistics& longest = locks[longestFirst(locks).front()];
     QCOMPARE(longest.name, QByteArray("orders:1"));
-    QCOMPARE(longest.totalMs, 6000);
+    QCOMPARE(longest.heldMs, 6000);
     QCOMPARE(longest.longestMs, 4000);
-    QCOMPARE(longest.expired, 1U);
+    QCOMPARE(longest.allExpiries, 1);
     const LargeVector<HoldStatistics> prefixes = statisticsOf(all, HistoryGrouping::Prefix);
     QCOMPARE(prefixes.size(), size_t(1));
     QCOMPARE(prefixes[0].name, QByteArray("orders:*"));

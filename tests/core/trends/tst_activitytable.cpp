@@ -124,6 +124,8 @@ void ActivityTableTest::shortenedHoldsAreNamedApart()
     shop.use("lock:mailer", 1, 400, LockEventKind::Expired);
     LockEvent event;
     event.key = "lock:mailer";
+    event.kind = LockEventKind::Acquired;
+    shop.take(event);
     event.kind = LockEventKind::Expired;
     event.hold.wasShortened = true;
     shop.take(event);

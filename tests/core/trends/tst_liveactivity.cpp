@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/measuredtext.h"
 #include "families/familyregistry.h"
 #include "recording/deltawriter.h"
 #include "recording/holdstatistics.h"
+#include "recording/recentholds.h"
+#include "reports/diagnosis/holdperiod.h"
 #include "reports/lockmeter.h"
 #include "reports/recordingjson.h"
 #include "trends/activitytable.h"
@@ -21,7 +24,7 @@ namespace lockscope {
 
 namespace {
 
-/// Passes one random workload to the live sums, to the metrics and to a recording.
+/// Passes one random workload to the live sums, to the metrics, to the buffer of a page and to a recording.
 class ThreefoldWatch {
 public:
     static constexpr qint64 startMs = 1'800'000'000'000;
@@ -72,6 +75,7 @@ public:
     qint64 holds = 0;
     GroupActivities activities;
     LockMeter meter;
+    RecentHolds recent;
 
 private:
     void addEvent(const LockRecord& lock, LockEventKind kind)
@@ -142,6 +146,7 @@ private:
 
         m_writer.write(delta, pastTime(nowMs), nowMs);
         meter.take(delta);
+        recent.take(delta, std::make_shared<const std::vector<LockEvent>>(delta.events), nowMs);
         m_live.take(delta, { pastTime(nowMs), nowMs });
         m_live.flushInto(activities, pastTime(nowMs));
     }
@@ -154,7 +159,7 @@ private:
     std::array<LockRecord, keys.size()> m_locks {};
 };
 
-QString comparedFigures(const ActivitySums& sums, bool withHeldTime)
+QString comparedFigures(const HoldSums& sums, bool withHeldTime)
 {
     return u"%1 acquired, %2 ended, %3 expired, %4 timed, median %5, longest %6, held %7"_s.arg(sums.acquisitions)
         .arg(sums.endings)
@@ -175,6 +180,9 @@ private Q_SLOTS:
     void aLockThatVanishesIsNoLongerInUse();
     void aRecordingKeepsItsBusiestGroups();
     void jsonHasTheMeasuredLength();
+    void endedHoldsLeaveNothingBehind();
+    void aMetricLabelOutlastsSingleUseGroups();
+    void lengthsAreRoundedAndRatesHaveOneForm();
 };
 
 void LiveActivityTest::aWatchAgreesWithItsRecording_data()
@@ -208,10 +216,23 @@ void LiveActivityTest::aWatchAgreesWithItsRecording()
         QCOMPARE(comparedFigures(watch.activities.value(row.group.place).sums, !hasGap),
             comparedFigures(row.total, !hasGap));
 
+    // A lock's page reads either the recording or the buffer.
+    for (const char* key : ThreefoldWatch::keys) {
+        HistoryQuery query;
+        query.key = key;
+        const HoldSums live = watch.activities.value({ 0, key }).sums;
+        for (const LockHistory& source : { historyOf(*recording, query), watch.recent.history(query, nullptr, {}) }) {
+            const SharedHoldChart chart = holdChart(shareHistory(source), 0, nullptr);
+            QCOMPARE(comparedFigures(holdPeriod(*chart, chart->known), !hasGap), comparedFigures(live, !hasGap));
+        }
+    }
+
     for (const HoldStatistics& sum : statisticsOf(history, HistoryGrouping::Lock)) {
-        const ActivitySums live = watch.activities.value({ 0, sum.name }).sums;
+        const HoldSums live = watch.activities.value({ 0, sum.name }).sums;
         QCOMPARE(live.acquisitions, sum.holds);
-        QCOMPARE(live.expiries, sum.expired);
+        QCOMPARE(live.expiries, sum.expiries);
+        QCOMPARE(live.allExpiries, sum.allExpiries);
+        QVERIFY(hasGap || live.heldMs == sum.heldMs);
     }
     const QByteArray sample
         = "lockscope_acquisitions_total{family=\"plain\"} " + QByteArray::number(watch.holds) + '\n';
@@ -259,6 +280,72 @@ void LiveActivityTest::aRecordingKeepsItsBusiestGroups()
     const ActivityLog log = recordedActivityLog(history, ActivityPeriod::TwoMinutes, history.lastMs);
     QCOMPARE(log.entries().size(), LockAccount::mostGroups + 1);
     QVERIFY(log.entries().contains({ 1099, "lock:job" }));
+}
+
+void LiveActivityTest::endedHoldsLeaveNothingBehind()
+{
+    LiveHolds holds;
+    quint32 highestNumber = 0;
+    qint64 open = 0;
+    const auto count = [&](const HoldChange& change) {
+        highestNumber = std::max(highestNumber, change.number);
+        open += change.held.hasEnded() ? -1 : 1;
+    };
+
+    // Every ending is dropped, and each reading of a large semaphore lists another of its holders.
+    LockRecord semaphore;
+    semaphore.id = { 1, 1 };
+    semaphore.mode = LockMode::Semaphore;
+    semaphore.extras.set(&LockExtras::holderCount, 5000);
+    for (quint32 i = 1; i <= 5000; ++i) {
+        LockDelta delta;
+        LockEvent& event = delta.events.emplace_back();
+        event.kind = LockEventKind::Acquired;
+        event.id = { 0, i };
+        event.key = event.token = "lock:" + QByteArray::number(i);
+        event.hasToken = true;
+        semaphore.extras.set(&LockExtras::holders,
+            std::make_shared<const std::vector<LockHolder>>(1, LockHolder { .token = event.token }));
+        delta.changed = { semaphore };
+        holds.take(delta, { pastTime(i), i }, count);
+    }
+    QCOMPARE(open, 2);
+    QCOMPARE(highestNumber, 1U);
+}
+
+void LiveActivityTest::aMetricLabelOutlastsSingleUseGroups()
+{
+    LockMeter meter;
+    meter.setLabeledGroups(1);
+    LockDelta delta;
+    LockEvent& event = delta.events.emplace_back();
+    event.kind = LockEventKind::Released;
+    event.key = "lock:first";
+    event.hold = { .heldMs = 5, .isStartKnown = true };
+    meter.take(delta);
+    const QByteArray sample = R"(lockscope_hold_seconds_count{group="lock:first"} 1)";
+    QVERIFY(meter.text(MetricsForm::OpenMetrics, {}).contains(sample));
+
+    for (int i = 0; i < 2 * LockAccount::mostGroups; ++i) {
+        QByteArray name = QByteArray::number(i);
+        std::ranges::transform(name, name.begin(), [](char digit) { return char(digit - '0' + 'g'); });
+        event.key = "lock:" + name;
+        meter.take(delta);
+    }
+    QVERIFY(meter.text(MetricsForm::OpenMetrics, {}).contains(sample));
+}
+
+void LiveActivityTest::lengthsAreRoundedAndRatesHaveOneForm()
+{
+    QStringList texts;
+    for (const qint64 ms : { 0, 999, 1000, 1449, 1498, 59'960, 245'990 })
+        texts += measuredLengthText(ms);
+    QCOMPARE(texts.join(u'|'), u"0 ms|999 ms|1.0 s|1.4 s|1.5 s|1 m 00 s|4 m 05 s"_s);
+
+    texts.clear();
+    for (const double perSecond : { 0.0, 30.2, 0.97, 0.05, 0.0005, 1e-9 })
+        texts += measuredRateText(perSecond);
+    QCOMPARE(texts.join(u'|'), u"0/s|30/s|1.0/s|3.0/min|1.8/h|0.1/h"_s);
 }
 
 void LiveActivityTest::jsonHasTheMeasuredLength()

@@ -173,7 +173,7 @@ void Replay::publish()
     if (m_period)
         m_period->take(delta);
     if (const QueryMatcher* matcher = m_period ? m_period->matcher() : nullptr)
-        m_story.take(delta, *matcher, m_server.nowMs());
+        m_story.take(delta, *matcher, { pastTime(m_server.nowMs()), m_server.nowMs() });
     if (m_recording)
         m_recording->take(delta);
     m_meter.take(delta);

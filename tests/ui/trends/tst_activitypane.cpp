@@ -17,6 +17,7 @@
 #include "ui/shell/shellfixture.h"
 
 #include <QAccessible>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QSignalSpy>
 #include <QUuid>
@@ -316,6 +317,7 @@ void ActivityPaneTest::theKeyboardReachesAGroupAndKeepsTheSelection()
     press(Qt::Key_Return);
     QTRY_COMPARE(tab->pages().current(), ActionId::ShowHistory);
     QVERIFY(tab->view()->currentLock() == selected);
+    QCOMPARE(tab->findChild<QComboBox*>(u"storyPeriod"_s)->currentText(), u"Last 2 minutes"_s);
 }
 
 void ActivityPaneTest::historyExpandsThePaneWhichFollowsTheSearch()

@@ -61,6 +61,7 @@ private Q_SLOTS:
     void initTestCase_data();
     void init();
     void anExpiryIsReportedWhenAWaiterTakesOver();
+    void aTtlOfZeroIsARelease();
     void oneEvictedLockIsALoss();
     void aReleaseOnAnEvictingServerIsNoLoss();
     void aFlushIsALoss();
@@ -256,6 +257,22 @@ void HoldEndingsTest::holdsShorterThanARoundTripAreCounted()
     m_servers->stopWatching();
 }
 
+// Valkey announces it as an expiry.
+void HoldEndingsTest::aTtlOfZeroIsARelease()
+{
+    watch(m_servers->server(0).spec());
+    take("lock:zero");
+    take("lock:brief");
+    QVERIFY(m_servers->settle());
+
+    m_servers->run(0, { "PEXPIRE", "lock:zero", "0" });
+    QTRY_COMPARE(endingName(*m_servers, "lock:zero"), QStringLiteral("released"));
+    if (m_listen != ListenChoice::Notifications)
+        return;
+    m_servers->run(0, { "PEXPIRE", "lock:brief", "100" });
+    QTRY_COMPARE(endingName(*m_servers, "lock:brief"), QStringLiteral("expired"));
+}
+
 void HoldEndingsTest::aHashLockWithAnOrdinaryNameIsTimed()
 {
     if (m_listen == ListenChoice::Poll)
@@ -287,6 +304,9 @@ void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted()
     watch(link.spec());
     link.setDelay(30ms);
 
+    // The first hold is over before its key can be read.
+    takeAsRedisson("seatmap:1");
+    m_servers->run(0, { "DEL", "seatmap:1" });
     if (hasLatch)
         m_servers->run(0, { "SET", "redisson_unlock_latch:{seatmap:1}:4be1c0de", "1", "PX", "600000" });
     // Each hold is too short for the three round trips that a key of unknown type takes.
@@ -306,6 +326,7 @@ void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted()
     const LockEvent ending = firstEnding(*m_servers, "seatmap:2");
     QVERIFY(ending.unread && ending.hold.isStartKnown);
     QVERIFY(m_servers->mirror().kindsOf("page:2").isEmpty());
+    QVERIFY(m_servers->mirror().eventsDropped() > 0);
     m_servers->stopWatching();
 }
 

@@ -1,17 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "recording/search/recentevents.h"
+#include "recording/search/eventstory.h"
 
 #include "families/familyregistry.h"
 #include "families/secretvalue.h"
 #include "recording/historytext.h"
 
 namespace lockscope {
-
-namespace {
-
-constexpr size_t mostRecentEvents = 2048;
-
-} // namespace
 
 StoryStep storyStepOf(HoldEnd end)
 {
@@ -31,18 +25,6 @@ StoryStep storyStepOf(HoldEnd end)
         break;
     }
     return StoryStep::Ended;
-}
-
-void RecentEvents::take(const LockDelta& delta)
-{
-    for (const LockEvent& event : delta.events) {
-        if (event.kind != LockEventKind::Acquired && !holdEndOf(event))
-            continue;
-        if (m_events.size() == mostRecentEvents)
-            m_events.pop_front();
-        m_events.push_back(event);
-        ++m_total;
-    }
 }
 
 QString storyHolderName(FamilyId family, const QByteArray& token)

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "recording/liveholds.h"
+
+#include "families/model/lockholders.h"
+#include "recording/deltawriter.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lockscope {
+
+namespace {
+
+/// Nothing is stored or shown, so a fast hash is enough.
+std::optional<TokenPrint> livePrintOf(bool hasToken, const QByteArray& token)
+{
+    return hasToken ? std::optional(TokenPrint(qHash(token))) : std::nullopt;
+}
+
+RecordedEvent liveEventOf(const LockEvent& event)
+{
+    const bool isTimed = event.hold.isStartKnown && !event.inGap && std::in_range<qint32>(event.hold.heldMs);
+    return { .kind = event.kind,
+        .source = event.source,
+        .certain = event.certain,
+        .token = livePrintOf(event.hasToken, event.token),
+        .previous = livePrintOf(event.hasPreviousToken, event.previousToken),
+        .ttlMs = event.ttlMs,
+        .loss = event.loss,
+        .forced = event.forced,
+        .unread = event.unread,
+        .inGap = event.inGap,
+        .leadMs = event.unread && event.sinceMs > 0 ? std::max<qint64>(event.atMs - event.sinceMs, 0) : 0,
+        .heldMs = isTimed ? qint32(event.hold.heldMs) : -1,
+        .isAmbiguous = event.hold.isAmbiguous };
+}
+
+void describeLiveHolder(LockEvent& event, const LockRecord& lock, TokenPrint print)
+{
+    event.database = lock.database;
+    event.key = lock.key;
+    event.family = lock.family;
+    event.hasToken = lock.hasToken || lock.extras->holders;
+
+    const std::vector<LockHolder> holders = listedHolders(lock);
+    const auto holder
+        = std::ranges::find(holders, print, [](const LockHolder& one) { return *livePrintOf(true, one.token); });
+    event.token = holder == holders.end() ? lock.token : holder->token;
+    event.kind
+        = holder != holders.end() && holder->since > lock.firstSeen ? LockEventKind::Acquired : LockEventKind::Found;
+}
+
+} // namespace
+
+bool LiveHolds::isFollowed(LockId id) const
+{
+    return id.slot < m_generations.size() && m_generations[id.slot] == id.generation;
+}
+
+void LiveHolds::follow(LockId id)
+{
+    if (isFollowed(id))
+        return;
+
+    // The ending of the slot's previous lock may have been dropped.
+    m_generations.resize(std::max(m_generations.size(), size_t(id.slot) + 1));
+    m_generations[id.slot] = id.generation;
+    m_maker.setType(id.slot, KeyType::String);
+    m_maker.takeRemoval(id.slot);
+}
+
+void LiveHolds::takeState(const LockRecord& lock)
+{
+    RecordedLock state { .mode = lock.mode,
+        .state = lock.state,
+        .hasToken = lock.hasToken,
+        .isAcquiredAtEarliest = lock.isAcquiredAtEarliest,
+        .token = livePrintOf(lock.hasToken, lock.token).value_or(0),
+        .firstSeenMs = timeOf(lock.firstSeen),
+        .acquiredMs = lock.acquiredAt == unknownTime ? -1 : timeOf(lock.acquiredAt),
+        .extras = {} };
+    if (lock.extras->holders) {
+        const auto extras = std::make_shared<RecordedExtras>();
+        extras->holderCount = lock.extras->holderCount;
+        for (const LockHolder& holder : *lock.extras->holders)
+            extras->holders.push_back({ *livePrintOf(true, holder.token) });
+        state.extras = extras;
+    }
+
+    follow(lock.id);
+    m_maker.setType(lock.id.slot, lock.type);
+    m_maker.takeState(lock.id.slot, state);
+}
+
+void LiveHolds::take(const LockDelta& delta, const EvidenceMoment& now, const Receiver& receiver, const Filter& wants)
+{
+    m_offsetMs = m_offsetMs.value_or(now.wallMs - pastMs(now.steady));
+    const qint64 setByMs = timeOf(now.steady) - now.wallMs;
+    const qint64 outageMs = m_outageSinceMs != 0 ? m_outageSinceMs : gapStartOf(delta);
+    m_outageSinceMs = delta.status.gapOpen ? outageMs : 0;
+
+    LockEvent unreported;
+    const LockRecord* state = nullptr;
+    const LockEvent* cause = nullptr;
+    bool hasOwnEnding = false; // an event ends one hold, and implies the endings of the others
+    const auto beginWith = [&](const LockEvent& event) {
+        cause = &event;
+        hasOwnEnding = true;
+        m_maker.setTime(event.atMs + setByMs, outageMs == 0 ? 0 : outageMs + setByMs);
+    };
+    m_maker.fill(m_history);
+    m_maker.passTo([&](quint32 number, const HeldInterval& held) {
+        if (state)
+            describeLiveHolder(unreported, *state, held.holder);
+        const bool isOwn = cause->id.isValid() && (!held.hasEnded() || std::exchange(hasOwnEnding, false));
+        receiver({ held, number, cause->atMs + setByMs, *cause, !isOwn });
+    });
+
+    unreported.atMs = now.wallMs;
+    beginWith(unreported);
+    for (quint32 slot = 0; delta.reset && slot < m_generations.size(); ++slot)
+        m_maker.takeRemoval(slot);
+
+    for (const LockEvent& event : delta.events) {
+        beginWith(event);
+        if (event.kind == LockEventKind::Gap) {
+            m_maker.doubtOpen();
+        } else if (event.id.isValid()
+            && (!wants || isFollowed(event.id) || wants(event.database, event.key, LockMode::Exclusive))) {
+            follow(event.id);
+            m_maker.takeEvent(
+                event.id.slot, liveEventOf(event), event.kind == LockEventKind::Expired && event.hold.wasShortened);
+        }
+    }
+
+    // The table also changes without events, and events can be dropped.
+    beginWith(unreported);
+    for (const LockId id : delta.removed) {
+        if (isFollowed(id))
+            m_maker.takeRemoval(id.slot);
+    }
+    for (const SharedLock& lock : delta.changed) {
+        state = &*lock;
+        if (!wants || isFollowed(lock->id) || wants(lock->database, lock->key, lock->mode))
+            takeState(*lock);
+    }
+}
+
+} // namespace lockscope
