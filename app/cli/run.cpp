@@ -11,6 +11,7 @@
 #include "cli/manual.h"
 #include "cli/options/commandhints.h"
 #include "cli/options/commandtarget.h"
+#include "cli/output/linebreaks.h"
 #include "cli/output/terminalstyle.h"
 #include "cli/session/terminalprompt.h"
 #include "deployment/followedaddress.h"
@@ -171,7 +172,9 @@ int run(const QStringList& arguments, const Streams& streams)
     }
     const Result<ParsedCommandLine> parsed = parseCommandLine(arguments);
     if (!parsed) {
-        streams.err->write(misunderstoodText(parsed.error(), arguments));
+        const int width = wantsJson(arguments) ? 0 : TerminalStyle::of(streams.err).width;
+        const QByteArray text = misunderstoodText(parsed.error(), arguments);
+        streams.err->write(withSafeBreaks(QString::fromUtf8(text), width).toUtf8());
         return exitStatus(parsed.error().kind);
     }
     switch (parsed->kind) {

@@ -52,7 +52,10 @@ std::optional<HoldEvidence> carriedEvidence(
     if (!hasLapsed && sameness == Sameness::Same)
         return hold;
     if (!hasLapsed && mayPresume(hold, earlier, observed)) {
-        hold.presumedFrom = hold.isPresumed() ? hold.presumedFrom : std::max(observed.observedAt, hold.observedUntil);
+        if (!hold.isPresumed()) {
+            hold.provenUntil = hold.observedUntil;
+            hold.presumedFrom = std::max(observed.observedAt, hold.observedUntil);
+        }
         return hold;
     }
     if (!identifiesHold(observed.scope))

@@ -152,6 +152,7 @@ template <typename Archive> void storedFields(Archive& field, PlacedEntry& place
     field("exceeded_usual_hold_ms", hold.exceededUsualHold);
     field("compared_holds", hold.comparedHolds);
     field("presumed_from", hold.presumedFrom);
+    field("proven_until", hold.provenUntil);
     field("observed_until", hold.observedUntil);
     field("deadline", hold.deadline);
     field("deadline_error_ms", hold.deadlineError);

@@ -77,6 +77,22 @@ HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
     return age;
 }
 
+HoldAge shownAgeOf(const LockRecord& record, SteadyTime now)
+{
+    const HoldAge age = holdAgeOf(record, now);
+    if (age.bound != HeldBound::AtLeast || record.acquiredAt != unknownTime)
+        return age;
+
+    const SteadyTime end = endOfKnownAge(record, now);
+    const SteadyTime start = evidenceIn(record).isStartKnown ? unknownTime : record.extras->presumedSince;
+    Milliseconds presumed = ageFromStart(start, end);
+    if (evidenceIn(record).isPresumed())
+        presumed = std::max(presumed, timeWithoutHandover(record, end));
+    if (presumed <= age.length + threshold::slack)
+        return age;
+    return { .length = presumed, .source = AgeSource::Evidence, .isProven = false };
+}
+
 std::optional<HoldAge> holdAgeOf(const LockRecord& record, const LockHolder& holder, SteadyTime now)
 {
     if (holder.since == unknownTime) {
@@ -93,12 +109,11 @@ std::optional<HoldAge> holdAgeOf(const LockRecord& record, const LockHolder& hol
 
 SteadyTime holdStartOf(const LockRecord& record)
 {
-    const HoldEvidence* evidence = record.extras->evidence.get();
-    if (!evidence)
+    if (!record.extras->evidence && record.extras->presumedSince == unknownTime)
         return record.heldSince();
 
-    const SteadyTime asOf = endOfKnownAge(record, std::max(record.verifiedAt, evidence->reviewedAt));
-    const HoldAge age = holdAgeOf(record, asOf);
+    const SteadyTime asOf = endOfKnownAge(record, std::max(record.verifiedAt, evidenceIn(record).reviewedAt));
+    const HoldAge age = shownAgeOf(record, asOf);
     return age.source == AgeSource::Evidence ? asOf - age.length : record.heldSince();
 }
 
@@ -160,6 +175,9 @@ ProvenAges provenAgesOf(const LockRecord& hold, SteadyTime now, bool isPolled)
 
 QString holdAgeText(const HoldAge& age)
 {
+    if (!age.isKnown())
+        return HoldAgeText::tr("unknown");
+
     const DurationFormat format = age.length < std::chrono::seconds(1) ? durationText : wholeSecondsText;
     return age.isLastUse ? HoldAgeText::tr("unknown (last used %1 ago)").arg(format(age.length))
                          : holdAgeText(age, format);
@@ -180,6 +198,9 @@ QString holdAgeText(const HoldAge& age, DurationFormat format)
 
 QString holdAgeInWords(const HoldAge& age, DurationFormat format)
 {
+    if (!age.isKnown())
+        return HoldAgeText::tr("an unknown time");
+
     const QString length = format(age.length);
     if (!age.isProven)
         return (age.bound == HeldBound::AtLeast ? HoldAgeText::tr("probably at least %1") : HoldAgeText::tr("about %1"))

@@ -7,7 +7,8 @@
 
 #include <optional>
 
-// The one age of a hold, which lists, filters, metrics, alerts and JSON all read. Pure functions, for any thread.
+// The one age of a hold, which lists, filters, metrics, alerts and JSON are all based on. Pure functions, for any
+// thread.
 
 namespace lockscope {
 
@@ -26,10 +27,15 @@ struct HoldAge {
     AgeSource source = AgeSource::Watch;
     bool isProven = true; ///< false: the hold may be younger. A release needs more; see provenAgesOf()
     bool isLastUse = false; ///< `length` is an unproven idle time, and no later use of the key is known
+
+    /// False for a minimum below one second, which says nothing about the age.
+    [[nodiscard]] bool isKnown() const { return bound != HeldBound::AtLeast || length >= std::chrono::seconds(1); }
 };
 
 /// Cheap enough to call for each row of a large list.
 [[nodiscard]] HoldAge holdAgeOf(const LockRecord& record, SteadyTime now);
+/// The age for people: holdAgeOf(), or the greater and unproven age of an earlier hold that has probably continued.
+[[nodiscard]] HoldAge shownAgeOf(const LockRecord& record, SteadyTime now);
 /// The age of one holder of `record`; empty if it is unknown. The key's age counts only for its exclusive holder.
 [[nodiscard]] std::optional<HoldAge> holdAgeOf(const LockRecord& record, const LockHolder& holder, SteadyTime now);
 /// The time from which holdAgeOf() counts. It sorts locks by age without depending on the current time.
@@ -56,7 +62,7 @@ struct ProvenAges {
 
 using DurationFormat = QString (*)(Milliseconds);
 /// `34 s`, `≥ 34 s` or `≤ 34 s`. An unproven age is `~ 34 s`, `~ 34 s+` if the hold may be much longer, or
-/// `unknown (last used 34 s ago)`. Only an age below a second has tenths.
+/// `unknown (last used 34 s ago)`. Only an age below a second has tenths. It is `unknown` unless HoldAge::isKnown().
 [[nodiscard]] QString holdAgeText(const HoldAge& age);
 /// The same for a column, with another format of the length, such as durationText(). A last use is `idle 34 s`.
 [[nodiscard]] QString holdAgeText(const HoldAge& age, DurationFormat format);

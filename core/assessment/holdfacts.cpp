@@ -279,6 +279,34 @@ void measureHold(HoldFacts& facts, const LockRecord& record, SteadyTime now)
         facts.estimatedAge = inferred;
 }
 
+/// Whether the present state of the lock speaks for a new hold, or for a holder that has resumed its work.
+bool contradictsPresumedEvidence(const LockRecord& record)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    if (record.hasDeadline() != (evidence.deadline != noDeadline) || isRewrittenWithoutTtl(record))
+        return true;
+
+    // The evidence of a lock with a TTL is presumed only because its deadline has moved.
+    const bool isDeadlocked
+        = std::ranges::count(evidence.findings, TraceFinding::Kind::Deadlock, &TraceFinding::kind) > 0;
+    if (record.hasDeadline())
+        return !evidence.isExtendedByOthers && !isDeadlocked;
+
+    // Waiters that have stopped polling since then have probably been served.
+    return evidence.doWaitersPoll && std::chrono::seconds(record.idleSeconds()) >= threshold::slowestRetry
+        && record.idleSince() > evidence.provenUntil + threshold::currentEvidence;
+}
+
+std::optional<Milliseconds> recentProofAgeOf(const LockRecord& record, SteadyTime now)
+{
+    const HoldEvidence& evidence = evidenceIn(record);
+    if (!evidence.isPresumed() || evidence.provenUntil == unknownTime || contradictsPresumedEvidence(record))
+        return {};
+
+    const Milliseconds age = elapsedSince(evidence.provenUntil, now);
+    return age < threshold::recentProof ? std::optional(age) : std::nullopt;
+}
+
 } // namespace
 
 QLatin1StringView livenessName(Liveness liveness)
@@ -347,6 +375,7 @@ HoldFacts holdFactsOf(const LockRecord& record, SteadyTime now)
     facts.liveness = livenessOf(facts, record, now);
     countWaiters(facts, record, now);
     facts.isPresumed = evidenceIn(record).isPresumed();
+    facts.recentProofAge = recentProofAgeOf(record, now);
     facts.holdsData = holdsApplicationData(record);
     facts.isQueue = (record.type == KeyType::List || !record.hasToken) && isQueueOfFreeLock(record);
     return facts;

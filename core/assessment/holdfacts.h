@@ -42,6 +42,8 @@ struct HoldFacts {
 
     Milliseconds evidenceAge { 0 }; ///< of the waiters, if an earlier observation counted them; else 0
     bool isPresumed = false; ///< the evidence may be about an earlier hold with the same token
+    /// Of presumed evidence that is recent, and that nothing contradicts: the time since it was proven.
+    std::optional<Milliseconds> recentProofAge {};
     bool holdsData = false; ///< the value is evidently application data, so the key has no holder
     bool isQueue = false; ///< see isQueueOfFreeLock()
 

@@ -11,6 +11,7 @@
 #include "assessment/rules/periodrules.h"
 #include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
+#include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -171,6 +172,25 @@ NextStep stepForPresumedHold(const Problem& problem, const CommandTarget& target
             .text(target));
 }
 
+/// Whether an observation has just found this problem in each of the holds, which are now only presumed to continue.
+bool wasJustProven(const Problem& problem)
+{
+    const auto wasProven = [](const SharedLock& lock) {
+        return assess(*lock).recentProofAge && assess(*lock, evidenceIn(*lock).provenUntil).isWarning();
+    };
+    return problem.verdict.recentProofAge && std::ranges::all_of(problem.locks, wasProven);
+}
+
+/// Empty unless the step repeats that of an earlier observation.
+QString repeatedStepWarning(const Problem& problem)
+{
+    const std::optional<Milliseconds> age = problem.verdict.recentProofAge;
+    if (!age)
+        return {};
+    return StepText::tr("The evidence for this step is %1 old, and the lock may have changed hands since.")
+        .arg(wholeSecondsText(std::max<Milliseconds>(*age, std::chrono::seconds(1))));
+}
+
 bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
 {
     const bool wasTried = target.wantedTrace && wasProblemDiagnosed(problem, target);
@@ -183,7 +203,7 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
         if (const QString advice = dataAdvice(*lock); !advice.isEmpty())
             return { { advice, commandForValue(lock->key, problem, target) } };
     }
-    if (problem.verdict.isPresumed)
+    if (problem.verdict.isPresumed && !wasJustProven(problem))
         return { stepForPresumedHold(problem, target) };
     // The holders of a deadlock are alive, but they can never finish.
     const auto isSpared
@@ -218,7 +238,9 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
         const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
         const SuggestedRelease release = suggestedRelease(
             batch, QByteArray(kind.data(), kind.size()), target, clock.now(), clock.wallNow().toMSecsSinceEpoch());
-        QStringList warnings = QStringList(release.warning) + (i == 0 ? prerequisitesOf(target) : QStringList());
+        QStringList warnings { repeatedStepWarning(problem), release.warning };
+        if (i == 0)
+            warnings += prerequisitesOf(target);
         warnings.removeAll(QString());
         const QString action = i == 0 ? text : StepText::tr("Then release batch %1 of %2.").arg(i + 1).arg(batches);
         steps.append({ (QStringList(action) + warnings).join(u' '), release.command, warnings.join(u' '), {},
@@ -483,6 +505,8 @@ QList<NextStep> rememberedSteps(Problem problem, const CommandTarget& target, si
     // A wait cycle can end by a timeout while its holds continue, and an incident does not keep a refusing key's value.
     problem.certainty = TraceCertainty::Probable;
     problem.values.mayBeData = true;
+    // The incident may be older than the evidence of its holds.
+    problem.verdict.recentProofAge.reset();
     QList<NextStep> steps = observedSteps(problem, target, batchSize);
     // This observation has not seen the waiters and renewals that decide which role could make the lock normal.
     steps.removeIf([](const NextStep& step) { return !step.declaration.isEmpty(); });

@@ -140,6 +140,8 @@ inline constexpr Milliseconds sameWork { 1000 };
 inline constexpr Milliseconds currentEvidence { 3000 };
 /// A long hold whose token recurs is presumed to continue across a gap of this length, and the display says so.
 inline constexpr Milliseconds longestPresumedGap { 60'000 };
+/// An operator acts on a diagnosis within this time, so its step is repeated even if the evidence is only presumed.
+inline constexpr Milliseconds recentProof { 60'000 };
 /// Presumed waiters and deadlocks are dropped after this time, because only a trace could confirm them.
 inline constexpr Milliseconds longestPresumption { 300'000 };
 /// A short lease or a misuse concerns every hold of the key for this long after it was seen.

@@ -169,6 +169,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     later.ownerSeenAt = std::max(later.ownerSeenAt, earlier.ownerSeenAt);
     later.holdsData = later.holdsData || earlier.holdsData;
     later.presumedFrom = std::max(later.presumedFrom, earlier.presumedFrom);
+    later.provenUntil = std::max(later.provenUntil, earlier.provenUntil);
     if (later.lease == 0ms || (earlier.isLeaseFromHolder && !later.isLeaseFromHolder)) {
         later.lease = earlier.lease;
         later.isLeaseFromHolder = earlier.isLeaseFromHolder;

@@ -128,6 +128,7 @@ struct AuditEntry {
     qint64 batch = 0; ///< AuditIntent::batch
     /// With AuditQuery::foldsBatches: how many entries of the batch have each outcome, most frequent first.
     QList<std::pair<QString, qint64>> batchOutcomes;
+    qint64 savedBytes = 0; ///< the size of the saved value, or of the one that this entry undoes; 0: none
 };
 
 /// Which entries are wanted; everything that is set must hold.

@@ -171,7 +171,8 @@ const QString& entryColumns()
         "i.token_fingerprint, i.reason, i.ticket, i.type, i.old_value_state, i.ttl_ms, i.value_read_at, i.related_id, "
         "i.environment, i.nodes, o.outcome, o.at_ms, o.token_fingerprint, o.error, o.nodes, a.token_fingerprint, "
         "a.after_ms, "
-        "a.watched_ms, i.intent_id");
+        "a.watched_ms, i.intent_id, "
+        "(SELECT max(length(old_value)) FROM entries WHERE id IN (i.id, i.related_id))");
     return text;
 }
 
@@ -229,6 +230,7 @@ AuditEntry entryOf(const QSqlQuery& row)
     const qint64 watchedMs = next().toLongLong();
     entry.aftermath = aftermathOf(entry.id, nextFingerprint, afterMs.isNull() ? -1 : afterMs.toLongLong(), watchedMs);
     entry.batch = next().toLongLong();
+    entry.savedBytes = next().toLongLong();
     entry.restoredBy = next().toLongLong();
     return entry;
 }

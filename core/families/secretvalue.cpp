@@ -2,6 +2,7 @@
 #include "families/secretvalue.h"
 
 #include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namevocabulary.h"
@@ -92,6 +93,11 @@ bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView va
     sample.value = value.toByteArray();
     sample.ttlMs = sample.longestTtlMs = assumedSecretTtlMs;
     return registry.recognise(sample).own != Verdict::Lock;
+}
+
+QString publicFingerprint(FamilyId family, const QByteArray& key, QByteArrayView token)
+{
+    return token.isEmpty() || isGuessableSecret(family, key, token) ? QString() : tokenFingerprint(token);
 }
 
 bool hasPublicToken(const LockRecord& lock)

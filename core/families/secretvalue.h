@@ -16,6 +16,9 @@ namespace lockscope {
 /// lock, only a word for a credential counts, such as `otp`.
 [[nodiscard]] bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView value);
 
+/// tokenFingerprint(); empty for an empty token and for a guessable secret.
+[[nodiscard]] QString publicFingerprint(FamilyId family, const QByteArray& key, QByteArrayView token);
+
 /// Whether there is a token whose fingerprint and holder details may be stored or reported.
 [[nodiscard]] bool hasPublicToken(const LockRecord& lock);
 [[nodiscard]] bool hasPublicToken(const LockEvent& event);

@@ -134,6 +134,8 @@ struct LockExtras {
     const char* doubt = nullptr; ///< what speaks against a lock; translatable, context lockscope::Doubts
     std::shared_ptr<const LockVotes> votes; ///< in a quorum group: who votes for whom; else null
     std::shared_ptr<const HoldEvidence> evidence; ///< from traces and earlier watches; null if there is none
+    /// The start of an earlier hold that has probably continued as this one. Only shownAgeOf() reads it.
+    SteadyTime presumedSince = unknownTime;
     qint32 waiters = -1; ///< -1: not known
     qint32 deadlineErrorMs = 0; ///< ± of the deadline, which a slow reply shifts; may be 0 below half a second
 

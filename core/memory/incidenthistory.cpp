@@ -7,6 +7,7 @@
 #include "memory/leadfile.h"
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
+#include "operations/model/restorable.h"
 #include "problems/announcedhistory.h"
 #include "problems/incidentending.h"
 #include "problems/incidentfile.h"
@@ -63,7 +64,7 @@ Status addIncidentActions(Incident& incident, const QString& auditFile)
         });
         std::ranges::sort(entries, {}, &AuditEntry::id);
         // A recorder may already have supplied the actions of other operators.
-        incident.actions += entries;
+        std::ranges::transform(std::as_const(entries), std::back_inserter(incident.actions), withoutSecretFingerprints);
     });
 }
 
@@ -123,6 +124,8 @@ void addAuditedActions(RecordedIncident& incident, const QList<AuditEntry>& entr
         }
     }
     addLaterRestores(incident, entries);
+    for (AuditEntry& action : incident.actions)
+        action = withoutSecretFingerprints(action);
 }
 
 /// An incident keeps the entries of only some of its locks, so each entry gets the totals of its batch.

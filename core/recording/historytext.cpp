@@ -160,7 +160,7 @@ QString gapText(const RecordedGap& gap)
     case GapReason::NotRecorded:
         // Retention deletes the oldest data without a trace, so a recorder may well have run before it.
         if (gap.sinceMs == 0 && gap.untilMs > 0)
-            return RecordingText::tr("unknown: the recording does not go back that far (%1)").arg(when);
+            return RecordingText::tr("unknown: this period is before the start of the recording (%1)").arg(when);
         return RecordingText::tr("unknown: no recorder was running (%1)").arg(when);
     case GapReason::LinkLost:
         return RecordingText::tr("unknown: changes could not be received from the server (%1)").arg(when);

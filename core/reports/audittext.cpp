@@ -5,6 +5,7 @@
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "operations/model/restorable.h"
 #include "reports/csvfield.h"
 #include "reports/lockjson.h"
 
@@ -81,8 +82,9 @@ QString nodesText(const QList<AuditNodeResult>& nodes)
     return texts.join(QLatin1Char(' '));
 }
 
-QByteArray csvLine(const AuditEntry& entry)
+QByteArray csvLine(const AuditEntry& logged)
 {
+    const AuditEntry entry = withoutSecretFingerprints(logged);
     const bool hasNext = entry.aftermath.has_value();
     const QStringList cells { QString::number(entry.id), timeText(entry.atMs), entry.osUser, entry.host,
         entry.redisUser, entry.environment, entry.server, QString::number(entry.database), entry.action, entry.family,
@@ -102,8 +104,9 @@ QByteArray csvLine(const AuditEntry& entry)
 
 } // namespace
 
-QByteArray auditEntryToJson(const AuditEntry& entry)
+QByteArray auditEntryToJson(const AuditEntry& logged)
 {
+    const AuditEntry entry = withoutSecretFingerprints(logged);
     JsonWriter json;
     json.beginObject();
     writeWhoAndWhere(json, entry);
@@ -147,7 +150,7 @@ QByteArray restoreResultToJson(const RestoreResult& result)
     json.fieldOrNull("server", result.server);
     writeNumberOrNull(json, "db", result.database, !result.server.isEmpty());
     json.field("outcome", restoreOutcomeName(result.outcome));
-    json.fieldOrNull("token_fingerprint", result.tokenFingerprint);
+    json.fieldOrNull("token_fingerprint", result.mayBeSecret ? QString() : result.tokenFingerprint);
     writeNumberOrNull(json, "ttl_ms", result.ttlMs, result.ttlMs >= 0);
     if (!result.caution.isEmpty())
         json.field("caution", result.caution);

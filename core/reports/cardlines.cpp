@@ -27,11 +27,14 @@ QList<CardLine> cardFactLines(const LockCard& card)
 QList<CardLine> cardEvidenceLines(const LockCard& card, CardDetail detail)
 {
     QList<CardLine> lines;
+    QString previous;
     for (const CardEvidence& evidence : card.evidence) {
         if (detail == CardDetail::Brief && !evidence.isDecisive)
             continue;
 
-        QString label = evidence.label;
+        // Consecutive lines of one kind share their label.
+        const bool isContinuation = std::exchange(previous, evidence.label) == evidence.label;
+        QString label = isContinuation && detail == CardDetail::Full ? QString() : evidence.label;
         for (const QStringList texts = evidence.text.split(u'\n'); const QString& text : texts)
             lines.append({ std::exchange(label, {}), text, evidence.isVerbatim });
     }

@@ -5,8 +5,6 @@
 #include "assessment/card/cardevidence.h"
 #include "assessment/card/cardsentences.h"
 #include "assessment/card/cardwords.h"
-#include "assessment/holdage.h"
-#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -83,17 +81,13 @@ void addWaitersOfRead(LockCard& card, const LockInspection& seen)
 }
 
 /// Memory adds the age that it only presumes to the read, and not to the record that the rules judge.
-void addPresumedAgeOfRead(LockCard& card, const LockRecord& hold, const LockInspection& seen, SteadyTime now)
+LockRecord withPresumedAgeOfRead(LockRecord hold, const LockInspection& seen)
 {
-    const HoldAge known = holdAgeOf(hold, now);
-    const HoldAge presumed { Milliseconds(seen.heldMs), seen.heldBound, AgeSource::Evidence, false };
-    const bool areLowerBounds = known.bound == HeldBound::AtLeast && presumed.bound == HeldBound::AtLeast;
-    CardValue& held = card.fact(CardFact::HeldFor);
-    if (held.text.isEmpty() || !areLowerBounds || presumed.length <= known.length + threshold::slack)
-        return;
-
-    held = { holdAgeText(presumed), ValueCertainty::Estimated,
-        evidenceIn(hold).isPresumed() ? CardWords::tr("by earlier evidence") : held.note };
+    const SteadyTime start = seen.at - Milliseconds(seen.heldMs);
+    const SteadyTime known = hold.extras->presumedSince;
+    if (seen.heldBound == HeldBound::AtLeast && seen.heldMs > 0 && (known == unknownTime || start < known))
+        hold.extras.set(&LockExtras::presumedSince, start);
+    return hold;
 }
 
 QString aliveAnswer(const LockCard& card, const QString& connections)
@@ -213,13 +207,12 @@ ImpactCard impactCard(const ReleaseImpact& impact, const CardContext& context)
     const bool isListed = impact.known && impact.known->id.isValid();
     if (isListed && impact.seen.exists && impact.seen.held)
         sheet.hold = withWaitersOfRead(*impact.known, impact.seen);
+    if (sheet.hold)
+        sheet.hold = withPresumedAgeOfRead(*sheet.hold, impact.seen);
 
     CardContext ofRead = context;
     ofRead.isSingleRead = !isListed;
-    ImpactCard result = cardOfSheetAndRead(sheet, &impact, ofRead);
-    if (sheet.hold && (!isListed || evidenceIn(*sheet.hold).isPresumed()))
-        addPresumedAgeOfRead(result.card, *sheet.hold, impact.seen, sheet.takenAt);
-    return result;
+    return cardOfSheetAndRead(sheet, &impact, ofRead);
 }
 
 ImpactCard watchedHoldCard(

@@ -9,6 +9,7 @@
 #include "families/familyregistry.h"
 #include "families/secretvalue.h"
 #include "operations/inspect/inspectionrecord.h"
+#include "operations/model/restorable.h"
 #include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/historytext.h"
@@ -110,14 +111,10 @@ QString sinceLine(const IncidentFacts& facts, const ImpactCard& described)
 {
     const SharedLock& hold = described.sheet.hold;
     const CardValue& onCard = described.card.fact(CardFact::HeldFor);
-    HoldAge age = holdAgeOf(hold ? *hold : assessedRecordOf(facts.impact), described.sheet.takenAt);
+    const HoldAge age = shownAgeOf(hold ? *hold : assessedRecordOf(facts.impact), described.sheet.takenAt);
+    if (!age.isKnown())
+        return onCard.text.isEmpty() ? holdAgeText(age) : onCard.line();
 
-    // The card can have an age that only memory presumes.
-    if (onCard.certainty == ValueCertainty::Estimated) {
-        age.length = std::max(age.length, Milliseconds(facts.impact.seen.heldMs));
-        age.isProven = false;
-        age.isLastUse = !onCard.rowText.isEmpty();
-    }
     const QString since = instantText(facts.nowMs - age.length.count());
     const QString held = onCard.text.isEmpty() ? holdAgeText(age) : onCard.line();
 
@@ -231,7 +228,7 @@ QString actLines(const IncidentFacts& facts)
     if (acts.isEmpty())
         lines += NoteText::tr("This machine's audit log has no entries for this lock.") + u'\n';
     for (const AuditEntry& entry : acts.last(std::min<qsizetype>(acts.size(), mostNotedActs)))
-        lines += QStringLiteral("- ") + actLine(entry) + u'\n';
+        lines += QStringLiteral("- ") + actLine(withoutSecretFingerprints(entry)) + u'\n';
     if (others > 0)
         lines += u'\n'
             + NoteText::tr("Not listed: entries for the same key on another server, in another database, or before a "

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "families/familyregistry.h"
+#include "families/secretvalue.h"
 #include "reports/csvfield.h"
 
 #include <QDateTime>
@@ -13,7 +14,10 @@ namespace lockscope {
 
 namespace {
 
-QString reportedFingerprint(const QByteArray& token) { return token.isEmpty() ? QString() : tokenFingerprint(token); }
+QString reportedFingerprint(const ForceReleaseResult& result, const QByteArray& token)
+{
+    return publicFingerprint(result.target.family, result.target.key, token);
+}
 
 /// `NODE=released; NODE=refused (cannot connect)`
 QString releasedNodesText(const QList<NodeRelease>& nodes)
@@ -28,15 +32,14 @@ QString releasedNodesText(const QList<NodeRelease>& nodes)
     return parts.join(QStringLiteral("; "));
 }
 
-void writeReleasedNodes(JsonWriter& json, const QList<NodeRelease>& nodes)
+void writeReleasedNodes(JsonWriter& json, const ForceReleaseResult& result)
 {
     json.beginArray("nodes");
-    for (const NodeRelease& node : nodes) {
+    for (const NodeRelease& node : result.nodes) {
         json.beginObject();
         json.field("node", node.node);
         json.field("outcome", releaseOutcomeName(node.outcome));
-        json.field(
-            "found_fingerprint", node.token.isEmpty() ? std::nullopt : std::optional(reportedFingerprint(node.token)));
+        json.fieldOrNull("found_fingerprint", reportedFingerprint(result, node.token));
         json.fieldOrNull("error", node.error ? errorMessage(*node.error) : QString());
         json.endObject();
     }
@@ -55,9 +58,10 @@ QByteArray releaseReportCsv(const ForceReleaseRequest& request, const QList<Forc
         const NextHolder* next = result.next ? &*result.next : nullptr;
         QList<QByteArray> fields { csvField(displayText(result.target.key)), csvField(family),
             csvField(lockActName(result.target.act)), csvField(releaseOutcomeName(result.outcome)),
-            csvField(reportedFingerprint(result.target.expectedToken)), csvField(reportedFingerprint(result.token)),
+            csvField(reportedFingerprint(result, result.target.expectedToken)),
+            csvField(reportedFingerprint(result, result.token)),
             csvField(next ? nextHolderName(next->kind) : QString()),
-            csvField(next ? reportedFingerprint(next->token) : QString()),
+            csvField(next ? reportedFingerprint(result, next->token) : QString()),
             next && next->afterMs >= 0 ? QByteArray::number(next->afterMs) : QByteArray(),
             csvField(result.error ? errorMessage(*result.error) : QString()), csvField(request.reason),
             csvField(request.ticket), csvField(releasedNodesText(result.nodes)), csvKeyBytes(result.target.key) };
@@ -80,14 +84,14 @@ QByteArray releaseReportJson(const ForceReleaseRequest& request, const QList<For
         json.fieldOrNull("family", FamilyRegistry::instance().name(result.target.family));
         json.fieldOrNull("act", lockActName(result.target.act));
         json.fieldOrNull("outcome", releaseOutcomeName(result.outcome));
-        json.fieldOrNull("expected_fingerprint", reportedFingerprint(result.target.expectedToken));
-        json.fieldOrNull("found_fingerprint", reportedFingerprint(result.token));
+        json.fieldOrNull("expected_fingerprint", reportedFingerprint(result, result.target.expectedToken));
+        json.fieldOrNull("found_fingerprint", reportedFingerprint(result, result.token));
         json.fieldOrNull("error", result.error ? errorMessage(*result.error) : QString());
         json.fieldOrNull("next", result.next ? QString(nextHolderName(result.next->kind)) : QString());
-        json.fieldOrNull("next_fingerprint", result.next ? reportedFingerprint(result.next->token) : QString());
+        json.fieldOrNull("next_fingerprint", result.next ? reportedFingerprint(result, result.next->token) : QString());
         json.field("next_after_ms",
             result.next && result.next->afterMs >= 0 ? std::optional(result.next->afterMs) : std::nullopt);
-        writeReleasedNodes(json, result.nodes);
+        writeReleasedNodes(json, result);
         json.endObject();
     }
     json.endArray();

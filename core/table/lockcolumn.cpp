@@ -72,7 +72,8 @@ QString remainingCellValue(const ColumnCell& cell)
 
 QString heldCellValue(const ColumnCell& cell)
 {
-    return holdAgeText(holdAgeOf(cell.lock, cell.now), cell.style.duration);
+    const HoldAge age = shownAgeOf(cell.lock, cell.now);
+    return age.isKnown() ? holdAgeText(age, cell.style.duration) : holdAgeText(age);
 }
 
 QString waitersCellValue(const ColumnCell& cell)
@@ -194,7 +195,7 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
             "watching. The ≤ sign marks an upper bound, and ~ marks an estimate."),
         .isNumber = true,
         .window = { 15, 14 },
-        .terminal = { 11, 0 },
+        .terminal = { 15, 0 }, // idle 100 d 04 h
         .value = heldCellValue,
         .rank = heldRank },
     { .column = LockColumn::Renewals,

@@ -58,7 +58,7 @@ QString exampleDiagnosis(const QString& name, const QString& command, const QStr
 QString withoutChance(QString text)
 {
     static const QRegularExpression uuid(u"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\\b[0-9a-f]{8}\\b"_s);
-    static const QRegularExpression time(u"([≥≤~] )?[0-9.]+ (ms|s|m|h)\\b( \\d+ s\\b)?"_s);
+    static const QRegularExpression time(u"([≥≤~] )?[0-9.]+ (ms|s|m|h)\\b( \\d+ s\\b)?|(?<=  )unknown(?=\n)"_s);
     static const QRegularExpression number(u"\\d+"_s);
     return text.replace(uuid, u"ID"_s).replace(time, u"TIME"_s).replace(number, u"N"_s).simplified();
 }

@@ -51,8 +51,7 @@ const QHash<QString, QList<QByteArray>>& expectedTexts()
         { QStringLiteral("Undo a force-release"), { "lock:orders:42", "to be restored", "lock:orders:42: restored" } },
         { QStringLiteral("Add a missing TTL"), { "lock:forever", "lock:orders:42: done", "remaining    " } },
         { QStringLiteral("Run one backup at a time"), { "backed up\n", "backed up\n", "backed up\n" } },
-        { QStringLiteral("Report long-held locks from cron"),
-            { "lock:orders:42\tweb-3", "lock:orders:42\t20", "held for too long\n" } },
+        { QStringLiteral("Report long-held locks from cron"), {} },
         { QStringLiteral("Check renewals"), { "lock:orders:42\t0", "STATE", "\tfound" } },
         { QStringLiteral("Find out why a lock was lost"), { "lock:orders:42", "web-3", "lock:orders:42" } },
         { QStringLiteral("Get lock usage statistics"), { "lock:orders:42", "web-3" } },
@@ -70,6 +69,7 @@ private Q_SLOTS:
     void tenJobsOfThreeLines();
     void workAsTheyStand_data();
     void workAsTheyStand();
+    void theCronJobIsQuietForAHealthyServer();
 
 private:
     void prepare(const QString& job);
@@ -131,8 +131,10 @@ void RecipesTest::workAsTheyStand_data()
 {
     QTest::addColumn<QString>("job");
     QTest::addColumn<QStringList>("lines");
-    for (const Recipe& recipe : readRecipes())
-        QTest::newRow(qPrintable(recipe.job)) << recipe.job << recipe.lines;
+    for (const Recipe& recipe : readRecipes()) {
+        if (!recipe.job.endsWith(u"cron")) // its recorder keeps running
+            QTest::newRow(qPrintable(recipe.job)) << recipe.job << recipe.lines;
+    }
 }
 
 void RecipesTest::workAsTheyStand()
@@ -159,6 +161,42 @@ void RecipesTest::workAsTheyStand()
         from = result.out.indexOf(text, from);
         QVERIFY2(from >= 0, QByteArray(text + " is not in its place in:\n" + result.out + result.err).constData());
         from += text.size();
+    }
+}
+
+void RecipesTest::theCronJobIsQuietForAHealthyServer()
+{
+    const QList<Recipe> recipes = readRecipes();
+    const auto cron = std::ranges::find_if(recipes, [](const Recipe& recipe) { return recipe.job.endsWith(u"cron"); });
+    QVERIFY(cron != recipes.end());
+    const auto start = [this](const QString& line, const QProcessEnvironment& environment) {
+        auto shell = std::make_unique<QProcess>();
+        shell->setProcessEnvironment(environment);
+        shell->setWorkingDirectory(m_cli->path({}));
+        shell->start(QStringLiteral("/bin/sh"), { QStringLiteral("-c"), line });
+        return shell;
+    };
+    const auto mail = [&] {
+        const CliResult result = CliFixture::finish(*start(cron->lines.last(), m_cli->environment()));
+        return QByteArray(result.out + result.err);
+    };
+
+    for (const bool isHealthy : { true, false }) {
+        prepare(cron->job);
+        if (isHealthy)
+            m_cli->ask({ "DEL", "lock:orders:42", "lock:forever" });
+        m_cli->ask({ "SET", "lock:of:unknown:age", "8c1c2d1e9a7b4c38b1d6e4f2a9c07722", "EX", "600" });
+        m_cli->setEnvironment(QStringLiteral("XDG_DATA_HOME"), m_cli->path(QString::number(int(isHealthy))));
+        QVERIFY(mail().contains("CANNOT TELL"));
+
+        const auto recorder
+            = start(cron->lines.at(0) + QStringLiteral(" && exec ") + cron->lines.at(1), m_cli->progressEnvironment());
+        QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+        const auto isExpected
+            = [&](const QByteArray& text) { return isHealthy ? text.isEmpty() : text.contains("lock:orders:42"); };
+        QVERIFY2(QTest::qWaitFor([&] { return isExpected(mail()); }, 30'000), mail().constData());
+        recorder->terminate();
+        QVERIFY(recorder->waitForFinished());
     }
 }
 

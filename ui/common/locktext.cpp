@@ -179,7 +179,7 @@ QString calmDurationText(Milliseconds duration)
 
 QString heldText(const LockRecord& record, SteadyTime now)
 {
-    return holdAgeInWords(holdAgeOf(record, now), calmDurationText);
+    return holdAgeInWords(shownAgeOf(record, now), calmDurationText);
 }
 
 QString heldText(Milliseconds held, HeldBound bound) { return holdAgeInWords({ held, bound }, calmDurationText); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/settings.h"
 
+#include "base/config/confreader.h"
 #include "base/config/conftext.h"
 #include "base/config/inifile.h"
 #include "base/errortext.h"
@@ -15,6 +16,8 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QHash>
+#include <QLocale>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <optional>
@@ -81,6 +84,82 @@ bool protectsKubeTarget(const QString& entry, const ConnectionSpec& spec)
     return said && said->endpoint().via == spec.endpoint().via;
 }
 
+struct SettingsText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Settings)
+};
+
+/// A word, a truth value or a number as somebody may have typed it: with quotes or a comment, which may have commas.
+QString typedWordOf(const IniFile::Entry& entry)
+{
+    return QString::fromUtf8(withoutQuotes(withoutComment(entry.value)).trimmed());
+}
+
+/// What the setting accepts; empty if it accepts this value.
+QString expectedInsteadOf(const SettingEntry& setting, const QString& word)
+{
+    bool isNumber = false;
+    const int number = word.toInt(&isNumber);
+    if (word.isEmpty())
+        return {};
+    if (setting.type == QMetaType::Bool && !truthOf(word))
+        return SettingsText::tr("yes or no");
+    if (setting.type == QMetaType::Int && (!isNumber || number < 0))
+        return SettingsText::tr("a whole number without a unit");
+    if (setting.setting == Setting::Theme && !themeModeByName(word.toLower()))
+        return SettingsText::tr("system, light or dark");
+    if (setting.setting == Setting::Listen && !listenChoiceByName(word.toLower()))
+        return SettingsText::tr("a mode of --listen");
+    if (setting.setting == Setting::Language && QLocale(word).language() != QLocale::English
+        && QLocale(word).script() != QLocale::SimplifiedChineseScript)
+        return SettingsText::tr("en or zh_CN");
+    return {};
+}
+
+/// The same for the items of a list.
+QString expectedInsteadOfItems(Setting setting, const QStringList& items)
+{
+    static const QRegularExpression separator(QStringLiteral(R"([\s;|'\x{ff0c}\x{ff1b}\x{3001}])"));
+    for (const QString& item : items) {
+        if (setting == Setting::RecordingExcept && item.contains(separator))
+            return SettingsText::tr("a comma-separated list of names, without a comment");
+
+        const QStringList words = QString::fromUtf8(withoutComment(item.toUtf8())).split(u' ');
+        const bool isMark = words.size() == 2 && environmentByName(words.first()) && parseConnectionUri(words.last());
+        if (setting == Setting::Environments && !item.isEmpty() && !isMark)
+            return SettingsText::tr("a comma-separated list of items such as 'production redis://db-1'");
+    }
+    return {};
+}
+
+/// Why the line has no effect; empty if it has one, or if another reader checks it.
+QString faultOfEntry(const IniFile& ini, const IniFile::Entry& entry)
+{
+    const QString key = entry.name.section(u'/', -1).toLower().replace(u'_', u'-');
+    if (key == u"maximum-locks-per-act" || entry.name.startsWith(u"safety/", Qt::CaseInsensitive))
+        return {};
+    const auto mustBe = [&entry](const QString& expected) {
+        return expected.isEmpty() ? QString() : SettingsText::tr("%1 must be %2").arg(entry.name, expected);
+    };
+    if (key == u"announce-actions")
+        return mustBe(truthOf(typedWordOf(entry)) ? QString() : SettingsText::tr("yes or no"));
+
+    const auto* setting = std::ranges::find_if(settingTable, [&entry](const SettingEntry& known) {
+        return entry.name.compare(QLatin1StringView(known.key), Qt::CaseInsensitive) == 0;
+    });
+    // Other versions store layouts that this one does not know.
+    if (entry.value.startsWith('@') || entry.value.startsWith("\"@") || entry.name == u"window/timeline")
+        return {};
+    if (setting == std::end(settingTable))
+        return SettingsText::tr("unknown setting '%1'").arg(withoutSecrets(entry.name, LoneWord::Judged).left(60));
+
+    const IniFile::Entry used = ini.find(QLatin1StringView(setting->key)).value_or(entry);
+    if (used.line != entry.line && used.value != entry.value)
+        return SettingsText::tr("line %1 overrides this setting").arg(used.line);
+    if (setting->type == QMetaType::QStringList)
+        return mustBe(expectedInsteadOfItems(setting->setting, ini.value(used.name).toStringList()));
+    return mustBe(expectedInsteadOf(*setting, typedWordOf(entry)));
+}
+
 } // namespace
 
 /// The file as it was read last, and what has been set since.
@@ -99,8 +178,16 @@ public:
     [[nodiscard]] QVariant value(Setting setting) const
     {
         const auto changed = m_changed.constFind(setting);
-        return changed != m_changed.constEnd() ? *changed : m_ini.value(Settings::keyOf(setting));
+        if (changed != m_changed.constEnd())
+            return *changed;
+
+        const QString key = Settings::keyOf(setting);
+        const QMetaType::Type type = entryOf(setting).type;
+        const std::optional<IniFile::Entry> entry = m_ini.find(key);
+        const bool isWord = entry && type != QMetaType::QByteArray && type != QMetaType::QStringList;
+        return isWord && !entry->value.startsWith('@') ? typedWordOf(*entry) : m_ini.value(key);
     }
+    [[nodiscard]] const IniFile& ini() const { return m_ini; }
     void setValue(Setting setting, const QVariant& value) { m_changed.insert(setting, value); }
     [[nodiscard]] bool isUnreadable() const { return m_error.has_value(); }
     [[nodiscard]] const QString& file() const { return m_file; }
@@ -188,10 +275,6 @@ QVariant Settings::value(Setting setting) const
 {
     QVariant value = m_store->value(setting);
     const QMetaType type(entryOf(setting).type);
-    // Words, yes and no, and numbers may have been written by hand.
-    if (value.typeId() == QMetaType::QString && type.id() != QMetaType::QByteArray
-        && type.id() != QMetaType::QStringList)
-        value = QString::fromUtf8(withoutComment(value.toString().toUtf8()).trimmed());
     if (value.typeId() == QMetaType::QString && type.id() == QMetaType::Bool)
         return truthOf(value.toString()).value_or(entryOf(setting).isOnByDefault);
     if (!value.isValid() && entryOf(setting).isOnByDefault)
@@ -219,14 +302,14 @@ Status Settings::sync() { return m_store->sync(); }
 
 ThemeMode Settings::themeMode() const
 {
-    return themeModeByName(value(Setting::Theme).toString()).value_or(ThemeMode::System);
+    return themeModeByName(value(Setting::Theme).toString().toLower()).value_or(ThemeMode::System);
 }
 
 void Settings::setThemeMode(ThemeMode mode) { setValue(Setting::Theme, themeModeName(mode)); }
 
 ListenChoice Settings::listenChoice() const
 {
-    return listenChoiceByName(value(Setting::Listen).toString()).value_or(ListenChoice::Auto);
+    return listenChoiceByName(value(Setting::Listen).toString().toLower()).value_or(ListenChoice::Auto);
 }
 
 void Settings::setListenChoice(ListenChoice choice) { setValue(Setting::Listen, QString(listenChoiceName(choice))); }
@@ -278,6 +361,26 @@ Status Settings::setEnvironmentOf(const QList<ConnectionSpec>& masters, Environm
     if (kept != value(Setting::Environments).toStringList())
         setValue(Setting::Environments, kept);
     return sync(); // also where an earlier call has failed
+}
+
+QStringList Settings::faults() const
+{
+    const IniFile& ini = m_store->ini();
+    QList<ConfFault> found;
+    for (const IniFile::UnreadableLine& line : ini.unreadableLines()) {
+        if (line.section.compare(u"safety", Qt::CaseInsensitive) != 0 && !line.mentions(u"maximum-locks-per-act"))
+            found.append({ line.line, SettingsText::tr("expected [SECTION] or NAME=VALUE") });
+    }
+    for (const IniFile::Entry& entry : ini.entries()) {
+        if (const QString fault = faultOfEntry(ini, entry); !fault.isEmpty())
+            found.append({ entry.line, fault });
+    }
+
+    sortByLine(found);
+    QStringList texts;
+    for (const ConfFault& fault : std::as_const(found))
+        texts += faultText(fault, file());
+    return texts;
 }
 
 QString Settings::file() const { return m_store->file(); }

@@ -73,6 +73,9 @@ public:
     /// sync(): the next start would not know it.
     [[nodiscard]] Status setEnvironmentOf(const QList<ConnectionSpec>& masters, Environment environment);
 
+    /// `FILE:LINE: …` for each line of the file that has no effect; translated. SafetySettings checks the limit.
+    [[nodiscard]] QStringList faults() const;
+
     [[nodiscard]] QString file() const; ///< empty: in memory
     [[nodiscard]] static QString keyOf(Setting setting);
 

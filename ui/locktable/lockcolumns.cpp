@@ -2,6 +2,7 @@
 #include "locktable/lockcolumns.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "assessment/suspiciontext.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
@@ -169,6 +170,9 @@ QString lockSentence(const LockRecord& record, SteadyTime now)
 
 QString briefAgeText(const LockRecord& lock, SteadyTime time, bool hasEnded)
 {
+    if (const HoldAge age = holdAgeOf(lock, time); !hasEnded && !age.isKnown())
+        return holdAgeText(age);
+
     const QString text = fineHoldTimeText(lock.surelyHeldFor(time));
     return hasEnded || lock.heldBound(time) != HeldBound::Exact ? QString(u"≥ " + text) : text;
 }

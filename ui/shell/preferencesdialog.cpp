@@ -152,8 +152,8 @@ QGroupBox* PreferencesDialog::buildServers()
     const SafetySettings safety = SafetySettings::read(m_settings.file());
     setUpPreferenceNumber(m_safetyLimit, 0, 100'000, windowSafetyLimit(safety), tr("locks"));
     m_safetyLimit->setSpecialValueText(tr("No limit"));
-    if (!safety.faults.isEmpty())
-        m_message->showMessage(Tone::Warning, tr("The settings file has errors."), safety.faults.join(u'\n'));
+    if (const QStringList faults = safety.faults + m_settings.faults(); !faults.isEmpty())
+        m_message->showMessage(Tone::Warning, tr("The settings file has errors."), faults.join(u'\n'));
     auto* group = new QGroupBox(tr("Load and safety"));
     QFormLayout* form = preferenceForm(group);
     addPreferenceRow(form, tr("Load &budget:"), m_budget, "loadBudget");

@@ -257,6 +257,8 @@ void DeploymentTab::buildCentre()
     m_announcements = makeAnnouncementStrip(this);
     banners->add(m_announcements, BannerArea::Kind::News);
     banners->add(m_notice, BannerArea::Kind::Result);
+    if (const QStringList faults = m_settings.faults(); !faults.isEmpty())
+        m_notice->showMessage(Tone::Warning, tr("The settings file has errors."), faults.mid(0, 3).join(u'\n'));
     banners->add(m_operations->undoStrip(), BannerArea::Kind::Private);
     m_pageBar = new PageBar(*m_registry, *m_pages, this);
     connect(m_pageBar, &PageBar::pageClicked, this, [this](ActionId page) {

@@ -109,7 +109,8 @@ HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
     const HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
-    return { from, holdAgeText(age, recordedLengthText), displayText(history.locks[held.lock].key, longestHistoryCell),
+    const QString length = age.isKnown() ? holdAgeText(age, recordedLengthText) : holdAgeText(age);
+    return { from, length, displayText(history.locks[held.lock].key, longestHistoryCell),
         held.isUnread          ? Cli::tr("unknown")
             : held.holder == 0 ? QStringLiteral("-")
                                : holderCell(history.holderOf(held)),

@@ -42,7 +42,7 @@ QString holderText(const LockHolder& holder, const std::optional<HoldAge>& age)
         text += QStringLiteral("  \u00d7%1").arg(holder.count);
     if (holder.ttlMs >= 0)
         text += QStringLiteral("  ") + durationText(Milliseconds(holder.ttlMs));
-    if (age)
+    if (age && age->isKnown())
         text += QStringLiteral("  ") + Cli::tr("held for %1").arg(holdAgeText(*age, durationText));
     return text;
 }

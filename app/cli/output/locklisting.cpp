@@ -99,13 +99,18 @@ TextTable LockListing::table(const std::vector<LockColumn>& columns, bool mayHid
         shapes.push_back(
             { column == LockColumn::Remaining || column == LockColumn::Held || column == LockColumn::Database });
     std::vector<TextTable::Cut> cuts;
-    // Random tokens name no owner. The token is then all that identifies a holder, so the empty column goes first.
+    // Random tokens name no owner. The token is then all that identifies a holder, so an empty column of owners goes
+    // first, and a mostly empty one before the tokens.
     const auto owner = std::ranges::find(columns, LockColumn::Owner);
     const auto hasOwner
         = [this](const LockRecord& lock) { return !row(lock, { LockColumn::Owner }).front().isEmpty(); };
-    if (mayHide && m_style.width > 0 && owner != columns.end() && std::ranges::none_of(m_snapshot.locks, hasOwner))
+    const bool mayHideOwner = mayHide && m_style.width > 0 && owner != columns.end();
+    const qsizetype owners = mayHideOwner ? std::ranges::count_if(m_snapshot.locks, hasOwner) : 0;
+    if (mayHideOwner && owners == 0)
         cuts.push_back({ size_t(owner - columns.begin()), 0 });
     for (const auto& [column, narrowest] : lockTableCuts) {
+        if (mayHideOwner && column == LockColumn::Token && narrowest == 0 && owners * 2 < std::ssize(m_snapshot.locks))
+            cuts.push_back({ size_t(owner - columns.begin()), 0 });
         const auto found = std::ranges::find(columns, column);
         if (found != columns.end() && (mayHide || narrowest > 0))
             cuts.push_back({ size_t(found - columns.begin()), narrowest });

@@ -62,13 +62,13 @@ QString holderAndAgeText(const LockCard& card)
 
 } // namespace
 
-QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described)
+QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described, LockAct act)
 {
     QList<ImpactLine> lines;
     for (const FactPart part : { FactPart::Stored, FactPart::Related, FactPart::Lease })
         lines.append({ factLabel(part), factText(described.sheet, part) });
 
-    ImpactLines effects = impactLines(impact);
+    ImpactLines effects = impactLines(impact, act);
     lines += { { cardFactLabel(CardFact::Holder), holderAndAgeText(described.card) },
         std::exchange(effects.together, {}), described.problem, described.client, described.alive, described.waiting };
     lines += effects.all();
@@ -94,7 +94,8 @@ QString terminalImpactText(
 
     const ReleaseCandidate& candidate = review.at(index);
     bool isWarned = described.alive.worrying || hasCautionOrCounter(review, index);
-    for (const QList<ImpactLine> effects = impactLines(*candidate.impact).all(); const ImpactLine& effect : effects) {
+    for (const QList<ImpactLine> effects = impactLines(*candidate.impact, review.act().act).all();
+         const ImpactLine& effect : effects) {
         lines.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
         isWarned = isWarned || effect.worrying;
     }
@@ -114,7 +115,7 @@ void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceR
     writeClients(json, impact.evidence);
     json.field("waiters", impact.seen.waiters >= 0 ? std::optional(impact.seen.waiters) : std::nullopt);
     json.field("fence", impact.seen.fence);
-    json.field("afterwards", impactLines(impact).afterwards.text);
+    json.field("afterwards", impactLines(impact, target.act).afterwards.text);
     json.fieldOrNull("danger", dangerText(impact.seen.family));
     const std::optional<LockAct> gentler = gentlerAct(impact.seen.family);
     json.field("gentler", gentler ? std::optional(lockActName(*gentler)) : std::nullopt);

@@ -15,7 +15,7 @@ enum class PlanDetail : quint8 {
     Commands, ///< also the exact commands
 };
 /// What is known of the lock and what its release would do, under the labels that scripts may rely on.
-[[nodiscard]] QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described);
+[[nodiscard]] QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described, LockAct act);
 /// The same for a terminal, with each fact once. The lock at `index` has an impact, from which `described` was made.
 [[nodiscard]] QString terminalImpactText(
     const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style);

@@ -178,7 +178,7 @@ QList<CardLine> plannedLockNotes(
             described.isHolderAlive ? CardTone::Warning : CardTone::Plain },
         { cardFactLabel(CardFact::HeldFor), card.fact(CardFact::HeldFor).note } };
     notes += cardFactLines({ .warnings = card.warnings }) + cardEvidenceLines(card, CardDetail::Brief);
-    for (const QList<ImpactLine> effects = impactLines(impact).all(); const ImpactLine& effect : effects)
+    for (const QList<ImpactLine> effects = impactLines(impact, target.act).all(); const ImpactLine& effect : effects)
         notes.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
     notes += { { Cli::tr("Permissions"), missingRightsText(impact, target.act), false, CardTone::Critical },
         { Cli::tr("Method"), actExplanation(target.family, target.act) } };
@@ -379,7 +379,7 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
             text += QStringLiteral("  ") + nodeForecastText(node) + QLatin1Char('\n');
         if (described) {
             text += style.width > 0 ? terminalImpactText(review, i, *described, style)
-                                    : pipedImpactText(*candidate.impact, *described);
+                                    : pipedImpactText(*candidate.impact, *described, review.act().act);
         }
         if (wasWeighed)
             text += plannedActText(*candidate.impact, target, detail, style.width);

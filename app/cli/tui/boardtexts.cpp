@@ -96,6 +96,9 @@ constexpr std::array keyHelps {
     KeyHelp { "", "" },
     KeyHelp { ">20 m <20 m",
         QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least (>) or at most (<) this value") },
+    KeyHelp { "~ 20 m+", QT_TRANSLATE_NOOP("lockscope::Cli", "an unproven age; with +, the hold may be much longer") },
+    KeyHelp {
+        "idle 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the age is unknown; the key was last used this long ago") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },

@@ -96,6 +96,7 @@ struct SuppliedFacts {
     bool isConnectionProbable = false;
     QList<CardEvidence> evidence {};
     SharedLock hold {}; ///< the current one; null if the key has no holder, or was not read
+    QString queueAdvice {}; ///< continues the step that removes the first waiter of a queue; may be empty
 };
 
 /// What a card depends on besides its subject.

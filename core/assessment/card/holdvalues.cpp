@@ -178,7 +178,7 @@ CardValue commonAgeValue(std::span<const JudgedHold> holds, SteadyTime now)
     std::vector<HoldAge> ages;
     ages.reserve(holds.size());
     for (const JudgedHold& hold : holds)
-        ages.push_back(holdAgeOf(*hold.lock, now));
+        ages.push_back(shownAgeOf(*hold.lock, now));
 
     const auto [youngest, oldest] = std::ranges::minmax(ages, {}, &HoldAge::length);
     const bool hasLowerBound = std::ranges::count(ages, HeldBound::AtLeast, &HoldAge::bound) > 0;
@@ -191,6 +191,10 @@ CardValue commonAgeValue(std::span<const JudgedHold> holds, SteadyTime now)
     common.bound = hasUpperBound ? HeldBound::AtMost : HeldBound::AtLeast;
     common.isProven = isProven;
     common.isLastUse = std::ranges::all_of(ages, &HoldAge::isLastUse);
+    if (!common.isKnown())
+        return {
+            .text = holdAgeText(common), .certainty = ValueCertainty::AtLeast, .rowText = CardWords::tr("age unknown")
+        };
     return { .text = holdAgeText(common),
         .certainty = certaintyOfAge(common),
         .rowText = common.isLastUse ? holdAgeText(common, wholeSecondsText) : QString() };
@@ -208,9 +212,8 @@ QString estimatedAgeNote(const Assessment& verdict)
 /// A presumed verdict can rest on a greater age than this observation has found.
 QString presumedAgeNote(const JudgedHold& hold, SteadyTime now)
 {
-    if (!hold.verdict.isPresumed || hold.verdict.heldFor <= holdAgeOf(*hold.lock, now).length + threshold::slack)
-        return {};
-    return CardWords::tr("%1 by earlier evidence").arg(evidenceAgeText(hold.verdict.heldFor));
+    const bool isGreater = shownAgeOf(*hold.lock, now).length > holdAgeOf(*hold.lock, now).length;
+    return hold.verdict.isPresumed && isGreater ? CardWords::tr("by earlier evidence") : QString();
 }
 
 Milliseconds unconfirmedFor(const LockRecord& lock, SteadyTime now)

@@ -136,9 +136,13 @@ void addCardSteps(LockCard& card, const Problem& problem, const CardContext& con
             { step.text.chopped(step.warning.size()).trimmed(), step.action, showsCommands ? step.command : QString(),
                 showsCommands ? step.warning : QString(), step.declaration, step.namesCause });
 
+        if (step.action != StepAction::ForceRelease)
+            continue;
+
         // Releasing one lock is enough to break a cycle.
-        if (step.action == StepAction::ForceRelease)
-            card.releaseCount = problem.kind == ProblemKind::Deadlock ? 1 : std::ssize(problem.locks);
+        card.releaseCount = problem.kind == ProblemKind::Deadlock ? 1 : std::ssize(problem.locks);
+        if (!context.supplied.queueAdvice.isEmpty())
+            card.furtherSteps.last().text += u' ' + context.supplied.queueAdvice;
     }
     if (!card.furtherSteps.isEmpty())
         card.next = card.furtherSteps.takeFirst();
@@ -203,7 +207,11 @@ void withholdReleaseOfUnprovenAge(LockCard& card, const JudgedHold& hold, const 
 {
     const Assessment& verdict = hold.verdict;
     const bool restsOnAge = verdict.liveness != Liveness::Gone && verdict.problem != ProblemKind::Deadlock;
-    if (!context.isSingleRead || card.releaseCount == 0 || verdict.isAgeProven || !restsOnAge)
+    const HoldEvidence& evidence = evidenceIn(*hold.lock);
+    const bool wasJustWatched = evidence.heldSince != unknownTime && evidence.observedUntil != unknownTime
+        && evidence.observedUntil < hold.lock->verifiedAt
+        && context.now - evidence.observedUntil < threshold::recentProof;
+    if (!context.isSingleRead || card.releaseCount == 0 || verdict.isAgeProven || !restsOnAge || wasJustWatched)
         return;
 
     card.next = stepWithoutProblem(hold, context);

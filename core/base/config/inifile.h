@@ -33,13 +33,14 @@ public:
     [[nodiscard]] const QList<UnreadableLine>& unreadableLines() const { return m_unreadableLines; }
     /// A QString, a QStringList or a QByteArray; invalid where there is none.
     [[nodiscard]] QVariant value(const QString& name) const;
+    /// The entry that value() reads: the last with this name.
+    [[nodiscard]] std::optional<Entry> find(const QString& name) const;
     /// One of these, a bool or a number. An invalid value removes the line.
     void setValue(const QString& name, const QVariant& value);
     [[nodiscard]] QByteArray text() const;
 
 private:
     void read();
-    [[nodiscard]] std::optional<Entry> find(const QString& name) const;
 
     QByteArrayList m_lines;
     QList<Entry> m_entries;

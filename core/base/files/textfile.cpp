@@ -255,6 +255,12 @@ QString typedDoubt(QByteArrayView text)
                                    "character belongs in the name")
                 .arg(QString::fromUtf8(sign));
     }
+    if (text.startsWith("= ") || text.startsWith("> "))
+        return ReadingText::tr("the leading %1 is treated as part of the name").arg(QLatin1Char(text.front()));
+    if (text.contains(" //"))
+        return ReadingText::tr("// is treated as part of the name; a comment begins with #");
+    if (text.startsWith('[') && text.indexOf(']') == text.size() - 1 && (text.contains(':') || text.contains('*')))
+        return ReadingText::tr("the brackets do not enclose a list; remove them");
     if (isAtAnEnd(" ") || isAtAnEnd("\t"))
         return ReadingText::tr("the trailing space is treated as part of the name");
     return lookalikeWarning(QString::fromUtf8(text));

@@ -95,6 +95,23 @@ qint64 beyondMsOf(const QByteArray& text)
     return typedDuration(QString::fromUtf8(text), {}, longest).value_or(Milliseconds(-1)).count();
 }
 
+/// Empty unless the name or pattern probably does not mean what it says.
+QString doubtAboutName(const QByteArray& entry, QByteArrayView written, bool isRepeatable)
+{
+    const QByteArrayView name = withoutQuotes(written);
+    const bool isQuoted = name.size() < written.size() && written.count(written.front()) == 2;
+    const bool isMessage = entry == "message" || entry == "wake-value";
+    const QString typed = typedDoubt(name);
+    if (!typed.isEmpty() || isQuoted || isMessage || !(looksLikePatternList(name) || name.contains(", ")))
+        return typed;
+
+    const QString text = isRepeatable
+        ? FamilyFileText::tr("this is one pattern, not a list. Write one '%1' line for each pattern, or enclose "
+                             "the pattern in double quotes")
+        : FamilyFileText::tr("'%1' takes one name, not a list");
+    return text.arg(QString::fromLatin1(entry));
+}
+
 } // namespace
 
 struct FamilySection::EntryFacts {
@@ -231,18 +248,11 @@ void FamilySection::readEntry(int line, QByteArrayView key, QByteArrayView value
         if (!isSeen(value))
             return;
     }
-    if (found->form == EntryFacts::Form::Name) {
-        const bool isPattern = m_entry == "key" || m_entry == "auxiliary" || m_entry == "keep";
-        const bool isQuoted = withoutQuotes(value).size() < value.size() && value.count(value.front()) == 2;
+    const bool hasName = found->form == EntryFacts::Form::Name || m_entry == "holder";
+    if (const QString doubt = hasName ? doubtAboutName(m_entry, value, found->repeatable) : QString(); !doubt.isEmpty())
+        m_doubts.append({ m_line, doubt });
+    if (found->form == EntryFacts::Form::Name)
         value = withoutQuotes(value);
-        if (const QString doubt = typedDoubt(value); !doubt.isEmpty())
-            m_doubts.append({ m_line, doubt });
-        else if (isPattern && !isQuoted && looksLikePatternList(value))
-            m_doubts.append({ m_line,
-                FamilyFileText::tr("this is one pattern, not a list. Write one '%1' line for each pattern, or enclose "
-                                   "the pattern in double quotes")
-                    .arg(QString::fromLatin1(m_entry)) });
-    }
     if (value.isEmpty())
         return addFault(FamilyFileText::tr("'%1' has no value").arg(QString::fromLatin1(m_entry)));
     (this->*found->reader)(value);

@@ -80,7 +80,7 @@ public:
 
     [[nodiscard]] WaiterSource waiters(const QByteArray& key) const override
     {
-        return { WaiterSource::Kind::List, key };
+        return { .kind = WaiterSource::Kind::List, .name = key, .deadlines = deadlinesOf(key) };
     }
 
     [[nodiscard]] QByteArray nextHolderKey(const QByteArray& key) const override { return lockOfRedissonQueue(key); }

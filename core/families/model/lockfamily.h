@@ -71,6 +71,8 @@ struct WaiterSource {
     const char* reason = ""; ///< translatable, context lockscope::Waiters
     /// List and SortedSet: where those are subscribed who stand in no queue, to be counted besides; empty: nowhere.
     QByteArray channel {};
+    /// List: the sorted set with the time at which each waiter loses its place, in ms since the epoch; empty: none.
+    QByteArray deadlines {};
 };
 
 /// Where a library stores the name of the job that a lock protects. All empty: nowhere.

@@ -67,6 +67,8 @@ struct HoldEvidence {
     /// The evidence up to this time may be about an earlier hold with the same token. Unknown if all of it is about
     /// this hold.
     SteadyTime presumedFrom = unknownTime;
+    /// For presumed evidence: the end of the last observation that presumed nothing.
+    SteadyTime provenUntil = unknownTime;
     // What the record said before the evidence was attached.
     qint32 queuedWaiters = -1;
     QString ownerByToken;

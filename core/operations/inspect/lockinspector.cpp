@@ -79,6 +79,7 @@ private:
     void takeHolders(const LockReading& lock);
     void takeAge(qint64 sinceMs);
     void readAround();
+    void readWaiterDeadlines(const QByteArray& sortedSet);
     void readOwnerFields(const LockFamily& family);
     void ask(const Command& command, void (*reader)(LockInspection&, qsizetype, ReplyView), qsizetype index = 0);
     void answered();
@@ -368,15 +369,31 @@ void Inspection::readAround()
     if (source.kind == WaiterSource::Kind::None)
         m_seen.waitersReason = QCoreApplication::translate("lockscope::Waiters", source.reason);
     ++m_awaited;
-    readWaiters(m_connection, source, waitersByName, [self = shared_from_this()](WaiterReading waiters) {
+    readWaiters(m_connection, source, waitersByName, [self = shared_from_this(), source](WaiterReading waiters) {
         // A lock can have a queue and a channel, of which only one may be readable.
         self->m_seen.waiters = waiters.error && waiters.count == 0 ? -1 : waiters.count;
         self->m_seen.firstWaiters = std::move(waiters.first);
         if (waiters.error)
             self->m_seen.waitersReason = errorMessage(*waiters.error);
+        if (!source.deadlines.isEmpty())
+            self->readWaiterDeadlines(source.deadlines);
         self->answered();
     });
     answered();
+}
+
+void Inspection::readWaiterDeadlines(const QByteArray& sortedSet)
+{
+    // The observer's permissions include ZRANGE, but not ZSCORE. Waiters queue roughly in the order of their deadlines.
+    m_seen.waiterDeadlinesMs.fill(0, m_seen.firstWaiters.size());
+    ask({ "ZRANGE", sortedSet, "0", "199", "WITHSCORES" }, [](LockInspection& seen, qsizetype, ReplyView reply) {
+        for (qsizetype i = 0; i + 1 < reply.size(); i += 2) {
+            const qsizetype waiter = seen.firstWaiters.indexOf(reply.at(i).toByteArray());
+            const double score = reply.at(i + 1).toByteArray().toDouble();
+            if (waiter >= 0 && score > 0 && score < double(seen.atMs + maximumTtlMs))
+                seen.waiterDeadlinesMs[waiter] = qint64(score);
+        }
+    });
 }
 
 void Inspection::readOwnerFields(const LockFamily& family)

@@ -222,6 +222,7 @@ struct LockInspection {
     qint64 waiters = -1; ///< -1: not known, `waitersReason` says why
     QString waitersReason;
     QList<QByteArray> firstWaiters; ///< the head of an exact queue
+    QList<qint64> waiterDeadlinesMs {}; ///< of `firstWaiters`, if the library stores them; wall clock; 0: unknown
     std::optional<qint64> fence; ///< the fencing counter, where the family keeps one
     QList<AuxiliaryFound> auxiliary;
     qint64 valueBytes = 0; ///< STRLEN: larger than maximumTokenBytes means that no token was read

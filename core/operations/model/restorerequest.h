@@ -54,6 +54,7 @@ struct RestoreResult {
     bool isTtlChange = false; ///< only the TTL is restored; KeyExists then means that the hold has changed or ended
     QString caution {}; ///< Possible, Restored: why the restore may not protect the holder; translated; may be empty
     bool hasLaterHolder = false; ///< a client has held the lock since its release; `caution` names the client
+    bool mayBeSecret = false; ///< `tokenFingerprint` must be neither announced nor exported
 };
 /// What each master of a quorum said to a restore, as the audit log keeps it.
 [[nodiscard]] QList<AuditNodeResult> auditNodes(const RestoreResult& result);

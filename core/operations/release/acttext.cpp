@@ -153,7 +153,7 @@ QString sharedTokenText(FamilyId family, const QByteArray& token)
                           "same token, so the token check cannot distinguish a dead holder from a new one.");
 }
 
-ImpactLines impactLines(const ReleaseImpact& impact)
+ImpactLines impactLines(const ReleaseImpact& impact, LockAct act)
 {
     const LockInspection& seen = impact.seen;
     if (!seen.exists)
@@ -163,6 +163,8 @@ ImpactLines impactLines(const ReleaseImpact& impact)
     lines.afterwards = { ImpactText::tr("Afterwards"),
         QCoreApplication::translate("lockscope::Afterwards", familyOf(seen.family).facts().afterwards)
             .remove(QLatin1Char('`')) };
+    if (act == LockAct::AddTtl || act == LockAct::Shorten)
+        lines.afterwards.text = ImpactText::tr("the holder keeps the lock until the new TTL elapses");
     if (seen.hasToken)
         lines.sharedToken = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token), true };
     if (const QString danger = dangerText(seen.family); !danger.isEmpty())
@@ -278,8 +280,10 @@ QString nextHolderText(const NextHolder& next)
     const QString watched = measuredLengthText(next.watchedMs);
     const QString after = measuredLengthText(next.afterMs);
     QStringList hints;
-    for (const OwnerHint& hint : next.owner.mid(0, 2))
-        hints.append(QString::fromLatin1(hint.name) + QLatin1Char(' ') + hint.value);
+    for (const OwnerHint& hint : next.owner.mid(0, 2)) {
+        if (hint.name != "uuid") // the token shows it
+            hints.append(QString::fromLatin1(hint.name) + QLatin1Char(' ') + hint.value);
+    }
     QString who = displayText(next.token, maximumTokenCharacters);
     if (!hints.isEmpty())
         who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');

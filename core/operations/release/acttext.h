@@ -43,7 +43,7 @@ struct ImpactLines {
     [[nodiscard]] QList<ImpactLine> all() const;
 };
 /// All lines are empty if the lock does not exist.
-[[nodiscard]] ImpactLines impactLines(const ReleaseImpact& impact);
+[[nodiscard]] ImpactLines impactLines(const ReleaseImpact& impact, LockAct act = LockAct::Release);
 /// The warning for a token that every holder writes; empty for other tokens.
 [[nodiscard]] QString sharedTokenText(FamilyId family, const QByteArray& token);
 /// `NODE: TOKEN, 4.2 s`, `NODE: nothing`, or why it could not be asked.

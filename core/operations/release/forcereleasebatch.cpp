@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/processname.h"
 #include "families/familyregistry.h"
+#include "families/secretvalue.h"
 #include "operations/execute/announcer.h"
 #include "operations/execute/lockwrites.h"
 #include "operations/inspect/holderselection.h"
@@ -383,7 +384,8 @@ void ForceReleaseBatch::announceResults()
         announcement.reason = m_request.reason;
         announcement.ticket = m_request.ticket;
         const QByteArray& token = result.target.anyToken ? result.token : result.target.expectedToken;
-        announcement.locks.append({ result.target.key, token.isEmpty() ? QString() : tokenFingerprint(token) });
+        announcement.locks.append(
+            { result.target.key, publicFingerprint(result.target.family, result.target.key, token) });
     }
     for (auto& [kind, group] : groups)
         announce(m_router, group.first, std::move(group.second));

@@ -128,6 +128,8 @@ void RestoreTask::start()
     m_result.isOneHolder = m_holder.has_value();
     m_result.isTtlChange = m_ttlChange.has_value();
     m_result.tokenFingerprint = entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint;
+    const AuditEntry published = withoutSecretFingerprints(entry);
+    m_result.mayBeSecret = published.tokenFingerprint.isEmpty() && published.outcomeFingerprint.isEmpty();
     m_result.server = m_target.here.server;
     m_result.database = m_target.here.database;
     if (m_request.onOtherServer)
@@ -512,7 +514,7 @@ Announcement RestoreTask::announcement() const
     message.reason = reason();
     message.ticket = m_old.entry.ticket;
     if (m_result.outcome == RestoreOutcome::Restored)
-        message.locks = { { m_result.key, m_result.tokenFingerprint } };
+        message.locks = { { m_result.key, m_result.mayBeSecret ? QString() : m_result.tokenFingerprint } };
     return message;
 }
 

@@ -45,10 +45,10 @@ QString longestHoldCell(const GroupSummary& group)
     // A finding and the account measure the same hold at slightly different times.
     const auto isLongest
         = [leastMs](qint64 ms) { return ms >= 0 && ms + threshold::currentEvidence.count() >= leastMs; };
-    return holdAgeText({ .length = Milliseconds(leastMs),
-                           .isProven = !isLongest(group.longestUnprovenMs),
-                           .isLastUse = isLongest(group.longestIdleMs) },
-        durationText);
+    const HoldAge age { .length = Milliseconds(leastMs),
+        .isProven = !isLongest(group.longestUnprovenMs),
+        .isLastUse = isLongest(group.longestIdleMs) };
+    return age.isKnown() ? holdAgeText(age, durationText) : holdAgeText(age);
 }
 
 QStringList groupCells(const GroupSummary& group)

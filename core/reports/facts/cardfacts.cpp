@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/facts/cardfacts.h"
 
+#include "assessment/card/cardwords.h"
+#include "base/text/bytetext.h"
+
+#include <QDateTime>
+
 #include <algorithm>
 
 namespace lockscope {
@@ -43,6 +48,24 @@ QList<CardEvidence> evidenceOfSheet(const FactSheet& sheet, bool isFull)
     return evidence;
 }
 
+/// A process that has died leaves all its waiters in the queue, and each of them blocks the lock in turn.
+QString queueAdviceOf(const FactSheet& sheet)
+{
+    if (sheet.waitersOfFirstProcess.size() < 2)
+        return {};
+
+    QStringList waiters;
+    for (const auto& [thread, deadlineMs] : sheet.waitersOfFirstProcess) {
+        const QString deadline = QDateTime::fromMSecsSinceEpoch(deadlineMs).toString(u"yyyy-MM-dd HH:mm:ss");
+        waiters += deadlineMs > 0 ? CardWords::tr("thread %1 (until %2)").arg(displayText(thread), deadline)
+                                  : CardWords::tr("thread %1 (deadline unknown)").arg(displayText(thread));
+    }
+    return CardWords::tr("These queued waiters belong to the same process: %1. If that process has stopped, each of "
+                         "them blocks the lock until its deadline. The command removes only the first, so inspect the "
+                         "lock again afterwards.")
+        .arg(waiters.join(u", "));
+}
+
 } // namespace
 
 CardEvidence factEvidence(FactPart part, const QString& text, bool isDecisive)
@@ -77,6 +100,7 @@ SuppliedFacts suppliedFactsOf(const FactSheet& sheet, Disclosure disclosure, boo
     FactSheet shown = disclosure == Disclosure::Nothing ? anonymousFacts(sheet) : sheet;
     shown.hold = sheet.hold;
     supplied.evidence = evidenceOfSheet(shown, isFull);
+    supplied.queueAdvice = queueAdviceOf(shown);
     return supplied;
 }
 

@@ -21,6 +21,7 @@ FactSheet anonymousFacts(FactSheet sheet)
     sheet.hold = {};
     sheet.holder.reset();
     sheet.waiters.reset();
+    sheet.waitersOfFirstProcess.clear();
     sheet.activity.reset();
     return sheet;
 }

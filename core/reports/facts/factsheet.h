@@ -91,6 +91,8 @@ struct FactSheet {
     std::optional<ServerEvents> server {};
     SharedLock hold {}; ///< that the key's card describes; null if the key is free, or only its size was read
     SteadyTime takenAt {}; ///< the same instant as `takenAtMs`
+    /// In the queue of a free lock: the waiters of the first waiter's process, each with its deadline (0: unknown).
+    QList<std::pair<QByteArray, qint64>> waitersOfFirstProcess {};
 };
 
 /// The sheet of this key, or null. It belongs to `sheets`.

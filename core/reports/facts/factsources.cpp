@@ -275,6 +275,18 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
         sheet.stored->fingerprint = tokenFingerprint(lock.token);
 }
 
+/// A waiter's name is `CLIENT:THREAD`, and a process has one client.
+QList<std::pair<QByteArray, qint64>> waitersOfFirstProcessIn(const LockInspection& seen)
+{
+    const QByteArray client = seen.token.left(seen.token.indexOf(':') + 1);
+    QList<std::pair<QByteArray, qint64>> waiters;
+    for (qsizetype i = 0; !client.isEmpty() && i < seen.waiterDeadlinesMs.size(); ++i) {
+        if (const QByteArray name = seen.firstWaiters.value(i); name.startsWith(client))
+            waiters.append({ name.sliced(client.size()), seen.waiterDeadlinesMs.at(i) });
+    }
+    return waiters;
+}
+
 } // namespace
 
 FactSheet factSheetOf(const FactSources& sources)
@@ -294,6 +306,8 @@ FactSheet factSheetOf(const FactSources& sources)
         hold = recordOf(*seen);
     if (hold && (!seen || seen->held))
         addHoldFacts(sheet, *hold, sources);
+    if (wasExamined)
+        sheet.waitersOfFirstProcess = waitersOfFirstProcessIn(*seen);
 
     // A later hold than the traced one may have been granted another TTL.
     const bool isTraceCurrent = sheet.activity

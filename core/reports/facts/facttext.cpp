@@ -229,7 +229,7 @@ QString clientsFactsText(const FactSheet& sheet, const KeyActivity& activity, bo
         lines += keyAccessText(accesses.at(i));
 
     if (accesses.size() < activity.accesses.size())
-        lines += FactWords::tr("reads like Lockscope's own are omitted");
+        lines += FactWords::tr("reads that may be Lockscope's own are not listed");
     else if (activity.mayIncludeLockscope && !accesses.isEmpty())
         lines += FactWords::tr("may include Lockscope's own reads");
 

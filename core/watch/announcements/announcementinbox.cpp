@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "families/model/operatortoken.h"
+#include "families/secretvalue.h"
 
 #include <QSet>
 
@@ -141,8 +142,12 @@ void AnnouncementInbox::accept(QByteArrayView message, qint64 receivedMs)
 
 bool AnnouncementInbox::explains(const Awaited& awaited, const Ending& ending)
 {
-    if (awaited.database != ending.database || (awaited.isTakeOver && !ending.isTakenOver)
-        || awaited.end.lock.fingerprint != (ending.token ? tokenFingerprint(*ending.token) : QString()))
+    // A secret is announced without its fingerprint.
+    const AnnouncedLock& lock = awaited.end.lock;
+    const bool hasSameToken = lock.fingerprint.isEmpty()
+        ? !ending.token || isGuessableSecret(FamilyId::None, lock.key, *ending.token)
+        : ending.token && lock.fingerprint == tokenFingerprint(*ending.token);
+    if (awaited.database != ending.database || (awaited.isTakeOver && !ending.isTakenOver) || !hasSameToken)
         return false;
     // Earlier holds may have had the same token.
     const bool namesHold = ending.token && identifiesHold(tokenScopeOf(*ending.token));

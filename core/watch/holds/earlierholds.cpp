@@ -108,6 +108,18 @@ bool takeEarlierHold(LockRecord& lock, const LockRecord& earlier, RememberedAges
     return true;
 }
 
+/// Keeps for display an age that `lock` may not adopt. `own` is the lock before it took an earlier age.
+bool takePresumedStart(LockRecord& lock, LockRecord own, const LockRecord& earlier)
+{
+    if (!takeEarlierHold(own, earlier, RememberedAges::Presumed) || !knowsMoreOfAge(own, lock))
+        return false;
+
+    const SteadyTime known = lock.extras->presumedSince;
+    const SteadyTime start = own.surelyHeldSince();
+    lock.extras.set(&LockExtras::presumedSince, known == unknownTime ? start : std::min(known, start));
+    return true;
+}
+
 SteadyTime linkChangeTime(const LockDoubts& link)
 {
     return link.link == HolderLink::Gone ? link.goneSince : link.lastConnected;
@@ -186,7 +198,8 @@ bool EarlierHolds::restore(LockRecord& lock)
         if (std::exchange(earlier->wasCompared, true))
             continue;
         --m_pending;
-        hasChanged = takeEarlierHold(lock, earlier->lock, m_restored) || hasChanged;
+        if (takeEarlierHold(lock, earlier->lock, m_restored) || takePresumedStart(lock, own, earlier->lock))
+            hasChanged = true;
     }
     return (m_pending != pending && takeStoppedHolder(lock, own)) || hasChanged;
 }

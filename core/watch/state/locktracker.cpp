@@ -400,6 +400,7 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
     record.lease = leaseOf(look.reading, look.deadline.at);
     record.extras.set(&LockExtras::rhythm, {});
     record.extras.set(&LockExtras::doubts, {});
+    record.extras.set(&LockExtras::presumedSince, unknownTime);
 }
 
 void LockTracker::insert(const LockLook& look)

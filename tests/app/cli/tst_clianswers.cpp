@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
 #include "memory/recordingplace.h"
 #include "redis/link/monitorstream.h"
@@ -11,6 +12,7 @@
 
 #include <QDateTime>
 #include <QDir>
+#include <QDirIterator>
 #include <QJsonDocument>
 #include <QSignalSpy>
 
@@ -44,6 +46,36 @@ QString answerOnTerminal(CliFixture& cli, const QString& line, int columns = 80)
         : QString();
 }
 
+/// Six-digit codes under ten names that also have a word for a lock, and one ordinary lock.
+QByteArrayList plantSecrets(CliFixture& cli)
+{
+    QByteArrayList codes;
+    for (const char* key : { "lock:otp:bob", "sms:lock:15550100", "lock:password:2", "lock:pin:7", "mutex:totp:ann",
+             "lock:verify:code:9", "login:code:lock:3", "lock:2fa:eve", "captcha:lock:5", "lock:passcode:4" }) {
+        codes += QByteArray::number(593'017 + 7919 * codes.size());
+        cli.ask({ "SET", key, codes.last(), "EX", "600" });
+        cli.ask({ "RESTORE", key, "600000", cli.ask({ "DUMP", key }), "REPLACE", "IDLETIME", "900" });
+    }
+    holdForTwoHours(cli, "lock:otp:sender");
+    return codes;
+}
+
+/// The names of the files in the fixture's folder that have the value's fingerprint, as text or as bytes.
+QStringList filesWithFingerprint(const CliFixture& cli, const QByteArray& value)
+{
+    const QByteArray digits = tokenFingerprint(value).toLatin1();
+    const QByteArray bytes = QByteArray::fromHex(digits);
+    const QByteArray reversed(std::string(bytes.rbegin(), bytes.rend()).data(), bytes.size());
+
+    QStringList names;
+    for (QDirIterator files(cli.path({}), QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+        const QByteArray contents = fileContents(files.next());
+        if (contents.contains(digits) || contents.contains(bytes) || contents.contains(reversed))
+            names += files.fileName();
+    }
+    return names;
+}
+
 } // namespace
 
 /// The answers of different commands agree, keep their doubts, and fit the terminal.
@@ -71,6 +103,13 @@ private Q_SLOTS:
     void thePreviewTableKeepsAnEarlierAge();
     void thePreviewTableMarksEarlierEvidence();
     void furtherStepsComeWithoutTheLog();
+    void oneHoldHasOneAge();
+    void aMinimumBelowOneSecondIsNoAge();
+    void theStepNamesEveryWaiterOfADeadProcess();
+    void aNewTtlIsNoRelease();
+    void aUsageErrorBreaksNoWord();
+    void noFileHasTheFingerprintOfASecret();
+    void noExportHasTheFingerprintOfASecret();
 };
 
 void CliAnswersTest::onlyTheErrorsOfOtherClientsAreCounted()
@@ -432,6 +471,150 @@ void CliAnswersTest::furtherStepsComeWithoutTheLog()
         QVERIFY2(text.contains(u"Next") && text.contains(u"[group") && !text.contains(u"State::"), qPrintable(text));
         QVERIFY(answerOf(cli, line).err.contains("State::"));
     }
+}
+
+void CliAnswersTest::oneHoldHasOneAge()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "SET", "lock:a", "worker-7:4242" });
+    cli.ask({ "RESTORE", "lock:a", "0", cli.ask({ "DUMP", "lock:a" }), "REPLACE", "IDLETIME", "7230" });
+
+    // Before Redis 7.2, each command resets the idle time for the next one.
+    for (const char* line :
+        { "list", "force-release --match lock:* --dry-run", "force-release lock:a --any-token --dry-run", "show lock:a",
+            "force-release --filter lock:a --dry-run", "list" }) {
+        const QString text = answerOnTerminal(cli, QString::fromLatin1(line), 120);
+        QVERIFY2(text.contains(u"2 h 00 m"), qPrintable(text));
+    }
+
+    cli.setEnvironment(u"TERM"_s, u"xterm"_s);
+    PseudoTerminal terminal(80, 24);
+    const auto board = terminal.start(cliPath(), { u"watch"_s }, cli.environment());
+    QVERIFY2(terminal.waitForScreen(u"2 h 00 m"_s), qPrintable(terminal.picture().text()));
+}
+
+void CliAnswersTest::aMinimumBelowOneSecondIsNoAge()
+{
+    for (const char* line :
+        { "list", "show lock:a", "show lock:a --note", "force-release lock:a --any-token --dry-run" }) {
+        // An LFU policy has no idle times, so a first read knows nothing about the age.
+        CliFixture cli(cliPath());
+        cli.ask({ "CONFIG", "SET", "maxmemory-policy", "volatile-lfu" });
+        cli.ask({ "SET", "lock:a", answeredToken, "EX", "600" });
+        const QByteArray text = answerOf(cli, QString::fromLatin1(line)).out;
+        QVERIFY2(text.contains("lock:a") && !text.contains("≥ 0."), text.constData());
+    }
+}
+
+void CliAnswersTest::theStepNamesEveryWaiterOfADeadProcess()
+{
+    CliFixture cli(cliPath());
+    const QByteArray queue = "redisson_lock_queue:{pay}";
+    const QByteArray dead = "3f0c7a52-91be-4d06-8a47-c25e60b1d9f3:";
+    const QDateTime deadline = QDateTime::currentDateTime().addSecs(280);
+    for (const QByteArray& waiter :
+        QByteArrayList { dead + "71", dead + "72", "9a1c7a52-91be-4d06-8a47-c25e60b1d9f3:5" }) {
+        cli.ask({ "RPUSH", queue, waiter });
+        cli.ask({ "ZADD", "redisson_lock_timeout:{pay}", QByteArray::number(deadline.toMSecsSinceEpoch()), waiter });
+    }
+    cli.ask({ "RESTORE", queue, "0", cli.ask({ "DUMP", queue }), "REPLACE", "IDLETIME", "120" });
+
+    const QString named
+        = u"thread 71 (until %1), thread 72 (until %1)."_s.arg(deadline.toString(u"yyyy-MM-dd HH:mm:ss"));
+    for (const QString& line : { u"diagnose --no-trace --duration 1s --verbose"_s, u"show pay --verbose"_s }) {
+        const QString text = answerOnTerminal(cli, line).simplified();
+        QVERIFY2(text.contains(named) && text.contains(u"force-release"), qPrintable(text));
+    }
+}
+
+void CliAnswersTest::aNewTtlIsNoRelease()
+{
+    CliFixture cli(cliPath());
+    holdForTwoHours(cli, "lock:a");
+    const QByteArray text = answerOf(cli, u"force-release lock:a --any-token --act add-ttl --ttl 5m --dry-run"_s).out;
+    QVERIFY2(text.contains("until the new TTL elapses") && !text.contains("detect the release"), text.constData());
+}
+
+void CliAnswersTest::aUsageErrorBreaksNoWord()
+{
+    CliFixture cli(cliPath());
+    const QString text = answerOnTerminal(cli, u"list --filter a --filter b"_s, 60);
+    QVERIFY2(text.contains(u"--filter"), qPrintable(text));
+    for (const QStringList lines = text.split(u'\n'); const QString& line : lines)
+        QVERIFY2(line.size() <= 60, qPrintable(text));
+}
+
+void CliAnswersTest::noFileHasTheFingerprintOfASecret()
+{
+    CliFixture cli(cliPath());
+    const QByteArrayList codes = plantSecrets(cli);
+    const auto run = [&cli](const QString& line) {
+        const CliResult result = answerOf(cli, QString(line).replace(u'@', cli.path({}) + u'/'));
+        QVERIFY2(result.status == 0 || result.status == 4, qPrintable(line + QString::fromUtf8(result.err)));
+
+        // `show` prints the value itself, but reports are made to be passed on.
+        const bool isReport = !line.startsWith(u"show") || line.endsWith(u"--note");
+        QVERIFY(!isReport || writeFile(cli.path(line.section(u' ', 0, 0) + QString::number(qHash(line))), result.out));
+    };
+
+    const QString socket = cli.path(u"share"_s);
+    const auto recorder = cli.startWithProgress({ u"record"_s, u"--alerts"_s, u"--share"_s, socket });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    cli.ask({ "SET", "lock:otp:late", codes.first(), "EX", "600" });
+    cli.ask({ "DEL", "lock:pin:7" });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+
+    for (const char* line : { "list --possible", "list --stuck", "show lock:otp:bob", "show lock:otp:bob --note",
+             "diagnose --duration 2s --yes --force --json",
+             "diagnose lock:password:2 --duration 1s --yes --force --verbose",
+             "trace --duration 1s --yes --force --json", "watch --duration 1s --json", "discover", "doctor --json",
+             "families --preview", "history --json", "history --incidents --json", "history --json --recorder @share",
+             "alerts --json", "alerts --json --recorder @share", "audit --json" })
+        run(QString::fromLatin1(line));
+    recorder->terminate();
+    QVERIFY(recorder->waitForFinished());
+
+    for (const QByteArray& code : codes)
+        QCOMPARE(filesWithFingerprint(cli, code), QStringList());
+    const QString ordinary = filesWithFingerprint(cli, answeredToken).join(u' ');
+    // A recording is compressed, so only the output of `history` shows what it has.
+    for (const char* name : { ".ages.json", "history", "diagnose" })
+        QVERIFY2(ordinary.contains(QLatin1StringView(name)), qPrintable(ordinary));
+}
+
+void CliAnswersTest::noExportHasTheFingerprintOfASecret()
+{
+    CliFixture cli(cliPath());
+    const QByteArray code = plantSecrets(cli).first();
+    const auto run = [&cli](const QString& line, const QString& file = {}) {
+        const CliResult result = answerOf(cli, QString(line).replace(u'@', cli.path({}) + u'/'));
+        QVERIFY2(result.status == 0, qPrintable(line + QString::fromUtf8(result.err)));
+        QVERIFY(file.isEmpty() || writeFile(cli.path(file), result.out));
+    };
+
+    const auto recorder = cli.startWithProgress({ u"record"_s });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    run(u"force-release lock:otp:bob --any-token --reason test --yes --report @secret.json"_s);
+    run(u"restore 1 --reason test --yes --json"_s, u"restore.json"_s);
+    run(u"force-release lock:otp:bob --any-token --reason test --yes --report @secret.csv"_s);
+    run(u"force-release lock:otp:sender --any-token --reason test --yes --report @ordinary.json"_s);
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    recorder->terminate();
+    QVERIFY(recorder->waitForFinished());
+
+    run(u"audit --export @export.csv"_s);
+    run(u"audit --export @export.json"_s);
+    run(u"history --actions --json"_s, u"actions.json"_s);
+    run(u"show lock:otp:bob --note"_s, u"note.md"_s);
+    run(u"audit --verify"_s);
+
+    QStringList files = filesWithFingerprint(cli, code);
+    QVERIFY(files.removeIf([](const QString& name) { return name.startsWith(u"audit.sqlite"); }) > 0);
+    QCOMPARE(files, QStringList());
+
+    const QString ordinary = filesWithFingerprint(cli, answeredToken).join(u' ');
+    for (const char* name : { "export.csv", "export.json", "ordinary.json", ".actions.json" })
+        QVERIFY2(ordinary.contains(QLatin1StringView(name)), qPrintable(ordinary));
 }
 
 QTEST_GUILESS_MAIN(CliAnswersTest)

@@ -404,6 +404,10 @@ void CliHabitsTest::problemsComeFirstInColor()
     m_cli->ask({ "SET", "lock:" + QByteArray(60, 'x'), token });
     const QString narrow = listOnTerminal(QStringLiteral("list"), 80);
     QVERIFY2(narrow.contains(u"TOKEN") && !narrow.contains(u"OWNER"), qPrintable(narrow));
+
+    m_cli->ask({ "SET", "lock:y", "worker-7:4242", "EX", "600" });
+    const QString withOwner = listOnTerminal(QStringLiteral("list"), 80);
+    QVERIFY2(withOwner.contains(u"TOKEN") && !withOwner.contains(u"OWNER"), qPrintable(withOwner));
 }
 
 void CliHabitsTest::pipedListIsPlain()

@@ -89,6 +89,10 @@ void TestAlertFile::alternativesAreReported()
     for (const char* filter : { "lock:* *:invoice:*", "lock:* lock:orders:*", "lock:* !lock:a:* !lock:b:*",
              "lock|orders|*", "{orders}:*", "orders invoice", "key==\"a:1,b:2\"", "state:no state:no_ttl" })
         QVERIFY2(doubtedLine(filter) == 0, filter);
+
+    for (const char* filter : { "\"lock:a:* held>10m\"", "lock:a:* // note", "[lock:a:*]" })
+        QVERIFY2(
+            parseAlertFile(QByteArray("[rule slow]\nfilter = ") + filter + '\n').doubts.value(0).line == 2, filter);
 }
 
 void TestAlertFile::alertmanagerHookRepeatsByDefault()

@@ -57,6 +57,7 @@ private Q_SLOTS:
     void aNewHoldIsNeverProvenStuck();
     void anUnchangedHoldKeepsItsEvidence();
     void aPresumptionIsShownButNotProven();
+    void aRecentStepIsRepeated();
     void findingsStayOnTheirServer();
     void findingsStayInTheirDatabase();
     void storedEvidenceShowsItsAge();
@@ -173,6 +174,35 @@ void HoldIdentityTest::aPresumptionIsShownButNotProven()
     next.clock.advance(22s);
     next.ledger.add(next.report({ next.traced("lock:a", 22'000, 3) }));
     QVERIFY(isProbablyStuck(provenRecord(next.shown("lock:a"))));
+}
+
+void HoldIdentityTest::aRecentStepIsRepeated()
+{
+    const auto stepAfter = [](Milliseconds pause, qint64 earlierTtlMs, qint64 ttlMs, AgeDoubt doubt = AgeDoubt::None) {
+        AssessedLocks locks;
+        locks.connectTo("a");
+        locks.put("lock:a", "worker-0:1", earlierTtlMs);
+        locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 3) }));
+
+        AssessedLocks next;
+        next.continueFrom(locks, pause);
+        next.connectTo("a");
+        next.put("lock:a", "worker-0:1", ttlMs).ageDoubt = doubt;
+        const LockRecord shown = next.shown("lock:a");
+        if (assess(provenRecord(shown)).problem == ProblemKind::Blocking)
+            qFatal("a filter could select the lock");
+
+        // The card stays open for another ten seconds.
+        return lockCard(shown, { .now = next.clock.now() + 10s }).next;
+    };
+
+    const CardStep repeated = stepAfter(20s, -1, -1);
+    QCOMPARE(repeated.action, StepAction::ForceRelease);
+    QVERIFY2(repeated.commandWarning.contains(u"is 30 s old"), qPrintable(repeated.commandWarning));
+
+    QVERIFY(stepAfter(55s, -1, -1).action != StepAction::ForceRelease);
+    QVERIFY(stepAfter(20s, -1, -1, AgeDoubt::Rewritten).action != StepAction::ForceRelease);
+    QVERIFY(stepAfter(20s, 600'000, 600'000).action != StepAction::ForceRelease); // renewed, or acquired again
 }
 
 void HoldIdentityTest::findingsStayOnTheirServer()

@@ -3,6 +3,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/rememberedproblems.h"
+#include "assessment/thresholds.h"
 #include "base/text/bytetext.h"
 #include "memory/agefile.h"
 #include "memory/inheritedholds.h"
@@ -796,7 +797,12 @@ void MemoryTest::anEarlierObservationWithdrawsNoProof()
         pollFor(second, "lock:a", 1s);
         const Problem remembered = problemOfLock(second, "lock:a");
         QVERIFY2(remembered.verdict.isWarning() && remembered.verdict.isPresumed, token.constData());
-        QVERIFY2(!suggestsRelease(remembered), token.constData());
+        QVERIFY2(remembered.verdict.recentProofAge && suggestsRelease(remembered), token.constData());
+
+        // Once the evidence is a minute old, only a new proof leads to a release.
+        Problem outdated = remembered;
+        outdated.verdict = assess(*remembered.locks.front(), second.clock.now() + threshold::recentProof);
+        QVERIFY2(!suggestsRelease(outdated), token.constData());
 
         pollFor(second, "lock:a", 34s);
         const Problem proven = problemOfLock(second, "lock:a");

@@ -340,7 +340,7 @@ void RecordingTest::whereNobodyRecordedNothingIsKnown()
     QCOMPARE(before.gap, (RecordedGap { 0, startMs, GapReason::NotRecorded }));
     QVERIFY(!before.snapshot.status.completeness.complete);
     QVERIFY(gapText(*between.gap).startsWith(u"unknown: no recorder was running"));
-    QVERIFY(gapText(*before.gap).startsWith(u"unknown: the recording does not go back that far"));
+    QVERIFY(gapText(*before.gap).startsWith(u"unknown: this period is before the start of the recording"));
 
     const LockHistory all = historyOf(*recording, {});
     QCOMPARE(all.gaps, (std::vector { RecordedGap { endedMs, againMs, GapReason::NotRecorded } }));

@@ -654,7 +654,8 @@ void FactSheetTest::lockscopeIsNoClientOfAUnixSocket()
     const QString clients
         = factText(sheetAfter(own + QList<QByteArrayList> { { "SET", "lock:a", TracedCapture::token(2), "NX" } }),
             FactPart::Clients);
-    QVERIFY2(clients.endsWith(u": SET refused; reads like Lockscope's own are omitted") && !clients.contains(u"PTTL"),
+    QVERIFY2(clients.endsWith(u": SET refused; reads that may be Lockscope's own are not listed")
+            && !clients.contains(u"PTTL"),
         qPrintable(clients));
 }
 

@@ -100,7 +100,7 @@ QStringList differencesOfViews(
     if (problem.severity != TraceSeverity::Info && !problem.remembered && own.verdict != card.verdict)
         found += u"the problem is %1, but its lock is %2"_s.arg(card.verdict, own.verdict);
     const bool isHeld = !problem.verdict.holdsData && !problem.verdict.isQueue;
-    if (isHeld && card.fact(CardFact::HeldFor).text != holdAgeText(holdAgeOf(*lock, context.now)))
+    if (isHeld && card.fact(CardFact::HeldFor).text != holdAgeText(shownAgeOf(*lock, context.now)))
         found += u"the list has another age"_s;
 
     const FactSheet* sheet = findFactSheet(sheets, problem.database, lock->key);

@@ -22,6 +22,7 @@ private Q_SLOTS:
     void keysAreUnique();
     void valuesAreKept();
     void whatIsWrittenByHandIsReadAsMeant();
+    void aLineWithoutEffectIsNamed();
     void wrongTypesReadAsDefaults();
     void recentUrisAreBounded();
     void passwordsOfEarlierVersionsAreRemoved();
@@ -68,6 +69,38 @@ void SettingsTest::whatIsWrittenByHandIsReadAsMeant()
     QVERIFY(!settings.value(Setting::HideEnded).toBool());
     QCOMPARE(settings.value(Setting::VerifyRate).toInt(), 500);
     QCOMPARE(settings.environmentOf({ *parseConnectionUri(QStringLiteral("redis://h")) }), Environment::Production);
+    QCOMPARE(settings.faults(), QStringList());
+
+    QVERIFY(writeFile(file, "[ui]\ntheme = 'Dark' # at night, too\n[recording]\noff = yes # private, always\n"));
+    QCOMPARE(Settings::inFile(file).themeMode(), ThemeMode::Dark);
+    QVERIFY(Settings::inFile(file).value(Setting::RecordingOff).toBool());
+}
+
+void SettingsTest::aLineWithoutEffectIsNamed()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("settings.ini"));
+    for (const char* text : { "[recording]\noff: yes", "[recording]\noff", "[recording]\noff = yes;",
+             "[recording]\ndays = 7d", "[recording]\nmegabytes = 1,000", "[recording]\ntoken-prefix = no",
+             "[recording]\nexcept = a b", "[recording]\nexcept = a;b", "[recording]\nexcept = a # why",
+             "[recording]\ndays = 3\ndays = 4", "[ui]\ntheme = pink", "[ui]\nlanguage = chinese", "[ui]\ndays = 3",
+             "[connections]\nlisten = often", "[connections]\nenvironments = redis://h production",
+             "[connections]\nenvironments = production redis://h redis://i", "[team]\nannounce-actions = never" }) {
+        QVERIFY(writeFile(file, text));
+        const QStringList faults = Settings::inFile(file).faults();
+        QVERIFY2(faults.size() == 1 && faults.first().startsWith(file + u":2: "), text);
+    }
+
+    Settings settings = Settings::inFile(file);
+    TabInShell host(
+        [](const ConnectionChoice&) -> Result<std::unique_ptr<Deployment>> {
+            return std::make_unique<FakeDeployment>(FakeDeployment::Options());
+        },
+        settings, {});
+    const QList<MessageStrip*> strips = host.window.findChildren<MessageStrip*>();
+    QVERIFY(std::ranges::any_of(strips, [](const MessageStrip* strip) {
+        return !strip->isHidden() && strip->detail().contains(u":2: team/announce-actions must be yes or no");
+    }));
 }
 
 void SettingsTest::wrongTypesReadAsDefaults()

@@ -243,10 +243,12 @@ void ReleaseJourneyTest::nothingIsConfirmedWithoutTheServer()
     m_cli->server().kill();
     QTRY_VERIFY_WITH_TIMEOUT(m_window->status().link != LinkState::Ready, patience);
     QCOMPARE(countOf("unconfirmed") + countOf("not read"), 3);
-    QVERIFY2(age->text().contains(u'≥'), qPrintable(age->text()));
+    // Only the time for which the lock was seen remains, which is no age if it is below a second.
+    const auto isMinimum = [](const QString& text) { return text.contains(u'≥') || text.startsWith(u"unknown"); };
+    QVERIFY2(isMinimum(age->text()), qPrintable(age->text()));
     QTRY_COMPARE_WITH_TIMEOUT(countOf("not read"), 3, patience);
     const QString frozen = age->text();
-    QVERIFY2(frozen.contains(u'≥'), qPrintable(frozen));
+    QVERIFY2(isMinimum(frozen), qPrintable(frozen));
     QTest::qWait(1100);
     QCOMPARE(age->text(), frozen);
 }

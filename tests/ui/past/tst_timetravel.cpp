@@ -161,7 +161,8 @@ void TimeTravelTest::whatNobodyRecordedIsNotKnown()
     handOver(fixture);
     fixture.window.past()->go(wallClockMs() - 30LL * 24 * 3600 * 1000);
     QTRY_COMPARE(fixture.window.model()->totalCount(), 0);
-    QVERIFY(fixture.window.past()->strip()->detail().startsWith(u"Unknown: the recording does not go back that far"));
+    QVERIFY(fixture.window.past()->strip()->detail().startsWith(
+        u"Unknown: this period is before the start of the recording"));
 }
 
 void TimeTravelTest::stepsFromChangeToChange()

@@ -407,7 +407,8 @@ void CliRecordingsTest::historyTellsWhoAndHowItEnded()
     const CliResult table
         = m_cli->run({ QStringLiteral("history"), QStringLiteral("lock:there"), QStringLiteral("--in"), m_file });
     QVERIFY2(table.out.contains("force-released") && table.out.contains("stuck"), table.out.constData());
-    QCOMPARE(table.out.count(" \u2265 "), 1); // only the first hold began before the recording
+    // Only the first hold began before the recording. Its length is unknown if it was seen for under a second.
+    QCOMPARE(table.out.count(" \u2265 ") + table.out.count(" unknown  "), 1);
     const CliResult sums = m_cli->run({ QStringLiteral("history"), QStringLiteral("--stats"), QStringLiteral("--by"),
         QStringLiteral("holder"), QStringLiteral("--in"), m_file, QStringLiteral("--json") });
     QCOMPARE(sums.lines().size(), 3);

@@ -513,7 +513,7 @@ void WatchBoardTest::whatRanOutUnseenHasNoTimeLeft()
     const bool isTold = board->terminal.waitForScreen(QStringLiteral("unconfirmed          -  "));
     const QString seen = board->terminal.picture().line(4);
     QVERIFY2(isTold, qPrintable(seen));
-    QVERIFY2(seen.contains(u'\u2265'), qPrintable(seen));
+    QVERIFY2(seen.contains(u'\u2265') || seen.contains(u"unknown"), qPrintable(seen));
     leave(*board);
 }
 

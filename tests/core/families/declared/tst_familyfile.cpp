@@ -315,6 +315,12 @@ void TestFamilyFile::listsOfPatternsAreReported()
         QVERIFY2(doubtedLine(key) == 3, key);
     for (const char* key : { "nightly report:*", "lock|orders|*", "{orders}:*", "\"a:1 b:*\"" })
         QVERIFY2(doubtedLine(key) == 0, key);
+
+    for (const char* line : { "key = [\"b:*\"]", "key = b:* // note", "key == b:*", "key => b:*", "key = jobs, reports",
+             "ignore = a, b", "channel = <key>:a, <key>:b", "holder = field a, b" }) {
+        const QByteArray text = QByteArray("[family a]\nkey = a:*\ntype = hash\n") + line + '\n';
+        QVERIFY2(parseFamilyFile(text, QStringLiteral("f")).doubts.value(0).line == 4, line);
+    }
 }
 
 void TestFamilyFile::joinedFilesAreRead()
