@@ -30,6 +30,7 @@ ClientTable::ClientTable(QWidget* parent)
 
     QHeaderView* header = m_rows->header();
     header->setStretchLastSection(false);
+    header->setMinimumSectionSize(fontMetrics().horizontalAdvance(u'0') * 8);
     header->setSectionResizeMode(QHeaderView::ResizeToContents);
     header->setSectionResizeMode(0, QHeaderView::Stretch);
     for (int column = 1; column < m_rows->columnCount(); ++column)

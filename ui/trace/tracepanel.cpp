@@ -69,6 +69,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     , m_summary(new MessageStrip(this))
     , m_empty(textLabel({}, this))
     , m_findings(new QScrollArea(this))
+    , m_resultColumn(new QVBoxLayout)
     , m_tableColumn(new QVBoxLayout)
     , m_cardColumn(new QVBoxLayout)
     , m_moreFindings(textLabel({}, this))
@@ -116,8 +117,8 @@ QLayout* TracePanel::buildHeader()
 QWidget* TracePanel::buildResults()
 {
     auto* cards = new QWidget;
-    addParts(flushLayout<QVBoxLayout>(cards),
-        { m_tableColumn, m_cardColumn, m_moreFindings, m_origin, m_summary, boxStretch(1) });
+    addParts(m_resultColumn, { m_tableColumn, m_cardColumn });
+    addParts(flushLayout<QVBoxLayout>(cards), { m_resultColumn, m_moreFindings, m_origin, m_summary, boxStretch(1) });
     m_findings->setWidget(cards);
     setUpScrolling(m_findings, tr("Clients and findings"));
     return m_findings;
@@ -277,7 +278,7 @@ void TracePanel::showClients(const TraceReport* report)
 
 void TracePanel::showFindings(const TraceReport& report)
 {
-    const bool hasWarnings = report.hasWarnings();
+    const bool omitsContention = report.hasWarnings() || !m_tables.isEmpty();
     const ProblemReport& diagnosis = m_trace.problems().diagnosis();
     struct Card {
         const TraceFinding* finding;
@@ -294,8 +295,8 @@ void TracePanel::showFindings(const TraceReport& report)
         if (isExplainedByRole(finding, m_trace.problems().account(), diagnosis) || isOverruled(finding, diagnosis)
             || std::ranges::any_of(diagnosis.problems, replaces))
             continue;
-        // The lanes show plain contention, which must not bury the problems.
-        if (!hasWarnings || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty())
+        // The lanes and the tables show plain contention, which must not bury the problems.
+        if (!omitsContention || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty())
             findings.append({ &finding, nullptr, isSelected(finding.database, finding.keys), finding.severity });
     }
     for (const Problem& problem : diagnosis.problems) {
@@ -310,6 +311,9 @@ void TracePanel::showFindings(const TraceReport& report)
     const qsizetype count = std::min<qsizetype>(
         m_trace.flow().reportKey() ? findings.size() : std::ranges::count(findings, true, &Card::isSelected),
         mostTraceCards);
+    const bool isProblemFirst = count > 0 && findings.first().severity != TraceSeverity::Info;
+    m_resultColumn->setDirection(isProblemFirst ? QBoxLayout::BottomToTop : QBoxLayout::TopToBottom);
+
     while (m_cards.size() > count)
         delete m_cards.takeLast();
     for (qsizetype i = 0; i < count; ++i) {

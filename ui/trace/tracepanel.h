@@ -70,6 +70,7 @@ private:
     MessageStrip* m_summary;
     QLabel* m_empty;
     QScrollArea* m_findings;
+    QVBoxLayout* m_resultColumn; // the tables and the cards
     QVBoxLayout* m_tableColumn;
     QList<ClientTable*> m_tables;
     QVBoxLayout* m_cardColumn;

@@ -226,7 +226,7 @@ void TracePanelTest::oneButtonFindsTheClients()
     const ContendedLock other(ui.fixture.server->port(), "lock:other", "shipping");
     const ContendedLock lock(ui.fixture.server->port(), "lock:invoices", "<b>billing</b>");
     QVERIFY(ui.open() && ui.select("lock:invoices"));
-    ui.trigger(ActionId::ShowHistory);
+    ui.trigger(ActionId::ShowLockHistory);
 
     // Opening the tab asks nothing.
     auto* tabs = qobject_cast<QTabWidget*>(ui.page().parentWidget()->parentWidget());
