@@ -1402,22 +1402,6 @@
 <context>
     <name>lockscope::ActivityRowText</name>
     <message>
-        <source>%1/s</source>
-        <translation>%1/秒</translation>
-    </message>
-    <message>
-        <source>%1/min</source>
-        <translation>%1/分</translation>
-    </message>
-    <message>
-        <source>%1/h</source>
-        <translation>%1/小时</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
         <source>(other groups)</source>
         <translation>（其他锁组）</translation>
     </message>
@@ -2515,6 +2499,10 @@
         <source>%1 Write one rule for each alternative.</source>
         <translation>%1请为每个可选项单独编写一条规则。</translation>
     </message>
+    <message>
+        <source>the quotes make the whole filter one search text; remove them</source>
+        <translation>引号会使整个筛选条件成为一段搜索文本；请删除引号</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Announcements</name>
@@ -3442,10 +3430,6 @@
         <source>A client waited for at least %1, but no hold lasted longer than %2.</source>
         <translation>有客户端等待了至少 %1，但每次持有都不超过 %2。</translation>
     </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
     <message numerus="yes">
         <source>%n lock commands returned an error.</source>
         <translation>
@@ -4239,6 +4223,10 @@
     <message>
         <source>A client retries without a pause, and will do so again after a release. First make it wait at least 10 ms between attempts.</source>
         <translation>有客户端在不间断地重试，释放锁后它仍会如此。请先让它在两次尝试之间至少等待 10 ms。</translation>
+    </message>
+    <message>
+        <source>The evidence for this step is %1 old, and the lock may have changed hands since.</source>
+        <translation>此步骤依据的是 %1 前的证据，此后锁可能已更换持有者。</translation>
     </message>
 </context>
 <context>
@@ -5173,10 +5161,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>；</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>%1 至 %2</translation>
     </message>
@@ -5497,10 +5481,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>截止时间</translation>
     </message>
     <message>
-        <source>%1 by earlier evidence</source>
-        <translation>据先前的证据为 %1</translation>
-    </message>
-    <message>
         <source>If work is blocked, check whether the holder is running and making progress.</source>
         <translation>如果工作受阻，请检查持有者是否仍在运行并有进展。</translation>
     </message>
@@ -5527,6 +5507,22 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>no longer held by this holder</source>
         <translation>已不再由该持有者持有</translation>
+    </message>
+    <message>
+        <source>age unknown</source>
+        <translation>持有时长未知</translation>
+    </message>
+    <message>
+        <source>thread %1 (until %2)</source>
+        <translation>线程 %1（截止 %2）</translation>
+    </message>
+    <message>
+        <source>thread %1 (deadline unknown)</source>
+        <translation>线程 %1（截止时间未知）</translation>
+    </message>
+    <message>
+        <source>These queued waiters belong to the same process: %1. If that process has stopped, each of them blocks the lock until its deadline. The command removes only the first, so inspect the lock again afterwards.</source>
+        <translation>以下排队的等待者属于同一进程：%1。如果该进程已停止，每个等待者都会阻塞锁，直到其截止时间。该命令只移除第一个等待者，请在执行后再次检查此锁。</translation>
     </message>
 </context>
 <context>
@@ -6469,10 +6465,6 @@ are recorded here before any command is sent to the server.</source>
     <message>
         <source>explore an unfamiliar server</source>
         <translation>了解不熟悉的服务器</translation>
-    </message>
-    <message>
-        <source>check whether the deployment is safe for locks</source>
-        <translation>检查此部署用作锁服务是否安全</translation>
     </message>
     <message>
         <source>show every finding and its fix</source>
@@ -9778,6 +9770,97 @@ To declare what is normal for some keys, add lines like these to
         <source>the lock may now have your token %1</source>
         <translation>该锁现在可能带有您的令牌 %1</translation>
     </message>
+    <message>
+        <source>check whether the server settings are safe for locks</source>
+        <translation>检查服务器设置对锁是否安全</translation>
+    </message>
+    <message>
+        <source>Test an unmodified program</source>
+        <translation>测试未经修改的程序</translation>
+    </message>
+    <message>
+        <source>Test a lock library through an adapter</source>
+        <translation>通过适配器测试锁组件</translation>
+    </message>
+    <message>
+        <source>Test or compare built-in strategies</source>
+        <translation>测试或比较内置策略</translation>
+    </message>
+    <message>
+        <source>Find a TTL for a lock that is in use</source>
+        <translation>为使用中的锁寻找合适的 TTL</translation>
+    </message>
+    <message>
+        <source>Load and results (not with --program)</source>
+        <translation>负载和结果（不能与 --program 同用）</translation>
+    </message>
+    <message>
+        <source>start here if work is stuck or slow; it scans, watches and traces</source>
+        <translation>任务卡住或变慢时从这里开始；它会扫描、监视并追踪</translation>
+    </message>
+    <message>
+        <source>only reads MONITOR, or a saved capture, and reports how clients use their locks</source>
+        <translation>只读取 MONITOR 或已保存的输出，并报告客户端如何使用锁</translation>
+    </message>
+    <message>
+        <source>checks the server&apos;s configuration, such as eviction and replication</source>
+        <translation>检查服务器的配置，例如淘汰策略和复制</translation>
+    </message>
+    <message>
+        <source>reads your audit log, which has the values that restore needs</source>
+        <translation>读取您的审计日志，其中有 restore 所需的值</translation>
+    </message>
+    <message>
+        <source>reads the actions that any operator announced while a recorder ran</source>
+        <translation>读取记录器运行期间任何运维人员通告的操作</translation>
+    </message>
+    <message>
+        <source>Similar commands</source>
+        <translation>相似的命令</translation>
+    </message>
+    <message>
+        <source>an unproven age; with +, the hold may be much longer</source>
+        <translation>未经证实的持有时长；带 + 表示实际可能长得多</translation>
+    </message>
+    <message>
+        <source>the age is unknown; the key was last used this long ago</source>
+        <translation>持有时长未知；此为距该键上次被使用的时间</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ClientTable</name>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Holds</source>
+        <translation>持有</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>Time held</source>
+        <translation>持有时长</translation>
+    </message>
+    <message>
+        <source>Waits</source>
+        <translation>等待次数</translation>
+    </message>
+    <message>
+        <source>Waited</source>
+        <translation>等待时长</translation>
+    </message>
+    <message>
+        <source>Refusals</source>
+        <translation>被拒次数</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -10962,10 +11045,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>请缩短重试间隔，或使用会通知等待者的锁。</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
         <source>Waits for %1: %2 in total, at most %3 at a time</source>
         <translation>%1 的等待：共 %2，单次最长 %3</translation>
     </message>
@@ -11293,6 +11372,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>&amp;Help</source>
         <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The settings file has errors.</source>
+        <translation>设置文件有错误。</translation>
     </message>
 </context>
 <context>
@@ -13173,6 +13256,22 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 d %2 h</source>
         <translation>%1 天 %2 小时</translation>
     </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>%1/min</source>
+        <translation>%1/分</translation>
+    </message>
+    <message>
+        <source>%1/h</source>
+        <translation>%1/小时</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::EmptyText</name>
@@ -13622,10 +13721,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::Facts</name>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
         <source>, </source>
         <comment>between facts</comment>
         <translation>、</translation>
@@ -13877,8 +13972,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>事故期间的等待者：%1</translation>
     </message>
     <message>
-        <source>reads like Lockscope&apos;s own are omitted</source>
-        <translation>已省略与 Lockscope 自身读取相同的命令</translation>
+        <source>reads that may be Lockscope&apos;s own are not listed</source>
+        <translation>未列出可能来自 Lockscope 自身的读取</translation>
     </message>
 </context>
 <context>
@@ -14248,6 +14343,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>this is one pattern, not a list. Write one &apos;%1&apos; line for each pattern, or enclose the pattern in double quotes</source>
         <translation>这是一个模式，而不是列表。请为每个模式单独写一行“%1”，或用双引号括住该模式</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; takes one name, not a list</source>
+        <translation>“%1”只接受一个名称，不接受列表</translation>
     </message>
 </context>
 <context>
@@ -15627,6 +15726,14 @@ To declare what is normal for some keys, add lines like these to
         <source>probably at least %1</source>
         <translation>可能至少 %1</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>an unknown time</source>
+        <translation>未知时长</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HoldEnd</name>
@@ -16011,6 +16118,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The server or a proxy does not support CLIENT LIST.</source>
         <translation>服务器或代理不支持 CLIENT LIST。</translation>
+    </message>
+    <message>
+        <source>the holder keeps the lock until the new TTL elapses</source>
+        <translation>持有者继续持有锁，直到新的 TTL 到期</translation>
     </message>
 </context>
 <context>
@@ -17731,10 +17842,6 @@ To declare what is normal for some keys, add lines like these to
         <source>refused</source>
         <translation>被拒绝</translation>
     </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::LockDetailsPanel</name>
@@ -18398,10 +18505,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recommendation: restart the holder only if hung.</source>
         <translation>建议：仅在持有者挂起时才重启它。</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
     </message>
     <message>
         <source>This group behaves like a mutex: clients have released its locks %L1 times, usually after %2. This role can hide a stuck lock.</source>
@@ -19428,10 +19531,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::PastText</name>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
         <source>earlier gaps: %1</source>
         <translation>更早的缺口：%1</translation>
     </message>
@@ -20330,10 +20429,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 于 %3 接替 %2 成为主节点</translation>
     </message>
     <message>
-        <source>unknown: the recording does not go back that far (%1)</source>
-        <translation>未知：录制内容未覆盖这么早的时间（%1）</translation>
-    </message>
-    <message>
         <source>unknown: no recorder was running (%1)</source>
         <translation>未知：没有录制器在运行（%1）</translation>
     </message>
@@ -20404,6 +20499,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 is not a regular file or a link to one</source>
         <translation>%1 不是普通文件，也不是指向普通文件的链接</translation>
+    </message>
+    <message>
+        <source>expired after %1 shortened the TTL: &quot;%2&quot;</source>
+        <translation>%1 缩短 TTL 后过期：“%2”</translation>
+    </message>
+    <message>
+        <source>unknown: this period is before the start of the recording (%1)</source>
+        <translation>未知：此时段早于记录的开始时间（%1）</translation>
     </message>
 </context>
 <context>
@@ -23510,6 +23613,53 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::Settings</name>
+    <message>
+        <source>yes or no</source>
+        <translation>yes 或 no</translation>
+    </message>
+    <message>
+        <source>a whole number without a unit</source>
+        <translation>不带单位的整数</translation>
+    </message>
+    <message>
+        <source>system, light or dark</source>
+        <translation>system、light 或 dark</translation>
+    </message>
+    <message>
+        <source>a mode of --listen</source>
+        <translation>--listen 的一种模式</translation>
+    </message>
+    <message>
+        <source>en or zh_CN</source>
+        <translation>en 或 zh_CN</translation>
+    </message>
+    <message>
+        <source>a comma-separated list of names, without a comment</source>
+        <translation>以逗号分隔的名称列表，且不带注释</translation>
+    </message>
+    <message>
+        <source>a comma-separated list of items such as &apos;production redis://db-1&apos;</source>
+        <translation>以逗号分隔的列表，每项形如“production redis://db-1”</translation>
+    </message>
+    <message>
+        <source>%1 must be %2</source>
+        <translation>%1 必须是 %2</translation>
+    </message>
+    <message>
+        <source>unknown setting &apos;%1&apos;</source>
+        <translation>未知设置“%1”</translation>
+    </message>
+    <message>
+        <source>line %1 overrides this setting</source>
+        <translation>第 %1 行覆盖了此设置</translation>
+    </message>
+    <message>
+        <source>expected [SECTION] or NAME=VALUE</source>
+        <translation>应为 [SECTION] 或 NAME=VALUE</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Sharing</name>
     <message>
         <source>an SSH address must be ssh://[USER@]HOST[:PORT]/PATH, where PATH consists of letters, digits and the characters - . _ / @ +</source>
@@ -24049,6 +24199,10 @@ To declare what is normal for some keys, add lines like these to
         <source>restored by %1</source>
         <translation>由 %1 恢复</translation>
     </message>
+    <message>
+        <source>expired after %1 shortened the TTL</source>
+        <translation>%1 缩短 TTL 后过期</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StoryControl</name>
@@ -24070,10 +24224,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Holds</source>
         <translation>持有记录</translation>
-    </message>
-    <message>
-        <source>Trace</source>
-        <translation>追踪</translation>
     </message>
     <message>
         <source>&amp;Back to the locks</source>
@@ -24174,6 +24324,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This connection is not being recorded, so only its recent holds are kept.</source>
         <translation>此连接未在记录，因此只保留最近的持有。</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Last 2 minutes</source>
+        <translation>最近 2 分钟</translation>
+    </message>
+    <message>
+        <source>Last 2 hours</source>
+        <translation>最近 2 小时</translation>
     </message>
 </context>
 <context>
@@ -24283,18 +24445,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>未发现过期</translation>
     </message>
     <message>
-        <source>%1/s</source>
-        <translation>%1/秒</translation>
-    </message>
-    <message>
-        <source>%1/min</source>
-        <translation>%1/分</translation>
-    </message>
-    <message>
-        <source>%1/h</source>
-        <translation>%1/小时</translation>
-    </message>
-    <message>
         <source>incomplete: polling misses brief holds</source>
         <translation>不完整：轮询会漏掉短暂的持有</translation>
     </message>
@@ -24393,6 +24543,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 expired after the TTL was shortened</source>
         <translation>%1 个在缩短 TTL 后过期</translation>
+    </message>
+    <message>
+        <source>%1 held at a time</source>
+        <translation>同时持有 %1 个</translation>
     </message>
 </context>
 <context>
@@ -27432,6 +27586,18 @@ To declare what is normal for some keys, add lines like these to
         <source>the trailing %1 is treated as part of the name. Remove it, or write \%1 if that character belongs in the name</source>
         <translation>末尾的 %1 会被当作名称的一部分。请将其删除；如果名称确实以该字符结尾，请写作 \%1</translation>
     </message>
+    <message>
+        <source>the leading %1 is treated as part of the name</source>
+        <translation>开头的 %1 会被视为名称的一部分</translation>
+    </message>
+    <message>
+        <source>// is treated as part of the name; a comment begins with #</source>
+        <translation>// 会被视为名称的一部分；注释应以 # 开头</translation>
+    </message>
+    <message>
+        <source>the brackets do not enclose a list; remove them</source>
+        <translation>方括号不表示列表；请将其删除</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TimelineView</name>
@@ -28328,10 +28494,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>保存(&amp;S)</translation>
     </message>
     <message>
-        <source>Locks to trace</source>
-        <translation>要追踪的锁</translation>
-    </message>
-    <message>
         <source>Show host or pod names from a file in /etc/hosts format</source>
         <translation>从 /etc/hosts 格式的文件中读取并显示主机名或 Pod 名称</translation>
     </message>
@@ -28344,10 +28506,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>保存为 JSON(&amp;J)…</translation>
     </message>
     <message>
-        <source>Findings</source>
-        <translation>结果</translation>
-    </message>
-    <message>
         <source>Keys that are used as locks</source>
         <translation>被用作锁的键</translation>
     </message>
@@ -28358,18 +28516,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Clients use these keys as locks, but scans do not recognize them:</source>
         <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
-    </message>
-    <message>
-        <source>All locks</source>
-        <translation>所有锁</translation>
-    </message>
-    <message>
-        <source>%1 and its wait chain</source>
-        <translation>%1 及其等待链</translation>
-    </message>
-    <message>
-        <source>A trace shows the holder and waiters of each lock, and detects locking bugs such as deadlocks.</source>
-        <translation>追踪会显示每个锁的持有者和等待者，并检测死锁等加锁缺陷。</translation>
     </message>
     <message>
         <source>Results for %1 and its wait chain, traced at %2.</source>
@@ -28424,6 +28570,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Loaded host names from %1.</source>
         <translation>已从 %1 加载主机名。</translation>
+    </message>
+    <message>
+        <source>Clients and findings</source>
+        <translation>客户端和发现</translation>
+    </message>
+    <message>
+        <source>&amp;Trace again…</source>
+        <translation>重新追踪(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Find &amp;holders and waiters…</source>
+        <translation>查找持有者和等待者(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Redis does not record which clients hold a lock or wait for it. A brief trace finds them.</source>
+        <translation>Redis 不记录哪些客户端持有锁或等待锁。短暂的追踪可以找出它们。</translation>
     </message>
 </context>
 <context>
