@@ -3,7 +3,6 @@
 
 #include "assessment/assessment.h"
 #include "families/heuristics/plainfamily.h"
-#include "redis/link/connection.h"
 
 #include <algorithm>
 
@@ -44,8 +43,7 @@ bool isImprecise(const LockStore::Slot& slot)
 
 LockVerifier::LockVerifier(
     Connection& connection, const Clock& clock, LockTracker& tracker, const WatchOptions& options)
-    : m_connection(connection)
-    , m_clock(clock)
+    : m_clock(clock)
     , m_tracker(tracker)
     , m_follow(options.follow)
     , m_isEager(options.probesEagerly)
@@ -186,7 +184,7 @@ bool LockVerifier::isExpiredByCommand(QByteArrayView key) const
         return false;
 
     const SteadyTime latest = m_clock.now() + std::chrono::microseconds(slot->uncertaintyUs) + socketSkew;
-    return slot->deadline > latest && m_connection.traits().value_or(ServerTraits()).flavour == "valkey";
+    return slot->deadline > latest;
 }
 
 void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
@@ -197,7 +195,7 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
     // The server deletes a hash whose last field has expired.
     if (event.verb == KeyVerb::Deleted && previous == KeyVerb::FieldExpired)
         change.verb = KeyVerb::Expired;
-    if (event.verb == KeyVerb::Expired && isExpiredByCommand(event.key))
+    if (event.verb == KeyVerb::Expired && m_isValkey && isExpiredByCommand(event.key))
         change.verb = KeyVerb::Deleted;
 
     const bool hasLockName = isLockName(change.key);

@@ -39,6 +39,7 @@ public:
     void handleEvent(const KeyEvent& event, bool heardAll);
     /// How changes are heard from now on.
     void setHearing(ListenMode mode);
+    void setValkey(bool isValkey) { m_isValkey = isValkey; }
     /// How many changes of keys that are hardly locks were left to the next pass.
     [[nodiscard]] quint64 deferred() const { return m_deferred; }
     void verifyKeys(const QList<QByteArray>& keys);
@@ -86,7 +87,6 @@ private:
     void verifyVisible(SteadyTime now);
     [[nodiscard]] bool isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const;
 
-    const Connection& m_connection;
     const Clock& m_clock;
     LockTracker& m_tracker;
     const bool m_follow;
@@ -110,6 +110,7 @@ private:
     ImpreciseDeadlines m_imprecise;
     ReadBatching m_batching;
     VerbPairs m_verbPairs;
+    bool m_isValkey = false;
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
     quint64 m_deferred = 0;
