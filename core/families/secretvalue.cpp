@@ -39,15 +39,41 @@ bool isOneOfSecretWords(QByteArrayView word, std::span<const QByteArrayView> sec
     return std::ranges::find(secrets, word) != secrets.end();
 }
 
+/// The words of a name, and also its parts between signs, and those between digits, as in `2FACode` and `user42otp`.
+QByteArrayList possibleSecretWordsOf(const QByteArray& key)
+{
+    QByteArray parts = key.toLower();
+    std::ranges::replace_if(
+        parts, [](char c) { return (c < 'a' || c > 'z') && (c < '0' || c > '9'); }, ' ');
+    QByteArray letters = parts;
+    std::ranges::replace_if(
+        letters, [](char c) { return c < 'a'; }, ' ');
+    return resourceNameOf(key).words + parts.split(' ') + letters.simplified().split(' ');
+}
+
+/// These words rarely occur by chance, so they count however the name joins or separates them.
+bool containsSecretCompound(const QByteArray& key)
+{
+    static constexpr auto compounds = std::to_array<QByteArrayView>(
+        { "accesstoken", "apikey", "loginotp", "onetimecode", "passcode", "passphrase", "passwd", "password" });
+
+    QByteArray letters = key.toLower();
+    letters.removeIf([](char c) { return c < 'a' || c > 'z'; });
+    return std::ranges::any_of(compounds, [&letters](QByteArrayView word) { return letters.contains(word); });
+}
+
 /// The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
 bool namesCredential(const QByteArray& key)
 {
-    static constexpr auto credentials = std::to_array<QByteArrayView>({ "2fa", "captcha", "credential", "cvc", "cvv",
-        "hotp", "mfa", "otp", "passcode", "passphrase", "passwd", "password", "pin", "pwd", "secret", "sms", "totp" });
+    static constexpr auto credentials = std::to_array<QByteArrayView>(
+        { "2fa", "captcha", "credential", "cvc", "cvv", "hotp", "mfa", "otp", "pin", "pwd", "secret", "sms", "totp" });
     static constexpr auto kindsOfCode = std::to_array<QByteArrayView>({ "access", "activation", "auth", "confirm",
         "confirmation", "email", "login", "recovery", "reset", "security", "signin", "verification", "verify" });
 
-    const QByteArrayList words = resourceNameOf(key).words;
+    if (containsSecretCompound(key))
+        return true;
+
+    const QByteArrayList words = possibleSecretWordsOf(key);
     const auto isCode = [](const QByteArray& word) { return word.endsWith("code") || word.endsWith("codes"); };
     const bool hasCode = std::ranges::any_of(words, isCode);
     return std::ranges::any_of(words, [hasCode](const QByteArray& word) {

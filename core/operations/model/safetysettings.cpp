@@ -22,8 +22,11 @@ struct SafetyText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::SafetySettings)
 };
 
-/// `Maximum_Locks_Per_Act` is the same name.
-QString keyOfLimit(const QString& name) { return name.section(u'/', -1).toLower().replace(u'_', u'-'); }
+/// `Maximum_Locks_Per_Act` and `safety.maximum-locks-per-act` are the same name.
+QString keyOfLimit(const QString& name)
+{
+    return name.section(u'/', -1).section(u'.', -1).toLower().replace(u'_', u'-');
+}
 
 /// Nothing: it is no limit.
 std::optional<int> limitOf(QByteArrayView written)
@@ -59,7 +62,7 @@ SafetySettings SafetySettings::read(const QString& file)
             safety.faults += SafetyText::tr("%1:%2: maximum-locks-per-act must be a number, 1 or greater")
                                  .arg(path, QString::number(entry.line));
         else if (entry.name.startsWith(QLatin1StringView("safety/"), Qt::CaseInsensitive)
-            || closestWord(names, QStringView(key)) != names.end())
+            || key.contains(u"locks-per-act") || closestWord(names, QStringView(key)) != names.end())
             safety.faults += SafetyText::tr("%1:%2: unknown limit '%3' (expected maximum-locks-per-act)")
                                  .arg(path, QString::number(entry.line), key.left(40));
     }

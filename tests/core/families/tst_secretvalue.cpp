@@ -73,6 +73,11 @@ void SecretValueTest::filesKeepOnlyTheFingerprintsOfTokens_data()
     for (const char* key : { "lock:otp:bob", "sms:lock:15550100", "lock:password:2", "PinLock:7", "mutex:smscode:7",
              "lock:verify:code:7", "user:7:2fa:lock", "lock:passwords:7", "otplock:7", "lease:loginCode:7" })
         row(key, "730415", false);
+    for (const char* key : { "lock:otp2:bob", "lock:user42otp", "lock:sms13800138000", "lock:2FACode:1",
+             "lock:OTPcode:1", "lock:userpassword:1", "lock:api_key:1", "lock:one_time_code:1" })
+        row(key, "730415", false);
+    for (const char* key : { "lock:hotpath:7", "lock:shipping:7", "lock:order:7b2fa4" })
+        row(key, "730415", true);
     for (const char* key : { "lock:order:id:7", "lock:session:7", "lock:login:7", "lock:coupon:code:7", "spinlock:7" })
         row(key, "730415", true);
     row("lock:password:reset", "9f86d081884c7d659a2feaa0c55ad015", true);

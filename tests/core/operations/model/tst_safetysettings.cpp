@@ -33,6 +33,8 @@ void SafetySettingsTest::theLimit_data()
     row("twice", "[safety]\nmaximum-locks-per-act=5\n[Safety]\nmaximum-locks-per-act=50\n", 5);
     row("a word", "[safety]\n\nmaximum-locks-per-act=five\n", 1, "ini:3: ");
     row("none", "[safety]\nmaximum-locks-per-act=0\n", 1, "ini:2: ");
+    row("a dotted name", "safety.maximum-locks-per-act=2\n", 2);
+    row("a short name outside the section", "max-locks-per-act=2\n", 1, "ini:1: ");
     row("a colon", "[safety]\nmaximum-locks-per-act: 2\n", 1, "ini:2: ");
     row("a space", "[safety]\nmaximum-locks-per-act 2\n", 1, "ini:2: ");
     row("a full-width equals sign", "[safety]\nmaximum-locks-per-act\uFF1D2\n", 1, "ini:2: ");
