@@ -62,8 +62,10 @@ void KeyPolls::note(const LockEffect& effect, bool isHeld, WaitMeter& meter)
 
     // A waiter proceeds when the key is free. A client that only keeps reading is watching the key.
     const bool hasWorked = poll.workCount != peer->workCount;
-    tally.client(poll.clientId).habit.noteFreeLook(effect.verb, effect.timeUs);
-    poll.endedReads = !hasWorked && poll.doesLittleElse() && !poll.span.hasLapsed(effect.timeUs) ? poll.attempts : 0;
+    RetryHabit& habit = tally.client(poll.clientId).habit;
+    const bool mayHaveWaited = (!hasWorked && poll.doesLittleElse()) || habit.triesByLooking(effect.verb);
+    habit.noteFreeLook(effect.verb, effect.timeUs);
+    poll.endedReads = mayHaveWaited && !poll.span.hasLapsed(effect.timeUs) ? poll.attempts : 0;
     poll.streak = hasWorked ? 0 : poll.streak + 1;
     poll.workCount = peer->workCount;
     poll.attempts = 0;
@@ -98,7 +100,9 @@ qint64 KeyPolls::adopt(const LockEffect& effect, TracedWait& wait)
     if (poll.attempts == 0 || poll.scriptId != effect.scriptId)
         return 0;
 
-    const bool isOneWait = wait.attempts == 1 && poll.doesLittleElse() && !poll.span.hasLapsed(effect.timeUs);
+    // A client that is known to look before it writes has waited, whatever else it did between its reads.
+    const bool hasWaited = poll.scriptId == 0 || poll.doesLittleElse();
+    const bool isOneWait = wait.attempts == 1 && hasWaited && !poll.span.hasLapsed(effect.timeUs);
     if (isOneWait) {
         wait.span = poll.span;
         wait.span.noteRetry(effect.timeUs);
