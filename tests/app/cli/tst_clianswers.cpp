@@ -14,6 +14,7 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QSignalSpy>
 
 #include <algorithm>
@@ -487,10 +488,17 @@ void CliAnswersTest::oneHoldHasOneAge()
         QVERIFY2(text.contains(u"2 h 00 m"), qPrintable(text));
     }
 
+    // This lock is too young for a verdict, so only its age is remembered.
+    cli.ask({ "RESTORE", "lock:b", "0", cli.ask({ "DUMP", "lock:a" }), "IDLETIME", "40" });
+    QCOMPARE(answerOf(cli, u"list"_s).status, 0);
+
     cli.setEnvironment(u"TERM"_s, u"xterm"_s);
     PseudoTerminal terminal(80, 24);
     const auto board = terminal.start(cliPath(), { u"watch"_s }, cli.environment());
-    QVERIFY2(terminal.waitForScreen(u"2 h 00 m"_s), qPrintable(terminal.picture().text()));
+    static const QRegularExpression remembered(uR"((\b[45]\d| m \d\d) s\+?  lock:b)"_s);
+    const auto hasBothAges
+        = [&] { return terminal.waitForScreen(u"2 h 00 m"_s) && terminal.picture().text().contains(remembered); };
+    QVERIFY2(QTest::qWaitFor(hasBothAges, 20'000), qPrintable(terminal.picture().text()));
 }
 
 void CliAnswersTest::aMinimumBelowOneSecondIsNoAge()
