@@ -339,12 +339,6 @@ void AlertFileParser::readFilter(const QString& value)
     const bool endsQuoted = clauses.last().value.startsWith(u'"') || clauses.first().value.startsWith(u'"');
     if (const QString doubt = endsQuoted ? QString() : typedDoubt(value.toUtf8()); !doubt.isEmpty())
         m_contents.doubts.append({ m_line, doubt });
-    const auto isCondition = [](const FilterClause& clause) { return clause.field != FilterField::Text; };
-    const bool isOneQuotedText = clauses.size() == 1 && endsQuoted && clauses.first().field == FilterField::Text;
-    if (isOneQuotedText && value.contains(u' ')
-        && std::ranges::any_of(parseFilterClauses(value.mid(1, value.size() - 2)), isCondition))
-        m_contents.doubts.append(
-            { m_line, AlertText::tr("the quotes make the whole filter one search text; remove them") });
     if (const QString remark = alternativesRemark(clauses); !remark.isEmpty())
         m_contents.doubts.append({ m_line, AlertText::tr("%1 Write one rule for each alternative.").arg(remark) });
     m_rule.filterText = upgradedFilter(value.simplified());

@@ -93,7 +93,6 @@ constexpr std::array keyHelps {
     KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, clear the selection, or clear the filter") },
     KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
-    KeyHelp { "", "" },
     KeyHelp { ">20 m <20 m",
         QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least (>) or at most (<) this value") },
     KeyHelp { "~ 20 m+", QT_TRANSLATE_NOOP("lockscope::Cli", "an unproven age; with +, the hold may be much longer") },
@@ -115,7 +114,7 @@ QStringList helpLines(bool isPast)
     QStringList lines;
     for (const KeyHelp& help : keyHelps) {
         if (help.where != elsewhere)
-            lines += fitted(QString::fromLatin1(help.key), keyCells) + (*help.text ? Cli::tr(help.text) : QString());
+            lines += fitted(QString::fromLatin1(help.key), keyCells) + Cli::tr(help.text);
     }
     return lines;
 }

@@ -198,7 +198,8 @@ bool EarlierHolds::restore(LockRecord& lock)
         if (std::exchange(earlier->wasCompared, true))
             continue;
         --m_pending;
-        if (takeEarlierHold(lock, earlier->lock, m_restored) || takePresumedStart(lock, own, earlier->lock))
+        if (takeEarlierHold(lock, earlier->lock, m_restored)
+            || (m_restored != RememberedAges::Proven && takePresumedStart(lock, own, earlier->lock)))
             hasChanged = true;
     }
     return (m_pending != pending && takeStoppedHolder(lock, own)) || hasChanged;

@@ -90,7 +90,7 @@ void TestAlertFile::alternativesAreReported()
              "lock|orders|*", "{orders}:*", "orders invoice", "key==\"a:1,b:2\"", "state:no state:no_ttl" })
         QVERIFY2(doubtedLine(filter) == 0, filter);
 
-    for (const char* filter : { "\"lock:a:* held>10m\"", "lock:a:* // note", "[lock:a:*]" })
+    for (const char* filter : { "lock:a:* // note", "[lock:a:*]" })
         QVERIFY2(
             parseAlertFile(QByteArray("[rule slow]\nfilter = ") + filter + '\n').doubts.value(0).line == 2, filter);
 }

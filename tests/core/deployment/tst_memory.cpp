@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
+#include "assessment/holdage.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/rememberedproblems.h"
@@ -221,7 +222,10 @@ void MemoryTest::aNewHoldInheritsNoProvenAge()
             locks.clock.advance(2s);
             LockRecord next = locks.put("lock:a", token, ttlMs);
             next.setIdleSeconds(0);
-            QVERIFY(!earlier.restore(next));
+            std::ignore = earlier.restore(next); // may add an age for display
+            QCOMPARE(holdAgeOf(next, locks.clock.now()).length, 0ms);
+            const HoldAge shown = shownAgeOf(next, locks.clock.now());
+            QVERIFY(!shown.isKnown() || !shown.isProven);
             QVERIFY(!earlier.recognize(next, true) || !next.isAgeProven());
         }
     }

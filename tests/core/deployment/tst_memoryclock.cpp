@@ -98,7 +98,9 @@ qint64 MemoryClockTest::minutesShown(const LockInspection& seen, TraceReport* tr
     const Milliseconds held(impact.seen.heldMs);
     m_card = impactCard(impact, {}).card;
     const QString onCard = m_card.fact(CardFact::HeldFor).text;
-    return onCard.contains(u' ' + holdAgeText({ held, HeldBound::Exact })) ? held / 1min : -2;
+    const QString expected
+        = held < 1s ? QStringLiteral("unknown") : QString(u' ' + holdAgeText({ held, HeldBound::Exact }));
+    return onCard.contains(expected) ? held / 1min : -2;
 }
 
 void MemoryClockTest::anAgeOutlastsItsCommand_data()
