@@ -170,7 +170,8 @@ ImpactCard cardOfSheetAndRead(const FactSheet& sheet, const ReleaseImpact* impac
         card.evidence += sentenceEvidence(connections, false);
 
     const bool hasProblem = verdict.problem || card.tone != CardTone::Muted;
-    const bool namesClient = wasTraced && holderCountOf(*sheet.hold) <= 1;
+    const bool isLabelled = sheet.hold && !sheet.hold->extras->tracedHost.isEmpty();
+    const bool namesClient = (wasTraced || isLabelled) && holderCountOf(*sheet.hold) <= 1;
     const QString waiters = cardWaitersText(card);
     result.problem = { ImpactCardWords::tr("Problem"), hasProblem ? cardProblemText(card) : QString() };
     result.client = { ImpactCardWords::tr("Client"), namesClient ? card.fact(CardFact::Holder).text : QString() };

@@ -79,7 +79,7 @@ void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view
     const std::optional<HostAndPid> named = facts.instance == 0 ? decodeHostAndPid(traceBytes(token)) : std::nullopt;
     const QString name = named
         ? ownerText({ { "host", QString::fromUtf8(named->host) }, { "pid", QString::fromUtf8(named->pid) } })
-        : redissonProcessOf(traceBytes(token));
+        : uuidProcessOf(traceBytes(token));
     peer.hasSeveralProcesses = peer.hasSeveralProcesses || (!peer.processName.isEmpty() && peer.processName != name);
     peer.processName = name;
 }

@@ -2499,10 +2499,6 @@
         <source>%1 Write one rule for each alternative.</source>
         <translation>%1请为每个可选项单独编写一条规则。</translation>
     </message>
-    <message>
-        <source>the quotes make the whole filter one search text; remove them</source>
-        <translation>引号会使整个筛选条件成为一段搜索文本；请删除引号</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::Announcements</name>

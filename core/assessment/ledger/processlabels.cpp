@@ -12,18 +12,18 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostProcessLabels = 2000;
-constexpr qsizetype redissonProcessLength = 8;
+constexpr qsizetype uuidProcessLength = 8;
 
 TracedClient unplacedProcess(const TracedClient& client) { return { {}, {}, {}, {}, {}, {}, client.process }; }
 
 } // namespace
 
-QString redissonProcessOf(QByteArrayView token)
+QString uuidProcessOf(QByteArrayView token)
 {
     constexpr qsizetype uuidLength = 36;
     const bool namesThread
         = token.size() > uuidLength + 1 && token[uuidLength] == ':' && isDashedUuid(token.first(uuidLength));
-    return namesThread ? QString::fromLatin1(token.first(redissonProcessLength)) : QString();
+    return namesThread ? QString::fromLatin1(token.first(uuidProcessLength)) : QString();
 }
 
 QString processPlaceText(TracedClient process)
@@ -37,7 +37,7 @@ bool ProcessLabels::add(const QList<TracedClient>& processes)
     bool hasChanged = false;
     for (const TracedClient& seen : processes) {
         // A host name and a process ID return after a restart, and then perhaps at another address.
-        if (seen.process.size() != redissonProcessLength)
+        if (seen.process.size() != uuidProcessLength)
             continue;
 
         if (m_processes.size() >= mostProcessLabels && !m_processes.contains(seen.process))
@@ -68,11 +68,11 @@ void ProcessLabels::applyNames(const HostNames& names)
 
 SharedLock ProcessLabels::labelled(const SharedLock& lock) const
 {
-    // BullMQ's string tokens have the same form.
+    // Some job queues write strings of the same form.
     if (m_processes.isEmpty() || lock->type == KeyType::String || !lock->hasToken)
         return lock;
 
-    const QString place = processPlaceText(m_processes.value(redissonProcessOf(lock->token)));
+    const QString place = processPlaceText(m_processes.value(uuidProcessOf(lock->token)));
     if (place.isEmpty())
         return lock;
 

@@ -11,13 +11,13 @@ namespace lockscope {
 class HostNames;
 
 /// The TracedClient::process of a token of the form `UUID:THREAD`; empty for other tokens.
-[[nodiscard]] QString redissonProcessOf(QByteArrayView token);
+[[nodiscard]] QString uuidProcessOf(QByteArrayView token);
 /// The name of a client of Contention::processes without its process; empty if it has no address.
 [[nodiscard]] QString processPlaceText(TracedClient process);
 /// `name`, which is that of the lock's holder, after LockExtras::tracedHost unless a trace has named the hold's client.
 [[nodiscard]] QString labelledHolder(const LockRecord& lock, const QString& name);
 
-/// Remembers at which host traces have seen each Redisson ID, in order to name its later holds. That is no evidence
+/// Remembers at which host traces have seen each such UUID, in order to name its later holds. That is no evidence
 /// about a hold. Memory use is bounded. No I/O. Not thread-safe.
 class ProcessLabels {
 public:

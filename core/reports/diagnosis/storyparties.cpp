@@ -37,7 +37,7 @@ QString processOfPartyHints(const QList<OwnerHint>& hints)
         return ownerText({ { "host", partyHintValue(hints, "host") }, { "pid", partyHintValue(hints, "pid") } });
 
     const QString token = partyHintValue(hints, "uuid") + u':' + partyHintValue(hints, "thread");
-    return redissonProcessOf(token.toUtf8());
+    return uuidProcessOf(token.toUtf8());
 }
 
 /// Recordings and stories store the name of a connection as text. This turns it into ClientDetail::Process.

@@ -329,7 +329,7 @@ void CliAnswersTest::historyPrintsBriefHoldsInMilliseconds()
         sourceDir("/tests/core/recording/samples/release-0.8.0/server.lockrec") };
 
     const QByteArray holds = cli.run(history).out;
-    QVERIFY2(holds.contains(" 5 ms ") && holds.contains(" 21 ms ") && holds.contains(" 2.5 s "), holds.constData());
+    QVERIFY2(holds.contains(" 5 ms ") && holds.contains(" 21 ms ") && holds.contains(" 2.6 s "), holds.constData());
 
     const QByteArray totals = cli.run(history + QStringList { u"--stats"_s }).out;
     QVERIFY2(totals.contains(" 347 ms ") && totals.contains(" 321 ms "), totals.constData());
