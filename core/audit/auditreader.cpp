@@ -164,16 +164,16 @@ std::optional<AuditAftermath> aftermathOf(qint64 id, const QString& fingerprint,
     return AuditAftermath { id, fingerprint, afterMs, watchedMs };
 }
 
-const QString& entryColumns()
+QString entryColumns(const QString& source)
 {
-    static const QString text = QStringLiteral(
+    return QStringLiteral(
         "i.id, i.at_ms, i.os_user, i.host, i.redis_user, i.server, i.db, i.action, i.family, i.key, "
         "i.token_fingerprint, i.reason, i.ticket, i.type, i.old_value_state, i.ttl_ms, i.value_read_at, i.related_id, "
         "i.environment, i.nodes, o.outcome, o.at_ms, o.token_fingerprint, o.error, o.nodes, a.token_fingerprint, "
         "a.after_ms, "
         "a.watched_ms, i.intent_id, "
-        "(SELECT max(length(old_value)) FROM entries WHERE id IN (i.id, i.related_id))");
-    return text;
+        "(SELECT max(length(old_value)) FROM %1 WHERE id IN (i.id, i.related_id))")
+        .arg(source);
 }
 
 /// A restore counts only if its outcome says that it succeeded.
@@ -315,7 +315,7 @@ Result<QList<AuditEntry>> AuditReader::entries(const AuditQuery& query)
     rows.setForwardOnly(true);
     const QString order = query.afterId ? QStringLiteral("ASC") : QStringLiteral("DESC");
     rows.prepare(QStringLiteral("SELECT %1, %2%3 WHERE %4 ORDER BY i.id %5 LIMIT %6")
-                     .arg(entryColumns(), restoredByColumn(source), joined(source), condition.text, order)
+                     .arg(entryColumns(source), restoredByColumn(source), joined(source), condition.text, order)
                      .arg(query.limit));
     bindAll(rows, condition.values);
     if (!rows.exec())
@@ -375,7 +375,7 @@ Result<QHash<qint64, AuditOldValue>> AuditReader::oldValues(const QList<qint64>&
     QSqlQuery rows(m_database.handle());
     rows.setForwardOnly(true);
     if (!rows.exec(QStringLiteral("SELECT %1, %2, i.old_value, %3%4 WHERE i.kind = 'intent' AND i.id IN (%5)")
-                       .arg(entryColumns(), restoredByColumn(source), restoreSentByColumn(source), joined(source),
+                       .arg(entryColumns(source), restoredByColumn(source), restoreSentByColumn(source), joined(source),
                            numbers.join(u','))))
         return m_database.failure(rows.lastError());
 
@@ -402,7 +402,7 @@ Result<QHash<qint64, AuditOldValue>> AuditReader::oldValues(const QList<qint64>&
                                   "i.action <> 'restore' AND "
                                   "i.id > (SELECT min(id) FROM entries WHERE id IN (%3)) AND "
                                   "i.key IN (SELECT key FROM entries WHERE id IN (%3)) ORDER BY i.id")
-                       .arg(entryColumns(), joined(source), numbers.join(u','))))
+                       .arg(entryColumns(source), joined(source), numbers.join(u','))))
         return m_database.failure(rows.lastError());
     while (rows.next()) {
         const AuditEntry later = entryOf(rows);

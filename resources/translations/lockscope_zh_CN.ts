@@ -4222,7 +4222,7 @@
     </message>
     <message>
         <source>The evidence for this step is %1 old, and the lock may have changed hands since.</source>
-        <translation>此步骤依据的是 %1 前的证据，此后锁可能已更换持有者。</translation>
+        <translation>此步骤依据的是 %1前的证据，此后锁可能已更换持有者。</translation>
     </message>
 </context>
 <context>

@@ -352,7 +352,8 @@ QString ChronicleWriter::admit(const TracedClient& client)
 void ChronicleWriter::addTracedParties()
 {
     for (const StoryEvent& event : std::as_const(m_result.story)) {
-        if (event.isTraced && !event.client.isEmpty() && !m_parties.contains(event.client))
+        // A recorded event may have taken its client from a trace.
+        if (!event.client.isEmpty() && !m_parties.contains(event.client))
             m_parties.insert(event.client, m_finder.ofEvent(event));
     }
 }

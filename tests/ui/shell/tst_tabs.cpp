@@ -476,7 +476,8 @@ void TabsTest::aDeadServerShowsNoCurrentFigures()
 {
     const SteadyTime now = SteadyTime() + std::chrono::hours(10);
     LockRecord lock;
-    lock.firstSeen = lock.verifiedAt = now - std::chrono::minutes(1);
+    lock.firstSeen = now - std::chrono::minutes(2);
+    lock.verifiedAt = now - std::chrono::minutes(1);
     lock.acquiredAt = now - std::chrono::minutes(6);
     lock.isAcquiredAtEarliest = true;
     QVERIFY(lockCellText(lock, LockColumn::Held, now).startsWith(u'≤'));
