@@ -593,7 +593,7 @@ void CliAnswersTest::noFileHasTheFingerprintOfASecret()
 void CliAnswersTest::noExportHasTheFingerprintOfASecret()
 {
     CliFixture cli(cliPath());
-    const QByteArray code = plantSecrets(cli).first();
+    const QByteArray code = plantSecrets(cli).constFirst();
     const auto run = [&cli](const QString& line, const QString& file = {}) {
         const CliResult result = answerOf(cli, QString(line).replace(u'@', cli.path({}) + u'/'));
         QVERIFY2(result.status == 0, qPrintable(line + QString::fromUtf8(result.err)));
