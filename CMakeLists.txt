@@ -11,6 +11,7 @@ option(LOCKSCOPE_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(LOCKSCOPE_BENCHMARKS "Build the benchmarks of tests/bench" OFF)
 option(LOCKSCOPE_FUZZERS "Build the fuzzers of tests/fuzz; needs clang" OFF)
 option(LOCKSCOPE_SHARED "Build shared libraries, so that an edit does not relink the tests; not for installation" OFF)
+option(LOCKSCOPE_MODULES "With LOCKSCOPE_SHARED: a library for each module of core, so that a unit test builds fewer" OFF)
 option(LOCKSCOPE_WERROR "Treat warnings as errors" OFF)
 # A batch size implies the quick build, so that existing build folders keep their behavior.
 set(quick_by_default OFF)
@@ -39,6 +40,9 @@ endif()
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(GNUInstallDirs)
 include(LockscopeConfig)
+if(LOCKSCOPE_MODULES)
+    include(LockscopeModules)
+endif()
 
 # Ninja 1.11 starts the batches in this order. The small ones come last, so that all cores finish together.
 add_subdirectory(core)

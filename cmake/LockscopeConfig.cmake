@@ -156,11 +156,15 @@ function(lockscope_compile_in_batches target)
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
-# Uses the precompiled header of lockscope_fast. Large batches have none: all cores would wait for it longer than it saves.
+# Uses the precompiled header of the core. Large batches have none: all cores would wait for it longer than it saves.
 function(lockscope_reuse_core_headers target)
     if(NOT LOCKSCOPE_LARGE_BATCHES)
         target_compile_options(${target} PRIVATE ${hiredis_CFLAGS_OTHER}) # the header was compiled with these
-        target_precompile_headers(${target} REUSE_FROM lockscope_fast)
+        if(LOCKSCOPE_MODULES)
+            target_precompile_headers(${target} REUSE_FROM lockscope_base)
+        else()
+            target_precompile_headers(${target} REUSE_FROM lockscope_fast)
+        endif()
     endif()
 endfunction()
 

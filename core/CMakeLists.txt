@@ -31,6 +31,39 @@ foreach(names IN LISTS fast)
     endif()
     list(APPEND fast_sources ${found})
 endforeach()
+
+set(core_headers <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector>
+    <QByteArray> <QCoreApplication> <QDateTime> <QElapsedTimer> <QFile> <QFuture> <QHash> <QJsonArray> <QJsonDocument> <QObject>
+    <QSslSocket> <QString> <QTimer> <tl/expected.hpp>)
+
+function(lockscope_configure_core_part part)
+    target_include_directories(${part} PUBLIC "${PROJECT_SOURCE_DIR}/core")
+    target_link_libraries(${part}
+        PUBLIC lockscope_config Qt6::Core Qt6::Network Qt6::Sql Qt6::Concurrent tl::expected
+        PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd)
+    lockscope_run_moc(${part})
+    lockscope_compile_in_batches(${part} ${ARGN})
+endfunction()
+
+if(LOCKSCOPE_MODULES)
+    add_library(lockscope_core INTERFACE)
+    foreach(module IN LISTS core_modules)
+        set(sources ${core_sources})
+        list(FILTER sources INCLUDE REGEX "^${module}/")
+        list(TRANSFORM sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
+        lockscope_add_library(lockscope_${module} ${sources})
+        lockscope_configure_core_part(lockscope_${module})
+        target_link_libraries(lockscope_${module} PUBLIC ${libraries_of_${module}})
+        target_link_libraries(lockscope_core INTERFACE lockscope_${module})
+        if(module STREQUAL "base")
+            target_precompile_headers(lockscope_base PRIVATE ${core_headers})
+        else()
+            lockscope_reuse_core_headers(lockscope_${module})
+        endif()
+    endforeach()
+    return()
+endif()
+
 list(REMOVE_ITEM core_sources ${fast_sources})
 foreach(sources core_sources fast_sources)
     list(TRANSFORM ${sources} PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
@@ -39,19 +72,9 @@ endforeach()
 add_library(lockscope_fast OBJECT ${fast_sources})
 lockscope_add_library(lockscope_core ${core_sources} $<TARGET_OBJECTS:lockscope_fast>)
 target_compile_options(lockscope_core PRIVATE ${LOCKSCOPE_LIGHTLY})
-foreach(part lockscope_fast lockscope_core)
-    target_include_directories(${part} PUBLIC "${PROJECT_SOURCE_DIR}/core")
-    target_link_libraries(${part}
-        PUBLIC lockscope_config Qt6::Core Qt6::Network Qt6::Sql Qt6::Concurrent tl::expected
-        PRIVATE PkgConfig::hiredis ZLIB::ZLIB PkgConfig::zstd)
-    lockscope_run_moc(${part})
-endforeach()
-lockscope_compile_in_batches(lockscope_fast OPTIMIZED)
-lockscope_compile_in_batches(lockscope_core)
+lockscope_configure_core_part(lockscope_fast OPTIMIZED)
+lockscope_configure_core_part(lockscope_core)
 if(NOT LOCKSCOPE_LARGE_BATCHES)
-    target_precompile_headers(lockscope_fast PRIVATE
-        <algorithm> <chrono> <deque> <functional> <memory> <optional> <vector>
-        <QByteArray> <QCoreApplication> <QDateTime> <QElapsedTimer> <QFile> <QFuture> <QHash> <QJsonArray> <QJsonDocument> <QObject>
-        <QSslSocket> <QString> <QTimer> <tl/expected.hpp>)
+    target_precompile_headers(lockscope_fast PRIVATE ${core_headers})
 endif()
 lockscope_reuse_core_headers(lockscope_core)

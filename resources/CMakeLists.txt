@@ -42,13 +42,19 @@ foreach(translation IN LISTS translation_files)
         DEPENDS "${translation}" VERBATIM)
     list(APPEND compiled_translations "${compiled}")
 endforeach()
-qt_add_resources(lockscope_core translations
+foreach(module base families doctor)
+    set(library_of_${module} lockscope_core)
+    if(LOCKSCOPE_MODULES)
+        set(library_of_${module} lockscope_${module})
+    endif()
+endforeach()
+qt_add_resources(${library_of_base} translations
     PREFIX "/i18n" BASE "${CMAKE_CURRENT_BINARY_DIR}/i18n" OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
     FILES ${compiled_translations})
 
-qt_add_resources(lockscope_core families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
+qt_add_resources(${library_of_families} families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
     FILES families/shipped.conf families/words.conf)
-qt_add_resources(lockscope_core vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
+qt_add_resources(${library_of_doctor} vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
 # For those who watch with Prometheus, and for systemd: docs/reference/monitoring.md.
 install(FILES monitoring/prometheus-rules.yml monitoring/grafana-dashboard.json kubernetes/lockscope-recorder.yaml

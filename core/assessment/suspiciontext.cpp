@@ -3,6 +3,7 @@
 
 #include "assessment/holdage.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "families/libraryhabits.h"
 
@@ -22,12 +23,6 @@ struct SuspicionText {
 
 QString ago(SteadyTime then, SteadyTime now) { return durationText(duration_cast<Milliseconds>(now - then)); }
 
-QString renewalPeriodText(const RenewalRhythm& rhythm)
-{
-    return rhythm.periodMs < 100 ? SuspicionText::tr("%1 ms").arg(rhythm.periodMs)
-                                 : durationText(Milliseconds(rhythm.periodMs));
-}
-
 QString noTtlText(const LockRecord& record, SteadyTime now)
 {
     return SuspicionText::tr(
@@ -42,11 +37,11 @@ QString missedText(const LockRecord& record, SteadyTime now)
     if (record.hasDeadline() && record.deadline < now) {
         return SuspicionText::tr("The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 "
                                  "ago. Its TTL has since elapsed.")
-            .arg(renewalPeriodText(rhythm), ago(rhythm.lastBeat, now));
+            .arg(measuredLengthText(rhythm.periodMs), ago(rhythm.lastBeat, now));
     }
     return SuspicionText::tr("The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. "
                              "Missed renewals: %3. The lock will expire unless it is renewed again.")
-        .arg(renewalPeriodText(rhythm), ago(rhythm.lastBeat, now))
+        .arg(measuredLengthText(rhythm.periodMs), ago(rhythm.lastBeat, now))
         .arg(rhythm.overdue);
 }
 
@@ -117,7 +112,7 @@ QString rhythmText(const LockRecord& record, SteadyTime now)
         return SuspicionText::tr("renewed %1 ago; too few renewals to determine an interval")
             .arg(ago(rhythm.lastBeat, now));
     QString result = SuspicionText::tr("renewed every %1, most recently %2 ago")
-                         .arg(renewalPeriodText(rhythm), ago(rhythm.lastBeat, now));
+                         .arg(measuredLengthText(rhythm.periodMs), ago(rhythm.lastBeat, now));
     if (rhythm.missed > 0)
         result += SuspicionText::tr(", %1 missed").arg(rhythm.missed);
     return result;

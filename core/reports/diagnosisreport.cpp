@@ -6,6 +6,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/results/leadtext.h"
 #include "assessment/search/queryanswer.h"
+#include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -19,7 +20,6 @@
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/reportentries.h"
-#include "reports/diagnosis/storyreport.h"
 #include "reports/diagnosis/wordwrap.h"
 #include "reports/tracehtml.h"
 

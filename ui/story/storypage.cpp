@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/storypage.h"
 
+#include "assessment/storytext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "card/cardview.h"
@@ -18,7 +19,6 @@
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "problems/incidentfile.h"
-#include "reports/diagnosis/storyreport.h"
 #include "story/currenthold.h"
 #include "story/holdtext.h"
 #include "story/storyview.h"

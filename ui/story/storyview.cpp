@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/storyview.h"
 
+#include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
@@ -8,7 +9,6 @@
 #include "common/selectedperiod.h"
 #include "common/style/theme.h"
 #include "past/pasttext.h"
-#include "reports/diagnosis/storyreport.h"
 #include "story/holdtext.h"
 
 #include <QDateTime>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/holdage.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/storytext.h"
 #include "base/diagnosis.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -26,7 +27,6 @@
 #include "recording/restoredholds.h"
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/pastincidents.h"
-#include "reports/diagnosis/storyreport.h"
 #include "reports/recordingjson.h"
 
 #include <algorithm>

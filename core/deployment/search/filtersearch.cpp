@@ -2,11 +2,11 @@
 #include "deployment/search/filtersearch.h"
 
 #include "assessment/search/queryanswer.h"
+#include "assessment/storytext.h"
 #include "base/config/typedbytes.h"
 #include "recording/search/eventstory.h"
 #include "reports/diagnosis/answerreport.h"
 #include "reports/diagnosis/matchreport.h"
-#include "reports/diagnosis/storyreport.h"
 #include "table/filtersyntax.h"
 #include "table/lockrows.h"
 

@@ -4,10 +4,10 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "reports/diagnosis/matchreport.h"
-#include "reports/diagnosis/storyreport.h"
 
 #include <QCoreApplication>
 

@@ -4,6 +4,7 @@
 #include "assessment/holdage.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
 #include "base/text/plural.h"
@@ -34,7 +35,7 @@ QLatin1StringView groupRoleCell(const GroupSummary& group)
                                                               : lockRoleName(group.role);
 }
 
-QString groupSpanCell(qint64 ms) { return ms < 0 ? QStringLiteral("-") : durationText(Milliseconds(ms)); }
+QString groupSpanCell(qint64 ms) { return ms < 0 ? QStringLiteral("-") : measuredLengthText(ms); }
 
 QString longestHoldCell(const GroupSummary& group)
 {

@@ -4,6 +4,7 @@
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/sameproblem.h"
+#include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
@@ -11,7 +12,6 @@
 #include "problems/incidentstate.h"
 #include "recording/historytext.h"
 #include "reports/diagnosis/incidenttimeline.h"
-#include "reports/diagnosis/storyreport.h"
 
 #include <QCoreApplication>
 #include <QSet>

@@ -5,6 +5,7 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
+#include "assessment/storytext.h"
 #include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -13,7 +14,6 @@
 #include "recording/search/recordedstory.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyparties.h"
-#include "reports/diagnosis/storyreport.h"
 #include "watch/discovery/keytemplate.h"
 
 #include <QCoreApplication>

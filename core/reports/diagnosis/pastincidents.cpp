@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
+#include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "families/model/ownerhints.h"
@@ -10,7 +11,6 @@
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/diagnosis/incidenttimeline.h"
-#include "reports/diagnosis/storyreport.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
 

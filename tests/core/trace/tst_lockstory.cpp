@@ -1,68 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "problems/incidentfile.h"
-#include "problems/incidenttracker.h"
-#include "reports/diagnosis/storyreport.h"
-#include "support/assessedlocks.h"
-#include "support/tracedcapture.h"
+#include "assessment/storytext.h"
+#include "support/storycapture.h"
 
-#include <QTemporaryDir>
 #include <QTest>
 
 using namespace lockscope;
 
-namespace {
-
-constexpr const char* storyKey = "lock:invoice-run";
-
-QByteArray storyToken(int number) { return TracedCapture::token(number); }
-
-MonitorCapture namedWorkers()
-{
-    MonitorCapture capture;
-    capture.command("10.0.0.1:1", { "CLIENT", "SETNAME", "a" });
-    capture.command("10.0.0.2:1", { "CLIENT", "SETNAME", "b" });
-    capture.release("10.0.0.9:1", storyKey, storyToken(-1));
-    return capture;
-}
-
-/// Worker a outlasts its TTL of 8 s by 4 s, while b waits and then takes over.
-MonitorCapture overlappingWorkers()
-{
-    MonitorCapture capture = namedWorkers();
-    capture.setNx("10.0.0.1:1", storyKey, storyToken(1));
-    capture.wait(50);
-    for (int attempt = 0; attempt <= 80; ++attempt, capture.wait(100))
-        capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
-    capture.wait(3900);
-    return capture;
-}
-
-TraceReport storyReportOf(MonitorCapture capture, bool isAsked = true)
-{
-    TraceScope scope;
-    if (isAsked)
-        scope.query = LockQuery::ofArgument("invoiceRun");
-    TraceAnalysis analysis(scope);
-    capture.command("10.9.9.9:1", { "PING" });
-    analysis.addNode({}).feed(capture.take());
-    return analysis.report();
-}
-
-/// `a:acquired b:refused*80`, without the release that made the state known.
-QString stepsOf(const LockStory& story)
-{
-    QStringList steps;
-    for (const StoryEvent& event : story) {
-        if (!event.client.startsWith(u"10.0.0.9"))
-            steps += event.client.section(u' ', 0, 0) + u':' + storyStepName(event.step)
-                + (event.count > 1 ? QString(u'*' + QString::number(event.count)) : QString());
-    }
-    return steps.join(u' ');
-}
-
-} // namespace
-
-/// From MONITOR output to the story of a lock, its text and its incident.
+/// From MONITOR output to the story of a lock and its text.
 class LockStoryTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -72,8 +16,6 @@ private Q_SLOTS:
     void anAssumedHolderIsNotNamed();
     void aMistakeOutlastsLaterHolds();
     void twoAccountsTellNothingTwice();
-    void anIncidentKeepsTheStoryOfAnotherProcess();
-    void anIncidentHasAStoryWithoutATrace();
     void aProducerCanQueueItsJobTwice();
     void writingZeroReleasesAFlagButNotAToken();
     void oneScriptAcquiresAndRenews();
@@ -88,7 +30,7 @@ void LockStoryTest::aLateDeleteShowsTheOverlap()
     MonitorCapture capture = overlappingWorkers();
     capture.command("10.0.0.1:1", { "DEL", storyKey });
     const LockStory story = storyReportOf(capture).story;
-    QCOMPARE(stepsOf(story), u"a:acquired b:refused*80 a:expired b:acquired a:deleted");
+    QCOMPARE(storySteps(story), u"a:acquired b:refused*80 a:expired b:acquired a:deleted");
     QVERIFY(story.last().other.startsWith(u"b "));
     QCOMPARE(story.last().overlapMs, 4000);
     QVERIFY2(doubleRunText(story).startsWith(u"The work may have run twice: a "), qPrintable(doubleRunText(story)));
@@ -101,7 +43,7 @@ void LockStoryTest::aLateReleaseShowsTheOverlap()
     capture.release("10.0.0.1:1", storyKey, storyToken(1), false);
     capture.release("10.0.0.2:1", storyKey, storyToken(2));
     const LockStory story = storyReportOf(capture).story;
-    QCOMPARE(stepsOf(story), u"a:acquired b:refused*80 a:expired b:acquired a:used_late b:released");
+    QCOMPARE(storySteps(story), u"a:acquired b:refused*80 a:expired b:acquired a:used_late b:released");
     QCOMPARE(story[story.size() - 2].overlapMs, 4000);
     QVERIFY(storyEventText({ .step = StoryStep::UsedLate, .overlapMs = 7 }).endsWith(u"overlap of 7 ms"));
 }
@@ -116,7 +58,7 @@ void LockStoryTest::aHealthyLockHasNoOverlap()
         capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
     }
     capture.release("10.0.0.1:1", storyKey, storyToken(1));
-    QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired a:renewed*5 b:refused*5 a:released");
+    QCOMPARE(storySteps(storyReportOf(capture).story), u"a:acquired a:renewed*5 b:refused*5 a:released");
     for (int hold = 2; hold < 500; ++hold, capture.wait(10)) {
         capture.setNx("10.0.0.2:1", storyKey, storyToken(hold));
         capture.release("10.0.0.2:1", storyKey, storyToken(hold));
@@ -133,7 +75,7 @@ void LockStoryTest::anAssumedHolderIsNotNamed()
     MonitorCapture capture;
     for (int attempt = 0; attempt < 10; ++attempt, capture.wait(100))
         capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
-    QCOMPARE(stepsOf(storyReportOf(capture).story), u"10.0.0.2:1:refused*10");
+    QCOMPARE(storySteps(storyReportOf(capture).story), u"10.0.0.2:1:refused*10");
 }
 
 void LockStoryTest::aMistakeOutlastsLaterHolds()
@@ -145,7 +87,7 @@ void LockStoryTest::aMistakeOutlastsLaterHolds()
         capture.setNx("10.0.0.2:1", storyKey, storyToken(hold + 1));
     }
     const LockStory story = storyReportOf(capture, false).findings.value(0).story;
-    QVERIFY2(stepsOf(story).contains(u"a:expired b:acquired a:used_late :gap"), qPrintable(stepsOf(story)));
+    QVERIFY2(storySteps(story).contains(u"a:expired b:acquired a:used_late :gap"), qPrintable(storySteps(story)));
     QVERIFY(story.size() <= mostStoredStoryEvents);
     QVERIFY(storyLines(story, 6).join(u'\n').contains(u"overlap of 4.0 s"));
 }
@@ -160,52 +102,10 @@ void LockStoryTest::twoAccountsTellNothingTwice()
         event(StoryStep::Acquired, 20'000, "#3") };
     const LockStory traced { event(StoryStep::Found, 5000, "a"), event(StoryStep::Released, 6000, "a"),
         event(StoryStep::Acquired, 7000, "b"), event(StoryStep::Ended, 8000, "b") };
-    QCOMPARE(stepsOf(mergedStory(watched, traced, 10'000)), u"#1:acquired a:released b:acquired #2:forced #3:acquired");
-    QCOMPARE(stepsOf(mergedStory({ event(StoryStep::Acquired, 6900, "#2") }, traced.mid(2, 1))), u"b:acquired");
-    QCOMPARE(stepsOf(mergedStory({ event(StoryStep::Lost, 7900, "#2") }, traced.mid(2))), u"b:acquired b:lost");
-}
-
-void LockStoryTest::anIncidentKeepsTheStoryOfAnotherProcess()
-{
-    MonitorCapture capture = overlappingWorkers();
-    capture.release("10.0.0.1:1", storyKey, storyToken(1), false);
-    const TraceFinding finding = storyReportOf(capture, false).findings.value(0);
-    AssessedLocks diagnosis;
-    diagnosis.put(storyKey, storyToken(2), 4000);
-    diagnosis.ledger.add(diagnosis.report({ diagnosis.traced(storyKey, 4000, 0) }, { finding }));
-
-    AssessedLocks recorder;
-    recorder.continueFrom(diagnosis, Milliseconds(1000));
-    recorder.put(storyKey, storyToken(2), 3000);
-    recorder.publish();
-    IncidentTracker tracker;
-    ProblemReport report = recorder.finder.diagnose(nullptr, recorder.now());
-    tracker.update(report);
-    const QTemporaryDir folder;
-    const QString file = folder.filePath(QStringLiteral("a.incidents.json"));
-    QVERIFY(saveIncidents(file, tracker.incidents(), mostIncidentFileBytes));
-    const LockStory stored = readIncidents(file)->value(0).story;
-    QCOMPARE(stepsOf(stored), u"a:acquired b:refused*80 a:expired b:acquired a:used_late");
-    QCOMPARE(storyLines(stored), storyLines(finding.story));
-}
-
-void LockStoryTest::anIncidentHasAStoryWithoutATrace()
-{
-    AssessedLocks locks;
-    IncidentTracker tracker;
-    LockRecord& lock = locks.put(storyKey, storyToken(1), 3'600'000);
-    lock.acquiredAt = lock.firstSeen = locks.clock.now() - std::chrono::minutes(10);
-    lock.extras.set(&LockExtras::waiters, 3);
-    LockDelta ending;
-    ending.events = { lockEventOf(lock, LockEventKind::Expired, LockEventSource::Notification, locks.clock) };
-    locks.publish();
-    ProblemReport report = locks.finder.diagnose(nullptr, locks.now());
-    tracker.update(report);
-    tracker.take(ending);
-    report = {};
-    tracker.update(report);
-    const QString holder = u'#' + tokenFingerprint(storyToken(1));
-    QCOMPARE(stepsOf(tracker.incidents().value(0).story), QStringLiteral("%1:found %1:expired").arg(holder));
+    QCOMPARE(
+        storySteps(mergedStory(watched, traced, 10'000)), u"#1:acquired a:released b:acquired #2:forced #3:acquired");
+    QCOMPARE(storySteps(mergedStory({ event(StoryStep::Acquired, 6900, "#2") }, traced.mid(2, 1))), u"b:acquired");
+    QCOMPARE(storySteps(mergedStory({ event(StoryStep::Lost, 7900, "#2") }, traced.mid(2))), u"b:acquired b:lost");
 }
 
 void LockStoryTest::aProducerCanQueueItsJobTwice()
@@ -228,7 +128,8 @@ void LockStoryTest::writingZeroReleasesAFlagButNotAToken()
         capture.setNx("10.0.0.1:1", storyKey, isFlag ? "1" : storyToken(1));
         capture.wait(1000);
         capture.command("10.0.0.1:1", { "SET", storyKey, "0", "PX", "8000" });
-        QCOMPARE(stepsOf(storyReportOf(capture).story), isFlag ? u"a:acquired a:released" : u"a:acquired a:overwrote");
+        QCOMPARE(
+            storySteps(storyReportOf(capture).story), isFlag ? u"a:acquired a:released" : u"a:acquired a:overwrote");
     }
     MonitorCapture counted = namedWorkers();
     counted.setNx("10.0.0.1:1", storyKey, "1");
@@ -238,7 +139,7 @@ void LockStoryTest::writingZeroReleasesAFlagButNotAToken()
     counted.command("10.0.0.1:1", { "MULTI" });
     counted.command("10.0.0.1:1", { "SET", storyKey, "0", "PX", "8000" });
     counted.command("10.0.0.1:1", { "EXEC" });
-    QCOMPARE(stepsOf(storyReportOf(counted).story), u"a:acquired a:released");
+    QCOMPARE(storySteps(storyReportOf(counted).story), u"a:acquired a:released");
 }
 
 /// As aioredlock does it.
@@ -255,13 +156,13 @@ void LockStoryTest::oneScriptAcquiresAndRenews()
         capture.release("10.0.0.1:1", storyKey, storyToken(1));
         return storyReportOf(capture).story;
     };
-    QCOMPARE(stepsOf(storyOf(11'000, 2)), u"a:acquired a:renewed*2 a:released");
+    QCOMPARE(storySteps(storyOf(11'000, 2)), u"a:acquired a:renewed*2 a:released");
     QVERIFY(storyOf(11'000, 2).constFirst().isCertain);
-    QCOMPARE(stepsOf(storyOf(7000, 2)), u"a:acquired a:renewed*2 a:released");
-    QCOMPARE(stepsOf(storyOf(2000, 0)), u"a:acquired a:released");
+    QCOMPARE(storySteps(storyOf(7000, 2)), u"a:acquired a:renewed*2 a:released");
+    QCOMPARE(storySteps(storyOf(2000, 0)), u"a:acquired a:released");
     QVERIFY(!storyOf(2000, 0).constFirst().isCertain);
     // The trace may have begun between two renewals.
-    QCOMPARE(stepsOf(storyOf(2000, 2)), u"a:found a:renewed*2 a:released");
+    QCOMPARE(storySteps(storyOf(2000, 2)), u"a:found a:renewed*2 a:released");
 }
 
 /// As redis-semaphore does it.
@@ -288,13 +189,13 @@ void LockStoryTest::anExpiredPermitIsReleasedLate()
         return storyReportOf(capture).story;
     };
     const LockStory full = storyOf(true, "10.0.0.1:1");
-    QCOMPARE(stepsOf(full), u"a:acquired b:refused a:expired b:acquired a:used_late b:released");
+    QCOMPARE(storySteps(full), u"a:acquired b:refused a:expired b:acquired a:used_late b:released");
     QCOMPARE(full[full.size() - 2].overlapMs, 3000);
     // The semaphore may have had a permit for each of them.
     const LockStory roomy = storyOf(false, "10.0.0.1:1");
-    QCOMPARE(stepsOf(roomy), u"a:acquired a:expired b:acquired a:used_late b:released");
+    QCOMPARE(storySteps(roomy), u"a:acquired a:expired b:acquired a:used_late b:released");
     QCOMPARE(roomy[roomy.size() - 2].overlapMs, 0);
-    QCOMPARE(stepsOf(storyOf(false, "10.0.0.3:1")), u"a:acquired a:expired b:acquired b:released");
+    QCOMPARE(storySteps(storyOf(false, "10.0.0.3:1")), u"a:acquired a:expired b:acquired b:released");
 }
 
 void LockStoryTest::aFreeLockIsReleased()
@@ -303,11 +204,11 @@ void LockStoryTest::aFreeLockIsReleased()
     capture.setNx("10.0.0.1:1", storyKey, storyToken(1));
     capture.command("10.0.0.1:1", { "DEL", storyKey });
     capture.command("10.0.0.1:1", { "DEL", storyKey });
-    QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired a:released a:released_free");
+    QCOMPARE(storySteps(storyReportOf(capture).story), u"a:acquired a:released a:released_free");
     capture.setNx("10.0.0.2:1", storyKey, storyToken(2));
     capture.release("10.0.0.2:1", storyKey, storyToken(2));
     capture.release("10.0.0.2:1", storyKey, storyToken(2), false);
-    QCOMPARE(stepsOf(storyReportOf(capture).story),
+    QCOMPARE(storySteps(storyReportOf(capture).story),
         u"a:acquired a:released a:released_free b:acquired b:released b:released_free");
 
     // Nobody acquires this lock. Only the first deletion can have found it held.
@@ -315,7 +216,7 @@ void LockStoryTest::aFreeLockIsReleased()
     for (int run = 0; run < 4; ++run, unmatched.wait(60'000))
         unmatched.command("10.0.0.1:1", { "DEL", storyKey });
     const TraceReport report = storyReportOf(unmatched);
-    QCOMPARE(stepsOf(report.story), u"10.0.0.1:1:released_free*3");
+    QCOMPARE(storySteps(report.story), u"10.0.0.1:1:released_free*3");
     QVERIFY(storyEventText(report.story.first()).startsWith(u"tried to release a free lock 3 times"));
     QCOMPARE(report.unmatchedDeletes.value(0).count, 4);
 }
@@ -331,7 +232,8 @@ void LockStoryTest::aDeleteBeforeAnAcquisitionIsNotTold()
         capture.setNx("10.0.0.2:1", storyKey, storyToken(10 + run));
         capture.release("10.0.0.1:1", storyKey, storyToken(run));
     }
-    QCOMPARE(stepsOf(storyReportOf(capture).story), u"a:acquired b:refused a:released a:acquired b:refused a:released");
+    QCOMPARE(
+        storySteps(storyReportOf(capture).story), u"a:acquired b:refused a:released a:acquired b:refused a:released");
 }
 
 void LockStoryTest::clientsOfASocketShareNoConnection()

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "reports/diagnosis/storyreport.h"
+#include "assessment/storytext.h"
 
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
 #include "base/text/plural.h"
@@ -28,13 +29,6 @@ constexpr int widestStoryColumn = 44;
 
 /// The time, the lock, the client and the text.
 using StoryRow = std::array<QString, 4>;
-
-/// A brief overlap must not read as none.
-QString storyDurationText(qint64 ms)
-{
-    constexpr qint64 shortestInSecondsMs = 100;
-    return ms < shortestInSecondsMs ? StoryText::tr("%1 ms").arg(ms) : durationText(Milliseconds(ms));
-}
 
 QString storyClientText(const QString& client)
 {
@@ -230,11 +224,11 @@ QString storyEventText(const StoryEvent& event)
     if (event.untilMs > event.atMs)
         text = StoryText::tr("%1 until %2").arg(text, wallTimeText(event.untilMs));
     if (event.ttlMs > 0)
-        text = StoryText::tr("%1, TTL %2").arg(text, storyDurationText(event.ttlMs));
+        text = StoryText::tr("%1, TTL %2").arg(text, measuredLengthText(event.ttlMs));
     if (!event.isCertain)
         text = StoryText::tr("%1 (inferred)").arg(text);
     if (event.overlapMs > 0)
-        text = StoryText::tr("%1  <- overlap of %2").arg(text, storyDurationText(event.overlapMs));
+        text = StoryText::tr("%1  <- overlap of %2").arg(text, measuredLengthText(event.overlapMs));
     return text;
 }
 
@@ -267,7 +261,7 @@ QString doubleRunText(const LockStory& story)
     if (longest != story.end() && longest->overlapMs > 0) {
         return StoryText::tr("The work may have run twice: %1 and %2 both relied on %3 for %4.")
             .arg(storyClientText(longest->client), storyClientText(longest->other), storyLockText(*longest),
-                storyDurationText(longest->overlapMs));
+                measuredLengthText(longest->overlapMs));
     }
     const auto [acquisition, loss] = latestTakeover(story);
     if (!acquisition)
