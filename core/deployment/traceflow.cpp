@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/traceflow.h"
 
+#include "locks/evidence/contention.h"
+
 namespace lockscope {
 
 namespace {
@@ -16,10 +18,27 @@ void nameTracedClients(TracedLock& lock, const HostNames& names)
         waiter.client.host = names.nameOf(waiter.client.address);
 }
 
+Contention namedContention(Contention contention, const HostNames& names)
+{
+    for (TracedClient& process : contention.processes)
+        process.host = names.nameOf(process.address);
+    for (ContentionGroup& group : contention.groups) {
+        for (QList<ContentionClient>* rows : { &group.clients, &group.hosts }) {
+            for (ContentionClient& row : *rows)
+                row.who.host = names.nameOf(row.who.address);
+        }
+        for (TracedClient& holder : group.timeline.clients)
+            holder.host = names.nameOf(holder.address);
+    }
+    return contention;
+}
+
 } // namespace
 
 void applyHostNames(TraceReport& report, const HostNames& names)
 {
+    if (report.contention)
+        report.contention = std::make_shared<const Contention>(namedContention(*report.contention, names));
     for (TracedLock& lock : report.locks)
         nameTracedClients(lock, names);
     for (TraceFinding& finding : report.findings) {

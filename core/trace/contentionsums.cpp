@@ -82,14 +82,15 @@ ContentionSums::Client* ContentionSums::clientOf(Group& group, quint64 id)
     return &group.clients[id];
 }
 
-void ContentionSums::addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs)
+quint64 ContentionSums::addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs)
 {
     // CLIENT LIST can arrive after the client's first commands.
     const TracePeer& peer = *tallied.peer;
     const bool isNamedLate = tallied.name.isEmpty() && tallied.process.isEmpty();
-    Client* client = clientOf(group, isNamedLate ? peer.clientId(peer.knownNameId) : id);
+    const quint64 summedId = isNamedLate ? peer.clientId(peer.knownNameId) : id;
+    Client* client = clientOf(group, summedId);
     if (!client)
-        return;
+        return summedId;
 
     if (client->who.name.isEmpty()) {
         client->who.address = peer.address;
@@ -99,6 +100,7 @@ void ContentionSums::addClient(Group& group, quint64 id, const TalliedClient& ta
     client->isRelayed = client->isRelayed || peer.hasSeveralProcesses;
     client->sums.add(tallied.sums);
     client->sums.causedWaitUs += causedWaitUs;
+    return summedId;
 }
 
 void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
@@ -117,6 +119,7 @@ void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
     }
 
     bool isUsed = false;
+    QHash<quint64, quint64> summedIds;
     for (const auto& [id, client] : tally.clients()) {
         const ClientSums& sums = client.sums;
         if (sums.isEmpty())
@@ -124,7 +127,7 @@ void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
 
         const double share = double(sums.allHeldUs()) / double(std::max<qint64>(heldUs, 1));
         if (client.peer)
-            addClient(group, id, client, qint64(share * double(waitedUs - sums.waits.totalUs)));
+            summedIds[id] = addClient(group, id, client, qint64(share * double(waitedUs - sums.waits.totalUs)));
         else
             group.hasMoreClients = group.hasMoreClients || sums.holds.count() + sums.refusals > 0;
 
@@ -136,12 +139,13 @@ void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
     key.heldMs = heldUs / traceMillisecond;
     if (isUsed) {
         ++group.keyCount;
+        group.holds.add(traits.key, tally.holdLog(), summedIds, m_holdRoom);
         group.offerTopKey(key, traits.isThrottle);
     }
     limitSize();
 }
 
-void ContentionSums::merge(const ContentionSums& other, bool hasSameLocks)
+void ContentionSums::merge(const ContentionSums& other, bool hasSameLocks, qint64 clockOffsetMs)
 {
     m_droppedGroups
         = hasSameLocks ? std::max(m_droppedGroups, other.m_droppedGroups) : m_droppedGroups + other.m_droppedGroups;
@@ -154,6 +158,7 @@ void ContentionSums::merge(const ContentionSums& other, bool hasSameLocks)
             m_clientCount -= std::exchange(group, {}).clients.size();
 
         group.all.add(entry->all);
+        group.holds.merge(entry->holds, clockOffsetMs);
         group.keyCount += entry->keyCount;
         group.hasMoreClients = group.hasMoreClients || entry->hasMoreClients;
         if (entry->keyCount > 0)
@@ -206,6 +211,11 @@ ContentionGroup ContentionSums::describe(const Place& place, const Group& group,
     described.isThrottle = group.isThrottle;
     described.topKey = group.topKey;
     described.figures = group.all.figures();
+
+    QHash<quint64, TracedClient> holders;
+    for (auto client = group.clients.cbegin(); client != group.clients.cend(); ++client)
+        holders.insert(client.key(), withHostName(client->who, names));
+    described.timeline = group.holds.result(holders);
 
     QHash<QByteArray, Client> hosts;
     for (const Client& client : group.clients) {

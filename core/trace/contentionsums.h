@@ -2,6 +2,7 @@
 #pragma once
 
 #include "trace/clientsums.h"
+#include "trace/holdlog.h"
 
 #include <QHash>
 
@@ -26,7 +27,8 @@ public:
     /// `tally` is settled.
     void add(const KeyTraits& traits, const KeyTally& tally);
     /// Adds the sums of another server. `hasSameLocks`: both servers see each operation, as Redlock masters do.
-    void merge(const ContentionSums& other, bool hasSameLocks);
+    /// `clockOffsetMs` turns that server's times into local ones.
+    void merge(const ContentionSums& other, bool hasSameLocks, qint64 clockOffsetMs = 0);
     /// At most 100 groups with 100 hosts each. The caller sets the duration and the number of commands.
     [[nodiscard]] Contention result(const HostNames& names) const;
 
@@ -40,6 +42,7 @@ private:
     struct Group {
         ClientSums all;
         QHash<quint64, Client> clients;
+        HoldLog holds;
         ContendedKey topKey;
         qint64 keyCount = 0;
         bool isThrottle = false;
@@ -52,7 +55,8 @@ private:
 
     /// Null if the group has no room for another client.
     [[nodiscard]] Client* clientOf(Group& group, quint64 id);
-    void addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs);
+    /// Returns the id under which the group knows the client.
+    quint64 addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs);
     void limitSize();
     [[nodiscard]] QList<TracedClient> processes(const HostNames& names) const;
     [[nodiscard]] QList<Place> rankedPlaces() const;
@@ -61,6 +65,7 @@ private:
     QHash<Place, Group> m_groups;
     qint64 m_clientCount = 0; // of all groups
     qint64 m_droppedGroups = 0;
+    qsizetype m_holdRoom = 200'000; // see HoldLog::add()
 };
 
 } // namespace lockscope

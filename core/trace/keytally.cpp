@@ -80,10 +80,12 @@ quint64 KeyTally::admit(const PeerRef& peer)
     return id;
 }
 
-void KeyTally::addHold(quint64 id, qint64 lengthUs, bool isEarlier)
+void KeyTally::addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier)
 {
     ClientSums& sums = client(id).sums;
     lengthUs = std::max<qint64>(lengthUs, 0);
+    if (id != 0 || !isEarlier)
+        m_holdLog.add({ sinceUs, lengthUs, id });
     if (isEarlier)
         return sums.earlierHolds.add({ 1, lengthUs, lengthUs });
 
@@ -231,7 +233,8 @@ size_t KeyTally::approximateBytes() const
 {
     // A client keeps one connection alive that the peer table would otherwise drop.
     return m_clients.size() * (sizeof(TalliedClient) + sizeof(TracePeer) / 2) + m_holdBytes
-        + m_freePeriods.capacity() * sizeof(Period) + m_abandonedWaits.capacity() * sizeof(AbandonedWait);
+        + m_holdLog.approximateBytes() + m_freePeriods.capacity() * sizeof(Period)
+        + m_abandonedWaits.capacity() * sizeof(AbandonedWait);
 }
 
 } // namespace lockscope

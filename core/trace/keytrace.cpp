@@ -213,7 +213,8 @@ void KeyTrace::tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) 
         return;
 
     const quint64 id = hold.clientId ? *hold.clientId : tally.admit(hold.peers.latest());
-    tally.addHold(id, std::min(endUs, hold.expiresUs) - std::max(hold.sinceUs, m_startUs), !hold.clientId);
+    const qint64 sinceUs = std::max(hold.sinceUs, m_startUs);
+    tally.addHold(id, sinceUs, std::min(endUs, hold.expiresUs) - sinceUs, !hold.clientId);
 }
 
 /// A client releases a hold that the trace has not seen begin.
@@ -224,7 +225,7 @@ void KeyTrace::tallyEarlierHold(const LockEffect& release)
         return;
 
     KeyTally& tally = m_waits.tally();
-    tally.addHold(tally.admit(release.peer()), release.timeUs - m_changedUs, true);
+    tally.addHold(tally.admit(release.peer()), m_changedUs, release.timeUs - m_changedUs, true);
 }
 
 template <typename Predicate> size_t KeyTrace::removeHolds(const Predicate& hasEnded, qint64 nowUs)

@@ -305,7 +305,7 @@ TraceReport TraceAnalysis::report(bool isFinal, std::optional<qint64> localNowMs
         NodeSummarizer summarizer(*node, m_scope, m_registry, offsetMs);
         TracedLocks found = summarizer.locks();
         // Redlock masters have the same keys.
-        groups.merge(summarizer.groups(), m_quorum > 1);
+        groups.merge(summarizer.groups(), m_quorum > 1, offsetMs);
         doubtfulKeys = m_quorum > 1 ? std::max(doubtfulKeys, summarizer.doubtfulKeys())
                                     : doubtfulKeys + summarizer.doubtfulKeys();
         report.undecidedKeys += m_scope.key ? 0 : summarizer.undecidedKeys();

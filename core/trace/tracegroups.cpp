@@ -71,11 +71,11 @@ void TraceGroups::addEvicted(qint32 database, const QByteArray& key, KeyTrace& t
     addPast(database, key, trace, trace.takeTally(nowUs));
 }
 
-void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks)
+void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks, qint64 clockOffsetMs)
 {
     for (const TracedGroup& group : other.m_groups)
         groupOf(group.database, group.pattern).add(group, hasSameLocks);
-    m_contention.merge(other.m_contention, hasSameLocks);
+    m_contention.merge(other.m_contention, hasSameLocks, clockOffsetMs);
     m_rest.add(other.m_rest, hasSameLocks);
     m_hasRest = m_hasRest || other.m_hasRest;
 }

@@ -18,7 +18,7 @@ public:
     /// For a key that is no longer followed from that time on, so that its current holds end in an unknown way.
     void addEvicted(qint32 database, const QByteArray& key, KeyTrace& trace, qint64 nowUs);
     /// Adds the totals of another server. `hasSameLocks`: both servers see each operation, as Redlock masters do.
-    void merge(const TraceGroups& other, bool hasSameLocks);
+    void merge(const TraceGroups& other, bool hasSameLocks, qint64 clockOffsetMs);
     /// The busiest groups first. Beyond 1,000 groups, the last entry has an empty pattern and contains the rest.
     [[nodiscard]] QList<TracedGroup> list() const;
     [[nodiscard]] const ContentionSums& contention() const { return m_contention; }

@@ -56,6 +56,22 @@ struct ContendedKey {
     bool isExclusive = true; ///< false: it can have several holders at once
 };
 
+/// One hold whose client the trace saw.
+struct ClientHold {
+    qint64 fromMs = 0; ///< as TraceReport::startedMs
+    qint64 lengthMs = 0;
+    qint32 key = 0; ///< index into ClientHolds::keys
+    qint32 client = 0; ///< index into ClientHolds::clients
+};
+
+/// Who held which key of one group, and when.
+struct ClientHolds {
+    QList<QByteArray> keys;
+    QList<TracedClient> clients;
+    QList<ClientHold> holds; ///< in no order
+    bool isComplete = true; ///< false: some holds that began during the trace are omitted to limit memory use
+};
+
 enum class ContentionCause : quint8 { None, SlowClient, HotKey, AlwaysHeld, RareRetries, NoPause };
 
 /// One lock group in one database.
@@ -69,6 +85,7 @@ struct ContentionGroup {
     QList<ContentionClient> hosts; ///< one for each address, the most time waited first
     QList<ContentionClient> clients; ///< the same by process where that is known, the most time held or waited first
     bool hasMoreHosts = false; ///< `hosts` and `clients` omit some
+    ClientHolds timeline {};
 
     // Set by explainedContention().
     bool hasProblem = false;
