@@ -16,7 +16,7 @@ set(fast
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
     "trace/(monitorparser|command[a-z]+|scriptcall|effectreader|key[a-z]+|tokenfacts|tracedkeys|tracepeer|nodetrace|retryloops|retryhabit|capturefilter|clientsums|contentionsums)"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"
-    "trends/(activitylog|activitytable|groupcensus|liveactivity|locktrends)"
+    "trends/(activitylog|activityorder|activitytable|groupcensus|keytimes|liveactivity|locktrends|slowdownfinder)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/(lockjson|diagnosis/hold(chart|period|plot))"
@@ -47,7 +47,8 @@ endfunction()
 
 if(LOCKSCOPE_MODULES)
     add_library(lockscope_core INTERFACE)
-    foreach(module IN LISTS core_modules)
+    list(REMOVE_ITEM core_modules base)
+    foreach(module base ${core_modules}) # the others reuse the precompiled header of base
         set(sources ${core_sources})
         list(FILTER sources INCLUDE REGEX "^${module}/")
         list(TRANSFORM sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")

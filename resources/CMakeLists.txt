@@ -42,19 +42,17 @@ foreach(translation IN LISTS translation_files)
         DEPENDS "${translation}" VERBATIM)
     list(APPEND compiled_translations "${compiled}")
 endforeach()
-foreach(module base families doctor)
-    set(library_of_${module} lockscope_core)
-    if(LOCKSCOPE_MODULES)
-        set(library_of_${module} lockscope_${module})
-    endif()
-endforeach()
-qt_add_resources(${library_of_base} translations
+set(core_library lockscope_core)
+if(LOCKSCOPE_MODULES)
+    set(core_library lockscope_base)
+endif()
+qt_add_resources(${core_library} translations
     PREFIX "/i18n" BASE "${CMAKE_CURRENT_BINARY_DIR}/i18n" OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
     FILES ${compiled_translations})
 
-qt_add_resources(${library_of_families} families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
+qt_add_resources(${core_library} families PREFIX "/families" BASE families OPTIONS ${LOCKSCOPE_RCC_OPTIONS}
     FILES families/shipped.conf families/words.conf)
-qt_add_resources(${library_of_doctor} vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
+qt_add_resources(${core_library} vulnerabilities PREFIX "/doctor" OPTIONS ${LOCKSCOPE_RCC_OPTIONS} FILES vulnerabilities.conf)
 
 # For those who watch with Prometheus, and for systemd: docs/reference/monitoring.md.
 install(FILES monitoring/prometheus-rules.yml monitoring/grafana-dashboard.json kubernetes/lockscope-recorder.yaml
