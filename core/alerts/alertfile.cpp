@@ -339,6 +339,12 @@ void AlertFileParser::readFilter(const QString& value)
     const bool endsQuoted = clauses.last().value.startsWith(u'"') || clauses.first().value.startsWith(u'"');
     if (const QString doubt = endsQuoted ? QString() : typedDoubt(value.toUtf8()); !doubt.isEmpty())
         m_contents.doubts.append({ m_line, doubt });
+    for (const FilterClause& clause : clauses) {
+        const bool isPattern = clause.error.isEmpty() && !clause.text.contains(u'"')
+            && (clause.field == FilterField::Text || clause.field == FilterField::Key);
+        if (const QString doubt = foreignPatternDoubt(clause.value.toUtf8(), false); isPattern && !doubt.isEmpty())
+            m_contents.doubts.append({ m_line, doubt });
+    }
     if (const QString remark = alternativesRemark(clauses); !remark.isEmpty())
         m_contents.doubts.append({ m_line, AlertText::tr("%1 Write one rule for each alternative.").arg(remark) });
     m_rule.filterText = upgradedFilter(value.simplified());

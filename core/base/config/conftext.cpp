@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/config/conftext.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -71,6 +72,27 @@ bool looksLikePatternList(QByteArrayView pattern)
     const auto isLikeKey
         = [](const QString& part) { return part.size() > 1 && (part.contains(u':') || part.contains(u'*')); };
     return std::ranges::count_if(text.split(separator), isLikeKey) > 1;
+}
+
+QString foreignPatternDoubt(QByteArrayView pattern, bool hasPlaceholders)
+{
+    // A dot before a star is an ordinary separator in `lock.*`, and `{orders}` is a hash tag.
+    static const QRegularExpression expression(QStringLiteral(R"(\A/?\^|\$/?\z|[:_/-]\.[*+]|\\[dw][*+]|\][+])"));
+    static const QRegularExpression format(QStringLiteral(R"([$#]\{[^{}]*+\}|\{(?:0|id|\w+_id|\w+Id)?\}|%[sd](?!\w))"));
+    static const QRegularExpression placeholder(QStringLiteral(R"(<\w++>)"));
+
+    const QString text = QString::fromUtf8(pattern);
+    if (text.contains(expression))
+        return QCoreApplication::translate(
+            "lockscope::ConfText", "a key pattern is not a regular expression; write * for any text");
+
+    QRegularExpressionMatch variable = format.match(text);
+    if (!variable.hasMatch() && !hasPlaceholders)
+        variable = placeholder.match(text);
+    if (!variable.hasMatch())
+        return {};
+    return QCoreApplication::translate("lockscope::ConfText", "%1 is treated as part of the name; write * for any text")
+        .arg(variable.captured());
 }
 
 } // namespace lockscope

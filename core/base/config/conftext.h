@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QString>
 
 namespace lockscope {
 
@@ -15,5 +16,8 @@ namespace lockscope {
 [[nodiscard]] QByteArrayView withoutQuotes(QByteArrayView value);
 /// Whether one key pattern looks like several: `a:* b:*`, `a:*,b:*`, `a:*|b:*` or `lock:{a,b}:*`.
 [[nodiscard]] bool looksLikePatternList(QByteArrayView pattern);
+/// Translated advice if a key pattern is written as a regular expression or as a format string, such as `^lock:.*` or
+/// `lock:{id}`; otherwise empty. `hasPlaceholders`: the pattern's own syntax includes `<id>`.
+[[nodiscard]] QString foreignPatternDoubt(QByteArrayView pattern, bool hasPlaceholders);
 
 } // namespace lockscope

@@ -101,7 +101,9 @@ QString doubtAboutName(const QByteArray& entry, QByteArrayView written, bool isR
     const QByteArrayView name = withoutQuotes(written);
     const bool isQuoted = name.size() < written.size() && written.count(written.front()) == 2;
     const bool isMessage = entry == "message" || entry == "wake-value";
-    const QString typed = typedDoubt(name);
+    QString typed = typedDoubt(name);
+    if (typed.isEmpty() && !isQuoted && entry == "key")
+        typed = foreignPatternDoubt(name, true);
     if (!typed.isEmpty() || isQuoted || isMessage || !(looksLikePatternList(name) || name.contains(", ")))
         return typed;
 

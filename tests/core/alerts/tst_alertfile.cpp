@@ -90,6 +90,11 @@ void TestAlertFile::alternativesAreReported()
              "lock|orders|*", "{orders}:*", "orders invoice", "key==\"a:1,b:2\"", "state:no state:no_ttl" })
         QVERIFY2(doubtedLine(filter) == 0, filter);
 
+    for (const char* filter : { "/^lock:a:.*/", "lock:a:.*", "lock:a:<id>", "lock:a:{id}", "lock:${order}", "lock:%s" })
+        QVERIFY2(doubtedLine(filter) == 2, filter);
+    for (const char* filter : { "lock.*", "/jobs/*/", "lock:{*}", "key:=\"lock:{id}\"" })
+        QVERIFY2(doubtedLine(filter) == 0, filter);
+
     for (const char* filter : { "lock:a:* // note", "[lock:a:*]" })
         QVERIFY2(
             parseAlertFile(QByteArray("[rule slow]\nfilter = ") + filter + '\n').doubts.value(0).line == 2, filter);

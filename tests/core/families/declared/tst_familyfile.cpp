@@ -262,6 +262,10 @@ void TestFamilyFile::whatIsHardlyMeantIsADoubt_data()
     QTest::newRow("half a pair of quotes") << QByteArray("key = a:*:lock\"") << true;
     QTest::newRow("curly quotes") << QByteArray("key = \u201Ca:*:lock\u201D") << true;
     QTest::newRow("comma of a channel") << QByteArray("key = a:*:lock\nchannel = a,") << true;
+    QTest::newRow("regular expression") << QByteArray("key = /^a:.*/") << true;
+    QTest::newRow("format string") << QByteArray("key = a:{order_id}:lock") << true;
+    QTest::newRow("a quoted format string") << QByteArray("key = \"a:{id}:lock\"") << false;
+    QTest::newRow("a placeholder in a hash tag") << QByteArray("key = a:{<id>}:lock") << false;
     QTest::newRow("a comma that is meant") << QByteArray("key = a:*:lock\\,") << false;
     QTest::newRow("a comma inside") << QByteArray("key = a,b:*:lock") << false;
 }
