@@ -38,6 +38,10 @@ void adoptAgeInRecord(LockRecord& lock, const LockRecord& earlier, AgeTrust trus
     const bool isIdleTime = lock.ageDoubt != AgeDoubt::Rewritten;
     lock.firstSeen = isIdleTime ? ownFirstSeen : start;
     lock.setIdleSeconds(isIdleTime ? std::chrono::ceil<std::chrono::seconds>(ownFirstSeen - start).count() : -1);
+
+    // An observed hold must not then be shown as a mere last use of the key.
+    if (isIdleTime && earlier.idleSeconds() <= 1)
+        lock.extras.set(&LockExtras::presumedSince, start);
 }
 
 void adoptAgeInEvidence(LockRecord& lock, const LockRecord& earlier, AgeTrust trust)

@@ -79,7 +79,7 @@ HoldAge holdAgeOf(const LockRecord& record, SteadyTime now)
 
 HoldAge shownAgeOf(const LockRecord& record, SteadyTime now)
 {
-    const HoldAge age = holdAgeOf(record, now);
+    HoldAge age = holdAgeOf(record, now);
     if (age.bound != HeldBound::AtLeast || record.acquiredAt != unknownTime)
         return age;
 
@@ -88,6 +88,7 @@ HoldAge shownAgeOf(const LockRecord& record, SteadyTime now)
     Milliseconds presumed = ageFromStart(start, end);
     if (evidenceIn(record).isPresumed())
         presumed = std::max(presumed, timeWithoutHandover(record, end));
+    age.isLastUse = age.isLastUse && (start == unknownTime || presumed + threshold::slack < age.length);
     if (presumed <= age.length + threshold::slack)
         return age;
     return { .length = presumed, .source = AgeSource::Evidence, .isProven = false };

@@ -5,6 +5,7 @@
 #include "assessment/card/cardevidence.h"
 #include "assessment/card/cardsentences.h"
 #include "assessment/card/cardwords.h"
+#include "assessment/thresholds.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
@@ -85,7 +86,8 @@ LockRecord withPresumedAgeOfRead(LockRecord hold, const LockInspection& seen)
 {
     const SteadyTime start = seen.at - Milliseconds(seen.heldMs);
     const SteadyTime known = hold.extras->presumedSince;
-    if (seen.heldBound == HeldBound::AtLeast && seen.heldMs > 0 && (known == unknownTime || start < known))
+    const bool addsAge = seen.heldMs > 0 && start + threshold::slack < hold.surelyHeldSince();
+    if (seen.heldBound == HeldBound::AtLeast && addsAge && (known == unknownTime || start < known))
         hold.extras.set(&LockExtras::presumedSince, start);
     return hold;
 }

@@ -149,6 +149,7 @@ private Q_SLOTS:
     void theSameHoldNeverGetsYounger();
     void aNewHoldInheritsNoProvenAge();
     void aPresumedAgeStaysUnproven();
+    void anObservedHoldIsNotShownAsALastUse();
     void aTokenThatMayRecurProvesNoAge();
     void aRecordedWriteLeavesNoAgeToRecall();
     void anOldHoldKeepsItsRenewals();
@@ -228,6 +229,27 @@ void MemoryTest::aNewHoldInheritsNoProvenAge()
             QVERIFY(!shown.isKnown() || !shown.isProven);
             QVERIFY(!earlier.recognize(next, true) || !next.isAgeProven());
         }
+    }
+}
+
+/// The server rounds an idle time, so it sometimes misses the recorded acquisition by more than a second.
+void MemoryTest::anObservedHoldIsNotShownAsALastUse()
+{
+    for (const qint64 idleSeconds : { 19, 20, 21 }) {
+        AssessedLocks locks;
+        LockRecord recorded = locks.put("lock:a", randomToken, -1);
+        recorded.acquiredAt = recorded.firstSeen;
+        locks.clock.advance(20s);
+        recorded.verifiedAt = locks.clock.now() - 1s;
+        EarlierHolds earlier;
+        earlier.replace({ storedAs(recorded) });
+
+        LockRecord read = locks.put("lock:a", randomToken, -1);
+        read.setIdleSeconds(idleSeconds);
+        QVERIFY(earlier.recognize(read, false));
+        const HoldAge shown = shownAgeOf(read, locks.clock.now());
+        QVERIFY(shown.length >= 19s && shown.length <= 20s);
+        QVERIFY(!shown.isLastUse);
     }
 }
 
