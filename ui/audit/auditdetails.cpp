@@ -77,7 +77,7 @@ QString relatedText(const AuditEntry& entry)
 {
     QStringList parts;
     if (entry.relatedId > 0)
-        parts += AuditDetails::tr("undoes entry %1").arg(entry.relatedId);
+        parts += AuditDetails::tr("restores entry %1").arg(entry.relatedId);
     if (entry.restoredBy > 0)
         parts += AuditDetails::tr("restored by entry %1").arg(entry.restoredBy);
     return parts.join(QStringLiteral(", "));

@@ -366,7 +366,7 @@ void AuditWindow::updateSelection()
     const bool isBatch = entry && auditEntryCount(*entry) > 1;
     m_toggleBatch->setVisible(isBatch || m_batch != 0);
     m_toggleBatch->setText(m_batch != 0 ? tr("Show all entries") : tr("Show the batch's entries"));
-    m_restore->setText(isBatch ? tr("&Undo batch…") : tr("&Restore…"));
+    m_restore->setText(isBatch ? tr("&Restore batch…") : tr("&Restore…"));
 
     QString refusal = !entry ? tr("Select an entry first") : isBatch ? QString() : whyNoRestore(*entry);
     if (isBatch && entry->action == QLatin1StringView(auditaction::restore))

@@ -22,7 +22,7 @@ QString stepButtonText(StepAction action)
 {
     switch (action) {
     case StepAction::Diagnose:
-        return StepBox::tr("Trace…");
+        return StepBox::tr("Find holders and waiters…");
     case StepAction::CheckServer:
         return StepBox::tr("Check the server");
     case StepAction::TestLock:

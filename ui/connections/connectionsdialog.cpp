@@ -68,7 +68,7 @@ ConnectionsDialog::ConnectionsDialog(const SavedConnectionsFile& file, SecretSto
     , m_test(new ConnectionTest(this))
     , m_retry(new QTimer(this))
 {
-    setWindowTitle(tr("Connections"));
+    setWindowTitle(tr("Saved connections"));
     build();
     wire();
     m_frame = new WindowFrame(this);

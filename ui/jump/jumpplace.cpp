@@ -69,7 +69,11 @@ QList<JumpPlace> placesInMenus(const QList<QMenu*>& menus, const ActionRegistry&
         if (place.title == actionTitle(preferences))
             place.detail = preferences->statusTip();
         if (place.title == actionTitle(registry.action(ActionId::Undo)))
-            place.synonym = QCoreApplication::translate("lockscope::Guide", "Restore locks");
+            place.synonym = QCoreApplication::translate("lockscope::Guide", "Undo force-release");
+        if (place.title == actionTitle(registry.action(ActionId::Presentation)))
+            place.synonym = QCoreApplication::translate("lockscope::Guide", "Hide tokens and hosts");
+        if (place.title == actionTitle(registry.action(ActionId::Trace)))
+            place.synonym = QCoreApplication::translate("lockscope::Guide", "Trace this lock");
     }
     return places;
 }

@@ -30,7 +30,7 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
         new QMenu(DeploymentTab::tr("&View"), owner), registry, { { Id::GoTo }, { Id::ShowHistory, Id::GoToTime } });
     if (shared.columns) {
         view->addSeparator();
-        shared.columns->setTitle(DeploymentTab::tr("&Columns shown"));
+        shared.columns->setTitle(DeploymentTab::tr("&Columns"));
         shared.order->setTitle(DeploymentTab::tr("&Sort by"));
         for (QMenu* menu : { shared.columns, shared.order, shared.views })
             view->addMenu(menu);

@@ -32,7 +32,7 @@ CommandList::CommandList(SessionTrace& trace, QWidget* parent)
     : QWidget(parent)
     , m_trace(trace)
     , m_status(textLabel({}, this))
-    , m_follow(new QPushButton(tr("Follow commands…"), this))
+    , m_follow(new QPushButton(tr("Trace commands…"), this))
     , m_consent(new TraceConsent(trace.flow(), this))
     , m_rows(new QTreeWidget(this))
 {

@@ -92,7 +92,7 @@ void WindowUndoTest::goToFindsUndo()
         m_live->action(ActionId::GoTo)->trigger();
         auto* jump = m_live->part<JumpDialog>();
         jump->findChild<QLineEdit*>()->setText(word);
-        QCOMPARE(jump->findChild<QTreeWidget*>()->currentItem()->text(0), u"Undo force-release");
+        QCOMPARE(jump->findChild<QTreeWidget*>()->currentItem()->text(0), u"Restore locks");
         keepPictures(*jump, u"undo-go-to"_s);
 
         // Without a recent release, the user chooses an entry.

@@ -435,7 +435,7 @@ void ActionTargetsTest::aBatchIsOneAuditRowWithOneUndo()
 
     audit->view()->selectRow(0);
     keepPicture(m_live->host->shell, u"audit-batch"_s);
-    buttonIn(*audit, u"Undo batch"_s)->click();
+    buttonIn(*audit, u"Restore batch"_s)->click();
     QTRY_VERIFY_WITH_TIMEOUT(m_live->part<BatchRestoreDialog>(), releasePatience);
     auto* restore = m_live->part<BatchRestoreDialog>();
     QTRY_VERIFY_WITH_TIMEOUT(m_live->part<QPushButton>("restoreAll")->isEnabled(), releasePatience);
