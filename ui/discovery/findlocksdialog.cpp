@@ -3,13 +3,16 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "common/figure.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
+#include "deployment/problemwatch.h"
 #include "discovery/confidencebar.h"
 #include "families/familyregistry.h"
 
@@ -26,9 +29,6 @@ namespace {
 
 constexpr int matchRole = Qt::UserRole + 2;
 constexpr int longestPattern = 120;
-/// What is at least so likely is checked from the beginning, and so is what never has a TTL: that is how locks look
-/// that are stuck.
-constexpr float likely = 0.5F;
 
 enum ProposalColumn {
     PatternColumn,
@@ -36,15 +36,18 @@ enum ProposalColumn {
     CountColumn,
     ConfidenceColumn,
     NoTtlColumn,
+    AcquisitionsColumn,
     proposalColumnCount
 };
 
 } // namespace
 
-FindLocksDialog::FindLocksDialog(Deployment* deployment, QWidget* parent)
+FindLocksDialog::FindLocksDialog(Deployment* deployment, const ProblemWatch& problems, QWidget* parent)
     : QDialog(parent)
     , m_deployment(deployment)
+    , m_problems(problems)
     , m_summary(new QLabel(this))
+    , m_leftOut(textLabel({}, this))
     , m_progress(new QProgressBar(this))
     , m_message(new MessageStrip(this))
     , m_list(new QTreeWidget(this))
@@ -54,6 +57,7 @@ FindLocksDialog::FindLocksDialog(Deployment* deployment, QWidget* parent)
 {
     build();
     connect(m_list, &QTreeWidget::itemChanged, this, &FindLocksDialog::updateButtons);
+    connect(&problems, &ProblemWatch::changed, this, &FindLocksDialog::showLeftOutGroups);
     connect(m_watch, &QPushButton::clicked, this, [this] { Q_EMIT watchRequested(checkedMatches()); });
     connect(m_again, &QPushButton::clicked, this, &FindLocksDialog::look);
     connect(m_close, &QPushButton::clicked, this, &FindLocksDialog::reject);
@@ -64,11 +68,13 @@ void FindLocksDialog::build()
 {
     setWindowTitle(tr("Discover key patterns"));
     resize(fitToScreen(*this, { 760, 460 }));
-    auto* explanation = new QLabel(tr("This search samples the keyspace and suggests key patterns that look like "
-                                      "locks. Nothing is changed on the server."),
-        this);
+    auto* explanation
+        = new QLabel(tr("These patterns come from the locks seen so far and from a sample of the keyspace. Only the "
+                        "checked patterns will be watched. Nothing is changed on the server."),
+            this);
     explanation->setWordWrap(true);
     m_summary->setWordWrap(true);
+    m_leftOut->setObjectName(QStringLiteral("leftOutGroups"));
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(6);
@@ -81,13 +87,14 @@ void FindLocksDialog::build()
     m_watch->setDefault(true);
     m_again->setAutoDefault(false);
     m_close->setAutoDefault(false);
-    addParts(new QVBoxLayout(this), { explanation, m_progress, m_message, { m_list, 1 }, m_summary, buttons });
+    addParts(
+        new QVBoxLayout(this), { explanation, m_progress, m_message, { m_list, 1 }, m_summary, m_leftOut, buttons });
 }
 
 void FindLocksDialog::buildList()
 {
     setUpList(m_list, tr("Patterns found"),
-        { tr("Pattern"), tr("Library"), tr("Locks seen"), tr("Confidence"), tr("Without TTL") });
+        { tr("Pattern"), tr("Library"), tr("In the sample"), tr("Confidence"), tr("Without TTL"), tr("Acquisitions") });
     m_list->setAlternatingRowColors(true);
     m_list->setItemDelegateForColumn(ConfidenceColumn, new ConfidenceBar(m_list));
     m_list->header()->setStretchLastSection(false);
@@ -117,10 +124,11 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
             m_message->showError(report.error());
         return;
     }
-    for (const PatternProposal& proposal : report->proposals)
-        addProposal(proposal);
+    const QList<OfferedPattern> offers = offeredPatterns(report->proposals, seenLockGroupsOf(m_problems.account()));
+    for (const OfferedPattern& offer : offers)
+        addPattern(offer);
     const QString advice = tr("Search again while locks are held, or connect to another database on this server.");
-    if (report->proposals.isEmpty())
+    if (offers.isEmpty())
         m_message->showMessage(Tone::Info, tr("No lock patterns were found."), advice);
     const Completeness& whole = report->server.completeness;
     const QString counts = tr("%L1 of %L2 keys scanned, %L3 read", nullptr, pluralCount(whole.keysExpected))
@@ -131,30 +139,29 @@ void FindLocksDialog::showReport(const Result<DiscoveryReport>& report)
     m_summary->setText(coverage.isComplete() ? tr("Complete: %1").arg(counts) : tr("Sample only: %1").arg(counts));
     if (!coverage.blindSpots().isEmpty())
         m_message->showMessage(coverage.isComplete() ? Tone::Info : Tone::Warning,
-            report->proposals.isEmpty() ? tr("No lock patterns were found in the keys that were read.")
-                                        : tr("Some keys were not read."),
-            report->proposals.isEmpty() ? coverage.summary() + u'\n' + advice : coverage.summary());
+            offers.isEmpty() ? tr("No lock patterns were found in the keys that were read.")
+                             : tr("Some keys were not read."),
+            offers.isEmpty() ? coverage.summary() + u'\n' + advice : coverage.summary());
     if (m_list->topLevelItemCount() > 0)
         m_list->setCurrentItem(m_list->topLevelItem(0));
     m_list->setFocus();
     updateButtons();
 }
 
-void FindLocksDialog::addProposal(const PatternProposal& proposal)
+void FindLocksDialog::addPattern(const OfferedPattern& offer)
 {
-    auto* item = new QTreeWidgetItem;
-    const QString percent = tr("%L1 %").arg(qRound(proposal.confidence * 100));
-    item->setText(PatternColumn, displayText(proposal.match, longestPattern));
+    const PatternProposal& proposal = offer.proposal;
+    const auto sampled = [&offer](const QString& text) { return offer.isSampled ? text : unknownFigure(); };
+    auto* item = new QTreeWidgetItem(
+        { displayText(proposal.match, longestPattern), FamilyRegistry::instance().name(proposal.family),
+            locale().toString(proposal.count), sampled(tr("%L1 %").arg(qRound(proposal.confidence * 100))),
+            sampled(locale().toString(proposal.noTtl)), locale().toString(offer.acquisitions) });
     item->setData(PatternColumn, matchRole, proposal.match);
-    const bool isEndless = proposal.count > 0 && proposal.noTtl == proposal.count;
-    item->setCheckState(PatternColumn, proposal.confidence >= likely || isEndless ? Qt::Checked : Qt::Unchecked);
-    item->setText(ProposedFamilyColumn, FamilyRegistry::instance().name(proposal.family));
-    item->setText(CountColumn, locale().toString(proposal.count));
-    item->setText(ConfidenceColumn, percent);
+    item->setCheckState(PatternColumn, offer.isRecommended ? Qt::Checked : Qt::Unchecked);
     item->setData(ConfidenceColumn, ConfidenceBar::shareRole, double(proposal.confidence));
-    item->setText(NoTtlColumn, locale().toString(proposal.noTtl));
-    for (const int column : { CountColumn, NoTtlColumn })
+    for (const int column : { CountColumn, NoTtlColumn, AcquisitionsColumn })
         item->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
+
     QStringList examples;
     for (const QByteArray& key : proposal.examples)
         examples += displayText(key, longestPattern);
@@ -163,7 +170,8 @@ void FindLocksDialog::addProposal(const PatternProposal& proposal)
     item->setData(PatternColumn, Qt::AccessibleTextRole,
         tr("%1: library %2, %3 locks seen, confidence %4", nullptr,
             item->text(CountColumn) == QLatin1StringView("1") ? 1 : 2)
-            .arg(item->text(PatternColumn), item->text(ProposedFamilyColumn), item->text(CountColumn), percent));
+            .arg(item->text(PatternColumn), item->text(ProposedFamilyColumn), item->text(CountColumn),
+                item->text(ConfidenceColumn)));
     m_list->addTopLevelItem(item);
 }
 
@@ -193,6 +201,24 @@ void FindLocksDialog::updateButtons()
 {
     m_watch->setEnabled(!m_busy && !checkedMatches().isEmpty());
     m_again->setEnabled(!m_busy && m_deployment);
+    showLeftOutGroups();
+}
+
+void FindLocksDialog::showLeftOutGroups()
+{
+    constexpr qsizetype mostNamed = 5;
+    constexpr int longestName = 40;
+    const QList<SeenLockGroup> groups = groupsLeftOutBy(checkedMatches(), seenLockGroupsOf(m_problems.account()));
+    QStringList names;
+    for (const SeenLockGroup& group : groups)
+        names += group.name.isEmpty() ? tr("(other groups)") : displayText(group.name, longestName);
+
+    const QString listed = names.mid(0, mostNamed).join(u", ") + (names.size() > mostNamed ? u", …" : u"");
+    m_leftOut->setText(names.isEmpty()
+            ? tr("All groups seen so far stay watched.")
+            : tr("%Ln groups would no longer be watched: %1", nullptr, pluralCount(names.size())).arg(listed));
+    m_leftOut->setToolTip(plainTip(names.join(u'\n')));
+    m_leftOut->setVisible(m_list->topLevelItemCount() > 0);
 }
 
 void FindLocksDialog::reject()

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "assessment/search/patternoffer.h"
 #include "base/result.h"
-#include "locks/status/discovery.h"
 
 #include <QDialog>
 #include <QPointer>
@@ -16,14 +16,15 @@ namespace lockscope {
 
 class Deployment;
 class MessageStrip;
+class ProblemWatch;
 
-/// "Discover key patterns": samples the key space, lists the patterns that seem to name locks, and offers to watch
-/// those that are checked. Reads only.
+/// "Discover key patterns": lists the groups that the watch has seen and the patterns that a sample of the keyspace
+/// suggests, and offers to watch only those that are checked. Reads only.
 class FindLocksDialog final : public QDialog {
     Q_OBJECT
 public:
-    /// Begins to look at once.
-    explicit FindLocksDialog(Deployment* deployment, QWidget* parent = nullptr);
+    /// Begins to look at once. `problems` outlives it.
+    FindLocksDialog(Deployment* deployment, const ProblemWatch& problems, QWidget* parent = nullptr);
 
     void reject() override;
 
@@ -35,13 +36,16 @@ private:
     void buildList();
     void look();
     void showReport(const Result<DiscoveryReport>& report);
-    void addProposal(const PatternProposal& proposal);
+    void addPattern(const OfferedPattern& offer);
     void setBusy(bool busy);
     void updateButtons();
+    void showLeftOutGroups();
     [[nodiscard]] QList<QByteArray> checkedMatches() const;
 
     QPointer<Deployment> m_deployment;
+    const ProblemWatch& m_problems;
     QLabel* m_summary;
+    QLabel* m_leftOut;
     QProgressBar* m_progress;
     MessageStrip* m_message;
     QTreeWidget* m_list;

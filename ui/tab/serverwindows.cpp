@@ -104,7 +104,8 @@ QWidget* ServerWindows::makeFindDialog()
 {
     if (!m_context.session.deployment())
         return nullptr;
-    auto* dialog = new FindLocksDialog(m_context.session.deployment(), m_context.window);
+    auto* dialog
+        = new FindLocksDialog(m_context.session.deployment(), m_context.session.trace().problems(), m_context.window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &FindLocksDialog::watchRequested, &m_connector, &Connector::watchOnly);
     connect(&m_context.session, &Session::deploymentChanged, dialog, &QObject::deleteLater);

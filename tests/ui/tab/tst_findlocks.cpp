@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/globpattern.h"
 #include "common/widgets/messagestrip.h"
 #include "discovery/findlocksdialog.h"
 #include "families/familyregistry.h"
@@ -26,6 +27,7 @@ private Q_SLOTS:
     void proposalsAreListedBestFirst();
     void whatMayBeStuckIsChecked();
     void whatIsCheckedIsWatched();
+    void busyGroupsAreOfferedAndNamedIfLeftOut();
     void nothingCheckedCannotBeWatched();
     void aSampleSaysSo();
     void nothingFoundSaysWhatToTry();
@@ -141,6 +143,29 @@ void FindLocksTest::whatIsCheckedIsWatched()
         m_fixture->lastChoice.matches, (QList<QByteArray> { "{cart:*}", "bull:mail:*:lock", "job-lock:default:*" }));
     QCOMPARE(m_fixture->lastChoice.spec.user, QStringLiteral("ops"));
     QTRY_VERIFY(!m_dialog);
+}
+
+void FindLocksTest::busyGroupsAreOfferedAndNamedIfLeftOut()
+{
+    // None of these locks is held during the sample.
+    for (const QByteArray& key : QByteArrayList {
+             "stock:[eu]", "lock:wallet:1", "lock:wallet:2", "lock:wallet:3", "orders:7:lock", "orders:8:lock" }) {
+        m_fixture->fake->put(key, "7f9c2ba4e88f827d", std::chrono::minutes(1));
+        m_fixture->fake->remove(key);
+    }
+    QVERIFY(m_fixture->settle());
+    QVERIFY(open());
+    QTRY_COMPARE(list()->topLevelItemCount(), 7);
+    QCOMPARE(list()->topLevelItem(0)->text(0), QStringLiteral("lock:wallet:*"));
+    QCOMPARE(list()->topLevelItem(1)->text(0), QStringLiteral("orders:*:lock"));
+    const auto* leftOut = m_dialog->findChild<QLabel*>(QStringLiteral("leftOutGroups"));
+    QCOMPARE(leftOut->text(), QStringLiteral("All groups seen so far stay watched."));
+
+    list()->topLevelItem(0)->setCheckState(0, Qt::Unchecked);
+    QVERIFY2(leftOut->text().endsWith(u"no longer be watched: lock:wallet:*"), qPrintable(leftOut->text()));
+    buttonIn(*m_dialog, QStringLiteral("Watch these"))->click();
+    QVERIFY(globsMatch(m_fixture->lastChoice.matches, "stock:[eu]"));
+    QVERIFY(!globsMatch(m_fixture->lastChoice.matches, "lock:wallet:1"));
 }
 
 void FindLocksTest::nothingCheckedCannotBeWatched()
