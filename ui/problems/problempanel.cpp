@@ -30,6 +30,14 @@ ProblemPanel::ProblemPanel(const Session& session, QWidget* parent)
     paddedLayout<QVBoxLayout>(m_question, { 10, 3, 8, 3 })->addWidget(m_consent);
     orderTabs(addParts(flushLayout<QVBoxLayout>(this, 0), { m_summary, m_question }));
 
+    constexpr std::chrono::minutes calmTime(2);
+    m_calm.setSingleShot(true);
+    m_calm.setInterval(calmTime);
+    m_calm.callOnTimeout(this, [this] {
+        m_summary->setMinimumHeight(0);
+        showSummary();
+    });
+
     const SessionTrace& trace = session.trace();
     connect(&trace.flow(), &TraceFlow::changed, this, &ProblemPanel::refresh);
     connect(&trace.problems(), &ProblemWatch::changed, this, &ProblemPanel::refresh);
@@ -42,7 +50,9 @@ ProblemPanel::ProblemPanel(const Session& session, QWidget* parent)
 
 void ProblemPanel::setBesideRows(bool hasRows, const QString& quietGroups)
 {
-    m_hasRows = hasRows;
+    // The first or last row moves the list anyway.
+    if (std::exchange(m_hasRows, hasRows) != hasRows)
+        m_summary->setMinimumHeight(0);
     m_quietGroups = quietGroups;
     showSummary();
 }
@@ -97,7 +107,22 @@ void ProblemPanel::showSummary()
     m_summary->setText(answerLine(tally, { .limit = limit, .quietGroups = m_quietGroups, .hasRows = m_hasRows }));
     m_summary->setForegroundRole(tally.quietSinceMs == 0 ? QPalette::PlaceholderText : QPalette::WindowText);
     m_summary->setToolTip(plainTip((QStringList { tallySentence(tally) } + limits).join(u'\n')));
-    m_summary->setHidden(m_summary->text().isEmpty());
+    keepSummaryHeight();
+}
+
+void ProblemPanel::keepSummaryHeight()
+{
+    // The label's answer is never below its minimum.
+    const int kept = m_summary->minimumHeight();
+    m_summary->setMinimumHeight(0);
+    const int needed = m_summary->text().isEmpty() ? 0 : m_summary->heightForWidth(width());
+    m_summary->setMinimumHeight(isVisible() ? std::max(kept, needed) : 0);
+    m_summary->setHidden(std::max(needed, m_summary->minimumHeight()) == 0);
+
+    if (needed >= kept)
+        m_calm.stop();
+    else if (!m_calm.isActive())
+        m_calm.start();
 }
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "families/familyregistry.h"
 #include "locktable/familydelegate.h"
 #include "locktable/filterbar.h"
+#include "problems/problempanel.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "tab/statusitem.h"
@@ -136,6 +137,7 @@ private Q_SLOTS:
     void theStatusItemNamesEachGap_data();
     void theStatusItemNamesEachGap();
     void anEmptyServerPointsToNoTooltip();
+    void aBlinkingNoticeDoesNotMoveTheList();
     void aWrongPasswordIsSaid();
     void everyShortcutWorksWithoutAMenu();
 };
@@ -390,6 +392,28 @@ void FrameTest::anEmptyServerPointsToNoTooltip()
         live.part<QLabel>("problemSummary")->text(), u"No lock activity has been seen."_s, framePatience);
     QCOMPARE(live.part<StatusItem>()->text(), u"Live"_s);
     keepLaidOutPicture(live.host->shell, u"frame-empty"_s);
+}
+
+void FrameTest::aBlinkingNoticeDoesNotMoveTheList()
+{
+    WindowFixture ui;
+    ui.shell.resize(900, 600);
+    QVERIFY(ui.settle());
+    auto* panel = ui.window.findChild<ProblemPanel*>();
+    const auto listTopWith = [&](const QString& notice) {
+        panel->setBesideRows(true, notice);
+        for (int level = 0; level < 5; ++level) // each layout asks its parent's
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        return ui.window.view()->mapTo(&ui.shell, QPoint()).y();
+    };
+
+    int top = listTopWith({});
+    for (const QString& notice : { u"lock:mail is quiet"_s, u"a notice that wraps, "_s.repeated(12) }) {
+        QVERIFY(listTopWith(notice) > top);
+        top = listTopWith(notice);
+        QCOMPARE(listTopWith({}), top);
+        QCOMPARE(listTopWith(notice), top);
+    }
 }
 
 void FrameTest::aWrongPasswordIsSaid()
