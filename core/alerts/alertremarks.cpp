@@ -5,6 +5,7 @@
 #include "alerts/servervisibility.h"
 #include "assessment/assessment.h"
 #include "assessment/holdage.h"
+#include "base/text/programtext.h"
 #include "locks/status/omissiontext.h"
 #include "locks/verdict.h"
 #include "redis/connectionuri.h"
@@ -41,16 +42,25 @@ AlertRemarks alertRemarksOf(const LockMirror& locks, const AlertSubjects& subjec
             oldest = &*lock;
     });
     const CommandTarget target = server.orNode(status.nodeName(0));
-    if (stuck > 0)
-        found.lines += AlertText::tr(
-            "Some possibly stuck locks (%1 in total) do not match any alert rule yet. To list them, run: %2")
-                           .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target));
-    if (oldest)
-        found.lines
-            += AlertText::tr("Number of locks held for more than a minute: %1. Without a trace, Lockscope cannot tell "
-                             "whether a holder is stuck or just busy. To trace the oldest lock, run: %2")
-                   .arg(QString::number(longHeld),
-                       SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target));
+    if (stuck > 0) {
+        found.lines += textForProgram(
+            AlertText::tr(
+                "Some possibly stuck locks (%1 in total) do not match any alert rule yet. To list them, run: %2")
+                .arg(QString::number(stuck), SuggestedCommand("list").flag("stuck").inScope().text(target)),
+            AlertText::tr("Some possibly stuck locks (%1 in total) do not match any alert rule yet. To list them, "
+                          "filter the locks by “stuck:”.")
+                .arg(stuck));
+    }
+    if (oldest) {
+        found.lines += textForProgram(
+            AlertText::tr("Number of locks held for more than a minute: %1. Without a trace, Lockscope cannot tell "
+                          "whether a holder is stuck or just busy. To trace the oldest lock, run: %2")
+                .arg(QString::number(longHeld),
+                    SuggestedCommand("trace").key(oldest->key).database(oldest->database).text(target)),
+            AlertText::tr("Number of locks held for more than a minute: %1. Diagnose can tell whether their holders "
+                          "are stuck or just busy.")
+                .arg(longHeld));
+    }
     return found;
 }
 

@@ -5,6 +5,7 @@
 #include "assessment/advice/blockedholder.h"
 #include "assessment/advice/fittingrole.h"
 #include "assessment/advice/librarysetting.h"
+#include "assessment/advice/repeatedstep.h"
 #include "assessment/holdidentity.h"
 #include "assessment/results/sameproblem.h"
 #include "assessment/rules/multilocks.h"
@@ -15,6 +16,7 @@
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/programtext.h"
 #include "families/familyfilewatcher.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
@@ -115,7 +117,9 @@ QStringList prerequisitesOf(const CommandTarget& target)
 {
     QStringList texts;
     if (target.lacksPassword())
-        texts += StepText::tr("The command omits the password, so add a password option such as --askpass.");
+        texts += textForProgram(
+            StepText::tr("The command omits the password, so add a password option such as --askpass."),
+            StepText::tr("The command omits the password, so set REDISCLI_AUTH before you run it."));
     if (target.isSavedReadOnly)
         texts += StepText::tr("The saved connection is read-only, so clear that setting first.");
     return texts;
@@ -181,16 +185,6 @@ bool wasJustProven(const Problem& problem)
     return problem.verdict.recentProofAge && std::ranges::all_of(problem.locks, wasProven);
 }
 
-/// Empty unless the step repeats that of an earlier observation.
-QString repeatedStepWarning(const Problem& problem)
-{
-    const std::optional<Milliseconds> age = problem.verdict.recentProofAge;
-    if (!age)
-        return {};
-    return StepText::tr("The evidence for this step is %1 old, and the lock may have changed hands since.")
-        .arg(wholeSecondsText(std::max<Milliseconds>(*age, std::chrono::seconds(1))));
-}
-
 bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
 {
     const bool wasTried = target.wantedTrace && wasProblemDiagnosed(problem, target);
@@ -238,7 +232,7 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
         const auto batch = std::span(locks).subspan(i * batchSize, std::min(batchSize, locks.size() - i * batchSize));
         const SuggestedRelease release = suggestedRelease(
             batch, QByteArray(kind.data(), kind.size()), target, clock.now(), clock.wallNow().toMSecsSinceEpoch());
-        QStringList warnings { repeatedStepWarning(problem), release.warning };
+        QStringList warnings { repeatedStepWarning(problem.verdict), release.warning };
         if (i == 0)
             warnings += prerequisitesOf(target);
         warnings.removeAll(QString());
@@ -271,8 +265,10 @@ QList<NextStep> blockingSteps(const Problem& problem, const CommandTarget& targe
     if (problem.locks.empty())
         return { { traceKindFix(TraceFinding::Kind::Blocking), {} } };
     if (rules::isTakenOver(*problem.locks.front()))
-        return { { StepText::tr("An operator has taken this lock over. Ask that operator before you change it. "
-                                "If a recorder was running, history --actions names the operator."),
+        return { { textForProgram(
+                       StepText::tr("An operator has taken this lock over. Ask that operator before you change it. "
+                                    "If a recorder was running, history --actions names the operator."),
+                       StepText::tr("An operator has taken this lock over. Ask that operator before you change it.")),
             {} } };
     if (problem.severity == TraceSeverity::Info && roleOf(*problem.locks.front()).role == LockRole::QueuedJob)
         return { { StepText::tr("Check that the job is still queued, scheduled or running. The lock of a deleted job "

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/diagnosis.h"
 
+#include "base/text/programtext.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -160,6 +162,36 @@ constexpr std::array<TroubleFacts, troubleCount> troubleFacts { {
             "lockscope::Diagnosis", "to create one, run %2, or open the server in the Lockscope window") },
 } };
 
+/// The next step in the words of the window; null if it is the same as in the CLI.
+const char* windowStepOf(Trouble trouble)
+{
+    switch (trouble) {
+    case Trouble::ClusterNode:
+        return QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "if you connected through a forwarded port, connect through Kubernetes or an SSH tunnel to reach every "
+            "node. Otherwise, connect to the whole cluster: %2");
+    case Trouble::KeyElsewhere:
+        return QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "nothing was changed. Connect to the whole cluster: %2. If you connected through a forwarded port, connect "
+            "through Kubernetes or an SSH tunnel to reach every node");
+    case Trouble::DataLost:
+        return QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "check whether the original holders are still running, because the same job could run twice. The Server "
+            "page checks the server's persistence settings");
+    case Trouble::Loading:
+        return QT_TRANSLATE_NOOP("lockscope::Diagnosis", "wait until loading finishes");
+    case Trouble::ToldOutOfReach:
+        return QT_TRANSLATE_NOOP("lockscope::Diagnosis",
+            "the address was announced by %2. Connect through Kubernetes or an SSH tunnel, or configure the servers to "
+            "announce a reachable address (cluster-announce-ip, replica-announce-ip)");
+    case Trouble::SentinelCredentials:
+        return QT_TRANSLATE_NOOP(
+            "lockscope::Diagnosis", "if the Sentinels have their own credentials, enter them in the connection form");
+    default:
+        return nullptr;
+    }
+}
+
 QString diagnosisText(const char* text)
 {
     return text ? QCoreApplication::translate("lockscope::Diagnosis", text) : QString();
@@ -285,8 +317,9 @@ Diagnosis diagnose(const Error& error)
     const TroubleFacts& told = troubleFacts[size_t(diagnosis.trouble)];
     diagnosis.what = diagnosisText(told.what).replace(QLatin1StringView("%1"), QString::fromLatin1(error.command));
     diagnosis.works = diagnosisText(told.works);
-    diagnosis.next
-        = diagnosisText(told.next).replace(QLatin1StringView("%2"), addressThatHelps(error, diagnosis.trouble));
+    const char* windowStep = isWindowProgram() ? windowStepOf(diagnosis.trouble) : nullptr;
+    diagnosis.next = diagnosisText(windowStep ? windowStep : told.next)
+                         .replace(QLatin1StringView("%2"), addressThatHelps(error, diagnosis.trouble));
     if (told.commands)
         diagnosis.commands = QString::fromLatin1(told.commands).split(QLatin1Char('\n'));
     if (diagnosis.trouble == Trouble::CommandMissing || diagnosis.trouble == Trouble::ClosedAtCommand)

@@ -3,6 +3,7 @@
 
 #include "base/diagnosis.h"
 #include "base/platform/hostsystem.h"
+#include "base/text/programtext.h"
 
 #include <QCoreApplication>
 
@@ -123,20 +124,12 @@ QString windowHintOfKind(ErrorKind kind)
     case ErrorKind::NotArmed:
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "nothing was sent; enable writes first (Ctrl+Shift+W)"));
-    case ErrorKind::NotSupported:
-        return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "this version does not support the operation"));
     case ErrorKind::Taken:
         return translated(
             QT_TRANSLATE_NOOP("lockscope::ErrorText", "wait for the lock to be released, or contact the holder"));
     default:
         return {};
     }
-}
-
-bool isWindowProgram()
-{
-    const QCoreApplication* program = QCoreApplication::instance();
-    return program && program->inherits("QApplication");
 }
 
 /// For a server that is reached through kubectl; empty where the usual hint applies.
@@ -260,7 +253,7 @@ QString hintOfKind(ErrorKind kind)
 QString errorHint(const Error& error)
 {
     // For a read-only refusal, `elsewhere` names the saved connection whose setting caused it.
-    if (error.kind == ErrorKind::ReadOnly && !error.elsewhere.isEmpty())
+    if (error.kind == ErrorKind::ReadOnly && !error.elsewhere.isEmpty() && !isWindowProgram())
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
                               "nothing was sent because the saved connection %1 is read-only, and --arm does not "
                               "override that setting. To allow writes, turn off Read-only in the connection dialog, or "

@@ -2,6 +2,7 @@
 #include "connections/kubeaccess.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "connections/savedconnections.h"
 #include "redis/kube/kubectl.h"
 #include "redis/kube/kuberoute.h"
@@ -167,7 +168,9 @@ Result<QList<ConnectionSpec>> withKube(QList<ConnectionSpec> specs, const QStrin
     if (secret.isEmpty())
         return specs;
     if (!kubeTargetOf(specs))
-        return fail(ErrorKind::Usage, ConnectionText::tr("a Kubernetes Secret requires a Kubernetes target (--kube)"));
+        return fail(ErrorKind::Usage,
+            textForProgram(ConnectionText::tr("a Kubernetes Secret requires a Kubernetes target (--kube)"),
+                ConnectionText::tr("a Kubernetes Secret requires a Kubernetes target")));
     if (!isKubeSecretReference(secret))
         return fail(ErrorKind::Usage, ConnectionText::tr("a Kubernetes Secret must be given as NAME or NAME:KEY"));
     for (ConnectionSpec& spec : specs)

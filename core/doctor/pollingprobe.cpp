@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "doctor/pollingprobe.h"
 
+#include "base/text/programtext.h"
 #include "doctor/doctortext.h"
 
 #include <QLocale>
@@ -35,7 +36,9 @@ Finding pollingFinding(const Endpoint& master, const QString& evidence)
     finding.title = DoctorText::tr("Lockscope must poll this server");
     finding.evidence = evidence;
     finding.why = DoctorText::tr("Each window, watch and recorder sends these commands. Some providers bill for them.");
-    finding.mend = DoctorText::tr("To send fewer commands, use --match or --pace gentle.");
+    finding.mend = textForProgram(DoctorText::tr("To send fewer commands, use --match or --pace gentle."),
+        DoctorText::tr(
+            "To send fewer commands, give the connection key patterns, or lower the server load in Preferences."));
     return finding;
 }
 

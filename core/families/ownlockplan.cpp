@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/ownlockplan.h"
 
+#include "base/text/programtext.h"
 #include "families/model/elements.h"
 #include "families/model/valuekind.h"
 #include "families/ownlocks.h"
@@ -17,6 +18,9 @@ namespace {
 struct OwnLockText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::OwnLocks)
 };
+
+/// Marks a refusal in Error::elsewhere.
+constexpr QLatin1StringView libraryWanted("library");
 
 /// Why a key is attributed to a family, from the weakest reason to the strongest.
 enum class Attribution : quint8 { None, PossibleName, FormerHold, Name, RelatedKeys, Declaration, Hold };
@@ -104,7 +108,9 @@ Result<OwnLockPlan> refuseOwnLock(const QString& reason, const OwnLockWish& wish
     if (wish.isRedlock)
         return fail(ErrorKind::NotSupported, reason);
     return fail(ErrorKind::NotSupported,
-        OwnLockText::tr("%1. To write a string anyway, choose the format plain (--family)").arg(reason));
+        textForProgram(OwnLockText::tr("%1. To write a string anyway, choose the format plain (--family)"),
+            OwnLockText::tr("%1. To write a string anyway, choose the library “plain”"))
+            .arg(reason));
 }
 
 /// Why the family's hash, set or list cannot be written as the user wishes; empty if it can.
@@ -163,9 +169,11 @@ QString markCaution(const AttributedFamily& library, const OwnLockEvidence& evid
     const bool isTypeKnown = evidence.hold || evidence.formerHold || library.by >= Attribution::Name;
     if (!evidence.marks.isMarkedAsLock() || isTypeKnown)
         return {};
-    return OwnLockText::tr(
-        "this key is marked as a lock, but its type is unknown. If its clients store a set, a string "
-        "makes them fail with WRONGTYPE. If they store a string, choose the format plain (--family)");
+    return textForProgram(
+        OwnLockText::tr("this key is marked as a lock, but its type is unknown. If its clients store a set, a string "
+                        "makes them fail with WRONGTYPE. If they store a string, choose the format plain (--family)"),
+        OwnLockText::tr("this key is marked as a lock, but its type is unknown. If its clients store a set, a string "
+                        "makes them fail with WRONGTYPE. If they store a string, choose the library “plain”"));
 }
 
 /// The strongest evidence against a string, other than the server's scripts; empty if there is none.
@@ -183,8 +191,11 @@ QString stringCaution(const FamilyRegistry& registry, const AttributedFamily& li
             .arg(registry.name(library.id), OwnLockText::tr(reason));
     }
     if (library.rule.format) {
-        return OwnLockText::tr(
-            "this key may belong to %1, whose clients wait only for a lock in their own format (--family)")
+        return textForProgram(
+            OwnLockText::tr(
+                "this key may belong to %1, whose clients wait only for a lock in their own format (--family)"),
+            OwnLockText::tr("this key may belong to %1, whose clients wait only for a lock in their own format. If so, "
+                            "choose that library"))
             .arg(registry.name(library.id));
     }
 
@@ -220,10 +231,15 @@ Result<OwnLockPlan> planStringInDoubt(const FamilyRegistry& registry, const Attr
         if (!doubt || library.rule.claim == NameClaim::Declared)
             continue;
 
-        cautions += OwnLockText::tr("%1. Choose the format of the lock (--family): %2")
+        cautions += textForProgram(OwnLockText::tr("%1. Choose the format of the lock (--family): %2"),
+            OwnLockText::tr("%1. These libraries are possible: %2"))
                         .arg(OwnLockText::tr(doubt), usableOwnLockFamilies(registry, wish, evidence));
         if (wish.canChoose)
-            return fail(ErrorKind::NotSupported, cautions.last());
+            return fail(Error { .kind = ErrorKind::NotSupported,
+                .detail = cautions.last(),
+                .serverCode = {},
+                .endpoint = {},
+                .elsewhere = libraryWanted });
         break;
     }
     return OwnLockPlan { {}, cautions.join(QStringLiteral("; ")) };
@@ -241,6 +257,11 @@ QByteArrayList ownLockFamilies()
     std::sort(names.begin(), names.end());
     names.prepend("plain");
     return names;
+}
+
+bool asksForLibrary(const Error& error)
+{
+    return error.kind == ErrorKind::NotSupported && error.elsewhere == libraryWanted;
 }
 
 QList<QByteArrayList> relatedKeyReads(const FamilyRegistry& registry, const QByteArray& key)

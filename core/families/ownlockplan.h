@@ -43,5 +43,7 @@ struct OwnLockPlan {
 /// support the other options.
 [[nodiscard]] Result<OwnLockPlan> planOwnLock(
     const FamilyRegistry& registry, const OwnLockWish& wish, const OwnLockEvidence& evidence);
+/// Whether planOwnLock() refused only because the user must say which library uses the key.
+[[nodiscard]] bool asksForLibrary(const Error& error);
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/connectionuri.h"
 
+#include "base/text/programtext.h"
 #include "base/text/truthword.h"
 #include "redis/ipv6literal.h"
 #include "redis/kube/kubetarget.h"
@@ -163,8 +164,11 @@ Result<ConnectionSpec> UriReader::read(const QString& text)
     }
     for (const auto& step : { readEndpoints(authority), readPath(path), readQuery(query), finish() }) {
         if (!step && m_spec.link != LinkKind::Unix && hasMisplacedAt(path, query))
-            return wrong(RedisText::tr("the username or password appears to contain '/' or '?'. Encode these "
-                                       "characters as %2F and %3F, or use --password-file"));
+            return wrong(
+                textForProgram(RedisText::tr("the username or password appears to contain '/' or '?'. Encode these "
+                                             "characters as %2F and %3F, or use --password-file"),
+                    RedisText::tr("the username or password appears to contain '/' or '?'. Encode these characters as "
+                                  "%2F and %3F, or enter the password in its own field")));
         if (!step)
             return fail(step.error());
     }

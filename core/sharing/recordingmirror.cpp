@@ -2,6 +2,7 @@
 #include "sharing/recordingmirror.h"
 
 #include "base/platform/filesystem.h"
+#include "base/text/programtext.h"
 #include "sharing/shareprotocol.h"
 #include "sharing/sharingtext.h"
 
@@ -23,8 +24,11 @@ Result<std::vector<Segment>> RecordingMirror::select(const std::vector<Segment>&
             continue;
         if (wanted.empty() && segments[i].length > limit)
             return fail(ErrorKind::Storage,
-                SharingText::tr("a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB. "
-                                "With --since, the limit is 1024 MiB")
+                textForProgram(SharingText::tr(
+                                   "a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB. "
+                                   "With --since, the limit is 1024 MiB"),
+                    SharingText::tr(
+                        "a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB"))
                     .arg((segments[i].length + mebibyte - 1) / mebibyte)
                     .arg(limit / mebibyte));
         if (!wanted.empty() && (bytes >= period.mostBytes || bytes + segments[i].length > limit)) {

@@ -2,6 +2,7 @@
 #include "sharing/sharedknowledge.h"
 
 #include "base/files/textfile.h"
+#include "base/text/programtext.h"
 #include "problems/incidentfile.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/segmentfile.h"
@@ -80,7 +81,9 @@ Status addSharedSilence(const SharedDeployment& deployment, Silence silence)
 {
     if (!deployment.about.evaluatesAlerts)
         return fail(ErrorKind::NotSupported,
-            SharingText::tr("the recorder does not evaluate alert rules, because it runs without --alerts"));
+            textForProgram(
+                SharingText::tr("the recorder does not evaluate alert rules, because it runs without --alerts"),
+                SharingText::tr("the recorder does not evaluate alert rules")));
     // The client's clock may differ from the recorder's.
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     silence.untilMs = nowMs + (silence.untilMs - silence.madeMs);

@@ -4,6 +4,7 @@
 #include "assessment/assessment.h"
 #include "assessment/suspicions.h"
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "families/familyregistry.h"
 #include "locks/lockrecord.h"
 
@@ -217,7 +218,9 @@ void FilterParser::readName(FilterClause& clause, const QString& name)
         clause.isUnknownName = std::ranges::none_of(
             names, [&clause](const QString& one) { return one.startsWith(clause.value, Qt::CaseInsensitive); });
         if (clause.isUnknownName && clause.field == FilterField::Family)
-            clause.error = FilterSyntaxText::tr("unknown family; run 'lockscope-cli families' to list the valid names");
+            clause.error = textForProgram(
+                FilterSyntaxText::tr("unknown family; run 'lockscope-cli families' to list the valid names"),
+                FilterSyntaxText::tr("unknown library; Tools › Lock libraries lists the valid names"));
         else if (clause.isUnknownName)
             clause.error = FilterSyntaxText::tr("expected one of %1").arg(names.join(QStringLiteral(", ")));
     }

@@ -108,7 +108,7 @@ QString expectedInsteadOf(const SettingEntry& setting, const QString& word)
     if (setting.setting == Setting::Theme && !themeModeByName(word.toLower()))
         return SettingsText::tr("system, light or dark");
     if (setting.setting == Setting::Listen && !listenChoiceByName(word.toLower()))
-        return SettingsText::tr("a mode of --listen");
+        return SettingsText::tr("auto, notifications, tracking or poll");
     if (setting.setting == Setting::Language && QLocale(word).language() != QLocale::English
         && QLocale(word).script() != QLocale::SimplifiedChineseScript)
         return SettingsText::tr("en or zh_CN");

@@ -205,8 +205,7 @@ void Connector::refuseLink(const QString& servers)
 {
     m_notice.showMessage(Tone::Warning,
         tr("This link points to %1, which does not match any open or saved connection.").arg(servers),
-        tr("Opening a link does not start kubectl. Connect with --kube or the connection form, then open the link "
-           "again."));
+        tr("Opening a link does not start kubectl. Connect through Kubernetes first, then open the link again."));
 }
 
 void Connector::showPasswordNote(const QString& note)

@@ -2,6 +2,7 @@
 #include "operations/acquiredialog.h"
 
 #include "base/durationtext.h"
+#include "base/errortext.h"
 #include "common/sentacts.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
@@ -128,7 +129,7 @@ void AcquireDialog::buildForm(const Start& start)
     auto* form = new QFormLayout;
     form->addRow(tr("&Key:"), m_key);
     form->addRow(tr("&Database:"), m_database);
-    form->addRow(tr("F&ormat:"), m_family);
+    form->addRow(tr("&Library:"), m_family);
     form->addRow(tr("&TTL:"), m_ttl);
     form->addRow(tr("&Maximum wait:"), m_wait);
     form->addRow(QString(), m_fence);
@@ -252,6 +253,13 @@ void AcquireDialog::showAnswer(const Result<AcquireGrant>& grant)
         m_close->setFocus();
     } else if (grant.error().kind == ErrorKind::Cancelled) {
         m_message->showMessage(Tone::Info, tr("The wait was canceled. The lock was not acquired."));
+    } else if (asksForLibrary(grant.error())) {
+        m_message->showMessage(
+            Tone::Info, tr("Choose the library that uses this key."), tr("%1.").arg(capitalized(grant.error().detail)));
+        m_family->setFocus();
+    } else if (grant.error().kind == ErrorKind::NotSupported && grant.error().endpoint.isEmpty()) {
+        m_message->showMessage(
+            Tone::Warning, tr("The lock was not acquired."), tr("Reason: %1.").arg(grant.error().detail));
     } else {
         m_message->showError(grant.error());
         if (grant.error().kind == ErrorKind::Taken)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/programtext.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "redis/servertroubles.h"
@@ -44,8 +45,11 @@ private:
             DoctorText::tr("Cluster masters do not form a Redlock deployment"), names.join(QStringLiteral(", ")));
         finding.why = DoctorText::tr(
             "A cluster stores each lock on only one master, so no lock can be acquired on a majority of the masters.");
-        finding.mend = DoctorText::tr(
-            "Connect with a single redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST.");
+        finding.mend = textForProgram(
+            DoctorText::tr(
+                "Connect with a single redis-cluster:// URI. If these are forwarded ports, use --kube or ssh=HOST."),
+            DoctorText::tr("Connect with a single redis-cluster:// URI. If these are forwarded ports, connect through "
+                           "Kubernetes or an SSH tunnel."));
         return true;
     }
     static void judgeSize(const DeploymentAnswers& all, FindingList& findings)

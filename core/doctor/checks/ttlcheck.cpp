@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
+#include "base/text/programtext.h"
 #include "doctor/checks/checks.h"
 #include "doctor/doctortext.h"
 #include "families/familyregistry.h"
@@ -86,7 +87,9 @@ private:
         finding.why = DoctorText::tr("All locks found so far have a TTL. However, some keys were not read, so there "
                                      "may still be locks with no TTL.");
         if (coverage.isComplete() || sample.isCutShort)
-            finding.mend = DoctorText::tr("To read every key, run lockscope-cli doctor --deep.");
+            finding.mend = textForProgram(DoctorText::tr("To read every key, run lockscope-cli doctor --deep."),
+                DoctorText::tr(
+                    "To read every key, run a deep scan (Shift+F5), and look for locks without a TTL in the list."));
     }
     static void tell(quint64 endless, quint64 locks, const QStringList& patterns, const DiscoveryReport& sample,
         FindingList& findings)

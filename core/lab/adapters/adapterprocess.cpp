@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
+#include "base/text/programtext.h"
 #include "base/text/urlpasswords.h"
 #include "lab/model/stresstext.h"
 #include "redis/link/passwordprovider.h"
@@ -168,11 +169,13 @@ void AdapterProcess::checkSilence()
     const QString silence
         = StressText::tr("no reply to %1 within %2.").arg(m_open.front().operation, durationText(allowed));
     abort(silence + u' '
-        + (m_partialLine.isEmpty()
-                ? StressText::tr("Flush standard output after each reply, and do not block if a lock is already held. "
-                                 "If the adapter is just slow, increase --timeout")
-                : StressText::tr("A reply must end with a line feed. The adapter wrote '%1'")
-                      .arg(quoted(m_partialLine))));
+        + (m_partialLine.isEmpty() ? textForProgram(
+               StressText::tr("Flush standard output after each reply, and do not block if a lock is already held. "
+                              "If the adapter is just slow, increase --timeout"),
+               StressText::tr("Flush standard output after each reply, and do not block if a lock is already held. If "
+                              "the adapter is just slow, increase “Timeout”"))
+                                   : StressText::tr("A reply must end with a line feed. The adapter wrote '%1'")
+                                         .arg(quoted(m_partialLine))));
 }
 
 void AdapterProcess::onExit(int status, QProcess::ExitStatus how)

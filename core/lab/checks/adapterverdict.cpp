@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "lab/model/stressadaptercheck.h"
 #include "lab/model/stresstext.h"
 
@@ -88,8 +89,11 @@ void AdapterStepWriter::addKeys()
         add(Kind::Ttl, Outcome::Passed, StressText::tr("The lock has the requested TTL."));
     else
         add(Kind::Ttl, Outcome::Warning,
-            StressText::tr("The adapter set a TTL of about %2 instead of the requested %1. Use the request's "
-                           "\"ttl_ms\" value, or set --ttl to match your code.")
+            textForProgram(
+                StressText::tr("The adapter set a TTL of about %2 instead of the requested %1. Use the request's "
+                               "\"ttl_ms\" value, or set --ttl to match your code."),
+                StressText::tr("The adapter set a TTL of about %2 instead of the requested %1. Use the request's "
+                               "\"ttl_ms\" value, or set “TTL” to match your code."))
                 .arg(durationText(m_profile.requestedTtl), durationText(*m_profile.measuredTtl)));
 }
 

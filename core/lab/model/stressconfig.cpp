@@ -3,6 +3,7 @@
 
 #include "base/config/typedduration.h"
 #include "base/text/plural.h"
+#include "base/text/programtext.h"
 #include "lab/model/fault.h"
 #include "lab/model/strategyregistry.h"
 #include "lab/model/stresstext.h"
@@ -203,7 +204,8 @@ Status checkFault(const StressConfig& config, const FaultSpec& spec)
         return usage(StressText::tr("unknown fault '%1'").arg(text(spec.name)));
     if (fault->facts().needsSandbox && !config.isSandbox())
         return fail(ErrorKind::Usage,
-            StressText::tr("%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)")
+            textForProgram(StressText::tr("%1 disrupts the server and is allowed only in a sandbox (--uri sandbox:)"),
+                StressText::tr("%1 disrupts the server and is allowed only in a sandbox"))
                 .arg(text(spec.name)));
     if (config.usesAdapter() && spec.name == "clock-jump")
         return usage(StressText::tr(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/keyexclusion.h"
 
+#include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/missedruns.h"
 
@@ -289,7 +290,11 @@ void KeyExclusion::judgeExclusionByWrites()
         m_checks.skip(check, StressText::tr("The protected work leaves no recognizable trace in Redis."));
     else if (!m_hold.isReleased() && !m_hold.hasExited)
         m_checks.skip(check,
-            StressText::tr("The run was ended before it released this key. If the key is a lock, raise --duration."));
+            textForProgram(
+                StressText::tr(
+                    "The run was ended before it released this key. If the key is a lock, raise --duration."),
+                StressText::tr(
+                    "The run was ended before it released this key. If the key is a lock, raise “Run for”.")));
     else
         m_checks.skip(check,
             StressText::tr("A refusal changes nothing that the program does in Redis, so this key may be a cache."));

@@ -2,6 +2,7 @@
 #include "lab/programs/programadvice.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
 #include <QCryptographicHash>
@@ -107,8 +108,11 @@ QString missingLockText(const ProgramTrace& trace)
             + (trace.connectedAt ? QString() : QString(u' ' + missingLockText({})));
     if (!trace.connectedAt)
         return StressText::tr("The program did not connect to the private server.") + u' '
-            + StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
-                             "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port.");
+            + textForProgram(
+                StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
+                               "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or use --redis-port."),
+                StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
+                               "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or set “Redis port”."));
 
     if (attempt != trace.steps.end())
         return StressText::tr(

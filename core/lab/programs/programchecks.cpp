@@ -2,6 +2,7 @@
 #include "lab/programs/programchecks.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "base/text/shellword.h"
 #include "base/text/urlpasswords.h"
 #include "lab/model/stresstext.h"
@@ -40,16 +41,26 @@ QString ignorePatternOf(const QByteArray& key)
     return shellWord(withMaskedUrls(pattern));
 }
 
+/// `%1` is the key's pattern.
+QString notALockAdvice()
+{
+    return textForProgram(StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."),
+        StressText::tr("If this key is not meant as a lock, add %1 to “Ignore”."));
+}
+
 } // namespace
 
 void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken)
 {
     const QString exception = mistake == Mistake::ErrorTakenForLock
-        ? StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1.")
-        : mistake == Mistake::SharedToken
-        ? StressText::tr(
-            "If each real instance has its own token, such as its host name, exclude the key with --ignore %1.")
-        : StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1.");
+        ? textForProgram(
+            StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
+            StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."))
+        : mistake == Mistake::SharedToken ? textForProgram(
+              StressText::tr(
+                  "If each real instance has its own token, such as its host name, exclude the key with --ignore %1."),
+              StressText::tr("If each real instance has its own token, such as its host name, add %1 to “Ignore”."))
+                                          : notALockAdvice();
 
     MistakeText text = explainMistake(mistake, {});
     if (mistake == Mistake::IgnoresRefusal)
@@ -64,8 +75,7 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqu
 
 void ProgramChecks::convict(ProgramCheck check, MistakeText text)
 {
-    addFailure(
-        check, std::move(text), StressText::tr("If this key is not meant as a lock, exclude it with --ignore %1."));
+    addFailure(check, std::move(text), notALockAdvice());
 }
 
 void ProgramChecks::addFailure(ProgramCheck check, MistakeText text, const QString& exception)

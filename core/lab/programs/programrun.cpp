@@ -2,6 +2,7 @@
 #include "lab/programs/programrun.h"
 
 #include "base/text/globpattern.h"
+#include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
@@ -210,9 +211,11 @@ Task<bool> ProgramRun::next()
             m_trace.triggerFailure = m_trigger->exitCode();
         kill();
         if (m_workPattern.isTooSlow())
-            co_await m_context.trial.notTested(
+            co_await m_context.trial.notTested(textForProgram(
                 StressText::tr("The pattern of --work backtracks too much on the program's output. Simplify the "
-                               "regular expression, and avoid nested repetitions such as (a+)+."));
+                               "regular expression, and avoid nested repetitions such as (a+)+."),
+                StressText::tr("The pattern in “Work” backtracks too much on the program's output. Simplify the "
+                               "regular expression, and avoid nested repetitions such as (a+)+.")));
         co_return false;
     }
 

@@ -3,6 +3,7 @@
 
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "families/lockrole.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/keyexamination.h"
@@ -117,8 +118,11 @@ void ProgramTester::stop()
             adviseTrigger(m_report, m_config, trace);
         else if (!m_config.duration)
             text += u' '
-                + StressText::tr("The first run had acquired a lock, and was still running. If the program does not "
-                                 "exit, end each run with --duration, such as --duration 10s.");
+                + textForProgram(
+                    StressText::tr("The first run had acquired a lock, and was still running. If the program does not "
+                                   "exit, end each run with --duration, such as --duration 10s."),
+                    StressText::tr("The first run had acquired a lock, and was still running. If the program does not "
+                                   "exit, set “Run for”, for example to 10 s."));
     }
     finish(text);
 }
@@ -168,7 +172,9 @@ Task<> ProgramTester::test(Trial& trial)
     if (keys.size() > examined.size()) {
         ProgramChecks rest(keys[examined.size()].name, std::nullopt);
         rest.skip(ProgramCheck::Exclusion,
-            StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match.")
+            textForProgram(
+                StressText::tr("Only %1 of the %2 possible locks were tested. Select the others with --match."),
+                StressText::tr("Only %1 of the %2 possible locks were tested. Enter the others in “Match”."))
                 .arg(examined.size())
                 .arg(keys.size()));
         m_report.checks += rest.results();
@@ -255,15 +261,21 @@ QString ProgramTester::explainMissingLock()
         if (keys.isEmpty())
             return missingLockText(m_first);
         return missingLockText(m_first) + u' '
-            + StressText::tr(
-                "The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work.")
+            + textForProgram(
+                StressText::tr(
+                    "The key %1 is used like a cache. If it is a lock, give its full name to --match, and use --work."),
+                StressText::tr("The key %1 is used like a cache. If it is a lock, enter its full name in “Match”, and "
+                               "fill in “Work”."))
                   .arg(displayText(keys.first().name, keyCharacters));
     }
 
     addHolderLines(m_report, holderLinesOf(m_first, m_first, *flag, {}), m_secrets);
     adviseWork(m_report, m_config);
-    return StressText::tr("The program reads %1 and then sets it. Only a line that matches --work can show whether "
-                          "this key is a lock or a cache.")
+    return textForProgram(
+        StressText::tr("The program reads %1 and then sets it. Only a line that matches --work can show whether "
+                       "this key is a lock or a cache."),
+        StressText::tr("The program reads %1 and then sets it. Only a line that matches “Work” can show whether this "
+                       "key is a lock or a cache."))
         .arg(displayText(flag->name, keyCharacters));
 }
 
@@ -280,9 +292,13 @@ QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const P
     else
         adviseWork(m_report, m_config);
 
-    return showsWork(keys, m_first) ? StressText::tr("The second run did not repeat the line that matched --work. Make "
-                                                     "sure that every run has the same work to do.")
-                                    : StressText::tr("No line matched --work after the program had acquired a lock.");
+    return showsWork(keys, m_first)
+        ? textForProgram(StressText::tr("The second run did not repeat the line that matched --work. Make "
+                                        "sure that every run has the same work to do."),
+            StressText::tr("The second run did not repeat the line that matched “Work”. Make sure that every run has "
+                           "the same work to do."))
+        : textForProgram(StressText::tr("No line matched --work after the program had acquired a lock."),
+            StressText::tr("No line matched “Work” after the program had acquired a lock."));
 }
 
 /// True without a pattern.
@@ -335,8 +351,11 @@ QString ProgramTester::obstacleOfBroker() const
 
     if (passed.isEmpty())
         return {};
-    return StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
-                          "program's own lock, or name this key with --match.")
+    return textForProgram(
+        StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
+                       "program's own lock, or name this key with --match."),
+        StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
+                       "program's own lock, or enter this key in “Match”."))
         .arg(testedKeyText(passed));
 }
 
@@ -429,9 +448,12 @@ Task<> ProgramTester::findSecondRun(ProgramContext& context)
     const QList<ProgramKey> missed = missedKeys();
     for (const ProgramKey& key : missed) {
         if (hasLockName(key) || ProgramHold::of(m_first, key).isReleased())
-            m_blockedChecks += StressText::tr("The first run acquired %1, but later runs missed it. If that is "
-                                              "intended, exclude the key with --ignore. %2")
-                                   .arg(testedKeyText(key.name), missedRunText(m_second, m_secrets));
+            m_blockedChecks
+                += textForProgram(StressText::tr("The first run acquired %1, but later runs missed it. If that is "
+                                                 "intended, exclude the key with --ignore. %2"),
+                    StressText::tr("The first run acquired %1, but later runs missed it. If that is intended, add the "
+                                   "key to “Ignore”. %2"))
+                       .arg(testedKeyText(key.name), missedRunText(m_second, m_secrets));
     }
 }
 

@@ -4,6 +4,7 @@
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stresscommandline.h"
 
@@ -151,10 +152,19 @@ QString programAdviceText(const ProgramReport& report)
     if (report.advice == ProgramAdvice::None)
         return {};
     if (report.advice == ProgramAdvice::Trigger)
-        return StressText::tr("If the program takes a lock for each request or job, send one with --trigger.");
+        return textForProgram(
+            StressText::tr("If the program takes a lock for each request or job, send one with --trigger."),
+            StressText::tr(
+                "If the program takes a lock for each request or job, enter a command that sends one in “Request”."));
     return report.holderLines.isEmpty()
-        ? StressText::tr("To test exclusion, make the program print a line during its work, and match it with --work.")
-        : StressText::tr("To test exclusion, use --work to match a line that appears only if the work was done.");
+        ? textForProgram(
+            StressText::tr(
+                "To test exclusion, make the program print a line during its work, and match it with --work."),
+            StressText::tr(
+                "To test exclusion, make the program print a line during its work, and enter that line in “Work”."))
+        : textForProgram(
+            StressText::tr("To test exclusion, use --work to match a line that appears only if the work was done."),
+            StressText::tr("To test exclusion, fill in “Work” with a line that appears only if the work was done."));
 }
 
 QStringList programFactLines(const ProgramReport& report)

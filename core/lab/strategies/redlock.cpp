@@ -106,7 +106,7 @@ std::unique_ptr<Strategy> makeRedlockStrategy()
     StrategyFacts facts;
     facts.name = "redlock";
     facts.summary = QT_TRANSLATE_NOOP(
-        "lockscope::Stress", "acquires the lock on a majority of independent masters (specify --uri once per master)");
+        "lockscope::Stress", "acquires the lock on a majority of independent masters (specify one URI per master)");
     facts.promises = QT_TRANSLATE_NOOP("lockscope::Stress",
         "only one client holds the lock at a time, even if a minority of masters fail (assuming that clock drift and "
         "pauses are bounded)");

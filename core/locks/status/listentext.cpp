@@ -3,6 +3,7 @@
 
 #include "base/durationtext.h"
 #include "base/errortext.h"
+#include "base/text/programtext.h"
 
 #include <QCoreApplication>
 
@@ -30,10 +31,16 @@ QString listenLimitText(ListenLimit spot, const WatchStatus& status)
         break;
     }
     if (status.listening != ListenMode::Polling)
-        return QCoreApplication::translate("lockscope::Listening",
-            "Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks may be "
-            "missed if their names do not look like lock names. To include these locks, use --match or declare their "
-            "family.");
+        return textForProgram(QCoreApplication::translate("lockscope::Listening",
+                                  "Keys are changing too fast for Lockscope to read them all within its rate limit. "
+                                  "Short-lived locks may be "
+                                  "missed if their names do not look like lock names. To include these locks, use "
+                                  "--match or declare their "
+                                  "family."),
+            QCoreApplication::translate("lockscope::Listening",
+                "Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks "
+                "may be missed if their names do not look like lock names. To include these locks, add them to the "
+                "connection's key patterns, or declare their library."));
     return status.pollInterval.count() > 0
         ? QCoreApplication::translate("lockscope::Listening", "Locks held for less than %1 may be missed.")
               .arg(durationText(status.pollInterval))

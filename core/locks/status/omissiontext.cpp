@@ -2,6 +2,7 @@
 #include "locks/status/omissiontext.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "locks/status/coverage.h"
 
 #include <QCoreApplication>
@@ -92,11 +93,16 @@ QStringList omissionTexts(const WatchStatus& status, const QString& user)
             int(status.unreadable))
                      .arg(namesText(status), account, rightToRead(status));
     }
-    if (!status.databasesLeftOut.isEmpty())
-        texts += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
-                                  "%n non-empty databases were not scanned: %1. Select them with --db"),
-            int(status.databasesLeftOut.size()))
+    if (!status.databasesLeftOut.isEmpty()) {
+        const int count = int(status.databasesLeftOut.size());
+        texts += textForProgram(omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
+                                                 "%n non-empty databases were not scanned: %1. Select them with --db"),
+                                    count),
+            omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions",
+                             "%n non-empty databases were not scanned: %1. Select them in “Databases to watch”"),
+                count))
                      .arg(numbers(status.databasesLeftOut));
+    }
     return texts;
 }
 

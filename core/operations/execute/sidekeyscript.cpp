@@ -2,6 +2,7 @@
 #include "operations/execute/sidekeyscript.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "families/model/sidekeys.h"
 #include "operations/model/operationtext.h"
 #include "redis/topology/topologymap.h"
@@ -63,8 +64,10 @@ Error splitByMigrationError(const QByteArrayList& keys, const Connection& connec
         names.append(displayText(key, 80));
 
     Error error = makeError(ErrorKind::Loading,
-        OperationText::tr("the lock and these related keys are on different nodes: %1. To act on the lock alone, use "
-                          "--partly")
+        textForProgram(OperationText::tr(
+                           "the lock and these related keys are on different nodes: %1. To act on the lock alone, use "
+                           "--partly"),
+            OperationText::tr("the lock and these related keys are on different nodes: %1"))
             .arg(names.join(QStringLiteral(", "))),
         connection.spec().endpoint().text());
     error.serverCode = "TRYAGAIN";

@@ -2,6 +2,7 @@
 #include "operations/execute/transactionrelease.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "families/model/countednumber.h"
 #include "families/model/releasescripts.h"
 #include "operations/inspect/releaseobserver.h"
@@ -255,9 +256,14 @@ void TransactionQueue::wake()
     }
     if (isFull) {
         refuse(makeError(ErrorKind::NotSupported,
-            OperationText::tr("the token cannot be checked atomically: scripts are not allowed, and the server rejects "
-                              "transactions because its memory is full. Free some memory, allow EVAL, or release the "
-                              "lock without a token check (--any-token --yes)")));
+            textForProgram(
+                OperationText::tr(
+                    "the token cannot be checked atomically: scripts are not allowed, and the server rejects "
+                    "transactions because its memory is full. Free some memory, allow EVAL, or release the "
+                    "lock without a token check (--any-token --yes)"),
+                OperationText::tr("the token cannot be checked atomically: scripts are not allowed, and the server "
+                                  "rejects transactions because its memory is full. Free some memory, allow EVAL, or "
+                                  "select “Force-release even if the holder changes”"))));
     } else if (m_lock.error) {
         const bool isUnknown = m_lock.error->kind == ErrorKind::OutcomeUnknown;
         finish(isUnknown ? ReleaseOutcome::OutcomeUnknown : ReleaseOutcome::Refused, m_lock.error);

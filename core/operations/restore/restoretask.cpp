@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerfield.h"
 #include "operations/execute/holdeffects.h"
@@ -149,13 +150,20 @@ void RestoreTask::onCompared(bool isOurs)
     const AuditEntry& entry = m_old.entry;
     if (entry.server == m_result.server && entry.database == m_result.database)
         return finish(fail(ErrorKind::Usage,
-            RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (its run_id "
-                            "and replication ID have changed), so the lock may never have existed there. To restore "
-                            "the lock anyway, allow restoring on another server (--on-other-server)")
+            textForProgram(RestoreText::tr(
+                               "the server at %1 has been replaced or restarted since entry %2 was written (its run_id "
+                               "and replication ID have changed), so the lock may never have existed there. To restore "
+                               "the lock anyway, allow restoring on another server (--on-other-server)"),
+                RestoreText::tr("the server at %1 has been replaced or restarted since entry %2 was written (its "
+                                "run_id and replication ID have changed), so the lock may never have existed there"))
                 .arg(entry.server, QString::number(entry.id))));
     const Error mismatch = makeError(ErrorKind::Usage,
-        RestoreText::tr("entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the "
-                        "original server, or use --on-other-server to restore the lock here")
+        textForProgram(
+            RestoreText::tr(
+                "entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the "
+                "original server, or use --on-other-server to restore the lock here"),
+            RestoreText::tr("entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to "
+                            "the original server, or restore the lock on this server anyway"))
             .arg(QString::number(entry.id), entry.server, QString::number(entry.database), m_result.server,
                 QString::number(m_result.database)));
     Connection* server = m_target.servers.masters.size() == 1 ? m_target.servers.masters.first().data() : nullptr;

@@ -149,7 +149,7 @@ void WindowAlertsTest::aStuckLockIsNeverAnAllClear()
     const QString allClear = AlertBar::tr("No alerts");
     QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
     m_fixture->fake->put("lock:forever", "web-2:1", Milliseconds(-1));
-    QTRY_VERIFY_WITH_TIMEOUT(remarks->isVisible() && remarks->text().contains(QStringLiteral("--stuck")), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(remarks->isVisible() && remarks->text().contains(QStringLiteral("stuck:")), patience);
     QVERIFY(summary->text() != allClear);
     m_fixture->fake->remove("lock:forever");
     QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);

@@ -162,7 +162,8 @@ void KubeWindowTest::aLinkRunsNoKubectl()
 {
     m_host->window.openLink(lockLink(*parseConnectionUris(u"redis://db?kube=prod/shop/redis-0"_s), 0, "lock:1"));
     const auto strips = m_host->window.findChildren<MessageStrip*>();
-    QVERIFY(std::ranges::any_of(strips, [](const MessageStrip* strip) { return strip->detail().contains(u"--kube"); }));
+    QVERIFY(std::ranges::any_of(
+        strips, [](const MessageStrip* strip) { return strip->detail().contains(u"through Kubernetes"); }));
     QVERIFY(m_host->window.connector().choice().spec.endpoints.isEmpty());
     QVERIFY(m_kube->calls().isEmpty());
 }

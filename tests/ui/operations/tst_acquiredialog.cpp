@@ -2,6 +2,7 @@
 #include "operations/acquiredialog.h"
 
 #include "base/text/bytetext.h"
+#include "families/ownlockplan.h"
 #include "operations/durationedit.h"
 #include "operations/model/leftovernote.h"
 #include "support/fakedeployment.h"
@@ -33,6 +34,7 @@ private Q_SLOTS:
     void closesOnSuccess();
     void theDatabaseIsChosen();
     void theFormatIsChosen();
+    void asksForTheLibrary();
     void staysOpenWithAWarning();
     void showsWhyNot();
     void takesAFencingToken();
@@ -135,6 +137,23 @@ void AcquireDialogTest::theFormatIsChosen()
     m_dialog->findChild<QComboBox*>(QStringLiteral("family"))->setCurrentText(QStringLiteral("redisson"));
     take();
     QCOMPARE(m_fake->acquires().first().family, QByteArray("redisson"));
+}
+
+void AcquireDialogTest::asksForTheLibrary()
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    OwnLockEvidence evidence;
+    evidence.served.set(size_t(registry.byName("redisson")));
+    m_fake->setAcquireError(planOwnLock(registry, { .key = "lock:maintenance", .canChoose = true }, evidence).error());
+    QTest::keyClicks(m_dialog->findChild<QLineEdit*>(), QStringLiteral("lock:maintenance"));
+    buttonIn(*m_dialog, QStringLiteral("Acquire"))->click();
+
+    QTRY_VERIFY(visibleText(*m_dialog).contains(u"Choose the library"));
+    const QString text = visibleText(*m_dialog);
+    QVERIFY2(text.contains(u"Library:") && text.contains(u"redisson"), qPrintable(text));
+    QVERIFY2(!text.contains(u"--") && !text.contains(u"support"), qPrintable(text));
+    QCOMPARE(m_dialog->focusWidget(), m_dialog->findChild<QWidget*>(QStringLiteral("family")));
+    keepPicture(*m_dialog, QStringLiteral("acquire-library"));
 }
 
 void AcquireDialogTest::whatIsShownCanBeTyped_data()
