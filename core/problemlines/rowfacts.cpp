@@ -30,10 +30,14 @@ QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTr
 QString quietGroupsText(const LockTrends& trends)
 {
     constexpr int longestName = 28;
-    const qsizetype count = trends.quietGroupCount();
+    // The row of a problem already explains the silence of its group.
+    const auto quietSinceMs
+        = [](const GroupTrend& group) { return group.urgency > Urgency::WorthChecking ? 0 : group.quietSinceMs; };
+    const qsizetype count = std::ranges::count_if(trends.groups(), quietSinceMs);
     if (count == 0)
         return {};
-    const GroupTrend& latest = *std::ranges::max_element(trends.groups(), {}, &GroupTrend::quietSinceMs);
+
+    const GroupTrend& latest = *std::ranges::max_element(trends.groups(), {}, quietSinceMs);
     const QString name
         = latest.name().isEmpty() ? RowFactText::tr("(other groups)") : displayText(latest.name(), longestName);
     return count == 1 ? RowFactText::tr("%1 is quiet").arg(name)

@@ -2,10 +2,12 @@
 #include "assessment/card/lockcard.h"
 
 #include "assessment/advice/applicationdata.h"
+#include "assessment/advice/repeatedstep.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/card/cardevidence.h"
 #include "assessment/card/cardrow.h"
 #include "assessment/card/cardwords.h"
+#include "assessment/card/groupsubject.h"
 #include "assessment/card/lockverdict.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/leadtext.h"
@@ -141,6 +143,10 @@ void addCardSteps(LockCard& card, const Problem& problem, const CardContext& con
 
         // Releasing one lock is enough to break a cycle.
         card.releaseCount = problem.kind == ProblemKind::Deadlock ? 1 : std::ssize(problem.locks);
+
+        // The window shows no command, and therefore none of its warnings. This one also applies to its button.
+        if (const QString age = repeatedStepWarning(problem.verdict); context.isForWindow && !age.isEmpty())
+            card.furtherSteps.last().text += u' ' + age;
         if (!context.supplied.queueAdvice.isEmpty())
             card.furtherSteps.last().text += u' ' + context.supplied.queueAdvice;
     }
@@ -406,8 +412,12 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
 {
     LockCard card;
     setProblemVerdict(card, problem);
-    setCardSubject(
-        card, problem.keys, std::max<qint64>(problem.keys.size(), problem.keyCount), problem.isKeyCountExact);
+    if (context.isForWindow)
+        card.subject = recurringGroupText(problem.kind, problem.keys);
+    if (card.subject.isEmpty()) {
+        setCardSubject(
+            card, problem.keys, std::max<qint64>(problem.keys.size(), problem.keyCount), problem.isKeyCountExact);
+    }
     if (problem.locks.size() == 1)
         addFieldToSubject(card, *problem.locks.front());
 

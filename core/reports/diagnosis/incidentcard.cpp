@@ -2,6 +2,7 @@
 #include "reports/diagnosis/incidentcard.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/card/groupsubject.h"
 #include "assessment/problemtext.h"
 #include "assessment/results/sameproblem.h"
 #include "assessment/storytext.h"
@@ -91,6 +92,12 @@ Problem locksOfAlert(const Notice& alert)
         named.keys += lock.key;
     named.keyCount = qint64(alert.keyCount);
     return named;
+}
+
+QString incidentLocksText(const Problem& problem)
+{
+    const QString group = recurringGroupText(problem.kind, problem.keys);
+    return group.isEmpty() ? problemSubject(problem) : group;
 }
 
 void nameProblem(IncidentRow& row, ProblemKind kind, Urgency urgency)
@@ -247,12 +254,13 @@ IncidentRow incidentRow(const ProblemListEntry& entry, const ProblemReport& repo
     const Notice alert = entry.alerts.value(0);
     if (entry.problem) {
         nameProblem(row, entry.problem->kind, urgencyOf(*entry.problem));
-        row.locks = problemSubject(*entry.problem);
+        row.locks = incidentLocksText(*entry.problem);
     } else if (entry.incident) {
         Problem named;
+        named.kind = entry.incident->kind;
         named.keys = entry.incident->keys;
         named.keyCount = entry.incident->keyCount;
-        row.locks = problemSubject(named);
+        row.locks = incidentLocksText(named);
         if (entry.incident->isAlertOnly)
             nameAlert(row, alert);
         else

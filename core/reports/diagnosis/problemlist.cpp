@@ -32,6 +32,25 @@ QList<RecordedIncident> withSettledIncidents(QList<RecordedIncident> incidents, 
     return all.incidents();
 }
 
+/// A report regroups ended holds by their group and their ending, so that one of its problems can span several
+/// incidents, or only a part of one. Beside those incidents, its locks would be listed twice.
+bool isRegroupedFromIncidents(const Problem& problem, const QList<RecordedIncident>& incidents)
+{
+    if (problem.isCurrent() || !isKindOfStuckHolds(problem.kind))
+        return false;
+
+    const ProblemIdentity identity = identityOfProblem(problem);
+    qsizetype matches = 0;
+    bool isPart = false;
+    for (const RecordedIncident& incident : incidents) {
+        if (incident.isAlertOnly || incident.endedMs == 0 || !isSameProblem(identityOfIncident(incident), identity))
+            continue;
+        ++matches;
+        isPart = isPart || incident.keyCount > std::max<qint64>(problem.keys.size(), problem.keyCount);
+    }
+    return matches > 1 || isPart;
+}
+
 bool isLockOfEntry(const NoticedLock& lock, const ProblemListEntry& entry)
 {
     return (entry.problem && lock.database == entry.problem->database && entry.problem->keys.contains(lock.key))
@@ -112,17 +131,17 @@ void addAlertsToEntries(QList<ProblemListEntry>& entries, const QList<Notice>& a
 QList<ProblemListEntry> problemList(
     const ProblemReport& report, const QList<RecordedIncident>& incidents, const QList<Notice>& alerts)
 {
+    const QList<RecordedIncident> all = withSettledIncidents(incidents, report);
     QList<ProblemListEntry> entries;
     for (const Problem& problem : report.problems) {
-        if (problem.severity != TraceSeverity::Info)
+        if (problem.severity != TraceSeverity::Info && !isRegroupedFromIncidents(problem, all))
             entries.append({ .problem = problem, .startedMs = problem.startedAtMs, .endedMs = problem.endedAtMs });
     }
     const qsizetype problems = entries.size();
     QList<ProblemIdentity> identities;
     for (const ProblemListEntry& entry : std::as_const(entries))
         identities.append(entry.problem ? identityOfProblem(*entry.problem) : ProblemIdentity());
-    for (const QList<RecordedIncident> all = withSettledIncidents(incidents, report);
-         const RecordedIncident& incident : all) {
+    for (const RecordedIncident& incident : all) {
         const ProblemIdentity identity = problems == 0 ? ProblemIdentity() : identityOfIncident(incident);
         bool isListed = false;
         for (qsizetype i = 0; i < problems; ++i) {

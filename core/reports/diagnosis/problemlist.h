@@ -19,7 +19,8 @@ struct ProblemListEntry {
 };
 
 /// First one entry for each warning of `report`, in its order. Then the other incidents and alerts that have not ended,
-/// the leads, and what has ended, the latest start first. Every incident and alert is part of an entry.
+/// the leads, and what has ended, the latest start first. Every incident and alert is part of an entry. An ended
+/// warning has no entry if the incidents group its locks differently.
 [[nodiscard]] QList<ProblemListEntry> problemList(
     const ProblemReport& report, const QList<RecordedIncident>& incidents, const QList<Notice>& alerts);
 

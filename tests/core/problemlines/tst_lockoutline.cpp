@@ -3,6 +3,7 @@
 #include "assessment/problemtext.h"
 #include "problemlines/outlinetext.h"
 #include "problemlines/problemcells.h"
+#include "problemlines/rowfacts.h"
 #include "support/steppedclock.h"
 
 #include <QTest>
@@ -42,8 +43,8 @@ struct OutlinedWatch {
         clock.advance(time);
         GroupCensus census { locks, clock.now() };
         countGroupHolds(census);
-        trends.sample(
-            { account, census.groups, report, {}, Health::Live, clock.now(), clock.wallNow().toMSecsSinceEpoch() });
+        trends.sample({ account, census.groups, report, {}, Health::Live, clock.now(),
+            clock.wallNow().toMSecsSinceEpoch(), false, std::exchange(activities, {}) });
         outline.update({ report, trends.groups(), *locks });
         return outline.rows();
     }
@@ -54,6 +55,7 @@ struct OutlinedWatch {
 
     SteppedClock clock;
     LockAccount account;
+    GroupActivities activities;
     std::shared_ptr<LockRows> locks = std::make_shared<LockRows>();
     quint32 nextSlot = 0;
     ProblemReport report;
@@ -79,7 +81,9 @@ private Q_SLOTS:
     void aLeaderIsAGroup();
     void anIdFollowsTheLocksOfItsProblem();
     void onlyAStuckLockSuggestsARelease();
+    void aRepeatedStepHasItsAgeInTheWindow();
     void theAnswerDoesNotRepeatTheCount();
+    void aBlockedGroupIsNotAlsoQuiet();
     void anOldCountIsMarkedAndTheRowsMatchTheTotal();
 };
 
@@ -168,6 +172,17 @@ void LockOutlineTest::onlyAStuckLockSuggestsARelease()
     QVERIFY2(remark.startsWith(u"Worth checking") && remark.contains(u"lock:reindex"), qPrintable(remark));
 }
 
+void LockOutlineTest::aRepeatedStepHasItsAgeInTheWindow()
+{
+    OutlinedWatch watch;
+    Problem& problem = watch.addProblem(watch.hold("lock:billing"));
+    problem.verdict.liveness = Liveness::Silent;
+    problem.verdict.recentProofAge = 4s;
+    const LockCard card = problemCard(problem, { .now = watch.clock.now(), .isForWindow = true });
+    const CardStep step = card.next.action == StepAction::ForceRelease ? card.next : card.furtherSteps.value(0);
+    QVERIFY2(step.text.endsWith(u"is 4 s old, and the lock may have changed hands since."), qPrintable(step.text));
+}
+
 void LockOutlineTest::theAnswerDoesNotRepeatTheCount()
 {
     ProblemTally tally { .state = ProblemTally::State::Complete, .groups = { .working = 1 } };
@@ -187,6 +202,27 @@ void LockOutlineTest::theAnswerDoesNotRepeatTheCount()
     tally = { .state = ProblemTally::State::Incomplete };
     QCOMPARE(answerLine(tally, { .limit = diagnosisLimitText(diagnosis, list), .hasRows = true }),
         u"Problems may be missed: waiters cannot be seen."_s);
+}
+
+void LockOutlineTest::aBlockedGroupIsNotAlsoQuiet()
+{
+    OutlinedWatch watch;
+    for (int second = 0; second < 30; ++second) {
+        watch.activities[{ 0, "lock:seatmap" }].add({ .firstKey = "lock:seatmap", .sums = { { .acquisitions = 2 } } });
+        LockEvent acquired;
+        acquired.key = "lock:seatmap";
+        acquired.kind = LockEventKind::Acquired;
+        watch.account.take(acquired);
+        watch.pass();
+    }
+    const SharedLock lock = watch.hold("lock:seatmap");
+    for (int second = 0; second < 20; ++second)
+        watch.pass();
+    QCOMPARE(quietGroupsText(watch.trends), u"lock:seatmap is quiet"_s);
+
+    watch.addProblem(lock);
+    QVERIFY(watch.pass().constFirst().isProblem());
+    QCOMPARE(quietGroupsText(watch.trends), QString());
 }
 
 void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()

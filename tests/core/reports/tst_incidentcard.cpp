@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/incidentcard.h"
 
+#include "families/lockrole.h"
 #include "reports/diagnosis/incidenttimeline.h"
 #include "reports/diagnosis/pastincidents.h"
 
@@ -74,6 +75,8 @@ private Q_SLOTS:
     void holdsThatEndAlikeAreOneEvent();
     void aLongTimelineIsShortened();
     void anAlertIsAStateOfItsIncident();
+    void aStoppedProcessHasOneRowForEachLock();
+    void aRecurringMistakeHasNoNumberOfLocks();
     void anEndedIncidentIsGrayAndAdvisesNoRelease();
     void presentationModeNamesNobody();
     void anInferredHolderStaysProbable();
@@ -159,6 +162,50 @@ void IncidentCardTest::anAlertIsAStateOfItsIncident()
     alert.state = NoticeState::Resolved;
     QCOMPARE(state(), u"Ongoing"_s);
     QVERIFY(timelineOf(entry).contains(u"The alert “stuck” was resolved."));
+}
+
+void IncidentCardTest::aStoppedProcessHasOneRowForEachLock()
+{
+    QList<RecordedIncident> incidents { abandonedLocks(1), abandonedLocks(1) };
+    incidents[1].kind = ProblemKind::Blocking;
+    incidents[1].keys[0] = incidents[1].holds[0].key = "seatmap:flight-7";
+
+    // Both locks have expired together.
+    ProblemReport report;
+    Problem& ended = report.problems.emplace_back(
+        Problem::of(Rule::RenewalsStopped, TraceSeverity::Warning, TraceCertainty::Probable));
+    ended.keys = incidents[0].keys + incidents[1].keys;
+    ended.startedAtMs = incidents[0].startedMs;
+    ended.endedAtMs = incidents[0].endedMs;
+
+    const auto rowsWith = [&report](const QList<RecordedIncident>& known) {
+        QStringList rows;
+        for (const QList<ProblemListEntry> entries = problemList(report, known, {}); const auto& entry : entries)
+            rows += incidentRow(entry, report, entry.endedMs).locks;
+        rows.sort();
+        return rows;
+    };
+    QCOMPARE(rowsWith(incidents), (QStringList { u"lock:invoice:1000"_s, u"seatmap:flight-7"_s }));
+    QCOMPARE(rowsWith({}), QStringList { u"lock:invoice:1000, seatmap:flight-7"_s });
+}
+
+void IncidentCardTest::aRecurringMistakeHasNoNumberOfLocks()
+{
+    RecordedIncident incident = abandonedLocks(20);
+    incident.kind = ProblemKind::LeaseTooShort;
+    incident.rule = ruleName(Rule::RepeatedExpiry);
+    incident.holds.clear();
+    incident.keyCount = 77;
+    Problem watched = Problem::of(Rule::RepeatedExpiry, TraceSeverity::Warning, TraceCertainty::Probable);
+    watched.keys = incident.keys.mid(0, 9);
+
+    const QString group = QString::fromUtf8(groupPatternOf(incident.keys.constFirst()));
+    for (const ProblemListEntry& entry : { entryOf(incident), ProblemListEntry { .problem = watched } }) {
+        QCOMPARE(incidentRow(entry, m_report, incident.lastSeenMs).locks, group);
+        const LockCard card = incidentCard(entry, { .report = &m_report, .isForWindow = true }, incident.lastSeenMs);
+        QCOMPARE(card.subject, group);
+        QCOMPARE(card.count, QString());
+    }
 }
 
 void IncidentCardTest::anEndedIncidentIsGrayAndAdvisesNoRelease()
