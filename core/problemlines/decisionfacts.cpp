@@ -2,8 +2,10 @@
 #include "problemlines/decisionfacts.h"
 
 #include "assessment/assessmenttext.h"
+#include "assessment/ledger/processlabels.h"
 #include "base/durationtext.h"
 #include "base/measuredtext.h"
+#include "locks/evidence/contention.h"
 
 #include <QCoreApplication>
 
@@ -62,7 +64,17 @@ QString tracedHolderName(const QByteArray& token, const std::optional<TraceRepor
     }
     // A short hold may have ended before the report was made.
     const auto acquired = std::ranges::find(trace->story, id, &StoryEvent::tokenId);
-    return acquired == trace->story.end() ? QString() : acquired->client;
+    if (acquired != trace->story.end())
+        return acquired->client;
+
+    // A trace that ended before the acquisition may have seen the process wait, or hold another lock.
+    const QString process = uuidProcessOf(token);
+    if (process.isEmpty() || !trace->contention)
+        return {};
+    const QList<TracedClient>& seen = trace->contention->processes;
+    const auto client = std::ranges::find(seen, process, &TracedClient::process);
+    return client == seen.end() || client->address.isEmpty() ? QString()
+                                                             : clientNameText(*client, ClientDetail::Process);
 }
 
 } // namespace lockscope

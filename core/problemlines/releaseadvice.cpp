@@ -87,6 +87,15 @@ QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch, bool 
     return adviceSentence(*riskiest.hold, riskiest.verdict, isBatch, isWarned);
 }
 
+QString newTtlAdvice(const std::vector<AdvisedHold>& holds, bool isBatch)
+{
+    // An expiry deletes data, and ends a takeover, just as a release does.
+    const auto mustStay = [](const AdvisedHold& one) { return one.verdict.holdsData || rules::isTakenOver(*one.hold); };
+    if (std::ranges::any_of(holds, mustStay))
+        return releaseAdvice(holds, isBatch, true);
+    return ReleaseAdviceText::tr("Recommendation: choose a TTL that lets a running holder finish.");
+}
+
 QList<DeadlockExit> deadlockExits(const ProblemReport& report, const LockRecord& hold)
 {
     const auto isHold = [&hold](const SharedLock& lock) { return lock->id == hold.id && lock->token == hold.token; };

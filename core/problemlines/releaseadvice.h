@@ -15,6 +15,8 @@ struct AdvisedHold {
 /// the sentence is about several locks, of which `holds` may be a sample. `isWarned`: a warning about the release is
 /// shown beside it, so it is never a plain "proceed".
 [[nodiscard]] QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch = false, bool isWarned = false);
+/// The same for an action that adds or shortens the TTL.
+[[nodiscard]] QString newTtlAdvice(const std::vector<AdvisedHold>& holds, bool isBatch);
 
 /// One way to break a deadlock.
 struct DeadlockExit {

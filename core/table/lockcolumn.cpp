@@ -10,6 +10,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
+#include "families/model/serialisedtext.h"
 #include "table/lockorder.h"
 
 #include <QCoreApplication>
@@ -44,7 +45,7 @@ QString otherHoldersSuffix(const LockRecord& lock)
 QString tokenCellValue(const ColumnCell& cell)
 {
     const LockRecord& lock = cell.lock;
-    QString text = lock.hasToken ? displayText(lock.token, cell.style.longestHolder) : cell.style.unknown;
+    QString text = lock.hasToken ? displayToken(lock.token, cell.style.longestHolder) : cell.style.unknown;
     if (const auto& holders = lock.extras->holders; holders && !holders->empty() && holders->front().count != 1)
         text += QStringLiteral(" \u00d7%1").arg(holders->front().count);
     return text + otherHoldersSuffix(lock);

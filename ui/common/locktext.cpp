@@ -8,6 +8,7 @@
 #include "common/figure.h"
 #include "common/presentation.h"
 #include "families/familyregistry.h"
+#include "families/model/serialisedtext.h"
 #include "locks/holdend.h"
 #include "table/lockorder.h"
 
@@ -186,7 +187,7 @@ QString heldText(Milliseconds held, HeldBound bound) { return holdAgeInWords({ h
 
 QString tokenText(const QByteArray& token, int maxCharacters)
 {
-    return Presentation::isOn() && !token.isEmpty() ? Presentation::word() : displayText(token, maxCharacters);
+    return Presentation::isOn() && !token.isEmpty() ? Presentation::word() : displayToken(token, maxCharacters);
 }
 
 QString lockEventTitle(const LockEvent& event)

@@ -12,6 +12,7 @@
 #include "deployment/deployment.h"
 #include "families/declarationpreview.h"
 #include "families/declared/declaredfamily.h"
+#include "families/model/serialisedtext.h"
 
 #include <QCoreApplication>
 #include <QHeaderView>
@@ -187,7 +188,7 @@ void FamilyPreview::show(const Result<DiscoveryReport>& report, const FamilyRegi
 
 void FamilyPreview::addSighting(const FamilySighting& sighting, const FamilyRegistry& registry)
 {
-    QString token = displayText(sighting.token, longestKey);
+    QString token = displayToken(sighting.token, longestKey);
     if (sighting.holders > 1)
         token = tr("%1 and %Ln more", nullptr, int(sighting.holders - 1)).arg(token);
     addPreviewRow(*m_list,

@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
 #include "families/model/lockholders.h"
+#include "families/model/serialisedtext.h"
 #include "locks/evidence/lockidle.h"
 #include "locks/status/listentext.h"
 #include "locks/verdict.h"
@@ -50,7 +51,7 @@ QString voteText(const LockVote& vote, SteadyTime now)
 {
     if (!vote.exists)
         return LockFacts::tr("no such key");
-    QString text = vote.hasToken ? displayText(vote.token, 48) : LockFacts::tr("holder not readable");
+    QString text = vote.hasToken ? displayToken(vote.token, 48) : LockFacts::tr("holder not readable");
     if (vote.deadline == noDeadline)
         text += QStringLiteral(", ") + LockFacts::tr("no TTL");
     else if (vote.deadline > now)

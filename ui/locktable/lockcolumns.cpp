@@ -12,6 +12,7 @@
 #include "common/presentation.h"
 #include "common/widgets/plaintip.h"
 #include "families/familyregistry.h"
+#include "families/model/serialisedtext.h"
 #include "table/lockorder.h"
 #include "table/pinnedrows.h"
 
@@ -66,7 +67,7 @@ QString holderText(const LockRecord& lock)
     if (!lock.hasToken)
         return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "holder not readable"));
     const QString token
-        = translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "token %1")).arg(displayText(lock.token, 64));
+        = translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "token %1")).arg(displayToken(lock.token, 64));
     if (lock.extras->owner.isEmpty())
         return token;
     return translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "holder %1")).arg(lock.extras->owner.left(64)) + u", "
@@ -82,7 +83,7 @@ QString holderTip(const LockRecord& lock)
         lines += lock.extras->owner;
     if (lock.hasToken)
         lines += translated(QT_TRANSLATE_NOOP("lockscope::LockColumns", "token %1"))
-                     .arg(displayText(lock.token, tokenLimit));
+                     .arg(displayToken(lock.token, tokenLimit));
     return lines.isEmpty() ? holderText(lock) : lines.join(QLatin1Char('\n'));
 }
 

@@ -121,8 +121,6 @@ Milliseconds ForceReleaseDialog::validity() const { return readValidity(review()
 void ForceReleaseDialog::build(const Options& options)
 {
     const qsizetype count = review().count();
-    const QString title = count == 1 ? tr("Force-release a lock") : tr("Force-release %1 locks").arg(count);
-    setWindowTitle(options.isProduction() ? tr("PRODUCTION \u2013 %1").arg(title) : title);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
     m_progress->setFixedHeight(6);
@@ -377,6 +375,7 @@ void ForceReleaseDialog::refresh()
     for (CautionBox* box : std::as_const(m_cautions))
         box->show(review());
     m_heading->refresh(review(), m_tally);
+    setWindowTitle(m_heading->title(review()));
     refreshWarning();
     refreshCounters();
     m_form->follow(review(), m_tally);
@@ -446,6 +445,7 @@ void ForceReleaseDialog::refreshCard()
     m_card->setVisible(!m_list || m_list->currentLock());
     m_card->setReadValidity(validity());
     m_card->setFactSources(m_trace);
+    m_card->setAct(review().act().act);
     ReleaseCandidate candidate = review().at(currentRow());
     if (candidate.result && m_trace)
         candidate.result = m_trace->nextHolders().named(*candidate.result);
@@ -520,7 +520,8 @@ QString ForceReleaseDialog::progressText() const
         return tr("Checking for the next holder…");
     if (m_release.step() != LockRelease::Step::Sending)
         return {};
-    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(m_tally.targets) : tr("Force-releasing\u2026");
+    return m_list ? tr("%1 of %2").arg(m_release.sentCount()).arg(m_tally.targets)
+                  : tr("Waiting for the server's reply");
 }
 
 void ForceReleaseDialog::refreshProgress()

@@ -5,6 +5,7 @@
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "locks/status/coverage.h"
+#include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 
 #include <QLabel>
@@ -24,7 +25,12 @@ QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, b
         if (isChecked && (lock.impact || i == tally.riskiest))
             holds.push_back({ &lock.seen, verdictOfCandidate(lock) });
     }
-    return holds.empty() ? QStringLiteral(" ") : releaseAdvice(holds, review.count() > 1, isWarned);
+    if (holds.empty())
+        return QStringLiteral(" ");
+
+    const bool isBatch = review.count() > 1;
+    const bool setsTtl = review.act().act == LockAct::AddTtl || review.act().act == LockAct::Shorten;
+    return setsTtl ? newTtlAdvice(holds, isBatch) : releaseAdvice(holds, isBatch, isWarned);
 }
 
 QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
@@ -70,6 +76,14 @@ void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseR
                 button, &QRadioButton::clicked, this, [this, lock = choice.lock] { Q_EMIT otherLockChosen(*lock); });
         layout->addWidget(button);
     }
+}
+
+QString ReleaseHeading::title(const ReleaseReview& review) const
+{
+    QString text = review.count() == 1 ? tr("Force-release a lock") : tr("Force-release %1 locks").arg(review.count());
+    if (review.act().act != LockAct::Release)
+        text = actTitle(review.act().act);
+    return m_isProduction ? tr("PRODUCTION \u2013 %1").arg(text) : text;
 }
 
 void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview& review)

@@ -28,6 +28,7 @@ public:
 
     /// Shows the warning until the review is finished. From then on, the strip is free for the outcome.
     [[nodiscard]] MessageStrip* strip() const { return m_warning; }
+    [[nodiscard]] QString title(const ReleaseReview& review) const; ///< of the dialog
     /// Says which matching locks the selection may have missed.
     void addOmissions(const Coverage& coverage, const ReleaseReview& review);
     void refresh(const ReleaseReview& review, const ReleaseTally& tally);

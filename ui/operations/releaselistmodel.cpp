@@ -8,6 +8,7 @@
 #include "common/style/theme.h"
 #include "common/widgets/plaintip.h"
 #include "families/model/ownerhints.h"
+#include "families/model/serialisedtext.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 
@@ -105,7 +106,7 @@ QString candidateTokenText(const ReleaseCandidate& candidate)
         return ReleaseListModel::tr("%1 of %2 holders")
             .arg(candidate.chosen->size())
             .arg(std::max(qsizetype(candidate.found.holders.size()), candidate.chosen->size()));
-    return displayText(candidate.seen.token, maximumListedToken);
+    return displayToken(candidate.seen.token, maximumListedToken);
 }
 
 /// One read finds only the waiters in the library's queue, so the verdict counts too.

@@ -15,6 +15,7 @@
 #include "common/widgets/labels.h"
 #include "deployment/problemwatch.h"
 #include "families/model/ownerhints.h"
+#include "families/model/serialisedtext.h"
 #include "operations/holderpicker.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
@@ -79,7 +80,7 @@ ImpactLine mastersLine(const ReleaseCandidate& candidate)
 }
 
 /// The rows below the card's facts. A brief card has every warning, but no evidence.
-QList<ImpactLine> linesBelowFacts(const ReleaseCandidate& candidate, const LockCard& card, bool isBrief)
+QList<ImpactLine> linesBelowFacts(const ReleaseCandidate& candidate, const LockCard& card, LockAct act, bool isBrief)
 {
     QList<ImpactLine> lines;
     for (const QString& warning : card.warnings)
@@ -90,7 +91,7 @@ QList<ImpactLine> linesBelowFacts(const ReleaseCandidate& candidate, const LockC
     }
 
     const bool wasWeighed = candidate.impact && !candidate.result;
-    ImpactLines effects = wasWeighed ? impactLines(*candidate.impact) : ImpactLines();
+    ImpactLines effects = wasWeighed ? impactLines(*candidate.impact, act) : ImpactLines();
     if (isBrief)
         effects.fencing = effects.afterwards = {};
     if (isBrief && !effects.sharedToken.text.isEmpty())
@@ -222,9 +223,10 @@ void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
     m_key->setBytes(seen.key);
     m_database->setText(QString::number(seen.database));
     showFormRow(m_form, m_database, namesDatabase);
-    m_token->setBytes(seen.token);
+    const bool isUnwrapped = isTokenUnwrapped(seen.token);
+    m_token->setBytes(isUnwrapped ? textInside(seen.token) : seen.token);
     m_fingerprint->setText(seen.hasToken
-            ? tr("fingerprint %1").arg(tokenFingerprint(seen.token))
+            ? (isUnwrapped ? tr("serialized; fingerprint %1") : tr("fingerprint %1")).arg(tokenFingerprint(seen.token))
             : tr("The value is not a token, so releasing this lock requires skipping the token check."));
 }
 
@@ -330,7 +332,7 @@ void TargetCard::tick()
     m_isUnconfirmed = isUnconfirmed(m_candidate, SystemClock::instance().now(), m_validity);
     const ImpactCard described = currentCard();
     showFacts(described);
-    showLines(linesBelowFacts(m_candidate, described.card, m_isBrief));
+    showLines(linesBelowFacts(m_candidate, described.card, m_act, m_isBrief));
     showDifference(m_candidate);
 
     // The dialog derives its tab order from the order of the rows before it appears.

@@ -31,6 +31,7 @@ public:
     void setReadValidity(Milliseconds validity) { m_validity = validity; }
     /// The trace and the journal for the fact sheet, from the next show() on. `trace` is null or outlives the card.
     void setFactSources(const SessionTrace* trace) { m_trace = trace; }
+    void setAct(LockAct act) { m_act = act; } ///< whose effects are described, from the next show() on
     /// Updates what changes with time.
     void tick();
     /// While it is being released nothing may be adopted.
@@ -55,6 +56,7 @@ private:
 
     ReleaseCandidate m_candidate;
     const SessionTrace* m_trace = nullptr;
+    LockAct m_act = LockAct::Release;
     bool m_anyToken = false;
     bool m_isBrief = false;
     bool m_isUnconfirmed = false;

@@ -5,7 +5,9 @@
 #include "audit/restoredialog.h"
 #include "audit/undooffer.h"
 #include "base/errortext.h"
+#include "common/nextholders.h"
 #include "common/presentation.h"
+#include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
@@ -50,8 +52,10 @@ void OperationControl::wireReleases()
         [this] { sendLockRequest(*this, LockRequest::Action::Release, m_subject.all()); });
     connect(&m_subject, &PageSubject::changed, this, &OperationControl::updateActions);
     connect(m_forceRelease, &ForceReleaseController::refusalChanged, this, &OperationControl::updateActions);
-    connect(m_forceRelease, &ForceReleaseController::finishedUnattended, this,
-        [this](const QList<ForceReleaseResult>& results) {
+    connect(
+        m_forceRelease, &ForceReleaseController::finishedUnattended, this, [this](QList<ForceReleaseResult> results) {
+            for (ForceReleaseResult& result : results)
+                result = m_context.session.trace().nextHolders().named(result);
             m_context.notice.showMessage(
                 Tone::Info, tr("Force-release: %1").arg(releaseSummary(results)), releaseResultLines(results));
         });
@@ -135,7 +139,7 @@ void OperationControl::undo(UndoOffer& offer)
         return offer.take();
 
     audit = qobject_cast<AuditWindow*>(m_context.pages.open(ActionId::ShowAudit));
-    audit->message()->showMessage(Tone::Info, tr("Select the entry that you want to undo."));
+    audit->message()->showMessage(Tone::Info, tr("Select the entry whose lock you want to restore."));
 }
 
 void OperationControl::openRestore(qint64 auditId)

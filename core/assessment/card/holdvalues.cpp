@@ -14,6 +14,7 @@
 #include "base/text/plural.h"
 #include "families/lockrole.h"
 #include "families/model/lockholders.h"
+#include "families/model/serialisedtext.h"
 #include "families/secretvalue.h"
 #include "locks/jobstate.h"
 
@@ -401,7 +402,7 @@ CardValue tokenValue(const JudgedHold& hold, const CardContext& context)
 
     // A record from a recording has only the fingerprint.
     if (context.disclosure == Disclosure::Tokens || isFingerprint(lock.token))
-        return { lock.token.isEmpty() ? CardWords::tr("empty") : displayText(lock.token, widestCardToken) };
+        return { lock.token.isEmpty() ? CardWords::tr("empty") : displayToken(lock.token, widestCardToken) };
 
     // A short value could be guessed from its fingerprint.
     if (!hasPublicToken(lock) || mayHoldApplicationData(lock))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/serialisedtext.h"
 
+#include "base/text/bytetext.h"
+#include "base/text/programtext.h"
 #include "families/model/elements.h"
 
 namespace lockscope {
@@ -74,13 +76,13 @@ QByteArrayView textOfPickle(QByteArrayView value)
     return ends ? value.sliced(at, length) : QByteArrayView();
 }
 
-/// Ruby's Marshal of one short string in UTF-8.
+/// Ruby's Marshal of one short string in UTF-8 (`T`) or in US-ASCII (`F`), such as SecureRandom returns.
 QByteArrayView textOfMarshal(QByteArrayView value)
 {
     constexpr QByteArrayView header("\4\bI\"", 4);
     if (!value.startsWith(header) || value.size() < 6 || value[4] <= 5)
         return {};
-    return textBetween(value, 5, value[4] - 5, "\6:\6ET");
+    return textBetween(value, 5, value[4] - 5, value.endsWith('F') ? "\6:\6EF" : "\6:\6ET");
 }
 
 /// One string without escapes.
@@ -114,6 +116,18 @@ QByteArrayView textInside(QByteArrayView value)
     default:
         return {};
     }
+}
+
+bool isTokenUnwrapped(QByteArrayView token)
+{
+    // A JSON string is readable as it is.
+    const QByteArrayView text = token.startsWith('"') ? QByteArrayView() : textInside(token);
+    return !text.isEmpty() && isUtf8(text) && isWindowProgram();
+}
+
+QString displayToken(QByteArrayView token, int maxCharacters)
+{
+    return displayText(isTokenUnwrapped(token) ? textInside(token) : token, maxCharacters);
 }
 
 } // namespace lockscope

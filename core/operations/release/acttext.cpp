@@ -6,6 +6,7 @@
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/model/serialisedtext.h"
 #include "operations/execute/transactionrelease.h"
 #include "operations/model/actanswer.h"
 
@@ -167,7 +168,7 @@ ImpactLines impactLines(const ReleaseImpact& impact, LockAct act)
         lines.afterwards.text = ImpactText::tr("the holder keeps the lock until the new TTL elapses");
     if (seen.hasToken)
         lines.sharedToken = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token), true };
-    if (const QString danger = dangerText(seen.family); !danger.isEmpty())
+    if (const QString danger = dangerText(seen.family); !danger.isEmpty() && act != gentlerAct(seen.family))
         lines.danger = { ImpactText::tr("Danger"),
             ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };
     // The copies of one lock in other slots are then released one by one.
@@ -229,7 +230,7 @@ QString nodeLookText(const NodeLook& look)
         return text + errorTitle(look.error->kind);
     if (!look.exists)
         return text + ImpactText::tr("nothing");
-    text += look.hasToken ? displayText(look.token, maximumTokenCharacters)
+    text += look.hasToken ? displayToken(look.token, maximumTokenCharacters)
                           : ImpactText::tr("a value that is not a token");
     return text + QStringLiteral(", ")
         + (look.ttlMs < 0 ? ImpactText::tr("no TTL") : durationText(Milliseconds(look.ttlMs)));
@@ -256,7 +257,7 @@ QString nodeReleaseText(const NodeRelease& release)
 {
     QString text = release.node + QStringLiteral(": ") + releaseOutcomeText(release.outcome);
     if (release.outcome == ReleaseOutcome::HolderChanged)
-        text += QStringLiteral(" (") + displayText(release.token, maximumTokenCharacters) + QLatin1Char(')');
+        text += QStringLiteral(" (") + displayToken(release.token, maximumTokenCharacters) + QLatin1Char(')');
     if (release.error)
         text += QStringLiteral(": ") + errorMessage(*release.error);
     return text;
@@ -284,7 +285,7 @@ QString nextHolderText(const NextHolder& next)
         if (hint.name != "uuid") // the token shows it
             hints.append(QString::fromLatin1(hint.name) + QLatin1Char(' ') + hint.value);
     }
-    QString who = displayText(next.token, maximumTokenCharacters);
+    QString who = displayToken(next.token, maximumTokenCharacters);
     if (!hints.isEmpty())
         who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');
     switch (next.kind) {

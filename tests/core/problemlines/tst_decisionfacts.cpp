@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/lockcard.h"
+#include "locks/evidence/contention.h"
 #include "problemlines/decisionfacts.h"
 #include "problems/problemtally.h"
 
@@ -14,6 +15,7 @@ private Q_SLOTS:
     void aHoldIsComparedWithItsGroup();
     void briefHoldsContradictALeader();
     void aTracedNextHolderHasItsName();
+    void aNextHolderIsNamedByItsTracedProcess();
     void waitersOfAnOldTraceAreNotBlocked();
 
 private:
@@ -63,6 +65,23 @@ void DecisionFactsTest::aTracedNextHolderHasItsName()
     trace.story
         = { { .step = StoryStep::Acquired, .client = QStringLiteral("transfer-b"), .tokenId = traceTokenId(token) } };
     QCOMPARE(tracedHolderName(token, trace), QStringLiteral("transfer-b"));
+}
+
+void DecisionFactsTest::aNextHolderIsNamedByItsTracedProcess()
+{
+    const QByteArray token = "3f2a9c1b-98bd-42c5-a1dd-c26472a12960:42";
+    Contention contention;
+    TracedClient& process = contention.processes.emplace_back();
+    process.process = QStringLiteral("3f2a9c1b");
+    TraceReport trace;
+    trace.contention = std::make_shared<const Contention>(contention);
+    QCOMPARE(tracedHolderName(token, trace), QString()); // behind a proxy
+
+    process.address = "10.0.0.7:40112";
+    process.name = "transfer-b";
+    trace.contention = std::make_shared<const Contention>(contention);
+    QVERIFY(tracedHolderName(token, trace).startsWith(u"transfer-b"));
+    QCOMPARE(tracedHolderName("0" + token.mid(1), trace), QString());
 }
 
 void DecisionFactsTest::waitersOfAnOldTraceAreNotBlocked()

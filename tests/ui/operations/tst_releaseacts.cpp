@@ -42,6 +42,7 @@ private Q_SLOTS:
     void productionThatIsNotArmedDoesNotOpen();
     void whatIsNotPermittedIsGreyAndNamed();
     void theLeaseIsShortened();
+    void aNewTtlIsNotDescribedAsARelease();
     void takenOverAndHandedBack();
     void aTakenLockCanBeHandedBackLater();
     void theConnectionOfTheEvidenceIsClosed();
@@ -145,6 +146,18 @@ void ReleaseActsTest::theLeaseIsShortened()
     QCOMPARE(target.expectedToken, QByteArray("token-a"));
     QVERIFY2(visibleText().contains(QStringLiteral("was shortened")), qPrintable(visibleText()));
     QVERIFY(m_fake->follows().isEmpty()); // nobody was released
+}
+
+void ReleaseActsTest::aNewTtlIsNotDescribedAsARelease()
+{
+    m_fake->put("lock:endless", "token-c", Milliseconds(-1));
+    openFor({ "lock:endless" });
+    QTRY_VERIFY(m_dialog->review().allLooked());
+    choose(LockAct::AddTtl);
+    QCOMPARE(m_dialog->review().act().act, LockAct::AddTtl);
+    QCOMPARE(m_dialog->windowTitle(), QStringLiteral("Add the missing TTL"));
+    QTRY_VERIFY2(visibleText().contains(u"keeps the lock until the new TTL elapses"), qPrintable(visibleText()));
+    QVERIFY2(!visibleText().contains(u"release", Qt::CaseInsensitive), qPrintable(visibleText()));
 }
 
 void ReleaseActsTest::takenOverAndHandedBack()
