@@ -54,6 +54,22 @@ void HoldLengths::add(const HoldLengths& other)
     }
 }
 
+HoldLengths HoldLengths::atLeast(qint64 leastMs) const
+{
+    const auto first = std::ranges::lower_bound(m_buckets, holdLengthBucket(leastMs), {}, &Bucket::index);
+    HoldLengths longer;
+    longer.m_buckets = QList<Bucket>(first, m_buckets.end());
+    return longer;
+}
+
+qint64 HoldLengths::totalMs() const
+{
+    qint64 ms = 0;
+    for (const Bucket& bucket : m_buckets)
+        ms += bucket.sumMs;
+    return ms;
+}
+
 qint64 HoldLengths::count() const
 {
     qint64 holds = 0;

@@ -12,7 +12,11 @@ public:
     void add(qint64 lengthMs);
     void add(const HoldLengths& other);
 
+    /// The holds in the bucket of `leastMs` and above it, so some may be up to a fifth shorter.
+    [[nodiscard]] HoldLengths atLeast(qint64 leastMs) const;
+
     [[nodiscard]] qint64 count() const;
+    [[nodiscard]] qint64 totalMs() const;
     [[nodiscard]] qint64 percentileMs(int percent) const; ///< interpolated within its bucket; -1 without holds
     [[nodiscard]] qint64 medianMs() const { return percentileMs(50); }
     [[nodiscard]] qint64 longestMs() const; ///< -1 without holds

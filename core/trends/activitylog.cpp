@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace lockscope {
 
@@ -17,12 +18,55 @@ template <typename Bars> void keepActivityBars(Bars& bars, qint64 first, qint64 
         bars.erase(std::prev(bars.cend()));
 }
 
+/// Waiters are counted every one or two seconds, and a count is lost if the hold ends first.
+constexpr qint64 waiterCountLastsMs = 10'000;
+
+/// The later description of a group, with the news from the earlier one.
+ActivityGroup withEarlierNews(ActivityGroup group, const ActivityGroup& earlier)
+{
+    group.hasOtherKeys = group.hasOtherKeys || earlier.hasOtherKeys || group.firstKey != earlier.firstKey;
+    if (group.waiting.clients == 0)
+        group.waiting = earlier.waiting;
+
+    QList<Slowdown> slowdowns;
+    for (Slowdown slowdown : earlier.slowdowns) {
+        slowdown.mayHaveEndedLater = std::exchange(slowdown.isOngoing, false) || slowdown.mayHaveEndedLater;
+        if (group.slowdowns.isEmpty() || slowdown.untilMs < group.slowdowns.constFirst().fromMs)
+            slowdowns += slowdown;
+    }
+    group.slowdowns = slowdowns + group.slowdowns;
+    return group;
+}
+
 } // namespace
 
 qint64 activityBarMs(ActivityPeriod period)
 {
     constexpr std::array<qint64, activityPeriodCount> minutes { 2, 15, 120, 1440 };
     return minutes[size_t(period)] * 60'000 / activityBarCount;
+}
+
+void GroupSums::add(const GroupSums& other)
+{
+    HoldSums::add(other);
+    keys.add(other.keys);
+}
+
+void WaitingSpell::see(qint64 count, qint64 startMs, qint64 endMs)
+{
+    if (count <= 0)
+        return;
+
+    const bool continues = clients > 0 && startMs >= fromMs && startMs - untilMs <= waiterCountLastsMs;
+    if (!continues)
+        *this = { count, startMs, endMs };
+    else if (endMs >= untilMs)
+        *this = { count, fromMs, endMs };
+}
+
+qint64 WaitingSpell::clientsAt(qint64 wallMs) const
+{
+    return wallMs >= fromMs && wallMs - untilMs <= waiterCountLastsMs ? clients : 0;
 }
 
 void GroupActivity::add(const GroupActivity& other)
@@ -33,6 +77,7 @@ void GroupActivity::add(const GroupActivity& other)
     }
     hasOtherKeys = hasOtherKeys || other.hasOtherKeys || firstKey != other.firstKey;
     sums.add(other.sums);
+    waiting = std::max(waiting, other.waiting);
 }
 
 void ActivityLog::moveTo(qint64 endMs)
@@ -57,7 +102,7 @@ void ActivityLog::observe(qint64 bar, const ObservedTime& time)
     sum.isIncomplete = sum.isIncomplete || time.isIncomplete;
 }
 
-void ActivityLog::add(const ActivityGroup& group, qint64 bar, const HoldSums& sums)
+void ActivityLog::add(const ActivityGroup& group, qint64 bar, const GroupSums& sums)
 {
     Entry& entry = m_entries[group.place];
     entry.group = group;
@@ -81,8 +126,9 @@ void ActivityLog::addEarlier(const ActivityLog& earlier)
         observe(time.key(), *time);
 
     for (const Entry& entry : earlier.m_entries) {
-        ActivityGroup group = m_entries.value(entry.group.place, entry).group;
-        group.hasOtherKeys = group.hasOtherKeys || entry.group.hasOtherKeys || group.firstKey != entry.group.firstKey;
+        ActivityGroup later = entry.group;
+        later.slowdowns.clear();
+        const ActivityGroup group = withEarlierNews(m_entries.value(later.place, { later }).group, entry.group);
         for (auto bar = entry.bars.lowerBound(firstBar()); bar != entry.bars.cend(); ++bar)
             add(group, bar.key(), *bar);
     }

@@ -3,6 +3,8 @@
 
 #include "assessment/lockaccount.h"
 #include "recording/holdsums.h"
+#include "trends/keytimes.h"
+#include "trends/slowdownfinder.h"
 
 #include <QHash>
 #include <QMap>
@@ -16,12 +18,34 @@ inline constexpr int activityPeriodCount = int(ActivityPeriod::Day) + 1;
 inline constexpr int activityBarCount = 60;
 [[nodiscard]] qint64 activityBarMs(ActivityPeriod period);
 
+/// The sums of a lock group, with those that tell its keys apart. A value.
+struct GroupSums : HoldSums {
+    KeyTimes keys {};
+
+    using HoldSums::add;
+    void add(const GroupSums& other);
+};
+
+/// The latest time in which clients were known to wait for the locks of a group. Clients that poll leave no sign, so
+/// a count is always a lower bound, and no count proves that nobody waits. A value; times are wall clock.
+struct WaitingSpell {
+    qint64 clients = 0; ///< at `untilMs`; 0 if none were ever seen
+    qint64 fromMs = 0;
+    qint64 untilMs = 0;
+
+    /// Call it in the order of `startMs`. A count of 0 is ignored.
+    void see(qint64 count, qint64 startMs, qint64 endMs);
+    /// 0 means unknown. Waiters are counted only while a lock is held, so a count lasts for some seconds.
+    [[nodiscard]] qint64 clientsAt(qint64 wallMs) const;
+};
+
 /// What the keys of one lock group did during some time. A value.
 struct GroupActivity {
     QByteArray firstKey {};
     FamilyId family = FamilyId::None; ///< of `firstKey`
     bool hasOtherKeys = false;
-    HoldSums sums {};
+    GroupSums sums {};
+    qint64 waiting = 0; ///< the most clients that were counted at one key
 
     void add(const GroupActivity& other);
 };
@@ -37,6 +61,8 @@ struct ActivityGroup {
     bool isSemaphore = false;
     qint64 held = 0; ///< at present
     qint64 quietSinceMs = 0; ///< as GroupTrend::quietSinceMs
+    WaitingSpell waiting {};
+    QList<Slowdown> slowdowns {}; ///< the oldest first; some may lie outside the period
 };
 
 /// How much of one bar was observed.
@@ -51,7 +77,7 @@ class ActivityLog {
 public:
     struct Entry {
         ActivityGroup group {};
-        QMap<qint64, HoldSums> bars {}; ///< by number, without the empty ones
+        QMap<qint64, GroupSums> bars {}; ///< by number, without the empty ones
     };
 
     explicit ActivityLog(ActivityPeriod period = ActivityPeriod::TwoMinutes)
@@ -63,7 +89,7 @@ public:
     void moveTo(qint64 endMs);
     void observe(qint64 bar, const ObservedTime& time);
     /// Also updates the description of the group.
-    void add(const ActivityGroup& group, qint64 bar, const HoldSums& sums);
+    void add(const ActivityGroup& group, qint64 bar, const GroupSums& sums);
     /// Adds a log of the same period that ended before this one began to observe.
     void addEarlier(const ActivityLog& earlier);
     /// Removes a group. Its bars are added to those of `heir`.

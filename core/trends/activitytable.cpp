@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trends/activitytable.h"
 
+#include "trends/activityorder.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -11,11 +13,6 @@ namespace {
 constexpr qint64 activitySampleJitterMs = 1500;
 /// Usual holds fill a quarter of a chart, and slow ones reach at least three quarters.
 constexpr qint64 holdChartHeadroom = 4;
-constexpr qint64 leastSlowdownFactor = 3;
-/// The scheduler of a busy computer alone can lengthen holds by this much.
-constexpr qint64 leastSlowdownMs = 20;
-/// Fewer long holds in a row occur by chance.
-constexpr qint64 leastSlowHolds = 8;
 
 /// A slowdown can contain most of the bars or most of the holds, but rarely both.
 qint64 usualHoldOfRow(const ActivityRow& row)
@@ -33,79 +30,88 @@ qint64 usualHoldOfRow(const ActivityRow& row)
     return std::max<qint64>(std::min(*middle, row.total.lengths.medianMs()), 1);
 }
 
-/// In the bars in which a slowdown begins and ends, the many fast holds decide the median.
-Slowdown withPartlySlowBars(Slowdown slowdown, const QList<ActivityBar>& bars)
+std::optional<Slowdown> slowdownOfRow(const ActivityGroup& group, const ActivityTable& table)
 {
-    const auto isPartlySlow = [&](int bar) { return bars.value(bar).longestMs >= slowdown.medianMs * 3 / 4; };
-    slowdown.firstBar -= isPartlySlow(slowdown.firstBar - 1) ? 1 : 0;
-    slowdown.lastBar += isPartlySlow(slowdown.lastBar + 1) ? 1 : 0;
-    return slowdown;
-}
-
-std::optional<Slowdown> slowdownOfRow(const ActivityRow& row, const ActivityLog::Entry& entry, qint64 firstBar)
-{
-    const qint64 usualMs = usualHoldOfRow(row);
-    const qint64 slowMs = std::max(usualMs * leastSlowdownFactor, usualMs + leastSlowdownMs);
-    const auto continuesRun = [&](int bar) {
-        return bar < activityBarCount && (row.bars[bar].medianMs < 0 || row.bars[bar].medianMs >= slowMs);
-    };
+    if (group.role != LockRole::Mutex || group.place.second.isEmpty())
+        return std::nullopt;
 
     std::optional<Slowdown> worst;
-    qint64 worstCostMs = 0;
-    for (int bar = 0; bar < activityBarCount; ++bar) {
-        if (row.bars[bar].medianMs < slowMs)
-            continue;
-
-        Slowdown run { bar, bar, usualMs };
-        HoldLengths lengths;
-        for (; continuesRun(bar); ++bar) {
-            lengths.add(entry.bars.value(firstBar + bar).lengths);
-            run.lastBar = row.bars[bar].medianMs < 0 ? run.lastBar : bar;
-        }
-        run.medianMs = lengths.medianMs();
-
-        const qint64 costMs = lengths.count() * run.medianMs;
-        if (lengths.count() >= leastSlowHolds && costMs >= worstCostMs) {
-            worst = run;
-            worstCostMs = costMs;
-        }
+    for (const Slowdown& slowdown : group.slowdowns) {
+        const bool isInPeriod = slowdown.untilMs > table.fromMs && slowdown.fromMs < table.endMs;
+        if (isInPeriod && (!worst || slowdown.isOngoing || slowdown.costMs >= worst->costMs))
+            worst = slowdown;
     }
-    return worst ? std::optional(withPartlySlowBars(*worst, row.bars)) : worst;
+    return worst;
 }
 
-bool isSlowdownAtGap(const Slowdown& slowdown, const ActivityTable& table)
+/// The median would hide a slow minority.
+qint64 chartedHoldMs(const HoldLengths& lengths, const std::optional<Slowdown>& slow, qint64 fromMs, qint64 untilMs)
 {
-    const std::array edges { slowdown.firstBar - 1, slowdown.firstBar, slowdown.lastBar, slowdown.lastBar + 1 };
-    return std::ranges::any_of(
-        edges, [&table](int bar) { return bar < 0 || (bar < activityBarCount && table.hasGap[size_t(bar)]); });
+    const bool hasSlowMinority = slow && slow->oneIn > 1 && fromMs < slow->untilMs && untilMs > slow->fromMs;
+    if (!hasSlowMinority)
+        return lengths.medianMs();
+    const qint64 leastMs = std::max(slowHoldMs(slow->usualMs), slow->slowMs / 3);
+    return std::max(lengths.medianMs(), lengths.atLeast(leastMs).medianMs());
 }
 
 ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& log, const ActivityTable& table)
 {
     ActivityRow row { .group = entry.group };
+    row.slowdown = slowdownOfRow(row.group, table);
     row.bars.resize(activityBarCount);
     const qint64 firstBar = log.firstBar();
     for (auto sums = entry.bars.cbegin(); sums != entry.bars.cend(); ++sums) {
         // One acquisition in a bar that has just begun must not dwarf the others.
         const qint64 observedMs = std::max(log.observed(sums.key()).ms, table.barMs / 2);
+        const qint64 startMs = sums.key() * table.barMs;
         row.bars[sums.key() - firstBar] = { double(sums->acquisitions) * 1000 / double(observedMs),
-            sums->lengths.medianMs(), sums->lengths.longestMs(), sums->expiries };
+            sums->lengths.medianMs(), sums->lengths.longestMs(), sums->expiries,
+            chartedHoldMs(sums->lengths, row.slowdown, startMs, startMs + table.barMs) };
         row.total.add(*sums);
     }
 
     if (table.observedMs > 0) {
         row.rate = double(row.total.acquisitions) * 1000 / double(table.observedMs);
         row.use = double(std::max<qint64>(row.total.heldMs, 0)) / double(table.observedMs);
+        row.busy = std::min(row.total.keys.leastMs() / double(table.observedMs), 1.0);
+        row.busyAtMost = std::min({ row.total.keys.mostMs() / double(table.observedMs), row.use, 1.0 });
     }
     row.isEstimated = table.isIncomplete || row.total.isEstimated();
-    if (row.group.role == LockRole::Mutex && !row.group.place.second.isEmpty())
-        row.slowdown = slowdownOfRow(row, entry, firstBar);
-    if (row.slowdown)
-        row.slowdown->bordersGap = isSlowdownAtGap(*row.slowdown, table);
+
+    const WaitingSpell& spell = row.group.waiting;
+    row.waiting = spell.clientsAt(table.endMs);
+    row.hadWaiters = spell.clients > 0 && spell.untilMs > table.fromMs && spell.fromMs <= table.endMs;
     return row;
 }
 
 } // namespace
+
+QList<ActivityNote> ActivityRow::notes() const
+{
+    using Kind = ActivityNote::Kind;
+    QList<ActivityNote> found;
+    if (group.quietSinceMs != 0)
+        found += ActivityNote { Kind::Quiet, true };
+    if (slowdown)
+        found += ActivityNote { Kind::Slowdown, slowdown->isOngoing };
+    if (total.expiries > 0 && shouldRelease())
+        found += ActivityNote { Kind::Expiries, true };
+
+    // The standbys of a leader are meant to wait.
+    if (hadWaiters && group.role != LockRole::Leader)
+        found += ActivityNote { Kind::Waiters, waiting > 0 };
+    if (waitTotalMs > 0 && group.role != LockRole::Leader)
+        found += ActivityNote { Kind::TracedWaits, false };
+
+    std::stable_partition(found.begin(), found.end(), [](const ActivityNote& note) { return note.isCurrent; });
+    return found;
+}
+
+int ActivityRow::newsRank() const
+{
+    const QList<ActivityNote> all = notes();
+    return all.isEmpty() ? 0 : all.constFirst().isCurrent ? 2 : 1;
+}
 
 double ActivityRow::rateScale() const
 {
@@ -115,8 +121,10 @@ double ActivityRow::rateScale() const
 
 qint64 ActivityRow::holdScaleMs() const
 {
-    const qint64 highest = std::ranges::max(bars, {}, &ActivityBar::medianMs).medianMs;
-    return std::max({ highest, usualHoldOfRow(*this) * holdChartHeadroom, leastSlowdownMs });
+    constexpr qint64 leastScaleMs = 20;
+    const qint64 highest = std::ranges::max(bars, {}, &ActivityBar::chartedMs).chartedMs;
+    const qint64 usualMs = slowdown ? slowdown->usualMs : usualHoldOfRow(*this);
+    return std::max({ highest, usualMs * holdChartHeadroom, leastScaleMs });
 }
 
 ActivityTable activityTableOf(const ActivityLog& log)
@@ -133,10 +141,7 @@ ActivityTable activityTableOf(const ActivityLog& log)
 
     for (const ActivityLog::Entry& entry : log.entries())
         table.rows.append(activityRowOf(entry, log, table));
-    std::ranges::sort(table.rows, [](const ActivityRow& one, const ActivityRow& other) {
-        return std::tie(other.total.acquisitions, other.group.held, one.group.place)
-            < std::tie(one.total.acquisitions, one.group.held, other.group.place);
-    });
+    orderActivityRows(table.rows);
     return table;
 }
 

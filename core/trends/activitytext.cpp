@@ -9,6 +9,7 @@
 #include <QLocale>
 
 #include <algorithm>
+#include <cmath>
 
 namespace lockscope {
 
@@ -16,7 +17,14 @@ namespace {
 
 QString unknownActivityFigure() { return QStringLiteral("\u2013"); }
 
+QString activityClockText(qint64 wallMs) { return QDateTime::fromMSecsSinceEpoch(wallMs).toString(u"HH:mm:ss"); }
+
 } // namespace
+
+QString waitingClientsText(qint64 leastClients)
+{
+    return leastClients > 0 ? QString(u"\u2265 " + QLocale().toString(leastClients)) : unknownActivityFigure();
+}
 
 QString acquisitionRateText(std::optional<double> perSecond)
 {
@@ -48,7 +56,7 @@ QString ActivityRowText::measured(qint64 ms) const
 
 QString ActivityRowText::timeOf(int index) const
 {
-    return QDateTime::fromMSecsSinceEpoch(std::min(m_table.startOf(index), m_table.endMs)).toString(u"HH:mm:ss");
+    return activityClockText(std::min(m_table.startOf(index), m_table.endMs));
 }
 
 QString ActivityRowText::name() const
@@ -95,6 +103,23 @@ QString ActivityRowText::use() const
     return text.arg(QString((isTiny ? u"< " : m_row.isEstimated ? u"\u2248 " : u"") + number));
 }
 
+QString ActivityRowText::busy() const
+{
+    constexpr int highestUsefulBound = 10;
+    const int least = qRound(m_row.busy * 100);
+    const int most = qRound(m_row.busyAtMost * 100);
+    if (m_row.busy < 0 || (least == 0 && (m_table.isIncomplete || most >= highestUsefulBound)))
+        return unknownActivityFigure();
+    if (least == 0)
+        return tr("%1%").arg(QString(u"< " + QString::number(std::floor(m_row.busyAtMost * 100) + 1)));
+
+    const bool isLowerBound = m_table.isIncomplete || most > least + 1;
+    const QStringView mark = isLowerBound ? u"\u2265 " : m_row.isEstimated ? u"\u2248 " : u"";
+    return tr("%1%").arg(mark.toString() + QString::number(least));
+}
+
+QString ActivityRowText::waiting() const { return waitingClientsText(m_row.waiting); }
+
 QString ActivityRowText::expired() const
 {
     if (m_row.rate < 0)
@@ -113,26 +138,63 @@ QString ActivityRowText::waited() const
     return m_row.waitTotalMs == 0 ? QLocale().toString(0) : length(m_row.waitTotalMs);
 }
 
-QString ActivityRowText::waitDetails() const
+QString ActivityRowText::slowdownSubject() const
 {
-    if (m_row.waitTotalMs <= 0)
-        return {};
-    return tr("During the trace, clients waited for %1 in total. The longest wait was %2.")
-        .arg(waited(), length(m_row.waitMaxMs));
+    const Slowdown& slow = *m_row.slowdown;
+    const QString factor
+        = QStringView(m_row.isEstimated ? u"\u2248 " : u"").toString() + QLocale().toString(qRound64(slow.factor()));
+    if (slow.oneIn == 1)
+        return tr("%1× slower").arg(factor);
+    const QString text = slow.isOngoing ? tr("1 in %1 holds is %2× slower") : tr("1 in %1 holds was %2× slower");
+    return text.arg(QLocale().toString(slow.oneIn), factor);
+}
+
+QString ActivityRowText::slowdownTime() const
+{
+    const Slowdown& slow = *m_row.slowdown;
+    const QString from = activityClockText(slow.fromMs);
+    if (slow.isOngoing)
+        return (slow.mayHaveBegunEarlier ? tr("at least since %1") : tr("since %1")).arg(from);
+    const bool bordersGap = slow.mayHaveBegunEarlier || slow.mayHaveEndedLater;
+    return (bordersGap ? tr("at least from %1 to %2") : tr("from %1 to %2")).arg(from, activityClockText(slow.untilMs));
+}
+
+QString ActivityRowText::noteSubject(const ActivityNote& note) const
+{
+    switch (note.kind) {
+    case ActivityNote::Kind::Quiet:
+        return quietSinceText(m_row.group.quietSinceMs);
+    case ActivityNote::Kind::Slowdown:
+        return slowdownSubject();
+    case ActivityNote::Kind::Expiries:
+        return atLeast(tr("%1 of %2 expired")
+                           .arg(QLocale().toString(m_row.total.expiries), QLocale().toString(m_row.total.endings)));
+    case ActivityNote::Kind::Waiters:
+        return note.isCurrent ? tr("Clients waiting") : tr("Clients waited");
+    case ActivityNote::Kind::TracedWaits:
+        return tr("Clients waited %1").arg(waited());
+    }
+    return {};
+}
+
+QString ActivityRowText::noteTime(const ActivityNote& note) const
+{
+    const WaitingSpell& spell = m_row.group.waiting;
+    if (note.kind == ActivityNote::Kind::Waiters && note.isCurrent)
+        return tr("since %1").arg(activityClockText(spell.fromMs));
+    if (note.kind == ActivityNote::Kind::Waiters)
+        return tr("until %1").arg(activityClockText(spell.untilMs));
+    if (note.kind == ActivityNote::Kind::TracedWaits)
+        return tr("during the trace");
+    return note.kind == ActivityNote::Kind::Slowdown ? slowdownTime() : QString();
 }
 
 QString ActivityRowText::note() const
 {
-    return m_row.group.quietSinceMs != 0 ? quietSinceText(m_row.group.quietSinceMs) : slowdown();
-}
-
-QString ActivityRowText::slowdown() const
-{
-    const std::optional<Slowdown>& slow = m_row.slowdown;
-    if (!slow)
-        return {};
-    const QString text = slow->bordersGap ? tr("%1× slower, ≥ %2–%3") : tr("%1× slower, %2–%3");
-    return text.arg(QString::number(qRound64(slow->factor())), timeOf(slow->firstBar), timeOf(slow->lastBar + 1));
+    QStringList texts;
+    for (const QList<ActivityNote> notes = m_row.notes(); const ActivityNote& one : notes)
+        texts += QString(noteSubject(one) + u' ' + noteTime(one)).trimmed();
+    return texts.join(u" \u00b7 ");
 }
 
 QString ActivityRowText::slowdownSentence() const
@@ -140,10 +202,22 @@ QString ActivityRowText::slowdownSentence() const
     const std::optional<Slowdown>& slow = m_row.slowdown;
     if (!slow)
         return {};
-    const QString text = slow->bordersGap ? tr("Holds of %1 took %2 instead of %3 at least from %4 to %5.")
-                                          : tr("Holds of %1 took %2 instead of %3 from %4 to %5.");
-    return text.arg(
-        name(), measured(slow->medianMs), measured(slow->usualMs), timeOf(slow->firstBar), timeOf(slow->lastBar + 1));
+
+    const QString holds = slow->oneIn == 1 ? tr("Holds") : tr("1 in %1 holds").arg(QLocale().toString(slow->oneIn));
+    //: %1 is "Holds" or "1 in 5 holds", and %5 is a time such as "since 14:03:06"
+    return tr("%1 of %2 took %3 instead of %4 %5.")
+        .arg(holds, name(), measured(slow->slowMs), measured(slow->usualMs), slowdownTime());
+}
+
+QString ActivityRowText::details() const
+{
+    QStringList lines { note(), slowdownSentence(), tr("Longest hold: %1").arg(longest()), tr("In use: %1").arg(use()),
+        tr("Expired: %1").arg(expired()) };
+    if (m_row.waitTotalMs > 0)
+        lines += tr("During the trace, clients waited for %1 in total. The longest wait was %2.")
+                     .arg(waited(), length(m_row.waitMaxMs));
+    lines.removeAll(QString());
+    return lines.join(u'\n');
 }
 
 QString ActivityRowText::withGaps(QStringList sentences) const

@@ -13,6 +13,9 @@ namespace lockscope {
 /// `Quiet since 07:22:49`; empty if `wallMs` is 0.
 [[nodiscard]] QString quietSinceText(qint64 wallMs);
 
+/// `≥ 2`, or a dash if no client is known to wait.
+[[nodiscard]] QString waitingClientsText(qint64 leastClients);
+
 /// The translated plain texts of one row. Lower bounds begin with ≥ and estimates with ≈, and a dash means unknown.
 /// Any thread.
 class ActivityRowText {
@@ -35,14 +38,17 @@ public:
     [[nodiscard]] QString median() const;
     [[nodiscard]] QString longest() const;
     [[nodiscard]] QString use() const; ///< `53% of the time` for one key, and `1.2 at a time` for several
+    [[nodiscard]] QString busy() const; ///< `41%` or `< 1%`
+    [[nodiscard]] QString waiting() const;
     [[nodiscard]] QString expired() const; ///< `3 of 12`, or `0 (12 shortened)`
     [[nodiscard]] QString waited() const;
-    [[nodiscard]] QString waitDetails() const;
 
-    [[nodiscard]] QString note() const; ///< below the name: quietSinceText(), or else slowdown()
-    // These are empty without a slowdown.
-    [[nodiscard]] QString slowdown() const; ///< `16× slower, 14:03:06–14:03:22`
-    [[nodiscard]] QString slowdownSentence() const;
+    /// The two parts of one of the row's notes, such as `16× slower` and `since 14:03:06`. The second can be empty.
+    [[nodiscard]] QString noteSubject(const ActivityNote& note) const;
+    [[nodiscard]] QString noteTime(const ActivityNote& note) const;
+    [[nodiscard]] QString note() const; ///< all notes in one line; empty if there is none
+    [[nodiscard]] QString slowdownSentence() const; ///< empty without a slowdown
+    [[nodiscard]] QString details() const; ///< in lines: the notes in full, and the figures that have no column
 
     // The text alternatives of the charts, in sentences.
     [[nodiscard]] QString rateChart() const;
@@ -52,6 +58,8 @@ public:
 private:
     [[nodiscard]] QString atLeast(const QString& figure) const;
     [[nodiscard]] QString measured(qint64 ms) const;
+    [[nodiscard]] QString slowdownSubject() const;
+    [[nodiscard]] QString slowdownTime() const;
     [[nodiscard]] QString timeOf(int index) const;
     [[nodiscard]] QString withGaps(QStringList sentences) const;
 

@@ -42,6 +42,7 @@ void addGroupHold(GroupCensus& census, const SharedLock& shared)
         return;
     const HoldFacts facts = holdFactsOf(lock, census.now);
     group.waiters += std::max(facts.waiters, 0);
+    group.waiting += facts.evidenceAge.count() == 0 ? std::max(facts.waiting, 0) : 0;
     if (facts.isContended && (facts.waiters < 0 || !facts.isWaiterCountExact))
         group.isWaiterCountExact = false;
 }

@@ -12,6 +12,7 @@ struct GroupHolds {
     FamilyId family = FamilyId::None; ///< of `firstKey`
     qint64 held = 0;
     qint64 waiters = 0; ///< on the locks whose waiters are counted
+    qint64 waiting = 0; ///< of `waiters`, those that are known to wait, and were not merely refused
     bool isWaiterCountExact = true; ///< false: further clients wait
     bool hasLeader = false; ///< a lock has a leader's name and is renewed
     bool isSemaphore = false;

@@ -3,6 +3,7 @@
 
 #include "families/lockrole.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace lockscope {
@@ -19,40 +20,101 @@ LiveActivity::Group& LiveActivity::groupOf(const LockEvent& event)
     return group;
 }
 
-void LiveActivity::add(const HoldChange& change)
+void LiveActivity::addStart(const HoldChange& change)
 {
-    const HeldInterval& held = change.held;
-    m_starts.resize(std::max(m_starts.size(), size_t(change.number) + 1));
-    Start& start = m_starts[change.number];
-    if (!held.hasEnded()) {
-        start = { &groupOf(change.cause), change.atMs };
-        ++start.group->holders;
-        start.group->activity.sums.addStart(held);
-        start.group->activity.sums.heldMs -= start.atMs;
-        return;
+    const quint32 slot = change.held.lock;
+    m_startsMs.resize(std::max(m_startsMs.size(), size_t(change.number) + 1));
+    m_startsMs[change.number] = change.atMs;
+    m_keys.resize(std::max(m_keys.size(), size_t(slot) + 1));
+
+    HeldKey& key = m_keys[slot];
+    if (key.holders == 0) {
+        Group& joined = groupOf(change.cause);
+        key = { &joined, change.atMs, KeyTimes::printOf(change.cause.key), 0, joined.newest };
+        (joined.newest == noSlot ? joined.oldest : m_keys[joined.newest].newer) = slot;
+        joined.newest = slot;
     }
 
+    ++key.holders;
+    ++key.group->holders;
+    key.group->activity.sums.addStart(change.held);
+    key.group->activity.sums.heldMs -= change.atMs;
+}
+
+void LiveActivity::addEnding(const HoldChange& change)
+{
+    const HeldInterval& held = change.held;
+    const qint64 startMs = m_startsMs[change.number];
+    HeldKey& key = m_keys[held.lock];
+    GroupSums& sums = key.group->activity.sums;
+
     // Both changes have the time of a read, so only the hold's length excludes the network delay.
-    const bool isSeenWhole = held.isUnread || (held.fromMs == start.atMs && !held.isPartlyUnobserved());
-    --start.group->holders;
-    start.group->activity.sums.addEnding(held);
-    start.group->activity.sums.heldMs += isSeenWhole ? start.atMs + held.lengthMs() : std::max(change.atMs, start.atMs);
+    const bool isSeenWhole = held.isUnread || (held.fromMs == startMs && !held.isPartlyUnobserved());
+    const qint64 endMs = isSeenWhole ? startMs + held.lengthMs() : std::max(change.atMs, startMs);
+    --key.group->holders;
+    sums.addEnding(held);
+    sums.heldMs += endMs;
+    if (--key.holders > 0)
+        return;
+
+    // Time that countHeldKeys() has skipped belongs to earlier bars.
+    const bool wasSkipped = key.group->skippedAtMs > key.countedUntilMs;
+    const qint64 fromMs = wasSkipped ? std::min(key.group->skippedAtMs, endMs) : key.countedUntilMs;
+    sums.keys.add(key.print, endMs - fromMs);
+    unlink(key);
+}
+
+void LiveActivity::unlink(const HeldKey& key)
+{
+    (key.older == noSlot ? key.group->oldest : m_keys[key.older].newer) = key.newer;
+    (key.newer == noSlot ? key.group->newest : m_keys[key.newer].older) = key.older;
+}
+
+/// A group can have a million held keys. The oldest ones stand for all, because no key can be busier than they are.
+void LiveActivity::countHeldKeys(Group& group, qint64 nowMs)
+{
+    constexpr int mostCountedKeys = 32;
+    KeyTimes& times = group.activity.sums.keys;
+    quint32 slot = group.oldest;
+    for (int counted = 0; slot != noSlot && counted < mostCountedKeys; ++counted, slot = m_keys[slot].newer) {
+        HeldKey& key = m_keys[slot];
+        times.add(key.print, nowMs - std::max(std::exchange(key.countedUntilMs, nowMs), group.skippedAtMs));
+    }
+    if (slot == noSlot)
+        return;
+
+    times.addUncounted(nowMs - std::max(m_keys[slot].countedUntilMs, group.skippedAtMs));
+    group.skippedAtMs = nowMs;
 }
 
 void LiveActivity::take(const LockDelta& delta, const EvidenceMoment& now)
 {
-    m_holds.take(delta, now, [this](const HoldChange& change) { add(change); });
+    m_holds.take(delta, now,
+        [this](const HoldChange& change) { change.held.hasEnded() ? addEnding(change) : addStart(change); });
+
+    // A census of the held locks would miss the waiters of brief holds.
+    for (const SharedLock& lock : delta.changed) {
+        const quint32 slot = lock->id.slot;
+        if (lock->extras->waiters > 0 && slot < m_keys.size() && m_keys[slot].holders > 0) {
+            qint64& waiting = m_keys[slot].group->activity.waiting;
+            waiting = std::max<qint64>(waiting, lock->extras->waiters);
+        }
+    }
 }
 
 void LiveActivity::flushInto(GroupActivities& activities, SteadyTime now)
 {
     const qint64 nowMs = m_holds.timeOf(now);
     for (auto& [place, group] : m_groups) {
-        HoldSums& sums = group.activity.sums;
+        GroupSums& sums = group.activity.sums;
         sums.heldMs += group.holders * nowMs;
+        countHeldKeys(group, nowMs);
         const bool hasRoom = activities.size() < 2 * LockAccount::mostGroups || activities.contains(place);
         activities[hasRoom ? place : LockPlace()].add(group.activity);
-        sums = { .heldMs = -group.holders * nowMs };
+
+        sums = {};
+        sums.heldMs = -group.holders * nowMs;
+        group.activity.waiting = 0;
     }
     std::erase_if(m_groups, [](const auto& entry) { return entry.second.holders == 0; });
 }

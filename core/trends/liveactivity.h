@@ -4,6 +4,7 @@
 #include "recording/liveholds.h"
 #include "trends/activitylog.h"
 
+#include <limits>
 #include <map>
 #include <vector>
 
@@ -19,23 +20,36 @@ public:
     void flushInto(GroupActivities& activities, SteadyTime now);
 
 private:
+    static constexpr quint32 noSlot = std::numeric_limits<quint32>::max();
+
     /// Each start subtracts its time from `heldMs`, and each ending adds its time.
     struct Group {
         GroupActivity activity {};
         qint64 holders = 0;
+        qint64 skippedAtMs = 0; ///< the latest flush that could not count all of its held keys
+        quint32 oldest = noSlot; ///< the ends of the list of its held keys
+        quint32 newest = noSlot;
     };
-    /// A hold ends in the group in which it began, even if a declaration has regrouped its key since.
-    struct Start {
+    /// A held key stays in its group, even if a declaration has regrouped it since.
+    struct HeldKey {
         Group* group = nullptr;
-        qint64 atMs = 0;
+        qint64 countedUntilMs = 0; ///< in GroupSums::keys
+        quint32 print = 0;
+        quint32 holders = 0;
+        quint32 older = noSlot;
+        quint32 newer = noSlot;
     };
 
     [[nodiscard]] Group& groupOf(const LockEvent& event);
-    void add(const HoldChange& change);
+    void addStart(const HoldChange& change);
+    void addEnding(const HoldChange& change);
+    void unlink(const HeldKey& key);
+    void countHeldKeys(Group& group, qint64 nowMs);
 
     LiveHolds m_holds;
     std::map<LockPlace, Group> m_groups; // a map keeps the addresses of its values
-    std::vector<Start> m_starts; // by HoldChange::number
+    std::vector<qint64> m_startsMs; // by HoldChange::number
+    std::vector<HeldKey> m_keys; // by slot
 };
 
 } // namespace lockscope

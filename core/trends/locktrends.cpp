@@ -38,6 +38,17 @@ void addKeyToTrend(GroupTrend& group, const QByteArray& key, FamilyId family)
     group.isDeclared = known.source == RoleSource::Declared;
 }
 
+LockRole continuedRoleOf(const GroupTrend& before, const GroupTrend& next, bool wasCounting)
+{
+    // Only a held lock shows that its group is a leader.
+    if (before.role == LockRole::Leader && !before.isDeclared && !next.isDeclared && next.holds.held == 0)
+        return LockRole::Leader;
+
+    // The locks of workers that have died also expire, but nobody acquires them.
+    const bool isNewThrottle = next.role == LockRole::Throttle && before.role != next.role && !next.isDeclared;
+    return isNewThrottle && !before.firstKey.isEmpty() && wasCounting && next.rhythm.isIdle() ? before.role : next.role;
+}
+
 /// A new declaration can join groups that were counted separately.
 LockPlace currentPlaceOf(const LockPlace& place, const QByteArray& key)
 {
@@ -60,6 +71,7 @@ QHash<LockPlace, LockTrends::Current> LockTrends::read(const TrendReading& readi
         addKeyToTrend(one.group, activity->firstKey, activity->family);
         one.group.hasOtherKeys = one.group.hasOtherKeys || activity->hasOtherKeys;
         one.sums.add(activity->sums);
+        one.waiting = std::max(one.waiting, activity->waiting);
     }
 
     for (auto holds = reading.holds.cbegin(); holds != reading.holds.cend(); ++holds) {
@@ -96,6 +108,7 @@ void LockTrends::removeGroup(const LockPlace& place, const LockPlace& heir)
 {
     for (ActivityLog& log : m_logs)
         log.merge(place, heir);
+    m_slowdowns.remove(place);
 }
 
 /// Afterwards, `current` has exactly the places of m_groups.
@@ -103,7 +116,7 @@ void LockTrends::placeGroups(QHash<LockPlace, Current>& current)
 {
     const auto surplus = [&current] { return current.size() - current.count(LockPlace()) - LockAccount::mostGroups; };
     const auto moveToOthers = [&current](const LockPlace& place) {
-        const HoldSums sums = current.take(place).sums;
+        const GroupSums sums = current.take(place).sums;
         Current& others = current[LockPlace()];
         others.group.hasOtherKeys = true;
         others.sums.add(sums);
@@ -174,29 +187,26 @@ void LockTrends::sample(const TrendReading& reading)
         next.place = group.place;
         next.acquisitions = group.acquisitions + now.sums.acquisitions;
         next.rhythm = group.rhythm;
-        // Only a held lock shows that its group is a leader.
-        if (group.role == LockRole::Leader && !group.isDeclared && !next.isDeclared && next.holds.held == 0)
-            next.role = LockRole::Leader;
-        // The locks of workers that have died also expire, but nobody acquires them.
-        const bool isNewThrottle = next.role == LockRole::Throttle && group.role != next.role && !next.isDeclared;
-        if (isNewThrottle && !group.firstKey.isEmpty() && wasCounting && next.rhythm.isIdle())
-            next.role = group.role;
+        next.role = continuedRoleOf(group, next, wasCounting);
 
         addSeconds(next.rhythm, now.sums.acquisitions);
         next.quietSinceMs = m_isCounting ? next.rhythm.quietSinceMs() : 0;
+        next.waiting = group.waiting;
+        next.waiting.see(m_isObserved ? std::max(now.waiting, next.holds.waiting) : 0, m_endMs, m_endMs);
         group = std::move(next);
         acquisitions += now.sums.acquisitions;
     }
     addSeconds(m_rhythm, acquisitions);
-    logSample(current, countedSeconds);
+    logSample(current, countedSeconds, m_isCounting && !reading.isPolling);
 
+    const qint64 waiting = waitingClients(reading.tally);
     const DeploymentSecond second { m_isCounting ? float(acquisitions) / float(elapsed) : -1,
-        m_isObserved && reading.tally.isKnown() ? float(reading.tally.blocked) : -1, reading.tally.worst };
+        waiting > 0 ? float(waiting) : -1, reading.tally.worst };
     m_totals.insert(m_totals.end(), size_t(std::min<qint64>(elapsed, mostSeconds)), second);
     m_totals.erase(m_totals.begin(), m_totals.end() - std::min(qsizetype(m_totals.size()), mostSeconds));
 }
 
-void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds)
+void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds, bool areHoldsTimed)
 {
     if (m_countedSinceMs == 0 && countedSeconds > 0)
         m_countedSinceMs = m_endMs - countedSeconds * 1000;
@@ -206,12 +216,39 @@ void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 coun
     }
 
     for (const GroupTrend& trend : m_groups) {
-        const HoldSums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : HoldSums();
+        const GroupSums sums = countedSeconds > 0 ? current.constFind(trend.place)->sums : GroupSums();
+        SlowdownFinder& finder = m_slowdowns[trend.place];
+        if (areHoldsTimed)
+            finder.add(sums.lengths, m_endMs, countedSeconds * 1000);
+        else
+            finder.interrupt();
+
         const ActivityGroup group { trend.place, trend.firstKey, trend.hasOtherKeys, trend.role,
-            trend.holds.isSemaphore, trend.holds.held, trend.quietSinceMs };
+            trend.holds.isSemaphore, trend.holds.held, trend.quietSinceMs, trend.waiting, finder.slowdowns() };
         for (ActivityLog& log : m_logs)
             log.add(group, log.lastBar(), sums);
     }
+}
+
+void LockTrends::continueSlowdowns(const QHash<LockPlace, SlowdownFinder>& recorded)
+{
+    if (recorded.isEmpty() || std::exchange(m_hasContinuedSlowdowns, true) || m_endMs - m_countedSinceMs > 60'000)
+        return;
+
+    m_slowdowns.insert(recorded);
+    for (auto finder = recorded.cbegin(); finder != recorded.cend(); ++finder)
+        m_slowdowns[finder.key()].interrupt();
+}
+
+qint64 LockTrends::waitingClients(const ProblemTally& tally) const
+{
+    if (!m_isObserved)
+        return 0;
+
+    qint64 clients = 0;
+    for (const GroupTrend& group : m_groups)
+        clients += group.waiting.clientsAt(m_endMs);
+    return std::max(clients, tally.blocked);
 }
 
 void LockTrends::setHolds(const QHash<LockPlace, GroupHolds>& holds)

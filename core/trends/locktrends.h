@@ -24,6 +24,7 @@ struct GroupTrend {
     qint64 acquisitions = 0; ///< since the group got its place
     ActivityRhythm rhythm {};
     qint64 quietSinceMs = 0; ///< the wall time of the last acquisition, if regular acquisitions have stopped; else 0
+    WaitingSpell waiting {};
 
     /// The pattern, or the key if the group has had only one.
     [[nodiscard]] const QByteArray& name() const
@@ -35,7 +36,7 @@ struct GroupTrend {
 /// One second of a deployment. -1 means unknown.
 struct DeploymentSecond {
     float acquisitions = -1;
-    float blocked = -1;
+    float waiting = -1; ///< as LockTrends::waitingClients(); never 0
     Urgency worst = Urgency::None;
 };
 
@@ -50,6 +51,7 @@ struct TrendReading {
     qint64 wallMs = 0;
     bool missesHolds = false; ///< the watch polls, or has dropped events
     GroupActivities activities {}; ///< since the previous reading
+    bool isPolling = false; ///< so that hold times show the interval of the scans
 };
 
 /// The recent past of a deployment and of its lock groups. It gets sums, and handles no lock or event itself.
@@ -63,6 +65,10 @@ public:
     /// Replaces the holds of the groups between two samples.
     void setHolds(const QHash<LockPlace, GroupHolds>& holds);
 
+    /// Continues what a recording has shown until countedSinceMs(), so that a slowdown that began before the watch is
+    /// not taken for the usual. Only the first call with any group has an effect, and only in the first minute.
+    void continueSlowdowns(const QHash<LockPlace, SlowdownFinder>& recorded);
+
     /// A group keeps its index, and new groups are appended. A group is removed if it has become part of a declared
     /// group. One that was used at most once, and has no held lock or problem, also makes room for a new one.
     [[nodiscard]] const std::vector<GroupTrend>& groups() const { return m_groups; }
@@ -75,6 +81,8 @@ public:
     [[nodiscard]] qint64 quietSinceMs() const { return m_isCounting ? m_rhythm.quietSinceMs() : 0; }
     [[nodiscard]] bool isObserved() const { return m_isObserved; } ///< during the latest second
     [[nodiscard]] qsizetype quietGroupCount() const;
+    /// A lower bound of the clients that wait for any lock; 0 means unknown. `tally` has those that problems block.
+    [[nodiscard]] qint64 waitingClients(const ProblemTally& tally) const;
     /// The rates, hold times, use and expiries of the groups.
     [[nodiscard]] const ActivityLog& log(ActivityPeriod period) const { return m_logs[size_t(period)]; }
     /// The wall time at which the logs begin; 0 until the first scan is complete.
@@ -83,15 +91,17 @@ public:
 private:
     struct Current {
         GroupTrend group {}; ///< without its rhythm
-        HoldSums sums {}; ///< since the previous sample
+        GroupSums sums {}; ///< since the previous sample
+        qint64 waiting = 0; ///< as GroupActivity::waiting
     };
     [[nodiscard]] QHash<LockPlace, Current> read(const TrendReading& reading) const;
     void placeGroups(QHash<LockPlace, Current>& current);
     void removeGroup(const LockPlace& place, const LockPlace& heir);
-    void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds);
+    void logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds, bool areHoldsTimed);
 
     std::vector<GroupTrend> m_groups;
     GroupActivities m_unsampled; // of readings that came too early for a sample
+    QHash<LockPlace, SlowdownFinder> m_slowdowns;
     ActivityRhythm m_rhythm; // of all groups
     std::deque<DeploymentSecond> m_totals;
     std::optional<SteadyTime> m_sampledUntil;
@@ -103,6 +113,7 @@ private:
     bool m_missesHolds = false;
     bool m_isObserved = false;
     bool m_isCounting = false;
+    bool m_hasContinuedSlowdowns = false;
 };
 
 } // namespace lockscope

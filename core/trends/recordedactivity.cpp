@@ -2,8 +2,12 @@
 #include "trends/recordedactivity.h"
 
 #include "recording/holdsums.h"
+#include "recording/recording.h"
 
+#include <algorithm>
+#include <array>
 #include <map>
+#include <vector>
 
 namespace lockscope {
 
@@ -19,6 +23,7 @@ public:
         , m_endMs(log.endMs())
         , m_bar { .gaps = gapsOf(history, history.firstMs) }
         , m_byLock(history.locks.size(), nullptr)
+        , m_heldUntilMs(history.locks.size(), 0)
     {
         chooseGroups();
     }
@@ -31,8 +36,24 @@ public:
         auto& bars = groupOf(hold.lock).bars;
         const qint64 startMs = std::min(hold.fromMs, hold.untilMs - hold.lengthMs());
         const size_t lastBar = barAt(std::min(hold.untilMs, m_endMs - 1));
-        for (size_t bar = barAt(std::max(startMs, m_fromMs)); bar <= lastBar; ++bar)
-            bars[bar].add(hold, periodOf(bar));
+
+        // Readers and permits overlap, but their key is held only once.
+        qint64& heldUntilMs = m_heldUntilMs[hold.lock];
+        const qint64 keyFromMs = std::max(hold.untilMs - hold.lengthMs(), heldUntilMs);
+        heldUntilMs = std::max(heldUntilMs, hold.untilMs);
+        const quint32 print = KeyTimes::printOf(m_history.locks[hold.lock].key);
+
+        for (size_t bar = barAt(std::max(startMs, m_fromMs)); bar <= lastBar; ++bar) {
+            const SummedPeriod& period = periodOf(bar);
+            bars[bar].add(hold, period);
+            bars[bar].keys.add(print, period.observedMs(keyFromMs, hold.untilMs));
+        }
+    }
+
+    void add(const WaitingInterval& wait)
+    {
+        if (Sums* sums = m_byLock[wait.lock]; sums && wait.fromMs < m_endMs)
+            sums->group.waiting.see(wait.waiters, wait.fromMs, std::min(wait.untilMs, m_endMs));
     }
 
     void writeTo(ActivityLog& log)
@@ -50,7 +71,7 @@ public:
 private:
     struct Sums {
         ActivityGroup group {};
-        std::array<HoldSums, activityBarCount> bars {};
+        std::array<GroupSums, activityBarCount> bars {};
     };
 
     [[nodiscard]] bool covers(const HeldInterval& hold) const
@@ -114,7 +135,35 @@ private:
     SummedPeriod m_bar; // the latest result of periodOf()
     std::map<LockPlace, Sums> m_groups; // a map keeps the addresses of its values
     std::vector<Sums*> m_byLock;
+    std::vector<qint64> m_heldUntilMs; // by lock
 };
+
+/// Passes the ended holds of one group to a finder by the second, as a watch would have.
+SlowdownFinder replayedSlowdownFinder(
+    std::vector<const HeldInterval*>& holds, const SummedPeriod& observed, bool wasPolled)
+{
+    std::ranges::sort(holds, {}, &HeldInterval::untilMs);
+    SlowdownFinder finder;
+    qint64 passedMs = holds.front()->untilMs / 1000 * 1000;
+    const auto passUntil = [&](qint64 untilMs, const HoldSums& sums) {
+        // A history does not say when it was polled, but polling times no hold exactly.
+        if (observed.observedMs(passedMs, untilMs) < untilMs - passedMs || (wasPolled && sums.isEstimated()))
+            finder.interrupt();
+        else if (untilMs > passedMs)
+            finder.add(sums.lengths, untilMs, untilMs - passedMs);
+        passedMs = untilMs;
+    };
+
+    for (auto hold = holds.cbegin(); hold != holds.cend();) {
+        passUntil((*hold)->untilMs / 1000 * 1000, {});
+        HoldSums second;
+        for (; hold != holds.cend() && (*hold)->untilMs < passedMs + 1000; ++hold)
+            second.addEnding(**hold);
+        passUntil(std::min(passedMs + 1000, observed.endMs), second);
+    }
+    passUntil(observed.endMs, {});
+    return finder;
+}
 
 } // namespace
 
@@ -128,8 +177,64 @@ ActivityLog recordedActivityLog(const LockHistory& history, ActivityPeriod perio
     RecordedBars bars(history, log);
     for (const HeldInterval& hold : history.intervals)
         bars.add(hold);
+    for (const WaitingInterval& wait : history.waits)
+        bars.add(wait);
     bars.writeTo(log);
     return log;
+}
+
+RecordedActivity withRecordedSlowdowns(ActivityLog log, const LockHistory& history)
+{
+    std::map<LockPlace, std::vector<const HeldInterval*>> byGroup;
+    std::vector<std::vector<const HeldInterval*>*> byLock;
+    for (const RecordedName& name : history.locks) {
+        const LockPlace place(name.database, groupPatternOf(name.key));
+        byLock.push_back(log.entries().contains(place) ? &byGroup[place] : nullptr);
+    }
+    for (const HeldInterval& hold : history.intervals) {
+        if (byLock[hold.lock] && hold.hasEnded() && hold.untilMs < log.endMs())
+            byLock[hold.lock]->push_back(&hold);
+    }
+
+    QHash<LockPlace, SlowdownFinder> finders;
+    const SummedPeriod observed { .endMs = log.endMs(), .gaps = gapsOf(history, history.firstMs) };
+    for (auto& [place, holds] : byGroup) {
+        if (holds.empty())
+            continue;
+        ActivityGroup group = log.entries().value(place).group;
+        group.slowdowns
+            = finders.insert(place, replayedSlowdownFinder(holds, observed, history.wasPolled))->slowdowns();
+        log.add(group, log.lastBar(), {});
+    }
+    return { std::move(log), finders };
+}
+
+RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period, qint64 endMs)
+{
+    constexpr qint64 longestLookBackMs = 70 * 60'000LL;
+    constexpr qint64 mostHoldsToLookBack = 200'000;
+
+    Result<Recording> recording = Recording::open(file);
+    const auto readSince = [&](qint64 spanMs) {
+        HistoryQuery query;
+        query.sinceMs = endMs - spanMs;
+        query.untilMs = endMs;
+        return recording ? historyOf(*recording, query) : LockHistory();
+    };
+
+    const qint64 periodMs = activityBarMs(period) * activityBarCount;
+    const LockHistory history = readSince(periodMs);
+    ActivityLog log = recordedActivityLog(history, period, endMs);
+    if (history.intervals.empty())
+        return { std::move(log) };
+
+    // A slowdown may have begun long before the period. The traffic decides how much is read to find its beginning.
+    const qint64 recordedMs = history.intervals.back().fromMs - std::max(history.firstMs, endMs - periodMs);
+    const qint64 affordableMs = std::max<qint64>(recordedMs, 1) * mostHoldsToLookBack / std::ssize(history.intervals);
+    const qint64 lookBackMs = std::min(affordableMs, longestLookBackMs);
+    if (lookBackMs <= periodMs)
+        return withRecordedSlowdowns(std::move(log), history);
+    return withRecordedSlowdowns(std::move(log), readSince(lookBackMs));
 }
 
 } // namespace lockscope

@@ -7,7 +7,18 @@ namespace lockscope {
 
 struct LockHistory;
 
-/// The period of a recording that ends at `endMs`, by the recording's clock. Takes time for every hold; any thread.
+/// The period of a recording that ends at `endMs`, by the recording's clock, without its slowdowns. Takes time for
+/// every hold; any thread.
 [[nodiscard]] ActivityLog recordedActivityLog(const LockHistory& history, ActivityPeriod period, qint64 endMs);
+
+/// A value.
+struct RecordedActivity {
+    ActivityLog log = ActivityLog();
+    QHash<LockPlace, SlowdownFinder> finders {}; ///< for LockTrends::continueSlowdowns()
+};
+/// Adds the slowdowns to `log`. `history` should begin before the period, to show the usual holds. Any thread.
+[[nodiscard]] RecordedActivity withRecordedSlowdowns(ActivityLog log, const LockHistory& history);
+/// Both steps for a file. The time of a recording that cannot be read is unobserved. Blocks; for a worker.
+[[nodiscard]] RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period, qint64 endMs);
 
 } // namespace lockscope

@@ -44,7 +44,8 @@ struct BusyShop {
             wallMs += 1000;
             GroupActivities activities;
             live.flushInto(activities, now().steady);
-            trends.sample({ account, holds, report, {}, health, now().steady, wallMs, polls, activities });
+            trends.sample(
+                { account, holds, report, {}, health, now().steady, wallMs, polls || dropsEvents, activities, polls });
         }
     }
 
@@ -73,6 +74,7 @@ struct BusyShop {
     qint64 wallMs = startMs;
     Health health = Health::Live;
     bool polls = false;
+    bool dropsEvents = false;
     bool isAmbiguous = false;
 };
 

@@ -97,7 +97,8 @@ void TrendSampler::sample()
     if (!isCurrent(health) && m_trends.totals().empty())
         return;
     m_trends.sample({ trace.problems().account(), m_holds, trace.problems().diagnosis(), trace.tally(), health,
-        steadyNow(), QDateTime::currentMSecsSinceEpoch(), !isRateExact(), trace.problems().takeActivities() });
+        steadyNow(), QDateTime::currentMSecsSinceEpoch(), !isRateExact(), trace.problems().takeActivities(),
+        status.listening == ListenMode::Polling });
     Q_EMIT sampled();
 }
 

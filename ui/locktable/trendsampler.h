@@ -19,6 +19,7 @@ public:
     TrendSampler(const Session& session, const LockTableModel& table, QObject* parent);
 
     [[nodiscard]] const LockTrends& trends() const { return m_trends; }
+    [[nodiscard]] LockTrends& trends() { return m_trends; }
     /// Updates the holds of the groups at once, if there are few locks.
     void recount();
     /// The watch has dropped events, so the current rate is a lower bound.

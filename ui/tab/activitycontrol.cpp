@@ -8,16 +8,14 @@
 #include "locktable/locktableview.h"
 #include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
-#include "recording/lockhistory.h"
 #include "tab/pastcontrol.h"
 #include "tab/tablecontrol.h"
 #include "trends/activitypane.h"
-#include "trends/recordedactivity.h"
 
 namespace lockscope {
 
 ActivityControl::ActivityControl(
-    const WindowContext& context, const TableControl& table, const TrendSampler& sampler, const PastControl& past)
+    const WindowContext& context, const TableControl& table, TrendSampler& sampler, const PastControl& past)
     : QObject(context.window)
     , m_session(context.session)
     , m_table(table)
@@ -27,6 +25,8 @@ ActivityControl::ActivityControl(
     , m_reading(this, &ActivityControl::read,
           [this](const Reading& job) {
               m_recorded = job;
+              if (job.part.endMs == m_sampler.trends().countedSinceMs())
+                  m_sampler.trends().continueSlowdowns(job.activity.finders);
               refresh();
           })
     , m_summing(this, &ActivityControl::sum, [this](const Summing& job) {
@@ -50,14 +50,7 @@ ActivityControl::ActivityControl(
 
 void ActivityControl::read(Reading& job)
 {
-    HistoryQuery query;
-    query.sinceMs = job.part.endMs - activityBarMs(job.part.period) * activityBarCount;
-    query.untilMs = job.part.endMs;
-
-    // The time of a recording that cannot be read is shown as unobserved.
-    Result<Recording> recording = Recording::open(job.part.file);
-    job.log = recordedActivityLog(
-        recording ? historyOf(*recording, query) : LockHistory(), job.part.period, job.part.endMs);
+    job.activity = readRecordedActivity(job.part.file, job.part.period, job.part.endMs);
 }
 
 void ActivityControl::sum(Summing& job)
@@ -118,13 +111,13 @@ void ActivityControl::refresh()
     const bool hasRecording = !m_requested.file.isEmpty() && m_recorded.part == m_requested;
     if (m_session.past()) {
         if (hasRecording)
-            m_summing.start({ m_recorded.log });
+            m_summing.start({ m_recorded.activity.log });
         return;
     }
 
     Summing job { m_sampler.trends().log(m_pane->period()) };
     if (hasRecording)
-        job.earlier = m_recorded.log;
+        job.earlier = m_recorded.activity.log;
     if (const ProblemWatch& problems = m_session.trace().problems(); problems.traceOfAllLocks()) {
         job.account = problems.account();
         job.trace = *problems.traceOfAllLocks();

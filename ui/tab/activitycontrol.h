@@ -5,6 +5,7 @@
 #include "tab/windowcontext.h"
 #include "trends/activitysearch.h"
 #include "trends/activitytable.h"
+#include "trends/recordedactivity.h"
 
 #include <QObject>
 
@@ -22,7 +23,7 @@ class ActivityControl final : public QObject {
 public:
     /// All arguments outlive it.
     ActivityControl(
-        const WindowContext& context, const TableControl& table, const TrendSampler& sampler, const PastControl& past);
+        const WindowContext& context, const TableControl& table, TrendSampler& sampler, const PastControl& past);
 
     [[nodiscard]] ActivityPane* pane() const { return m_pane; } ///< for the tab to place
 
@@ -36,7 +37,7 @@ private:
     };
     struct Reading {
         RecordedPart part {};
-        ActivityLog log = ActivityLog();
+        RecordedActivity activity {};
     };
     struct Summing {
         ActivityLog log;
@@ -57,7 +58,7 @@ private:
 
     const Session& m_session;
     const TableControl& m_table;
-    const TrendSampler& m_sampler;
+    TrendSampler& m_sampler;
     const PastControl& m_past;
     ActivityPane* m_pane;
     ActivitySearch m_search;

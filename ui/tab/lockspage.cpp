@@ -19,6 +19,7 @@
 #include <QLabel>
 #include <QScrollArea>
 #include <QSplitter>
+#include <QTableView>
 #include <QToolButton>
 
 #include <array>
@@ -179,7 +180,7 @@ void LocksPage::buildSplitters()
     column->addWidget(m_parts.matches);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 
-    m_listAndActivity = new ActivitySplitter(locks, m_parts.activity);
+    m_listAndActivity = new ActivitySplitter(locks, *m_parts.table, m_parts.activity);
     m_tableAndSide = splitterOf(Qt::Horizontal, { m_listAndActivity, m_details }, 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
     // If the open panels do not fit, the page scrolls. A splitter would let them overlap.

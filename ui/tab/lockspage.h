@@ -10,6 +10,7 @@ class QBoxLayout;
 class QComboBox;
 class QMenu;
 class QSplitter;
+class QTableView;
 class QToolButton;
 
 namespace lockscope {
@@ -29,7 +30,7 @@ public:
         FilterBar* filter;
         QWidget* trends;
         QWidget* problems;
-        QWidget* table;
+        QTableView* table;
         QWidget* details;
         QWidget* matches; ///< where the search has looked
         QMenu* rowMenu; ///< of the selected row; not owned

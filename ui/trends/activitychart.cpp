@@ -2,7 +2,6 @@
 #include "trends/activitychart.h"
 
 #include "common/style/theme.h"
-#include "trends/activitytext.h"
 
 #include <QDateTime>
 #include <QPainter>
@@ -19,11 +18,6 @@ QColor fadedChartColor(QColor color, float opacity)
     return color;
 }
 
-QColor activityBarColor() { return fadedChartColor(currentColors().info, 0.68F); }
-
-/// The light theme's warning color is made for text, and looks brown as an area.
-QColor expiryBarColor() { return themeColors(true).warning.darker(112); }
-
 /// The longest of many holds is always well above their median, and drawing each would bury the real outliers.
 bool hasOutlyingHold(const ActivityBar& bar)
 {
@@ -32,8 +26,6 @@ bool hasOutlyingHold(const ActivityBar& bar)
     return bar.longestMs >= std::max(bar.medianMs * leastFactor, bar.medianMs + leastExcessMs);
 }
 
-} // namespace
-
 QFont chartNoteFont(QFont font)
 {
     if (font.pointSizeF() > 0)
@@ -41,10 +33,18 @@ QFont chartNoteFont(QFont font)
     return font;
 }
 
+} // namespace
+
+// The light theme's warning color is made for text, and looks brown as an area.
+QColor activityBarColor(bool isWarning)
+{
+    return isWarning ? themeColors(true).warning.darker(112) : fadedChartColor(currentColors().info, 0.68F);
+}
+
 ActivityChart::ActivityChart(const ActivityTable& table, const QRect& cell)
     : m_table(table)
     , m_cell(cell)
-    , m_area(cell.adjusted(metricCellMargin, 5, -metricCellMargin, -5))
+    , m_area(cell.adjusted(metricCellMargin, 4, -metricCellMargin, -5))
 {
 }
 
@@ -100,9 +100,6 @@ void ActivityChart::paintAxis(QPainter& painter) const
 void ActivityChart::paintGround(QPainter& painter) const
 {
     const ThemeColors& colors = currentColors();
-    const QMap<int, QString> all = ticks(painter.font());
-    for (auto tick = all.cbegin(); tick != all.cend(); ++tick)
-        painter.fillRect(tick.key(), m_cell.top(), 1, m_cell.height(), fadedChartColor(colors.border, 0.4F));
     painter.fillRect(m_area.left(), m_area.bottom() + 1, m_area.width(), 1, colors.border);
 
     const QBrush hatching(fadedChartColor(colors.muted, 0.35F), Qt::BDiagPattern);
@@ -124,7 +121,7 @@ void ActivityChart::paintRates(QPainter& painter, const ActivityRow& row) const
     paintGround(painter);
 
     const double scale = row.rateScale();
-    const QColor color = activityBarColor();
+    const QColor color = activityBarColor(false);
     for (int bar = 0; bar < activityBarCount; ++bar) {
         if (const double rate = row.bars[bar].rate; rate > 0)
             paintBar(painter, bar, rate / scale, color);
@@ -136,36 +133,18 @@ void ActivityChart::paintHolds(QPainter& painter, const ActivityRow& row) const
     paintGround(painter);
 
     const auto scale = double(row.holdScaleMs());
-    const QColor usual = activityBarColor();
     for (int bar = 0; bar < activityBarCount; ++bar) {
         const ActivityBar& holds = row.bars[bar];
         const bool hasLapsed = holds.expiries > 0 && row.shouldRelease();
-        const QColor color = hasLapsed ? expiryBarColor() : usual;
+        const QColor color = activityBarColor(hasLapsed);
         if (hasOutlyingHold(holds))
             paintBar(painter, bar, double(holds.longestMs) / scale, fadedChartColor(color, 0.25F));
-        if (holds.medianMs >= 0)
-            paintBar(painter, bar, double(holds.medianMs) / scale, color);
+        if (holds.chartedMs >= 0)
+            paintBar(painter, bar, double(holds.chartedMs) / scale, color);
         if (hasLapsed)
             painter.fillRect(
                 leftOf(bar), m_area.bottom() + 2, std::max(barRect(bar).width() - 1, 2), 2, currentColors().warning);
     }
-
-    if (row.slowdown)
-        paintSlowdownLabel(painter, *row.slowdown);
-}
-
-void ActivityChart::paintSlowdownLabel(QPainter& painter, const Slowdown& slowdown) const
-{
-    constexpr int gap = 5;
-    painter.setFont(chartNoteFont(painter.font()));
-    const QString text = ActivityRowText::length(slowdown.medianMs);
-    QRect label(QPoint(leftOf(slowdown.lastBar + 1) + gap, m_area.top()), painter.fontMetrics().size(0, text));
-    if (label.right() > m_area.right())
-        label.moveRight(leftOf(slowdown.firstBar) - gap);
-
-    painter.setPen(currentColors().text);
-    if (label.left() >= m_area.left())
-        painter.drawText(label, Qt::AlignCenter, text);
 }
 
 } // namespace lockscope

@@ -13,8 +13,7 @@ namespace lockscope {
 
 /// The space on both sides of a cell's content in the Activity pane, in pixels.
 inline constexpr int metricCellMargin = 8;
-/// For the time axis and for annotations.
-[[nodiscard]] QFont chartNoteFont(QFont font);
+[[nodiscard]] QColor activityBarColor(bool isWarning);
 
 /// The geometry and the painting of one chart cell, with the newest bar at the right. GUI thread.
 class ActivityChart {
@@ -35,7 +34,6 @@ private:
     [[nodiscard]] int leftOf(int bar) const;
     void paintGround(QPainter& painter) const;
     void paintBar(QPainter& painter, int bar, double share, const QColor& color) const;
-    void paintSlowdownLabel(QPainter& painter, const Slowdown& slowdown) const;
 
     const ActivityTable& m_table;
     const QRect m_cell;

@@ -6,7 +6,6 @@
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
-#include "trends/activitytext.h"
 #include "trends/groupmetricsmodel.h"
 #include "trends/groupmetricsview.h"
 
@@ -90,9 +89,11 @@ void ActivityPane::setSearch(const ActivitySearch& search)
 
 void ActivityPane::followRows()
 {
-    m_view->followTable();
+    m_view->horizontalHeader()->viewport()->update(); // the time axis
     setFigureAmongWords(m_count, countText());
-    if (const QString note = noteText(); note != m_note->text())
+    const QString note
+        = m_groups->table().isIncomplete ? tr("Incomplete: some holds may have been missed.") : QString();
+    if (note != m_note->text())
         m_note->setText(note);
     Q_EMIT rowsChanged();
 }
@@ -107,26 +108,9 @@ QString ActivityPane::countText() const
     return active == 1 ? tr("1 group") : tr("%1 groups").arg(active);
 }
 
-/// The row of a slowdown may be out of view, and rows do not move.
-QString ActivityPane::noteText() const
-{
-    QStringList sentences;
-    if (m_groups->table().isIncomplete)
-        sentences += tr("Incomplete: some holds may have been missed.");
-
-    const QList<ActivityRow>& rows = m_groups->rows();
-    const auto slowest = std::ranges::max_element(
-        rows, {}, [](const ActivityRow& row) { return row.slowdown ? row.slowdown->factor() : 0; });
-    if (slowest != rows.end() && slowest->slowdown) {
-        const ActivityRowText text(m_groups->table(), *slowest);
-        sentences += text.slowdownSentence();
-        if (m_note->fontMetrics().horizontalAdvance(sentences.join(u' ')) > m_note->width())
-            sentences.last() = text.name() + u": " + text.slowdown();
-    }
-    return sentences.join(u' ');
-}
-
 bool ActivityPane::hasRows() const { return m_groups->rowCount() > 0; }
+
+qint64 ActivityPane::endMs() const { return m_groups->table().endMs; }
 
 void ActivityPane::setPeriod(ActivityPeriod period) { m_period->setCurrentIndex(int(period)); }
 

@@ -27,6 +27,7 @@ public:
     void setTable(const ActivityTable& table, const ActivitySearch& search);
     void setSearch(const ActivitySearch& search);
     [[nodiscard]] bool hasRows() const;
+    [[nodiscard]] qint64 endMs() const; ///< of the table
 
     void setPeriod(ActivityPeriod period);
     [[nodiscard]] ActivityPeriod period() const;
@@ -53,7 +54,6 @@ private:
     void addResizeAction(const QString& text, const QKeySequence& key, int steps);
     void followRows();
     [[nodiscard]] QString countText() const;
-    [[nodiscard]] QString noteText() const;
 
     GroupMetricsModel* m_groups;
     QWidget* m_header;

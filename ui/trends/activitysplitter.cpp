@@ -4,10 +4,13 @@
 #include "trends/activitypane.h"
 
 #include <QCursor>
+#include <QHeaderView>
 #include <QJsonObject>
 #include <QLayout>
+#include <QTableView>
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace lockscope {
 
@@ -16,13 +19,19 @@ namespace {
 constexpr int leastActivityPercent = 10;
 constexpr int mostActivityPercent = 90;
 constexpr int activityPercentStep = 5;
+constexpr int activityPercentBelowLongList = 37;
+/// The room of the list changes in steps, so that locks that come and go do not move the pane.
+constexpr int listRoomStep = 8;
+constexpr qint64 listRoomLastsMs = 120'000;
 
 } // namespace
 
-ActivitySplitter::ActivitySplitter(QWidget* list, ActivityPane* pane)
+ActivitySplitter::ActivitySplitter(QWidget* list, const QTableView& rows, ActivityPane* pane)
     : QSplitter(Qt::Vertical)
     , m_list(list)
+    , m_rows(rows)
     , m_pane(pane)
+    , m_listRoom(listRoomStep)
 {
     setChildrenCollapsible(false);
     addWidget(list);
@@ -34,9 +43,8 @@ ActivitySplitter::ActivitySplitter(QWidget* list, ActivityPane* pane)
     connect(pane, &ActivityPane::foldClicked, this, &ActivitySplitter::toggleFold);
     connect(pane, &ActivityPane::expandClicked, this, [this] { setExpanded(!m_isExpanded); });
     connect(pane, &ActivityPane::resizeRequested, this,
-        [this](int steps) { choosePercent(m_percent + steps * activityPercentStep); });
-    connect(this, &QSplitter::splitterMoved, this,
-        [this] { choosePercent(qRound(100.0 * m_pane->height() / std::max(height(), 1))); });
+        [this](int steps) { choosePercent(shownPercent() + steps * activityPercentStep); });
+    connect(this, &QSplitter::splitterMoved, this, [this] { choosePercent(shownPercent()); });
 }
 
 void ActivitySplitter::setExpanded(bool isExpanded)
@@ -66,10 +74,35 @@ void ActivitySplitter::choosePercent(int percent)
 
 bool ActivitySplitter::hasRoomForBoth() const { return height() >= m_pane->leastOpenHeight() * 5 / 2; }
 
-int ActivitySplitter::openHeight() const { return std::max(height() * m_percent / 100, m_pane->leastOpenHeight()); }
+int ActivitySplitter::shownPercent() const { return qRound(100.0 * m_pane->height() / std::max(height(), 1)); }
+
+int ActivitySplitter::openHeight() const
+{
+    const int listHeight = m_rows.horizontalHeader()->sizeHint().height()
+        + m_listRoom * m_rows.verticalHeader()->defaultSectionSize() + 2 * m_rows.frameWidth();
+    const int automatic
+        = std::max(height() - handleWidth() - listHeight, height() * activityPercentBelowLongList / 100);
+    return std::max(m_percent > 0 ? height() * m_percent / 100 : automatic, m_pane->leastOpenHeight());
+}
+
+/// The list gets more room at once, and gives it back when it has not come near needing it for a while.
+void ActivitySplitter::followList()
+{
+    const int rows = m_rows.model()->rowCount();
+    const int roomWithSpare = (rows * 5 / 4 / listRoomStep + 1) * listRoomStep;
+    const bool isRoomUnused = std::abs(m_pane->endMs() - m_listFilledMs) >= listRoomLastsMs;
+    const bool wouldMovePointedRows = m_pane->underMouse() || (m_list->underMouse() && rows <= m_listRoom);
+
+    if ((rows > m_listRoom || (isRoomUnused && roomWithSpare < m_listRoom)) && !wouldMovePointedRows)
+        m_listRoom = roomWithSpare;
+    if (roomWithSpare >= m_listRoom)
+        m_listFilledMs = m_pane->endMs();
+}
 
 void ActivitySplitter::followRows()
 {
+    followList();
+
     // The user may be about to click that row of the list.
     const bool wouldCoverPointer = m_list->underMouse() && mapFromGlobal(QCursor::pos()).y() >= height() - openHeight();
     m_hasRows = m_pane->hasRows() && (m_hasRows || !wouldCoverPointer);
@@ -80,12 +113,15 @@ void ActivitySplitter::arrange()
 {
     using Form = ActivityPane::Form;
     const bool isOpen = !m_isCollapsed && m_hasRows && hasRoomForBoth();
+    const bool wasOpen = m_pane->form() == Form::BelowList;
     m_pane->setForm(m_isExpanded ? Form::Expanded : isOpen ? Form::BelowList : Form::HeaderOnly);
     m_pane->layout()->activate(); // its maximum height depends on its form
     m_list->setHidden(m_isExpanded);
     handle(1)->setEnabled(isOpen);
 
-    const int wanted = isOpen ? openHeight() : m_pane->headerHeight();
+    // A problem that appears above the list must not move the row under the pointer.
+    const bool staysStill = m_pane->underMouse() && m_percent == 0 && wasOpen && height() > m_pane->height() * 5 / 4;
+    const int wanted = !isOpen ? m_pane->headerHeight() : staysStill ? m_pane->height() : openHeight();
     if (!m_isExpanded && wanted != m_pane->height())
         setSizes({ height() - handleWidth() - wanted, wanted });
 }
@@ -99,7 +135,7 @@ void ActivitySplitter::resizeEvent(QResizeEvent* event)
 QJsonObject ActivitySplitter::choices() const
 {
     QJsonObject stored;
-    if (m_percent != defaultPercent)
+    if (m_percent > 0)
         stored.insert(u"percent", m_percent);
     if (m_isCollapsed)
         stored.insert(u"collapsed", true);
@@ -110,7 +146,8 @@ QJsonObject ActivitySplitter::choices() const
 
 void ActivitySplitter::setChoices(const QJsonObject& stored)
 {
-    m_percent = std::clamp(stored.value(u"percent").toInt(defaultPercent), leastActivityPercent, mostActivityPercent);
+    const int percent = stored.value(u"percent").toInt();
+    m_percent = percent > 0 ? std::clamp(percent, leastActivityPercent, mostActivityPercent) : 0;
     m_isCollapsed = stored.value(u"collapsed").toBool();
     if (const int period = stored.value(u"period").toInt(); period >= 0 && period < activityPeriodCount)
         m_pane->setPeriod(ActivityPeriod(period));

@@ -4,18 +4,19 @@
 #include <QSplitter>
 
 class QJsonObject;
+class QTableView;
 
 namespace lockscope {
 
 class ActivityPane;
 
-/// Divides the height between the lock list and the Activity pane below it. If both do not fit, the pane shows only its
-/// header. GUI thread.
+/// Divides the height between the lock list and the Activity pane below it. Until the user sets the split, the pane
+/// takes what a short list leaves. If both do not fit, the pane shows only its header. GUI thread.
 class ActivitySplitter final : public QSplitter {
     Q_OBJECT
 public:
-    /// Takes ownership of both.
-    ActivitySplitter(QWidget* list, ActivityPane* pane);
+    /// Takes ownership of `list` and `pane`. `rows` is a part of `list`.
+    ActivitySplitter(QWidget* list, const QTableView& rows, ActivityPane* pane);
 
     /// An expanded pane hides the list.
     void setExpanded(bool isExpanded);
@@ -32,18 +33,21 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    static constexpr int defaultPercent = 37;
-
     void followRows();
+    void followList();
     void arrange();
     void toggleFold();
     void choosePercent(int percent);
+    [[nodiscard]] int shownPercent() const;
     [[nodiscard]] int openHeight() const;
     [[nodiscard]] bool hasRoomForBoth() const;
 
     QWidget* m_list;
+    const QTableView& m_rows;
     ActivityPane* m_pane;
-    int m_percent = defaultPercent; // of the height, for the open pane
+    int m_percent = 0; // of the height, for the open pane; 0 unless the user has set it
+    int m_listRoom = 0; // in rows
+    qint64 m_listFilledMs = 0; // when the list last needed its room
     bool m_hasRows = false; // lags behind the pane while opening it would cover the pointer
     bool m_isCollapsed = false;
     bool m_isExpanded = false;

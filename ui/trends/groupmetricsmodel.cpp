@@ -2,6 +2,7 @@
 #include "trends/groupmetricsmodel.h"
 
 #include "common/widgets/plaintip.h"
+#include "trends/activityorder.h"
 #include "trends/activitytext.h"
 
 #include <algorithm>
@@ -20,6 +21,9 @@ struct MetricHeading {
 constexpr std::array<MetricHeading, metricColumnCount> metricHeadings { {
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Group"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Click a group to see its holds.") },
+    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Note"),
+        QT_TRANSLATE_NOOP(
+            "lockscope::GroupMetricsModel", "What is unusual: expiries, waiting clients, a slowdown, or silence") },
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Rate"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "The average acquisition rate during the observed time") },
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Acquisitions"),
@@ -27,19 +31,16 @@ constexpr std::array<MetricHeading, metricColumnCount> metricHeadings { {
             "lockscope::GroupMetricsModel", "Each row has its own scale. Hatched time was not observed.") },
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Median"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "The median length of the holds that ended in this period") },
-    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Longest"),
-        QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "The longest hold that ended in this period") },
     { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Hold time"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel",
-            "A bar shows the median, and a pale bar shows a much longer hold. A dot marks an expiry.") },
-    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "In use"),
+            "A bar shows the median, or the slow holds of a slowdown. A pale bar shows a much longer hold, and a dot "
+            "marks an expiry.") },
+    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Busy"),
         QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel",
-            "The share of the time that a lock was held, or the average number of held locks in a group") },
-    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Waited"),
-        QT_TRANSLATE_NOOP(
-            "lockscope::GroupMetricsModel", "The total time that clients waited during the latest trace") },
-    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Expired"),
-        QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "The holds that expired instead of being released") },
+            "The share of the time that the group's busiest key was held. A single worker can also keep a key busy.") },
+    { QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel", "Waiting"),
+        QT_TRANSLATE_NOOP("lockscope::GroupMetricsModel",
+            "The clients that are known to wait. A dash means unknown, because clients that poll leave no sign.") },
 } };
 
 double metricSortValue(const ActivityRow& row, MetricColumn column)
@@ -50,16 +51,14 @@ double metricSortValue(const ActivityRow& row, MetricColumn column)
         return row.rate;
     case MetricColumn::Median:
         return double(row.total.lengths.medianMs());
-    case MetricColumn::Longest:
-        return double(row.total.lengths.longestMs());
+    case MetricColumn::Note:
+        return row.newsRank();
     case MetricColumn::HoldChart:
         return row.slowdown ? row.slowdown->factor() : 0;
-    case MetricColumn::Use:
-        return row.use;
-    case MetricColumn::Waited:
-        return double(row.waitTotalMs);
-    case MetricColumn::Expired:
-        return double(row.total.expiries);
+    case MetricColumn::Busy:
+        return row.busy;
+    case MetricColumn::Waiting:
+        return double(row.waiting);
     case MetricColumn::Group:
         break;
     }
@@ -68,7 +67,7 @@ double metricSortValue(const ActivityRow& row, MetricColumn column)
 
 int metricAlignment(MetricColumn column)
 {
-    const bool isNumber = column != MetricColumn::Group && !isChartColumn(column);
+    const bool isNumber = column > MetricColumn::Note && !isChartColumn(column);
     return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
 }
 
@@ -78,14 +77,7 @@ void GroupMetricsModel::setTable(const ActivityTable& table, const ActivitySearc
 {
     m_table = table;
     m_search = search;
-
-    const QHash<LockPlace, qint64> before = std::exchange(m_ranks, {});
-    for (const ActivityRow& row : table.rows) {
-        if (const auto rank = before.constFind(row.group.place); rank != before.cend())
-            m_ranks.insert(row.group.place, *rank);
-        else if (row.isActive())
-            m_ranks.insert(row.group.place, m_nextRank++);
-    }
+    m_order = orderActivityRows(m_table.rows, m_order);
     arrange(!m_isStill);
 }
 
@@ -139,6 +131,10 @@ void GroupMetricsModel::arrange(bool mayMove)
 
 void GroupMetricsModel::reorder()
 {
+    QHash<LockPlace, qsizetype> ranks;
+    for (const LockPlace& place : std::as_const(m_order))
+        ranks.insert(place, ranks.size());
+
     const auto isLess = [this](const ActivityRow& one, const ActivityRow& other) {
         const auto column = MetricColumn(m_sortColumn);
         return column == MetricColumn::Group ? one.group.place.second < other.group.place.second
@@ -147,7 +143,7 @@ void GroupMetricsModel::reorder()
     const auto comesFirst = [&](const ActivityRow& one, const ActivityRow& other) {
         if (m_sortColumn >= 0 && isLess(one, other) != isLess(other, one))
             return isLess(one, other) == (m_sortOrder == Qt::AscendingOrder);
-        return m_ranks.value(one.group.place) < m_ranks.value(other.group.place);
+        return ranks.value(one.group.place) < ranks.value(other.group.place);
     };
     if (std::ranges::is_sorted(m_rows, comesFirst))
         return;
@@ -179,26 +175,9 @@ Qt::ItemFlags GroupMetricsModel::flags(const QModelIndex& index) const
 QString GroupMetricsModel::cellText(const ActivityRow& row, MetricColumn column) const
 {
     using Text = ActivityRowText;
-    constexpr std::array<QString (Text::*)() const, metricColumnCount> texts { &Text::name, &Text::rate,
-        &Text::rateChart, &Text::median, &Text::longest, &Text::holdChart, &Text::use, &Text::waited, &Text::expired };
+    constexpr std::array<QString (Text::*)() const, metricColumnCount> texts { &Text::name, &Text::note, &Text::rate,
+        &Text::rateChart, &Text::median, &Text::holdChart, &Text::busy, &Text::waiting };
     return std::invoke(texts[size_t(column)], Text(m_table, row));
-}
-
-QString GroupMetricsModel::cellDetails(const ActivityRow& row, MetricColumn column) const
-{
-    const ActivityRowText text(m_table, row);
-    if (column != MetricColumn::Group)
-        return column == MetricColumn::Waited ? text.waitDetails() : QString();
-
-    // A narrow pane omits columns, so the name offers all of them.
-    QStringList lines;
-    if (row.group.quietSinceMs != 0)
-        lines += text.note();
-    for (int other = 0; other < metricColumnCount; ++other) {
-        if (MetricColumn(other) != MetricColumn::Waited || m_table.hasWaits)
-            lines += tr("%1: %2").arg(tr(metricHeadings[size_t(other)].title), cellText(row, MetricColumn(other)));
-    }
-    return lines.join(u'\n');
 }
 
 QVariant GroupMetricsModel::data(const QModelIndex& index, int role) const
@@ -214,10 +193,10 @@ QVariant GroupMetricsModel::data(const QModelIndex& index, int role) const
     case Qt::AccessibleTextRole:
         return cellText(row, column);
     case Qt::AccessibleDescriptionRole:
-        return cellDetails(row, column);
+        return column == MetricColumn::Group ? ActivityRowText(m_table, row).details() : QString();
     case Qt::ToolTipRole: {
-        const QString details = cellDetails(row, column);
-        return details.isEmpty() ? details : plainTip(details);
+        const ActivityRowText text(m_table, row);
+        return column <= MetricColumn::Note ? plainTip(text.name() + u'\n' + text.details()) : QString();
     }
     case Qt::TextAlignmentRole:
         return metricAlignment(column);

@@ -8,16 +8,16 @@
 
 namespace lockscope {
 
-enum class MetricColumn : quint8 { Group, Rate, RateChart, Median, Longest, HoldChart, Use, Waited, Expired };
-inline constexpr int metricColumnCount = int(MetricColumn::Expired) + 1;
+enum class MetricColumn : quint8 { Group, Note, Rate, RateChart, Median, HoldChart, Busy, Waiting };
+inline constexpr int metricColumnCount = int(MetricColumn::Waiting) + 1;
 
 [[nodiscard]] constexpr bool isChartColumn(MetricColumn column)
 {
     return column == MetricColumn::RateChart || column == MetricColumn::HoldChart;
 }
 
-/// The rows of the Activity pane: the active lock groups that match the search. Unless a column is sorted, they stay in
-/// the order in which they became active. No row can be selected. GUI thread.
+/// The rows of the Activity pane: the active lock groups that match the search. Unless a column is sorted, they have
+/// the order of orderActivityRows(). No row can be selected. GUI thread.
 class GroupMetricsModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -27,7 +27,7 @@ public:
     void setSearch(const ActivitySearch& search);
     /// While the rows are still, a new table only updates and appends rows.
     void setStill(bool isStill) { m_isStill = isStill; }
-    void sort(int column, Qt::SortOrder order = Qt::AscendingOrder) override; ///< -1 restores the original order
+    void sort(int column, Qt::SortOrder order = Qt::AscendingOrder) override; ///< -1 restores the default order
 
     [[nodiscard]] const ActivityTable& table() const { return m_table; }
     [[nodiscard]] const QList<ActivityRow>& rows() const { return m_rows; }
@@ -44,13 +44,11 @@ private:
     void arrange(bool mayMove);
     void reorder();
     [[nodiscard]] QString cellText(const ActivityRow& row, MetricColumn column) const;
-    [[nodiscard]] QString cellDetails(const ActivityRow& row, MetricColumn column) const;
 
     ActivityTable m_table;
     ActivitySearch m_search;
     QList<ActivityRow> m_rows;
-    QHash<LockPlace, qint64> m_ranks; // the original order of the table's groups that have been active
-    qint64 m_nextRank = 0;
+    QList<LockPlace> m_order; // of m_table
     int m_sortColumn = -1;
     Qt::SortOrder m_sortOrder = Qt::AscendingOrder;
     bool m_isStill = false;

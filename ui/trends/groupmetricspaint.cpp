@@ -11,6 +11,8 @@
 #include <QPainter>
 #include <QStyledItemDelegate>
 
+#include <algorithm>
+
 namespace lockscope {
 
 namespace {
@@ -102,43 +104,72 @@ private:
     {
         const ActivityRow& row = m_groups.rows().at(index.row());
         const ThemeColors& colors = currentColors();
-        QColor color = colors.text;
         switch (MetricColumn(index.column())) {
         case MetricColumn::Group:
-            return paintName(painter, cell, row, index.row() == m_view.hoveredRow());
+            return paintName(painter, cell, index.data().toString(), row, index.row() == m_view.hoveredRow());
+        case MetricColumn::Note:
+            return paintNotes(painter, cell, row);
         case MetricColumn::RateChart:
             return ActivityChart(m_groups.table(), cell).paintRates(painter, row);
         case MetricColumn::HoldChart:
             return ActivityChart(m_groups.table(), cell).paintHolds(painter, row);
-        case MetricColumn::Expired:
-            color = row.total.expiries > 0 && row.shouldRelease() ? colors.warning : colors.muted;
-            break;
-        case MetricColumn::Waited:
-            color = row.waitTotalMs > 0 ? colors.text : colors.muted;
+        case MetricColumn::Busy:
+            paintBusyBar(painter, cell, row);
             break;
         default:
             break;
         }
-        paintMetricText(painter, cell, index.data(Qt::TextAlignmentRole).toInt(), index.data().toString(), color);
+        const QString text = index.data().toString();
+        paintMetricText(painter, cell, Qt::AlignRight | Qt::AlignVCenter, text,
+            text.size() == 1 ? colors.muted : colors.text); // a dash
     }
 
-    void paintName(QPainter& painter, QRect cell, const ActivityRow& row, bool isHovered) const
+    static void paintName(
+        QPainter& painter, const QRect& cell, const QString& name, const ActivityRow& row, bool isHovered)
     {
-        const ActivityRowText text(m_groups.table(), row);
-        QFont font = painter.font();
-        const QString note = text.note();
-        if (!note.isEmpty()) {
-            painter.setFont(chartNoteFont(font));
-            paintMetricText(painter, cell.adjusted(0, cell.height() / 2 + 1, 0, 0), Qt::AlignTop, note,
-                row.group.quietSinceMs != 0 ? currentColors().warning : currentColors().text);
-            cell.setHeight(cell.height() / 2);
-        }
-
         const bool isLink = !row.group.place.second.isEmpty();
+        QFont font = painter.font();
         font.setUnderline(isHovered && isLink);
         painter.setFont(font);
-        paintMetricText(painter, cell, note.isEmpty() ? Qt::AlignVCenter : Qt::AlignBottom, text.name(),
-            isLink ? currentColors().link : currentColors().muted, Qt::ElideMiddle);
+        paintMetricText(painter, cell, Qt::AlignVCenter, name, isLink ? currentColors().link : currentColors().muted,
+            Qt::ElideMiddle);
+    }
+
+    /// The first note is elided if necessary. The others appear only where their subject fits.
+    void paintNotes(QPainter& painter, QRect cell, const ActivityRow& row) const
+    {
+        const ActivityRowText text(m_groups.table(), row);
+        const int left = cell.left();
+        const auto append = [&](const QString& words, const QColor& color, bool isBold, int gap) {
+            QFont font = m_view.font();
+            font.setBold(isBold);
+            painter.setFont(font);
+            const int width = painter.fontMetrics().horizontalAdvance(words);
+            if (cell.left() == left || width + 2 * metricCellMargin < cell.width())
+                paintMetricText(painter, cell, Qt::AlignVCenter, words, color);
+            cell.setLeft(cell.left() + width + gap);
+        };
+
+        for (const QList<ActivityNote> notes = row.notes(); const ActivityNote& note : notes) {
+            const bool isWarning = note.kind == ActivityNote::Kind::Quiet || note.kind == ActivityNote::Kind::Expiries;
+            append(text.noteSubject(note), isWarning ? currentColors().warning : currentColors().text,
+                note.isCurrent && !isWarning, metricCellMargin / 2);
+            append(text.noteTime(note), currentColors().muted, false, metricCellMargin * 3 / 2);
+        }
+    }
+
+    /// Only waiting clients make a busy key remarkable.
+    static void paintBusyBar(QPainter& painter, const QRect& cell, const ActivityRow& row)
+    {
+        const int textWidth = 7 * painter.fontMetrics().horizontalAdvance(u'0');
+        QRect bar(
+            cell.left() + metricCellMargin, cell.center().y() - 1, cell.width() - textWidth - 2 * metricCellMargin, 4);
+        if (bar.width() < metricCellMargin || row.busy < 0.005)
+            return;
+
+        painter.fillRect(bar, currentColors().border);
+        bar.setWidth(std::max(qRound(bar.width() * row.busy), 1));
+        painter.fillRect(bar, activityBarColor(row.waiting > 0 && row.group.role != LockRole::Leader));
     }
 
     const GroupMetricsModel& m_groups;

@@ -21,26 +21,24 @@ namespace lockscope {
 namespace {
 
 /// In pixels, by MetricColumn; 0 for an omitted column. Every bar of a chart gets the same whole number of pixels.
-std::array<int, metricColumnCount> metricColumnWidths(int room, int digit, bool hasWaits)
+std::array<int, metricColumnCount> metricColumnWidths(int room, int digit)
 {
     using enum MetricColumn;
     constexpr int narrowestChart = 2 * activityBarCount + 2 * metricCellMargin;
-    std::array<int, metricColumnCount> widths { 25 * digit, 10 * digit, narrowestChart, 10 * digit, 10 * digit,
-        narrowestChart, 16 * digit, hasWaits ? 9 * digit : 0, 12 * digit };
+    std::array<int, metricColumnCount> widths { 20 * digit, 35 * digit, 9 * digit, narrowestChart, 10 * digit,
+        narrowestChart, 14 * digit, 8 * digit };
     const auto spare = [&] { return room - std::accumulate(widths.begin(), widths.end(), 0); };
 
-    for (const MetricColumn column : { Longest, RateChart, Use, Waited, Expired }) {
-        if (spare() < 0)
+    for (const MetricColumn column : { RateChart, Waiting, Busy, Median, HoldChart }) {
+        if (spare() < -12 * digit) // names and notes can be elided a little
             widths[size_t(column)] = 0;
     }
 
-    // The charts get most of the remaining room, and long names get the rest.
-    const int charts = widths[size_t(RateChart)] > 0 ? 2 : 1;
-    const int forCharts = std::max({ 0, std::min(spare(), 2 * charts * activityBarCount), spare() * 3 / 4 });
-    for (const MetricColumn column : { RateChart, HoldChart }) {
-        if (widths[size_t(column)] > 0)
-            widths[size_t(column)] += forCharts / charts / activityBarCount * activityBarCount;
-    }
+    // The charts get most of the remaining room, and long names and notes get the rest.
+    const int perChart = std::max(spare(), 0) * 3 / 7 / activityBarCount * activityBarCount;
+    for (const MetricColumn column : { RateChart, HoldChart })
+        widths[size_t(column)] += widths[size_t(column)] > 0 ? perChart : 0;
+    widths[size_t(Note)] = std::max(widths[size_t(Note)] + spare() * 3 / 5, 8 * digit);
     widths[size_t(Group)] = std::max(widths[size_t(Group)] + spare(), 8 * digit);
     return widths;
 }
@@ -59,7 +57,7 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     setItemDelegate(makeMetricsDelegate(groups, *this));
     setModel(&groups);
 
-    setUpTable(this, fontMetrics().height() + 10);
+    setUpTable(this, 10);
     setAlternatingRowColors(false);
     setSelectionMode(NoSelection);
     setFrameShape(NoFrame);
@@ -79,16 +77,9 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     }
 }
 
-void GroupMetricsView::followTable()
-{
-    fitColumns();
-    horizontalHeader()->viewport()->update();
-}
-
 void GroupMetricsView::fitColumns()
 {
-    const auto widths
-        = metricColumnWidths(viewport()->width(), fontMetrics().horizontalAdvance(u'0'), m_groups.table().hasWaits);
+    const auto widths = metricColumnWidths(viewport()->width(), fontMetrics().horizontalAdvance(u'0'));
     for (int column = 0; column < metricColumnCount; ++column) {
         setColumnHidden(column, widths[size_t(column)] == 0);
         if (widths[size_t(column)] > 0)
@@ -96,7 +87,7 @@ void GroupMetricsView::fitColumns()
     }
 }
 
-/// The largest values come first, then the smallest, and then the original order returns.
+/// The largest values come first, then the smallest, and then the default order returns.
 void GroupMetricsView::cycleSort(int column)
 {
     const bool isRepeated = column == m_sortColumn;

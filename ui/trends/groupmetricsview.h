@@ -17,8 +17,6 @@ public:
     /// `groups` outlives it.
     GroupMetricsView(GroupMetricsModel& groups, QWidget* parent);
 
-    /// Updates the columns and the time axis after the model has received a table.
-    void followTable();
     [[nodiscard]] QMenu* menu() const { return m_menu; } ///< the context menu
     [[nodiscard]] int hoveredRow() const { return m_hoveredRow; } ///< -1: none
 

@@ -79,7 +79,7 @@ private:
         const DeploymentSecond& second = totals[totals.size() - 1 - size_t(ago)];
         if (m_member == &DeploymentSecond::acquisitions)
             return { second.acquisitions, Tone::Info };
-        return { second.blocked, second.blocked > 0 ? urgencyTone(second.worst) : Tone::Neutral };
+        return { second.waiting, urgencyTone(second.worst) };
     }
     [[nodiscard]] QFont valueFont() const
     {
@@ -105,17 +105,18 @@ TrendStrip::TrendStrip(const LockTrends& trends, QWidget* parent)
     : QWidget(parent)
     , m_trends(trends)
     , m_rate(new TrendFigure("trendRate", tr("Acquired"), trends, &DeploymentSecond::acquisitions, this))
-    , m_blocked(new TrendFigure("trendBlocked", tr("Blocked"), trends, &DeploymentSecond::blocked, this))
+    , m_waiting(new TrendFigure("trendBlocked", tr("Waiting"), trends, &DeploymentSecond::waiting, this))
 {
     setAccessibleName(tr("Trends"));
     m_rate->setToolTip(tr("The rate at which clients acquire locks"));
-    m_blocked->setToolTip(tr("The number of clients that are known to be blocked by a problem"));
+    m_waiting->setToolTip(
+        tr("The clients that are known to wait. A dash means unknown, because clients that poll leave no sign."));
 
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 4, 0);
     row->setSpacing(14);
     row->addWidget(m_rate);
-    row->addWidget(m_blocked);
+    row->addWidget(m_waiting);
 }
 
 void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)
@@ -124,7 +125,8 @@ void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)
     const bool hasStopped = m_trends.quietSinceMs() != 0;
     m_rate->setValue((rate && !isRateExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
         hasStopped ? Tone::Warning : Tone::Neutral);
-    m_blocked->setValue(blockedCountText(tally), tally.blocked > 0 ? Tone::Danger : Tone::Neutral);
+    m_waiting->setValue(
+        waitingClientsText(m_trends.waitingClients(tally)), tally.blocked > 0 ? Tone::Danger : Tone::Neutral);
 }
 
 } // namespace lockscope

@@ -9,7 +9,7 @@ namespace lockscope {
 
 class TrendFigure;
 
-/// The acquisition rate and the blocked clients, each with its trend. GUI thread.
+/// The acquisition rate and the waiting clients, each with its trend. GUI thread.
 class TrendStrip final : public QWidget {
     Q_OBJECT
 public:
@@ -22,7 +22,7 @@ public:
 private:
     const LockTrends& m_trends;
     TrendFigure* m_rate;
-    TrendFigure* m_blocked;
+    TrendFigure* m_waiting;
 };
 
 } // namespace lockscope

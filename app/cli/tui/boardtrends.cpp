@@ -43,9 +43,10 @@ void BoardTrends::tick()
 
 void BoardTrends::sample()
 {
-    const bool missesHolds = std::exchange(m_hasDroppedEvents, false) || m_status.listening == ListenMode::Polling;
+    const bool isPolling = m_status.listening == ListenMode::Polling;
+    const bool missesHolds = std::exchange(m_hasDroppedEvents, false) || isPolling;
     m_trends.sample({ m_problems.account(), m_holds, m_problems.diagnosis(), {}, healthOf(m_status), steadyNow(),
-        QDateTime::currentMSecsSinceEpoch(), missesHolds, m_problems.takeActivities() });
+        QDateTime::currentMSecsSinceEpoch(), missesHolds, m_problems.takeActivities(), isPolling });
     Q_EMIT sampled();
 }
 

@@ -5,6 +5,7 @@
 #include "cli/output/clitext.h"
 #include "cli/output/locktext.h"
 #include "table/filterterms.h"
+#include "trends/activityorder.h"
 #include "trends/activitytext.h"
 
 #include <QRegularExpression>
@@ -29,7 +30,10 @@ enum class TrendColumn : quint8 {
     Holds,
     Rate,
     Use,
-    Expired
+    Expired,
+    Busy,
+    Waiting,
+    Note
 };
 constexpr int trendColumnGap = 2;
 
@@ -71,7 +75,7 @@ QStringList trendCells(const ActivityTable& table, const ActivityRow& row, int c
     const auto rateShare
         = [&row, scale = row.rateScale()](int bar) { return row.bars[bar].rate > 0 ? row.bars[bar].rate / scale : -1; };
     const auto holdShare
-        = [&row, scale = double(row.holdScaleMs())](int bar) { return double(row.bars[bar].medianMs) / scale; };
+        = [&row, scale = double(row.holdScaleMs())](int bar) { return double(row.bars[bar].chartedMs) / scale; };
     const bool isSemaphore = row.group.isSemaphore && row.group.role == LockRole::Mutex;
 
     const ActivityRowText text(table, row);
@@ -79,7 +83,7 @@ QStringList trendCells(const ActivityTable& table, const ActivityRow& row, int c
         QString::number(row.group.held), text.acquisitions(), text.median(), text.longest(),
         row.refusals < 0 ? QStringLiteral("?") : QString::number(row.refusals), text.waited(),
         sparklineText(table, chartCells, rateShare), sparklineText(table, chartCells, holdShare), text.rate(),
-        text.use(), text.expired() };
+        text.use(), text.expired(), text.busy(), text.waiting(), text.note() };
 }
 
 /// Each width includes the gap after the column, and is 0 for an omitted column.
@@ -88,13 +92,18 @@ QList<int> trendColumnWidths(const QList<QStringList>& rows, bool hasWaits, int 
     using enum TrendColumn;
     QList<int> widths(rows.first().size());
     for (const QStringList& row : rows) {
-        for (qsizetype i = 0; i < row.size(); ++i)
-            widths[i] = std::max(widths[i], std::min(cellWidth(row[i]), std::max(room / 3, 1)) + trendColumnGap);
+        for (qsizetype i = 0; i < row.size(); ++i) {
+            const int widest = std::max(i == int(Note) ? room * 3 / 8 : room / 3, 1);
+            widths[i] = std::max(widths[i], std::min(cellWidth(row[i]), widest) + trendColumnGap);
+        }
     }
 
     if (!hasWaits)
         widths[int(Refused)] = widths[int(Waited)] = 0;
-    for (const TrendColumn column : { Use, Rate, Refused, Expired, Longest, Role, Rates }) {
+    if (std::all_of(rows.cbegin() + 1, rows.cend(), [](const QStringList& row) { return row.last().isEmpty(); }))
+        widths[int(Note)] = 0;
+    for (const TrendColumn column :
+        { Use, Rate, Refused, Expired, Longest, Role, Waiting, Rates, Held, Waited, Busy }) {
         if (std::accumulate(widths.cbegin(), widths.cend(), 0) - trendColumnGap > room)
             widths[int(column)] = 0;
     }
@@ -108,21 +117,15 @@ TrendLines trendLines(ActivityTable table, const QList<LockPlace>& order, int wi
     if (table.rows.isEmpty())
         return { Cli::tr("No locks have been seen yet.") };
 
-    QHash<LockPlace, qsizetype> ranks;
-    for (const LockPlace& place : order)
-        ranks.insert(place, ranks.size());
-    std::ranges::stable_sort(
-        table.rows, {}, [&ranks](const ActivityRow& row) { return ranks.value(row.group.place, ranks.size()); });
-
-    TrendLines result;
+    TrendLines result { .places = orderActivityRows(table.rows, order) };
     const int chartCells = width >= 170 ? 30 : width >= 120 ? 20 : 12; // each divides activityBarCount
     QList<QStringList> rows { { Cli::tr("GROUP"), Cli::tr("ROLE"), Cli::tr("HELD"), Cli::tr("ACQUIRED"),
         Cli::tr("USUAL"), Cli::tr("LONGEST"), Cli::tr("REFUSED"), Cli::tr("WAITED"), Cli::tr("RATE (2 MIN)"),
-        Cli::tr("HOLD TIME"), Cli::tr("RATE"), Cli::tr("IN USE"), Cli::tr("EXPIRED") } };
+        Cli::tr("HOLD TIME"), Cli::tr("RATE"), Cli::tr("IN USE"), Cli::tr("EXPIRED"), Cli::tr("BUSY"),
+        Cli::tr("WAITING"), Cli::tr("NOTE") } };
     for (const ActivityRow& row : std::as_const(table.rows)) {
         rows.append(trendCells(table, row, chartCells));
         result.filters += groupFilterOf(row.group.place.second);
-        result.places += row.group.place;
     }
 
     const QList<int> widths = trendColumnWidths(rows, table.hasWaits, width);

@@ -15,7 +15,8 @@ struct TrendLines {
     QList<LockPlace> places {}; ///< for each line
 };
 
-/// Omits the less important columns that do not fit into `width` cells. The groups in `order` come first.
+/// Omits the less important columns that do not fit into `width` cells. `order` has the `places` of the
+/// previous lines, for orderActivityRows().
 [[nodiscard]] TrendLines trendLines(ActivityTable table, const QList<LockPlace>& order, int width);
 
 } // namespace lockscope::cli

@@ -2,6 +2,7 @@
 #include "demo/democlient.h"
 #include "recording/lockhistory.h"
 #include "support/busyshop.h"
+#include "trends/activityorder.h"
 #include "trends/activitysearch.h"
 #include "trends/activitytext.h"
 #include "trends/recordedactivity.h"
@@ -24,6 +25,12 @@ private Q_SLOTS:
     void theMedianIsAccurateAtTheEdgeOfABucket();
     void aLongHoldIsInUseBeforeItEnds();
     void theUseDoesNotDependOnThePhaseOfAJob();
+    void busyIsTheShareOfTheBusiestKey();
+    void busyHasTrueBoundsAmongManyKeys();
+    void busyCountsLongHoldsAmongManyHeldKeys();
+    void waitingIsAMinimumOrUnknown();
+    void notesComeFirstAndThenTheBusiest();
+    void smallDifferencesMoveNoRow();
     void shortenedHoldsAreNamedApart();
     void singleUseGroupsMakeRoom();
     void aQuietGroupKeepsItsRow();
@@ -62,10 +69,11 @@ void ActivityTableTest::aGroupHasItsRateHoldTimesUseAndExpiries()
             u'|');
     };
 
-    QCOMPARE(cells(0), u"lock:cart:*|30/s|10 ms|10 ms|0|0.3 at a time"_s);
+    QCOMPARE(cells(2), u"lock:cart:*|30/s|10 ms|10 ms|0|0.3 at a time"_s);
     QCOMPARE(cells(1), u"lock:inventory|18/s|20 ms|320 ms|0|47% of the time"_s);
-    QCOMPARE(cells(2).section(u'|', 0, 4), u"lock:export:*|0.1/s|4.1 s|6.0 s|3 of 12"_s);
-    QCOMPARE(table.rows.at(2).bars.first().expiries, 3);
+    QCOMPARE(cells(0).section(u'|', 0, 4), u"lock:export:*|0.1/s|4.1 s|6.0 s|3 of 12"_s);
+    QCOMPARE(table.rows.at(0).bars.first().expiries, 3);
+    QCOMPARE(ActivityRowText(table, table.rows.at(0)).note(), u"3 of 12 expired"_s);
 }
 
 void ActivityTableTest::theMedianIsAccurateAtTheEdgeOfABucket()
@@ -115,7 +123,152 @@ void ActivityTableTest::theUseDoesNotDependOnThePhaseOfAJob()
             shop.tick();
         }
         QCOMPARE(shop.table().rows.at(0).use, 0.75);
+        QCOMPARE(shop.table().rows.at(0).busy, 0.75);
     }
+}
+
+void ActivityTableTest::busyIsTheShareOfTheBusiestKey()
+{
+    BusyShop shop;
+    for (int second = 0; second < 60; ++second) {
+        for (int i = 0; i < 100; ++i) {
+            shop.use("lock:account:" + QByteArray::number(1000 + second * 100 + i), 1, 60);
+            shop.use("lock:account:42", i % 10 == 9 ? 1 : 0, 60);
+        }
+        shop.use("lock:cart:" + QByteArray::number(second), 1, 100);
+        shop.tick();
+    }
+
+    const ActivityTable table = shop.table();
+    QCOMPARE(table.rows.at(0).use, 6.6);
+    const QString hot = ActivityRowText(table, table.rows.at(0)).busy();
+    QVERIFY2(table.rows.at(0).busy >= 0.55 && table.rows.at(0).busy <= 0.6, qPrintable(hot));
+    QVERIFY2(hot == u"60%" || hot == u"59%" || hot.startsWith(u"≥ "), qPrintable(hot));
+    QCOMPARE(ActivityRowText(table, table.rows.at(1)).busy(), u"< 1%"_s);
+    QCOMPARE(table.rows.at(0).newsRank(), 0); // a single worker looks the same
+}
+
+void ActivityTableTest::busyHasTrueBoundsAmongManyKeys()
+{
+    for (quint32 seed = 1; seed <= 20; ++seed) {
+        QRandomGenerator random(seed);
+        const quint32 keys = 2 + random.bounded(seed * 20);
+        QHash<quint32, qint64> truth;
+        KeyTimes all;
+        for (int bar = 0; bar < 20; ++bar) {
+            KeyTimes times;
+            for (int hold = 0; hold < 100; ++hold) {
+                const quint32 key = random.bounded(1 + random.bounded(keys));
+                const qint64 ms = random.bounded(100);
+                times.add(key, ms);
+                truth[key] += ms;
+            }
+            all.add(times);
+        }
+
+        const auto busiestMs = double(std::ranges::max(truth.values()));
+        QVERIFY(all.leastMs() <= busiestMs && busiestMs <= all.mostMs());
+        QVERIFY(keys > 48 || all.leastMs() == all.mostMs());
+    }
+}
+
+void ActivityTableTest::busyCountsLongHoldsAmongManyHeldKeys()
+{
+    BusyShop shop;
+    const auto change = [&shop](LockEventKind kind, int first, int end) {
+        LockEvent event;
+        event.kind = kind;
+        event.atMs = shop.wallMs;
+        for (int i = first; i < end; ++i) {
+            event.key = "lock:session:" + QByteArray::number(i);
+            shop.take(event);
+        }
+    };
+    change(LockEventKind::Acquired, 0, 100);
+    shop.tick(30);
+    QCOMPARE(shop.table().rows.at(0).busy, 1.0);
+
+    change(LockEventKind::Released, 0, 100);
+    shop.tick(30);
+    QCOMPARE(shop.table().rows.at(0).busy, 0.5);
+
+    // The time of the keys that were not counted does not move to a later bar.
+    shop.tick(90);
+    QCOMPARE(shop.table().rows.at(0).busy, 0.0);
+}
+
+void ActivityTableTest::waitingIsAMinimumOrUnknown()
+{
+    BusyShop shop;
+    const auto shown = [&shop] {
+        const ActivityTable table = shop.table();
+        const ActivityRowText text(table, table.rows.at(0));
+        return QStringList { text.waiting(), waitingClientsText(shop.trends.waitingClients({})), text.note() }.join(
+            u'|');
+    };
+    shop.work(10);
+    QCOMPARE(shown(), u"–|–|"_s);
+
+    // The hold ends before a census can see it. No subscriber does not prove that nobody polls.
+    for (const int waiters : { 0, 2 }) {
+        LockRecord lock;
+        lock.id = { 1000, quint32(1 + waiters) };
+        lock.key = "lock:inventory";
+        lock.extras.set(&LockExtras::waiters, waiters);
+        LockDelta counted;
+        counted.changed = { lock };
+        shop.live.take(counted, shop.now());
+        LockDelta ended;
+        ended.removed = { lock.id };
+        shop.live.take(ended, shop.now());
+        shop.work(2);
+        QCOMPARE(shown(), waiters == 0 ? u"–|–|"_s : u"≥ 2|≥ 2|Clients waiting since "_s + timeAt(13));
+    }
+
+    shop.holds.insert({ 0, "lock:inventory" }, { .firstKey = "lock:inventory", .held = 1, .waiting = 5 });
+    shop.work(6);
+    QCOMPARE(shown(), u"≥ 5|≥ 5|Clients waiting since "_s + timeAt(13));
+    shop.holds.clear();
+    shop.work(15);
+    QCOMPARE(shown(), u"–|–|Clients waited until "_s + timeAt(20));
+    QCOMPARE(shop.trends.waitingClients({ .blocked = 3 }), 3);
+}
+
+void ActivityTableTest::notesComeFirstAndThenTheBusiest()
+{
+    BusyShop shop;
+    shop.use("lock:lapsing", 1, 1000, LockEventKind::Expired);
+    for (int second = 0; second < 100; ++second) {
+        shop.use("lock:outbox", 19, 50);
+        shop.use("lock:rare:" + QByteArray::number(second), 1, 10);
+        shop.use("lock:stopped", second < 20 ? 1 : 0, 1);
+        shop.work(1);
+    }
+
+    QByteArrayList names;
+    for (const ActivityTable table = shop.table(); const ActivityRow& row : table.rows)
+        names += row.group.place.second.mid(5);
+    QCOMPARE(names.join(' '), "lapsing stopped inventory outbox cart:* rare:*");
+}
+
+void ActivityTableTest::smallDifferencesMoveNoRow()
+{
+    QList<LockPlace> order;
+    const auto ordered = [&order](const QList<double>& shares) {
+        QList<ActivityRow> rows;
+        for (const double busy : shares)
+            rows += ActivityRow { .group = { { 0, QByteArray(1, char('a' + rows.size())) } }, .busy = busy };
+        order = orderActivityRows(rows, order);
+
+        QByteArray names;
+        for (const ActivityRow& row : std::as_const(rows))
+            names += row.group.place.second;
+        return names;
+    };
+    QCOMPARE(ordered({ 0.40, 0.42, 0.001, 0.002 }), "badc");
+    QCOMPARE(ordered({ 0.43, 0.40, 0.004, 0.001 }), "badc");
+    QCOMPARE(ordered({ 0.60, 0.40, 0.004, 0.001 }), "abdc");
+    QCOMPARE(ordered({ 0.40, 0.43, 0.004, 0.001, 0.9 }), "eabdc");
 }
 
 void ActivityTableTest::shortenedHoldsAreNamedApart()
@@ -181,17 +334,17 @@ void ActivityTableTest::aSlowdownIsDescribedButIsNoWarning()
     BusyShop shop;
     shop.work(120);
     const ActivityTable table = shop.table();
-    const ActivityRowText text(table, table.rows.at(1));
-    QVERIFY(!table.rows.at(0).slowdown);
-    QCOMPARE(text.slowdown(), u"16× slower, %1–%2"_s.arg(timeAt(44), timeAt(60)));
+    const ActivityRowText text(table, table.rows.at(0));
+    QVERIFY(!table.rows.at(1).slowdown);
+    QCOMPARE(text.note(), u"16× slower from %1 to %2"_s.arg(timeAt(44), timeAt(60)));
     QVERIFY(text.holdChart().endsWith(u"320 ms instead of 20 ms from %1 to %2."_s.arg(timeAt(44), timeAt(60))));
     QVERIFY(text.rateChart().contains(u"from 3.0/s at %1 to 20/s"_s.arg(timeAt(44))));
     QCOMPARE(std::ranges::count(shop.trends.groups(), Urgency::None, &GroupTrend::urgency), 2);
 
     shop.work(60);
-    QCOMPARE(shop.table().rows.at(1).total.lengths.longestMs(), 20);
-    QVERIFY(!shop.table().rows.at(1).slowdown);
-    QVERIFY(shop.table(ActivityPeriod::QuarterHour).rows.at(1).slowdown);
+    QCOMPARE(shop.table().rows.at(0).total.lengths.longestMs(), 20);
+    QVERIFY(!shop.table().rows.at(0).slowdown);
+    QVERIFY(shop.table(ActivityPeriod::QuarterHour).rows.at(0).slowdown);
 }
 
 void ActivityTableTest::anOutageDoesNotEndASlowdown()
@@ -204,8 +357,8 @@ void ActivityTableTest::anOutageDoesNotEndASlowdown()
     shop.work(20);
 
     const ActivityTable table = shop.table();
-    const ActivityRowText text(table, table.rows.at(1));
-    QCOMPARE(text.slowdown(), u"16× slower, ≥ %1–%2"_s.arg(timeAt(44), timeAt(52)));
+    const ActivityRowText text(table, table.rows.at(0));
+    QCOMPARE(text.note(), u"16× slower at least from %1 to %2"_s.arg(timeAt(44), timeAt(52)));
     QVERIFY(text.slowdownSentence().contains(u"at least from"));
 }
 
@@ -244,8 +397,8 @@ void ActivityTableTest::unobservedTimeDoesNotLowerTheRate()
     const ActivityTable table = shop.table();
     for (size_t bar = 0; bar < table.hasGap.size(); ++bar)
         QCOMPARE(table.hasGap[bar], bar < 20 || (bar >= 30 && bar < 50));
-    QCOMPARE(table.rows.at(0).rate, 30.0);
-    QVERIFY(ActivityRowText(table, table.rows.at(0)).rateChart().endsWith(u"Not observed for 1 m 20 s."));
+    QCOMPARE(table.rows.at(1).rate, 30.0);
+    QVERIFY(ActivityRowText(table, table.rows.at(1)).rateChart().endsWith(u"Not observed for 1 m 20 s."));
     QVERIFY(shop.table(ActivityPeriod::TwoHours).hasGap.back());
 }
 
@@ -254,7 +407,7 @@ void ActivityTableTest::pollingAndEstimatesAreMarked()
     BusyShop shop;
     const auto cells = [&shop] {
         const ActivityTable table = shop.table();
-        const ActivityRowText text(table, table.rows.at(0));
+        const ActivityRowText text(table, table.rows.at(1));
         return QStringList { text.rate(), text.median(), text.expired() }.join(u'|');
     };
 
@@ -264,7 +417,7 @@ void ActivityTableTest::pollingAndEstimatesAreMarked()
     shop.work(2);
     QCOMPARE(cells(), u"≥ 30/s|≈ 10 ms|≥ 0"_s);
     const ActivityTable polled = shop.table();
-    QCOMPARE(ActivityRowText(polled, polled.rows.at(0)).use(), u"≥ 0.3 at a time"_s);
+    QCOMPARE(ActivityRowText(polled, polled.rows.at(1)).use(), u"≥ 0.3 at a time"_s);
     shop.work(120);
     QCOMPARE(cells(), u"30/s|10 ms|0"_s);
     shop.isAmbiguous = true;
@@ -292,8 +445,9 @@ void ActivityTableTest::memoryIsBounded()
     shop.tick();
     const ActivityTable table = shop.table();
     QCOMPARE(table.rows.size(), LockAccount::mostGroups + 1);
-    QCOMPARE(ActivityRowText(table, table.rows.at(0)).name(), u"(other groups)"_s);
-    QCOMPARE(table.rows.at(0).total.acquisitions, 501);
+    const ActivityRow others = std::ranges::max(table.rows, {}, &ActivityRow::rate);
+    QCOMPARE(ActivityRowText(table, others).name(), u"(other groups)"_s);
+    QCOMPARE(others.total.acquisitions, 501);
 }
 
 void ActivityTableTest::theClockMayBeSetBack()
@@ -302,7 +456,7 @@ void ActivityTableTest::theClockMayBeSetBack()
     shop.work(20);
     ActivityLog log = shop.trends.log(ActivityPeriod::TwoMinutes);
     log.moveTo(shop.wallMs - 10'000);
-    QCOMPARE(activityTableOf(log).rows.at(0).total.acquisitions, 300);
+    QCOMPARE(activityTableOf(log).rows.at(1).total.acquisitions, 300);
 }
 
 void ActivityTableTest::aTraceAddsItsWaits()
@@ -317,8 +471,9 @@ void ActivityTableTest::aTraceAddsItsWaits()
     ActivityTable table = shop.table();
     addTracedWaits(table, shop.account, trace);
     QVERIFY(table.hasWaits);
-    QCOMPARE(table.rows.at(0).waitTotalMs, 0);
-    QCOMPARE(ActivityRowText(table, table.rows.at(1)).waited(), u"2.5 s"_s);
+    QCOMPARE(table.rows.at(1).waitTotalMs, 0);
+    QCOMPARE(ActivityRowText(table, table.rows.at(0)).waited(), u"2.5 s"_s);
+    QCOMPARE(ActivityRowText(table, table.rows.at(0)).note(), u"Clients waited 2.5 s during the trace"_s);
 
     shop.tick(130);
     table = shop.table();
@@ -344,6 +499,7 @@ void ActivityTableTest::aRecordingSuppliesTheEarlierTime()
     QCOMPARE(table.observedMs, 30'000);
     QCOMPARE(table.rows.at(0).total.acquisitions, 600);
     QCOMPARE(table.rows.at(0).use, 0.4);
+    QCOMPARE(table.rows.at(0).busy, 0.4);
 }
 
 void ActivityTableTest::recordedHoldsAreTimedEvenIfUnread()

@@ -215,6 +215,11 @@ void LiveActivityTest::aWatchAgreesWithItsRecording()
     for (const ActivityRow& row : table.rows)
         QCOMPARE(comparedFigures(watch.activities.value(row.group.place).sums, !hasGap),
             comparedFigures(row.total, !hasGap));
+    for (const ActivityRow& row : table.rows) {
+        const double liveMs = watch.activities.value(row.group.place).sums.keys.leastMs();
+        QVERIFY(hasGap || liveMs == row.total.keys.leastMs());
+        QVERIFY(row.total.isShared ? row.busy < row.use : row.busy == row.use);
+    }
 
     // A lock's page reads either the recording or the buffer.
     for (const char* key : ThreefoldWatch::keys) {

@@ -28,7 +28,7 @@ struct TrendedWatch {
         event.key = key;
         event.kind = LockEventKind::Acquired;
         account.take(event);
-        activities[{ 0, groupPatternOf(key) }].add({ .firstKey = key, .sums = { .acquisitions = 1 } });
+        activities[{ 0, groupPatternOf(key) }].add({ .firstKey = key, .sums = { HoldSums { .acquisitions = 1 } } });
         event.kind = LockEventKind::Released;
         event.hold = { .heldMs = 200, .isStartKnown = true };
         account.take(event);
@@ -169,7 +169,7 @@ void LockTrendsTest::unobservedTimeIsNeitherActivityNorSilence()
     watch.health = Health::Unreachable;
     watch.pass(30);
     QVERIFY(!watch.trends.currentRate());
-    QCOMPARE(watch.trends.totals().back().blocked, -1.0F);
+    QCOMPARE(watch.trends.totals().back().waiting, -1.0F);
     watch.health = Health::Rescanning;
     watch.pass(30);
     QVERIFY(!watch.trends.currentRate());
@@ -305,7 +305,7 @@ void LockTrendsTest::aThrottleExplainsItsSilentHolders()
     watch.report.problems = { contendedProblem("lease:9", TraceSeverity::Warning, -1) };
     watch.report.problems.front().locks = { lock };
     if (isInUse)
-        watch.activities[{ 0, "lease:*" }].add({ .firstKey = "lease:9", .sums = { .acquisitions = 1 } });
+        watch.activities[{ 0, "lease:*" }].add({ .firstKey = "lease:9", .sums = { HoldSums { .acquisitions = 1 } } });
     watch.pass(2);
     QCOMPARE(watch.group(0).urgency, Urgency::Blocking);
     const ProblemReport lagging = std::exchange(watch.report, {});

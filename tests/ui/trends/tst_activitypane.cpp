@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/lockrequest.h"
 #include "common/sessiontrace.h"
-#include "common/widgets/elidedlabel.h"
 #include "locktable/filterbar.h"
 #include "support/buildpaths.h"
 #include "support/busyshop.h"
@@ -19,7 +18,9 @@
 #include <QAccessible>
 #include <QComboBox>
 #include <QHeaderView>
+#include <QJsonObject>
 #include <QSignalSpy>
+#include <QStringListModel>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -67,6 +68,8 @@ class PaneHost final : public QWidget {
 public:
     PaneHost()
     {
+        locks->setModel(&held);
+        locks->verticalHeader()->setDefaultSectionSize(22);
         resize(1200, 600);
         splitter->setParent(this);
         splitter->resize(size());
@@ -80,7 +83,9 @@ public:
         QCoreApplication::processEvents();
     }
 
-    ActivitySplitter* splitter = new ActivitySplitter(new QWidget, new ActivityPane(nullptr));
+    QStringListModel held;
+    QTableView* locks = new QTableView;
+    ActivitySplitter* splitter = new ActivitySplitter(locks, *locks, new ActivityPane(nullptr));
     PaneParts ui { *splitter };
     BusyShop shop;
     QList<LockSubject> opened;
@@ -121,8 +126,8 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void chartsHaveBarsHatchingAndATimeAxis();
     void chartsHaveATextAlternative();
-    void aNarrowHeaderShortensTheSlowdown();
-    void rowsKeepTheirOrderUnlessSorted();
+    void thePaneTakesWhatAShortListLeaves();
+    void newsComesFirstUnlessPointedAtOrSorted();
     void rowsAreLinks();
     void withoutActivityOrRoomOnlyTheHeaderShows();
     void thePaneDoesNotOpenUnderThePointer();
@@ -139,7 +144,7 @@ void ActivityPaneTest::chartsHaveBarsHatchingAndATimeAxis()
     const PaneHost host;
     const QImage picture = host.ui.view->viewport()->grab().toImage();
     const auto inkPercent = [&](MetricColumn column, int bar) {
-        const QRect area = ActivityChart(host.ui.model->table(), host.ui.cell(1, column)).barRect(bar);
+        const QRect area = ActivityChart(host.ui.model->table(), host.ui.cell(0, column)).barRect(bar);
         int inked = 0;
         for (int y = area.top(); y <= area.bottom(); ++y)
             inked += picture.pixelColor(area.left(), y) != currentColors().base ? 1 : 0;
@@ -156,7 +161,7 @@ void ActivityPaneTest::chartsHaveBarsHatchingAndATimeAxis()
     QVERIFY(
         inkPercent(MetricColumn::RateChart, unobserved) > 0 && inkPercent(MetricColumn::RateChart, unobserved) < 25);
 
-    const ActivityChart chart(host.ui.model->table(), host.ui.cell(1, MetricColumn::HoldChart));
+    const ActivityChart chart(host.ui.model->table(), host.ui.cell(0, MetricColumn::HoldChart));
     QCOMPARE(chart.ticks(host.font()).value(chart.barRect(39).right()),
         QDateTime::fromMSecsSinceEpoch(BusyShop::startMs + 60'000).toString(u"HH:mm:ss"));
 }
@@ -165,61 +170,89 @@ void ActivityPaneTest::chartsHaveATextAlternative()
 {
     const PaneHost host;
     const QAccessibleTableInterface* table = QAccessible::queryAccessibleInterface(host.ui.view)->tableInterface();
-    const auto spoken = [table](MetricColumn column) { return table->cellAt(1, int(column))->text(QAccessible::Name); };
+    const auto spoken = [table](MetricColumn column) { return table->cellAt(0, int(column))->text(QAccessible::Name); };
     QVERIFY(spoken(MetricColumn::RateChart).contains(u"The rate ranged from 3.0/s at "));
     QVERIFY(spoken(MetricColumn::HoldChart).contains(u"lock:inventory took 320 ms instead of 20 ms from "));
     QVERIFY(spoken(MetricColumn::HoldChart).endsWith(u"Not observed for 20 s."));
-    QVERIFY(table->cellAt(1, 0)->text(QAccessible::Description).contains(u"Longest: 320 ms"));
+    QVERIFY(table->cellAt(0, 0)->text(QAccessible::Description).contains(u"Longest hold: 320 ms"));
 }
 
-void ActivityPaneTest::aNarrowHeaderShortensTheSlowdown()
+void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
 {
     PaneHost host;
-    auto* note = host.ui.pane->findChild<ElidedLabel*>();
-    note->setFixedWidth(1000);
-    host.refresh();
-    QVERIFY(note->text().startsWith(u"Holds of lock:inventory took 320 ms"));
+    const auto heightAfter = [&host](int locks, int seconds) {
+        host.held.setStringList(QStringList(locks));
+        for (int passed = 0; passed < seconds; passed += 10) {
+            host.shop.work(10);
+            host.refresh();
+        }
+        return host.ui.pane->height();
+    };
+    const int belowShortList = heightAfter(4, 10);
+    QVERIFY(host.ui.percent() > 60);
+    for (const int locks : { 0, 8, 1, 7 })
+        QCOMPARE(heightAfter(locks, 10), belowShortList);
+    QVERIFY(host.locks->viewport()->height() >= 8 * host.locks->rowHeight(0));
 
-    note->setFixedWidth(note->fontMetrics().horizontalAdvance(note->text()) - 10);
-    host.refresh();
-    QVERIFY(note->text().startsWith(u"lock:inventory: 16× slower"));
+    host.locks->setAttribute(Qt::WA_UnderMouse, false);
+    host.ui.pane->setAttribute(Qt::WA_UnderMouse);
+    QCOMPARE(heightAfter(40, 10), belowShortList);
+    host.ui.pane->setAttribute(Qt::WA_UnderMouse, false);
+    const int belowLongList = heightAfter(40, 10);
+    QCOMPARE(host.ui.percent(), 37);
+    QCOMPARE(heightAfter(2, 60), belowLongList);
+    QCOMPARE(heightAfter(2, 70), belowShortList);
+    QVERIFY(host.splitter->choices().isEmpty());
+
+    // The split of the user wins, even if it was the default of an earlier version.
+    host.splitter->setChoices({ { u"percent"_s, 37 } });
+    QCOMPARE(heightAfter(2, 10), belowLongList);
+    QCOMPARE(host.splitter->choices().value(u"percent").toInt(), 37);
 }
 
-void ActivityPaneTest::rowsKeepTheirOrderUnlessSorted()
+void ActivityPaneTest::newsComesFirstUnlessPointedAtOrSorted()
 {
     PaneHost host;
     const PaneParts& ui = host.ui;
-    const auto burst = [&host](const char* key) {
-        host.shop.use(key, 4000, 1);
+    const auto use = [&host](const char* key, LockEventKind ending) {
+        host.shop.use(key, 1, 1, ending);
         host.shop.tick();
         host.refresh();
     };
-    burst("lock:audit");
-    const QString original = u"lock:cart:* lock:inventory lock:audit"_s;
+    use("lock:audit", LockEventKind::Released);
+    const QString original = u"lock:inventory lock:cart:* lock:audit"_s;
     QCOMPARE(ui.names(), original);
+    QVERIFY(ui.text(0, MetricColumn::Note).startsWith(u"16× slower from "));
+    QCOMPARE(ui.text(0, MetricColumn::Waiting), u"–"_s);
+
+    pointAt(*ui.view, ui.cell(0, MetricColumn::Group).center());
+    use("lock:audit", LockEventKind::Expired);
+    QCOMPARE(ui.names(), original);
+    QCOMPARE(ui.text(2, MetricColumn::Note), u"1 of 2 expired"_s);
+    pointAway(*ui.view);
+    host.refresh();
+    const QString newsFirst = u"lock:audit lock:inventory lock:cart:*"_s;
+    QCOMPARE(ui.names(), newsFirst);
 
     ui.view->setCurrentIndex(ui.model->index(0, int(MetricColumn::Rate)));
     QTest::mouseClick(
         ui.view->horizontalHeader()->viewport(), Qt::LeftButton, {}, ui.cell(0, MetricColumn::Rate).center());
-    QCOMPARE(ui.names(), u"lock:audit lock:cart:* lock:inventory"_s);
-    QCOMPARE(ui.view->currentIndex().row(), 1);
-
-    pointAt(*ui.view, ui.cell(0, MetricColumn::Group).center());
-    burst("lock:inventory");
-    QCOMPARE(ui.names(), u"lock:audit lock:cart:* lock:inventory"_s);
+    use("lock:audit", LockEventKind::Expired);
+    QCOMPARE(ui.names(), u"lock:cart:* lock:inventory lock:audit"_s);
+    QCOMPARE(ui.view->currentIndex().row(), 2);
 
     QTest::keyClick(ui.view, Qt::Key_Space);
-    QCOMPARE(ui.names(), u"lock:cart:* lock:audit lock:inventory"_s);
     QTest::keyClick(ui.view, Qt::Key_Space);
-    QCOMPARE(ui.names(), original);
+    QCOMPARE(ui.view->horizontalHeader()->sortIndicatorSection(), -1);
+    QCOMPARE(ui.names(), newsFirst);
 }
 
 void ActivityPaneTest::rowsAreLinks()
 {
     PaneHost host;
     const PaneParts& ui = host.ui;
-    const ActivityChart chart(ui.model->table(), ui.cell(1, MetricColumn::HoldChart));
-    QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, ui.cell(0, MetricColumn::Group).center());
+    const ActivityChart chart(ui.model->table(), ui.cell(0, MetricColumn::HoldChart));
+    QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, ui.cell(1, MetricColumn::Group).center());
     QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, chart.barRect(35).center());
     QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, ui.view->viewport()->rect().bottomLeft());
     QTest::keyClick(ui.view, Qt::Key_A, Qt::ControlModifier);
@@ -309,7 +342,7 @@ void ActivityPaneTest::theKeyboardReachesAGroupAndKeepsTheSelection()
     }
     press(Qt::Key_Right);
     press(Qt::Key_Space);
-    QCOMPARE(PaneParts(*tab).view->horizontalHeader()->sortIndicatorSection(), int(MetricColumn::Rate));
+    QCOMPARE(PaneParts(*tab).view->horizontalHeader()->sortIndicatorSection(), int(MetricColumn::Note));
 
     const QSignalSpy releases(fixture.action(ActionId::ForceRelease), &QAction::triggered);
     press(Qt::Key_Delete);
@@ -386,14 +419,14 @@ void ActivityPaneTest::aRealServerIsMeasuredTracedAndRecorded()
     orders.start(50ms);
     QTRY_VERIFY_WITH_TIMEOUT(ui.model->rows().value(0).total.lengths.count() >= 20, panePatience);
     QCOMPARE(ui.names(), u"lock:order:*"_s);
-    QVERIFY(ui.view->isColumnHidden(int(MetricColumn::Waited)));
+    QVERIFY(!ui.model->table().hasWaits);
     const qint64 earlierMs = QDateTime::currentMSecsSinceEpoch();
 
     auto* trace = tab->findChild<SessionTrace*>();
     trace->prepare(nullptr);
     QTRY_COMPARE_WITH_TIMEOUT(trace->flow().step(), TraceFlow::Step::AwaitingConsent, panePatience);
     trace->flow().start(true);
-    QTRY_VERIFY_WITH_TIMEOUT(!ui.view->isColumnHidden(int(MetricColumn::Waited)), panePatience);
+    QTRY_VERIFY_WITH_TIMEOUT(ui.model->table().hasWaits, panePatience);
     trace->flow().cancel();
 
     const auto isRecorded = [&] {

@@ -91,7 +91,6 @@ private:
     std::unique_ptr<ShellFixture> m_fixture;
     std::unique_ptr<FamilyFileWatcher> m_families;
     DeploymentTab* m_tab = nullptr;
-    QElapsedTimer m_sinceOpened;
     QTimer m_orders;
     int m_order = 0;
 };
@@ -111,7 +110,6 @@ void MonitorTest::initTestCase()
     m_fixture = std::make_unique<ShellFixture>();
     m_families = std::make_unique<FamilyFileWatcher>(m_fixture->folder.filePath(u"families.conf"_s));
     m_fixture->shell->setFamilyFile(*m_families);
-    m_sinceOpened.start();
     m_tab = m_fixture->shell->openSaved(m_fixture->save(u"orders"_s, m_server->server->tcpSpec()));
 }
 
@@ -129,9 +127,7 @@ void MonitorTest::groupsShowTheirActivity()
 {
     groupList(*m_tab, ListGrouping::LockGroup);
     QTRY_VERIFY_WITH_TIMEOUT(figure("trendRate").endsWith(u"/s"), patience);
-    const QString problems = figure("trendBlocked");
-    const bool mayBeChecked = Milliseconds(m_sinceOpened.elapsed()) >= ProblemCounter::firstCheckTime;
-    QVERIFY2(problems == u"Blocked: Checking…" || mayBeChecked, qPrintable(problems));
+    QCOMPARE(figure("trendBlocked"), u"Waiting: –"_s);
     QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).endsWith(u"1 held"), patience);
 }
 
