@@ -49,6 +49,15 @@ void addBusyLock(Roles& roles)
     }
 }
 
+void addSlowWorker(Roles& roles)
+{
+    // The tokens name nobody, so only a trace shows which worker makes the others wait.
+    for (int i = 1; i <= 3; ++i) {
+        const bool isSlow = i == 3;
+        roles.push_back({ "lock:wallet", Token::Hex, numbered("payments-", i), 5s, isSlow ? 300ms : 6ms, 400ms });
+    }
+}
+
 void addRenewing(Roles& roles)
 {
     for (int i = 0; i < 4; ++i) {
@@ -98,6 +107,7 @@ Roles allRoles()
     addOrders(roles);
     addFastOnes(roles);
     addBusyLock(roles);
+    addSlowWorker(roles);
     addRenewing(roles);
     addContended(roles);
     addLongHeld(roles);

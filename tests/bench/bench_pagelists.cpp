@@ -19,6 +19,7 @@
 #include "past/holdspanel.h"
 #include "shell/overviewpage.h"
 #include "story/storypage.h"
+#include "story/storyview.h"
 #include "stresslab/runview.h"
 #include "support/fakedeployment.h"
 #include "ui/memorysecretstore.h"
@@ -226,8 +227,7 @@ void tryHistory(ListTrial& trial)
     page.setRecording(file, true);
     page.showLocks({ {}, { "lock:orders:*" }, {}, {} }, {}, 0);
     trial.step(
-        u"story"_s, [&] { page.show(); },
-        [&] { return page.findChild<QTreeWidget*>(u"storyEvents"_s)->topLevelItemCount() > 0; });
+        u"story"_s, [&] { page.show(); }, [&] { return !page.findChild<StoryView*>()->chronicle().story.isEmpty(); });
     trial.step(
         u"holds"_s, [&] { page.showHoldsOf({}); }, [&] { return page.holds()->model()->rowCount() == trial.rows; });
     trial.step(u"sort holds"_s, [&] { page.holds()->view()->sortByColumn(HistoryModel::Key, Qt::AscendingOrder); });

@@ -6,6 +6,7 @@
 #include "common/figure.h"
 #include "common/locktext.h"
 #include "common/presentation.h"
+#include "common/style/theme.h"
 #include "common/widgets/plaintip.h"
 #include "locks/lockage.h"
 #include "past/pasttext.h"
@@ -20,7 +21,18 @@ namespace {
 
 constexpr int longestHistoryKey = 200;
 
-QString waitersText(qint32 waiters) { return waiters < 0 ? unknownFigure() : QString::number(waiters); }
+/// The server counts subscribed processes, and no client that polls.
+QString waitersText(qint32 waiters)
+{
+    return waiters <= 0 ? unknownFigure() : QStringLiteral("\u2265 %1").arg(waiters);
+}
+
+QVariant holdEndColor(const HeldInterval& held)
+{
+    if (held.ended == HoldEnd::Forced || held.ended == HoldEnd::Evicted || held.ended == HoldEnd::Lost)
+        return currentColors().danger;
+    return held.ended == HoldEnd::Expired && !held.wasShortened ? currentColors().warning : QVariant();
+}
 
 /// Sorts by a value, the same ones as they were.
 template <typename Items, typename Value> void sortBy(Items& items, Qt::SortOrder order, const Value& value)
@@ -119,6 +131,7 @@ void HistoryModel::sortHolds(Rows& rows)
     case Waiters:
         return by([](const HeldInterval& held) { return held.waitersMax; });
     case From:
+    case Events:
     case holdColumnCount:
         break;
     }
@@ -177,6 +190,8 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const
     const int column = index.column();
     if (role == Qt::TextAlignmentRole)
         return headerData(column, Qt::Horizontal, role);
+    if (role == Qt::ForegroundRole && held && column == Ended)
+        return holdEndColor(*held);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
         return {};
     if (m_rows.form == Form::ByHolder && column == Name && Presentation::isOn())
@@ -216,6 +231,8 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
         return QString::number(held.renewals);
     case Waiters:
         return waitersText(held.waitersMax);
+    case Events:
+        return m_events.value({ history.locks[held.lock].key, held.fromMs });
     case holdColumnCount:
         break;
     }
@@ -253,14 +270,15 @@ QVariant HistoryModel::headerData(int section, Qt::Orientation orientation, int 
         return {};
     if (role == Qt::TextAlignmentRole) {
         // Right-aligned, a duration would touch the key in the next column.
-        const bool isFigure = m_rows.form == Form::Holds ? section >= Renewals : section != int(Name);
+        const bool isFigure
+            = m_rows.form == Form::Holds ? section == Renewals || section == Waiters : section != int(Name);
         return int(Qt::AlignVCenter | (isFigure ? Qt::AlignRight : Qt::AlignLeft));
     }
     if (role != Qt::DisplayRole)
         return {};
     if (m_rows.form == Form::Holds)
         return QStringList { tr("Held since"), tr("Held for"), tr("Key"), tr("Holder"), tr("Token fingerprint"),
-            tr("Ended"), tr("Renewals"), tr("Waiters") }
+            tr("Ended"), tr("Renewals"), tr("Waiters"), tr("Events") }
             .at(section);
     return QStringList { tr("Name"), tr("Holds"), tr("Total"), tr("Longest"), tr("Waiters"), tr("Expired"),
         tr("Forced"), tr("Lost") }

@@ -4,6 +4,7 @@
 #include "common/selectedperiod.h"
 #include "past/historyreader.h"
 #include "recording/holdstatistics.h"
+#include "reports/diagnosis/holdevents.h"
 
 #include <QAbstractTableModel>
 
@@ -14,13 +15,15 @@ class HistoryModel final : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum class Form : quint8 { Holds, ByLock, ByPrefix, ByHolder };
-    enum HoldColumn : quint8 { From, HeldFor, Key, Holder, Token, Ended, Renewals, Waiters, holdColumnCount };
+    enum HoldColumn : quint8 { From, HeldFor, Key, Holder, Token, Ended, Renewals, Waiters, Events, holdColumnCount };
     enum SumColumn : quint8 { Name, Holds, InAll, Longest, MostWaiters, Expired, Forced, Lost, sumColumnCount };
 
     explicit HistoryModel(QObject* parent = nullptr);
 
     /// `history` may be null. If `period` is set, only its holds are listed or summed up.
     void setHistory(const SharedHistory& history, const SelectedPeriod& period = {});
+    void setEvents(const HoldEvents& events) { m_events = events; } ///< the view must repaint
+    [[nodiscard]] bool hasEvents() const { return !m_events.isEmpty(); }
     void setForm(Form form);
     [[nodiscard]] Form form() const { return m_form; } ///< as asked for; the rows may lag behind
     [[nodiscard]] const HeldInterval* holdAt(int row) const; ///< null beyond the end, and where sums are shown
@@ -55,6 +58,7 @@ private:
 
     SharedHistory m_history;
     SelectedPeriod m_period;
+    HoldEvents m_events;
     Form m_form = Form::Holds;
     int m_column = 0;
     Qt::SortOrder m_order = Qt::DescendingOrder;

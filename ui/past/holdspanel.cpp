@@ -15,7 +15,6 @@
 #include "recording/recordedcoverage.h"
 #include "recording/recordingcut.h"
 
-#include <QCheckBox>
 #include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
@@ -64,16 +63,13 @@ HoldsPanel::HoldsPanel(const QString& auditFile, QWidget* parent)
     , m_coverage(new QLabel(this))
     , m_holder(new QLineEdit(this))
     , m_form(new QComboBox(this))
-    , m_hidesNames(new QCheckBox(tr("&Anonymize"), this))
-    , m_save(new QPushButton(tr("&Save recording…"), this))
     , m_typing(new QTimer(this))
 {
     m_message->setClosable(true);
     buildView();
     auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
     addParts(layout, { buildControls(), m_message, { m_view, 1 } });
-    auto* bottom = addParts(
-        new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 }, { buildPrefixHint(), 0, Qt::AlignTop } });
+    auto* bottom = addParts(new QHBoxLayout, { { m_actions, 0, Qt::AlignTop }, { m_coverage, 1 } });
     layout->addLayout(bottom);
     orderTabs(layout);
     m_typing->setSingleShot(true);
@@ -103,27 +99,8 @@ QLayout* HoldsPanel::buildControls()
     connect(m_form, &QComboBox::currentIndexChanged, this,
         [this](int index) { m_model->setForm(HistoryModel::Form(index)); });
     auto* read = new QPushButton(tr("&Reload"), this);
-    m_save->setObjectName(QStringLiteral("saveHistory"));
-    m_save->setToolTip(tr("Exports the history of these locks for the selected period, including all holders. Tokens "
-                          "are replaced with fingerprints."));
-    m_hidesNames->setToolTip(tr("Replaces keys, holders and servers with consistent pseudonyms"));
     connect(read, &QPushButton::clicked, this, &HoldsPanel::reload);
-    connect(m_save, &QPushButton::clicked, this, &HoldsPanel::chooseFile);
-    auto* row = new QHBoxLayout;
-    for (QWidget* control : std::initializer_list<QWidget*> { m_holder, m_form, read, m_save, m_hidesNames })
-        row->addWidget(control, control == m_holder ? 1 : 0);
-    return row;
-}
-
-QWidget* HoldsPanel::buildPrefixHint()
-{
-    auto* button = new QPushButton(tr("Record token &prefixes…"), this);
-    m_prefixHint = button;
-    button->setObjectName(QStringLiteral("historyTokenPrefixes"));
-    button->setToolTip(tr("Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets "
-                          "you find the token in application logs"));
-    connect(button, &QPushButton::clicked, this, &HoldsPanel::preferencesWanted);
-    return m_prefixHint;
+    return addParts(new QHBoxLayout, { { m_holder, 1 }, m_form, read });
 }
 
 void HoldsPanel::buildView()
@@ -173,11 +150,7 @@ void HoldsPanel::showSubject()
             subject.mostReleased = 0; // any holder now is another one
     }
     m_actions->setSubject(subject);
-
-    const LockHistory* history = m_model->history();
     m_actions->setHidden(m_isOpened || subject.isEmpty()); // a file has no live locks
-    m_prefixHint->setVisible(
-        !m_isOpened && subject.isEmpty() && history && history->firstMs > 0 && history->tokenPrefixes.isEmpty());
 }
 
 void HoldsPanel::layOutColumns()
@@ -219,11 +192,12 @@ void HoldsPanel::fitColumns()
         return header->sectionSize(column);
     };
     const bool isHolds = m_laidOutForm == HistoryModel::Form::Holds;
-    const bool showsToken = width >= digit * (m_query.key ? 90 : 115);
+    const bool showsToken = width >= digit * ((m_query.key ? 90 : 115) + (m_model->hasEvents() ? 40 : 0));
     header->setSectionHidden(HistoryModel::Key, isHolds && m_query.key);
     header->setSectionHidden(HistoryModel::Token, isHolds && !showsToken);
     header->setSectionHidden(HistoryModel::Renewals, isHolds && !m_hasFigures);
     header->setSectionHidden(HistoryModel::Waiters, isHolds && !m_hasFigures);
+    header->setSectionHidden(HistoryModel::Events, !m_model->hasEvents());
 
     int spare = width;
     if (!isHolds) {
@@ -245,6 +219,7 @@ void HoldsPanel::fitColumns()
         + fit(HistoryModel::Waiters, digit * historyFigureWidth);
     if (spare - figures >= digit * (m_query.key ? narrowestHoldTexts : comfortableHoldTexts))
         spare -= figures;
+    spare -= fit(HistoryModel::Events, spare * 2 / 5);
     spare = std::max(spare, digit * narrowestHoldTexts);
     const int keyAndHolder
         = fit(HistoryModel::Key, spare * 37 / 100) + fit(HistoryModel::Holder, spare * (m_query.key ? 45 : 37) / 100);
@@ -312,6 +287,15 @@ void HoldsPanel::showHistory(const SharedHistory& history)
     m_model->setHistory(history, m_period);
 }
 
+void HoldsPanel::setEvents(const HoldEvents& events)
+{
+    if (m_model->hasEvents() == events.isEmpty())
+        m_fittedWidth = 0;
+    m_model->setEvents(events);
+    fitColumns();
+    m_view->viewport()->update();
+}
+
 void HoldsPanel::setHolder(const QString& holder) { m_holder->setText(holder); }
 
 HistoryQuery HoldsPanel::query() const
@@ -339,7 +323,6 @@ void HoldsPanel::showState()
     const LockHistory* history = m_model->history();
     const bool isFiltered = !m_holder->text().isEmpty() || !m_query.isEverything();
     m_empty->setVisible(isEmpty);
-    m_save->setEnabled(!isEmpty);
     if (!m_reader->hasSource())
         m_empty->setText(tr("Connect to a server or open a recording to see its history."));
     else if (!m_isRead)
@@ -357,19 +340,17 @@ void HoldsPanel::showState()
     m_coverage->setVisible(!m_coverage->text().isEmpty());
 }
 
-void HoldsPanel::chooseFile()
+void HoldsPanel::chooseFile(bool hidesNames)
 {
     const SaveRequest request { tr("Export part of the recording"), tr("Lockscope recordings (*.lockrec)"),
         QStringLiteral("lockrec"), {}, { m_reader->file() } };
-    openSaveDialog(this, request, [this](const QString& file) { saveTo(file); });
+    openSaveDialog(this, request, [this, hidesNames](const QString& file) { saveTo(file, hidesNames); });
 }
 
-void HoldsPanel::saveTo(const QString& file)
+void HoldsPanel::saveTo(const QString& file, bool hidesNames)
 {
-    m_save->setEnabled(false);
-    runInPool<CutJob>(this, { m_reader->file(), file, { query(), m_hidesNames->isChecked() }, {} }, cutPart,
-        [this](const CutJob& job) {
-            showState();
+    runInPool<CutJob>(
+        this, { m_reader->file(), file, { query(), hidesNames }, {} }, cutPart, [this](const CutJob& job) {
             if (job.written)
                 m_message->showMessage(
                     Tone::Positive, tr("Exported. You can open the file in Lockscope on any machine."), job.to);

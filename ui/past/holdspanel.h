@@ -5,11 +5,9 @@
 
 #include <QWidget>
 
-class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
-class QPushButton;
 class QTableView;
 class QTimer;
 
@@ -37,8 +35,11 @@ public:
     void selectPeriod(const SelectedPeriod& period);
     void setHolder(const QString& holder);
     void reload();
-    /// Writes what the filter lets through; the dialog for the file's name ends here.
-    void saveTo(const QString& file);
+    void setEvents(const HoldEvents& events);
+    /// Asks for a file's name, and calls saveTo().
+    void chooseFile(bool hidesNames);
+    /// Writes what the filter lets through. `hidesNames`: pseudonyms replace keys, holders and servers.
+    void saveTo(const QString& file, bool hidesNames = false);
 
     [[nodiscard]] HistoryModel* model() const { return m_model; }
     [[nodiscard]] QTableView* view() const { return m_view; }
@@ -48,7 +49,6 @@ Q_SIGNALS:
     /// The window shall show this moment and this lock.
     void momentWanted(qint64 ms, const lockscope::LockName& lock);
     void holdSelected(qint64 fromMs);
-    void preferencesWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -56,13 +56,11 @@ protected:
 
 private:
     [[nodiscard]] QLayout* buildControls();
-    [[nodiscard]] QWidget* buildPrefixHint();
     void showHistory(const SharedHistory& history);
     void refresh();
     void buildView();
     void layOutColumns();
     void fitColumns();
-    void chooseFile();
     void showState();
     void showSubject();
     [[nodiscard]] HistoryQuery query() const;
@@ -76,10 +74,7 @@ private:
     QLabel* m_coverage;
     QLineEdit* m_holder;
     QComboBox* m_form;
-    QCheckBox* m_hidesNames;
-    QPushButton* m_save;
     QTimer* m_typing;
-    QWidget* m_prefixHint = nullptr;
     HistoryModel::Form m_laidOutForm = HistoryModel::Form::Holds;
     int m_timeWidth = 0; // pixels
     int m_fittedWidth = 0; // the viewport width for which the columns were sized

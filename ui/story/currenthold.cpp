@@ -8,6 +8,7 @@
 #include "common/lockactionbar.h"
 #include "common/session.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/messagestrip.h"
 #include "families/model/lockholders.h"
 #include "locks/status/health.h"
 #include "locktable/locktablemodel.h"
@@ -68,13 +69,20 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     , m_card(new CardView(settings, this))
     , m_live(new LiveCard(session, m_card))
     , m_period(new PeriodCard(this))
+    , m_sentence(new MessageStrip(this))
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("currentHold"));
     m_actions->setOffersHistory(false);
     m_actions->reserveRoomForRelease();
     m_period->hide();
-    addParts(flushLayout<QVBoxLayout>(this, 4), { { m_card, 1 }, { m_period, 1 }, { m_actions, 0, Qt::AlignRight } });
+    m_sentence->setObjectName(QStringLiteral("clientSentence"));
+    m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto* sentence = addParts(new QVBoxLayout, { m_sentence });
+    sentence->setContentsMargins(10, 0, 0, 0);
+    // The stretch takes the spare height only while the card of the hold is hidden.
+    addParts(flushLayout<QVBoxLayout>(this, 4),
+        { { m_card, 1000 }, m_period, sentence, boxStretch(1), { m_actions, 0, Qt::AlignRight } });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -107,15 +115,30 @@ void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
     follow();
 }
 
-void CurrentHold::setPeriod(const QString& title, const HoldPicture& picture, bool isDense)
+void CurrentHold::setPeriod(
+    const QString& title, const HoldPicture& picture, const LockClients& traced, bool isSelected, bool isDense)
 {
     // An earlier period must not hide the present hold.
     constexpr qint64 oldestBusyChartMs = 60'000;
     const bool isOfPresent = picture.chart && m_session.deployment() && isCurrent(healthOf(m_session.status()))
         && picture.chart->known.untilMs > QDateTime::currentMSecsSinceEpoch() - oldestBusyChartMs;
     m_isBusy = isOfPresent && picture.chart->isBusy;
+    m_isSelected = picture.chart && isSelected;
+
+    const bool isInPeriod = picture.figures.period.overlaps(traced.period.fromMs, traced.period.untilMs);
+    const bool isTraced = picture.chart && !traced.lists.isEmpty() && isInPeriod;
     m_isDense = isDense;
-    m_period->showPeriod(title, picture, m_isBusy);
+    m_period->showPeriod(title, picture, isTraced ? &traced : nullptr, m_isBusy);
+
+    // An earlier trace cannot explain a slowdown that began after it.
+    const SlowdownNote slowed = picture.chart && m_slowdowns ? m_slowdowns(picture.figures.period) : SlowdownNote();
+    const bool explains
+        = !traced.sentence.isEmpty() && (isInPeriod || !m_isSelected) && slowed.fromMs <= traced.period.untilMs;
+    if (const QString sentence = explains ? traced.sentence : slowed.sentence; sentence.isEmpty())
+        m_sentence->clear();
+    else
+        m_sentence->showMessage(Tone::Info, sentence);
+
     if (!m_isSearching || m_isBusy)
         refresh();
 }
@@ -181,7 +204,7 @@ void CurrentHold::refresh()
     // A long history is read rarely, so the list knows first that a holder is stuck.
     const bool isOverdue = row && row->mode == LockMode::Exclusive
         && row->surelyHeldFor(m_session.clock().now()).count() > longestBusyHoldMs;
-    const bool showsPeriod = hasHold ? m_isBusy && !isOverdue : m_isDense;
+    const bool showsPeriod = m_isSelected || (hasHold ? m_isBusy && !isOverdue : m_isDense || !m_sentence->isHidden());
     m_card->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
     m_actions->setVisible(hasHold);

@@ -2,10 +2,12 @@
 #pragma once
 
 #include "common/lockrequest.h"
+#include "reports/diagnosis/lockclients.h"
 
 #include <QTimer>
 #include <QWidget>
 
+#include <functional>
 #include <optional>
 
 namespace lockscope {
@@ -14,6 +16,7 @@ class CardView;
 class LiveCard;
 class LockActionBar;
 class LockTableModel;
+class MessageStrip;
 class PeriodCard;
 class Session;
 class Settings;
@@ -31,9 +34,12 @@ public:
     /// first one that is shown becomes the target.
     void setLock(const std::optional<LockSubject::Lock>& lock);
     [[nodiscard]] const std::optional<LockSubject::Lock>& lock() const { return m_target; } ///< also while hidden
-    /// A card of the period replaces that of the hold while the lock is busy. With `isDense`, it also appears where
-    /// there is no current hold to describe: for a group, and in the past. `title` is plain text.
-    void setPeriod(const QString& title, const HoldPicture& picture, bool isDense);
+    /// A card of the period replaces that of the hold while the lock is busy or a period is selected. It also appears
+    /// where there is no current hold to describe: for a group, and in the past. `title` is plain text.
+    void setPeriod(
+        const QString& title, const HoldPicture& picture, const LockClients& traced, bool isSelected, bool isDense);
+    /// `find` describes a slowdown of the locks during a period. It may be empty.
+    void setSlowdownSource(const std::function<SlowdownNote(const ChartPeriod&)>& find) { m_slowdowns = find; }
     /// Whether the card is visible and advises what to do about a problem.
     [[nodiscard]] bool advisesOnProblem() const;
 
@@ -50,13 +56,16 @@ private:
     CardView* m_card;
     LiveCard* m_live;
     PeriodCard* m_period;
+    MessageStrip* m_sentence;
     LockActionBar* m_actions;
+    std::function<SlowdownNote(const ChartPeriod&)> m_slowdowns;
     QTimer m_tick;
     QTimer m_nextSearch;
     std::optional<LockSubject::Lock> m_target;
     LockId m_listed; // the row of the lock; invalid if none was found
     quint64 m_generation = 0; // counts setLock(), so that a late result for the previous lock is dropped
     bool m_isBusy = false;
+    bool m_isSelected = false;
     bool m_isDense = false;
     bool m_isSearching = false;
     bool m_wasSearched = false;

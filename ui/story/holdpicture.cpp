@@ -118,7 +118,7 @@ double holdColumnX(const LaneFrame& frame, const HoldGrid& grid, double column)
 void makeHoldPicture(HoldPicture& picture)
 {
     picture.plot = plotHolds(*picture.chart, picture.traced, picture.plot.grid);
-    picture.figures = holdPeriod(*picture.chart, picture.plot.grid.period);
+    picture.figures = holdPeriod(*picture.chart, picture.figures.period);
 
     const bool isSparse = picture.plot.holdCount <= mostSparseHolds;
     for (size_t mark = 0; mark < holdMarkCount; ++mark) {
@@ -195,9 +195,10 @@ void paintHoldLanes(QPainter& painter, const LaneFrame& frame, const HoldPicture
         const auto bar = [&](size_t column) {
             return QRectF(left + double(column) * step, frame.laneTop(lane) + 3, step, LaneFrame::laneHeight - 6);
         };
-        QColor shade = holdMarkColor(HoldMark::Ordinary);
+        const bool isUnnamed = picture.chart->lanes.at(qsizetype(lane)).kind == StoryParty::Kind::Unidentified;
+        QColor shade = isUnnamed ? currentColors().muted : holdMarkColor(HoldMark::Ordinary);
         for (size_t column = 0; column < columns.size(); ++column) {
-            shade.setAlphaF(std::min(faintest + (1 - faintest) * columns[column].load, 1.0F));
+            shade.setAlphaF(std::min(faintest + (1 - faintest) * columns[column].load, isUnnamed ? 0.6F : 1.0F));
             if (columns[column].load > 0)
                 painter.fillRect(bar(column), shade);
         }

@@ -15,11 +15,11 @@ struct HoldPicture {
     QList<StorySpan> traced {};
     HoldPlot plot {};
     double pixelRatio = 1;
-    HoldPeriod figures {};
+    HoldPeriod figures {}; ///< of the selected period, or else of the whole picture
     std::array<QImage, holdMarkCount> layers {}; ///< a pixel's index is its opacity
 };
 
-/// Completes a picture that has its chart, traced spans, grid and pixel ratio. Any thread.
+/// Completes a picture that has its chart, traced spans, grid, pixel ratio and the period of its figures. Any thread.
 void makeHoldPicture(HoldPicture& picture);
 
 /// Where the lengths are drawn: above the lanes.

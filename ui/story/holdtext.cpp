@@ -6,6 +6,7 @@
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
 #include "past/pasttext.h"
+#include "reports/diagnosis/lockclients.h"
 #include "story/holdpicture.h"
 
 #include <QCoreApplication>
@@ -36,9 +37,9 @@ CardValue periodHolders(const HoldPicture& picture)
     QStringList names;
     qint64 unidentified = 0;
     for (qsizetype lane = 0; lane < all.size(); ++lane) {
-        const qint64 holds = picture.figures.byLane[lane];
-        if (picture.chart->lanes[lane] == StoryParty { StoryParty::Kind::Unidentified })
-            unidentified = holds;
+        const qint64 holds = picture.figures.byLane[lane].holds;
+        if (picture.chart->lanes[lane].kind == StoryParty::Kind::Unidentified)
+            unidentified += holds;
         else if (holds > 0)
             names += all[lane].section(QStringLiteral(" \u00b7 pid "), 0, 0); // the lanes have the process IDs
     }
@@ -56,7 +57,7 @@ CardValue periodWaiters(const HoldPicture& picture)
 {
     const qint32 most = picture.figures.waitersMax;
     if (most > 0)
-        return { HoldChartText::tr("at most %1").arg(most) };
+        return { HoldChartText::tr("at least %1").arg(most) };
     if (hasPlottedColumn(picture.plot.waits))
         return { HoldChartText::tr("seen by a trace") };
     if (most == 0)
@@ -74,7 +75,7 @@ CardValue periodLengths(const HoldPeriod& figures)
                                                                         : HoldChartText::tr("usually %1");
     return { .text = usual.arg(measuredLengthText(figures.lengths.medianMs())),
         .note = figures.isIncomplete ? HoldChartText::tr("incomplete: polling misses brief holds")
-                                     : HoldChartText::tr("at most %1").arg(measuredLengthText(figures.longestMs)) };
+                                     : HoldChartText::tr("longest %1").arg(measuredLengthText(figures.longestMs)) };
 }
 
 CardValue periodTtl(const HoldPeriod& figures)
@@ -168,10 +169,12 @@ QString storyPartyName(const StoryParty& party)
 
 QStringList holdLaneNames(const HoldChart& chart)
 {
+    ClientNamer namer(&chart, Presentation::isOn());
     QStringList names;
-    for (const StoryParty& party : chart.lanes) {
-        const bool isHidden = Presentation::isOn() && !party.name.isEmpty() && party.kind != StoryParty::Kind::Lock;
-        names += isHidden ? HoldChartText::tr("Lane %1").arg(names.size() + 1) : storyPartyName(party);
+    for (StoryParty party : chart.lanes) {
+        if (!party.name.isEmpty() && party.kind != StoryParty::Kind::Lock)
+            party.name = namer.nameOf(party.name);
+        names += storyPartyName(party);
     }
     return names;
 }
@@ -183,10 +186,14 @@ QString periodHoldsText(qint64 holds, const ChartPeriod& period)
     return text.arg(QLocale().toString(holds), wallSecondText(period.fromMs), wallSecondText(period.untilMs));
 }
 
-QList<FactRows::Row> periodFacts(const HoldPicture& picture)
+QList<FactRows::Row> periodFacts(const HoldPicture& picture, const LockClients* traced)
 {
-    return { { HoldChartText::tr("Holders"), periodHolders(picture) },
-        { cardFactLabel(CardFact::Waiters), periodWaiters(picture) },
+    FactRows::Row waits { cardFactLabel(CardFact::Waiters), periodWaiters(picture) };
+    if (traced && !traced->waited.isEmpty())
+        waits = { HoldChartText::tr("Waited"),
+            { .text = traced->waited, .note = HoldChartText::tr("longest %1").arg(traced->longestWait) } };
+
+    return { { HoldChartText::tr("Holders"), periodHolders(picture) }, waits,
         { cardFactLabel(CardFact::HeldFor), periodLengths(picture.figures) },
         { cardFactLabel(CardFact::Ttl), periodTtl(picture.figures) },
         { HoldChartText::tr("Rate"), periodRate(picture) } };

@@ -8,6 +8,7 @@
 namespace lockscope {
 
 struct HoldPicture;
+struct LockClients;
 
 /// `5 s`, `10 min`: without zeros for the smaller units.
 [[nodiscard]] QString roundLengthText(qint64 ms);
@@ -19,8 +20,8 @@ struct HoldPicture;
 
 /// `2,400 holds from 14:01:00 to 14:03:00`
 [[nodiscard]] QString periodHoldsText(qint64 holds, const ChartPeriod& period);
-/// The same rows for every period, so that a card keeps its layout.
-[[nodiscard]] QList<FactRows::Row> periodFacts(const HoldPicture& picture);
+/// The same rows for every period, so that a card keeps its layout. `traced` is null without a trace in the period.
+[[nodiscard]] QList<FactRows::Row> periodFacts(const HoldPicture& picture, const LockClients* traced = nullptr);
 /// The text alternative of a picture, without its lanes.
 [[nodiscard]] QStringList pictureSentences(const HoldPicture& picture);
 

@@ -29,15 +29,15 @@ PeriodCard::PeriodCard(QWidget* parent)
 
     auto* heading = addParts(new QVBoxLayout, { m_title, m_period });
     heading->setSpacing(2);
-    addParts(paddedLayout<QVBoxLayout>(this, { 10, 6, 4, 6 }, 8), { m_state, heading, m_facts, boxStretch(1) });
+    addParts(paddedLayout<QVBoxLayout>(this, { 10, 6, 4, 6 }, 8), { m_state, heading, m_facts });
 }
 
-void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, bool isInUse)
+void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, const LockClients* traced, bool isInUse)
 {
     m_state->setState(isInUse ? Tone::Info : Tone::Neutral, {}, isInUse ? tr("In use") : tr("History"));
     m_title->setText(title);
     m_period->setText(picture.chart ? periodHoldsText(picture.figures.holds, picture.figures.period) : QString());
-    m_rows = picture.chart ? periodFacts(picture) : QList<FactRows::Row>();
+    m_rows = picture.chart ? periodFacts(picture, traced) : QList<FactRows::Row>();
     m_facts->setRows(m_rows);
 }
 

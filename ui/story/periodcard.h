@@ -7,15 +7,17 @@ namespace lockscope {
 
 class Badge;
 struct HoldPicture;
+struct LockClients;
 
-/// Describes the visible period of a busy lock or of a group. GUI thread.
+/// Describes the selected or visible period of a busy lock or of a group. GUI thread.
 class PeriodCard final : public QWidget {
     Q_OBJECT
 public:
     explicit PeriodCard(QWidget* parent);
 
     /// `title` is plain text. A picture without a chart clears the figures. `isInUse`: holds continue at present.
-    void showPeriod(const QString& title, const HoldPicture& picture, bool isInUse);
+    /// `traced` is null without a trace in the period.
+    void showPeriod(const QString& title, const HoldPicture& picture, const LockClients* traced, bool isInUse);
 
 protected:
     void changeEvent(QEvent* event) override;

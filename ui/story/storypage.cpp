@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/storypage.h"
 
-#include "assessment/storytext.h"
 #include "base/files/savefile.h"
-#include "base/text/bytetext.h"
 #include "card/cardview.h"
 #include "common/presentation.h"
 #include "common/session.h"
@@ -15,7 +13,6 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
 #include "common/widgets/taborder.h"
-#include "common/widgets/viewsetup.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
 #include "problems/incidentfile.h"
@@ -24,28 +21,25 @@
 #include "story/storyview.h"
 #include "trace/commandlist.h"
 #include "trace/tracepanel.h"
+#include "trends/activitylog.h"
 
 #include <QBuffer>
 #include <QComboBox>
-#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QTabWidget>
 #include <QToolButton>
-#include <QTreeWidget>
 
 namespace lockscope {
 
 namespace {
 
 constexpr qint64 storyMinuteMs = 60'000;
-constexpr qint64 storyHourMs = 60 * storyMinuteMs;
-constexpr qint64 busyStoryMs = 5 * storyMinuteMs;
-constexpr qint64 quietStoryMs = 24 * storyHourMs;
+constexpr qint64 quietStoryMs = storyMinuteMs * 60 * 24;
 constexpr Milliseconds shortestStoryPause { 1000 };
 constexpr int restAfterStoryRead = 10; // times as long as the read took
-enum StoryColumn : quint8 { StoryTime, StoryKey, StoryClient, StoryWhat };
 
 /// A layout takes the preferred height of wrapped text for a minimum, and would push the tabs over the chart.
 class ShrinkingStoryTabs final : public QTabWidget {
@@ -53,13 +47,6 @@ public:
     using QTabWidget::QTabWidget;
     [[nodiscard]] bool hasHeightForWidth() const override { return false; }
 };
-
-QBrush storyEventBrush(const StoryEvent& event)
-{
-    if (event.overlapMs <= 0 && (event.step <= StoryStep::Released || event.step >= StoryStep::Ended))
-        return {};
-    return currentColors().tone(event.step == StoryStep::Expired ? Tone::Warning : Tone::Danger);
-}
 
 } // namespace
 
@@ -69,8 +56,7 @@ StoryPage::StoryPage(
     , m_session(session)
     , m_reader(new HistoryReader(auditFile, this))
     , m_charting(this, &StoryPage::makeChart, [this](const ChartJob& job) { takeChart(job); })
-    , m_writing(this, &StoryPage::writeChronicle,
-          [this](const ChronicleJob& job) { showChronicle(job.chronicle, job.chart); })
+    , m_writing(this, &StoryPage::writeChronicle, [this](const ChronicleJob& job) { showChronicle(job); })
     , m_title(new ElidedLabel(this))
     , m_since(new QComboBox(this))
     , m_current(new CurrentHold(session, model, settings, this))
@@ -79,7 +65,6 @@ StoryPage::StoryPage(
     , m_lanes(new StoryView(this))
     , m_fix(textLabel({}, this))
     , m_tabs(new ShrinkingStoryTabs(this))
-    , m_events(new QTreeWidget(this))
     , m_holds(new HoldsPanel(auditFile, this))
     , m_trace(new TracePanel(session, this))
     , m_commands(new CommandList(session.trace(), this))
@@ -90,7 +75,6 @@ StoryPage::StoryPage(
     m_message->setClosable(true);
     m_sentence->setObjectName(QStringLiteral("storySentence"));
     m_fix->setObjectName(QStringLiteral("storyFix"));
-    buildEvents();
     buildTabs();
     auto* layout = new QVBoxLayout(this);
     auto* history = addParts(new QVBoxLayout, { m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
@@ -107,7 +91,6 @@ void StoryPage::buildTabs()
     m_tabs->setDocumentMode(true);
     m_tabs->addTab(m_trace, tr("Clients"));
     m_tabs->addTab(m_holds, tr("Holds"));
-    m_tabs->addTab(m_events, tr("Events"));
     m_tabs->addTab(m_commands, tr("Commands"));
 
     m_count->setObjectName(QStringLiteral("holdCount"));
@@ -131,15 +114,9 @@ QLayout* StoryPage::buildHeader()
     m_title->setElideMode(Qt::ElideMiddle);
     m_since->setAccessibleName(tr("Time"));
     m_since->setObjectName(QStringLiteral("storyPeriod"));
-    m_since->addItem(tr("Last minute"), storyMinuteMs);
-    m_since->addItem(tr("Last 2 minutes"), 2 * storyMinuteMs);
-    m_since->addItem(tr("Last 5 minutes"), busyStoryMs);
-    m_since->addItem(tr("Last 15 minutes"), 15 * storyMinuteMs);
-    m_since->addItem(tr("Last hour"), storyHourMs);
-    m_since->addItem(tr("Last 2 hours"), 2 * storyHourMs);
-    m_since->addItem(tr("Last 24 hours"), quietStoryMs);
-    m_since->addItem(tr("Last 7 days"), 7 * quietStoryMs);
-    m_since->addItem(tr("Entire recording"), 0);
+    // The periods of the Activity pane, in the order of ActivityPeriod.
+    for (const QString& text : { tr("Last 2 minutes"), tr("Last 15 minutes"), tr("Last 2 hours"), tr("Last 24 hours") })
+        m_since->addItem(text, activityBarMs(ActivityPeriod(m_since->count())) * activityBarCount);
     connect(m_since, &QComboBox::activated, this, [this] {
         m_focusMs = 0;
         m_isPresetChosen = true;
@@ -149,41 +126,45 @@ QLayout* StoryPage::buildHeader()
     auto* goTo = new QPushButton(tr("&Go to time…"), this);
     goTo->setObjectName(QStringLiteral("storyGoTo"));
     connect(goTo, &QPushButton::clicked, this, &StoryPage::timeEntryWanted);
-    auto* save = new QPushButton(tr("E&xport…"), this);
-    m_export = save;
-    connect(save, &QPushButton::clicked, this, [this] {
+    return addParts(new QHBoxLayout, { back, { m_title, 1 }, m_since, goTo, buildExport() });
+}
+
+QWidget* StoryPage::buildExport()
+{
+    auto* button = new QPushButton(tr("E&xport"), this);
+    auto* menu = new QMenu(button);
+    menu->setObjectName(QStringLiteral("storyExport"));
+    button->setMenu(menu);
+
+    QAction* history = menu->addAction(tr("&History as HTML or text…"), this, [this] {
         const SaveRequest request { tr("Export the history"), tr("HTML or text (*.html *.txt)"), QStringLiteral("html"),
             QStringLiteral("lock-history.html"), { m_reader->file() } };
         openSaveDialog(this, request, [this](const QString& file) { exportTo(file); });
     });
-    auto* row = new QHBoxLayout;
-    for (QWidget* part : std::initializer_list<QWidget*> { back, m_title, m_since, goTo, save })
-        row->addWidget(part, part == m_title ? 1 : 0);
-    return row;
-}
 
-void StoryPage::buildEvents()
-{
-    m_events->setObjectName(QStringLiteral("storyEvents"));
-    setUpList(m_events, tr("Events"), { tr("Time"), tr("Key"), tr("Client"), tr("Event") });
-    m_events->setToolTip(tr("Press Enter to show the locks as they were at that time"));
-    m_events->setAllColumnsShowFocus(true);
-    m_events->setTextElideMode(Qt::ElideMiddle);
-    const auto currentEvent = [this] { return m_lanes->chronicle().story.value(m_events->currentIndex().row()); };
-    connect(m_events, &QTreeWidget::itemSelectionChanged, this,
-        [this, currentEvent] { m_lanes->setMarkedTime(currentEvent().atMs); });
-    connect(m_events, &QTreeWidget::itemActivated, this, [this, currentEvent] {
-        const StoryEvent event = currentEvent();
-        // The table shows the hold that the event began or ended.
-        Q_EMIT momentWanted(
-            event.atMs + (event.step < StoryStep::Released ? settlingMs : -1), { event.key, event.database });
+    // The tab shows what is exported, and then the outcome.
+    const auto addExport = [this, menu](const QString& text, auto* tab, auto ask, bool variant) {
+        return menu->addAction(text, this, [this, tab, ask, variant] {
+            m_tabs->setCurrentWidget(tab);
+            (tab->*ask)(variant);
+        });
+    };
+    const QList<QAction*> trace { addExport(tr("&Trace as HTML…"), m_trace, &TracePanel::askForFile, true),
+        addExport(tr("Trace as &JSON…"), m_trace, &TracePanel::askForFile, false) };
+    menu->addSeparator();
+    const QList<QAction*> recording { addExport(tr("&Recording…"), m_holds, &HoldsPanel::chooseFile, false),
+        addExport(tr("&Anonymized recording…"), m_holds, &HoldsPanel::chooseFile, true) };
+    QAction* prefixes = menu->addAction(tr("Record token &prefixes…"), this, &StoryPage::preferencesWanted);
+
+    connect(menu, &QMenu::aboutToShow, this, [this, history, trace, recording, prefixes] {
+        history->setVisible(!m_locks.isEverything());
+        for (QAction* action : trace)
+            action->setEnabled(m_trace->canSave());
+        for (QAction* action : recording)
+            action->setEnabled(!m_reader->file().isEmpty());
+        prefixes->setVisible(!m_isOpened);
     });
-    connect(m_lanes, &StoryView::eventClicked, this, [this](qsizetype event) {
-        if (m_locks.isEverything())
-            return;
-        m_tabs->setCurrentWidget(m_events);
-        m_events->setCurrentItem(m_events->topLevelItem(int(event)));
-    });
+    return button;
 }
 
 void StoryPage::wireSources()
@@ -192,7 +173,10 @@ void StoryPage::wireSources()
     connect(&m_next, &QTimer::timeout, this, &StoryPage::read);
     connect(m_reader, &HistoryReader::arrived, this, &StoryPage::takeHistory);
     connect(m_reader, &HistoryReader::failed, this, [this] { takeHistory(nullptr); });
-    connect(&m_session.trace().flow(), &TraceFlow::reportChanged, this, &StoryPage::refresh);
+    connect(&m_session.trace().flow(), &TraceFlow::reportChanged, this, [this] {
+        requestChart();
+        refresh();
+    });
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
         m_message->clear();
         m_holds->message()->clear();
@@ -206,17 +190,18 @@ void StoryPage::wireSources()
     });
     connect(m_holds, &HoldsPanel::momentWanted, this, &StoryPage::momentWanted);
     connect(m_holds->model(), &HistoryModel::arranged, this, &StoryPage::showCount);
-    connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
-        m_isTabChosen = true;
-        showCount();
-    });
+    connect(m_tabs, &QTabWidget::currentChanged, this, &StoryPage::showCount);
 }
 
 void StoryPage::wireChart()
 {
     connect(m_lanes, &StoryView::storyLeft, this, &StoryPage::focusOn, Qt::QueuedConnection);
     connect(m_lanes, &StoryView::pictureChanged, this,
-        [this] { m_current->setPeriod(m_title->text(), m_lanes->picture(), m_lanes->isDense()); });
+        [this] { m_trace->setHolds(m_lanes->picture().chart, m_lanes->picture().figures); });
+    connect(m_trace, &TracePanel::clientsShown, this, [this] {
+        m_current->setPeriod(
+            m_title->text(), m_lanes->picture(), m_trace->clients(), m_lanes->selection().isSet(), m_lanes->isDense());
+    });
     connect(m_lanes, &StoryView::periodChosen, this, [this] {
         if (m_chart && presetMs() > 0
             && m_lanes->axis().from() < (m_isOpened ? m_chart->known.fromMs : m_reader->lastQuery().sinceMs))
@@ -247,6 +232,7 @@ void StoryPage::setUnrecordedSource(const UnrecordedSource& source)
 void StoryPage::setRecording(const QString& file, bool isOpened)
 {
     m_isOpened = isOpened;
+    choosePreset(presetMs());
     m_reader->setFile(file);
     m_holds->setFile(file, isOpened);
     restart();
@@ -263,27 +249,21 @@ void StoryPage::showLocks(const LockSelection& locks, const QString& title, qint
     m_isPresetChosen = false;
     m_isOpening = !locks.isEverything();
 
-    const qint64 usualMs = m_isOpened ? quietStoryMs : locks.isEverything() ? storyHourMs : busyStoryMs;
+    const qint64 usualMs = m_isOpened ? quietStoryMs : locks.isEverything() ? 60 * storyMinuteMs : m_usualMs;
     const qint64 ageMs = focusMs == 0 ? 0 : QDateTime::currentMSecsSinceEpoch() - focusMs;
-    m_since->setCurrentIndex(m_since->findData(m_isPeriodRequested ? periodMs : usualMs));
-    while (presetMs() > 0 && presetMs() < ageMs + (m_isPeriodRequested ? 0 : storyMinuteMs))
-        m_since->setCurrentIndex(m_since->currentIndex() + 1);
+    choosePreset(m_isPeriodRequested ? std::max(periodMs, ageMs) : std::max(usualMs, ageMs + storyMinuteMs));
 
     m_holds->setHolder({});
     m_trace->setLocks(locks);
     m_commands->setKey(locks.database.value_or(m_session.status().database), locks.key);
-    const QSignalBlocker notChosenByUser(m_tabs);
-    m_tabs->setTabVisible(m_tabs->indexOf(m_events), !locks.isEverything());
-    m_export->setHidden(locks.isEverything());
-    m_isTabChosen = m_trace->hasDeadlock();
-    QWidget* first = locks.isEverything() ? static_cast<QWidget*>(m_holds) : m_events;
-    m_tabs->setCurrentWidget(m_isTabChosen ? m_trace : first);
+    const bool isAboutHolds = m_isOpened || locks.isEverything() || (m_isTimeRequested && !m_isPeriodRequested);
+    m_tabs->setCurrentWidget(isAboutHolds && !m_trace->hasDeadlock() ? static_cast<QWidget*>(m_holds) : m_trace);
     restart();
 }
 
 void StoryPage::showHoldsOf(const QString& holder)
 {
-    m_since->setCurrentIndex(m_since->findData(quietStoryMs));
+    choosePreset(quietStoryMs);
     m_holds->setHolder(holder);
     restart();
     m_tabs->setCurrentWidget(m_holds);
@@ -291,9 +271,21 @@ void StoryPage::showHoldsOf(const QString& holder)
 
 void StoryPage::showTrace()
 {
-    m_isTabChosen = true;
     m_tabs->setCurrentWidget(m_trace);
     m_trace->offerTrace();
+}
+
+/// 0, or more than the longest period, chooses the entire recording. A live lock offers that only when it is needed.
+void StoryPage::choosePreset(qint64 leastMs)
+{
+    int index = 0;
+    while (index < activityPeriodCount && (leastMs == 0 || m_since->itemData(index).toLongLong() < leastMs))
+        ++index;
+
+    m_since->removeItem(activityPeriodCount);
+    if (m_isOpened || m_locks.isEverything() || index == activityPeriodCount)
+        m_since->addItem(tr("Entire recording"), 0);
+    m_since->setCurrentIndex(index);
 }
 
 qint64 StoryPage::presetMs() const { return m_since->currentData().toLongLong(); }
@@ -322,14 +314,12 @@ HistoryQuery StoryPage::query() const
 
 void StoryPage::restart()
 {
-    const bool mayTrace = !m_isOpened && !Presentation::isOn();
-    m_tabs->setTabVisible(m_tabs->indexOf(m_trace), mayTrace);
-    m_tabs->setTabVisible(m_tabs->indexOf(m_commands), mayTrace && m_locks.key);
+    m_tabs->setTabVisible(m_tabs->indexOf(m_commands), !m_isOpened && !Presentation::isOn() && m_locks.key);
     m_chart.reset();
     m_incidents.clear();
     m_isRead = !m_reader->hasSource();
     m_writing.forget();
-    showChronicle({}, nullptr);
+    showChronicle({});
     readAgain();
     refresh();
 }
@@ -338,6 +328,7 @@ void StoryPage::readAgain()
 {
     m_reader->setFile(m_reader->file());
     m_charting.forget();
+    m_history.reset();
     m_holds->follow(nullptr);
     m_lanes->select({});
     m_lanes->setMarkedTime(0);
@@ -353,7 +344,8 @@ void StoryPage::read()
         m_reader->read(query());
 }
 
-/// A page opens with a few minutes, which are enough for a busy lock. Other locks get a day, or all that was recorded.
+/// A page opens with a few minutes, which are enough for a busy lock. Other locks get up to a day, or all that was
+/// recorded.
 bool StoryPage::widenFor(const LockHistory& history)
 {
     if (!m_isOpening || presetMs() == 0 || std::ssize(history.intervals) > mostChronicleHolds)
@@ -361,7 +353,7 @@ bool StoryPage::widenFor(const LockHistory& history)
     if ((m_isPeriodRequested || presetMs() >= quietStoryMs) && !history.intervals.empty())
         return false;
 
-    m_since->setCurrentIndex(presetMs() < quietStoryMs ? m_since->findData(quietStoryMs) : m_since->count() - 1);
+    choosePreset(presetMs() + 1);
     readAgain();
     return true;
 }
@@ -372,10 +364,18 @@ void StoryPage::takeHistory(const SharedHistory& history)
         return;
 
     m_isOpening = false;
-    m_charting.start({ m_reader->file(), m_reader->lastQuery(), history, m_chart });
+    m_history = history;
+    requestChart();
     m_holds->follow(history ? history : shareHistory({}));
     if (!m_isOpened)
         m_next.start(std::max(shortestStoryPause, m_reader->lastTook() * restAfterStoryRead));
+}
+
+void StoryPage::requestChart()
+{
+    if (m_history && isVisible())
+        m_charting.start(
+            { m_reader->file(), m_reader->lastQuery(), *m_history, m_session.trace().flow().report(), m_chart });
 }
 
 void StoryPage::makeChart(ChartJob& job)
@@ -391,7 +391,7 @@ void StoryPage::makeChart(ChartJob& job)
     if (!job.history || query.isEverything())
         return job.chart.reset();
     const qint64 sinceMs = query.lastMs > 0 ? job.history->lastMs - query.lastMs : query.sinceMs;
-    job.chart = holdChart(job.history, sinceMs, job.chart.get());
+    job.chart = holdChart(job.history, sinceMs, job.chart.get(), job.trace ? &*job.trace : nullptr, query);
 }
 
 void StoryPage::takeChart(const ChartJob& job)
@@ -414,7 +414,7 @@ void StoryPage::refresh()
     if (!isVisible())
         return;
     if (!m_isRead)
-        return showChronicle({ .sentence = tr("Reading…") }, nullptr);
+        return showChronicle({ .chronicle = { .sentence = tr("Reading…") } });
 
     ChronicleJob job {
         { .selection = m_locks, .incidents = m_incidents, .focusMs = m_focusMs, .hidesClients = Presentation::isOn() },
@@ -429,7 +429,7 @@ void StoryPage::refresh()
 
     m_writing.forget();
     writeChronicle(job);
-    showChronicle(job.chronicle, job.chart);
+    showChronicle(job);
 }
 
 void StoryPage::writeChronicle(ChronicleJob& job)
@@ -437,18 +437,23 @@ void StoryPage::writeChronicle(ChronicleJob& job)
     job.sources.history = job.chart ? job.chart->history.get() : nullptr;
     job.sources.trace = job.trace ? &*job.trace : nullptr;
     job.sources.report = job.report ? &*job.report : nullptr;
+    job.sources.chart = job.chart.get();
     job.chronicle = lockChronicle(job.sources);
+    if (job.chart)
+        job.events = holdEventsOf(*job.chart->history, job.chronicle.story);
 }
 
-void StoryPage::showChronicle(const LockChronicle& chronicle, const SharedHoldChart& chart)
+void StoryPage::showChronicle(const ChronicleJob& job)
 {
+    const LockChronicle& chronicle = job.chronicle;
+    const SharedHoldChart& chart = job.chart;
     const bool hasHolds = chart && !chart->holds.empty();
     const bool isFirstChart = hasHolds && m_lanes->isHidden();
     const bool isDense = chronicle.isExcerpt || m_lanes->isDense();
     const bool showsMistake = chronicle.urgency > Urgency::WorthChecking && m_isTimeRequested;
     const bool showsPreset = hasHolds && (m_isPresetChosen || (isDense && !showsMistake));
 
-    showEvents(chronicle.story);
+    m_holds->setEvents(job.events);
     m_lanes->setChronicle(chronicle, hasHolds ? chart : nullptr, showsPreset ? presetPeriod(*chart) : SelectedPeriod());
     m_lanes->setHidden(chronicle.lanes.isEmpty());
     showSentence(chronicle);
@@ -456,8 +461,6 @@ void StoryPage::showChronicle(const LockChronicle& chronicle, const SharedHoldCh
     if (isFirstChart && showsPreset) {
         m_isTimeRequested = false;
         m_lanes->setMarkedTime(std::min(m_focusMs, chart->known.untilMs));
-        if (!m_isTabChosen)
-            m_tabs->setCurrentWidget(m_holds);
         // The chart was still hidden when the page got the focus, and its keys must work at once.
         if (window()->focusWidget() == m_back)
             m_lanes->setFocus(Qt::OtherFocusReason);
@@ -499,36 +502,6 @@ void StoryPage::showCount()
         m_count->setText(HoldsPanel::tr("%Ln rows", nullptr, model->rowCount()));
 }
 
-void StoryPage::showEvents(const LockStory& story)
-{
-    const LockStory& before = m_lanes->chronicle().story;
-    if (story == before)
-        return;
-    const QSignalBlocker quiet(m_events);
-    const StoryEvent current = before.value(m_events->currentIndex().row());
-    m_events->setCurrentItem(nullptr);
-    while (m_events->topLevelItemCount() > story.size())
-        delete m_events->topLevelItem(m_events->topLevelItemCount() - 1);
-    for (int i = 0; i < story.size(); ++i) {
-        const StoryEvent& event = story.at(i);
-        QTreeWidgetItem* row
-            = i < m_events->topLevelItemCount() ? m_events->topLevelItem(i) : new QTreeWidgetItem(m_events);
-        const QString client = displayText(event.client.toUtf8());
-        row->setText(StoryTime, wallTimeText(event.atMs));
-        row->setText(StoryKey, displayText(event.key, 200));
-        row->setText(StoryClient, event.hasOtherClients ? tr("%1 and others").arg(client) : client);
-        row->setText(StoryWhat, storyEventText(event));
-        row->setForeground(StoryWhat, storyEventBrush(event));
-        if (event.atMs == current.atMs && event.step == current.step && event.key == current.key)
-            m_events->setCurrentItem(row);
-    }
-    m_events->setColumnHidden(StoryKey, m_locks.key.has_value());
-    for (const int column : { StoryTime, StoryKey, StoryClient }) {
-        m_events->resizeColumnToContents(column);
-        m_events->setColumnWidth(column, std::min(m_events->columnWidth(column) + 16, width() / 4));
-    }
-}
-
 void StoryPage::exportTo(const QString& file)
 {
     QBuffer png;
@@ -551,14 +524,7 @@ void StoryPage::resizeEvent(QResizeEvent*)
 {
     constexpr int narrowestSideBySidePage = 900;
     m_body->setDirection(width() < narrowestSideBySidePage ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
-    m_lanes->setPageHeight(width() < narrowestSideBySidePage ? window()->height() / 2 : window()->height() * 9 / 10);
-}
-
-void StoryPage::changeEvent(QEvent* event)
-{
-    for (int i = 0; event->type() == QEvent::PaletteChange && i < m_events->topLevelItemCount(); ++i)
-        m_events->topLevelItem(i)->setForeground(StoryWhat, storyEventBrush(m_lanes->chronicle().story.value(i)));
-    QWidget::changeEvent(event);
+    m_lanes->setPageHeight(width() < narrowestSideBySidePage ? height() / 2 : height());
 }
 
 void StoryPage::keyPressEvent(QKeyEvent* event)

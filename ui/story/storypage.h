@@ -5,6 +5,7 @@
 #include "past/historyreader.h"
 #include "problems/recordedincident.h"
 #include "reports/diagnosis/holdchart.h"
+#include "reports/diagnosis/holdevents.h"
 #include "reports/diagnosis/lockchronicle.h"
 
 #include <QTimer>
@@ -15,7 +16,6 @@ class QComboBox;
 class QLabel;
 class QTabWidget;
 class QToolButton;
-class QTreeWidget;
 
 namespace lockscope {
 
@@ -30,8 +30,8 @@ class Settings;
 class StoryView;
 class TracePanel;
 
-/// What happened to a lock or a group: one sentence, the chart and the fix, above the holds, the events, the trace and
-/// the commands. For all locks, it has only the holds and the trace. It reads the history in a worker, and only while
+/// What happened to a lock or a group: one sentence, the chart and the fix, above the clients, the holds and
+/// the commands. For all locks, it has only the clients and the holds. It reads the history in a worker, and only while
 /// it is visible. GUI thread.
 class StoryPage final : public QWidget {
     Q_OBJECT
@@ -46,6 +46,8 @@ public:
     /// `title` is plain text. `focusMs` is the time of interest by the wall clock; 0 leaves it to the chronicle.
     /// The page opens with the last `periodMs`, if that is not 0 and has any hold.
     void showLocks(const LockSelection& locks, const QString& title, qint64 focusMs, qint64 periodMs = 0);
+    /// The period with which other pages open; they widen it while it has few holds.
+    void setUsualPeriod(qint64 ms) { m_usualMs = ms; }
     void showHoldsOf(const QString& holder);
     /// Asks for consent to a trace if the latest one has nothing about the locks.
     void showTrace();
@@ -58,11 +60,11 @@ public:
 Q_SIGNALS:
     void momentWanted(qint64 ms, const lockscope::LockName& lock); ///< in the table
     void timeEntryWanted();
+    void preferencesWanted();
 
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void changeEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
@@ -70,25 +72,28 @@ private:
         QString recording;
         HistoryQuery query;
         SharedHistory history {};
+        std::optional<TraceReport> trace {};
         SharedHoldChart chart {}; ///< at first the previous one
         QList<RecordedIncident> incidents {};
     };
     /// Owns what `sources` points to.
     struct ChronicleJob {
-        ChronicleSources sources;
+        ChronicleSources sources {};
         SharedHoldChart chart {};
         std::optional<TraceReport> trace {};
         std::optional<ProblemReport> report {};
         LockChronicle chronicle {};
+        HoldEvents events {};
     };
     static void makeChart(ChartJob& job);
     static void writeChronicle(ChronicleJob& job);
 
     [[nodiscard]] QLayout* buildHeader();
-    void buildEvents();
+    [[nodiscard]] QWidget* buildExport();
     void buildTabs();
     void wireSources();
     void wireChart();
+    void choosePreset(qint64 leastMs);
     [[nodiscard]] qint64 presetMs() const; ///< 0: the entire recording
     [[nodiscard]] SelectedPeriod presetPeriod(const HoldChart& chart) const;
     [[nodiscard]] bool widenFor(const LockHistory& history);
@@ -97,13 +102,13 @@ private:
     void readAgain(); ///< after the period has changed; the chart stays meanwhile
     void read();
     void takeHistory(const SharedHistory& history);
+    void requestChart();
     void takeChart(const ChartJob& job);
     void focusOn(qint64 ms);
     void refresh();
-    void showChronicle(const LockChronicle& chronicle, const SharedHoldChart& chart);
+    void showChronicle(const ChronicleJob& job);
     void showSentence(const LockChronicle& chronicle);
     void showCount();
-    void showEvents(const LockStory& story);
 
     const Session& m_session;
     HistoryReader* m_reader;
@@ -117,25 +122,24 @@ private:
     StoryView* m_lanes;
     QLabel* m_fix;
     QTabWidget* m_tabs;
-    QTreeWidget* m_events;
     HoldsPanel* m_holds;
     TracePanel* m_trace;
     CommandList* m_commands;
     QLabel* m_count;
     QToolButton* m_clear;
     QWidget* m_back = nullptr;
-    QWidget* m_export = nullptr;
     QBoxLayout* m_body = nullptr; // the history and the card
     QTimer m_next;
     LockSelection m_locks;
+    std::optional<SharedHistory> m_history; // the latest that was read for the period
     SharedHoldChart m_chart;
     QList<RecordedIncident> m_incidents;
     qint64 m_focusMs = 0;
+    qint64 m_usualMs = 1; // the shortest period
     bool m_isOpened = false;
     bool m_isRead = false;
     bool m_isOpening = false; // the first history still chooses the period
     bool m_isPeriodRequested = false;
-    bool m_isTabChosen = false;
     bool m_isPresetChosen = false;
     bool m_isTimeRequested = false; // the page was opened for `m_focusMs`
 };

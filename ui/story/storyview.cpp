@@ -25,6 +25,7 @@ namespace {
 
 constexpr int storyAxisHeight = 26;
 constexpr int storyLegendHeight = 24;
+constexpr int lowestHoldScale = 56;
 constexpr LaneFrame::Margins storyMargins {
     .gutter = 230, .right = 18, .ruler = 6, .legend = storyAxisHeight + storyLegendHeight
 };
@@ -121,6 +122,7 @@ QColor fadedStoryColor(QColor color, int opacity)
 }
 
 QBrush storyGapBrush() { return { fadedStoryColor(currentColors().muted, 150), Qt::FDiagPattern }; }
+QBrush storyTraceBrush() { return fadedStoryColor(currentColors().muted, 36); }
 QBrush storyOverlapBrush() { return fadedStoryColor(currentColors().danger, 110); }
 
 void paintPictureLegend(QPainter& painter, const LaneFrame& frame, const HoldPicture& picture, const QString& hint)
@@ -146,6 +148,8 @@ void paintPictureLegend(QPainter& painter, const LaneFrame& frame, const HoldPic
         painter.fillRect(addEntry(StoryView::tr("violation")), storyOverlapBrush());
     if (std::ranges::count(picture.plot.gaps, true) > 0)
         painter.fillRect(addEntry(StoryView::tr("not observed")), storyGapBrush());
+    if (picture.chart && picture.chart->tracedPeriod.untilMs > frame.from)
+        painter.fillRect(addEntry(StoryView::tr("traced")), storyTraceBrush());
     if (rest.width() > painter.fontMetrics().horizontalAdvance(hint))
         painter.drawText(rest, Qt::AlignVCenter | Qt::AlignRight, hint);
 }
@@ -184,10 +188,13 @@ void StoryView::wireAxis()
     });
     connect(&m_axis, &TimeAxis::clicked, this, [this](const QPoint& at) {
         const LaneFrame frame = m_axis.frame();
-        if (const std::optional<StorySpan> span = spanAt(at))
-            Q_EMIT eventClicked(span->event);
-        else if (!showsStory() && at.x() >= frame.margins.gutter && frame.laneAt(at.y()))
+        if (const std::optional<StorySpan> span = spanAt(at)) {
+            if (span->untilMs < frame.from || span->fromMs > frame.until())
+                setMarkedTime(span->fromMs);
+            select({ span->fromMs, span->untilMs });
+        } else if (!showsStory() && at.x() >= frame.margins.gutter && frame.laneAt(at.y())) {
             select({ frame.timeAt(at.x() - 2), frame.timeAt(at.x() + 2) });
+        }
     });
 }
 
@@ -231,6 +238,8 @@ void StoryView::showPeriod(qint64 fromMs, qint64 untilMs)
 /// Only a story shows who made a mistake, but an excerpt must never stand for a period that has other holds.
 bool StoryView::showsStory() const
 {
+    if (m_chart && m_chronicle.omitsTracedHolds)
+        return false;
     if (!m_isDense)
         return true;
 
@@ -269,10 +278,12 @@ void StoryView::arrangeLanes()
         m_laneNames += tr("Waiters");
         ++rows;
     }
+    const int lanesHeight = int(rows) * LaneFrame::laneHeight + margins.legend + 2 * frameWidth();
+    const int preferred = std::clamp(m_pageHeight * (m_isDense ? 33 : 17) / 100, 90, 360);
     if (m_chart)
-        margins.ruler = std::clamp(m_pageHeight * (m_isDense ? 30 : 15) / 100, 90, 360);
+        margins.ruler = std::clamp(m_pageHeight / 2 - lanesHeight, lowestHoldScale, preferred);
     m_axis.setMargins(margins);
-    setFixedHeight(margins.ruler + int(rows) * LaneFrame::laneHeight + margins.legend + 2 * frameWidth());
+    setFixedHeight(margins.ruler + lanesHeight);
     m_axis.setLaneCount(size_t(m_laneNames.size()));
 }
 
@@ -286,7 +297,9 @@ void StoryView::requestPicture()
     const double ratio = devicePixelRatio();
     const QSize size = holdLengthArea(m_axis.frame()).size() * ratio;
     const HoldGrid grid { { m_axis.from(), m_axis.until() }, size.width(), size.height(), m_chart->topLevel };
-    m_drawing.start({ m_chart, m_chronicle.tracedSpans, { grid }, ratio });
+    HoldPicture wanted { m_chart, m_chronicle.tracedSpans, { grid }, ratio };
+    wanted.figures.period = m_selection.isSet() ? ChartPeriod { m_selection.fromMs, m_selection.untilMs } : grid.period;
+    m_drawing.start(std::move(wanted));
 }
 
 void StoryView::takePicture(HoldPicture picture)
@@ -311,7 +324,7 @@ void StoryView::describe()
 
     const QStringList shaded = m_picture.chart && !showsStory() ? holdLaneNames(*m_picture.chart) : QStringList();
     for (qsizetype lane = 0; lane < shaded.size(); ++lane)
-        spoken += tr("Holds of %1: %2").arg(shaded[lane], QLocale().toString(m_picture.figures.byLane.at(lane)));
+        spoken += tr("Holds of %1: %2").arg(shaded[lane], QLocale().toString(m_picture.figures.byLane.at(lane).holds));
     if (const QString text = spoken.join(u'\n'); text != accessibleDescription())
         setAccessibleDescription(text);
 }
@@ -333,6 +346,7 @@ void StoryView::select(const SelectedPeriod& period)
     if (!m_selection.isSet() && !period.isSet())
         return;
     m_selection = period;
+    requestPicture();
     viewport()->update();
     Q_EMIT selectionChanged();
 }
@@ -423,11 +437,15 @@ void StoryView::paintEvent(QPaintEvent*)
         paintHoldScale(painter, frame, *m_chart);
 
     painter.setClipRect(viewport()->rect().adjusted(frame.margins.gutter - 2, 0, 0, -frame.margins.legend));
-    if (m_selection.isSet()) {
-        const double left = std::clamp<double>(frame.xOf(m_selection.fromMs), 0, width());
-        const double right = std::clamp<double>(frame.xOf(m_selection.untilMs), left + 2, width() + 2);
-        painter.fillRect(QRectF(left, 4, right - left, height()), fadedStoryColor(currentColors().info, 28));
-    }
+    const auto shade = [&](qint64 fromMs, qint64 untilMs, const QBrush& brush) {
+        const double left = std::clamp<double>(frame.xOf(fromMs), 0, width());
+        const double right = std::clamp<double>(frame.xOf(untilMs), left + 2, width() + 2);
+        painter.fillRect(QRectF(left, 4, right - left, height()), brush);
+    };
+    if (!showsStory() && m_chart->tracedPeriod.untilMs > frame.from)
+        shade(m_chart->tracedPeriod.fromMs, m_chart->tracedPeriod.untilMs, storyTraceBrush());
+    if (m_selection.isSet())
+        shade(m_selection.fromMs, m_selection.untilMs, fadedStoryColor(currentColors().info, 28));
     if (m_picture.chart)
         paintPicture(painter, frame);
     if (showsStory())

@@ -26,7 +26,7 @@ public:
     void choosePeriod(qint64 fromMs, qint64 untilMs); ///< as by zooming
     void select(const SelectedPeriod& period);
     void setMarkedTime(qint64 ms); ///< 0: none
-    void setPageHeight(int pixels); ///< the chart takes a share of it
+    void setPageHeight(int pixels); ///< the chart takes at most half of it
 
     [[nodiscard]] const LockChronicle& chronicle() const { return m_chronicle; }
     [[nodiscard]] const QStringList& laneNames() const { return m_laneNames; }
@@ -38,7 +38,6 @@ public:
     [[nodiscard]] bool isDense() const { return m_isDense; }
 
 Q_SIGNALS:
-    void eventClicked(qsizetype event); ///< its position in the story
     void storyLeft(qint64 ms); ///< the user has moved to a time that an excerpt does not cover; 0: the present
     void periodChosen();
     void selectionChanged();

@@ -8,7 +8,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "past/holdspanel.h"
+#include "locktable/trendsampler.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
 #include "reports/diagnosis/lockchronicle.h"
@@ -20,6 +20,7 @@
 #include "tab/pagesubject.h"
 #include "tab/pastcontrol.h"
 #include "tab/tablecontrol.h"
+#include "trends/activitypane.h"
 
 #include <QAction>
 #include <QLineEdit>
@@ -105,7 +106,7 @@ QWidget* StoryControl::makePage()
     m_page->showLocks({}, tr("All locks"), 0);
     connect(m_page, &StoryPage::momentWanted, &m_past, &PastControl::goToLock);
     connect(m_page, &StoryPage::timeEntryWanted, &m_past, &PastControl::askForTime);
-    connect(m_page->holds(), &HoldsPanel::preferencesWanted, m_past.sign(), &RecordingSign::preferencesWanted);
+    connect(m_page, &StoryPage::preferencesWanted, m_past.sign(), &RecordingSign::preferencesWanted);
     return m_page;
 }
 
@@ -155,6 +156,13 @@ StoryPage* StoryControl::show(const LockSubject& subject)
         locks.matches = { subject.pattern };
     }
     m_context.pages.open(ActionId::ShowHistory);
+    const auto* pane = m_context.window->findChild<ActivityPane*>();
+    const auto* sampler = m_context.window->findChild<TrendSampler*>();
+    const ActivityPeriod usual = pane ? pane->period() : ActivityPeriod::TwoMinutes;
+    m_page->setUsualPeriod(activityBarMs(usual) * activityBarCount);
+    m_page->currentHold()->setSlowdownSource([locks, sampler, usual](const ChartPeriod& period) {
+        return slowdownNoteOf(sampler->trends().log(usual), locks, period);
+    });
     m_page->showLocks(locks,
         !subject.pattern.isEmpty() ? displayText(subject.pattern)
             : named.keys.isEmpty() ? tr("All locks")

@@ -2,28 +2,61 @@
 #include "trace/clienttable.h"
 
 #include "card/factrows.h"
+#include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/viewsetup.h"
-#include "reports/diagnosis/contentionreport.h"
+#include "reports/diagnosis/lockclients.h"
 
 #include <QHeaderView>
 #include <QLabel>
+#include <QPainter>
+#include <QStyledItemDelegate>
 #include <QTreeWidget>
 
 namespace lockscope {
+
+namespace {
+
+enum ClientRole : quint16 { HeldShareRole = Qt::UserRole, IsSlowRole };
+
+/// Draws a bar before the share of the time held.
+class HeldShareDelegate final : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        QStyledItemDelegate::paint(painter, option, index);
+        QRectF bar(option.rect.left() + 16, option.rect.center().y() - 1, barWidth, 4);
+        painter->fillRect(bar, currentColors().border);
+        bar.setWidth(barWidth * index.data(HeldShareRole).toDouble());
+        painter->fillRect(bar, index.data(IsSlowRole).toBool() ? currentColors().warning : currentColors().info);
+    }
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        return QStyledItemDelegate::sizeHint(option, index) + QSize(barWidth + 28, 6);
+    }
+
+private:
+    static constexpr int barWidth = 70;
+};
+
+} // namespace
 
 ClientTable::ClientTable(QWidget* parent)
     : QWidget(parent)
     , m_explanation(new MessageStrip(this))
     , m_rows(new QTreeWidget(this))
-    , m_totals(keyWrappingLabel(this))
+    , m_notes(keyWrappingLabel(this))
 {
     m_explanation->setObjectName(QStringLiteral("clientExplanation"));
     m_rows->setObjectName(QStringLiteral("clientRows"));
     setUpList(m_rows, tr("Clients"),
-        { tr("Client"), tr("Holds"), tr("Median"), tr("Time held"), tr("Waits"), tr("Waited"), tr("Refusals") });
+        { tr("Client"), tr("Holds"), tr("Median"), tr("Time held"), tr("Waited"), tr("Longest wait"), tr("Refusals") });
+    m_rows->setItemDelegateForColumn(ClientRow::TimeHeld, new HeldShareDelegate(m_rows));
     m_rows->setAllColumnsShowFocus(true);
     m_rows->setTextElideMode(Qt::ElideMiddle);
     m_rows->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -36,32 +69,40 @@ ClientTable::ClientTable(QWidget* parent)
     for (int column = 1; column < m_rows->columnCount(); ++column)
         m_rows->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
 
-    makeNote(m_totals);
-    addParts(flushLayout<QVBoxLayout>(this), { m_explanation, m_rows, m_totals });
+    makeNote(m_notes);
+    addParts(flushLayout<QVBoxLayout>(this), { m_explanation, m_rows, m_notes });
 }
 
-void ClientTable::showTable(const ContentionTable& table)
+void ClientTable::showTable(const ClientList& list)
 {
-    const QList<QStringList> clients = table.rows.mid(1);
-    while (m_rows->topLevelItemCount() > clients.size())
+    while (m_rows->topLevelItemCount() > list.rows.size())
         delete m_rows->topLevelItem(m_rows->topLevelItemCount() - 1);
 
-    for (int row = 0; row < clients.size(); ++row) {
+    for (int row = 0; row < list.rows.size(); ++row) {
+        const ClientRow& client = list.rows[row];
         QTreeWidgetItem* item
             = row < m_rows->topLevelItemCount() ? m_rows->topLevelItem(row) : new QTreeWidgetItem(m_rows);
-        for (int column = 0; column < m_rows->columnCount(); ++column) {
-            item->setText(column, clients[row].value(column));
+        for (int column = 0; column < ClientRow::columnCount; ++column) {
+            item->setText(column, client.cells.value(column));
             item->setTextAlignment(column, (column == 0 ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter);
+            m_rows->setColumnHidden(column, column >= client.cells.size());
         }
+
+        QFont median = font();
+        median.setBold(client.isSlow);
+        item->setFont(ClientRow::Median, median);
+        item->setData(ClientRow::TimeHeld, HeldShareRole, client.heldShare);
+        item->setData(ClientRow::TimeHeld, IsSlowRole, client.isSlow);
     }
 
     const int rowsHeight = m_rows->topLevelItemCount() * m_rows->sizeHintForRow(0);
     m_rows->setFixedHeight(m_rows->header()->sizeHint().height() + rowsHeight + 2 * m_rows->frameWidth());
-    m_totals->setText(table.heading);
-    if (table.notes.isEmpty())
+    m_notes->setText(list.notes.join(u' '));
+    m_notes->setHidden(list.notes.isEmpty());
+    if (list.explanation.isEmpty())
         m_explanation->clear();
     else
-        m_explanation->showMessage(Tone::Info, table.notes.join(u'\n'));
+        m_explanation->showMessage(Tone::Info, list.explanation);
 }
 
 } // namespace lockscope

@@ -9,22 +9,22 @@ class QTreeWidget;
 namespace lockscope {
 
 class MessageStrip;
-struct ContentionTable;
+struct ClientList;
 
-/// Who held the locks of one group during a trace and who waited, with the explanation if there is one. It is as tall
-/// as its rows, because its page scrolls. GUI thread.
+/// Who held the locks of one group and, if a trace shows it, who waited, with the explanation if there is one. It is as
+/// tall as its rows, because its page scrolls. GUI thread.
 class ClientTable final : public QWidget {
     Q_OBJECT
 public:
     explicit ClientTable(QWidget* parent);
 
     /// Keeps the current row, so that a running trace does not disturb the keyboard.
-    void showTable(const ContentionTable& table);
+    void showTable(const ClientList& list);
 
 private:
     MessageStrip* m_explanation;
     QTreeWidget* m_rows;
-    QLabel* m_totals;
+    QLabel* m_notes;
 };
 
 } // namespace lockscope

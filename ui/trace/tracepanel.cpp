@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracepanel.h"
 
-#include "assessment/advice/contentioncause.h"
 #include "base/async/workerpool.h"
+#include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
@@ -18,7 +18,6 @@
 #include "common/widgets/viewsetup.h"
 #include "locks/lockrecord.h"
 #include "problemlines/overruledfinding.h"
-#include "reports/diagnosis/contentionreport.h"
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
@@ -29,7 +28,6 @@
 #include <QComboBox>
 #include <QFileDialog>
 #include <QLabel>
-#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
 
@@ -62,12 +60,12 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     , m_trace(session.trace())
     , m_find(new QPushButton(this))
     , m_names(new QPushButton(tr("H&ost names…"), this))
-    , m_save(new QPushButton(tr("&Save"), this))
+    , m_duration(mutedLabel({}, this))
+    , m_header(new QBoxLayout(QBoxLayout::LeftToRight))
     , m_message(new MessageStrip(this))
     , m_consent(new TraceConsent(m_trace.flow(), this))
     , m_origin(textLabel({}, this))
     , m_summary(new MessageStrip(this))
-    , m_empty(textLabel({}, this))
     , m_findings(new QScrollArea(this))
     , m_resultColumn(new QVBoxLayout)
     , m_tableColumn(new QVBoxLayout)
@@ -79,13 +77,10 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     m_message->setObjectName(QStringLiteral("traceMessage"));
     m_message->setClosable(true);
     m_origin->setObjectName(QStringLiteral("traceOrigin"));
-    makeBold(m_origin);
-    makePlaceholder(m_empty);
-    for (QWidget* yielding : std::initializer_list<QWidget*> { m_empty, m_findings }) // to the question
-        yielding->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_findings->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // it yields to the question
     TraceFlow& flow = m_trace.flow();
     auto* layout = paddedLayout<QVBoxLayout>(this, { 0, 6, 0, 0 });
-    addParts(layout, { buildHeader(), m_message, m_consent, { m_empty, 1 }, { buildResults(), 1 }, buildOffer() });
+    addParts(layout, { buildHeader(), m_message, m_consent, { buildResults(), 1 }, buildOffer() });
     orderTabs(layout);
 
     connect(&flow, &TraceFlow::changed, this, &TracePanel::refreshControls);
@@ -105,20 +100,17 @@ QLayout* TracePanel::buildHeader()
 {
     m_find->setObjectName(QStringLiteral("findClients"));
     m_names->setToolTip(tr("Show host or pod names from a file in /etc/hosts format"));
-    auto* formats = new QMenu(m_save);
-    formats->addAction(tr("As &HTML…"), this, [this] { askForFile(true); });
-    formats->addAction(tr("As &JSON…"), this, [this] { askForFile(false); });
-    m_save->setMenu(formats);
     connect(m_find, &QPushButton::clicked, this, &TracePanel::prepare);
     connect(m_names, &QPushButton::clicked, this, &TracePanel::askForNames);
-    return addParts(new QHBoxLayout, { m_find, boxStretch(1), m_names, m_save });
+    return addParts(
+        m_header, { { m_origin, 1 }, m_names, { m_find, 0, Qt::AlignCenter }, { m_duration, 0, Qt::AlignCenter } });
 }
 
 QWidget* TracePanel::buildResults()
 {
     auto* cards = new QWidget;
     addParts(m_resultColumn, { m_tableColumn, m_cardColumn });
-    addParts(flushLayout<QVBoxLayout>(cards), { m_resultColumn, m_moreFindings, m_origin, m_summary, boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(cards), { m_resultColumn, m_moreFindings, m_summary, boxStretch(1) });
     m_findings->setWidget(cards);
     setUpScrolling(m_findings, tr("Clients and findings"));
     return m_findings;
@@ -145,6 +137,16 @@ void TracePanel::setLocks(const LockSelection& locks)
     refreshReport();
 }
 
+void TracePanel::setHolds(const SharedHoldChart& chart, const HoldPeriod& figures)
+{
+    m_chart = chart;
+    m_figures = figures;
+    showClients();
+    refreshControls();
+}
+
+bool TracePanel::canSave() const { return shownReport() && shownReport()->isFinal; }
+
 void TracePanel::offerTrace()
 {
     if (m_trace.flow().step() == TraceFlow::Step::Running || hasEvidence())
@@ -154,8 +156,9 @@ void TracePanel::offerTrace()
 
 bool TracePanel::isSelected(qint32 database, const QList<QByteArray>& keys) const
 {
-    return m_locks.isEverything()
-        || std::ranges::any_of(keys, [&](const QByteArray& key) { return m_locks.accepts(key, database, {}); });
+    return m_locks.isEverything() || std::ranges::any_of(keys, [&](const QByteArray& key) {
+        return m_locks.accepts(key, database, {}) || m_clients.chainKeys.contains({ database, key });
+    });
 }
 
 bool TracePanel::hasDeadlock() const
@@ -192,35 +195,70 @@ void TracePanel::prepare()
 const TraceReport* TracePanel::shownReport() const
 {
     const std::optional<TraceReport>& report = m_trace.flow().report();
-    return report && !Presentation::isOn() ? &*report : nullptr;
+    if (!report || Presentation::isOn())
+        return nullptr;
+
+    // A trace of one key says nothing about the locks outside its wait chain.
+    const std::optional<QByteArray>& key = m_trace.flow().reportKey();
+    const auto isAsked = [this](const TracedLock& lock) { return isSelected(lock.database, { lock.key }); };
+    const bool isOfTheseLocks
+        = !key || key == m_locks.key || m_locks.isEverything() || std::ranges::any_of(report->locks, isAsked);
+    return isOfTheseLocks ? &*report : nullptr;
+}
+
+QString TracePanel::originText() const
+{
+    const TraceReport* report = shownReport();
+    if (report && report->stop == TraceStop::MonitorRefused)
+        return tr("Without MONITOR, only tokens can name the holders, and Redis does not record who waits.");
+
+    if (report) {
+        const std::optional<QByteArray>& key = m_trace.flow().reportKey();
+        const QString start = m_trace.flow().reportStart().toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss");
+        return key
+            ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePanelKey), start)
+            : tr("Results for all locks, traced at %1.").arg(start);
+    }
+
+    if (const QString refusal = m_trace.refusal(); !refusal.isEmpty())
+        return refusal;
+    if (!m_tables.isEmpty())
+        return tr("The tokens name these holders, but Redis does not record who waits.");
+    return m_chart ? tr("The tokens do not name their holders, and Redis does not record who waits.")
+                   : tr("Redis does not record which clients hold a lock or wait for it. A brief trace finds them.");
 }
 
 void TracePanel::refreshControls()
 {
-    const QString refusal = m_trace.refusal();
-    m_find->setText(hasEvidence() ? tr("&Trace again…") : tr("Find &holders and waiters…"));
-    m_find->setEnabled(refusal.isEmpty() && m_trace.flow().step() == TraceFlow::Step::Idle);
+    const bool isIdle = m_trace.flow().step() == TraceFlow::Step::Idle;
+    const bool mayTrace = m_trace.refusal().isEmpty();
+    m_find->setText(hasEvidence() ? tr("Trace &again…") : tr("Find holders and &waiters…"));
+    m_find->setEnabled(mayTrace && isIdle);
     m_names->setVisible(shownReport() != nullptr);
-    m_save->setVisible(shownReport() != nullptr);
-    m_save->setEnabled(shownReport() && shownReport()->isFinal);
-    m_empty->setText(refusal.isEmpty()
-            ? tr("Redis does not record which clients hold a lock or wait for it. A brief trace finds them.")
-            : refusal);
+    m_origin->setText(originText());
+
+    // On an empty tab, the button is in the middle, below its explanation.
+    const bool isInvitation = isIdle && !shownReport() && m_tables.isEmpty();
+    m_header->setDirection(isInvitation ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_header->setContentsMargins(4, isInvitation ? 40 : 0, 0, 0);
+    m_header->setSpacing(isInvitation ? 14 : 6);
+    m_origin->setAlignment(isInvitation ? Qt::AlignCenter : Qt::AlignLeft | Qt::AlignVCenter);
+    m_find->setDefault(isInvitation);
+    m_find->setMinimumSize(isInvitation ? m_find->sizeHint() + QSize(40, 12) : QSize(0, 0));
+    m_duration->setText(tr("Traces the server for %1.").arg(wholeSecondsText(m_trace.flow().request().duration)));
+    m_duration->setVisible(isInvitation && mayTrace);
 }
 
 void TracePanel::refreshReport()
 {
-    const TraceReport* report = shownReport();
+    showClients();
     refreshControls();
-    m_empty->setVisible(!report);
-    m_origin->setVisible(report != nullptr);
-    m_findings->setVisible(report != nullptr);
-    showClients(report);
+
+    const TraceReport* report = shownReport();
     showFindings(report ? *report : TraceReport());
     if (report) {
         showSummary(*report);
     } else {
-        m_origin->clear();
         m_summary->clear();
         m_marked.clear();
     }
@@ -229,13 +267,6 @@ void TracePanel::refreshReport()
 
 void TracePanel::showSummary(const TraceReport& report)
 {
-    // The page may show another lock than the one that was traced.
-    const std::optional<QByteArray>& key = m_trace.flow().reportKey();
-    const QString start = m_trace.flow().reportStart().toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-    const QString origin = key
-        ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePanelKey), start)
-        : tr("Results for all locks, traced at %1.").arg(start);
-    m_origin->setText(origin);
     QStringList details = report.notes;
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         details.prepend(coverage);
@@ -259,11 +290,17 @@ void TracePanel::showSummary(const TraceReport& report)
         tallySentence(m_trace.tally()) + u' ' + traceExtentText(report), details.join(u'\n'));
 }
 
-void TracePanel::showClients(const TraceReport* report)
+void TracePanel::showClients()
 {
-    const QList<ContentionTable> tables = report
-        ? contentionTablesOf(explainedContention(*report, m_trace.problems().diagnosis()), m_locks)
-        : QList<ContentionTable>();
+    const ClientNamer namer(m_chart.get(), Presentation::isOn());
+    const std::optional<TraceReport>& report = m_trace.flow().report();
+    m_clients = report ? tracedLockClients(*report, m_trace.problems().diagnosis(), m_locks, namer) : LockClients();
+
+    QList<ClientList> tables = m_clients.lists;
+    if (tables.isEmpty() && m_chart)
+        tables += tokenClients(*m_chart, m_figures, namer);
+    tables.removeIf([](const ClientList& list) { return list.rows.isEmpty(); });
+
     while (m_tables.size() > tables.size())
         delete m_tables.takeLast();
 
@@ -274,11 +311,12 @@ void TracePanel::showClients(const TraceReport* report)
         }
         m_tables.at(i)->showTable(tables.at(i));
     }
+    Q_EMIT clientsShown();
 }
 
 void TracePanel::showFindings(const TraceReport& report)
 {
-    const bool omitsContention = report.hasWarnings() || !m_tables.isEmpty();
+    const bool omitsContention = report.hasWarnings() || !m_clients.lists.isEmpty();
     const ProblemReport& diagnosis = m_trace.problems().diagnosis();
     struct Card {
         const TraceFinding* finding;

@@ -125,6 +125,21 @@ StoryEvent withLossOf(const LockStory& story, StoryEvent event)
     return event;
 }
 
+/// Only the audit log says who shortened the TTL before an expiry.
+StoryEvent withShorteningOf(const LockStory& story, StoryEvent event)
+{
+    const auto shortened = std::ranges::find_if(story, [&event](const StoryEvent& expiry) {
+        return event.step == StoryStep::Expired && expiry.step == StoryStep::Expired && !expiry.isTraced
+            && !expiry.other.isEmpty() && expiry.database == event.database && expiry.key == event.key
+            && std::abs(expiry.atMs - event.atMs) <= storyLagMs;
+    });
+    if (shortened != story.end()) {
+        event.other = shortened->other;
+        event.isTraced = false;
+    }
+    return event;
+}
+
 } // namespace
 
 QLatin1StringView storyStepName(StoryStep step)
@@ -158,7 +173,7 @@ LockStory mergedStory(const LockStory& other, const LockStory& preferred, qint64
         else if (isSameHold && event.isTraced && !event.client.isEmpty())
             story[open].client = event.client;
         else if (!isSameHold && !isForcedIn(other, event))
-            story.append(withLossOf(other, event));
+            story.append(withShorteningOf(other, withLossOf(other, event)));
     }
     orderStory(story);
     return story;

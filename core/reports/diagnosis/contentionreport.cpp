@@ -6,7 +6,6 @@
 #include "base/text/plural.h"
 #include "families/lockrole.h"
 #include "locks/evidence/tracereport.h"
-#include "recording/recordedscope.h"
 #include "reports/diagnosis/groupreport.h"
 #include "reports/diagnosis/wordwrap.h"
 
@@ -63,14 +62,6 @@ void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
     json.endArray();
     json.field("more_hosts", group.hasMoreHosts);
     json.endObject();
-}
-
-QString waitedTimeText(const ContentionFigures& figures)
-{
-    QString span = contentionSpanText(figures.waitedMs);
-    if (figures.bound == WaitBound::Exact)
-        return span;
-    return (figures.bound == WaitBound::About ? QStringLiteral("\u2248 ") : QStringLiteral("\u2265 ")) + span;
 }
 
 QStringList contentionRow(const ContentionClient& client, const ContentionGroup& group)
@@ -145,22 +136,12 @@ QList<ContentionTable> contentionTables(const Contention& contention, bool isFul
     return tables;
 }
 
-QList<ContentionTable> contentionTablesOf(const Contention& contention, const LockSelection& locks)
+QString waitedTimeText(const ContentionFigures& figures)
 {
-    constexpr qsizetype mostGroups = 3;
-    constexpr qsizetype mostClients = 20;
-    if (locks.isEverything())
-        return contentionTables(contention, false);
-
-    QList<ContentionTable> tables;
-    for (const ContentionGroup& group : contention.groups) {
-        // The sums of a group include each of its keys.
-        const bool hasTheKey = locks.key && groupPatternOf(*locks.key) == group.pattern;
-        const bool isSelected = locks.accepts(hasTheKey ? *locks.key : group.topKey.key, group.database, {});
-        if (isSelected && !group.clients.isEmpty() && tables.size() < mostGroups)
-            tables.append(contentionTableOf(group, mostClients));
-    }
-    return tables;
+    QString span = contentionSpanText(figures.waitedMs);
+    if (figures.bound == WaitBound::Exact)
+        return span;
+    return (figures.bound == WaitBound::About ? QStringLiteral("\u2248 ") : QStringLiteral("\u2265 ")) + span;
 }
 
 QStringList contentionRowLines(const ContentionTable& table)

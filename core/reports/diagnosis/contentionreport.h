@@ -10,8 +10,6 @@
 
 namespace lockscope {
 
-struct LockSelection;
-
 /// One group for display. All texts are translated, and have their control characters escaped.
 struct ContentionTable {
     QString heading;
@@ -23,8 +21,8 @@ struct ContentionTable {
 void writeContention(JsonWriter& json, const Contention& contention);
 /// The groups in which clients waited most. Without `isFull`, only a few groups and clients.
 [[nodiscard]] QList<ContentionTable> contentionTables(const Contention& contention, bool isFull);
-/// The groups of these locks, whether or not clients waited. For all locks, the same as the brief contentionTables().
-[[nodiscard]] QList<ContentionTable> contentionTablesOf(const Contention& contention, const LockSelection& locks);
+/// `3.9 s`, with a sign for an estimate or a lower bound.
+[[nodiscard]] QString waitedTimeText(const ContentionFigures& figures);
 /// The rows with aligned columns.
 [[nodiscard]] QStringList contentionRowLines(const ContentionTable& table);
 /// The tables for a terminal that is `cells` wide, each after an empty line; 0 breaks no line.

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/holdchart.h"
 
+#include "reports/diagnosis/lockclients.h"
 #include "reports/diagnosis/storyparties.h"
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <map>
-#include <numeric>
+#include <tuple>
 #include <utility>
 
 namespace lockscope {
@@ -22,68 +24,146 @@ HoldMark chartMarkOf(const HeldInterval& held)
     return isRemoved ? HoldMark::Removal : HoldMark::Ordinary;
 }
 
-/// The first party is that of unread and unidentified holds.
+/// The holders of a chart. The first party is that of unread and unidentified holds.
 struct ChartParties {
+    static constexpr quint32 replaced = std::numeric_limits<quint32>::max();
+
     QList<StoryParty> parties { StoryParty { StoryParty::Kind::Unidentified } };
     std::vector<qint64> counts { 0 };
-    std::vector<quint32> ofHold {};
+    QHash<std::pair<int, QString>, quint32> byName { { { int(StoryParty::Kind::Unidentified), QString() }, 0 } };
+    quint32 tracedCount = 0; ///< the parties from 1 to this are the trace's clients, in the order of its table
+    std::vector<quint32> ofHold {}; ///< by LockHistory::intervals
+    std::vector<quint32> ofTraced {}; ///< by HoldChart::traced
+    QSet<std::pair<qint32, QByteArray>> tracedKeys {}; ///< of which the trace has every hold
+
+    quint32 numberOf(const StoryParty& party)
+    {
+        const quint32 number = byName.value({ int(party.kind), party.name }, quint32(counts.size()));
+        if (number == counts.size()) {
+            byName.insert({ int(party.kind), party.name }, number);
+            parties += party;
+            counts.push_back(0);
+        }
+        return number;
+    }
+
+    quint32 numberOf(const TracedClient& client)
+    {
+        return numberOf(StoryParty { StoryParty::Kind::Client, clientNameText(client, ClientDetail::Process) });
+    }
 };
 
-ChartParties chartPartiesOf(const LockHistory& history)
+void addTracedChartGroup(
+    const ContentionGroup& group, const LockSelection& locks, ChartParties& found, HoldChart& chart)
+{
+    for (const ContentionClient& client : group.clients)
+        found.numberOf(client.who);
+
+    const ClientHolds& timeline = group.timeline;
+    std::vector<quint32> partyOf;
+    for (const TracedClient& client : timeline.clients)
+        partyOf.push_back(found.numberOf(client));
+
+    std::vector<bool> isSelected;
+    for (const QByteArray& key : timeline.keys) {
+        isSelected.push_back(locks.accepts(key, group.database, {}));
+        if (timeline.isComplete)
+            found.tracedKeys.insert({ group.database, key });
+    }
+
+    for (const ClientHold& hold : timeline.holds) {
+        if (isSelected[size_t(hold.key)]) {
+            chart.traced.push_back({ hold.fromMs, hold.lengthMs });
+            found.ofTraced.push_back(partyOf[size_t(hold.client)]);
+        }
+    }
+    found.tracedCount = quint32(found.counts.size() - 1);
+}
+
+void addRecordedChartParties(const HoldChart& chart, const PartyFinder& finder, ChartParties& found)
 {
     constexpr qsizetype mostCachedOwners = 65'536;
-    PartyFinder finder;
-    finder.addPlaces(history);
-
-    ChartParties found;
-    QHash<std::pair<int, QString>, quint32> byName { { { int(StoryParty::Kind::Unidentified), QString() }, 0 } };
     QHash<const OwnerHint*, quint32> byHints; // the tokens of a process share their hints
     const auto numberOf = [&](const QList<OwnerHint>& hints) {
         if (const auto cached = byHints.constFind(hints.constData()); cached != byHints.constEnd())
             return *cached;
 
-        const StoryParty party = finder.ofHolder(hints);
-        const quint32 number = byName.value({ int(party.kind), party.name }, quint32(found.counts.size()));
-        if (number == found.counts.size()) {
-            byName.insert({ int(party.kind), party.name }, number);
-            found.parties += party;
-            found.counts.push_back(0);
-        }
+        const quint32 number = found.numberOf(finder.ofHolder(hints));
         if (byHints.size() < mostCachedOwners)
             byHints.insert(hints.constData(), number);
         return number;
     };
 
+    const LockHistory& history = *chart.history;
     found.ofHold.reserve(history.intervals.size());
     for (const HeldInterval& held : history.intervals) {
+        // The trace's holds have no marks, and do not continue after its end.
+        const bool isWithinTrace
+            = held.fromMs >= chart.tracedPeriod.fromMs && held.untilMs < chart.tracedPeriod.untilMs;
+        if (isWithinTrace && chartMarkOf(held) == HoldMark::Ordinary
+            && found.tracedKeys.contains({ history.locks[held.lock].database, history.locks[held.lock].key })) {
+            found.ofHold.push_back(ChartParties::replaced);
+            continue;
+        }
+
         const QList<OwnerHint>* owner = history.owners.find(held.holder);
         found.ofHold.push_back(held.isUnread || !owner ? 0 : numberOf(*owner));
         ++found.counts[found.ofHold.back()];
     }
+}
+
+/// Also sets `traced` and `tracedPeriod` of the chart.
+ChartParties chartPartiesOf(HoldChart& chart, const TraceReport* trace, const LockSelection& locks)
+{
+    PartyFinder finder;
+    finder.addPlaces(*chart.history);
+
+    ChartParties found;
+    const bool isTraced = trace && trace->contention && trace->stop != TraceStop::MonitorRefused
+        && trace->startedMs + trace->durationMs >= chart.known.fromMs;
+    if (isTraced) {
+        finder.addPlaces(*trace);
+        for (const QList<ContentionGroup> groups = contentionGroupsOf(*trace->contention, locks);
+             const ContentionGroup& group : groups) {
+            chart.tracedPeriod = { trace->startedMs, trace->startedMs + trace->durationMs };
+            addTracedChartGroup(group, locks, found, chart);
+        }
+    }
+
+    addRecordedChartParties(chart, finder, found);
     return found;
 }
 
-/// Fills `lanes`, and returns the lane of each party.
-std::vector<quint8> arrangeChartLanes(
-    const ChartParties& found, const QList<StoryParty>& previous, QList<StoryParty>& lanes)
+/// Fills `lanes` and `clients`, and returns the lane of each party.
+std::vector<quint8> arrangeChartLanes(const ChartParties& found, const QList<StoryParty>& previous, HoldChart& chart)
 {
     constexpr size_t mostNamed = mostStoryLanes - 2;
-    std::vector<quint32> named(found.counts.size() - 1);
-    std::iota(named.begin(), named.end(), 1);
+    std::vector<quint32> named;
+    for (quint32 party = 1; party < found.counts.size(); ++party)
+        named.push_back(party);
+
     const bool hasOthers = named.size() > mostNamed;
     if (hasOthers) {
-        std::ranges::partial_sort(named, named.begin() + mostNamed, std::greater(),
-            [&](quint32 party) { return std::pair(previous.contains(found.parties[party]), found.counts[party]); });
+        std::ranges::partial_sort(named, named.begin() + mostNamed, std::greater(), [&](quint32 party) {
+            const quint32 tracedRank = party <= found.tracedCount ? found.tracedCount + 1 - party : 0;
+            return std::tuple(tracedRank, previous.contains(found.parties[party]), found.counts[party]);
+        });
         named.resize(mostNamed);
     }
     std::ranges::sort(
         named, [&found](quint32 one, quint32 other) { return found.parties[one].name < found.parties[other].name; });
 
+    QList<StoryParty>& lanes = chart.lanes;
     std::vector<quint8> laneOf(found.counts.size(), quint8(named.size()));
     for (const quint32 party : named) {
         laneOf[party] = quint8(lanes.size());
         lanes += found.parties[party];
+        chart.clients += found.parties[party].name;
     }
+    for (quint32 party = 1; party <= found.tracedCount; ++party)
+        chart.clients += found.parties[party].name;
+    chart.clients.removeDuplicates();
+
     if (hasOthers)
         lanes += StoryParty { StoryParty::Kind::Others };
     laneOf[0] = quint8(lanes.size());
@@ -176,7 +256,8 @@ int holdLevelOf(qint64 lengthMs)
     return int(std::lround(holdLevelsPerDecade * std::log10(double(std::max<qint64>(lengthMs, 1)))));
 }
 
-SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const HoldChart* previous)
+SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const HoldChart* previous,
+    const TraceReport* trace, const LockSelection& locks)
 {
     HoldChart chart { history };
     chart.known = { std::min(std::max(history->firstMs, sinceMs), history->lastMs), history->lastMs };
@@ -184,16 +265,21 @@ SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const Ho
     chart.ttls = chartedTtlsOf(*history);
     chart.isBusy = isChartBusy(*history, previous && previous->isBusy);
 
-    const ChartParties parties = chartPartiesOf(*history);
+    const ChartParties parties = chartPartiesOf(chart, trace, locks);
     const std::vector<quint8> laneOf
-        = arrangeChartLanes(parties, previous ? previous->lanes : QList<StoryParty>(), chart.lanes);
+        = arrangeChartLanes(parties, previous ? previous->lanes : QList<StoryParty>(), chart);
+    for (size_t i = 0; i < chart.traced.size(); ++i)
+        chart.traced[i].lane = laneOf[parties.ofTraced[i]];
+
     int highest = 2 * holdLevelsPerDecade;
     chart.holds.reserve(history->intervals.size());
     for (size_t i = 0; i < history->intervals.size(); ++i) {
         const HeldInterval& held = history->intervals[i];
         const qint64 lengthMs = chartedLengthMs(held, chart.gaps);
         const int level = holdLevelOf(lengthMs);
-        chart.holds.push_back({ quint16(level), laneOf[parties.ofHold[i]], chartMarkOf(held), lengthMs });
+        const bool isTraced = parties.ofHold[i] == ChartParties::replaced;
+        const quint8 lane = isTraced ? 0 : laneOf[parties.ofHold[i]];
+        chart.holds.push_back({ quint16(level), lane, chartMarkOf(held), isTraced, lengthMs });
         highest = std::max(highest, level);
     }
 

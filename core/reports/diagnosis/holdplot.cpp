@@ -85,25 +85,30 @@ void plotHoldLanes(const HoldChart& chart, HoldPlot& plot)
     const auto columns = size_t(grid.columns);
     plot.lanes.assign(size_t(chart.lanes.size()), std::vector<HoldLaneColumn>(columns));
     std::vector<PlotRanges> filled(plot.lanes.size(), PlotRanges(columns));
-    for (size_t i = 0; i < chart.holds.size(); ++i) {
-        const HeldInterval& held = chart.history->intervals[i];
-        const qint64 endMs = held.fromMs + chart.holds[i].lengthMs;
-        if (!grid.period.overlaps(held.fromMs, endMs))
-            continue;
+    const auto add = [&](const LaneHold& hold, HoldMark mark) {
+        const qint64 endMs = hold.fromMs + hold.lengthMs;
+        if (!grid.period.overlaps(hold.fromMs, endMs))
+            return;
 
-        std::vector<HoldLaneColumn>& lane = plot.lanes[chart.holds[i].lane];
-        const double left = grid.columnOf(held.fromMs);
+        std::vector<HoldLaneColumn>& lane = plot.lanes[hold.lane];
+        const double left = grid.columnOf(hold.fromMs);
         const double right = grid.columnOf(endMs);
         const auto first = size_t(left);
         const auto last = size_t(right);
         lane[last].load += float(std::max(right - std::max(left, double(last)), leastLoad));
         if (first < last) {
             lane[first].load += float(double(first + 1) - left);
-            filled[chart.holds[i].lane].add(first + 1, last - 1);
+            filled[hold.lane].add(first + 1, last - 1);
         }
         if (endMs <= grid.period.untilMs)
-            lane[last].mark = std::max(lane[last].mark, chart.holds[i].mark);
+            lane[last].mark = std::max(lane[last].mark, mark);
+    };
+    for (size_t i = 0; i < chart.holds.size(); ++i) {
+        if (const ChartedHold& hold = chart.holds[i]; !hold.isTraced)
+            add({ chart.history->intervals[i].fromMs, hold.lengthMs, hold.lane }, hold.mark);
     }
+    for (const LaneHold& hold : chart.traced)
+        add(hold, HoldMark::Ordinary);
 
     for (size_t lane = 0; lane < plot.lanes.size(); ++lane) {
         const std::vector<float> loads = filled[lane].counts<float>();

@@ -12,6 +12,7 @@
 #include "base/text/bytetext.h"
 #include "recording/historytext.h"
 #include "recording/search/recordedstory.h"
+#include "reports/diagnosis/holdchart.h"
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosis/storyparties.h"
 #include "watch/discovery/keytemplate.h"
@@ -58,6 +59,18 @@ qint64 lastEvidenceMs(const Problem& problem, const TraceReport* trace)
     return problem.finding && trace && trace->isFinal ? trace->startedMs + trace->durationMs : 0;
 }
 
+/// A trace of all locks has no story, so its clients are only in the chart.
+bool namesFewerHolds(const LockStory& story, const StoryParties& parties, const HoldChart& chart)
+{
+    const auto named = std::ranges::count_if(story, [&parties](const StoryEvent& event) {
+        return event.step <= StoryStep::Acquired && !event.client.isEmpty()
+            && parties.value(event.client).kind != StoryParty::Kind::Unidentified;
+    });
+    const qint64 firstMs = story.value(0).atMs;
+    return named < std::ranges::count_if(
+               chart.traced, [firstMs](const LaneHold& hold) { return hold.fromMs >= firstMs; });
+}
+
 class ChronicleWriter {
 public:
     explicit ChronicleWriter(const ChronicleSources& sources)
@@ -80,7 +93,8 @@ public:
         addTraces();
         addTracedSpans();
         addTracedParties();
-        const StoryParties parties = nameStoryParties(m_result.story, m_parties, m_sources.hidesClients);
+        const StoryParties parties
+            = nameStoryParties(m_result.story, m_parties, m_sources.hidesClients, m_sources.chart);
         const LockStory& story = m_result.story;
         for (const StoryEvent& event : story)
             m_endMs = std::max({ m_endMs, event.atMs, event.untilMs });
@@ -92,6 +106,8 @@ public:
             tellLatestHold();
         else
             tellLaterExpiries();
+        m_result.omitsTracedHolds = m_sources.chart && m_result.urgency <= Urgency::WorthChecking
+            && namesFewerHolds(story, parties, *m_sources.chart);
         return m_result;
     }
 

@@ -10,6 +10,8 @@
 // wall clock. Pure functions, for any thread.
 namespace lockscope {
 
+struct HoldChart;
+
 /// A story has the events of this many holds; a HoldChart has all holds. A hold has up to three events, and the story
 /// needs room for those of traces.
 inline constexpr qsizetype mostChronicleHolds = mostStoryEvents / 5;
@@ -23,6 +25,7 @@ struct ChronicleSources {
     const ProblemReport* report = nullptr; ///< the current problems and leads
     qint64 focusMs = 0; ///< the time of interest; 0: the current problem, else the latest mishap, else the end
     bool hidesClients = false; ///< numbers replace the names of clients and operators, and no text names them
+    const HoldChart* chart = nullptr; ///< of `history` and `trace`
 };
 
 /// A value. Its texts are translated plain text, and name clients.
@@ -36,6 +39,7 @@ struct LockChronicle {
     qint64 untilMs = 0;
     qint64 focusMs = 0; ///< the moment that the sentence is about
     bool isExcerpt = false; ///< the history has holds that the story omits
+    bool omitsTracedHolds = false; ///< the chart names more holders, and the story has no mistake to show instead
     bool isAboutCurrentHolds = false; ///< the sentence and the fix describe a problem of the holds that last now
     qint64 completeFromMs = 0; ///< an excerpt has every hold between these times
     qint64 completeUntilMs = 0;

@@ -63,9 +63,10 @@ private:
 
 class StoryPartyNamer {
 public:
-    StoryPartyNamer(const StoryParties& known, bool hidesClients)
+    StoryPartyNamer(const StoryParties& known, bool hidesClients, const HoldChart* chart)
         : m_known(known)
         , m_hidesClients(hidesClients)
+        , m_clients(chart, hidesClients)
     {
     }
 
@@ -83,7 +84,7 @@ public:
         } else if (party.kind == StoryParty::Kind::Unidentified) {
             client = StoryPartyText::tr("holder of token %1").arg(client);
         } else if (m_hidesClients) {
-            party.name = StoryPartyText::tr("client %1").arg(m_clients.of(party.name));
+            party.name = m_clients.nameOf(party.name);
             // The threads of a process must stay distinct, because they can hold one lock together.
             const qsizetype thread = m_threads[party.name].of(client);
             client = thread == 1 ? party.name : QString(party.name + u'.' + QString::number(thread));
@@ -96,7 +97,7 @@ public:
 private:
     const StoryParties& m_known;
     const bool m_hidesClients;
-    StoryNameNumbers m_clients;
+    ClientNamer m_clients;
     StoryNameNumbers m_tokens;
     QHash<QString, StoryNameNumbers> m_threads; // by party
     StoryParties m_parties;
@@ -158,9 +159,9 @@ StoryParty PartyFinder::ofEvent(const StoryEvent& event) const
     return event.process.isEmpty() ? partyOfConnectionText(event.client) : ofProcess(event.process);
 }
 
-StoryParties nameStoryParties(LockStory& story, const StoryParties& known, bool hidesClients)
+StoryParties nameStoryParties(LockStory& story, const StoryParties& known, bool hidesClients, const HoldChart* chart)
 {
-    StoryPartyNamer namer(known, hidesClients);
+    StoryPartyNamer namer(known, hidesClients, chart);
     for (StoryEvent& event : story) {
         if (hidesClients)
             event.field.clear(); // a member's name may be its holder's

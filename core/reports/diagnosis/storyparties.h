@@ -3,6 +3,7 @@
 
 #include "locks/evidence/tracereport.h"
 #include "recording/lockhistory.h"
+#include "reports/diagnosis/lockclients.h"
 #include "trends/storylanes.h"
 
 namespace lockscope {
@@ -28,7 +29,8 @@ private:
 };
 
 /// Words the clients of `story` for display, and returns their parties by those words. `known` has the parties by
-/// StoryEvent::client. With `hidesClients`, numbers replace all names.
-[[nodiscard]] StoryParties nameStoryParties(LockStory& story, const StoryParties& known, bool hidesClients);
+/// StoryEvent::client. With `hidesClients`, numbers replace all names, as in the lanes of `chart`, which may be null.
+[[nodiscard]] StoryParties nameStoryParties(
+    LockStory& story, const StoryParties& known, bool hidesClients, const HoldChart* chart = nullptr);
 
 } // namespace lockscope

@@ -10,7 +10,9 @@
 #include "jump/jumpdialog.h"
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
+#include "past/holdspanel.h"
 #include "problems/incidentfile.h"
+#include "story/storypage.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "ui/livewindow.h"
@@ -112,14 +114,12 @@ void WindowUndoTest::historyCallsItARestore()
     QCOMPARE(m_live->window->pages().current(), ActionId::FocusTable);
 
     sendLockRequest(*m_live->window->view(), LockRequest::Action::History, { .locks = { { "lock:a" } } });
-    const auto* events = m_live->part<QTreeWidget>("storyEvents");
-    const auto count = [events](const QString& text) {
-        return events->findItems(text, Qt::MatchStartsWith, events->columnCount() - 1).size();
-    };
-    QTRY_COMPARE_WITH_TIMEOUT(count(u"restored by "_s), 1, releasePatience);
-    QCOMPARE(count(u"acquired"_s), 1);
-    QCOMPARE(count(u"force-released"_s), 1);
-    QVERIFY(events->topLevelItem(2)->text(events->columnCount() - 1).startsWith(u"restored"));
+    m_live->part<StoryPage>()->showHoldsOf({});
+    const HistoryModel* holds = m_live->part<HoldsPanel>()->model();
+    const auto cell = [holds](int row, int column) { return holds->index(row, column).data().toString(); };
+    QTRY_VERIFY_WITH_TIMEOUT(cell(0, HistoryModel::Events).startsWith(u"restored by "), releasePatience);
+    QCOMPARE(holds->rowCount(), 2);
+    QVERIFY(cell(1, HistoryModel::Ended).startsWith(u"force-released") && cell(1, HistoryModel::Events).isEmpty());
     QVERIFY(m_live->part<MessageStrip>("storySentence")->text().contains(u"restored by"));
     keepPictures(m_live->host->shell, u"undo-history"_s);
 }

@@ -154,10 +154,10 @@ void LivePagesTest::holdersOnOneHostDiffer()
     QVERIFY2(holder(Qt::DisplayRole).startsWith(print), qPrintable(holder(Qt::DisplayRole)));
     QVERIFY(holder(Qt::ToolTipRole).contains(print) && !holder(Qt::ToolTipRole).contains(u"64796c5b"));
 
-    auto* hint = m_live->part<QAbstractButton>("historyTokenPrefixes");
-    QVERIFY(hint->isVisible());
+    QAction* hint = m_live->part<QMenu>("storyExport")->actions().constLast();
+    QCOMPARE(hint->text(), u"Record token &prefixes…");
     const QSignalSpy opened(m_live->action(ActionId::Preferences), &QAction::triggered);
-    hint->click();
+    hint->trigger();
     QCOMPARE(opened.size(), 1);
     m_live->settings.setValue(Setting::RecordingTokenPrefix, true);
     m_live->window->applySettings();
@@ -167,7 +167,6 @@ void LivePagesTest::holdersOnOneHostDiffer()
     };
     QTRY_VERIFY_WITH_TIMEOUT(reloadedHolder().startsWith(u"64796c5b"), patienceMs);
     QVERIFY(holder(Qt::ToolTipRole).contains(u"64796c5b"));
-    QVERIFY(!hint->isVisible());
 }
 
 void LivePagesTest::aSmallHoldsPanelShowsTheEnding()

@@ -61,9 +61,11 @@ struct ChartedPage {
         if (file.isEmpty())
             page.setUnrecordedSource([this] { return UnrecordedHolds { staged.recent }; });
         page.setRecording(file, !file.isEmpty());
+        page.setUsualPeriod(900'000);
         page.resize(1200, 640);
         page.show();
         page.showLocks(selectionOfKeys({ "lock:inventory" }, 0), u"lock:inventory"_s, 0);
+        page.findChild<QTabWidget*>()->setCurrentWidget(page.holds());
         return QTest::qWaitFor(
                    [this] { return view.picture().chart && page.findChild<QWidget*>(u"periodCard"_s)->isVisible(); },
                    chartPatience)
@@ -128,6 +130,7 @@ private Q_SLOTS:
     void overlapsWaitersAndGapsAreVisibleAtEveryZoom();
     void aSelectedPeriodListsItsHolds();
     void theChartTakesTheFocus();
+    void theChartTakesAtMostHalfOfThePage();
     void aLateReadingGivesTheWholeTtl();
     void borrowsNothingAndExcludesTheDelay();
     void anOutageDoesNotLengthenAHold();
@@ -187,13 +190,16 @@ void HoldChartTest::drawsAndDescribesEveryHold()
     auto* presets = shop.page.findChild<QComboBox*>(u"storyPeriod"_s);
     Presentation::instance().setOn(true);
     QVERIFY(!shop.view.accessibleDescription().contains(u"web-") && !visibleText(shop.page).contains(u"web-"));
-    QTRY_VERIFY_WITH_TIMEOUT(shop.view.accessibleDescription().contains(u"Lane 3"), chartPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(shop.view.accessibleDescription().contains(u"client 3"), chartPatience);
     QVERIFY(!shop.view.accessibleDescription().contains(u"web-") && !visibleText(shop.page).contains(u"web-"));
 
+    // A recording that is shorter than the period is shown whole.
+    const qint64 expectedMs = isRecorded() ? shop.nextMs - shop.startMs : 120'000;
     shop.nextMs = QDateTime::currentMSecsSinceEpoch() - 100;
     shop.addUsual(1);
     QTest::keyClick(presets, Qt::Key_Home);
-    QTRY_VERIFY_WITH_TIMEOUT(std::abs(shop.view.axis().length() - 60'000) < 500, chartPatience);
+    QVERIFY(!shop.view.isPeriodChosen());
+    QTRY_VERIFY_WITH_TIMEOUT(std::abs(shop.view.axis().length() - expectedMs) < 500, chartPatience);
 }
 
 void HoldChartTest::aSingleUnusualHoldIsVisibleAtEveryZoom()
@@ -250,7 +256,7 @@ void HoldChartTest::overlapsWaitersAndGapsAreVisibleAtEveryZoom()
     shop.staged.add(gap, shop.nextMs);
     shop.addUsual(300);
     QVERIFY(shop.open());
-    QVERIFY(shop.view.accessibleDescription().contains(u"Waiters: at most 4"));
+    QVERIFY(shop.view.accessibleDescription().contains(u"Waiters: at least 4"));
     keepPicture(shop.page, u"chart-periods"_s);
     QTRY_VERIFY_WITH_TIMEOUT(shop.view.geometry().bottom() < shop.page.findChild<QTabWidget*>()->y(), chartPatience);
 
@@ -285,6 +291,13 @@ void HoldChartTest::aSelectedPeriodListsItsHolds()
     QCOMPARE(shop.cell(0, HistoryModel::HeldFor), u"380 ms");
     QVERIFY(shop.page.findChild<QLabel*>(u"holdCount"_s)->text().startsWith(u"3 holds from"));
 
+    const QWidget* card = shop.page.findChild<QWidget*>(u"periodCard"_s);
+    const QString count = shop.page.findChild<QLabel*>(u"holdCount"_s)->text();
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        visibleText(*card).split(u'\n').contains(count), qPrintable(visibleText(*card)), chartPatience);
+    QVERIFY2(visibleText(*card).contains(u"longest 380 ms") && !visibleText(*card).contains(u"usually 20 ms"),
+        qPrintable(visibleText(*card)));
+
     const auto lists
         = [&shop](int count) { return QTest::qWaitFor([&] { return shop.holds.rowCount() == count; }, chartPatience); };
     QTest::keyClick(&shop.view, Qt::Key_Escape);
@@ -308,6 +321,21 @@ void HoldChartTest::theChartTakesTheFocus()
     QCOMPARE(shop.page.focusWidget(), &shop.view);
 }
 
+void HoldChartTest::theChartTakesAtMostHalfOfThePage()
+{
+    ChartedPage shop(isRecorded());
+    for (int i = 0; i < 200; ++i)
+        shop.add({ .worker = i % 10 });
+    QVERIFY(shop.open());
+    QCOMPARE(shop.view.laneNames().size(), mostStoryLanes);
+
+    for (const QSize size : { QSize(1200, 620), QSize(1200, 580), QSize(1840, 980) }) {
+        shop.page.resize(size);
+        QTRY_COMPARE(shop.page.size(), size);
+        QVERIFY(shop.view.height() <= size.height() / 2);
+    }
+}
+
 void HoldChartTest::aLateReadingGivesTheWholeTtl()
 {
     const auto history = std::make_shared<LockHistory>();
@@ -325,7 +353,7 @@ void HoldChartTest::borrowsNothingAndExcludesTheDelay()
     QVERIFY(shop.open());
     QCOMPARE(shop.view.laneNames().sliced(3), QStringList { u"Unidentified holders"_s });
     QVERIFY(periodFacts(shop.view.picture()).constFirst().value.note.startsWith(u"unknown for "));
-    QCOMPARE(shop.view.picture().figures.byLane.at(3), 2);
+    QCOMPARE(shop.view.picture().figures.byLane.at(3).holds, 2);
 
     QTRY_COMPARE_WITH_TIMEOUT(shop.holds.rowCount(), 63, chartPatience);
     QCOMPARE(shop.cell(0, HistoryModel::Holder), u"unknown");

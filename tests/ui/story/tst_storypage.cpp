@@ -11,6 +11,7 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktableview.h"
 #include "operations/forcereleasedialog.h"
+#include "past/holdspanel.h"
 #include "problems/problempanel.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
@@ -26,9 +27,9 @@
 
 #include <QAccessible>
 #include <QLineEdit>
-#include <QSignalSpy>
+#include <QTabWidget>
+#include <QTableView>
 #include <QToolButton>
-#include <QTreeWidget>
 
 using namespace lockscope;
 using namespace Qt::StringLiterals;
@@ -191,15 +192,17 @@ void StoryPageTest::aNameLeadsToAnExpiryWithoutATrace()
     QVERIFY(draws(StorySpan::Kind::MayBeWorking) && !draws(StorySpan::Kind::Unprotected));
     QVERIFY2(shown().sentence.contains(u"may have run twice"), qPrintable(shown().sentence));
 
-    auto* events = m_window->visible<QTreeWidget>("storyEvents");
-    const QTreeWidgetItem* expiry = events->findItems(u"expired"_s, Qt::MatchStartsWith, 3).value(0);
-    QVERIFY(expiry);
+    HoldsPanel* holds = m_tab->findChild<HoldsPanel*>();
+    m_tab->findChild<StoryPage*>()->findChild<QTabWidget*>()->setCurrentWidget(holds);
+    QTRY_COMPARE_WITH_TIMEOUT(holds->model()->rowCount(), 2, patience);
+    const QModelIndex expiry = holds->model()->index(1, HistoryModel::Ended);
+    QVERIFY(expiry.data().toString().contains(u"expired"));
     for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
         applyTheme(mode);
-        QTRY_COMPARE(expiry->foreground(3).color(), currentColors().tone(Tone::Warning));
+        QCOMPARE(expiry.data(Qt::ForegroundRole).value<QColor>(), currentColors().warning);
     }
-    events->setCurrentItem(events->topLevelItem(0));
-    QTest::keyClick(events, Qt::Key_Return);
+    holds->view()->setCurrentIndex(expiry);
+    QTest::keyClick(holds->view(), Qt::Key_Return);
     QTRY_COMPARE_WITH_TIMEOUT(m_tab->view()->selectedLocks().value(0).key, key, patience);
     QCOMPARE(m_tab->pages().current(), ActionId::FocusTable);
 }
@@ -215,10 +218,17 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
     m_tab->findChild<TraceFlow*>()->finishEarly();
     QTRY_VERIFY_WITH_TIMEOUT(
         shown().sentence.contains(u"worker-a") && shown().sentence.contains(u"worker-b"), patience);
-    keepPictures(u"story"_s);
     QCOMPARE(shown().lanes.size(), 2);
     QVERIFY(draws(StorySpan::Kind::Waiting) && draws(StorySpan::Kind::Removal));
     QVERIFY(visibleText(*m_tab).contains(traceKindFix(TraceFinding::Kind::WorkOutlastsTtl)));
+    HoldsPanel* holds = m_tab->findChild<HoldsPanel*>();
+    m_tab->findChild<StoryPage*>()->findChild<QTabWidget*>()->setCurrentWidget(holds);
+    const auto events = [holds](int row) { return holds->model()->index(row, HistoryModel::Events).data().toString(); };
+    QTRY_VERIFY2_WITH_TIMEOUT(events(1).contains(u"refused"), qPrintable(events(1)), patience);
+    QVERIFY2(events(0).contains(u"deleted the lock of worker-b"), qPrintable(events(0)));
+    QVERIFY(!holds->view()->isColumnHidden(HistoryModel::Events));
+    keepPictures(u"story"_s);
+
     QFile page(m_server->cli.path(u"history.html"_s));
     m_tab->findChild<StoryPage*>()->exportTo(page.fileName());
     QVERIFY(page.open(QIODevice::ReadOnly));
@@ -330,7 +340,6 @@ void StoryPageTest::noLaneIsEmpty()
         keepPicture(view, u"lanes-"_s + themeModeName(mode));
     }
     const LaneFrame frame = view.axis().frame();
-    QSignalSpy clicked(&view, &StoryView::eventClicked);
     for (const int lane : { 0, 2 }) {
         const QRect plot(frame.margins.gutter, frame.laneTop(size_t(lane)), frame.plotWidth(), LaneFrame::laneHeight);
         const QImage picture = view.viewport()->grab(plot).toImage();
@@ -338,8 +347,11 @@ void StoryPageTest::noLaneIsEmpty()
         blank.fill(picture.pixel(0, 0));
         QVERIFY(picture != blank);
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, plot.center());
-        QVERIFY(!clicked.isEmpty());
-        QCOMPARE(clicked.takeLast().constFirst().toInt() / 2, lane);
+        QVERIFY(view.selection().fromMs >= chronicle.story.at(2 * lane).atMs);
+        QVERIFY(view.selection().fromMs <= chronicle.story.at(2 * lane + 1).atMs);
+        QVERIFY(view.axis().from() < view.selection().fromMs && view.selection().fromMs < view.axis().until());
+        view.select({});
+        view.resetPeriod();
     }
 }
 
@@ -446,11 +458,15 @@ void StoryPageTest::thePageWorksByKeyboard()
     const QImage before = lanes->grab().toImage();
     press(Qt::Key_Minus);
     QVERIFY(lanes->grab().toImage() != before);
-    QVERIFY(tabTo(u"storyEvents"_s));
+    QVERIFY(tabTo(u"findClients"_s) && tabTo(u"qt_tabwidget_tabbar"_s));
+    press(Qt::Key_Right);
+    const QTableView* holds = m_tab->findChild<HoldsPanel*>()->view();
+    QTRY_COMPARE_WITH_TIMEOUT(holds->model()->rowCount(), 2, patience);
+    for (int i = 0; i < 10 && !holds->hasFocus(); ++i)
+        press(Qt::Key_Tab);
     press(Qt::Key_Down);
-    press(Qt::Key_End);
-    const auto* events = m_window->visible<QTreeWidget>("storyEvents");
-    QCOMPARE(events->currentIndex().row(), events->topLevelItemCount() - 1);
+    press(Qt::Key_Down);
+    QCOMPARE(holds->currentIndex().row(), 1);
     press(Qt::Key_Escape);
     QCOMPARE(m_tab->pages().current(), ActionId::FocusTable);
 }

@@ -248,11 +248,11 @@ void TracePanelTest::oneButtonFindsTheClients()
     QTRY_VERIFY_WITH_TIMEOUT(clients().contains(u"<b>billing</b>"), tracePatience);
     QVERIFY(ui.cancel(ui.page()));
     QVERIFY2(!clients().contains(u"shipping"), qPrintable(clients()));
-    QVERIFY(visibleText(ui.page()).contains(u"Waits for lock:invoices"));
+    QVERIFY(visibleText(ui.page()).contains(u"Clients of lock:invoices"));
     QVERIFY(ui.button(ui.page(), "findClients").text().contains(u"again"));
 
     Presentation::instance().setOn(true);
-    QCOMPARE(clients(), QString());
+    QVERIFY2(clients().startsWith(u"client ") && !clients().contains(u"billing"), qPrintable(clients()));
 }
 
 void TracePanelTest::needsConsentAndAnOverride()
@@ -530,7 +530,7 @@ void TracePanelTest::hidesResultsInPresentationModeAndHistory()
     QTRY_VERIFY_WITH_TIMEOUT(ui.showsParties(lock), tracePatience);
     Presentation::instance().setOn(true);
     QVERIFY(ui.reaches(TraceFlow::Step::Idle) && ui.fixture.waitUntilMonitored(false));
-    QVERIFY(!showsHolder() && !action->isEnabled() && !ui.page().isVisible());
+    QVERIFY(!showsHolder() && !action->isEnabled() && !ui.button(ui.page(), "findClients").isEnabled());
     QVERIFY(!allText(ui.page()).contains(u"127.0.0.1"));
     QVERIFY(std::ranges::any_of(ui.window.findChildren<QLabel*>(),
         [](const QLabel* label) { return label->text() == u"The running trace was stopped."; }));

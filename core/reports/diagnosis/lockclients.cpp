@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/diagnosis/lockclients.h"
+
+#include "assessment/advice/contentioncause.h"
+#include "base/measuredtext.h"
+#include "base/text/bytetext.h"
+#include "reports/diagnosis/contentionreport.h"
+#include "reports/diagnosis/holdperiod.h"
+#include "trends/activitytext.h"
+
+#include <QCoreApplication>
+#include <QHash>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+struct LockClientsText {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::Contention)
+};
+
+constexpr QStringView noClientFigure = u"\u2013";
+
+ClientRow holderRowOf(const QString& name, qint64 holds, qint64 medianMs, qint64 heldMs, qint64 allHeldMs)
+{
+    const double share = double(heldMs) / double(std::max<qint64>(allHeldMs, 1));
+    const QString percent = QString::number(qRound(100 * share)) + u'%';
+    return { { name, QLocale().toString(holds), holds > 0 ? measuredLengthText(medianMs) : noClientFigure.toString(),
+                 holds + heldMs > 0 ? percent : noClientFigure.toString() },
+        share };
+}
+
+/// The name of the client that the explanation is about; empty if it is about a key.
+QString explainedClientOf(const ContentionGroup& group)
+{
+    if (group.cause != ContentionCause::SlowClient && group.cause != ContentionCause::NoPause)
+        return {};
+
+    // One name can be a part of another, as 10.0.0.1 is of 10.0.0.12.
+    QString longest;
+    for (const ContentionClient& client : group.clients) {
+        if (const QString name = client.name(); name.size() > longest.size() && group.explanation.contains(name))
+            longest = name;
+    }
+    return longest;
+}
+
+ClientList tracedClientList(const ContentionGroup& group, qint64 durationMs, qsizetype mostRows, ClientNamer& namer)
+{
+    ClientList list;
+    const QString explained = explainedClientOf(group);
+    for (const QList<ContentionClient> shown = group.clients.mid(0, mostRows); const ContentionClient& client : shown) {
+        const ContentionFigures& own = client.figures;
+        ClientRow row = holderRowOf(
+            namer.nameOf(client.name()), own.holds, own.holdP50Ms, own.allHeldMs(), group.figures.allHeldMs());
+        row.cells += own.waits > 0 ? waitedTimeText(own) : noClientFigure.toString();
+        row.cells += own.waits > 0 ? measuredLengthText(own.waitMaxMs) : noClientFigure.toString();
+        row.cells += own.refusals > 0
+            ? measuredRateText(1000 * double(own.refusals) / double(std::max<qint64>(durationMs, 1)))
+            : noClientFigure.toString();
+        row.isSlow = group.cause == ContentionCause::SlowClient && client.name() == explained;
+        list.rows += row;
+    }
+
+    if (group.cause != ContentionCause::None)
+        list.explanation = group.explanation + u' ' + group.nextStep;
+    if (!explained.isEmpty())
+        list.explanation.replace(explained, namer.nameOf(explained));
+
+    const QString locks = tracedKeyText(group.database, group.keyCount == 1 ? group.topKey.key : group.pattern);
+    list.notes += group.keyCount == 1
+        ? LockClientsText::tr("Clients of %1.").arg(locks)
+        : LockClientsText::tr("Clients of %1 keys in %2.").arg(QLocale().toString(group.keyCount), locks);
+    if (group.hasMoreHosts || group.clients.size() > mostRows)
+        list.notes += LockClientsText::tr("More clients are not shown.");
+    return list;
+}
+
+QString unexplainedWaitsSentence(const ContentionGroup& group)
+{
+    if (group.hasProblem)
+        return {};
+    if (group.figures.waitedMs > 0)
+        return LockClientsText::tr("Clients waited during the trace, but no client or key stands out as the cause.");
+    return group.figures.refusals > 0
+        ? LockClientsText::tr("The trace saw refused attempts, but no client that waited.")
+        : LockClientsText::tr("The trace saw no client wait.");
+}
+
+/// A client that holds one lock while it waits for another.
+struct ClientChainLink {
+    const TracedLock* held = nullptr;
+    const TracedLock* wanted = nullptr;
+    const TracedClient* client = nullptr;
+};
+
+std::vector<ClientChainLink> clientChainLinksOf(const TraceReport& trace)
+{
+    QHash<quint64, const TracedLock*> locks;
+    for (const TracedLock& lock : trace.locks)
+        locks.insert(lock.id, &lock);
+
+    std::vector<ClientChainLink> links;
+    for (const TracedLock& lock : trace.locks) {
+        for (const TracedWaiter& waiter : lock.waiters) {
+            for (const quint64 id : waiter.heldLocks) {
+                if (const TracedLock* held = locks.value(id))
+                    links.push_back({ held, &lock, &waiter.client });
+            }
+        }
+    }
+    return links;
+}
+
+/// Follows the links in both directions, beginning with the selected locks.
+void addWaitChains(LockClients& clients, const TraceReport& trace, const LockSelection& locks, ClientNamer& namer)
+{
+    constexpr qsizetype mostSentences = 10;
+    const auto isReached = [&](const TracedLock* lock) {
+        return clients.chainKeys.contains({ lock->database, lock->key })
+            || locks.accepts(lock->key, lock->database, {});
+    };
+
+    QStringList sentences;
+    std::vector<ClientChainLink> links = clientChainLinksOf(trace);
+    const auto follow = [&](const ClientChainLink& link) {
+        if (!isReached(link.held) && !isReached(link.wanted))
+            return false;
+
+        for (const TracedLock* lock : { link.held, link.wanted })
+            clients.chainKeys.insert({ lock->database, lock->key });
+        if (sentences.size() < mostSentences) {
+            sentences += LockClientsText::tr("%1 holds %2 and waits for %3.")
+                             .arg(namer.nameOf(clientNameText(*link.client, ClientDetail::Process)),
+                                 tracedKeyText(link.held->database, link.held->key),
+                                 tracedKeyText(link.wanted->database, link.wanted->key));
+        }
+        return true;
+    };
+    for (bool hasGrown = true; hasGrown;)
+        hasGrown = std::erase_if(links, follow) > 0;
+
+    if (!clients.lists.isEmpty())
+        clients.lists.first().notes += sentences;
+}
+
+} // namespace
+
+ClientNamer::ClientNamer(const HoldChart* chart, bool hidesClients)
+    : m_numbered(chart ? chart->clients : QStringList())
+    , m_hidesClients(hidesClients)
+{
+}
+
+QString ClientNamer::nameOf(const QString& client)
+{
+    if (!m_hidesClients)
+        return client;
+
+    if (!m_numbered.contains(client))
+        m_numbered += client;
+    return QCoreApplication::translate("lockscope::Story", "client %1").arg(m_numbered.indexOf(client) + 1);
+}
+
+QList<ContentionGroup> contentionGroupsOf(const Contention& contention, const LockSelection& locks)
+{
+    constexpr qsizetype mostGroups = 3;
+    const auto isSelected = [&locks](const ContentionGroup& group) {
+        if (locks.isEverything())
+            return group.cause != ContentionCause::None || (group.figures.waitedMs > 0 && !group.isThrottle);
+
+        const auto accepts = [&](const QByteArray& key) { return locks.accepts(key, group.database, {}); };
+        return accepts(group.topKey.key) || std::ranges::any_of(group.timeline.keys, accepts);
+    };
+
+    QList<ContentionGroup> groups;
+    for (const ContentionGroup& group : contention.groups) {
+        if (groups.size() < mostGroups && !group.clients.isEmpty() && isSelected(group))
+            groups += group;
+    }
+    return groups;
+}
+
+LockClients tracedLockClients(
+    const TraceReport& trace, const ProblemReport& problems, const LockSelection& locks, ClientNamer namer)
+{
+    LockClients clients;
+    clients.period = { trace.startedMs, trace.startedMs + trace.durationMs };
+    const QList<ContentionGroup> groups = contentionGroupsOf(explainedContention(trace, problems), locks);
+    for (const ContentionGroup& group : groups)
+        clients.lists += tracedClientList(group, trace.durationMs, locks.isEverything() ? 5 : 20, namer);
+    if (locks.isEverything())
+        return clients;
+
+    addWaitChains(clients, trace, locks, namer);
+    if (groups.isEmpty())
+        return clients;
+
+    const ContentionGroup& first = groups.first();
+    clients.sentence = first.cause == ContentionCause::None ? unexplainedWaitsSentence(first)
+                                                            : std::exchange(clients.lists.first().explanation, {});
+
+    const auto accepts = [&](const QByteArray& key) { return locks.accepts(key, first.database, {}); };
+    const bool hasOnlyTheseLocks
+        = groups.size() == 1 && accepts(first.topKey.key) && std::ranges::all_of(first.timeline.keys, accepts);
+    if (hasOnlyTheseLocks && first.figures.waitedMs > 0) {
+        clients.waited
+            = LockClientsText::tr("%1 in %2").arg(waitedTimeText(first.figures), measuredLengthText(trace.durationMs));
+        clients.longestWait = measuredLengthText(first.figures.waitMaxMs);
+    }
+    return clients;
+}
+
+ClientList tokenClients(const HoldChart& chart, const HoldPeriod& figures, ClientNamer namer)
+{
+    qint64 allHeldMs = 0;
+    for (const LaneFigures& lane : figures.byLane)
+        allHeldMs += lane.heldMs;
+
+    // A host or a node ID alone is worth a row only if it tells holders apart.
+    const bool hasSeveralPlaces = chart.clients.size() > 1;
+
+    ClientList list;
+    qint64 unnamed = 0;
+    for (qsizetype i = 0; i < figures.byLane.size(); ++i) {
+        const LaneFigures& lane = figures.byLane[i];
+        const StoryParty& party = chart.lanes[i];
+        const bool isPlace = party.kind == StoryParty::Kind::Unidentified && !party.name.isEmpty() && hasSeveralPlaces;
+        if (party.kind != StoryParty::Kind::Client && !isPlace) {
+            unnamed += lane.holds;
+        } else if (lane.holds > 0) {
+            const QString name = displayText(namer.nameOf(party.name).toUtf8());
+            list.rows += holderRowOf(name, lane.holds, lane.medianMs, lane.heldMs, allHeldMs);
+        }
+    }
+    std::stable_sort(list.rows.begin(), list.rows.end(),
+        [](const ClientRow& one, const ClientRow& other) { return one.heldShare > other.heldShare; });
+
+    if (unnamed > 0)
+        list.notes += LockClientsText::tr("Holds of other or unknown clients: %1.").arg(QLocale().toString(unnamed));
+    return list;
+}
+
+SlowdownNote slowdownNoteOf(const ActivityLog& log, const LockSelection& locks, const ChartPeriod& period)
+{
+    ActivityRow row;
+    for (const ActivityLog::Entry& entry : log.entries()) {
+        const ActivityGroup& group = entry.group;
+        if (group.slowdowns.isEmpty() || (locks.key && group.hasOtherKeys)
+            || !locks.accepts(group.firstKey, group.place.first, {}))
+            continue;
+
+        for (const Slowdown& slowdown : group.slowdowns) {
+            const bool isLatest = !row.slowdown || slowdown.fromMs > row.slowdown->fromMs;
+            if (isLatest && period.overlaps(slowdown.fromMs, slowdown.untilMs)) {
+                row.group = group;
+                row.slowdown = slowdown;
+            }
+        }
+    }
+    if (!row.slowdown)
+        return {};
+
+    ActivityTable table;
+    table.endMs = log.endMs();
+    return { ActivityRowText(table, row).slowdownSentence(), row.slowdown->fromMs };
+}
+
+} // namespace lockscope
