@@ -132,7 +132,11 @@ HoldEvidence tracedEvidence(const TracedLock& lock, const EvidenceMoment& end, b
     addTracedWaiters(evidence, lock, end.steady);
     // A trace that has just begun has not had the chance to see a waiter.
     const bool isTooEarly = Milliseconds(lock.observedMs) < 2s;
-    if (evidence.waiterCount == 0 && (isTooEarly || lock.hasUnexplainedReads)) {
+    if (evidence.waiterCount == 0 && lock.onlyChecked) {
+        // Its readers may be waiters or status pages.
+        evidence.waiterCount = evidence.waitingCount = -1;
+        evidence.wasPolled = true;
+    } else if (evidence.waiterCount == 0 && (isTooEarly || lock.hasUnexplainedReads)) {
         evidence.waitingCount = isTooEarly ? evidence.waitingCount : -1;
         evidence.waiterCount = -1;
         evidence.waitersSeenAt = unknownTime;
@@ -151,7 +155,7 @@ HoldEvidence accumulated(HoldEvidence later, const HoldEvidence& earlier)
     const bool isConclusive = observed >= (earlier.doWaitersPoll ? traceThatSeesPolling : traceThatSeesSlowWaiters);
     if (later.waiterCount > 0) {
         later.waitingSince = earliestKnown(later.waitingSince, earlier.waitingSince);
-    } else if (!isConclusive && (earlier.waiterCount > 0 || later.waiterCount < 0)) {
+    } else if (!isConclusive && (earlier.waiterCount > 0 || (later.waiterCount < 0 && !later.doWaitersOnlyRead))) {
         keepEarlierWaiters(later, earlier);
     }
     if (later.findings.isEmpty() && later.waiterCount != 0)

@@ -161,8 +161,8 @@ void ObservationPeriod::addUnjudgedWaiters(ProblemReport& report) const
 
     report.coverage.add({ BlindSpot::Kind::NotChecked,
         QCoreApplication::translate("lockscope::Assessment",
-            "The observation was too short to tell whether %1 is stuck. Clients waited for that lock, and it was not "
-            "released")
+            "The observation was too short to tell whether %1 is stuck. Clients seemed to wait for that lock, and it "
+            "was not released")
             .arg(tracedKeyText(unjudged->database, unjudged->key)) });
 }
 

@@ -80,6 +80,8 @@ QString tracedLockText(const TracedLock& lock)
         facts += TraceText::tr("errors: %1").arg(errors);
     if (lock.renewals > 0)
         facts += TraceText::tr("renewals: %1").arg(lock.renewals);
+    if (lock.onlyChecked && lock.waiterTotal() == 0)
+        facts += TraceText::tr("clients keep reading the key, and may be waiting");
     if (lock.waiterTotal() > std::max<qint64>(lock.waiters.size(), lock.queued)
         || (!lock.isWaiterCountExact && !lock.waiters.isEmpty()))
         facts += TraceText::tr("total waiters: %1").arg(tracedCountText(lock.waiterTotal(), lock.isWaiterCountExact));
@@ -102,7 +104,7 @@ QString tracedHolderText(const TracedHolder& holder, qint64 nowMs)
     return tracedList(facts);
 }
 
-QString tracedWaiterText(const TracedWaiter& waiter)
+QString tracedWaiterText(const TracedLock& lock, const TracedWaiter& waiter)
 {
     QString style = TraceText::tr("attempts: %1").arg(waiter.attempts);
     if (waiter.style != TracedWaiter::Style::Polling)
@@ -111,8 +113,12 @@ QString tracedWaiterText(const TracedWaiter& waiter)
         return TraceText::tr("waiter %1 was refused, and may have moved on (%2)")
             .arg(clientNameText(waiter.client, ClientDetail::Library), style);
     }
-    return TraceText::tr("waiter %1 has waited at least %2 (%3)")
-        .arg(clientNameText(waiter.client, ClientDetail::Library), tracedMsText(waiter.waitingMs), style);
+
+    // The client has given up and started again, so none of its waits was that long.
+    const bool hasSeveralWaits = waiter.attempts > 3 && lock.waitMaxMs > 0 && waiter.waitingMs > 2 * lock.waitMaxMs;
+    const QString sentence = hasSeveralWaits ? TraceText::tr("waiter %1 has been kept out for at least %2 (%3)")
+                                             : TraceText::tr("waiter %1 has waited at least %2 (%3)");
+    return sentence.arg(clientNameText(waiter.client, ClientDetail::Library), tracedMsText(waiter.waitingMs), style);
 }
 
 /// The locks of one group that need no line of their own: nobody waits for them, and they are free or were not used.
@@ -129,7 +135,8 @@ bool isQuietTracedLock(const TracedLock& lock)
 {
     if (lock.state == TracedLock::State::Free)
         return lock.waiters.isEmpty() && lock.queued <= 0;
-    return lock.state == TracedLock::State::Held && !lock.hasActivity() && !lock.holdsData && lock.wrongTypeCalls == 0;
+    return lock.state == TracedLock::State::Held && !lock.hasActivity() && !lock.onlyChecked && !lock.holdsData
+        && lock.wrongTypeCalls == 0;
 }
 
 QHash<LockPlace, QuietTracedLocks> quietTracedLocksOf(const TraceReport& report)
@@ -363,7 +370,7 @@ QStringList traceRowText(const TraceReport& report, const BlockingRow& row)
 {
     const TracedLock& lock = report.locks[row.lock];
     if (row.waiter >= 0)
-        return { tracedWaiterText(lock.waiters[row.waiter]) };
+        return { tracedWaiterText(lock, lock.waiters[row.waiter]) };
     if (row.closesCycle)
         return { TraceText::tr("%1  closes the cycle").arg(tracedKeyText(lock.database, lock.key)) };
     QStringList lines { tracedLockText(lock) };

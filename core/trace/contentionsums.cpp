@@ -7,6 +7,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 namespace lockscope {
@@ -87,12 +88,17 @@ quint64 ContentionSums::addClient(Group& group, quint64 id, const TalliedClient&
     // CLIENT LIST can arrive after the client's first commands.
     const TracePeer& peer = *tallied.peer;
     const bool isNamedLate = tallied.name.isEmpty() && tallied.process.isEmpty();
-    const quint64 summedId = isNamedLate ? peer.clientId(peer.knownNameId) : id;
+    const quint64 namedId = isNamedLate ? peer.clientId(peer.knownNameId) : id;
+    const bool isCrowded = group.clients.size() >= mostSummedClientsOfGroup / 2 && !group.clients.contains(namedId);
+    const bool standsForHost = tallied.standsForHost || isCrowded;
+    const quint64 summedId = standsForHost ? peer.clientId(0) : namedId;
     Client* client = clientOf(group, summedId);
     if (!client)
         return summedId;
 
-    if (client->who.name.isEmpty()) {
+    if (standsForHost) {
+        client->who.address = peer.address;
+    } else if (client->who.name.isEmpty()) {
         client->who.address = peer.address;
         client->who.name = tallied.name.isEmpty() ? peer.knownName : tallied.name;
         client->who.process = tallied.process;
@@ -122,6 +128,7 @@ void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
     QHash<quint64, quint64> summedIds;
     for (const auto& [id, client] : tally.clients()) {
         const ClientSums& sums = client.sums;
+        group.all.bound = std::max(group.all.bound, sums.bound);
         if (sums.isEmpty())
             continue;
 
@@ -202,6 +209,28 @@ void ContentionSums::limitSize()
     }
 }
 
+/// An application that opens and names a connection for each job has many names with one hold at most. They are no
+/// processes, and share the row of their host.
+QHash<quint64, TracedClient> ContentionSums::shownClients(const Group& group)
+{
+    constexpr int mostSingleUseNames = 4;
+    const auto isSingleUse = [](const Client& client) {
+        return !client.who.name.isEmpty() && client.who.process.isEmpty() && client.sums.holds.count() <= 1
+            && client.sums.waits.count <= 1;
+    };
+    QHash<QByteArray, int> singleUseNames;
+    for (const Client& client : group.clients)
+        singleUseNames[client.who.ip()] += isSingleUse(client) ? 1 : 0;
+
+    QHash<quint64, TracedClient> shown;
+    for (auto client = group.clients.cbegin(); client != group.clients.cend(); ++client) {
+        TracedClient& who = shown[client.key()] = client->who;
+        if (isSingleUse(*client) && singleUseNames.value(who.ip()) > mostSingleUseNames)
+            who.name.clear();
+    }
+    return shown;
+}
+
 ContentionGroup ContentionSums::describe(const Place& place, const Group& group, const HostNames& names)
 {
     ContentionGroup described;
@@ -212,13 +241,17 @@ ContentionGroup ContentionSums::describe(const Place& place, const Group& group,
     described.topKey = group.topKey;
     described.figures = group.all.figures();
 
-    QHash<quint64, TracedClient> holders;
-    for (auto client = group.clients.cbegin(); client != group.clients.cend(); ++client)
-        holders.insert(client.key(), withHostName(client->who, names));
+    QHash<quint64, TracedClient> holders = shownClients(group);
+    std::map<std::tuple<QByteArray, QByteArray, QString>, Client> rows;
+    for (auto holder = holders.begin(); holder != holders.end(); ++holder) {
+        Client& row = rows[{ holder->ip(), holder->name, holder->process }];
+        row.who = *holder = withHostName(*holder, names);
+        row.sums.add(group.clients.constFind(holder.key())->sums);
+    }
     described.timeline = group.holds.result(holders);
 
     QHash<QByteArray, Client> hosts;
-    for (const Client& client : group.clients) {
+    for (const auto& [identity, client] : rows) {
         described.clients.append(contentionClientOf(client.who, client.sums, names));
 
         // A host has a client name only if all of its clients agree on it.

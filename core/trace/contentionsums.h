@@ -60,6 +60,8 @@ private:
     void limitSize();
     [[nodiscard]] QList<TracedClient> processes(const HostNames& names) const;
     [[nodiscard]] QList<Place> rankedPlaces() const;
+    /// By id.
+    [[nodiscard]] static QHash<quint64, TracedClient> shownClients(const Group& group);
     [[nodiscard]] static ContentionGroup describe(const Place& place, const Group& group, const HostNames& names);
 
     QHash<Place, Group> m_groups;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/currentwaits.h"
 
+#include "assessment/thresholds.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -9,6 +11,10 @@ namespace {
 
 constexpr qint64 leastWaiterPolls = 3;
 constexpr qint64 slowestPollUs = 5 * traceSecond;
+/// A status page refreshes at most once a second, give or take its timer.
+constexpr qint64 slowestWaitingReadUs = 900 * traceMillisecond;
+/// An application's own loops also read a few keys in turn, but not at the pace of a lock library.
+constexpr qint64 slowestBusyReadUs = longestPollingPauseUs / 2;
 /// More connections of one host than this, each used for a single attempt, are taken for one client that reconnects.
 constexpr qsizetype mostSingleAttempts = 8;
 
@@ -44,13 +50,22 @@ bool isStillAttempting(const NodeTrace& node, const KeyTrace& trace, const Trace
         && node.nowUs() - wait.lastUs <= slowestTracedRetryUs && node.isConnected(peer).value_or(true);
 }
 
+/// Whether the lock keeps changing hands: the current hold is not much longer than one that was released.
+bool isChangingHands(const KeyTrace& trace, qint64 nowUs)
+{
+    return nowUs - trace.changedUs() <= threshold::unusualHoldFactor * trace.longestReleasedHoldUs();
+}
+
+/// Whether the connection keeps reading the held key, and is not known to do so for another purpose than to wait.
 bool isStillPolling(
     const NodeTrace& node, const KeyTrace& trace, const TracedWait& poll, std::span<const CurrentWait> attempting)
 {
     if (poll.attempts < leastWaiterPolls || poll.intervalUs() > slowestPollUs || !poll.isRetrying(node.nowUs()))
         return false;
-    // A dashboard reads other keys too, whereas a blocked thread cannot.
-    if (poll.isObserver || !poll.doesLittleElse())
+    // A dashboard reads other keys too. A blocked thread can only repeat its round.
+    const bool isTight = poll.intervalUs() <= slowestTightPollUs;
+    const bool isBusyLoop = isTight && poll.isLoop() && !poll.hasLeftFreeKey;
+    if (poll.isObserver || (!poll.doesLittleElse() && !isBusyLoop))
         return false;
     const PeerRef& peer = poll.peers.latest();
     const auto isHolder = [&peer](const TracedHold& hold) { return hold.peers.contains(peer); };
@@ -63,7 +78,28 @@ bool isStillPolling(
         || std::ranges::any_of(attempting, isSameClient))
         return false;
     // Beside clients that try to acquire the lock, a slower reader is more likely a bystander.
-    return attempting.empty() || (poll.intervalUs() <= slowestTightPollUs && poll.otherCommands == 0);
+    return attempting.empty() || (isTight && poll.otherCommands == 0);
+}
+
+/// Whether anything tells such a reader from a status page.
+bool isWaitingReader(const KeyTrace& trace, const TracedWait& poll, qint64 nowUs)
+{
+    const PeerRef& peer = poll.peers.latest();
+    if (poll.ignoredChances > 0)
+        return false;
+    if (peer->looksFirst)
+        return true;
+
+    const bool letsHoldsPass = poll.attemptsOnHold < poll.attempts && isChangingHands(trace, nowUs);
+    if (letsHoldsPass)
+        return false;
+    if (poll.doesLittleElse())
+        return poll.intervalUs() <= slowestWaitingReadUs;
+
+    // A status page may read only locks, and a holder may check its lock before each step of its work.
+    const auto isOfHost = [&peer](const TracedHold& hold) { return isSameHost(hold.peers.latest(), peer); };
+    return poll.intervalUs() <= slowestBusyReadUs && poll.roundWork > 0
+        && std::ranges::none_of(trace.holds(), isOfHost);
 }
 
 /// Whether `later` continues the wait of `earlier` on another connection of the same host.
@@ -93,11 +129,8 @@ bool isWaitOfOneThread(const TracedWait& wait)
 {
     if (wait.token.owner != 0 || wait.repeatsUniqueToken || wait.attempts == 1)
         return true;
-    // One thread pauses between its attempts. Those of independent threads sometimes come close together.
-    constexpr qint64 mostUnevenGap = 8;
     const TracePeer& peer = *wait.peers.latest();
-    return !peer.isShared && !peer.isAnonymous && wait.doesLittleElse()
-        && wait.shortestGapUs * mostUnevenGap >= wait.intervalUs();
+    return !peer.isShared && !peer.isAnonymous && wait.doesLittleElse() && wait.hasEvenPace();
 }
 
 CurrentWait currentWaitOf(const NodeTrace& node, const KeyTrace& trace, const TracedWait& wait, qint64 queued)
@@ -105,7 +138,30 @@ CurrentWait currentWaitOf(const NodeTrace& node, const KeyTrace& trace, const Tr
     const bool isAsleep = isAsleepOnLock(node, trace, wait, queued);
     const bool hasRhythm = !wait.onlyReads && trace.waits().hasOneRhythm(wait.peers.latest()->host);
     return { &wait, wait.attempts, wait.sinceUs, isAsleep,
-        isAsleep || wait.showsWaiting() || (hasRhythm && wait.isPrompt()), isWaitOfOneThread(wait) };
+        isAsleep || wait.isPoll || wait.showsWaiting() || (hasRhythm && wait.isPrompt()), isWaitOfOneThread(wait) };
+}
+
+/// While the lock changes hands, only a client's latest wait counts, as in the tally. A hold that lasts has kept the
+/// client out for all of its time, however often the client has given up.
+void dropEndedWaits(CurrentWait& current, const KeyTrace& trace, qint64 nowUs)
+{
+    const TracedWait& wait = *current.wait;
+    const TokenTrail* trail = wait.token.isUnique ? trace.waits().trail(wait.token.id) : nullptr;
+    const WaitSpan& latest = trail && wait.repeatsUniqueToken ? trail->span : wait.span;
+    const bool changesHands = isChangingHands(trace, nowUs);
+    if (latest.sinceUs > wait.sinceUs) {
+        const qint64 sinceUs = changesHands ? latest.sinceUs : std::min(latest.sinceUs, trace.changedUs());
+        current.sinceUs = std::max(current.sinceUs, sinceUs);
+    }
+
+    const auto& clients = trace.waits().tally().clients();
+    const auto client = clients.find(wait.clientId);
+    const bool skipsTurns = client != clients.end() && client->second.skipsTurns();
+    const bool hasStoppedBlocking
+        = wait.style == TracedWaiter::Style::Blocked && nowUs - wait.lastUs > longestPollingPauseUs;
+    const bool hasLeft = skipsTurns || hasStoppedBlocking || latest.hasLapsed(nowUs);
+    if (changesHands && hasLeft && !current.isAsleep && !wait.isPoll)
+        current.isWaiting = false;
 }
 
 /// Each connection or client stands for at least one thread, and each unique token that is being retried for one.
@@ -163,10 +219,16 @@ CurrentWaits currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 q
             current.push_back(currentWaitOf(node, trace, wait, queued));
     }
     const size_t attempting = current.size();
+    bool hasUndecidedReaders = false;
     for (const auto& [id, poll] : trace.waits().polls().all()) {
-        if (!trace.holds().empty() && isStillPolling(node, trace, poll, std::span(current).first(attempting)))
+        if (trace.holds().empty() || !isStillPolling(node, trace, poll, std::span(current).first(attempting)))
+            continue;
+        if (isWaitingReader(trace, poll, node.nowUs()))
             current.push_back(currentWaitOf(node, trace, poll, queued));
+        else
+            hasUndecidedReaders = true;
     }
+
     // A thread that its token names, or that sleeps until a notification, is a client of its own.
     const auto separate = std::partition(current.begin(), current.end(),
         [](const CurrentWait& one) { return one.wait->token.owner == 0 && one.wait->parkedUntilUs == 0; });
@@ -179,9 +241,12 @@ CurrentWaits currentWaits(const NodeTrace& node, const KeyTrace& trace, qint64 q
         first = last;
     }
     std::erase_if(current, [](const CurrentWait& one) { return one.attempts == 0; });
+    for (CurrentWait& one : current)
+        dropEndedWaits(one, trace, node.nowUs());
+
     std::ranges::sort(
         current, {}, [](const CurrentWait& one) { return std::pair(one.sinceUs, one.wait->peers.latest()->address); });
-    CurrentWaits waits { std::move(current) };
+    CurrentWaits waits { .clients = std::move(current), .hasUndecidedReaders = hasUndecidedReaders };
     countWaitingThreads(waits, trace.waits(), node.nowUs());
     return waits;
 }

@@ -20,6 +20,7 @@ struct CurrentWaits {
     qint64 threads = 0; ///< at least clients.size(), because threads can share a connection
     qint64 waitingThreads = 0; ///< of `threads`, those that are known to wait
     bool isExact = true; ///< false: there may be more threads
+    bool hasUndecidedReaders = false; ///< other clients keep reading the key, and may be waiters or status pages
 };
 
 /// The clients that wait for the key at the node's current time, or were recently refused. The pointers are valid until

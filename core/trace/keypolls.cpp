@@ -8,7 +8,6 @@ namespace lockscope {
 namespace {
 
 constexpr qint64 leastObserverReads = 3;
-constexpr qint64 longestRoundTripUs = 100 * traceMillisecond;
 
 /// Whether a client that found the key free has stopped reading it, so that it had waited for this moment.
 bool hasProceeded(const TracedWait& poll, qint64 nowUs)
@@ -22,10 +21,12 @@ bool hasProceeded(const TracedWait& poll, qint64 nowUs)
 void noteEndOfReading(TracedWait& poll, const LockEffect& effect, KeyTally& tally)
 {
     const bool hasAsked = tally.client(poll.clientId).habit.writtenUs() > poll.freeUs;
-    if (!hasAsked && hasProceeded(poll, effect.timeUs))
+    if (!hasAsked && hasProceeded(poll, effect.timeUs)) {
         tally.addWait(poll.clientId, WaitProof::Presence, poll.span, poll.freeUs);
-    else if (!hasAsked && poll.endedReads > 0 && poll.workCount == effect.peer()->workCount)
-        ++poll.ignoredChances;
+    } else if (!hasAsked) {
+        poll.hasLeftFreeKey = true;
+        poll.ignoredChances += poll.endedReads > 0 && poll.workCount == effect.peer()->workCount ? 1 : 0;
+    }
 
     poll.isObserver = poll.isObserver || poll.ignoredChances > 1;
     poll.freeUs = poll.endedReads = 0;
@@ -63,7 +64,8 @@ void KeyPolls::note(const LockEffect& effect, bool isHeld, WaitMeter& meter)
     // A waiter proceeds when the key is free. A client that only keeps reading is watching the key.
     const bool hasWorked = poll.workCount != peer->workCount;
     RetryHabit& habit = tally.client(poll.clientId).habit;
-    const bool mayHaveWaited = (!hasWorked && poll.doesLittleElse()) || habit.triesByLooking(effect.verb);
+    const bool mayHaveWaited = (!hasWorked && poll.doesLittleElse()) || (poll.isLoop() && !poll.hasLeftFreeKey)
+        || habit.triesByLooking(effect.verb);
     habit.noteFreeLook(effect.verb, effect.timeUs);
     poll.endedReads = mayHaveWaited && !poll.span.hasLapsed(effect.timeUs) ? poll.attempts : 0;
     poll.streak = hasWorked ? 0 : poll.streak + 1;

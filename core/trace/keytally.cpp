@@ -53,14 +53,14 @@ std::pair<PeriodSum, WaitBound> TalliedClient::waits() const
 {
     PeriodSum all = sums.waits;
     if (skipsTurns())
-        return { all, sums.bound };
+        return { all, habit.maySkipQuickly() ? WaitBound::AtLeast : sums.bound };
 
     const bool countsNewTokens = withNewTokens.count > 0 && !habit.repeatsTokens();
     all.add(retried);
     all.add(countsNewTokens ? withNewTokens : PeriodSum());
-    if (jointWaits.totalUs > all.totalUs)
-        return { jointWaits, WaitBound::AtLeast };
-    return { all, hasRhythmWaits || countsNewTokens ? WaitBound::AtLeast : sums.bound };
+    const bool isJoint = jointWaits.totalUs > all.totalUs;
+    const WaitBound bound = isJoint || hasRhythmWaits || countsNewTokens ? WaitBound::AtLeast : sums.bound;
+    return { isJoint ? jointWaits : all, habit.maySkipQuickly() ? WaitBound::About : bound };
 }
 
 quint64 KeyTally::admit(const PeerRef& peer)
@@ -68,14 +68,17 @@ quint64 KeyTally::admit(const PeerRef& peer)
     if (!peer)
         return 0;
 
-    const quint64 id = peer->clientId();
+    // The rest of the room is kept for hosts, because an application may name each of its connections.
+    const bool isCrowded = m_clients.size() >= mostTalliedClients / 2 && !m_clients.contains(peer->clientId());
+    const quint64 id = isCrowded ? peer->clientId(0) : peer->clientId();
     if (m_clients.size() >= mostTalliedClients && !m_clients.contains(id))
         return 0;
 
     if (TalliedClient& added = m_clients[id]; !added.peer) {
         added.peer = peer;
-        added.name = peer->knownName;
-        added.process = peer->process != 0 ? peer->processName : QString();
+        added.standsForHost = isCrowded;
+        added.name = isCrowded ? QByteArray() : peer->knownName;
+        added.process = peer->process != 0 && !isCrowded ? peer->processName : QString();
     }
     return id;
 }
@@ -89,6 +92,7 @@ void KeyTally::addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarli
     if (isEarlier)
         return sums.earlierHolds.add({ 1, lengthUs, lengthUs });
 
+    client(id).habit.noteHoldEnd(lengthUs);
     m_holdBytes -= std::min(m_holdBytes, sums.holds.approximateBytes());
     sums.holds.add(lengthUs);
     m_holdBytes += sums.holds.approximateBytes();

@@ -40,6 +40,7 @@ struct TalliedClient {
     PeerRef peer; ///< the first; null if the clients are unknown or too many
     QByteArray name; ///< of that peer at that time, like `process`
     QString process;
+    bool standsForHost = false; ///< the host has more names than the tally has room for
     PeriodSum retried; ///< no waits if the client turns out to skip its turn
     PeriodSum
         withNewTokens; ///< the same; nor if it turns out to repeat its tokens, so that these were several requests

@@ -116,7 +116,10 @@ bool KeyTrace::apply(LockEffect effect)
     token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
     const bool writes = effect.kind == Attempt || effect.kind == Grant || effect.kind == Overwrite;
     const bool asks = writes || effect.asksToAcquire || effect.isAcquiringScript;
-    if (!effect.token.empty() && (asks || (token.instance != 0 && (effect.kind == Release || effect.kind == Renew))))
+    // The holder of a hold that began before the trace shows its process only when it renews or releases the lock.
+    const bool namesHolder = (effect.kind == Release || effect.kind == Renew)
+        && (token.instance != 0 || (token.process != 0 && effect.peer()->processName.isEmpty()));
+    if (!effect.token.empty() && (asks || namesHolder))
         noteTokenProcess(*effect.peer(), token, effect.token);
     if (writes && state() == TracedLock::State::Free && m_waits.entryCount() > 0)
         m_waits.tally().noteFreePeriod(m_changedUs, effect.timeUs);

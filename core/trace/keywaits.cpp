@@ -121,7 +121,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
     m_meter.countRetry(wait, trail, retry);
     if (const qint64 reads = m_polls.adopt(effect, wait); reads > 0)
         addRefusals(wait.clientId, reads);
-    if (token.isAnonymous() && !isAmbiguous && !client.habit.repeatsTokens())
+    if (token.linksNoAttempts() && !isAmbiguous && !client.habit.repeatsTokens())
         tally().addJointRefusal(wait.clientId, *peer, nowUs);
 
     trail.isAmbiguous = isAmbiguous && (trail.count == 1 || trail.isAmbiguous);
@@ -135,6 +135,11 @@ KeyWaits::Failure KeyWaits::noteFailure(
 
 void KeyWaits::noteWrite(const LockEffect& effect)
 {
+    TracePeer& peer = *effect.peer();
+    const bool followsLook
+        = peer.lastPolledKey == effect.keyId && effect.timeUs - peer.lastPolledUs <= longestRoundTripUs;
+    peer.looksFirst = peer.looksFirst || (followsLook && effect.kind == LockEffect::Kind::Attempt);
+
     if (const qint64 reads = m_polls.noteWrite(effect, m_waits, tally()); reads > 0)
         addRefusals(tally().admit(effect.peer()), reads);
 }

@@ -45,12 +45,13 @@ void addUsage(TracedLockSummary& summary)
     const TracedKey& key = *summary.key;
     // The waiters of a mutex write a token. Those of a semaphore only read the number of free permits.
     lock.isExhaustedCounter = key.wasReadHeld && key.token == "0" && key.type == KeyType::String
-        && key.trace.acquiringVerb() == MonitorVerb::Other && (!summary.waits.empty() || key.countsFreePermits);
+        && key.trace.acquiringVerb() == MonitorVerb::Other
+        && (!summary.waits.empty() || lock.onlyChecked || key.countsFreePermits);
     if (key.countsFreePermits && lock.state == TracedLock::State::Free)
         lock.isExhaustedCounter = key.isMissing;
     lock.isUsedAsThrottle = key.trace.usage().isThrottle(key.trace) && !hasLockLikeName(key.key);
-    lock.hasUnexplainedReads
-        = lock.state == TracedLock::State::Held && key.unexplainedReads.areCurrent(key.trace, summary.node->nowUs());
+    lock.hasUnexplainedReads = lock.hasUnexplainedReads
+        || (lock.state == TracedLock::State::Held && key.unexplainedReads.areCurrent(key.trace, summary.node->nowUs()));
     lock.hasDataValue = key.collision.hasDataValue();
     // One random number can pass for a time.
     if (lock.failedAttempts >= threshold::mentionedFailures || key.collision.areTimesOffered() == false)
@@ -72,20 +73,14 @@ void addUsage(TracedLockSummary& summary)
     lock.burstMs = (burst.untilUs - burst.sinceUs) / traceMillisecond;
 }
 
-/// Waits that the client has given up count only as far as the current hold has caused them.
-qint64 waitingSinceUs(const CurrentWait& current, const KeyTrace& trace)
-{
-    const TracedWait& wait = *current.wait;
-    const TokenTrail* trail = wait.token.isUnique ? trace.waits().trail(wait.token.id) : nullptr;
-    const qint64 latestUs = trail && wait.repeatsUniqueToken ? trail->span.sinceUs : wait.span.sinceUs;
-    const bool hasStartedAgain = latestUs > wait.sinceUs;
-    return hasStartedAgain ? std::max(current.sinceUs, std::min(latestUs, trace.changedUs())) : current.sinceUs;
-}
-
 /// Returns the tally from which the time is taken, because it is costly to make.
 KeyTally addWaitedTime(TracedLockSummary& summary)
 {
     KeyTally tally = summary.key->trace.tally(summary.node->nowUs(), summary.presentWaits);
+    // Its readers may have waited too.
+    if (summary.lock.onlyChecked && summary.waits.empty())
+        tally.client(0).sums.bound = WaitBound::AtLeast;
+
     const PeriodSum waited = tally.waits();
     summary.lock.waitTotalMs = waited.totalUs / traceMillisecond;
     summary.lock.waitMaxMs = waited.longestUs / traceMillisecond;
@@ -509,8 +504,8 @@ void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
         const TracedWait& wait = *current.wait;
         // A single attempt does not show that the client has been waiting ever since.
         const bool isBrief = current.attempts == 1 && wait.parkedUntilUs == 0 && !wait.readsTtl;
-        const qint64 waitingUs = std::clamp<qint64>(
-            m_node.nowUs() - waitingSinceUs(current, summary.key->trace), 0, isBrief ? 2 * traceSecond : traceNever);
+        const qint64 waitingUs
+            = std::clamp<qint64>(m_node.nowUs() - current.sinceUs, 0, isBrief ? 2 * traceSecond : traceNever);
         summary.waits.push_back(&wait);
         const bool isSubscribed = current.isAsleep && wait.hasAskedTwice && wait.style == TracedWaiter::Style::Polling;
         lock.waiters.append({ describeTracedPeer(m_node, *wait.peers.latest(), m_scope.names, wait.token),
@@ -519,7 +514,9 @@ void NodeSummarizer::addWaiters(TracedLockSummary& summary) const
         if (current.isAsleep || (current.isWaiting && wait.onlyReads))
             summary.presentWaits.push_back(&wait);
     }
-    lock.onlyChecked = !summary.waits.empty() && std::ranges::all_of(summary.waits, &TracedWait::onlyReads);
+    lock.hasUnexplainedReads = waits.hasUndecidedReaders && summary.waits.empty() && lock.queued <= 0;
+    lock.onlyChecked = lock.hasUnexplainedReads
+        || (!summary.waits.empty() && std::ranges::all_of(summary.waits, &TracedWait::onlyReads));
     // The threads of a process share one subscription.
     lock.waiterCount = std::max(waits.threads, lock.queued);
     lock.waitingCount = std::max(waits.waitingThreads, lock.queued);

@@ -298,6 +298,9 @@ bool NodeTrace::onKeyEffect(const LockEffect& effect)
         refusal.asksToAcquire = true;
         return apply(*key, refusal, {});
     }
+    // A counter that keeps the lock's clients out does not change hands when the application increments it.
+    if (effect.verb == MonitorVerb::Increase && key->collision.isEvident() && !key->trace.needsReading())
+        return false;
     if (hasWrongType(*key, effect)) {
         LockEffect failure = effect;
         failure.hasWrongType = true;

@@ -32,6 +32,8 @@ public:
     /// Every attempt, whatever its outcome. `asker` identifies the thread, or else the connection.
     void noteRequest(quint64 asker, const TokenFacts& token, qint64 timeUs);
     void noteAcquisition(quint64 asker, const TokenFacts& token, qint64 timeUs);
+    /// The hold of its latest acquisition has ended.
+    void noteHoldEnd(qint64 lengthUs) { m_acquisitions.front().heldUs = lengthUs; }
     /// A command outside a script has found the lock free.
     void noteFreeLook(MonitorVerb verb, qint64 timeUs);
     /// A write that asks for the lock. Returns whether it follows a free look within `patienceUs`, as most writes have.
@@ -39,11 +41,15 @@ public:
 
     /// Whether its requests follow a schedule, whatever their outcome. `holdUs`: the mean length of its holds.
     [[nodiscard]] bool skipsTurns(qint64 holdUs) const;
+    /// Whether it returns as promptly as a poller, but pauses in the same way after its own holds. A fast schedule
+    /// looks like this, and so does a poller whose pauses happen to agree.
+    [[nodiscard]] bool maySkipQuickly() const;
     /// Whether it reads the key with this command to find out whether it may acquire the lock.
     [[nodiscard]] bool triesByLooking(MonitorVerb verb) const;
     [[nodiscard]] bool reusesTokens() const { return m_reusesTokens; }
-    [[nodiscard]] bool hasFixedPause() const { return 2 * m_evenReturns > m_returns; }
-    [[nodiscard]] bool repeatsTokens() const { return m_tokenReturns > 0; }
+    [[nodiscard]] bool hasFixedPause() const { return 2 * m_evenReturns > m_returns.count; }
+    /// A rare repetition is none: two tasks that write the current time sometimes offer the same token.
+    [[nodiscard]] bool repeatsTokens() const { return 16 * m_tokenReturns.count > m_returns.count; }
     /// The mean time from a refusal to the next request; 0 if unknown.
     [[nodiscard]] qint64 pauseUs() const;
     [[nodiscard]] qint64 acquiredUs() const { return m_acquiredUs; } ///< the latest time; 0 if never
@@ -54,19 +60,31 @@ private:
         quint64 asker = 0;
         quint64 tokenId = 0;
         qint64 timeUs = 0;
+        qint64 heldUs = -1; ///< -1 while the hold lasts
     };
+    struct Pauses {
+        qint64 count = 0;
+        qint64 totalUs = 0;
+        double squares = 0;
+
+        void add(qint64 lengthUs);
+        [[nodiscard]] qint64 meanUs() const { return count > 0 ? totalUs / count : 0; }
+        [[nodiscard]] qint64 deviationUs() const;
+    };
+
+    [[nodiscard]] bool returnsPromptly() const;
 
     std::array<Acquisition, 4> m_acquisitions {}; // the latest first
     qint64 m_acquiredUs = 0;
-    qint64 m_pausesUs = 0;
-    qint64 m_tokenPausesUs = 0;
+    Pauses m_returns; // from a refusal to the next request
+    Pauses m_tokenReturns; // of these, those that repeat a unique token
+    Pauses m_rests; // from the end of a hold to the next request
     qint64 m_cyclesUs = 0; // from an acquisition to the next request
     qint64 m_freeLookUs = 0;
     qint64 m_writtenUs = 0;
-    qint64 m_returns = 0;
     qint64 m_promptReturns = 0;
     qint64 m_evenReturns = 0;
-    qint64 m_tokenReturns = 0;
+    qint64 m_releaseReturns = 0;
     qint64 m_handoverReturns = 0;
     qint64 m_cycles = 0;
     qint64 m_freeLooks = 0;

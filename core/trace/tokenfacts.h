@@ -23,6 +23,8 @@ struct TokenFacts {
 
     /// Whether it has nothing that tells the threads of a client apart.
     [[nodiscard]] bool isAnonymous() const { return !isUnique && owner == 0; }
+    /// The same, or it is only a time, which a thread replaces with each attempt.
+    [[nodiscard]] bool linksNoAttempts() const { return owner == 0 && (!isUnique || !isGenerated); }
     [[nodiscard]] static TokenFacts of(std::string_view token, KeyType type);
 };
 

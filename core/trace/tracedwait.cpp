@@ -23,7 +23,8 @@ void TracedWait::addAttempt(const LockEffect& effect, bool isSameRequest, quint6
     const qint64 gapUs = effect.timeUs - lastUs;
     const bool isSameHold = generation == currentGeneration;
     if (attempts == 0 || (!isSameRequest && !isSameHold && gapUs > 2 * traceSecond)) {
-        attempts = attemptsOnHold = longestGapUs = lastGapUs = otherCommands = 0;
+        attempts = attemptsOnHold = longestGapUs = lastGapUs = otherCommands = rounds = 0;
+        roundWork = -1;
         shortestGapUs = traceNever;
         sinceUs = effect.timeUs;
         span = WaitSpan::from(effect.timeUs);
@@ -32,6 +33,7 @@ void TracedWait::addAttempt(const LockEffect& effect, bool isSameRequest, quint6
         longestGapUs = std::max(longestGapUs, gapUs);
         shortestGapUs = std::min(shortestGapUs, gapUs);
         lastGapUs = gapUs;
+        countRound(*effect.peer());
         // The count of another connection cannot be compared. Reading another lock does not count as work.
         const auto work = peers.latest() == effect.peer() ? qint64(effect.peer()->workCount - workCount)
                                                           : qint64(effect.peer()->lastWorkUs > lastUs);
@@ -41,7 +43,8 @@ void TracedWait::addAttempt(const LockEffect& effect, bool isSameRequest, quint6
             && !isSameRequest && token.isUnique && effect.peer()->lastRequestedKey != effect.keyId;
         // A client that waits for the holder's result reads that result and the lock in turn.
         const bool awaitsResult = readsOtherKeys && work == 1 && effect.peer()->lastPolledKey == otherKey
-            && effect.peer()->lastPolledUs > lastUs && gapUs <= slowestTightPollUs;
+            && effect.peer()->lastPolledUs > lastUs && effect.peer()->lastPolledUs == effect.peer()->lastWorkUs
+            && gapUs <= slowestTightPollUs;
         const bool spins
             = !onlyReads && !asksForOtherKeys && gapUs <= slowestTightLoopUs && repeatsOneRound(*effect.peer());
         // A read is an attempt only if the client has shown that it acquires the free lock.
@@ -56,6 +59,20 @@ void TracedWait::addAttempt(const LockEffect& effect, bool isSameRequest, quint6
     lastUs = effect.timeUs;
     generation = currentGeneration;
     workCount = effect.peer()->workCount;
+}
+
+void TracedWait::countRound(const TracePeer& peer)
+{
+    const qint64 work = repeatsKeys(peer) ? qint64(peer.workCount - workCount) : -1;
+    const bool isRepeated = std::exchange(roundWork, work) == work && work >= 0;
+    rounds = isRepeated ? rounds + 1 : 0;
+    roundSinceUs = isRepeated ? roundSinceUs : lastUs;
+}
+
+bool TracedWait::isLoop() const
+{
+    const bool isSteady = rounds + 2 >= attempts || lastUs - roundSinceUs >= traceSecond;
+    return rounds > 0 && isSteady && hasEvenPace();
 }
 
 void TracedWait::presumeSleep(const LockEffect& effect, const TracedRetry& retry)

@@ -10,6 +10,8 @@ namespace lockscope {
 inline constexpr qint64 slowestTracedRetryUs = 12 * traceSecond;
 /// Dashboards refresh at most once a second, so a client that reads a key this often waits for it to change.
 inline constexpr qint64 slowestTightPollUs = 500 * traceMillisecond;
+/// On a slow link, a client's next command follows within this.
+inline constexpr qint64 longestRoundTripUs = 100 * traceMillisecond;
 /// Spring's waiters sleep for a default lease of 60 s unless a message wakes them.
 inline constexpr qint64 longestPatternSleepUs = 62 * traceSecond;
 
@@ -76,12 +78,16 @@ struct TracedWait {
     quint64 generation = 0;
     quint64 workCount = 0;
     qint64 streak = 0; ///< consecutive retries against one holder, or consecutive reads of the free key
+    qint64 roundWork = -1; ///< the other commands between its last two attempts; -1 if they were not the usual ones
+    qint64 rounds = 0; ///< how often in a row it has repeated them
+    qint64 roundSinceUs = 0; ///< the start of that series
     // Polls only.
     bool isPoll = false; ///< nothing has shown that the client would acquire the free key
     quint64 scriptId = 0; ///< of the latest read; see LockEffect
     qint64 freeUs = 0; ///< when the latest read found the key free; else 0
     qint64 endedReads = 0; ///< of the wait that this read has ended, until the client shows what it waited for
     qint64 ignoredChances = 0; ///< how often it found the key free and just kept reading
+    bool hasLeftFreeKey = false; ///< it has found the key free, and has neither asked for it nor stopped reading
     // Busy retry.
     qint64 retries = 0;
     qint64 fastRetries = 0;
@@ -92,11 +98,16 @@ struct TracedWait {
     /// Call this after addAttempt(). Some subscribers show only by their rhythm that they sleep.
     void presumeSleep(const LockEffect& effect, const TracedRetry& retry);
     void end();
+    void countRound(const TracePeer& peer);
 
     /// Whether the connection has only repeated a few commands on the same few keys since its previous attempt.
     [[nodiscard]] bool repeatsKeys(const TracePeer& peer) const;
     /// The same, ending with a read.
     [[nodiscard]] bool repeatsOneRound(const TracePeer& peer) const;
+    /// Whether the connection sends the same few commands between its attempts, at an even pace, as one thread does.
+    [[nodiscard]] bool isLoop() const;
+    /// Whether the pauses are too even for the attempts of independent threads, which sometimes come close together.
+    [[nodiscard]] bool hasEvenPace() const { return 8 * shortestGapUs >= intervalUs(); }
     /// Whether the client has shown that it will return.
     [[nodiscard]] bool isEstablished(qint64 nowUs) const
     {

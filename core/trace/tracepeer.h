@@ -34,6 +34,7 @@ struct TracePeer {
     bool isAnonymous = false; ///< all clients share this address, as on a Unix socket
     bool isShared = false; ///< several threads were seen to use this connection at the same time
     bool isInTransaction = false;
+    bool looksFirst = false; ///< it has read a lock just before it asked for that lock
     QByteArray name;
     QByteArray library;
     QByteArray knownName; ///< `name`, or else the one that CLIENT LIST has shown

@@ -65,11 +65,21 @@ bool havePeersOnlyHeartbeats(const PeerSet& peers, const TracedHold& hold, qint6
     });
 }
 
-/// Whether the connections did nothing but retry and renew during the stall, as those of a blocked thread would.
-bool arePeersStalled(const PeerSet& peers, const NodeTrace& node, qint64 stallUs)
+/// Whether all that the connection has sent since then belongs to the rounds of this waiter.
+bool isOnlyLooping(const PeerRef& peer, const TracedWait& wait, qint64 sinceUs)
 {
+    return peer == wait.peers.latest() && wait.isLoop() && wait.roundSinceUs <= sinceUs + wait.intervalUs()
+        && peer->lastHandoverUs <= sinceUs && qint64(peer->workCount - wait.workCount) <= wait.roundWork;
+}
+
+/// Whether the connections did nothing but retry and renew during the stall, as those of a blocked thread would.
+/// `waiter`: the wait, if the client was seen to acquire its lock and then to wait; else null.
+bool arePeersStalled(const PeerSet& peers, const NodeTrace& node, qint64 stallUs, const TracedWait* waiter)
+{
+    const qint64 sinceUs = node.nowUs() - stallUs + traceSecond / 2;
     return std::ranges::all_of(peers.all(), [&](const PeerRef& peer) {
-        return !peer->isShared && !peer->isAnonymous && peer->lastWorkUs <= node.nowUs() - stallUs + traceSecond / 2;
+        const bool isIdle = peer->lastWorkUs <= sinceUs || (waiter && isOnlyLooping(peer, *waiter, sinceUs));
+        return isIdle && !peer->isShared && !peer->isAnonymous;
     });
 }
 
@@ -115,13 +125,22 @@ std::optional<WaitEdge> waitEdgeOf(
         edge.link = WaitLink::Thread;
         return hold.token.owner == wait.token.owner ? std::optional(edge) : std::nullopt;
     }
-    // A client that only reads may be watching the lock without needing it.
-    if (!isSameHost(hold.peers.latest(), wait.peers.latest()) || wait.peers.latest()->isAnonymous || wait.onlyReads)
+    if (!isSameHost(hold.peers.latest(), wait.peers.latest()) || wait.peers.latest()->isAnonymous)
         return {};
+
     // A client has a separate connection to each node.
     const bool isLinked = &holdNode != &waitNode || sharePeer(hold.peers, wait.peers);
-    if (isLinked && hold.isCertain && arePeersStalled(hold.peers, holdNode, edge.stallUs)
-        && arePeersStalled(wait.peers, waitNode, edge.stallUs))
+    const bool waitsSinceHold
+        = hold.isExact && hold.sinceUs <= wait.sinceUs && locks[wanted].lock.waiters[qsizetype(waiter)].isWaiting;
+    const TracedWait* known = waitsSinceHold ? &wait : nullptr;
+    const bool isOneThread = isLinked && hold.isCertain && arePeersStalled(hold.peers, holdNode, edge.stallUs, known)
+        && arePeersStalled(wait.peers, waitNode, edge.stallUs, known);
+
+    // A client that only reads may be watching the lock, unless it has done nothing else since it acquired its own.
+    if (wait.onlyReads && !(isOneThread && waitsSinceHold))
+        return {};
+
+    if (isOneThread)
         edge.link = WaitLink::Connection;
     else if (isOneBlockedProcess(hold, wait, usages, waitNode.nowUs(), edge.stallUs))
         edge.link = WaitLink::Process;

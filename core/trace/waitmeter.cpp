@@ -150,7 +150,7 @@ void WaitMeter::countAcquisition(
     }
 
     // A throttle is never released, and refuses requests that do not wait.
-    if (token.isAnonymous() && m_releasedUs != 0)
+    if (token.linksNoAttempts() && m_releasedUs != 0)
         m_tally.endJointWait(clientId, *peer, nowUs);
     habit.noteAcquisition(traceAskerId(peer, token), token, nowUs);
 }

@@ -201,8 +201,12 @@ LeadText openHoldLeadText(const Lead& lead, const QByteArray& key)
     } else if (lead.cause == LeadCause::RenewalOverdue) {
         text.innocent = LeadWords::tr("The holder may be paused, or may use a shorter TTL than its library's default.");
     } else if (lead.cause == LeadCause::RefusingHold && Milliseconds(lead.durationMs) < threshold::blockingHold) {
-        text.decision = LeadWords::tr("Clients are kept out. Observe for longer to see whether the lock changes hands, "
-                                      "or check whether its holder is running.");
+        // Without a refusal, the clients may only be reading the lock.
+        text.decision = lead.total > 0
+            ? LeadWords::tr("Clients are kept out. Observe for longer to see whether the lock changes hands, "
+                            "or check whether its holder is running.")
+            : LeadWords::tr("Clients may be waiting. Observe for longer to see whether the lock changes hands, "
+                            "or check whether its holder is running.");
     } else if (lead.cause == LeadCause::JobMissing) {
         text.innocent = LeadWords::tr("The job may be stored where Lockscope does not look.");
     } else if (lead.cause == LeadCause::ManySilentHolds) {

@@ -69,6 +69,18 @@ bool hasOnlyNewWaiters(const Hold& hold)
         && (evidence.waitingSince == unknownTime || hold.now - evidence.waitingSince < threshold::slack);
 }
 
+/// A trace has found that the polling consists of reads that a status page would send too. Unless the hold is unusual
+/// in itself, that is only a lead.
+bool mayOnlyBeWatched(const Hold& hold)
+{
+    const HoldEvidence& evidence = hold.evidence();
+    const bool hasOnlyReads = evidence.doWaitersOnlyRead && evidence.waiterCount < 0 && hold.facts.waiters < 0
+        && hold.facts.refusals < threshold::blockingRefusals;
+    const bool isComparable = hold.length() == HoldLength::LongerThanPeers || hold.role.usualHold.count() > 0;
+    return hasOnlyReads && !isComparable && evidence.isTraced()
+        && hold.now - evidence.tracedUntil <= threshold::explainedReads;
+}
+
 /// The lock of a deleted job refuses duplicates just as that of a scheduled job does.
 bool isOfUnverifiedJob(const Hold& hold)
 {
@@ -100,7 +112,8 @@ TraceSeverity handoverSeverity(const Hold& hold)
 std::optional<RuleFinding> noHandover(const Hold& hold)
 {
     const HoldFacts& facts = hold.facts;
-    if (!facts.isContended || hasOnlyNewWaiters(hold) || !isLongHold(hold) || isUsualHold(hold))
+    if (!facts.isContended || hasOnlyNewWaiters(hold) || mayOnlyBeWatched(hold) || !isLongHold(hold)
+        || isUsualHold(hold))
         return {};
     if (isOfUnverifiedJob(hold))
         return RuleFinding { Rule::NoHandover, TraceSeverity::Info, TraceCertainty::Probable };

@@ -32,6 +32,7 @@ enum class AskingStyle : quint8 {
     TtlFirst,
     BusyGetFirst,
     Counter,
+    Time,
     Thread
 };
 
@@ -43,6 +44,7 @@ struct AskingThread {
     int retryMs = 20; ///< 0: it skips its turn
     AskingStyle style = AskingStyle::Token;
     QByteArray key = contendedKey;
+    int jitterPercent = 20; ///< of its rests
 
     int nextMs = 0;
     int askedMs = -1; ///< of its first refusal; -1 if it does not wait
@@ -55,6 +57,7 @@ class ContendedStage {
 public:
     Contended capture;
     QList<AskingThread> threads;
+    bool sharesConnections = false; ///< each host has one
     ContentionFigures truth;
 
     void run(int durationMs)
@@ -69,8 +72,9 @@ public:
 
         for (int nowMs = 0; nowMs < durationMs; ++nowMs, capture.wait(1)) {
             for (int i = 0; i < threads.size(); ++i) {
+                const int jitter = threads[i].jitterPercent;
                 if (threads[i].nextMs <= nowMs)
-                    threads[i].nextMs = nowMs + step(threads[i], i, nowMs, random.bounded(80, 121));
+                    threads[i].nextMs = nowMs + step(threads[i], i, nowMs, random.bounded(100 - jitter, 101 + jitter));
             }
         }
         for (const AskingThread& thread : std::as_const(threads))
@@ -81,14 +85,14 @@ private:
     /// Returns the time until the thread's next step.
     int step(AskingThread& thread, int number, int nowMs, int jitterPercent)
     {
-        const QByteArray client = Contended::client(thread.host, number + 1);
+        const QByteArray client = Contended::client(thread.host, sharesConnections ? 1 : number + 1);
         if (std::exchange(thread.isHolding, false)) {
             m_held.removeOne(thread.key);
             release(thread, client);
             return thread.restMs * jitterPercent / 100;
         }
 
-        if (thread.askedMs < 0 || thread.style == AskingStyle::NewToken)
+        if (thread.askedMs < 0 || thread.style == AskingStyle::NewToken || thread.style == AskingStyle::Time)
             thread.token = tokenOf(thread, number);
         const bool isFree = !m_held.contains(thread.key);
         ask(thread, client, isFree);
@@ -115,6 +119,8 @@ private:
             return Contended::uuid(thread.host) + ':' + QByteArray::number(number);
         if (thread.style == AskingStyle::ScriptRead)
             return QByteArray::number(capture.nowMs() / 1000 + 60);
+        if (thread.style == AskingStyle::Time)
+            return QByteArray::number(capture.nowMs() + 60'001);
         const bool isFlag = thread.style == AskingStyle::Flag || thread.style == AskingStyle::ExistsFirst;
         return isFlag ? QByteArray("1") : Contended::token(++m_tokens);
     }
@@ -212,7 +218,14 @@ private Q_SLOTS:
     void anEarlierHoldCounts();
     void rowsAreProcessesOrHosts();
     void aReadBeforeAWriteCountsOnASlowLink();
-    void aReaderThatLetsHoldsPassExplainsNothing();
+    void aReaderThatLetsHoldsPassDoesNotWait();
+    void aReaderWaitsOnlyWithEvidence_data();
+    void aReaderWaitsOnlyWithEvidence();
+    void waitersThatDoOtherThingsCanDeadlock();
+    void aFastScheduleIsNoWait();
+    void tasksThatOfferTheTimeMayShareAConnection();
+    void namesOfSingleConnectionsAreNoProcesses();
+    void anEarlierHoldBelongsToItsProcess();
     void aClientForWhomNobodyWaitsIsNotBlamed();
     void aWaiterDoesNotInheritItsAbandonedWaits();
     void aBlockedClientHasNotAcquiredAnUnknownKey();
@@ -547,7 +560,7 @@ void ContentionTest::aReadBeforeAWriteCountsOnASlowLink()
     QCOMPARE(contendedGroupOf(capture).figures.refusals, 10);
 }
 
-void ContentionTest::aReaderThatLetsHoldsPassExplainsNothing()
+void ContentionTest::aReaderThatLetsHoldsPassDoesNotWait()
 {
     Contended capture;
     for (int hold = 0; hold < 4; ++hold) {
@@ -559,8 +572,161 @@ void ContentionTest::aReaderThatLetsHoldsPassExplainsNothing()
     }
 
     const ContentionGroup group = contendedGroupOf(capture);
-    QVERIFY(isWithinPercent(group.figures.waitedMs, 2500, 1));
-    QCOMPARE(group.explanation, QString());
+    QCOMPARE(group.figures.waitedMs, 0);
+    QCOMPARE(group.figures.bound, WaitBound::AtLeast);
+    QVERIFY(traceToText(capture.report()).contains(u"may be waiting"));
+
+    // The same reader is a waiter of a hold that lasts.
+    for (int step = 0; step < 20; ++step, capture.wait(250))
+        capture.command(Contended::client(2), { "EXISTS", contendedKey });
+    QCOMPARE(capture.lock(contendedKey).waitingCount, 1);
+}
+
+void ContentionTest::aReaderWaitsOnlyWithEvidence_data()
+{
+    QTest::addColumn<int>("pauseMs");
+    QTest::addColumn<bool>("isBusy");
+    QTest::addColumn<bool>("looksFirst");
+    QTest::addColumn<bool>("waits");
+    QTest::newRow("a poller") << 500 << false << false << true;
+    QTest::newRow("a status page") << 1000 << false << false << false;
+    QTest::newRow("a slow poller that has acquired another lock") << 1000 << false << true << true;
+    QTest::newRow("a busy poller") << 50 << true << false << true;
+    QTest::newRow("an application that reads its data") << 300 << true << false << false;
+}
+
+void ContentionTest::aReaderWaitsOnlyWithEvidence()
+{
+    QFETCH(const int, pauseMs);
+    QFETCH(const bool, isBusy);
+    QFETCH(const bool, looksFirst);
+    QFETCH(const bool, waits);
+    Contended capture;
+    const QByteArray reader = Contended::client(2);
+    if (looksFirst) {
+        capture.command(reader, { "GET", "lock:other" });
+        capture.setNx(reader, "lock:other", Contended::token(2));
+        capture.release(reader, "lock:other", Contended::token(2));
+    }
+
+    capture.acquire(Contended::client(1), contendedKey, Contended::token(1));
+    for (int nowMs = 0; nowMs < 18'000; nowMs += pauseMs, capture.wait(pauseMs)) {
+        capture.command(reader, { "GET", contendedKey });
+        if (isBusy) {
+            capture.command(reader, { "GET", "cache:item" });
+            capture.command(reader, { "INCR", "stats:tries" });
+        }
+    }
+
+    const TracedLock lock = capture.lock(contendedKey);
+    QCOMPARE(lock.waitingCount, waits ? 1 : 0);
+    QCOMPARE(lock.hasUnexplainedReads && lock.waiters.isEmpty(), !waits);
+    QVERIFY(isWithinPercent(lock.waitTotalMs, waits ? 18'000 : 0, 1));
+    QCOMPARE(capture.report().hasWarnings(), waits);
+}
+
+void ContentionTest::waitersThatDoOtherThingsCanDeadlock()
+{
+    const QByteArrayList keys { "lock:a", "lock:b" };
+    const auto deadlocksOf = [&keys](bool usesScript, bool hasOtherThread) {
+        Contended capture;
+        for (const int i : { 0, 1 })
+            capture.acquire(Contended::client(i), keys[i], Contended::token(i));
+
+        for (int round = 0; round < 120; ++round, capture.wait(50)) {
+            for (const int i : { 0, 1 }) {
+                const QByteArray client = Contended::client(i);
+                const QByteArray& wanted = keys[1 - i];
+                if (usesScript)
+                    capture.script(client, { wanted }, { Contended::token(i) }, { { "EXISTS", wanted } });
+                else
+                    capture.command(client, { "GET", wanted });
+
+                capture.command(client, { "GET", "cache:item" });
+                capture.command(client, { "INCR", "stats:tries" });
+                if (hasOtherThread && round % 30 == 29)
+                    capture.command(client, { "INCR", "stats:tries" });
+            }
+        }
+        return capture.findings(TraceFinding::Kind::Deadlock).size();
+    };
+
+    for (const bool usesScript : { true, false }) {
+        QCOMPARE(deadlocksOf(usesScript, false), 1);
+        QCOMPARE(deadlocksOf(usesScript, true), 0);
+    }
+}
+
+void ContentionTest::aFastScheduleIsNoWait()
+{
+    const auto figuresOf = [](AskingThread thread) {
+        ContendedStage stage;
+        for (thread.host = 1; thread.host <= 3; ++thread.host)
+            stage.threads += thread;
+        stage.run(20'000);
+        return std::pair(contendedGroupOf(stage.capture).figures, stage.truth);
+    };
+
+    for (const AskingStyle style : { AskingStyle::NewToken, AskingStyle::Flag }) {
+        const ContentionFigures skipped
+            = figuresOf({ .holdMs = 250, .restMs = 120, .retryMs = 0, .style = style, .jitterPercent = 50 }).first;
+        QCOMPARE(skipped.waitedMs, 0);
+
+        // A poller has a pause of its own, even if it rests for as long on average.
+        const auto [polled, truth]
+            = figuresOf({ .holdMs = 250, .restMs = 120, .retryMs = 120, .style = style, .jitterPercent = 50 });
+        QVERIFY(isWithinPercent(polled.waitedMs, truth.waitedMs, 10));
+
+        // With one fixed pause, both kinds of client send the same commands.
+        const ContentionFigures undecided
+            = figuresOf({ .holdMs = 250, .restMs = 120, .retryMs = 0, .style = style, .jitterPercent = 0 }).first;
+        QCOMPARE(undecided.bound, WaitBound::About);
+    }
+}
+
+void ContentionTest::tasksThatOfferTheTimeMayShareAConnection()
+{
+    ContendedStage stage;
+    stage.sharesConnections = true;
+    for (int i = 0; i < 6; ++i)
+        stage.threads.append(
+            { .host = 1 + i % 3, .holdMs = 10, .restMs = 20, .retryMs = 50, .style = AskingStyle::Time });
+    stage.run(8000);
+
+    const ContentionFigures measured = contendedGroupOf(stage.capture).figures;
+    QCOMPARE(measured.bound, WaitBound::AtLeast);
+    QVERIFY(measured.waitedMs <= stage.truth.waitedMs && isWithinPercent(measured.waitedMs, stage.truth.waitedMs, 55));
+}
+
+void ContentionTest::namesOfSingleConnectionsAreNoProcesses()
+{
+    // There are more names than a key or a group has room for.
+    Contended capture;
+    capture.free(contendedKey);
+    for (int job = 1; job <= 1200; ++job) {
+        const QByteArray client = Contended::client(1 + job % 2, job);
+        capture.command(client, { "CLIENT", "SETNAME", "conn-" + QByteArray::number(job) });
+        capture.setNx(client, contendedKey, Contended::token(job));
+        capture.release(client, contendedKey, Contended::token(job));
+    }
+
+    const ContentionGroup group = contendedGroupOf(capture);
+    QCOMPARE(group.clients.size(), 2);
+    for (const ContentionClient& client : group.clients)
+        QVERIFY(client.figures.holds == 600 && !client.isProcess());
+}
+
+void ContentionTest::anEarlierHoldBelongsToItsProcess()
+{
+    const auto tokenOf = [](int number) -> QByteArray { return "web-1:4103:" + Contended::token(number).left(32); };
+    Contended capture;
+    for (int step = 0; step < 5; ++step, capture.wait(100))
+        capture.setNx(Contended::client(2), contendedKey, Contended::token(0));
+    capture.release(Contended::client(1), contendedKey, tokenOf(1));
+    capture.setNx(Contended::client(1), contendedKey, tokenOf(2));
+
+    const ContentionGroup group = contendedGroupOf(capture);
+    QCOMPARE(group.clients.size(), 2);
 }
 
 void ContentionTest::aClientForWhomNobodyWaitsIsNotBlamed()
@@ -591,7 +757,14 @@ void ContentionTest::aWaiterDoesNotInheritItsAbandonedWaits()
 
     const TracedLock lock = capture.lock(contendedKey);
     QCOMPARE(lock.waiters.size(), 1);
-    QVERIFY(lock.waiters.first().waitingMs <= lock.heldMs.value_or(0));
+    QCOMPARE(lock.waiters.first().waitingMs, 250);
+
+    // It has given up, but a hold that lasts keeps it out.
+    capture.wait(500);
+    QVERIFY(!capture.lock(contendedKey).waiters.value(0).isWaiting);
+    for (int step = 0; step < 20; ++step, capture.wait(step % 5 == 0 && step < 20 ? 1000 : 50))
+        capture.setNx(Contended::client(2), contendedKey, Contended::token(200 + step / 5));
+    QVERIFY(traceToText(capture.report()).contains(u"has been kept out for at least 5."));
 }
 
 void ContentionTest::aBlockedClientHasNotAcquiredAnUnknownKey()
@@ -617,7 +790,11 @@ void ContentionTest::sumsAreBounded()
     };
 
     qint64 bytesAtHalf = 0;
-    const auto bytesOfKey = [&capture] { return capture.node().keys().all().begin()->second.approximateBytes(); };
+    const auto bytesOfKey = [&capture] {
+        // The log of holds has a limit of its own.
+        const TracedKey& key = capture.node().keys().all().begin()->second;
+        return key.approximateBytes() - qint64(key.trace.waits().tally().holdLog().approximateBytes());
+    };
     for (int host = 0; host < hostCount; ++host) {
         hold(host, contendedKey);
         bytesAtHalf = host == hostCount / 2 ? bytesOfKey() : bytesAtHalf;
@@ -695,6 +872,11 @@ void ContentionTest::dataIsNoLockWhateverTheTokens()
     counted.read(contendedKey, "1235");
     counted.setNx(Contended::client(1), contendedKey, "4712");
     QVERIFY(counted.lock(contendedKey).holdsData);
+    for (int step = 0; step < 20; ++step, counted.wait(300)) {
+        counted.command(Contended::client(2), { "INCR", contendedKey });
+        counted.setNx(Contended::client(1), contendedKey, QByteArray::number(5000 + step));
+    }
+    QVERIFY(counted.report().hasWarnings() && counted.report().findings.first().isDataCollision);
 
     // Neither the key nor the token suggests a lock.
     Contended capture(QStringLiteral("server"));
