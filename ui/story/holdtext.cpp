@@ -190,8 +190,7 @@ QList<FactRows::Row> periodFacts(const HoldPicture& picture, const LockClients* 
 {
     FactRows::Row waits { cardFactLabel(CardFact::Waiters), periodWaiters(picture) };
     if (traced && !traced->waited.isEmpty())
-        waits = { HoldChartText::tr("Waited"),
-            { .text = traced->waited, .note = HoldChartText::tr("longest %1").arg(traced->longestWait) } };
+        waits = { HoldChartText::tr("Waited"), { .text = traced->waited, .note = traced->longestWait } };
 
     return { { HoldChartText::tr("Holders"), periodHolders(picture) }, waits,
         { cardFactLabel(CardFact::HeldFor), periodLengths(picture.figures) },

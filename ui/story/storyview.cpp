@@ -266,6 +266,7 @@ void StoryView::arrangeLanes()
         m_hasWaiterLane
             |= std::ranges::count(std::as_const(m_chronicle.tracedSpans), StorySpan::Kind::Waiting, &StorySpan::kind)
             > 0;
+        m_hasWaiterLane &= !m_chart->hasOnlyTracedWaits;
         int widest = fontMetrics().horizontalAdvance(storyPartyName({ StoryParty::Kind::Unidentified }));
         for (const QString& name : std::as_const(m_laneNames))
             widest = std::max(widest, fontMetrics().horizontalAdvance(name));

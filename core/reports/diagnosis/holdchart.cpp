@@ -271,6 +271,13 @@ SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const Ho
     for (size_t i = 0; i < chart.traced.size(); ++i)
         chart.traced[i].lane = laneOf[parties.ofTraced[i]];
 
+    // The results of a trace reach the recording a moment after its end.
+    constexpr qint64 reportDelayMs = 2000;
+    const ChartPeriod reported { chart.tracedPeriod.fromMs, chart.tracedPeriod.untilMs + reportDelayMs };
+    chart.hasOnlyTracedWaits = !chart.traced.empty()
+        && std::ranges::all_of(history->waits,
+            [&reported](const WaitingInterval& wait) { return reported.overlaps(wait.fromMs, wait.fromMs); });
+
     int highest = 2 * holdLevelsPerDecade;
     chart.holds.reserve(history->intervals.size());
     for (size_t i = 0; i < history->intervals.size(); ++i) {

@@ -59,6 +59,8 @@ struct HoldChart {
     /// The watch cannot tell which of its holds a trace saw, so during a trace the lanes show the trace's own holds.
     std::vector<LaneHold> traced {};
     ChartPeriod tracedPeriod {}; ///< empty if no trace saw a client use these locks
+    /// A trace dates only a few of the waits that it sums, so a lane of them would understate its table.
+    bool hasOnlyTracedWaits = false;
     QList<ChartedTtl> ttls {}; ///< the three most common, the most common first
     ChartPeriod known {};
     QList<ChartPeriod> gaps {}; ///< ordered and disjoint; the first is all time before `known`

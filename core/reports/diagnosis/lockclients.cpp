@@ -115,8 +115,9 @@ std::vector<ClientChainLink> clientChainLinksOf(const TraceReport& trace)
     return links;
 }
 
-/// Follows the links in both directions, beginning with the selected locks.
-void addWaitChains(LockClients& clients, const TraceReport& trace, const LockSelection& locks, ClientNamer& namer)
+/// Follows the links in both directions, beginning with the selected locks. Returns a sentence about a holder of these
+/// locks that waits for another; empty if there is none.
+QString addWaitChains(LockClients& clients, const TraceReport& trace, const LockSelection& locks, ClientNamer& namer)
 {
     constexpr qsizetype mostSentences = 10;
     const auto isReached = [&](const TracedLock* lock) {
@@ -125,6 +126,7 @@ void addWaitChains(LockClients& clients, const TraceReport& trace, const LockSel
     };
 
     QStringList sentences;
+    QString blockedHolder;
     std::vector<ClientChainLink> links = clientChainLinksOf(trace);
     const auto follow = [&](const ClientChainLink& link) {
         if (!isReached(link.held) && !isReached(link.wanted))
@@ -137,6 +139,8 @@ void addWaitChains(LockClients& clients, const TraceReport& trace, const LockSel
                              .arg(namer.nameOf(clientNameText(*link.client, ClientDetail::Process)),
                                  tracedKeyText(link.held->database, link.held->key),
                                  tracedKeyText(link.wanted->database, link.wanted->key));
+            if (blockedHolder.isEmpty() && locks.accepts(link.held->key, link.held->database, {}))
+                blockedHolder = sentences.constLast();
         }
         return true;
     };
@@ -145,6 +149,7 @@ void addWaitChains(LockClients& clients, const TraceReport& trace, const LockSel
 
     if (!clients.lists.isEmpty())
         clients.lists.first().notes += sentences;
+    return blockedHolder;
 }
 
 } // namespace
@@ -195,7 +200,7 @@ LockClients tracedLockClients(
     if (locks.isEverything())
         return clients;
 
-    addWaitChains(clients, trace, locks, namer);
+    const QString blockedHolder = addWaitChains(clients, trace, locks, namer);
     if (groups.isEmpty())
         return clients;
 
@@ -203,13 +208,20 @@ LockClients tracedLockClients(
     clients.sentence = first.cause == ContentionCause::None ? unexplainedWaitsSentence(first)
                                                             : std::exchange(clients.lists.first().explanation, {});
 
+    // Shorter work does not help a holder that waits for another lock.
+    const bool namesNobody = first.cause == ContentionCause::None || first.cause == ContentionCause::AlwaysHeld;
+    if (namesNobody && !blockedHolder.isEmpty())
+        clients.sentence = blockedHolder;
+
     const auto accepts = [&](const QByteArray& key) { return locks.accepts(key, first.database, {}); };
     const bool hasOnlyTheseLocks
         = groups.size() == 1 && accepts(first.topKey.key) && std::ranges::all_of(first.timeline.keys, accepts);
-    if (hasOnlyTheseLocks && first.figures.waitedMs > 0) {
+    if (hasOnlyTheseLocks && first.figures.waitedMs == 0) {
+        clients.waited = LockClientsText::tr("no wait seen in %1").arg(measuredLengthText(trace.durationMs));
+    } else if (hasOnlyTheseLocks) {
         clients.waited
             = LockClientsText::tr("%1 in %2").arg(waitedTimeText(first.figures), measuredLengthText(trace.durationMs));
-        clients.longestWait = measuredLengthText(first.figures.waitMaxMs);
+        clients.longestWait = LockClientsText::tr("longest %1").arg(measuredLengthText(first.figures.waitMaxMs));
     }
     return clients;
 }

@@ -48,7 +48,7 @@ struct LockClients {
     ChartPeriod period {}; ///< of the trace
     QString sentence {}; ///< why clients wait for the first group; empty for all locks, or if a problem explains it
     QString waited {}; ///< `7.9 s in 12 s`; empty if the sums include other locks
-    QString longestWait {}; ///< empty if nobody waited
+    QString longestWait {}; ///< `longest 610 ms`; empty if nobody waited
     QSet<std::pair<qint32, QByteArray>> chainKeys {}; ///< the locks in their wait chains, with their databases
 };
 

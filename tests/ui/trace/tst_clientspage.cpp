@@ -325,6 +325,7 @@ void ClientsPageTest::aGroupShowsItsWaitChains()
     QVERIFY2(tabText().contains(u" holds lock:order:1 and waits for lock:account:alice."), qPrintable(tabText()));
     QVERIFY(tableHolds().size() == 2 && tableHolds().firstKey().startsWith(u"checkout")
         && tableHolds().lastKey().startsWith(u"refund"));
+    QVERIFY2(sentence().endsWith(u"and waits for lock:account:alice."), qPrintable(sentence()));
     QVERIFY(!tabText().contains(u"reporter"));
     keepPictures(u"clients-chain"_s);
 }
