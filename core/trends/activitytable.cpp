@@ -30,15 +30,34 @@ qint64 usualHoldOfRow(const ActivityRow& row)
     return std::max<qint64>(std::min(*middle, row.total.lengths.medianMs()), 1);
 }
 
-std::optional<Slowdown> slowdownOfRow(const ActivityGroup& group, const ActivityTable& table)
+/// A watch that falls behind takes a few consecutive holds with the same token for one, and marks it as an estimate.
+bool isExplainedByEstimates(const Slowdown& slowdown, const ActivityLog::Entry& entry, qint64 barMs)
 {
+    constexpr double mostMergedHolds = 6;
+    if (slowdown.oneIn == 1 || slowdown.factor() >= mostMergedHolds)
+        return false;
+
+    qint64 estimates = 0;
+    qint64 holds = 0;
+    for (auto bar = entry.bars.lowerBound(slowdown.fromMs / barMs);
+         bar != entry.bars.cend() && bar.key() * barMs < slowdown.untilMs; ++bar) {
+        estimates += bar->estimates;
+        holds += bar->lengths.count();
+    }
+    return estimates * slowdown.oneIn > holds;
+}
+
+std::optional<Slowdown> slowdownOfRow(const ActivityLog::Entry& entry, const ActivityTable& table)
+{
+    const ActivityGroup& group = entry.group;
     if (group.role != LockRole::Mutex || group.place.second.isEmpty())
         return std::nullopt;
 
     std::optional<Slowdown> worst;
     for (const Slowdown& slowdown : group.slowdowns) {
         const bool isInPeriod = slowdown.untilMs > table.fromMs && slowdown.fromMs < table.endMs;
-        if (isInPeriod && (!worst || slowdown.isOngoing || slowdown.costMs >= worst->costMs))
+        const bool isWorse = !worst || slowdown.isOngoing || slowdown.costMs >= worst->costMs;
+        if (isInPeriod && isWorse && !isExplainedByEstimates(slowdown, entry, table.barMs))
             worst = slowdown;
     }
     return worst;
@@ -57,7 +76,7 @@ qint64 chartedHoldMs(const HoldLengths& lengths, const std::optional<Slowdown>& 
 ActivityRow activityRowOf(const ActivityLog::Entry& entry, const ActivityLog& log, const ActivityTable& table)
 {
     ActivityRow row { .group = entry.group };
-    row.slowdown = slowdownOfRow(row.group, table);
+    row.slowdown = slowdownOfRow(entry, table);
     row.bars.resize(activityBarCount);
     const qint64 firstBar = log.firstBar();
     for (auto sums = entry.bars.cbegin(); sums != entry.bars.cend(); ++sums) {

@@ -203,10 +203,15 @@ QString ActivityRowText::slowdownSentence() const
     if (!slow)
         return {};
 
-    const QString holds = slow->oneIn == 1 ? tr("Holds") : tr("1 in %1 holds").arg(QLocale().toString(slow->oneIn));
-    //: %1 is "Holds" or "1 in 5 holds", and %5 is a time such as "since 14:03:06"
-    return tr("%1 of %2 took %3 instead of %4 %5.")
-        .arg(holds, name(), measured(slow->slowMs), measured(slow->usualMs), slowdownTime());
+    const QString slowLength = measured(slow->slowMs);
+    const QString usualLength = measured(slow->usualMs);
+    if (slow->oneIn == 1) {
+        //: %4 is a time, such as "since 14:03:06"
+        return tr("Holds of %1 took %2 instead of %3 %4.").arg(name(), slowLength, usualLength, slowdownTime());
+    }
+    //: %5 is a time, such as "since 14:03:06"
+    return tr("1 in %1 holds of %2 took %3 instead of %4 %5.")
+        .arg(QLocale().toString(slow->oneIn), name(), slowLength, usualLength, slowdownTime());
 }
 
 QString ActivityRowText::details() const

@@ -50,6 +50,8 @@ void KeyTimes::addUncounted(qint64 ms)
 
 void KeyTimes::add(const KeyTimes& other)
 {
+    if (other.m_keys.isEmpty() && other.m_unlistedMs == 0)
+        return;
     if (m_keys.isEmpty() && m_unlistedMs == 0) {
         *this = other;
         return;

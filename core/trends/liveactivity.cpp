@@ -71,20 +71,27 @@ void LiveActivity::unlink(const HeldKey& key)
 }
 
 /// A group can have a million held keys. The oldest ones stand for all, because no key can be busier than they are.
+/// Brief holds are counted only when they end.
 void LiveActivity::countHeldKeys(Group& group, qint64 nowMs)
 {
-    constexpr int mostCountedKeys = 32;
-    KeyTimes& times = group.activity.sums.keys;
-    quint32 slot = group.oldest;
-    for (int counted = 0; slot != noSlot && counted < mostCountedKeys; ++counted, slot = m_keys[slot].newer) {
-        HeldKey& key = m_keys[slot];
-        times.add(key.print, nowMs - std::max(std::exchange(key.countedUntilMs, nowMs), group.skippedAtMs));
-    }
-    if (slot == noSlot)
-        return;
+    constexpr int mostCountedKeys = 8;
+    constexpr qint64 leastCountedMs = 250;
 
-    times.addUncounted(nowMs - std::max(m_keys[slot].countedUntilMs, group.skippedAtMs));
-    group.skippedAtMs = nowMs;
+    KeyTimes& times = group.activity.sums.keys;
+    int counted = 0;
+    for (quint32 slot = group.oldest; slot != noSlot; slot = m_keys[slot].newer) {
+        HeldKey& key = m_keys[slot];
+        const qint64 ms = nowMs - std::max(key.countedUntilMs, group.skippedAtMs);
+        if (ms < leastCountedMs)
+            return;
+        if (counted++ == mostCountedKeys) {
+            times.addUncounted(ms);
+            group.skippedAtMs = nowMs;
+            return;
+        }
+        times.add(key.print, ms);
+        key.countedUntilMs = nowMs;
+    }
 }
 
 void LiveActivity::take(const LockDelta& delta, const EvidenceMoment& now)

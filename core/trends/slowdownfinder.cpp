@@ -16,8 +16,9 @@ constexpr qint64 leastSlowdownMs = 20;
 constexpr qint64 leastSlowHolds = 8;
 /// One pause of a server or a client lengthens all current holds, but they end within a second or two.
 constexpr qsizetype leastSlowSteps = 4;
-/// One slow worker of eight accounts for at least an eighth of the held time, however rare its holds are.
-constexpr qint64 leastSlowTimePercent = 10;
+/// When messages arrive late, some holds seem longer and others shorter, but their mean stays. One slow worker of eight
+/// raises it by a tenth or more, however rare its holds are.
+constexpr double leastMeanHoldRise = 1.08;
 /// The natural logarithm of the odds against chance, for a beginning and for an end. The test runs every second.
 constexpr double leastSlowdownEvidence = 16;
 constexpr qint64 shortestRecoveryMs = 5000;
@@ -30,6 +31,8 @@ constexpr qsizetype mostSlowSteps = 64;
 constexpr qint64 oldestSlowStepMs = 30 * 60'000LL;
 constexpr qsizetype mostEndedSlowdowns = 16;
 
+double meanHoldMsOf(qint64 heldMs, qint64 holds) { return double(heldMs) / double(std::max<qint64>(holds, 1)); }
+
 } // namespace
 
 qint64 slowHoldMs(qint64 usualMs) { return std::max(usualMs * leastSlowdownFactor, usualMs + leastSlowdownMs); }
@@ -39,7 +42,6 @@ void SlowdownFinder::Counts::add(const Counts& more)
     holds += more.holds;
     slow += more.slow;
     heldMs += more.heldMs;
-    slowHeldMs += more.slowHeldMs;
 }
 
 /// If each hold is slow with the same probability.
@@ -52,8 +54,7 @@ double SlowdownFinder::Counts::logLikelihood() const
 
 SlowdownFinder::Counts SlowdownFinder::countsOf(const HoldLengths& lengths) const
 {
-    const HoldLengths slow = lengths.atLeast(m_thresholdMs);
-    return { lengths.count(), slow.count(), lengths.totalMs(), slow.totalMs() };
+    return { lengths.count(), lengths.atLeast(m_thresholdMs).count(), lengths.totalMs() };
 }
 
 void SlowdownFinder::add(const HoldLengths& lengths, qint64 wallMs, qint64 spanMs)
@@ -143,7 +144,7 @@ std::optional<qsizetype> SlowdownFinder::firstSlowStep() const
     for (qsizetype first = m_steps.size() - 1; first >= 0; --first) {
         after.add(m_steps.at(first).counts);
         slowSteps += m_steps.at(first).counts.slow > 0 ? 1 : 0;
-        const Counts before { all.holds - after.holds, all.slow - after.slow };
+        const Counts before { all.holds - after.holds, all.slow - after.slow, all.heldMs - after.heldMs };
         if (after.share() < before.share() * leastSlowdownFactor)
             continue;
 
@@ -152,7 +153,7 @@ std::optional<qsizetype> SlowdownFinder::firstSlowStep() const
             continue;
         bestEvidence = evidence;
         const bool matters = slowSteps >= leastSlowSteps && after.slow >= leastSlowHolds
-            && after.slowHeldMs * 100 >= after.heldMs * leastSlowTimePercent;
+            && meanHoldMsOf(after.heldMs, after.holds) >= meanHoldMsOf(before.heldMs, before.holds) * leastMeanHoldRise;
         best = matters ? std::optional(first) : std::nullopt;
     }
     return best;
@@ -205,8 +206,14 @@ void SlowdownFinder::followRun(const HoldLengths& lengths, qint64 wallMs)
         describeRun();
     }
 
+    // The first seconds of late messages can raise the mean by chance.
+    const double usualMeanMs = meanHoldMsOf(m_usual.totalMs(), m_usual.count());
+    const bool wasMistaken
+        = meanHoldMsOf(run.lengths.totalMs(), run.lengths.count()) < usualMeanMs * (1 + leastMeanHoldRise) / 2;
     const bool hasPaused = m_observedMs - run.lastMs >= std::max(shortestRecoveryMs, 2 * run.slowdown.slowMs);
-    if (recovery >= leastSlowdownEvidence && hasPaused) {
+    if (wasMistaken) {
+        m_run.reset();
+    } else if (recovery >= leastSlowdownEvidence && hasPaused) {
         run.slowdown.isOngoing = false;
         m_ended += run.slowdown;
         if (m_ended.size() > mostEndedSlowdowns)

@@ -43,7 +43,6 @@ private:
         qint64 holds = 0;
         qint64 slow = 0;
         qint64 heldMs = 0;
-        qint64 slowHeldMs = 0;
 
         void add(const Counts& more);
         /// The share of slow holds; never 0.

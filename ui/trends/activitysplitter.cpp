@@ -21,7 +21,8 @@ constexpr int mostActivityPercent = 90;
 constexpr int activityPercentStep = 5;
 constexpr int activityPercentBelowLongList = 37;
 /// The room of the list changes in steps, so that locks that come and go do not move the pane.
-constexpr int listRoomStep = 8;
+constexpr int listRoomStep = 4;
+constexpr int leastListRoom = 8;
 constexpr qint64 listRoomLastsMs = 120'000;
 
 } // namespace
@@ -31,7 +32,7 @@ ActivitySplitter::ActivitySplitter(QWidget* list, const QTableView& rows, Activi
     , m_list(list)
     , m_rows(rows)
     , m_pane(pane)
-    , m_listRoom(listRoomStep)
+    , m_listRoom(leastListRoom)
 {
     setChildrenCollapsible(false);
     addWidget(list);
@@ -89,14 +90,14 @@ int ActivitySplitter::openHeight() const
 void ActivitySplitter::followList()
 {
     const int rows = m_rows.model()->rowCount();
-    const int roomWithSpare = (rows * 5 / 4 / listRoomStep + 1) * listRoomStep;
-    const bool isRoomUnused = std::abs(m_pane->endMs() - m_listFilledMs) >= listRoomLastsMs;
-    const bool wouldMovePointedRows = m_pane->underMouse() || (m_list->underMouse() && rows <= m_listRoom);
-
-    if ((rows > m_listRoom || (isRoomUnused && roomWithSpare < m_listRoom)) && !wouldMovePointedRows)
-        m_listRoom = roomWithSpare;
-    if (roomWithSpare >= m_listRoom)
+    const int roomWithSpare = std::max(((rows + 1) / listRoomStep + 1) * listRoomStep, leastListRoom);
+    if (roomWithSpare + listRoomStep >= m_listRoom)
         m_listFilledMs = m_pane->endMs();
+
+    const bool isRoomUnused = std::abs(m_pane->endMs() - m_listFilledMs) >= listRoomLastsMs;
+    const bool wouldMovePointedRows = m_pane->underMouse() || (m_list->underMouse() && isRoomUnused);
+    if ((rows > m_listRoom || isRoomUnused) && !wouldMovePointedRows)
+        m_listRoom = roomWithSpare;
 }
 
 void ActivitySplitter::followRows()

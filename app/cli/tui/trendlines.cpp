@@ -87,7 +87,7 @@ QStringList trendCells(const ActivityTable& table, const ActivityRow& row, int c
 }
 
 /// Each width includes the gap after the column, and is 0 for an omitted column.
-QList<int> trendColumnWidths(const QList<QStringList>& rows, bool hasWaits, int room)
+QList<int> trendColumnWidths(const QList<QStringList>& rows, const ActivityTable& table, int room)
 {
     using enum TrendColumn;
     QList<int> widths(rows.first().size());
@@ -98,9 +98,11 @@ QList<int> trendColumnWidths(const QList<QStringList>& rows, bool hasWaits, int 
         }
     }
 
-    if (!hasWaits)
+    if (!table.hasWaits)
         widths[int(Refused)] = widths[int(Waited)] = 0;
-    if (std::all_of(rows.cbegin() + 1, rows.cend(), [](const QStringList& row) { return row.last().isEmpty(); }))
+    if (std::ranges::none_of(table.rows, &ActivityRow::waiting))
+        widths[int(Waiting)] = 0;
+    if (std::ranges::none_of(table.rows, &ActivityRow::newsRank))
         widths[int(Note)] = 0;
     for (const TrendColumn column :
         { Use, Rate, Refused, Expired, Longest, Role, Waiting, Rates, Held, Waited, Busy }) {
@@ -128,7 +130,7 @@ TrendLines trendLines(ActivityTable table, const QList<LockPlace>& order, int wi
         result.filters += groupFilterOf(row.group.place.second);
     }
 
-    const QList<int> widths = trendColumnWidths(rows, table.hasWaits, width);
+    const QList<int> widths = trendColumnWidths(rows, table, width);
     for (const QStringList& row : std::as_const(rows)) {
         QString line;
         for (qsizetype i = 0; i < row.size(); ++i) {

@@ -91,6 +91,7 @@ private Q_SLOTS:
     void aSlowdownBecomesTheUsualAfterTwoHours();
     void pollingAndGapsCreateNone();
     void droppedEventsDoNotHideOne();
+    void timingErrorsCreateNone();
     void onePauseCreatesNone();
     void aSteadyMixtureCreatesNone();
     void aRecordingShowsItAndAWatchContinuesIt();
@@ -227,6 +228,29 @@ void SlowdownTest::droppedEventsDoNotHideOne()
     useWallet(shop, 60, 0);
     useWallet(shop, 60, 1);
     QCOMPARE(firstNoteOf(shop.table()), u"1 in 5 holds is ≈ 75× slower since "_s + slowdownClockAt(60));
+}
+
+void SlowdownTest::timingErrorsCreateNone()
+{
+    BusyShop shop;
+    for (int second = 0; second < 120; ++second) {
+        const int errors = second < 60 ? 0 : 1;
+
+        // Late messages lengthen one hold, and shorten the next ones.
+        shop.use("lock:outbox", 20 - 4 * errors, 50);
+        shop.use("lock:outbox", errors, 200);
+        shop.use("lock:outbox", 3 * errors, 0);
+
+        // Four holds with one token are taken for one.
+        shop.use("lock:import", 12 - 4 * errors, 75);
+        shop.isAmbiguous = true;
+        shop.use("lock:import", errors, 300);
+        shop.use("lock:import", errors, 75);
+        shop.isAmbiguous = false;
+        shop.tick();
+    }
+    for (const ActivityTable table = shop.table(); const ActivityRow& row : table.rows)
+        QVERIFY2(!row.slowdown, row.group.firstKey.constData());
 }
 
 void SlowdownTest::onePauseCreatesNone()
