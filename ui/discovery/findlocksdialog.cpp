@@ -68,6 +68,7 @@ void FindLocksDialog::build()
 {
     setWindowTitle(tr("Discover key patterns"));
     resize(fitToScreen(*this, { 760, 460 }));
+    setMinimumWidth(fitToScreen(*this, { 660, 0 }).width()); // or the other columns leave the patterns no room
     auto* explanation
         = new QLabel(tr("These patterns come from the locks seen so far and from a sample of the keyspace. Only the "
                         "checked patterns will be watched. Nothing is changed on the server."),
