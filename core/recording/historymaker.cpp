@@ -358,6 +358,7 @@ void HistoryMaker::noteAcquisition(quint32 lock, const RecordedEvent& event)
     held.ttlMs = held.isFromKnown ? acquiredTtlMs(event) : 0;
     held.isUncertain = event.unread || isLate;
     held.fromMs -= event.leadMs;
+    m_present[lock].awaitsState = held.isFromKnown && !m_present[lock].wasShared;
 }
 
 /// The length in an event is that of the key, which the holders of a shared lock do not have.
@@ -471,9 +472,10 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
     // The key of a shared lock outlives its holders, so its age is not theirs.
     const bool isShared
         = (now.mode == LockMode::Semaphore || now.mode == LockMode::Read) && now.extras && !now.extras->holders.empty();
+    const bool isJustAcquired = std::exchange(m_present[lock].awaitsState, false);
     const bool wasWatched = !m_inState && !m_outage && m_present[lock].segment == m_segment
         && m_present[lock].staleSinceMs == 0 && m_present[lock].firstOpen != none
-        && m_open[m_present[lock].firstOpen].held.mode == now.mode;
+        && (isJustAcquired || m_open[m_present[lock].firstOpen].held.mode == now.mode);
     const bool isAll = !now.extras || now.extras->holderCount <= quint64(tokens.size());
     m_beginning.isAll = m_beginning.isAll && (isAll || !m_inState);
     // Of very many holders only some are read, and not always the same ones. A watch would collect them without end.

@@ -63,6 +63,7 @@ private:
         quint32 segment = 0; // that told of it last
         qint64 staleSinceMs = 0; // since when it is unknown whether the lock is held; 0 if it is confirmed
         bool wasShared = false; // the latest holder joined another
+        bool awaitsState = false; // the key has been acquired, but its holders and mode are not known yet
         bool lacksTtl = false;
         bool isString = false;
     };

@@ -167,7 +167,7 @@ QString gapText(const RecordedGap& gap)
     case GapReason::Storage:
         return RecordingText::tr("unknown: the recording could not be written (%1)").arg(when);
     case GapReason::TooMany:
-        return RecordingText::tr("briefly held locks may not be listed: the event buffer overflowed (%1)").arg(when);
+        return RecordingText::tr("briefly held locks may not be listed: some events were dropped (%1)").arg(when);
     case GapReason::Damaged:
         break;
     }

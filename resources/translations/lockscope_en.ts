@@ -503,10 +503,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 events were dropped because the buffer was full</source>
+        <source>%1 events were dropped</source>
         <translation>
-            <numerusform>%1 event was dropped because the buffer was full</numerusform>
-            <numerusform>%1 events were dropped because the buffer was full</numerusform>
+            <numerusform>%1 event was dropped</numerusform>
+            <numerusform>%1 events were dropped</numerusform>
         </translation>
     </message>
     <message numerus="yes">

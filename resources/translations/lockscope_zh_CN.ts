@@ -7065,9 +7065,9 @@ are recorded here before any command is sent to the server.</source>
         <translation>服务器已恢复响应</translation>
     </message>
     <message numerus="yes">
-        <source>%1 events were dropped because the buffer was full</source>
+        <source>%1 events were dropped</source>
         <translation>
-            <numerusform>缓冲区已满，丢弃了 %1 个事件</numerusform>
+            <numerusform>丢弃了 %1 个事件</numerusform>
         </translation>
     </message>
     <message>

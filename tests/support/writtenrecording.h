@@ -52,6 +52,33 @@ public:
         end.removed = { record.id };
         write(end);
     }
+    /// A semaphore that is created now, has `permits` holders at its first read, and is released after `ms`.
+    void holdPermits(const QByteArray& key, int permits, qint64 ms)
+    {
+        auto holders = std::make_shared<std::vector<LockHolder>>();
+        for (int i = 0; i < permits; ++i)
+            holders->push_back({ .token = "permit-" + QByteArray::number(++m_holds), .mode = LockMode::Semaphore });
+        LockRecord record;
+        record.id = { 1000 + m_holds, 1 };
+        record.key = key;
+        record.token = holders->front().token;
+        record.family = m_plain;
+        record.type = KeyType::SortedSet;
+        record.mode = LockMode::Semaphore;
+        record.firstSeen = record.acquiredAt = record.verifiedAt = pastTime(m_nowMs);
+        record.extras.set(&LockExtras::holders, std::shared_ptr<const std::vector<LockHolder>>(holders));
+
+        LockDelta start;
+        start.events = { eventOf(record, LockEventKind::Acquired) };
+        start.changed = { record };
+        write(start);
+
+        m_nowMs += ms;
+        LockDelta end;
+        end.events = { eventOf(record, LockEventKind::Released) };
+        end.removed = { record.id };
+        write(end);
+    }
     /// A hold without a TTL that the watch finds now, and that outlasts the recording.
     void findWithoutTtl(const QByteArray& key, AgeDoubt doubt)
     {

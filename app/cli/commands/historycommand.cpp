@@ -447,6 +447,10 @@ void HistoryCommand::writeStatistics(Session& session, const LockHistory& histor
                 QString::number(sum.allExpiries), QString::number(sum.forced), QString::number(sum.lost) });
     }
     writeTable(session, rows);
+
+    if (std::ranges::any_of(sums, &HoldStatistics::isShared))
+        session.note(Cli::tr("the figures of semaphores and read locks are minimums: a holder that came and went "
+                             "between two reads is not counted"));
 }
 
 Status HistoryCommand::writeIncidents(Session& session, const HistoryQuery& query) const

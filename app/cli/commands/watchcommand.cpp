@@ -404,8 +404,7 @@ void Watch::writeEvents(const LockDelta& delta)
     m_leftOut += delta.eventsDropped;
     m_session.write(leftOutToJson(delta.eventsDropped, m_leftOut, SystemClock::instance()) + '\n');
     m_session.note(
-        Cli::tr("%1 events were dropped because the buffer was full", nullptr, pluralCount(delta.eventsDropped))
-            .arg(delta.eventsDropped));
+        Cli::tr("%1 events were dropped", nullptr, pluralCount(delta.eventsDropped)).arg(delta.eventsDropped));
 }
 
 Status Watch::writeSnapshot()

@@ -8,6 +8,7 @@
 #include "support/pseudoterminal.h"
 #include "support/testfiles.h"
 #include "support/tracefixture.h"
+#include "support/writtenrecording.h"
 #include "watch/holds/holdhistory.h"
 
 #include <QDateTime>
@@ -16,6 +17,7 @@
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 
 #include <algorithm>
 
@@ -94,6 +96,7 @@ private Q_SLOTS:
     void aWatchProvesNoEarlierAge();
     void jsonAndTextProveTheSameAges();
     void historyPrintsBriefHoldsInMilliseconds();
+    void historyCountsTheFirstPermitsAsAcquired();
     void aScanKeepsTheAgeOfAPossibleLock();
     void aScanStoresNothingAboutAPin();
     void aLeadKeepsTheDoubtOfItsAge();
@@ -333,6 +336,24 @@ void CliAnswersTest::historyPrintsBriefHoldsInMilliseconds()
 
     const QByteArray totals = cli.run(history + QStringList { u"--stats"_s }).out;
     QVERIFY2(totals.contains(" 347 ms ") && totals.contains(" 321 ms "), totals.constData());
+}
+
+void CliAnswersTest::historyCountsTheFirstPermitsAsAcquired()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"a.lockrec"_s);
+    {
+        WrittenRecording recording(file, QDateTime::currentMSecsSinceEpoch() - 60'000);
+        recording.holdPermits("semaphore:export", 3, 200);
+        recording.hold("lock:a", 200);
+    }
+    CliFixture cli(cliPath());
+    const QStringList stats { u"history"_s, u"--stats"_s, u"--in"_s, file };
+
+    const CliResult permits = cli.run(stats + QStringList { u"semaphore:export"_s });
+    QVERIFY2(permits.out.simplified().contains("semaphore:export 3 600 ms 200 ms"), permits.out.constData());
+    QVERIFY2(permits.err.contains("minimums"), permits.err.constData());
+    QVERIFY(!cli.run(stats + QStringList { u"lock:a"_s }).err.contains("minimums"));
 }
 
 void CliAnswersTest::aScanKeepsTheAgeOfAPossibleLock()
