@@ -17,6 +17,14 @@ quint64 trailId(const PeerRef& peer, const TokenFacts& token)
     return token.isDistinct ? token.id : traceConnectionId(peer);
 }
 
+/// Once two hosts have offered the same value, such as the current time, trails follow connections instead of tokens. A
+/// trail's next attempt is then no repetition of a request.
+TokenFacts tokenOfTrail(TokenFacts token)
+{
+    token.isUnique = token.isUnique && token.isDistinct;
+    return token;
+}
+
 void describeAttempt(TracedWait& wait, const LockEffect& effect, const TokenFacts& token, bool isAmbiguous)
 {
     wait.token = token;
@@ -79,8 +87,9 @@ TokenTrail& KeyWaits::trailOf(const PeerRef& peer, const TokenFacts& token, qint
 }
 
 KeyWaits::Failure KeyWaits::noteFailure(
-    const LockEffect& effect, const TokenFacts& token, bool isStateKnown, bool isAmbiguous)
+    const LockEffect& effect, const TokenFacts& offered, bool isStateKnown, bool isAmbiguous)
 {
+    const TokenFacts token = tokenOfTrail(offered);
     const PeerRef& peer = effect.peer();
     const qint64 nowUs = effect.timeUs;
     TokenTrail& trail = trailOf(peer, token, nowUs);
@@ -190,10 +199,12 @@ bool KeyWaits::hasOneRhythm(quint64 host) const
         && found->second.evenGaps * 3 >= found->second.gaps * 2;
 }
 
-qint64 KeyWaits::endWait(const PeerRef& peer, const TokenFacts& token, qint64 timeUs)
+qint64 KeyWaits::endWait(const PeerRef& peer, const TokenFacts& offered, qint64 timeUs)
 {
     if (!peer)
         return 0;
+
+    const TokenFacts token = tokenOfTrail(offered);
     m_polls.remove(peer);
 
     const auto foundTrail = m_trails.empty() ? m_trails.end() : m_trails.find(trailId(peer, token));

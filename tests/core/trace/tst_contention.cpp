@@ -688,6 +688,14 @@ void ContentionTest::tasksThatOfferTheTimeMayShareAConnection()
 {
     ContendedStage stage;
     stage.sharesConnections = true;
+
+    // Two hosts are refused in the same millisecond.
+    stage.capture.acquire(Contended::client(1), contendedKey, Contended::token(0));
+    const QByteArray time = QByteArray::number(stage.capture.nowMs() + 60'001);
+    for (const int host : { 2, 3 })
+        stage.capture.setNx(Contended::client(host), contendedKey, time, 60'000);
+    stage.capture.release(Contended::client(1), contendedKey, Contended::token(0));
+
     for (int i = 0; i < 6; ++i)
         stage.threads.append(
             { .host = 1 + i % 3, .holdMs = 10, .restMs = 20, .retryMs = 50, .style = AskingStyle::Time });
