@@ -37,9 +37,11 @@ public:
         const qint64 startMs = std::min(hold.fromMs, hold.untilMs - hold.lengthMs());
         const size_t lastBar = barAt(std::min(hold.untilMs, m_endMs - 1));
 
-        // Readers and permits overlap, but their key is held only once.
+        // Readers and permits overlap, but their key is held only once. Exclusive holds only seem to overlap,
+        // because their ends are the times of reads.
+        const bool isShared = hold.mode == LockMode::Semaphore || hold.mode == LockMode::Read;
         qint64& heldUntilMs = m_heldUntilMs[hold.lock];
-        const qint64 keyFromMs = std::max(hold.untilMs - hold.lengthMs(), heldUntilMs);
+        const qint64 keyFromMs = std::max(hold.untilMs - hold.lengthMs(), isShared ? heldUntilMs : 0);
         heldUntilMs = std::max(heldUntilMs, hold.untilMs);
         const quint32 print = KeyTimes::printOf(m_history.locks[hold.lock].key);
 

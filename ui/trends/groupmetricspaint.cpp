@@ -135,17 +135,17 @@ private:
             Qt::ElideMiddle);
     }
 
-    /// The first note is elided if necessary. The others appear only where their subject fits.
+    /// The first note is elided if necessary. The others appear only where they fit.
     void paintNotes(QPainter& painter, QRect cell, const ActivityRow& row) const
     {
         const ActivityRowText text(m_groups.table(), row);
-        const int left = cell.left();
+        bool isFirst = true;
         const auto append = [&](const QString& words, const QColor& color, bool isBold, int gap) {
             QFont font = m_view.font();
             font.setBold(isBold);
             painter.setFont(font);
             const int width = painter.fontMetrics().horizontalAdvance(words);
-            if (cell.left() == left || width + 2 * metricCellMargin < cell.width())
+            if (isFirst || width + 2 * metricCellMargin < cell.width())
                 paintMetricText(painter, cell, Qt::AlignVCenter, words, color);
             cell.setLeft(cell.left() + width + gap);
         };
@@ -155,6 +155,7 @@ private:
             append(text.noteSubject(note), isWarning ? currentColors().warning : currentColors().text,
                 note.isCurrent && !isWarning, metricCellMargin / 2);
             append(text.noteTime(note), currentColors().muted, false, metricCellMargin * 3 / 2);
+            isFirst = false;
         }
     }
 

@@ -45,6 +45,7 @@ private Q_SLOTS:
     void aTraceAddsItsWaits();
     void aRecordingSuppliesTheEarlierTime();
     void recordedHoldsAreTimedEvenIfUnread();
+    void lateReadsDoNotLowerARecordedBusy();
     void groupsFollowTheSearch();
     void aDemoWorkerIsOneProcess();
     void theDemoSlowsDownRepeatedly();
@@ -519,6 +520,23 @@ void ActivityTableTest::recordedHoldsAreTimedEvenIfUnread()
     const ActivityTable table
         = activityTableOf(recordedActivityLog(history, ActivityPeriod::TwoMinutes, history.lastMs));
     QCOMPARE(table.rows.at(0).total.lengths.medianMs(), 5);
+}
+
+void ActivityTableTest::lateReadsDoNotLowerARecordedBusy()
+{
+    LockHistory history;
+    history.locks.emplace_back().key = "lock:outbox";
+    history.firstMs = BusyShop::startMs;
+    history.lastMs = BusyShop::startMs + 1000;
+    for (const qint64 readMs : { 850, 860 })
+        history.intervals.push_back({ .fromMs = history.firstMs + readMs,
+            .untilMs = history.firstMs + readMs,
+            .ended = HoldEnd::Released,
+            .isFromKnown = true,
+            .measuredMs = 400 });
+
+    const ActivityLog log = recordedActivityLog(history, ActivityPeriod::TwoMinutes, history.lastMs);
+    QCOMPARE(activityTableOf(log).rows.at(0).busy, 0.8);
 }
 
 void ActivityTableTest::groupsFollowTheSearch()
