@@ -4,6 +4,7 @@
 #include "assessment/advice/applicationdata.h"
 #include "assessment/carriedevidence.h"
 #include "assessment/groupfacts.h"
+#include "assessment/holdage.h"
 #include "assessment/holderpods.h"
 #include "assessment/ledger/annotatedrecord.h"
 #include "assessment/ledger/peercomparison.h"
@@ -449,7 +450,15 @@ SharedLock EvidenceLedger::judged(const SharedLock& lock) const
     const SharedLock present = withEvidence(lock, *entry, presentEvidence(*entry, *own, observed), observed);
     const Assessment proven = assess(*present, now);
     const bool hidesLife = presumed.mayStillRenew() && !proven.mayStillRenew();
-    return proven.isWarning() && (!proven.finding || proven.rule == Rule::WaitCycle) && !hidesLife ? present : known;
+    const bool isProven = proven.isWarning() && (!proven.finding || proven.rule == Rule::WaitCycle) && !hidesLife;
+    if (!isProven)
+        return known;
+
+    // The hold must not look younger once its problem is proven.
+    LockRecord aged = *present;
+    if (const SteadyTime start = holdStartOf(*known); start < holdStartOf(aged))
+        aged.extras.set(&LockExtras::presumedSince, start);
+    return aged;
 }
 
 SharedLock EvidenceLedger::withEvidence(const SharedLock& lock, const Tracked& tracked,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/assessmenttext.h"
 #include "assessment/card/lockcard.h"
+#include "assessment/holdage.h"
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "reports/diagnosisreport.h"
@@ -57,6 +58,7 @@ private Q_SLOTS:
     void aNewHoldIsNeverProvenStuck();
     void anUnchangedHoldKeepsItsEvidence();
     void aPresumptionIsShownButNotProven();
+    void aProvenProblemKeepsThePresumedAge();
     void aRecentStepIsRepeated();
     void findingsStayOnTheirServer();
     void findingsStayInTheirDatabase();
@@ -174,6 +176,27 @@ void HoldIdentityTest::aPresumptionIsShownButNotProven()
     next.clock.advance(22s);
     next.ledger.add(next.report({ next.traced("lock:a", 22'000, 3) }));
     QVERIFY(isProbablyStuck(provenRecord(next.shown("lock:a"))));
+}
+
+void HoldIdentityTest::aProvenProblemKeepsThePresumedAge()
+{
+    AssessedLocks locks;
+    locks.connectTo("a");
+    locks.put("lock:a", "worker-0:1", -1);
+    locks.ledger.add(locks.report({ locks.traced("lock:a", 25'000, 3) }));
+
+    AssessedLocks next;
+    next.continueFrom(locks, 50s);
+    next.connectTo("a");
+    next.put("lock:a", "worker-0:1", -1).extras.set(&LockExtras::waiters, 3);
+    for (const Milliseconds watched : { 0s, 20s, 40s }) {
+        next.edit("lock:a").verifiedAt = next.clock.now();
+        const LockRecord shown = next.shown("lock:a");
+        QCOMPARE(shownAgeOf(shown, next.clock.now()).length, 75s + watched);
+        QCOMPARE(provenAgesOf(shown, next.clock.now(), false).least, watched);
+        next.clock.advance(20s);
+    }
+    QVERIFY(!evidenceIn(next.shown("lock:a")).isPresumed());
 }
 
 void HoldIdentityTest::aRecentStepIsRepeated()
