@@ -85,8 +85,10 @@ void DemoClient::askAll(
 
 void DemoClient::arrive()
 {
+    const bool repeatsToken = m_state == State::Waiting && m_role.retry > 0ms;
     m_state = State::Waiting;
-    m_token = m_role.newToken();
+    if (!repeatsToken)
+        m_token = m_role.newToken();
     QList<QByteArray> set { "SET", m_role.key, m_token, "NX" };
     if (m_role.ttl > 0ms)
         set << "PX" << QByteArray::number(m_role.ttl.count());
@@ -109,7 +111,7 @@ void DemoClient::onAnswer(bool taken)
     if (!taken) {
         if (m_servers.size() > 1)
             releaseEverywhere();
-        return m_next.start(varied(300ms));
+        return m_next.start(m_role.retry > 0ms ? m_role.retry : varied(300ms));
     }
     m_state = State::Holding;
     m_next.start(varied(m_role.holdAt(steadyNow() - m_created)));

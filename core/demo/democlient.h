@@ -24,6 +24,7 @@ struct DemoRole {
     Milliseconds shift { 0 }; ///< how long it works before each `rest`
     Milliseconds rest { 0 }; ///< 0: it never rests
     Milliseconds slowHold { 0 }; ///< replaces `hold` during a recurring slowdown; 0: there is none
+    Milliseconds retry { 0 }; ///< the pause before it offers a refused token again; 0: it returns with a new token
 
     /// The typical length of a hold that begins so long after the start of the demo.
     [[nodiscard]] Milliseconds holdAt(SteadyTime::duration elapsed) const;

@@ -54,7 +54,13 @@ void addSlowWorker(Roles& roles)
     // The tokens name nobody, so only a trace shows which worker makes the others wait.
     for (int i = 1; i <= 3; ++i) {
         const bool isSlow = i == 3;
-        roles.push_back({ "lock:wallet", Token::Hex, numbered("payments-", i), 5s, isSlow ? 300ms : 6ms, 400ms });
+        roles.push_back({ .key = "lock:wallet",
+            .token = Token::Hex,
+            .worker = numbered("payments-", i),
+            .ttl = 5s,
+            .hold = isSlow ? 300ms : 6ms,
+            .pause = 400ms,
+            .retry = 100ms });
     }
 }
 

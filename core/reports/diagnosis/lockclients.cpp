@@ -84,7 +84,7 @@ QString unexplainedWaitsSentence(const ContentionGroup& group)
     if (group.hasProblem)
         return {};
     if (group.figures.waitedMs > 0)
-        return LockClientsText::tr("Clients waited during the trace, but no client or key stands out as the cause.");
+        return LockClientsText::tr("Clients waited, but the trace shows no single cause.");
     return group.figures.refusals > 0
         ? LockClientsText::tr("The trace saw refused attempts, but no client that waited.")
         : LockClientsText::tr("The trace saw no client wait.");
