@@ -50,6 +50,17 @@ void describeLiveHolder(LockEvent& event, const LockRecord& lock, TokenPrint pri
         = holder != holders.end() && holder->since > lock.firstSeen ? LockEventKind::Acquired : LockEventKind::Found;
 }
 
+/// By slot. An event has no mode, so only the lock's state can tell whether its acquisition is wanted.
+QHash<quint32, quint32> wantedGenerations(const LockDelta& delta, const LiveHolds::Filter& wants)
+{
+    QHash<quint32, quint32> generations;
+    for (const SharedLock& lock : delta.changed) {
+        if (wants(lock->database, lock->key, lock->mode))
+            generations.insert(lock->id.slot, lock->id.generation);
+    }
+    return generations;
+}
+
 } // namespace
 
 bool LiveHolds::isFollowed(LockId id) const
@@ -121,12 +132,16 @@ void LiveHolds::take(const LockDelta& delta, const EvidenceMoment& now, const Re
     for (quint32 slot = 0; delta.reset && slot < m_generations.size(); ++slot)
         m_maker.takeRemoval(slot);
 
+    const QHash<quint32, quint32> wanted = wants ? wantedGenerations(delta, wants) : QHash<quint32, quint32>();
+    const auto isWanted = [&](const LockEvent& event) {
+        return !wants || isFollowed(event.id) || wanted.value(event.id.slot) == event.id.generation
+            || wants(event.database, event.key, LockMode::Exclusive);
+    };
     for (const LockEvent& event : delta.events) {
         beginWith(event);
         if (event.kind == LockEventKind::Gap) {
             m_maker.doubtOpen();
-        } else if (event.id.isValid()
-            && (!wants || isFollowed(event.id) || wants(event.database, event.key, LockMode::Exclusive))) {
+        } else if (event.id.isValid() && isWanted(event)) {
             follow(event.id);
             m_maker.takeEvent(
                 event.id.slot, liveEventOf(event), event.kind == LockEventKind::Expired && event.hold.wasShortened);
@@ -141,7 +156,7 @@ void LiveHolds::take(const LockDelta& delta, const EvidenceMoment& now, const Re
     }
     for (const SharedLock& lock : delta.changed) {
         state = &*lock;
-        if (!wants || isFollowed(lock->id) || wants(lock->database, lock->key, lock->mode))
+        if (!wants || isFollowed(lock->id) || wanted.contains(lock->id.slot))
             takeState(*lock);
     }
 }

@@ -46,7 +46,8 @@ QString ActivityRowText::length(qint64 ms)
 
 QString ActivityRowText::atLeast(const QString& figure) const
 {
-    return m_table.isIncomplete ? QString(u"\u2265 " + figure) : figure;
+    // Permits and readers can come and go between two reads of their key.
+    return m_table.isIncomplete || m_row.total.isShared ? QString(u"\u2265 " + figure) : figure;
 }
 
 QString ActivityRowText::measured(qint64 ms) const

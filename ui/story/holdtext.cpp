@@ -111,7 +111,8 @@ CardValue periodRate(const HoldPicture& picture)
     const double use = double(figures.heldMs) / double(figures.observedMs);
     if (figures.isShared || picture.chart->history->locks.size() > 1) {
         const QString number = (use < 0.05 ? u"< " : u"") + measuredNumberText(std::max(use, 0.1));
-        return { .text = rate, .note = HoldChartText::tr("%1 held at a time").arg(number) };
+        return { .text = boundedChartText(rate, figures.isShared),
+            .note = HoldChartText::tr("%1 held at a time").arg(number) };
     }
 
     const int percent = qRound(100 * std::min(use, 1.0));

@@ -421,6 +421,9 @@ void ActivityTableTest::pollingAndEstimatesAreMarked()
     QCOMPARE(ActivityRowText(polled, polled.rows.at(1)).use(), u"≥ 0.3 at a time"_s);
     shop.work(120);
     QCOMPARE(cells(), u"30/s|10 ms|0"_s);
+    ActivityTable shared = shop.table();
+    shared.rows[1].total.isShared = true;
+    QCOMPARE(ActivityRowText(shared, shared.rows.at(1)).rate(), u"≥ 30/s"_s);
     shop.isAmbiguous = true;
     shop.work(20);
     QCOMPARE(cells(), u"30/s|≈ 10 ms|0"_s);

@@ -101,10 +101,21 @@ private:
         if (slot == 2) {
             lock.mode = LockMode::Semaphore;
             lock.type = KeyType::SortedSet;
-            setPermits(lock, { { .token = lock.token, .mode = lock.mode, .since = pastTime(nowMs) } });
+            std::vector<LockHolder> holders { { .token = lock.token, .mode = lock.mode, .since = pastTime(nowMs) } };
+            // Another permit may be taken before the first read.
+            if (m_random.bounded(2) == 0)
+                holders.push_back(newPermit());
+            setPermits(lock, holders);
         }
         addEvent(lock, LockEventKind::Acquired);
         m_delta.changed.emplace_back(lock);
+    }
+
+    LockHolder newPermit()
+    {
+        return {
+            .token = "holder-" + QByteArray::number(++holds), .mode = LockMode::Semaphore, .since = pastTime(nowMs)
+        };
     }
 
     static void setPermits(LockRecord& lock, const std::vector<LockHolder>& holders)
@@ -119,8 +130,7 @@ private:
         LockRecord& lock = m_locks[slot];
         std::vector<LockHolder> holders = *lock.extras->holders;
         if (isJoined)
-            holders.push_back(
-                { .token = "holder-" + QByteArray::number(++holds), .mode = lock.mode, .since = pastTime(nowMs) });
+            holders.push_back(newPermit());
         else
             holders.erase(holders.begin() + m_random.bounded(int(holders.size())));
         setPermits(lock, holders);
