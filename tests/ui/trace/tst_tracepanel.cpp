@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/files/savefile.h"
+#include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
@@ -190,6 +191,7 @@ private Q_SLOTS:
     void followsTheCommandsOfALock();
     void namesSavesAndOffersKeys();
     void drawsTheSandboxDeadlock();
+    void theDemoHasASlowWorker();
     void showsDatabasesAndBounds();
     void oneButtonFindsTheClients();
 };
@@ -631,6 +633,16 @@ void TracePanelTest::drawsTheSandboxDeadlock()
     QVERIFY(visibleText(ui.page()).contains(ui.flow().report()->findings.first().fix));
     keepTracePictures(
         ui.page(), QStringLiteral("trace-deadlock"), { { 640, 640 }, { 1024, 640 }, { 1100, 440 }, { 1600, 900 } });
+}
+
+void TracePanelTest::theDemoHasASlowWorker()
+{
+    TracedWindow ui;
+    ui.window.connectTo({ *parseConnectionUri(QStringLiteral("sandbox:?workload=demo")), false, {} });
+    QVERIFY(ui.reaches(TraceFlow::Step::Running)); // the demo diagnoses itself
+    sendLockRequest(*ui.window.view(), LockRequest::Action::History, { { { "lock:wallet", 0 } } });
+    const auto* sentence = ui.window.findChild<MessageStrip*>(u"clientSentence"_s);
+    QTRY_VERIFY2_WITH_TIMEOUT(sentence->text().startsWith(u"payments-3"), qPrintable(sentence->text()), tracePatience);
 }
 
 } // namespace lockscope
