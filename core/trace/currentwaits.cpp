@@ -11,8 +11,6 @@ namespace {
 
 constexpr qint64 leastWaiterPolls = 3;
 constexpr qint64 slowestPollUs = 5 * traceSecond;
-/// A status page refreshes at most once a second, give or take its timer.
-constexpr qint64 slowestWaitingReadUs = 900 * traceMillisecond;
 /// An application's own loops also read a few keys in turn, but not at the pace of a lock library.
 constexpr qint64 slowestBusyReadUs = longestPollingPauseUs / 2;
 /// More connections of one host than this, each used for a single attempt, are taken for one client that reconnects.
@@ -94,7 +92,7 @@ bool isWaitingReader(const KeyTrace& trace, const TracedWait& poll, qint64 nowUs
     if (letsHoldsPass)
         return false;
     if (poll.doesLittleElse())
-        return poll.intervalUs() <= slowestWaitingReadUs;
+        return true;
 
     // A status page may read only locks, and a holder may check its lock before each step of its work.
     const auto isOfHost = [&peer](const TracedHold& hold) { return isSameHost(hold.peers.latest(), peer); };

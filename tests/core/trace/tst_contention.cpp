@@ -589,8 +589,8 @@ void ContentionTest::aReaderWaitsOnlyWithEvidence_data()
     QTest::addColumn<bool>("looksFirst");
     QTest::addColumn<bool>("waits");
     QTest::newRow("a poller") << 500 << false << false << true;
-    QTest::newRow("a status page") << 1000 << false << false << false;
-    QTest::newRow("a slow poller that has acquired another lock") << 1000 << false << true << true;
+    QTest::newRow("a slow poller") << 2000 << false << false << true;
+    QTest::newRow("a slower busy poller that has acquired another lock") << 300 << true << true << true;
     QTest::newRow("a busy poller") << 50 << true << false << true;
     QTest::newRow("an application that reads its data") << 300 << true << false << false;
 }

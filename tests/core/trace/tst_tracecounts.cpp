@@ -333,7 +333,7 @@ void TraceCountsTest::aDashboardIsNoWaiter()
     Counted capture;
     capture.acquire(Counted::client(1), countedKey, Counted::token(1));
     capture.acquire(Counted::client(1), "lock:import", Counted::token(2));
-    for (int step = 0; step < 10; ++step, capture.wait(500)) {
+    for (int step = 0; step < 10; ++step, capture.wait(1000)) {
         for (const int host : { 2, 3, 4 })
             capture.command(Counted::client(host), { "EXISTS", countedKey });
         capture.command(Counted::client(2), { "LLEN", "queue:default" });
