@@ -943,6 +943,13 @@
             <numerusform>%1: library %2, %3 locks seen, confidence %4</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln groups would no longer be watched: %1</source>
+        <translation>
+            <numerusform>%Ln group would no longer be watched: %1</numerusform>
+            <numerusform>%Ln groups would no longer be watched: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ForceReleaseDialog</name>
@@ -1214,6 +1221,13 @@
         <translation>
             <numerusform>%n key was skipped based on sampling</numerusform>
             <numerusform>%n keys were skipped based on sampling</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n non-empty databases were not scanned: %1. Select them in “Databases to watch”</source>
+        <translation>
+            <numerusform>%n non-empty database was not scanned: %1. Select it in “Databases to watch”</numerusform>
+            <numerusform>%n non-empty databases were not scanned: %1. Select them in “Databases to watch”</numerusform>
         </translation>
     </message>
 </context>

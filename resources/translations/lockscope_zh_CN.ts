@@ -535,6 +535,10 @@
         <source>&apos;sentinel_password&apos; must be set to &apos;keychain&apos; because passwords are not read from this file</source>
         <translation>&apos;sentinel_password&apos; 必须为 keychain；不会从此文件读取密码</translation>
     </message>
+    <message>
+        <source>a Kubernetes Secret requires a Kubernetes target</source>
+        <translation>Kubernetes Secret 需要 Kubernetes 目标</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AcquireDialog</name>
@@ -627,10 +631,6 @@
         <translation>大多数锁组件会等待普通字符串锁。Redisson 只会等待采用其自身格式的锁。</translation>
     </message>
     <message>
-        <source>F&amp;ormat:</source>
-        <translation>格式(&amp;O)：</translation>
-    </message>
-    <message>
         <source>Detect automatically</source>
         <translation>自动检测</translation>
     </message>
@@ -645,6 +645,22 @@
     <message>
         <source>Contact the holder.</source>
         <translation>请联系持有者。</translation>
+    </message>
+    <message>
+        <source>&amp;Library:</source>
+        <translation>锁组件(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>Choose the library that uses this key.</source>
+        <translation>请选择使用此键的锁组件。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>The lock was not acquired.</source>
+        <translation>未获取该锁。</translation>
     </message>
 </context>
 <context>
@@ -861,20 +877,12 @@
         <translation>看板</translation>
     </message>
     <message>
-        <source>H&amp;ide tokens and hosts</source>
-        <translation>隐藏令牌和主机(&amp;I)</translation>
-    </message>
-    <message>
         <source>&amp;Previous change</source>
         <translation>上一次变化(&amp;P)</translation>
     </message>
     <message>
         <source>&amp;Next change</source>
         <translation>下一次变化(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;History</source>
-        <translation>历史(&amp;H)</translation>
     </message>
     <message>
         <source>Al&amp;erts</source>
@@ -947,10 +955,6 @@
     <message>
         <source>Show a full-screen dashboard; Esc closes it</source>
         <translation>显示全屏仪表盘；按 Esc 关闭</translation>
-    </message>
-    <message>
-        <source>Presentation mode: hide tokens and hosts, and disable force-release</source>
-        <translation>投屏模式：隐藏令牌和主机，并禁用强制释放</translation>
     </message>
     <message>
         <source>Switch to full screen</source>
@@ -1189,10 +1193,6 @@
         <translation>查看过去某一时刻的锁</translation>
     </message>
     <message>
-        <source>Show who held each lock, for how long, and how the lock was released or lost</source>
-        <translation>显示每个锁的历次持有者、持有时长，以及锁是如何释放或丢失的</translation>
-    </message>
-    <message>
         <source>Show the actions performed on locks, with their reasons and outcomes</source>
         <translation>显示对锁执行的操作及其原因和结果</translation>
     </message>
@@ -1203,14 +1203,6 @@
     <message>
         <source>&amp;Incidents</source>
         <translation>事故(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Trac&amp;e this lock</source>
-        <translation>追踪此锁(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Show what a trace found for the selected lock, or start a trace</source>
-        <translation>显示所选锁的追踪结果，或开始追踪</translation>
     </message>
     <message>
         <source>Trace all locks for up to 70 seconds and list any problems found</source>
@@ -1257,10 +1249,6 @@
         <translation>显示当前和过去的事故，及其告警和操作</translation>
     </message>
     <message>
-        <source>&amp;Undo force-release…</source>
-        <translation>撤销强制释放(&amp;U)…</translation>
-    </message>
-    <message>
         <source>Restore the locks of the last force-release, or of the selected audit entry</source>
         <translation>恢复上一次强制释放或所选审计条目的锁</translation>
     </message>
@@ -1271,6 +1259,34 @@
     <message>
         <source>List short-lived locks below the others, and refresh them once a second</source>
         <translation>在其他锁下方列出短时锁，并每秒刷新一次</translation>
+    </message>
+    <message>
+        <source>&amp;Restore locks…</source>
+        <translation>恢复锁(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Find hold&amp;ers and waiters</source>
+        <translation>查找持有者和等待者(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Show which clients hold the selected lock, and which wait for it</source>
+        <translation>显示哪些客户端持有所选的锁，哪些在等待</translation>
+    </message>
+    <message>
+        <source>Presentation &amp;mode</source>
+        <translation>投屏模式(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Hide tokens and hosts, and disable force-release</source>
+        <translation>隐藏令牌和主机，并禁用强制释放</translation>
+    </message>
+    <message>
+        <source>&amp;Activity</source>
+        <translation>活动(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Expand the Activity pane; repeat to list the holds of all locks</source>
+        <translation>展开“活动”窗格；再次使用可列出所有锁的持有记录</translation>
     </message>
 </context>
 <context>
@@ -1426,22 +1442,6 @@
         <translation>追踪期间，客户端共等待 %1。最长等待 %2。</translation>
     </message>
     <message>
-        <source>%1× slower, ≥ %2–%3</source>
-        <translation>耗时 %1 倍，≥ %2–%3</translation>
-    </message>
-    <message>
-        <source>Holds of %1 took %2 instead of %3 at least from %4 to %5.</source>
-        <translation>至少在 %4 至 %5 期间，%1 的持有时长从 %3 增至 %2。</translation>
-    </message>
-    <message>
-        <source>%1× slower, %2–%3</source>
-        <translation>耗时 %1 倍，%2–%3</translation>
-    </message>
-    <message>
-        <source>Holds of %1 took %2 instead of %3 from %4 to %5.</source>
-        <translation>%4 至 %5，%1 的持有时长从 %3 增至 %2。</translation>
-    </message>
-    <message>
         <source>Not observed for %1.</source>
         <translation>有 %1 未被观测。</translation>
     </message>
@@ -1484,6 +1484,80 @@
     <message>
         <source>%1 (%2 shortened)</source>
         <translation>%1（另有 %2 个缩短了 TTL）</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>%1× slower</source>
+        <translation>变慢 %1 倍</translation>
+    </message>
+    <message>
+        <source>1 in %1 holds is %2× slower</source>
+        <translation>每 %1 次持有中有 1 次变慢 %2 倍</translation>
+    </message>
+    <message>
+        <source>1 in %1 holds was %2× slower</source>
+        <translation>每 %1 次持有中曾有 1 次变慢 %2 倍</translation>
+    </message>
+    <message>
+        <source>at least since %1</source>
+        <translation>至少自 %1 起</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>at least from %1 to %2</source>
+        <translation>至少从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 expired</source>
+        <translation>%2 次中有 %1 次过期</translation>
+    </message>
+    <message>
+        <source>Clients waiting</source>
+        <translation>有客户端在等待</translation>
+    </message>
+    <message>
+        <source>Clients waited</source>
+        <translation>曾有客户端等待</translation>
+    </message>
+    <message>
+        <source>Clients waited %1</source>
+        <translation>客户端等待了 %1</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>直到 %1</translation>
+    </message>
+    <message>
+        <source>during the trace</source>
+        <translation>追踪期间</translation>
+    </message>
+    <message>
+        <source>Holds of %1 took %2 instead of %3 %4.</source>
+        <extracomment>%4 is a time, such as &quot;since 14:03:06&quot;</extracomment>
+        <translation>%4，%1 的持有时长为 %2，而通常为 %3。</translation>
+    </message>
+    <message>
+        <source>1 in %1 holds of %2 took %3 instead of %4 %5.</source>
+        <extracomment>%5 is a time, such as &quot;since 14:03:06&quot;</extracomment>
+        <translation>%5，%2 每 %1 次持有中有 1 次时长为 %3，而通常为 %4。</translation>
+    </message>
+    <message>
+        <source>Longest hold: %1</source>
+        <translation>最长持有：%1</translation>
+    </message>
+    <message>
+        <source>In use: %1</source>
+        <translation>使用情况：%1</translation>
     </message>
 </context>
 <context>
@@ -2498,6 +2572,14 @@
     <message>
         <source>%1 Write one rule for each alternative.</source>
         <translation>%1请为每个可选项单独编写一条规则。</translation>
+    </message>
+    <message>
+        <source>Some possibly stuck locks (%1 in total) do not match any alert rule yet. To list them, filter the locks by “stuck:”.</source>
+        <translation>部分可能卡住的锁（共 %1 个）尚未匹配任何告警规则。要列出它们，请按“stuck:”筛选锁。</translation>
+    </message>
+    <message>
+        <source>Number of locks held for more than a minute: %1. Diagnose can tell whether their holders are stuck or just busy.</source>
+        <translation>持有超过一分钟的锁数量：%1。“诊断”可以判断其持有者是卡住了还是只是繁忙。</translation>
     </message>
 </context>
 <context>
@@ -4173,10 +4255,6 @@
         <translation>没有持有者的活动迹象</translation>
     </message>
     <message>
-        <source>The observation was too short to tell whether %1 is stuck. Clients waited for that lock, and it was not released</source>
-        <translation>观察时间太短，无法判断 %1 是否卡住。有客户端等待该锁，且该锁未被释放</translation>
-    </message>
-    <message>
         <source>No lock matches &quot;%1&quot; so far.</source>
         <translation>目前没有与“%1”匹配的锁。</translation>
     </message>
@@ -4223,6 +4301,22 @@
     <message>
         <source>The evidence for this step is %1 old, and the lock may have changed hands since.</source>
         <translation>此步骤依据的是 %1前的证据，此后锁可能已更换持有者。</translation>
+    </message>
+    <message>
+        <source>The command omits the password, so set REDISCLI_AUTH before you run it.</source>
+        <translation>该命令不含密码，请先设置 REDISCLI_AUTH 再运行。</translation>
+    </message>
+    <message>
+        <source>An operator has taken this lock over. Ask that operator before you change it.</source>
+        <translation>有操作员已接管此锁。更改前请先询问该操作员。</translation>
+    </message>
+    <message>
+        <source>Clients may be waiting. Observe for longer to see whether the lock changes hands, or check whether its holder is running.</source>
+        <translation>可能有客户端在等待。请延长观察时间以确认锁是否易手，或检查其持有者是否仍在运行。</translation>
+    </message>
+    <message>
+        <source>The observation was too short to tell whether %1 is stuck. Clients seemed to wait for that lock, and it was not released</source>
+        <translation>观察时间太短，无法判断 %1 是否卡住。似乎有客户端在等待该锁，且该锁未被释放</translation>
     </message>
 </context>
 <context>
@@ -4447,10 +4541,6 @@
         <translation>%1，于 %2后</translation>
     </message>
     <message>
-        <source>undoes entry %1</source>
-        <translation>撤销条目 %1</translation>
-    </message>
-    <message>
         <source>Entry</source>
         <translation>条目</translation>
     </message>
@@ -4549,6 +4639,10 @@
     <message>
         <source>an unidentified client after %1</source>
         <translation>身份不明的客户端，%1 后</translation>
+    </message>
+    <message>
+        <source>restores entry %1</source>
+        <translation>恢复条目 %1</translation>
     </message>
 </context>
 <context>
@@ -4773,16 +4867,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>显示此批次的条目</translation>
     </message>
     <message>
-        <source>&amp;Undo batch…</source>
-        <translation>撤销整批(&amp;U)…</translation>
-    </message>
-    <message>
         <source>A restore cannot be undone. Release the locks again instead.</source>
         <translation>恢复操作无法撤销。请改为再次释放这些锁。</translation>
     </message>
     <message>
         <source>No lock of this batch can be restored.</source>
         <translation>此批次中没有可以恢复的锁。</translation>
+    </message>
+    <message>
+        <source>&amp;Restore batch…</source>
+        <translation>恢复整批(&amp;R)…</translation>
     </message>
 </context>
 <context>
@@ -9822,6 +9916,22 @@ To declare what is normal for some keys, add lines like these to
         <source>the age is unknown; the key was last used this long ago</source>
         <translation>持有时长未知；此为距该键上次被使用的时间</translation>
     </message>
+    <message>
+        <source>the figures of semaphores and read locks are minimums: a holder that came and went between two reads is not counted</source>
+        <translation>信号量和读锁的数值是最小值：在两次读取之间出现又离开的持有者不会被计入</translation>
+    </message>
+    <message>
+        <source>BUSY</source>
+        <translation>占用率</translation>
+    </message>
+    <message>
+        <source>WAITING</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>NOTE</source>
+        <translation>提示</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ClientTable</name>
@@ -9835,7 +9945,7 @@ To declare what is normal for some keys, add lines like these to
     </message>
     <message>
         <source>Holds</source>
-        <translation>持有</translation>
+        <translation>持有记录</translation>
     </message>
     <message>
         <source>Median</source>
@@ -9846,12 +9956,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>持有时长</translation>
     </message>
     <message>
-        <source>Waits</source>
-        <translation>等待次数</translation>
+        <source>Waited</source>
+        <translation>等待时间</translation>
     </message>
     <message>
-        <source>Waited</source>
-        <translation>等待时长</translation>
+        <source>Longest wait</source>
+        <translation>最长等待</translation>
     </message>
     <message>
         <source>Refusals</source>
@@ -9883,10 +9993,6 @@ To declare what is normal for some keys, add lines like these to
 </context>
 <context>
     <name>lockscope::CommandList</name>
-    <message>
-        <source>Follow commands…</source>
-        <translation>跟随命令…</translation>
-    </message>
     <message>
         <source>Commands</source>
         <translation>命令</translation>
@@ -9926,6 +10032,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The commands are unknown, because the trace was refused.</source>
         <translation>追踪被拒绝，因此命令未知。</translation>
+    </message>
+    <message>
+        <source>Trace commands…</source>
+        <translation>追踪命令…</translation>
     </message>
 </context>
 <context>
@@ -10145,6 +10255,17 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Comparison</source>
         <translation>比较</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ConfText</name>
+    <message>
+        <source>a key pattern is not a regular expression; write * for any text</source>
+        <translation>键模式不是正则表达式；请用 * 表示任意文本</translation>
+    </message>
+    <message>
+        <source>%1 is treated as part of the name; write * for any text</source>
+        <translation>%1 被视为名称的一部分；请用 * 表示任意文本</translation>
     </message>
 </context>
 <context>
@@ -10821,10 +10942,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::ConnectionsDialog</name>
     <message>
-        <source>Connections</source>
-        <translation>已保存的连接</translation>
-    </message>
-    <message>
         <source>Search names, groups, servers and notes</source>
         <translation>搜索名称、分组、服务器和备注</translation>
     </message>
@@ -10958,6 +11075,10 @@ To declare what is normal for some keys, add lines like these to
         <source>The connection&apos;s password will be deleted when you close this window.</source>
         <translation>关闭此窗口时将删除该连接的密码。</translation>
     </message>
+    <message>
+        <source>Saved connections</source>
+        <translation>已保存的连接</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Connector</name>
@@ -10978,10 +11099,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此链接指向 %1，与任何已打开或已保存的连接都不匹配。</translation>
     </message>
     <message>
-        <source>Opening a link does not start kubectl. Connect with --kube or the connection form, then open the link again.</source>
-        <translation>打开链接不会启动 kubectl。请先使用 --kube 或连接表单建立连接，然后再次打开该链接。</translation>
-    </message>
-    <message>
         <source>The locks that you acquired in this tab are no longer being renewed and will expire.</source>
         <translation>您在此标签页中获取的锁已停止续期，将会过期。</translation>
     </message>
@@ -10992,6 +11109,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>This tab has reconnected with writes disabled because the server is marked as production.</source>
         <translation>此服务器已标记为生产环境，因此本标签页已重新连接并禁用写入。</translation>
+    </message>
+    <message>
+        <source>Opening a link does not start kubectl. Connect through Kubernetes first, then open the link again.</source>
+        <translation>打开链接不会启动 kubectl。请先通过 Kubernetes 连接，然后再次打开链接。</translation>
     </message>
 </context>
 <context>
@@ -11091,6 +11212,46 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Add a pause to the retry loop of this client.</source>
         <translation>请在该客户端的重试循环中加入停顿。</translation>
+    </message>
+    <message>
+        <source>Clients of %1.</source>
+        <translation>%1 的客户端。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 keys in %2.</source>
+        <translation>%2 中 %1 个键的客户端。</translation>
+    </message>
+    <message>
+        <source>Clients waited, but the trace shows no single cause.</source>
+        <translation>有客户端等待，但追踪未显示单一原因。</translation>
+    </message>
+    <message>
+        <source>The trace saw refused attempts, but no client that waited.</source>
+        <translation>追踪发现了被拒绝的尝试，但未发现等待的客户端。</translation>
+    </message>
+    <message>
+        <source>The trace saw no client wait.</source>
+        <translation>追踪未发现等待的客户端。</translation>
+    </message>
+    <message>
+        <source>%1 holds %2 and waits for %3.</source>
+        <translation>%1 持有 %2，并在等待 %3。</translation>
+    </message>
+    <message>
+        <source>no wait seen in %1</source>
+        <translation>%1 内未发现等待</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%2 内共 %1</translation>
+    </message>
+    <message>
+        <source>longest %1</source>
+        <translation>最长 %1</translation>
+    </message>
+    <message>
+        <source>Holds of other or unknown clients: %1.</source>
+        <translation>其他或未知客户端的持有次数：%1。</translation>
     </message>
 </context>
 <context>
@@ -11346,10 +11507,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
-        <source>&amp;Columns shown</source>
-        <translation>显示的列(&amp;C)</translation>
-    </message>
-    <message>
         <source>&amp;Sort by</source>
         <translation>排序依据(&amp;S)</translation>
     </message>
@@ -11372,6 +11529,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The settings file has errors.</source>
         <translation>设置文件有错误。</translation>
+    </message>
+    <message>
+        <source>&amp;Columns</source>
+        <translation>列(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -11694,6 +11855,30 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>wait for the migration to finish. If it was interrupted, complete it with redis-cli --cluster fix</source>
         <translation>请等待迁移完成。如果迁移已中断，请使用 redis-cli --cluster fix 完成迁移</translation>
+    </message>
+    <message>
+        <source>if you connected through a forwarded port, connect through Kubernetes or an SSH tunnel to reach every node. Otherwise, connect to the whole cluster: %2</source>
+        <translation>如果您是通过转发端口连接的，请通过 Kubernetes 或 SSH 隧道连接以访问所有节点。否则，请连接到整个集群：%2</translation>
+    </message>
+    <message>
+        <source>nothing was changed. Connect to the whole cluster: %2. If you connected through a forwarded port, connect through Kubernetes or an SSH tunnel to reach every node</source>
+        <translation>未做任何更改。请连接到整个集群：%2。如果您是通过转发端口连接的，请通过 Kubernetes 或 SSH 隧道连接以访问所有节点</translation>
+    </message>
+    <message>
+        <source>check whether the original holders are still running, because the same job could run twice. The Server page checks the server&apos;s persistence settings</source>
+        <translation>请检查原持有者是否仍在运行，因为同一任务可能会运行两次。“服务器”页面会检查服务器的持久化设置</translation>
+    </message>
+    <message>
+        <source>wait until loading finishes</source>
+        <translation>请等待加载完成</translation>
+    </message>
+    <message>
+        <source>the address was announced by %2. Connect through Kubernetes or an SSH tunnel, or configure the servers to announce a reachable address (cluster-announce-ip, replica-announce-ip)</source>
+        <translation>该地址由 %2 通告。请通过 Kubernetes 或 SSH 隧道连接，或将服务器配置为通告可达的地址（cluster-announce-ip、replica-announce-ip）</translation>
+    </message>
+    <message>
+        <source>if the Sentinels have their own credentials, enter them in the connection form</source>
+        <translation>如果 Sentinel 有自己的凭据，请在连接表单中输入</translation>
     </message>
 </context>
 <context>
@@ -12948,6 +13133,18 @@ To declare what is normal for some keys, add lines like these to
         <source>This server blocks CONFIG, so use your provider&apos;s console or the configuration file: %1.</source>
         <translation>此服务器禁用了 CONFIG，请使用服务商的控制台或配置文件：%1。</translation>
     </message>
+    <message>
+        <source>Connect with a single redis-cluster:// URI. If these are forwarded ports, connect through Kubernetes or an SSH tunnel.</source>
+        <translation>请使用单个 redis-cluster:// URI 连接。如果这些是转发的端口，请通过 Kubernetes 或 SSH 隧道连接。</translation>
+    </message>
+    <message>
+        <source>To read every key, run a deep scan (Shift+F5), and look for locks without a TTL in the list.</source>
+        <translation>要读取所有键，请运行深度扫描（Shift+F5），然后在列表中查找没有 TTL 的锁。</translation>
+    </message>
+    <message>
+        <source>To send fewer commands, give the connection key patterns, or lower the server load in Preferences.</source>
+        <translation>要减少命令数，请为连接指定键模式，或在首选项中降低服务器负载。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DoctorPage</name>
@@ -13572,10 +13769,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>a long-running command is blocking the server; wait until it finishes</source>
         <translation>有长时间运行的命令正在阻塞服务器；请等待其完成</translation>
-    </message>
-    <message>
-        <source>this version does not support the operation</source>
-        <translation>此版本不支持该操作</translation>
     </message>
     <message>
         <source>check the host name in the URI and your DNS settings</source>
@@ -14726,6 +14919,10 @@ To declare what is normal for some keys, add lines like these to
         <source>this is not a valid term. Separate terms with spaces. To search for text, enclose it in double quotes</source>
         <translation>不是有效的条件。请用空格分隔各个条件。要搜索文本，请用双引号将其括起来</translation>
     </message>
+    <message>
+        <source>unknown library; Tools › Lock libraries lists the valid names</source>
+        <translation>未知的锁组件；“工具 › 锁组件”列出了有效名称</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::FindLocksDialog</name>
@@ -14744,10 +14941,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Pattern</source>
         <translation>模式</translation>
-    </message>
-    <message>
-        <source>Locks seen</source>
-        <translation>发现的锁</translation>
     </message>
     <message>
         <source>Confidence</source>
@@ -14820,12 +15013,34 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>This search samples the keyspace and suggests key patterns that look like locks. Nothing is changed on the server.</source>
-        <translation>此查找会对键空间抽样，并列出疑似锁的键模式。不会更改服务器上的任何内容。</translation>
-    </message>
-    <message>
         <source>Discover key patterns</source>
         <translation>发现键模式</translation>
+    </message>
+    <message>
+        <source>These patterns come from the locks seen so far and from a sample of the keyspace. Only the checked patterns will be watched. Nothing is changed on the server.</source>
+        <translation>这些模式来自迄今见到的锁以及键空间的抽样。只有勾选的模式会被监视。服务器上不会有任何更改。</translation>
+    </message>
+    <message>
+        <source>In the sample</source>
+        <translation>样本中</translation>
+    </message>
+    <message>
+        <source>Acquisitions</source>
+        <translation>获取次数</translation>
+    </message>
+    <message>
+        <source>(other groups)</source>
+        <translation>（其他组）</translation>
+    </message>
+    <message>
+        <source>All groups seen so far stay watched.</source>
+        <translation>迄今见到的所有组都会继续被监视。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln groups would no longer be watched: %1</source>
+        <translation>
+            <numerusform>%Ln 个组将不再被监视：%1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14901,14 +15116,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>取消(&amp;C)</translation>
     </message>
     <message>
-        <source>Force-release a lock</source>
-        <translation>强制释放锁</translation>
-    </message>
-    <message>
-        <source>Force-release %1 locks</source>
-        <translation>强制释放 %1 个锁</translation>
-    </message>
-    <message>
         <source>Result: %1</source>
         <translation>结果：%1</translation>
     </message>
@@ -14931,10 +15138,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Handing back: %1</source>
         <translation>正在交还：%1</translation>
-    </message>
-    <message>
-        <source>PRODUCTION – %1</source>
-        <translation>生产环境 – %1</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Force-release %1 locks</source>
@@ -15046,10 +15249,6 @@ To declare what is normal for some keys, add lines like these to
         <source>Nothing to force-release</source>
         <translation>没有可强制释放的锁</translation>
     </message>
-    <message>
-        <source>Force-releasing…</source>
-        <translation>正在强制释放…</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::GoToTimeDialog</name>
@@ -15128,48 +15327,36 @@ To declare what is normal for some keys, add lines like these to
         <translation>此时段内结束的持有的时长中位数</translation>
     </message>
     <message>
-        <source>Longest</source>
-        <translation>最长</translation>
-    </message>
-    <message>
-        <source>The longest hold that ended in this period</source>
-        <translation>此时段内结束的最长持有</translation>
-    </message>
-    <message>
         <source>Hold time</source>
         <translation>持有时长</translation>
     </message>
     <message>
-        <source>A bar shows the median, and a pale bar shows a much longer hold. A dot marks an expiry.</source>
-        <translation>柱形表示中位数，浅色柱形表示明显更长的持有。圆点表示过期。</translation>
+        <source>Note</source>
+        <translation>提示</translation>
     </message>
     <message>
-        <source>In use</source>
-        <translation>占用</translation>
+        <source>What is unusual: expiries, waiting clients, a slowdown, or silence</source>
+        <translation>异常情况：过期、客户端等待、变慢或无活动</translation>
     </message>
     <message>
-        <source>The share of the time that a lock was held, or the average number of held locks in a group</source>
-        <translation>锁被持有的时间占比，或锁组中同时被持有的锁的平均数量</translation>
+        <source>A bar shows the median, or the slow holds of a slowdown. A pale bar shows a much longer hold, and a dot marks an expiry.</source>
+        <translation>柱形表示中位数，变慢期间则表示较慢的持有。浅色柱形表示长得多的持有，圆点表示过期。</translation>
     </message>
     <message>
-        <source>Waited</source>
-        <translation>等待时长</translation>
+        <source>Busy</source>
+        <translation>占用率</translation>
     </message>
     <message>
-        <source>The total time that clients waited during the latest trace</source>
-        <translation>最近一次追踪期间客户端的总等待时长</translation>
+        <source>The share of the time that the group&apos;s busiest key was held. A single worker can also keep a key busy.</source>
+        <translation>该组中最繁忙的键被持有的时间占比。单个工作进程也可能让一个键一直被占用。</translation>
     </message>
     <message>
-        <source>Expired</source>
-        <translation>已过期</translation>
+        <source>Waiting</source>
+        <translation>等待者</translation>
     </message>
     <message>
-        <source>The holds that expired instead of being released</source>
-        <translation>未释放而过期的持有</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>The clients that are known to wait. A dash means unknown, because clients that poll leave no sign.</source>
+        <translation>已知正在等待的客户端。短横线表示未知，因为轮询的客户端不会留下痕迹。</translation>
     </message>
 </context>
 <context>
@@ -15452,8 +15639,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>所选行</translation>
     </message>
     <message>
-        <source>Restore locks</source>
-        <translation>恢复锁</translation>
+        <source>Undo force-release</source>
+        <translation>撤销强制释放</translation>
+    </message>
+    <message>
+        <source>Hide tokens and hosts</source>
+        <translation>隐藏令牌和主机</translation>
+    </message>
+    <message>
+        <source>Trace this lock</source>
+        <translation>追踪此锁</translation>
     </message>
 </context>
 <context>
@@ -15695,6 +15890,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Token fingerprint</source>
         <translation>令牌指纹</translation>
     </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::HoldAge</name>
@@ -15776,14 +15975,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::HoldsPanel</name>
     <message>
-        <source>&amp;Anonymize</source>
-        <translation>匿名化(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Save recording…</source>
-        <translation>保存录制(&amp;S)…</translation>
-    </message>
-    <message>
         <source>Holder: a token, a host or #fingerprint</source>
         <translation>持有者：令牌、主机或 #指纹</translation>
     </message>
@@ -15814,22 +16005,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>&amp;Reload</source>
         <translation>重新加载(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Exports the history of these locks for the selected period, including all holders. Tokens are replaced with fingerprints.</source>
-        <translation>导出这些锁在所选时段内的历史，包括所有持有者。令牌会替换为指纹。</translation>
-    </message>
-    <message>
-        <source>Replaces keys, holders and servers with consistent pseudonyms</source>
-        <translation>将键、持有者和服务器替换为化名（同一名称始终使用同一化名）</translation>
-    </message>
-    <message>
-        <source>Record token &amp;prefixes…</source>
-        <translation>录制令牌前缀(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Opens Preferences, where you can choose to record token prefixes. A recorded prefix lets you find the token in application logs</source>
-        <translation>打开首选项以启用令牌前缀录制，之后即可根据前缀在应用日志中查找令牌</translation>
     </message>
     <message>
         <source>Holds</source>
@@ -17589,6 +17764,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks may be missed if their names do not look like lock names. To include these locks, use --match or declare their family.</source>
         <translation>键的变更速度超过了 Lockscope 的读取速率上限。短时锁的键名若不具备锁的特征，就可能被漏掉。请用 --match 选择这些锁，或声明其锁组件。</translation>
     </message>
+    <message>
+        <source>Keys are changing too fast for Lockscope to read them all within its rate limit. Short-lived locks may be missed if their names do not look like lock names. To include these locks, add them to the connection&apos;s key patterns, or declare their library.</source>
+        <translation>键变化太快，Lockscope 无法在速率限制内全部读取。名称不像锁的短期锁可能会被遗漏。要包含这些锁，请将其加入连接的键模式，或声明其锁组件。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::LockActionBar</name>
@@ -18583,6 +18762,10 @@ To declare what is normal for some keys, add lines like these to
         <source>This role needs a TTL, but the key has none. The group would still be worth checking.</source>
         <translation>此角色需要 TTL，但该键没有 TTL。该锁组仍会标为“值得检查”。</translation>
     </message>
+    <message>
+        <source>Recommendation: choose a TTL that lets a running holder finish.</source>
+        <translation>建议：选择足以让仍在运行的持有者完成工作的 TTL。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::NodeTracer</name>
@@ -18741,6 +18924,12 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>根据抽样结果跳过了 %n 个键</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n non-empty databases were not scanned: %1. Select them in “Databases to watch”</source>
+        <translation>
+            <numerusform>有 %n 个非空数据库未被扫描：%1。请在“要监视的数据库”中选择它们</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::OperationControl</name>
@@ -18773,12 +18962,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>无法获取锁。</translation>
     </message>
     <message>
-        <source>Select the entry that you want to undo.</source>
-        <translation>请选择要撤销的条目。</translation>
-    </message>
-    <message>
         <source>The audit log no longer has this force-release.</source>
         <translation>审计日志中已没有这次强制释放。</translation>
+    </message>
+    <message>
+        <source>Select the entry whose lock you want to restore.</source>
+        <translation>请选择要恢复其锁的条目。</translation>
     </message>
 </context>
 <context>
@@ -19070,6 +19259,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>to reach both nodes of the migration, connect to redis-cluster://%1</source>
         <translation>如需访问迁移涉及的两个节点，请连接到 redis-cluster://%1</translation>
+    </message>
+    <message>
+        <source>the lock and these related keys are on different nodes: %1</source>
+        <translation>该锁与这些相关键位于不同的节点上：%1</translation>
+    </message>
+    <message>
+        <source>the token cannot be checked atomically: scripts are not allowed, and the server rejects transactions because its memory is full. Free some memory, allow EVAL, or select “Force-release even if the holder changes”</source>
+        <translation>无法原子地检查令牌：不允许使用脚本，且服务器因内存已满而拒绝事务。请释放一些内存、允许 EVAL，或选择“即使持有者变化也强制释放”</translation>
     </message>
 </context>
 <context>
@@ -19381,6 +19578,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the last known holder stored this lock as a %1, so a string makes such clients fail with WRONGTYPE instead of waiting</source>
         <translation>已知的上一个持有者以 %1 类型存储此锁，因此字符串会使这类客户端因 WRONGTYPE 而失败，而不是等待</translation>
+    </message>
+    <message>
+        <source>%1. To write a string anyway, choose the library “plain”</source>
+        <translation>%1。如仍要写入字符串，请选择锁组件“plain”</translation>
+    </message>
+    <message>
+        <source>this key is marked as a lock, but its type is unknown. If its clients store a set, a string makes them fail with WRONGTYPE. If they store a string, choose the library “plain”</source>
+        <translation>此键被标记为锁，但类型未知。如果其客户端存储的是集合，写入字符串会使它们因 WRONGTYPE 而失败。如果它们存储的是字符串，请选择锁组件“plain”</translation>
+    </message>
+    <message>
+        <source>this key may belong to %1, whose clients wait only for a lock in their own format. If so, choose that library</source>
+        <translation>此键可能属于 %1，其客户端只会等待自身格式的锁。如果是这样，请选择该锁组件</translation>
+    </message>
+    <message>
+        <source>%1. These libraries are possible: %2</source>
+        <translation>%1。可选的锁组件：%2</translation>
     </message>
 </context>
 <context>
@@ -20437,10 +20650,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>未知：无法写入录制文件（%1）</translation>
     </message>
     <message>
-        <source>briefly held locks may not be listed: the event buffer overflowed (%1)</source>
-        <translation>短暂持有的锁可能未列出：事件缓冲区溢出（%1）</translation>
-    </message>
-    <message>
         <source>unknown: the recorded data is corrupt (%1)</source>
         <translation>未知：录制的数据已损坏（%1）</translation>
     </message>
@@ -20503,6 +20712,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>unknown: this period is before the start of the recording (%1)</source>
         <translation>未知：此时段早于记录的开始时间（%1）</translation>
+    </message>
+    <message>
+        <source>briefly held locks may not be listed: some events were dropped (%1)</source>
+        <translation>短暂持有的锁可能未列出：部分事件已丢弃（%1）</translation>
     </message>
 </context>
 <context>
@@ -20866,6 +21079,10 @@ To declare what is normal for some keys, add lines like these to
         <source>only production connections require you to enable writes first</source>
         <translation>只有生产连接才需要先启用写入</translation>
     </message>
+    <message>
+        <source>the username or password appears to contain &apos;/&apos; or &apos;?&apos;. Encode these characters as %2F and %3F, or enter the password in its own field</source>
+        <translation>用户名或密码似乎包含 &apos;/&apos; 或 &apos;?&apos;。请将这些字符编码为 %2F 和 %3F，或在密码栏中单独输入密码</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseForm</name>
@@ -20955,6 +21172,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>No lock is checked. Live or connected holders, leaders and possible locks start unchecked.</source>
         <translation>未勾选任何锁。存活或仍在连接的持有者、领导者和疑似锁默认不勾选。</translation>
+    </message>
+    <message>
+        <source>Force-release a lock</source>
+        <translation>强制释放锁</translation>
+    </message>
+    <message>
+        <source>Force-release %1 locks</source>
+        <translation>强制释放 %1 个锁</translation>
+    </message>
+    <message>
+        <source>PRODUCTION – %1</source>
+        <translation>生产环境 – %1</translation>
     </message>
 </context>
 <context>
@@ -21540,6 +21769,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the restore was rolled back on this master</source>
         <translation>已在此主节点上回滚恢复操作</translation>
+    </message>
+    <message>
+        <source>the server at %1 has been replaced or restarted since entry %2 was written (its run_id and replication ID have changed), so the lock may never have existed there</source>
+        <translation>自写入条目 %2 以来，%1 处的服务器已被替换或重启（其 run_id 和复制 ID 已改变），因此该锁可能从未存在于该服务器上</translation>
+    </message>
+    <message>
+        <source>entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the original server, or restore the lock on this server anyway</source>
+        <translation>条目 %1 针对的是 %2（数据库 %3），但您连接的是 %4（数据库 %5）。请连接到原服务器，或仍在此服务器上恢复该锁</translation>
     </message>
 </context>
 <context>
@@ -23623,10 +23860,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>system、light 或 dark</translation>
     </message>
     <message>
-        <source>a mode of --listen</source>
-        <translation>--listen 的一种模式</translation>
-    </message>
-    <message>
         <source>en or zh_CN</source>
         <translation>en 或 zh_CN</translation>
     </message>
@@ -23653,6 +23886,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>expected [SECTION] or NAME=VALUE</source>
         <translation>应为 [SECTION] 或 NAME=VALUE</translation>
+    </message>
+    <message>
+        <source>auto, notifications, tracking or poll</source>
+        <translation>auto、notifications、tracking 或 poll</translation>
     </message>
 </context>
 <context>
@@ -23804,6 +24041,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>its recording cannot be copied to %1: %2</source>
         <translation>无法将其记录复制到 %1：%2</translation>
+    </message>
+    <message>
+        <source>a segment of its recording has %1 MiB, which exceeds the download limit of %2 MiB</source>
+        <translation>其录制的一个分段有 %1 MiB，超过了 %2 MiB 的下载上限</translation>
+    </message>
+    <message>
+        <source>the recorder does not evaluate alert rules</source>
+        <translation>该录制器不评估告警规则</translation>
     </message>
 </context>
 <context>
@@ -23989,10 +24234,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::StepBox</name>
     <message>
-        <source>Trace…</source>
-        <translation>追踪…</translation>
-    </message>
-    <message>
         <source>Check the server</source>
         <translation>检查服务器</translation>
     </message>
@@ -24011,6 +24252,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Force-release…</source>
         <translation>强制释放…</translation>
+    </message>
+    <message>
+        <source>Find holders and waiters…</source>
+        <translation>查找持有者和等待者…</translation>
     </message>
 </context>
 <context>
@@ -24152,10 +24397,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>已录制的持有：%L1。过期：%L2。</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
         <source>client %1</source>
         <translation>客户端 %1</translation>
     </message>
@@ -24214,10 +24455,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>历史详情</translation>
     </message>
     <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
         <source>Holds</source>
         <translation>持有记录</translation>
     </message>
@@ -24230,16 +24467,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>时间</translation>
     </message>
     <message>
-        <source>Last hour</source>
-        <translation>最近一小时</translation>
-    </message>
-    <message>
         <source>Last 24 hours</source>
         <translation>最近 24 小时</translation>
-    </message>
-    <message>
-        <source>Last 7 days</source>
-        <translation>最近 7 天</translation>
     </message>
     <message>
         <source>Entire recording</source>
@@ -24250,10 +24479,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>跳转到时间(&amp;G)…</translation>
     </message>
     <message>
-        <source>E&amp;xport…</source>
-        <translation>导出(&amp;X)…</translation>
-    </message>
-    <message>
         <source>Export the history</source>
         <translation>导出历史</translation>
     </message>
@@ -24262,32 +24487,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>HTML 或文本 (*.html *.txt)</translation>
     </message>
     <message>
-        <source>Press Enter to show the locks as they were at that time</source>
-        <translation>按 Enter 查看当时的锁</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>事件</translation>
-    </message>
-    <message>
         <source>Reading…</source>
         <translation>正在读取…</translation>
     </message>
     <message>
         <source>What to do: %1</source>
         <translation>处理建议：%1</translation>
-    </message>
-    <message>
-        <source>%1 and others</source>
-        <translation>%1 等</translation>
     </message>
     <message>
         <source>The history was saved as %1.</source>
@@ -24304,14 +24509,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Clear the selected period (Esc)</source>
         <translation>清除所选时段 (Esc)</translation>
-    </message>
-    <message>
-        <source>Last minute</source>
-        <translation>最近 1 分钟</translation>
-    </message>
-    <message>
-        <source>Last 5 minutes</source>
-        <translation>最近 5 分钟</translation>
     </message>
     <message>
         <source>Last 15 minutes</source>
@@ -24332,6 +24529,34 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Last 2 hours</source>
         <translation>最近 2 小时</translation>
+    </message>
+    <message>
+        <source>E&amp;xport</source>
+        <translation>导出(&amp;X)</translation>
+    </message>
+    <message>
+        <source>&amp;History as HTML or text…</source>
+        <translation>历史，HTML 或文本格式(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>&amp;Trace as HTML…</source>
+        <translation>追踪，HTML 格式(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Trace as &amp;JSON…</source>
+        <translation>追踪，JSON 格式(&amp;J)…</translation>
+    </message>
+    <message>
+        <source>&amp;Recording…</source>
+        <translation>录制(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>&amp;Anonymized recording…</source>
+        <translation>匿名化的录制(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Record token &amp;prefixes…</source>
+        <translation>录制令牌前缀(&amp;P)…</translation>
     </message>
 </context>
 <context>
@@ -24413,10 +24638,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>未知</translation>
     </message>
     <message>
-        <source>at most %1</source>
-        <translation>最多 %1</translation>
-    </message>
-    <message>
         <source>seen by a trace</source>
         <translation>追踪发现有等待者</translation>
     </message>
@@ -24471,10 +24692,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>one hold</source>
         <translation>一次持有</translation>
-    </message>
-    <message>
-        <source>Lane %1</source>
-        <translation>泳道 %1</translation>
     </message>
     <message>
         <source>%1 hold from %2 to %3</source>
@@ -24543,6 +24760,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>%1 held at a time</source>
         <translation>同时持有 %1 个</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>longest %1</source>
+        <translation>最长 %1</translation>
+    </message>
+    <message>
+        <source>Waited</source>
+        <translation>等待时间</translation>
+    </message>
+    <message>
+        <source>traced</source>
+        <translation>已追踪</translation>
     </message>
 </context>
 <context>
@@ -24944,10 +25177,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>stores the lock as a hash in Redisson&apos;s format; each release publishes a message that wakes one waiter</source>
         <translation>以 Redisson 格式的哈希保存锁；每次释放发布一条消息，唤醒一个等待者</translation>
-    </message>
-    <message>
-        <source>acquires the lock on a majority of independent masters (specify --uri once per master)</source>
-        <translation>在过半数独立主节点上获取锁（每个主节点指定一次 --uri）</translation>
     </message>
     <message>
         <source>acquires the lock with SET NX PX, and releases it with an atomic compare-and-delete</source>
@@ -26893,6 +27122,90 @@ To declare what is normal for some keys, add lines like these to
         <source>Not tested: %1.</source>
         <translation>未测试：%1。</translation>
     </message>
+    <message>
+        <source>Flush standard output after each reply, and do not block if a lock is already held. If the adapter is just slow, increase “Timeout”</source>
+        <translation>请在每次响应后刷新标准输出，并且不要在锁已被持有时阻塞。如果适配器只是较慢，请增大“超时”</translation>
+    </message>
+    <message>
+        <source>The adapter set a TTL of about %2 instead of the requested %1. Use the request&apos;s &quot;ttl_ms&quot; value, or set “TTL” to match your code.</source>
+        <translation>适配器设置的 TTL 约为 %2，而不是请求的 %1。请使用请求中的 &quot;ttl_ms&quot; 值，或将“TTL”设为与您的代码一致。</translation>
+    </message>
+    <message>
+        <source>%1 disrupts the server and is allowed only in a sandbox</source>
+        <translation>%1 会干扰服务器，只允许在沙盒中使用</translation>
+    </message>
+    <message>
+        <source>The run was ended before it released this key. If the key is a lock, raise “Run for”.</source>
+        <translation>该次运行在释放此键之前就被结束了。如果此键是锁，请增大“运行时长”。</translation>
+    </message>
+    <message>
+        <source>It may be using its real server, so it was not run again. Make it read REDIS_URL, or REDIS_HOST and REDIS_PORT, put {url} in its arguments, or set “Redis port”.</source>
+        <translation>它可能在使用真实服务器，因此没有再次运行。请让它读取 REDIS_URL 或 REDIS_HOST 和 REDIS_PORT，在其参数中加入 {url}，或设置“Redis 端口”。</translation>
+    </message>
+    <message>
+        <source>If this key is not meant as a lock, add %1 to “Ignore”.</source>
+        <translation>如果此键并非用作锁，请将 %1 加入“忽略”。</translation>
+    </message>
+    <message>
+        <source>If the program is meant to continue without the lock, add %1 to “Ignore”.</source>
+        <translation>如果程序本就应在没有锁时继续运行，请将 %1 加入“忽略”。</translation>
+    </message>
+    <message>
+        <source>If each real instance has its own token, such as its host name, add %1 to “Ignore”.</source>
+        <translation>如果每个真实实例都有自己的令牌（例如主机名），请将 %1 加入“忽略”。</translation>
+    </message>
+    <message>
+        <source>The pattern in “Work” backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
+        <translation>“工作”中的模式在程序输出上回溯过多。请简化该正则表达式，并避免 (a+)+ 这样的嵌套重复。</translation>
+    </message>
+    <message>
+        <source>The first run had acquired a lock, and was still running. If the program does not exit, set “Run for”, for example to 10 s.</source>
+        <translation>第一次运行已获取锁且仍在运行。如果程序不会退出，请设置“运行时长”，例如 10 秒。</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 possible locks were tested. Enter the others in “Match”.</source>
+        <translation>%2 个疑似锁中只测试了 %1 个。请在“匹配”中输入其余的键。</translation>
+    </message>
+    <message>
+        <source>The key %1 is used like a cache. If it is a lock, enter its full name in “Match”, and fill in “Work”.</source>
+        <translation>键 %1 的用法像缓存。如果它是锁，请在“匹配”中输入其完整名称，并填写“工作”。</translation>
+    </message>
+    <message>
+        <source>The program reads %1 and then sets it. Only a line that matches “Work” can show whether this key is a lock or a cache.</source>
+        <translation>程序先读取 %1，然后设置它。只有与“工作”匹配的行才能表明此键是锁还是缓存。</translation>
+    </message>
+    <message>
+        <source>The second run did not repeat the line that matched “Work”. Make sure that every run has the same work to do.</source>
+        <translation>第二次运行没有再次输出与“工作”匹配的行。请确保每次运行要做的工作相同。</translation>
+    </message>
+    <message>
+        <source>No line matched “Work” after the program had acquired a lock.</source>
+        <translation>程序获取锁之后，没有任何行与“工作”匹配。</translation>
+    </message>
+    <message>
+        <source>Only %1 was tested, which belongs to the queue library. Make sure that a job takes the program&apos;s own lock, or enter this key in “Match”.</source>
+        <translation>只测试了 %1，而它属于队列组件。请确保任务会获取程序自己的锁，或在“匹配”中输入此键。</translation>
+    </message>
+    <message>
+        <source>The first run acquired %1, but later runs missed it. If that is intended, add the key to “Ignore”. %2</source>
+        <translation>第一次运行获取了 %1，但之后的运行没有。如果这是有意的，请将该键加入“忽略”。%2</translation>
+    </message>
+    <message>
+        <source>If the program takes a lock for each request or job, enter a command that sends one in “Request”.</source>
+        <translation>如果程序为每个请求或任务获取锁，请在“请求”中输入发送请求或任务的命令。</translation>
+    </message>
+    <message>
+        <source>To test exclusion, make the program print a line during its work, and enter that line in “Work”.</source>
+        <translation>要测试互斥，请让程序在工作期间输出一行，并在“工作”中输入该行。</translation>
+    </message>
+    <message>
+        <source>To test exclusion, fill in “Work” with a line that appears only if the work was done.</source>
+        <translation>要测试互斥，请在“工作”中填写仅在完成工作时才会出现的行。</translation>
+    </message>
+    <message>
+        <source>acquires the lock on a majority of independent masters (specify one URI per master)</source>
+        <translation>在多数独立主节点上获取锁（每个主节点指定一个 URI）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -27249,10 +27562,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>锁组件不会自动为此锁续期</translation>
     </message>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
         <source>The lock was being renewed every %1, but renewals have stopped. Last renewal: %2 ago. Its TTL has since elapsed.</source>
         <translation>该锁原本每 %1续期一次，但续期已停止。上次续期：%2前。其 TTL 现已到期。</translation>
     </message>
@@ -27514,6 +27823,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Select the new holder</source>
         <translation>选择新持有者</translation>
+    </message>
+    <message>
+        <source>serialized; fingerprint %1</source>
+        <translation>已序列化；指纹 %1</translation>
     </message>
 </context>
 <context>
@@ -28400,6 +28713,14 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>JSON 输出中还有 %n 个问题。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>clients keep reading the key, and may be waiting</source>
+        <translation>客户端持续读取该键，可能正在等待</translation>
+    </message>
+    <message>
+        <source>waiter %1 has been kept out for at least %2 (%3)</source>
+        <translation>等待者 %1 至少已有 %2 无法获取该锁（%3）</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -28486,20 +28807,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>主机名(&amp;O)…</translation>
     </message>
     <message>
-        <source>&amp;Save</source>
-        <translation>保存(&amp;S)</translation>
-    </message>
-    <message>
         <source>Show host or pod names from a file in /etc/hosts format</source>
         <translation>从 /etc/hosts 格式的文件中读取并显示主机名或 Pod 名称</translation>
-    </message>
-    <message>
-        <source>As &amp;HTML…</source>
-        <translation>保存为 HTML(&amp;H)…</translation>
-    </message>
-    <message>
-        <source>As &amp;JSON…</source>
-        <translation>保存为 JSON(&amp;J)…</translation>
     </message>
     <message>
         <source>Keys that are used as locks</source>
@@ -28572,16 +28881,32 @@ To declare what is normal for some keys, add lines like these to
         <translation>客户端和发现</translation>
     </message>
     <message>
-        <source>&amp;Trace again…</source>
-        <translation>重新追踪(&amp;T)…</translation>
-    </message>
-    <message>
-        <source>Find &amp;holders and waiters…</source>
-        <translation>查找持有者和等待者(&amp;H)…</translation>
-    </message>
-    <message>
         <source>Redis does not record which clients hold a lock or wait for it. A brief trace finds them.</source>
         <translation>Redis 不记录哪些客户端持有锁或等待锁。短暂的追踪可以找出它们。</translation>
+    </message>
+    <message>
+        <source>Without MONITOR, only tokens can name the holders, and Redis does not record who waits.</source>
+        <translation>没有 MONITOR 时，只能通过令牌识别持有者，而 Redis 不记录谁在等待。</translation>
+    </message>
+    <message>
+        <source>The tokens name these holders, but Redis does not record who waits.</source>
+        <translation>令牌标明了这些持有者，但 Redis 不记录谁在等待。</translation>
+    </message>
+    <message>
+        <source>The tokens do not name their holders, and Redis does not record who waits.</source>
+        <translation>令牌未标明持有者，而 Redis 也不记录谁在等待。</translation>
+    </message>
+    <message>
+        <source>Trace &amp;again…</source>
+        <translation>重新追踪(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Find holders and &amp;waiters…</source>
+        <translation>查找持有者和等待者(&amp;W)…</translation>
+    </message>
+    <message>
+        <source>Traces the server for %1.</source>
+        <translation>对服务器追踪 %1。</translation>
     </message>
 </context>
 <context>
@@ -28650,16 +28975,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>获取</translation>
     </message>
     <message>
-        <source>Blocked</source>
-        <translation>被阻塞</translation>
-    </message>
-    <message>
         <source>The rate at which clients acquire locks</source>
         <translation>客户端获取锁的速率</translation>
     </message>
     <message>
-        <source>The number of clients that are known to be blocked by a problem</source>
-        <translation>已知被问题阻塞的客户端数量</translation>
+        <source>Waiting</source>
+        <translation>等待者</translation>
+    </message>
+    <message>
+        <source>The clients that are known to wait. A dash means unknown, because clients that poll leave no sign.</source>
+        <translation>已知正在等待的客户端。短横线表示未知，因为轮询的客户端不会留下痕迹。</translation>
     </message>
 </context>
 <context>

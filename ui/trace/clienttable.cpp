@@ -24,7 +24,10 @@ enum ClientRole : quint16 { HeldShareRole = Qt::UserRole, IsSlowRole };
 /// Draws a bar before the share of the time held.
 class HeldShareDelegate final : public QStyledItemDelegate {
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    explicit HeldShareDelegate(QObject* parent)
+        : QStyledItemDelegate(parent)
+    {
+    }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
