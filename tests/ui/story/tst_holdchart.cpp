@@ -299,7 +299,7 @@ void HoldChartTest::aSelectedPeriodListsItsHolds()
         qPrintable(visibleText(*card)));
 
     const auto lists
-        = [&shop](int count) { return QTest::qWaitFor([&] { return shop.holds.rowCount() == count; }, chartPatience); };
+        = [&shop](int rows) { return QTest::qWaitFor([&] { return shop.holds.rowCount() == rows; }, chartPatience); };
     QTest::keyClick(&shop.view, Qt::Key_Escape);
     QVERIFY(lists(203) && shop.page.isVisible());
     QTest::keyClick(&shop.view, Qt::Key_Right, Qt::ShiftModifier);
