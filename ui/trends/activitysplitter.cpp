@@ -100,13 +100,18 @@ void ActivitySplitter::followList()
         m_listRoom = roomWithSpare;
 }
 
+/// The user may be about to click that row. A pointer that rests below the last row does not keep the pane closed.
+bool ActivitySplitter::wouldCoverPointedRow() const
+{
+    const QPoint pointer = QCursor::pos();
+    const bool isOnRow = m_list->underMouse() && m_rows.rowAt(m_rows.viewport()->mapFromGlobal(pointer).y()) >= 0;
+    return isOnRow && mapFromGlobal(pointer).y() >= height() - openHeight();
+}
+
 void ActivitySplitter::followRows()
 {
     followList();
-
-    // The user may be about to click that row of the list.
-    const bool wouldCoverPointer = m_list->underMouse() && mapFromGlobal(QCursor::pos()).y() >= height() - openHeight();
-    m_hasRows = m_pane->hasRows() && (m_hasRows || !wouldCoverPointer);
+    m_hasRows = m_pane->hasRows() && (m_hasRows || !wouldCoverPointedRow());
     arrange();
 }
 

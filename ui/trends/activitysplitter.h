@@ -41,6 +41,7 @@ private:
     [[nodiscard]] int shownPercent() const;
     [[nodiscard]] int openHeight() const;
     [[nodiscard]] bool hasRoomForBoth() const;
+    [[nodiscard]] bool wouldCoverPointedRow() const;
 
     QWidget* m_list;
     const QTableView& m_rows;
@@ -48,7 +49,7 @@ private:
     int m_percent = 0; // of the height, for the open pane; 0 unless the user has set it
     int m_listRoom = 0; // in rows
     qint64 m_listFilledMs = 0; // when the list last needed its room
-    bool m_hasRows = false; // lags behind the pane while opening it would cover the pointer
+    bool m_hasRows = false; // lags behind the pane while opening it would cover the row under the pointer
     bool m_isCollapsed = false;
     bool m_isExpanded = false;
 };

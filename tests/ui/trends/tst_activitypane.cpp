@@ -285,13 +285,18 @@ void ActivityPaneTest::withoutActivityOrRoomOnlyTheHeaderShows()
 void ActivityPaneTest::thePaneDoesNotOpenUnderThePointer()
 {
     PaneHost host;
-    host.ui.pane->setTable({}, {});
     host.splitter->move(host.mapFromGlobal(QCursor::pos()) - QPoint(100, 500));
-    for (const bool isPointedAt : { true, false }) {
+    const auto opensWith = [&host](int locks, bool isPointedAt) {
+        host.held.setStringList(QStringList(locks));
+        host.ui.pane->setTable({}, {});
         host.splitter->widget(0)->setAttribute(Qt::WA_UnderMouse, isPointedAt);
         host.ui.pane->setTable(host.shop.table(), {});
-        QCOMPARE(host.ui.view->isHidden(), isPointedAt);
-    }
+        return !host.ui.view->isHidden();
+    };
+
+    QVERIFY(opensWith(2, true)); // the pointer is below the last row
+    QVERIFY(!opensWith(40, true));
+    QVERIFY(opensWith(40, false));
 }
 
 void ActivityPaneTest::theSizeIsRemembered()
