@@ -7,6 +7,7 @@
 #include "bench/benchreport.h"
 #include "bench/recordedweek.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
 #include "common/settings.h"
 #include "connections/connectionsdialog.h"
 #include "connections/connectiontree.h"
@@ -159,14 +160,15 @@ void tryDiscovery(ListTrial& trial)
     }
     FakeDeployment fake({ .locks = 0 });
     fake.setDiscovery(report);
+    Session session;
+    session.setDeployment(&fake);
     std::optional<FindLocksDialog> dialog;
     trial.step(
-        u"find locks"_s, [&] { dialog.emplace(&fake).show(); }, [&] { return rowsIn(*dialog) == trial.rows; });
+        u"find locks"_s, [&] { dialog.emplace(&fake, session.trace().problems()).show(); },
+        [&] { return rowsIn(*dialog) == trial.rows; });
     trial.step(
         u"uncheck"_s, [&] { dialog->findChild<QTreeWidget*>()->topLevelItem(0)->setCheckState(0, Qt::Unchecked); });
 
-    Session session;
-    session.setDeployment(&fake);
     FamilyPreview preview(session);
     preview.setVisible(true);
     const FamilyFileContents declared = parseFamilyFile("[group jobs]\nkey = lock:<name>\nrole = mutex\n", {});

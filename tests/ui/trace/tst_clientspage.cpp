@@ -249,7 +249,7 @@ void ClientsPageTest::tableLanesAndSentenceNameTheSameClients()
         const QMap<QString, qint64> table = tableHolds();
         const QMap<QString, qint64> drawn = laneHolds();
         const auto hasAllHolds = [&](const QString& name) { return drawn[name] >= table[name] && table[name] > 3; };
-        return table.keys() == drawn.keys() && std::ranges::all_of(table.keys(), hasAllHolds);
+        return table.size() == drawn.size() && std::all_of(table.keyBegin(), table.keyEnd(), hasAllHolds);
     };
     QCOMPARE(
         tableHolds().keys(), (QStringList { u"api-1 (127.0.0.1)"_s, u"api-2 (127.0.0.1)"_s, u"api-3 (127.0.0.1)"_s }));
@@ -297,11 +297,11 @@ void ClientsPageTest::aGroupShowsItsWaitChains()
     // A member that names its thread proves that the holder of one lock is the waiter for another.
     const auto ask = [](TracedApplication& client, const Client& role, const QByteArray& key) {
         const QByteArray member = QUuid::createUuidV3({}, role.name).toByteArray(QUuid::WithoutBraces) + ":41";
-        client.run({ "EVAL",
-            "if redis.call('hexists', KEYS[1], ARGV[1]) == 0 and redis.call('exists', KEYS[1]) == 1 then "
-            "return redis.call('pttl', KEYS[1]) end "
-            "redis.call('hset', KEYS[1], ARGV[1], 1) redis.call('pexpire', KEYS[1], 300000)",
-            "1", key, member });
+        const QByteArray script
+            = "if redis.call('hexists', KEYS[1], ARGV[1]) == 0 and redis.call('exists', KEYS[1]) == 1 then "
+              "return redis.call('pttl', KEYS[1]) end "
+              "redis.call('hset', KEYS[1], ARGV[1], 1) redis.call('pexpire', KEYS[1], 300000)";
+        client.run({ "EVAL", script, "1", key, member });
     };
     std::vector<std::unique_ptr<TracedApplication>> clients;
     for (const Client& role : roles) {
