@@ -210,7 +210,7 @@ void ContentionSums::limitSize()
 }
 
 /// An application that opens and names a connection for each job has many names with one hold at most. They are no
-/// processes, and share the row of their host.
+/// processes, and share the row of their host. A named client whose other tokens name one process is that process.
 QHash<quint64, TracedClient> ContentionSums::shownClients(const Group& group)
 {
     constexpr int mostSingleUseNames = 4;
@@ -219,13 +219,19 @@ QHash<quint64, TracedClient> ContentionSums::shownClients(const Group& group)
             && client.sums.waits.count <= 1;
     };
     QHash<QByteArray, int> singleUseNames;
-    for (const Client& client : group.clients)
+    QMultiHash<std::pair<QByteArray, QByteArray>, QString> processesByName;
+    for (const Client& client : group.clients) {
         singleUseNames[client.who.ip()] += isSingleUse(client) ? 1 : 0;
+        if (!client.who.name.isEmpty() && !client.who.process.isEmpty())
+            processesByName.insert({ client.who.ip(), client.who.name }, client.who.process);
+    }
 
     QHash<quint64, TracedClient> shown;
     for (auto client = group.clients.cbegin(); client != group.clients.cend(); ++client) {
         TracedClient& who = shown[client.key()] = client->who;
-        if (isSingleUse(*client) && singleUseNames.value(who.ip()) > mostSingleUseNames)
+        if (const std::pair name(who.ip(), who.name); processesByName.count(name) == 1)
+            who.process = processesByName.value(name);
+        else if (isSingleUse(*client) && singleUseNames.value(who.ip()) > mostSingleUseNames)
             who.name.clear();
     }
     return shown;

@@ -183,8 +183,8 @@ QString ActivityRowText::noteTime(const ActivityNote& note) const
     const WaitingSpell& spell = m_row.group.waiting;
     if (note.kind == ActivityNote::Kind::Waiters && note.isCurrent)
         return tr("since %1").arg(activityClockText(spell.fromMs));
-    if (note.kind == ActivityNote::Kind::Waiters)
-        return tr("until %1").arg(activityClockText(spell.untilMs));
+    if (note.kind == ActivityNote::Kind::Waiters) // after a trace, clients that poll leave no sign
+        return tr("at least until %1").arg(activityClockText(spell.untilMs));
     if (note.kind == ActivityNote::Kind::TracedWaits)
         return tr("during the trace");
     return note.kind == ActivityNote::Kind::Slowdown ? slowdownTime() : QString();

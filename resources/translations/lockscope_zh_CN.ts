@@ -1534,8 +1534,8 @@
         <translation>客户端等待了 %1</translation>
     </message>
     <message>
-        <source>until %1</source>
-        <translation>直到 %1</translation>
+        <source>at least until %1</source>
+        <translation>至少到 %1</translation>
     </message>
     <message>
         <source>during the trace</source>
@@ -28837,8 +28837,8 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>Findings not shown: %1. Save the report to see all findings.</source>
-        <translation>另有 %1 项发现未显示。保存报告即可查看全部内容。</translation>
+        <source>Findings not shown: %1. Export the trace to see all findings.</source>
+        <translation>另有 %1 项发现未显示。导出追踪结果即可查看全部内容。</translation>
     </message>
     <message>
         <source>The lock table will now list %1 whenever the key exists.</source>

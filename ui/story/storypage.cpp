@@ -451,7 +451,7 @@ void StoryPage::showChronicle(const ChronicleJob& job)
     const bool isFirstChart = hasHolds && m_lanes->isHidden();
     const bool isDense = chronicle.isExcerpt || m_lanes->isDense();
     const bool showsMistake = chronicle.urgency > Urgency::WorthChecking && m_isTimeRequested;
-    const bool showsPreset = hasHolds && (m_isPresetChosen || (isDense && !showsMistake));
+    const bool showsPreset = hasHolds && (m_isPresetChosen || ((isDense || m_isPeriodRequested) && !showsMistake));
 
     m_holds->setEvents(job.events);
     m_lanes->setChronicle(chronicle, hasHolds ? chart : nullptr, showsPreset ? presetPeriod(*chart) : SelectedPeriod());

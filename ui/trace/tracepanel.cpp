@@ -321,7 +321,6 @@ void TracePanel::showFindings(const TraceReport& report)
     struct Card {
         const TraceFinding* finding;
         const Problem* problem;
-        bool isSelected;
         TraceSeverity severity;
     };
     QList<Card> findings;
@@ -333,22 +332,21 @@ void TracePanel::showFindings(const TraceReport& report)
         if (isExplainedByRole(finding, m_trace.problems().account(), diagnosis) || isOverruled(finding, diagnosis)
             || std::ranges::any_of(diagnosis.problems, replaces))
             continue;
+
+        // A trace of one lock follows its wait chain, so all its findings belong to that lock.
+        const bool isAsked = m_trace.flow().reportKey() || isSelected(finding.database, finding.keys);
         // The lanes and the tables show plain contention, which must not bury the problems.
-        if (!omitsContention || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty())
-            findings.append({ &finding, nullptr, isSelected(finding.database, finding.keys), finding.severity });
+        if (isAsked && (!omitsContention || finding.kind != TraceFinding::Kind::Contention || !finding.cycle.isEmpty()))
+            findings.append({ &finding, nullptr, finding.severity });
     }
     for (const Problem& problem : diagnosis.problems) {
-        const bool isAsked = isSelected(problem.database, problem.keys);
-        if (shownReport() && needsOwnCard(problem)
-            && ((isAsked && m_locks.key) || problem.severity != TraceSeverity::Info))
-            findings.append({ nullptr, &problem, isAsked, problem.severity });
+        const bool isAsked = shownReport() && isSelected(problem.database, problem.keys);
+        if (isAsked && needsOwnCard(problem) && (m_locks.key || problem.severity != TraceSeverity::Info))
+            findings.append({ nullptr, &problem, problem.severity });
     }
-    std::ranges::stable_sort(
-        findings, std::greater(), [](const Card& card) { return std::pair(card.isSelected, card.severity); });
-    // A trace of one lock follows its wait chain, so all its findings belong to that lock.
-    const qsizetype count = std::min<qsizetype>(
-        m_trace.flow().reportKey() ? findings.size() : std::ranges::count(findings, true, &Card::isSelected),
-        mostTraceCards);
+
+    std::ranges::stable_sort(findings, std::greater(), &Card::severity);
+    const qsizetype count = std::min(findings.size(), mostTraceCards);
     const bool isProblemFirst = count > 0 && findings.first().severity != TraceSeverity::Info;
     m_resultColumn->setDirection(isProblemFirst ? QBoxLayout::BottomToTop : QBoxLayout::TopToBottom);
 
@@ -365,7 +363,7 @@ void TracePanel::showFindings(const TraceReport& report)
             m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt, adviceTarget(m_trace));
     }
     m_moreFindings->setText(
-        tr("Findings not shown: %1. Save the report to see all findings.").arg(findings.size() - count));
+        tr("Findings not shown: %1. Export the trace to see all findings.").arg(findings.size() - count));
     m_moreFindings->setVisible(findings.size() > count);
 }
 

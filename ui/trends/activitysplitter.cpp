@@ -69,7 +69,7 @@ void ActivitySplitter::toggleFold()
 void ActivitySplitter::choosePercent(int percent)
 {
     m_percent = std::clamp(percent, leastActivityPercent, mostActivityPercent);
-    arrange();
+    arrange(true);
     Q_EMIT choicesChanged();
 }
 
@@ -115,7 +115,7 @@ void ActivitySplitter::followRows()
     arrange();
 }
 
-void ActivitySplitter::arrange()
+void ActivitySplitter::arrange(bool isUsersChoice)
 {
     using Form = ActivityPane::Form;
     const bool isOpen = !m_isCollapsed && m_hasRows && hasRoomForBoth();
@@ -126,7 +126,7 @@ void ActivitySplitter::arrange()
     handle(1)->setEnabled(isOpen);
 
     // A problem that appears above the list must not move the row under the pointer.
-    const bool staysStill = m_pane->underMouse() && m_percent == 0 && wasOpen && height() > m_pane->height() * 5 / 4;
+    const bool staysStill = m_pane->underMouse() && !isUsersChoice && wasOpen && height() > m_pane->height() * 5 / 4;
     const int wanted = !isOpen ? m_pane->headerHeight() : staysStill ? m_pane->height() : openHeight();
     if (!m_isExpanded && wanted != m_pane->height())
         setSizes({ height() - handleWidth() - wanted, wanted });
@@ -157,7 +157,7 @@ void ActivitySplitter::setChoices(const QJsonObject& stored)
     m_isCollapsed = stored.value(u"collapsed").toBool();
     if (const int period = stored.value(u"period").toInt(); period >= 0 && period < activityPeriodCount)
         m_pane->setPeriod(ActivityPeriod(period));
-    arrange();
+    arrange(true);
 }
 
 } // namespace lockscope

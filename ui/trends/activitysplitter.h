@@ -35,7 +35,7 @@ protected:
 private:
     void followRows();
     void followList();
-    void arrange();
+    void arrange(bool isUsersChoice = false);
     void toggleFold();
     void choosePercent(int percent);
     [[nodiscard]] int shownPercent() const;

@@ -2,6 +2,7 @@
 #include "locks/evidence/tracereport.h"
 
 #include "base/text/bytetext.h"
+#include "locks/evidence/processname.h"
 #include "locks/evidence/unseenrelease.h"
 
 #include <QCoreApplication>
@@ -296,7 +297,7 @@ QString clientNameText(const TracedClient& client, ClientDetail detail)
 
     const QString first = parts.takeFirst();
     const QString name = parts.isEmpty() ? first : QStringLiteral("%1 (%2)").arg(first, parts.join(u", "));
-    return isProcess ? placedName(name, displayText(client.process.toUtf8(), widest)) : name;
+    return isProcess ? placedProcessName(name, displayText(client.process.toUtf8(), widest)) : name;
 }
 
 QString placedName(const QString& place, const QString& name)

@@ -4,6 +4,7 @@
 #include "assessment/ledger/processlabels.h"
 #include "families/model/ownerhints.h"
 #include "locks/evidence/contention.h"
+#include "locks/evidence/processname.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -129,7 +130,7 @@ void PartyFinder::addPlaces(const TraceReport& trace)
 
 StoryParty PartyFinder::ofProcess(const QString& process) const
 {
-    return { StoryParty::Kind::Client, placedName(m_places.value(process), process) };
+    return { StoryParty::Kind::Client, placedProcessName(m_places.value(process), process) };
 }
 
 StoryParty PartyFinder::ofHolder(const QList<OwnerHint>& hints) const

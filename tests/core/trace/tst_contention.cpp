@@ -225,6 +225,7 @@ private Q_SLOTS:
     void aFastScheduleIsNoWait();
     void tasksThatOfferTheTimeMayShareAConnection();
     void namesOfSingleConnectionsAreNoProcesses();
+    void aNamedProcessHasOneRow();
     void anEarlierHoldBelongsToItsProcess();
     void aClientForWhomNobodyWaitsIsNotBlamed();
     void aWaiterDoesNotInheritItsAbandonedWaits();
@@ -722,6 +723,25 @@ void ContentionTest::namesOfSingleConnectionsAreNoProcesses()
     QCOMPARE(group.clients.size(), 2);
     for (const ContentionClient& client : group.clients)
         QVERIFY(client.figures.holds == 600 && !client.isProcess());
+}
+
+void ContentionTest::aNamedProcessHasOneRow()
+{
+    // The process uses two libraries, and only the tokens of one name it.
+    Contended capture;
+    capture.free(contendedKey);
+    for (int port = 1; port <= 2; ++port) {
+        const QByteArray client = Contended::client(1, port);
+        const QByteArray token = (port == 1 ? "web-1:4103:" : "") + Contended::token(port).left(32);
+        capture.command(client, { "CLIENT", "SETNAME", "web-1" });
+        capture.setNx(client, contendedKey, token);
+        capture.release(client, contendedKey, token);
+    }
+
+    const ContentionGroup group = contendedGroupOf(capture);
+    QCOMPARE(group.clients.size(), 1);
+    QCOMPARE(group.clients.constFirst().name(), QStringLiteral("web-1 (10.0.0.1) \u00b7 pid 4103"));
+    QCOMPARE(group.clients.constFirst().figures.holds, 2);
 }
 
 void ContentionTest::anEarlierHoldBelongsToItsProcess()

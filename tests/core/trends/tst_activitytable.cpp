@@ -231,7 +231,7 @@ void ActivityTableTest::waitingIsAMinimumOrUnknown()
     QCOMPARE(shown(), u"≥ 5|≥ 5|Clients waiting since "_s + timeAt(13));
     shop.holds.clear();
     shop.work(15);
-    QCOMPARE(shown(), u"–|–|Clients waited until "_s + timeAt(20));
+    QCOMPARE(shown(), u"–|–|Clients waited at least until "_s + timeAt(20));
     QCOMPARE(shop.trends.waitingClients({ .blocked = 3 }), 3);
 }
 

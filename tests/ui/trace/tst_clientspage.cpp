@@ -2,6 +2,7 @@
 #include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/widgets/messagestrip.h"
+#include "deployment/problemwatch.h"
 #include "deployment/traceflow.h"
 #include "locktable/locktableview.h"
 #include "past/holdspanel.h"
@@ -114,6 +115,7 @@ private Q_SLOTS:
     void tableLanesAndSentenceNameTheSameClients_data();
     void tableLanesAndSentenceNameTheSameClients();
     void aGroupShowsItsWaitChains();
+    void aKeyShowsItsPeriodAndNoOtherProblem();
     void withoutMonitorTheTokensNameTheHolders();
     void aSlowdownIsOnTheCardOfItsLocks();
     void thePageHasFewControls();
@@ -328,6 +330,36 @@ void ClientsPageTest::aGroupShowsItsWaitChains()
     QVERIFY2(sentence().endsWith(u"and waits for lock:account:alice."), qPrintable(sentence()));
     QVERIFY(!tabText().contains(u"reporter"));
     keepPictures(u"clients-chain"_s);
+}
+
+void ClientsPageTest::aKeyShowsItsPeriodAndNoOtherProblem()
+{
+    // Every second hold of another lock expires.
+    const auto hasOtherProblem = [this] {
+        return std::ranges::any_of(m_tab->findChild<ProblemWatch*>()->diagnosis().problems,
+            [](const Problem& problem) { return problem.keys.contains("lock:report"); });
+    };
+    int step = 0;
+    QTimer reports;
+    connect(&reports, &QTimer::timeout, this, [&] {
+        const QByteArray token = QUuid::createUuid().toByteArray(QUuid::Id128);
+        if (++step % 6 == 2)
+            m_server->client.run({ "DEL", "lock:report" });
+        if (step % 6 == 1 || step % 6 == 2)
+            m_server->client.run({ "SET", "lock:report", token, "NX", "PX", "1000" });
+    });
+    reports.start(400);
+    QTRY_VERIFY_WITH_TIMEOUT(hasOtherProblem(), 2 * clientsPatience);
+
+    TracedApplication(m_server->server->port()).tryLock("lock:job", "7f9c2ba4e88f827d616045507605853e");
+    QVERIFY(ShellFixture::settle(m_tab));
+    open("lock:job");
+    QTRY_VERIFY_WITH_TIMEOUT(lanes().picture().chart, clientsPatience);
+    QTRY_COMPARE_WITH_TIMEOUT(lanes().axis().from(), lanes().picture().chart->known.fromMs, clientsPatience);
+
+    QVERIFY(startTrace() && m_server->waitUntilMonitored() && finishTrace());
+    QVERIFY(hasOtherProblem() && tabText().contains(u"Results for lock:job"));
+    QVERIFY2(!tabText().contains(u"lock:report") && !tabText().contains(u"not shown"), qPrintable(tabText()));
 }
 
 void ClientsPageTest::withoutMonitorTheTokensNameTheHolders()

@@ -208,6 +208,13 @@ void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
     host.splitter->setChoices({ { u"percent"_s, 37 } });
     QCOMPARE(heightAfter(2, 10), belowLongList);
     QCOMPARE(host.splitter->choices().value(u"percent").toInt(), 37);
+
+    // A problem appears above the list while the user points at a row of the pane.
+    host.ui.pane->setAttribute(Qt::WA_UnderMouse);
+    host.splitter->resize(host.width(), host.height() - 30);
+    QCOMPARE(heightAfter(2, 10), belowLongList);
+    Q_EMIT host.ui.pane->resizeRequested(1);
+    QVERIFY(host.ui.pane->height() > belowLongList);
 }
 
 void ActivityPaneTest::newsComesFirstUnlessPointedAtOrSorted()
