@@ -157,11 +157,27 @@ void ProblemList::foldLeads()
         if (line(i)->isFold())
             line(i)->setFolded(leads);
     }
+    keepRoomOfFold(isBelowFold);
+
     m_columns.reset();
     executeDelayedItemsLayout(); // until then, Qt paints no line at all after one was added or removed
-    setVisible(count() > 0 && !m_showsPast);
+    setVisible(shownHeight() > 0 && !m_showsPast);
     updateGeometry();
     viewport()->update();
+}
+
+/// A fold line that has returned will probably do so again, and would move the locks each time.
+void ProblemList::keepRoomOfFold(bool hasFold)
+{
+    constexpr std::chrono::minutes calmTime(2);
+    if (hasFold && !m_hasFold)
+        m_isFoldBlinking = !m_foldIsRecent.hasExpired();
+    else if (m_foldIsRecent.hasExpired() && !isLockListStill())
+        m_isFoldBlinking = false;
+
+    m_hasFold = hasFold;
+    if (hasFold)
+        m_foldIsRecent.setRemainingTime(calmTime);
 }
 
 bool ProblemList::isLockListStill() const { return m_isPaused || m_table.isStill(); }
@@ -223,7 +239,7 @@ void ProblemList::setShowsPast(bool showsPast)
     m_showsPast = showsPast;
     if (showsPast)
         clearSelection();
-    setVisible(count() > 0 && !showsPast);
+    setVisible(shownHeight() > 0 && !showsPast);
     if (showsPast)
         Q_EMIT refreshed();
 }
@@ -232,6 +248,7 @@ void ProblemList::forget()
 {
     clear();
     m_outline = {};
+    m_foldIsRecent = QDeadlineTimer();
     setLeadsExpanded(false);
 }
 
@@ -266,7 +283,7 @@ const Problem* ProblemList::currentProblem(const QByteArray& id) const
 
 int ProblemList::shownHeight() const
 {
-    int height = 0;
+    int height = m_isFoldBlinking && !m_hasFold ? ProblemLine::heightFor(fontMetrics()) : 0;
     for (int i = 0; i < count(); ++i)
         height += isRowHidden(i) ? 0 : ProblemLine::heightFor(fontMetrics());
     return height;

@@ -4,14 +4,17 @@
 #include "problems/problemcolumns.h"
 #include "problems/problemline.h"
 
+#include <QDeadlineTimer>
+
 namespace lockscope {
 
 class LockTableModel;
 class TableFreeze;
 
 /// The current problems above the lock list, one line each, followed by one gray line for the leads, the remarks and
-/// the ended problems. It is hidden while it is empty. No line goes or moves while the user aims at a line or at a lock
-/// below, and none comes while the user aims at a lock. Its buttons send a LockRequest. GUI thread.
+/// the ended problems. It is hidden while it is empty, but keeps the room of a gray line that comes and goes. No line
+/// goes or moves while the user aims at a line or at a lock below, and none comes while the user aims at a lock. Its
+/// buttons send a LockRequest. GUI thread.
 class ProblemList final : public QListWidget {
     Q_OBJECT
 
@@ -67,6 +70,7 @@ private:
     void placeLines(const QList<OutlineRow>& rows);
     void updateLinesInPlace(QList<OutlineRow> rows);
     void foldLeads();
+    void keepRoomOfFold(bool hasFold);
     void forgetCells();
     [[nodiscard]] bool isLockListStill() const;
     [[nodiscard]] int mostLines() const { return m_areLeadsExpanded ? 10 : 6; } ///< further lines scroll
@@ -84,6 +88,9 @@ private:
     TableFreeze* m_freeze;
     QPoint m_pointer { -1, -1 };
     std::optional<std::pair<QByteArray, ProblemButton>> m_pressedButton; // with the id of its line
+    QDeadlineTimer m_foldIsRecent;
+    bool m_hasFold = false;
+    bool m_isFoldBlinking = false;
     bool m_areLeadsExpanded = false;
     bool m_isPaused = false;
     bool m_showsPast = false;

@@ -338,6 +338,15 @@ void LockListTest::leadsFoldIntoOneLine()
     QTest::keyClick(&list, Qt::Key_Left);
     list.refresh();
     QCOMPARE(list.sizeHint().height(), line);
+
+    // Once the line has gone and returned, it no longer moves the locks below.
+    ProblemList blinking(report, table, trends, nullptr);
+    decltype(report.groups) absent;
+    for (const int height : { line, 0, line, line, line }) {
+        blinking.refresh();
+        QCOMPARE(blinking.sizeHint().height(), height);
+        report.groups.swap(absent);
+    }
 }
 
 void LockListTest::allLocksAreTwoKeysAway()
