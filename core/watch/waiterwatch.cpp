@@ -26,8 +26,6 @@ constexpr auto pauseAfterRefusal = 60'000ms;
 constexpr int rotatedPerTurn = 10;
 constexpr quint32 slotsPerRotationTurn = 2048;
 constexpr int mostUnansweredCounts = 100;
-constexpr auto waiterRepeatPause = 300ms;
-constexpr int mostWaiterRepeats = 4;
 
 } // namespace
 
@@ -100,18 +98,17 @@ void WaiterWatch::rotate()
     m_rotation.start(std::exchange(m_wasRefused, false) ? pauseAfterRefusal : rotationPause);
 }
 
-bool WaiterWatch::askFor(LockId id, int repeats)
+bool WaiterWatch::askFor(LockId id)
 {
     const LockStore::Slot* slot = m_tracker.store().find(id);
     if (!slot || !m_tracker.owns(*slot))
         return false;
-    const QByteArray key = slot->record().key;
-    const WaiterSource source = m_tracker.registry().family(slot->record().family).waiters(key);
+    const WaiterSource source = m_tracker.registry().family(slot->record().family).waiters(slot->record().key);
     if (source.kind == WaiterSource::Kind::None)
         return false;
     m_budget.charge(1);
     ++m_unanswered;
-    readWaiters(m_connection, source, 0, [self = QPointer(this), id, key, repeats](const WaiterReading& reading) {
+    readWaiters(m_connection, source, 0, [self = QPointer(this), id](const WaiterReading& reading) {
         if (!self)
             return;
         --self->m_unanswered;
@@ -121,30 +118,8 @@ bool WaiterWatch::askFor(LockId id, int repeats)
         const qint32 count = isRefused ? -1 : qint32(std::min<qint64>(reading.count, INT32_MAX));
         if ((isRefused || !reading.error) && setWaiters(self->m_tracker.store(), id, count))
             Q_EMIT self->changed();
-        if (count > 0)
-            self->askForNextHold(key, repeats);
     });
     return true;
-}
-
-/// A count belongs to one hold, and is lost if that hold ends before the count is published. One count per rotation
-/// would often miss the waiters of brief holds.
-void WaiterWatch::askForNextHold(const QByteArray& key, int repeats)
-{
-    if (repeats >= mostWaiterRepeats)
-        return;
-
-    QTimer::singleShot(waiterRepeatPause, this, [this, key, repeats] {
-        const LockStore::Slot* slot = m_tracker.find(key);
-        const bool isCounted = slot && slot->record().extras->waiters >= 0;
-        const bool mayAsk = m_rotation.isActive() && m_connection.isReady() && m_unanswered < mostUnansweredCounts
-            && m_budget.available() > 0;
-        if (isCounted || !mayAsk)
-            return;
-
-        if (!slot || !askFor(slot->record().id, repeats + 1))
-            askForNextHold(key, repeats + 1);
-    });
 }
 
 } // namespace lockscope

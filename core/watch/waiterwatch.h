@@ -11,8 +11,7 @@
 namespace lockscope {
 
 /// Counts the waiters of every lock whose library stores them in Redis, within the load budget. Locks on screen are
-/// counted once a second; all locks are counted in rotation, at most 200 a second. If clients waited for a hold that
-/// has ended, the next holds of that key are counted too. Engine thread.
+/// counted once a second; all locks are counted in rotation, at most 200 a second. Engine thread.
 class WaiterWatch final : public QObject {
     Q_OBJECT
 public:
@@ -29,8 +28,7 @@ Q_SIGNALS:
 private:
     void ask();
     void rotate();
-    [[nodiscard]] bool askFor(LockId id, int repeats = 0);
-    void askForNextHold(const QByteArray& key, int repeats);
+    [[nodiscard]] bool askFor(LockId id);
 
     Connection& m_connection;
     LockTracker& m_tracker;

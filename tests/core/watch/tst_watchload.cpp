@@ -6,7 +6,6 @@
 #include "support/watchfixture.h"
 
 #include <QElapsedTimer>
-#include <QTimer>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -50,7 +49,6 @@ private Q_SLOTS:
     void smallKeySpacesAreThereAtOnce();
     void visibleLocksComeFirst();
     void waitersOfVisibleLocks();
-    void briefHoldsWithWaitersAreCountedMoreOften();
     void nobodyIsAskedForWaitersInAListing();
     void fingerprintsTellWhoWasHere();
     void fingerprintsForbidden();
@@ -208,30 +206,6 @@ void TestWatchLoad::waitersOfVisibleLocks()
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("unseen")->extras->waiters, 1, patience); // in rotation
     QCOMPARE(fixture.lock("string")->extras->waiters, -1);
     QCOMPARE(fixture.mirror().kindsOf("seen"), QList { LockEventKind::Found });
-}
-
-void TestWatchLoad::briefHoldsWithWaitersAreCountedMoreOften()
-{
-    // LLEN counts the waiters of the first lock, and PUBSUB NUMSUB finds none for the second.
-    WatchFixture fixture;
-    fixture.run({ "RPUSH", "wanted:queue", "w1", "w2" });
-    fixture.watch(structures());
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
-
-    int holds = 0;
-    QTimer holders;
-    connect(&holders, &QTimer::timeout, this, [&] {
-        fixture.run({ "EVAL",
-            QByteArray("redis.call('DEL', 'wanted', 'unwanted') redis.call('HSET', 'wanted', ARGV[1], 1) "
-                       "redis.call('SADD', 'unwanted', ARGV[1])"),
-            "0", "holder-" + QByteArray::number(++holds) });
-    });
-    holders.start(100);
-
-    QTRY_VERIFY_WITH_TIMEOUT(callsOf(fixture, "pubsub|numsub") >= 4, patience);
-    const int rotations = callsOf(fixture, "pubsub|numsub");
-    const int counts = callsOf(fixture, "llen");
-    QVERIFY2(counts > rotations + 2, qPrintable(QStringLiteral("%1 in %2").arg(counts).arg(rotations)));
 }
 
 void TestWatchLoad::nobodyIsAskedForWaitersInAListing()
