@@ -243,10 +243,12 @@ TracedClient describeTracedPeer(
     const NodeTrace& node, const TracePeer& peer, const HostNames& names, const TokenFacts& token)
 {
     TracedClient client { peer.address, peer.name, peer.library, names.nameOf(peer.address), {} };
+    // CLIENT LIST may have run before the client described itself, so what the trace has seen takes precedence.
     if (const ListedClient* listed = node.listedClient(peer.address)) {
-        client.name = listed->name;
-        client.library = listed->library;
+        client.name = peer.name.isEmpty() ? listed->name : peer.name;
+        client.library = peer.library.isEmpty() ? listed->library : peer.library;
     }
+
     if (token.owner != 0)
         client.thread = QByteArray::number(token.thread);
     if (peer.process != 0 && !peer.hasSeveralProcesses)

@@ -53,6 +53,7 @@ private Q_SLOTS:
     void aSharedAddressIsAdmittedWhenItMatters();
     void anUnconfirmedCycleKeepsItsSteps();
     void oneRetryBesideASubscriberClosesACycle();
+    void anOlderClientListKeepsWhatTheClientHasSaid();
     void aWaitersLeaseYieldsNoAge();
     void manyWaitersAreCountedOrBounded_data();
     void manyWaitersAreCountedOrBounded();
@@ -160,6 +161,21 @@ void TraceCountsTest::oneRetryBesideASubscriberClosesACycle()
         capture.wait(1500);
         QCOMPARE(capture.findings(CountedKind::Deadlock).size(), subscribers);
     }
+}
+
+void TraceCountsTest::anOlderClientListKeepsWhatTheClientHasSaid()
+{
+    Counted capture(QStringLiteral("server"));
+    capture.read(countedKey, {});
+    capture.command(Counted::client(1), { "CLIENT", "SETNAME", "billing" });
+    capture.command(Counted::client(1), { "CLIENT", "SETINFO", "LIB-NAME", "redis-py" });
+    capture.setNx(Counted::client(1), countedKey, Counted::token(1));
+    capture.node().setClients(parseListedClients(QByteArray("addr=" + Counted::client(1) + " name= lib-name=\n")));
+
+    const TracedLock lock = capture.lock(countedKey);
+    QCOMPARE(lock.holders.size(), 1);
+    QCOMPARE(lock.holders.first().client.name, "billing");
+    QCOMPARE(lock.holders.first().client.library, "redis-py");
 }
 
 void TraceCountsTest::aWaitersLeaseYieldsNoAge()
