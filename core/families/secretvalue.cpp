@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <array>
 #include <span>
+#include <string_view>
 
 namespace lockscope {
 
@@ -20,6 +21,16 @@ namespace {
 constexpr qsizetype shortestUnguessableId = 16;
 /// The verdict must not change while the TTL of a key elapses, so every key is judged with this one.
 constexpr qint64 assumedSecretTtlMs = 30'000;
+
+constexpr auto credentialWords = std::to_array<QByteArrayView>(
+    { "2fa", "captcha", "credential", "cvc", "cvv", "hotp", "mfa", "otp", "pin", "pwd", "secret", "sms", "totp" });
+
+bool containsAnyPart(QByteArrayView text, std::span<const QByteArrayView> parts)
+{
+    const std::string_view whole(text.data(), size_t(text.size()));
+    return std::ranges::any_of(
+        parts, [whole](QByteArrayView part) { return whole.find(part.data(), 0, size_t(part.size())) != whole.npos; });
+}
 
 bool hasWorkerWord(QByteArrayView value)
 {
@@ -59,25 +70,26 @@ bool containsSecretCompound(const QByteArray& key)
 
     QByteArray letters = key.toLower();
     letters.removeIf([](char c) { return c < 'a' || c > 'z'; });
-    return std::ranges::any_of(compounds, [&letters](QByteArrayView word) { return letters.contains(word); });
+    return containsAnyPart(letters, compounds);
 }
 
 /// The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
 bool namesCredential(const QByteArray& key)
 {
-    static constexpr auto credentials = std::to_array<QByteArrayView>(
-        { "2fa", "captcha", "credential", "cvc", "cvv", "hotp", "mfa", "otp", "pin", "pwd", "secret", "sms", "totp" });
     static constexpr auto kindsOfCode = std::to_array<QByteArrayView>({ "access", "activation", "auth", "confirm",
         "confirmation", "email", "login", "recovery", "reset", "security", "signin", "verification", "verify" });
 
     if (containsSecretCompound(key))
         return true;
+    // Splitting a name into words takes far longer than this search.
+    if (const QByteArray lower = key.toLower(); !containsAnyPart(lower, credentialWords) && !lower.contains("code"))
+        return false;
 
     const QByteArrayList words = possibleSecretWordsOf(key);
     const auto isCode = [](const QByteArray& word) { return word.endsWith("code") || word.endsWith("codes"); };
     const bool hasCode = std::ranges::any_of(words, isCode);
     return std::ranges::any_of(words, [hasCode](const QByteArray& word) {
-        return isOneOfSecretWords(word, credentials) || (hasCode && isOneOfSecretWords(word, kindsOfCode));
+        return isOneOfSecretWords(word, credentialWords) || (hasCode && isOneOfSecretWords(word, kindsOfCode));
     });
 }
 
@@ -100,14 +112,13 @@ bool isGuessableData(QByteArrayView value)
 
 bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView value)
 {
-    if (!isGuessableData(value))
-        return false;
+    // The name decides for most locks, and is cheaper to judge than the value.
     if (namesCredential(key))
-        return true;
+        return isGuessableData(value);
 
     const FamilyRegistry& registry = FamilyRegistry::instance();
     const bool isOfLibrary = family != FamilyId::None && registry.name(family) != QLatin1StringView("plain");
-    if (isOfLibrary || lockWordIn(key) >= LockWord::Semaphore)
+    if (isOfLibrary || lockWordIn(key) >= LockWord::Semaphore || !isGuessableData(value))
         return false;
 
     const NameSense name = nameSenseOf(key);

@@ -14,17 +14,26 @@ namespace lockscope {
 
 namespace {
 
+/// Without prefetching, each hold would wait for its place in a large table to come from memory.
+constexpr size_t holdsAhead = 16;
+
+void prefetchSums(const HoldSums& sums)
+{
+    __builtin_prefetch(&sums.acquisitions);
+    __builtin_prefetch(&sums.lost);
+    __builtin_prefetch(&sums.isShared);
+}
+
 /// By the holder's print.
 LargeVector<HoldStatistics> sumsByPrint(const LargeVector<HeldInterval>& intervals, const SummedPeriod& always)
 {
-    constexpr size_t ahead = 16; // or each would wait for its place in a large table to come from memory
     TokenNumbers holders;
     holders.reserve(intervals.size());
     LargeVector<HoldStatistics> sums;
     sums.reserve(intervals.size());
     for (size_t i = 0; i < intervals.size(); ++i) {
-        if (i + ahead < intervals.size())
-            holders.prefetch(intervals[i + ahead].holder);
+        if (i + holdsAhead < intervals.size())
+            holders.prefetch(intervals[i + holdsAhead].holder);
         const quint32 place = holders.of(intervals[i].holder);
         if (place == sums.size())
             sums.emplace_back().holder = intervals[i].holder;
@@ -36,8 +45,12 @@ LargeVector<HoldStatistics> sumsByPrint(const LargeVector<HeldInterval>& interva
 LargeVector<HoldStatistics> sumsByLock(const LockHistory& history, const SummedPeriod& always)
 {
     LargeVector<HoldStatistics> sums(history.locks.size());
-    for (const HeldInterval& held : history.intervals)
-        sums[held.lock].add(held, always);
+    const LargeVector<HeldInterval>& intervals = history.intervals;
+    for (size_t i = 0; i < intervals.size(); ++i) {
+        if (i + holdsAhead < intervals.size())
+            prefetchSums(sums[intervals[i + holdsAhead].lock]);
+        sums[intervals[i].lock].add(intervals[i], always);
+    }
     return sums;
 }
 

@@ -299,14 +299,19 @@ void CommandRecorder::limitMemory()
         const bool isContended = importance >= contendedCommandsImportance;
         ranks.emplace_back(importance, isContended ? -slot.commands->sinceUs : slot.commands->lastUs, id);
     }
-    std::ranges::sort(ranks);
 
-    for (auto rank = ranks.begin(); m_bytes > m_budget / 8 * 7; ++rank) {
-        const auto dropped = m_slots.extract(std::get<quint64>(*rank));
+    // Only an eighth is dropped, so a heap is cheaper than sorting.
+    std::make_heap(ranks.begin(), ranks.end(), std::greater());
+    for (auto end = ranks.end(); m_bytes > m_budget / 8 * 7; --end) {
+        std::pop_heap(ranks.begin(), end, std::greater());
+        const auto dropped = m_slots.extract(std::get<quint64>(*(end - 1)));
         m_bytes -= dropped.mapped().bytes;
         m_dropped.insert(dropped.key());
     }
-    std::erase_if(m_dropped, [this](quint64 id) { return !isFollowed(id); });
+
+    // Checking each entry every time would cost as much as the ranking.
+    if (m_dropped.size() > 2 * (m_keys.all().size() + m_loops.all().size()))
+        std::erase_if(m_dropped, [this](quint64 id) { return !isFollowed(id); });
 }
 
 NodeActivity CommandRecorder::snapshot(qint64 nowUs, bool isFinal)
