@@ -35,11 +35,15 @@ RecordedEvent liveEventOf(const LockEvent& event)
         .isAmbiguous = event.hold.isAmbiguous };
 }
 
-void describeLiveHolder(LockEvent& event, const LockRecord& lock, TokenPrint print)
+void nameLiveLock(LockEvent& event, const LockRecord& lock)
 {
     event.database = lock.database;
     event.key = lock.key;
     event.family = lock.family;
+}
+
+void describeLiveHolder(LockEvent& event, const LockRecord& lock, TokenPrint print)
+{
     event.hasToken = lock.hasToken || lock.extras->holders;
 
     const std::vector<LockHolder> holders = listedHolders(lock);
@@ -61,23 +65,67 @@ QHash<quint32, quint32> wantedGenerations(const LockDelta& delta, const LiveHold
     return generations;
 }
 
-} // namespace
-
-bool LiveHolds::isFollowed(LockId id) const
+/// Whether the lock has one holder, whose start is unknown.
+bool isOnlyFound(const LockRecord& lock)
 {
-    return id.slot < m_generations.size() && m_generations[id.slot] == id.generation;
+    const bool isStartKnown = lock.acquiredAt != unknownTime && !lock.isAcquiredAtEarliest;
+    return lock.mode == LockMode::Exclusive && !lock.extras->holders && !isStartKnown;
 }
 
-void LiveHolds::follow(LockId id)
-{
-    if (isFollowed(id))
-        return;
+} // namespace
 
-    // The ending of the slot's previous lock may have been dropped.
-    m_generations.resize(std::max(m_generations.size(), size_t(id.slot) + 1));
-    m_generations[id.slot] = id.generation;
-    m_maker.setType(id.slot, KeyType::String);
-    m_maker.takeRemoval(id.slot);
+bool LiveHolds::isKnown(LockId id) const
+{
+    return id.slot < m_slots.size() && m_slots[id.slot].generation == id.generation;
+}
+
+/// The ending of the slot's previous lock may have been dropped.
+void LiveHolds::replace(LockId id)
+{
+    m_slots.resize(std::max(m_slots.size(), size_t(id.slot) + 1));
+    remove(id.slot);
+    m_slots[id.slot].generation = id.generation;
+}
+
+/// Returns the lock's number. If the lock was deferred, the hold of `holder` starts now.
+quint32 LiveHolds::follow(LockId id, std::optional<TokenPrint> holder)
+{
+    const bool isNew = !isKnown(id);
+    if (isNew)
+        replace(id);
+
+    Slot& slot = m_slots[id.slot];
+    const quint32 deferredAtGap = std::exchange(slot.deferredAtGap, none);
+    m_slot = id.slot;
+    slot.lock = slot.lock == none ? m_locks++ : slot.lock;
+    if (isNew || deferredAtGap != none)
+        m_maker.setType(slot.lock, KeyType::String);
+
+    if (deferredAtGap != none && holder) {
+        const bool hadGap = deferredAtGap != m_gaps;
+        RecordedEvent found;
+        found.token = holder;
+        found.inGap = hadGap;
+        found.source = hadGap ? LockEventSource::Pass : LockEventSource::Notification;
+        m_maker.takeEvent(slot.lock, found, false);
+    }
+    return slot.lock;
+}
+
+void LiveHolds::remove(quint32 slot)
+{
+    m_slot = slot;
+    if (m_slots[slot].deferredAtGap != none)
+        m_maker.takeRemoval(follow({ slot, m_slots[slot].generation }, 0));
+    else if (m_slots[slot].lock != none)
+        m_maker.takeRemoval(m_slots[slot].lock);
+}
+
+void LiveHolds::takeEvent(const LockEvent& event)
+{
+    const RecordedEvent change = liveEventOf(event);
+    const quint32 lock = follow(event.id, change.previous.value_or(change.token.value_or(0)));
+    m_maker.takeEvent(lock, change, event.kind == LockEventKind::Expired && event.hold.wasShortened);
 }
 
 void LiveHolds::takeState(const LockRecord& lock)
@@ -98,12 +146,24 @@ void LiveHolds::takeState(const LockRecord& lock)
         state.extras = extras;
     }
 
-    follow(lock.id);
-    m_maker.setType(lock.id.slot, lock.type);
-    m_maker.takeState(lock.id.slot, state);
+    const quint32 number = follow(lock.id, lock.extras->holders ? std::nullopt : std::optional(state.token));
+    m_maker.setType(number, lock.type);
+    m_maker.takeState(number, state);
 }
 
-void LiveHolds::take(const LockDelta& delta, const EvidenceMoment& now, const Receiver& receiver, const Filter& wants)
+/// Returns whether the lock is deferred. `found` has its name.
+bool LiveHolds::tryToDefer(LockId id, const LockEvent& found, qint64 atMs, const Deferrer& defer)
+{
+    if (defer && m_locks >= leastFollowedLocks && !isKnown(id)) {
+        replace(id);
+        m_slots[id.slot].deferredAtGap = m_gaps;
+        defer(id.slot, found, atMs);
+    }
+    return isKnown(id) && m_slots[id.slot].deferredAtGap != none;
+}
+
+void LiveHolds::take(const LockDelta& delta, const EvidenceMoment& now, const Receiver& receiver, const Filter& wants,
+    const Deferrer& defer)
 {
     m_offsetMs = m_offsetMs.value_or(now.wallMs - pastMs(now.steady));
     const qint64 setByMs = timeOf(now.steady) - now.wallMs;
@@ -124,39 +184,42 @@ void LiveHolds::take(const LockDelta& delta, const EvidenceMoment& now, const Re
         if (state)
             describeLiveHolder(unreported, *state, held.holder);
         const bool isOwn = cause->id.isValid() && (!held.hasEnded() || std::exchange(hasOwnEnding, false));
-        receiver({ held, number, cause->atMs + setByMs, *cause, !isOwn });
+        receiver({ held, m_slot, number, cause->atMs + setByMs, *cause, !isOwn });
     });
 
     unreported.atMs = now.wallMs;
     beginWith(unreported);
-    for (quint32 slot = 0; delta.reset && slot < m_generations.size(); ++slot)
-        m_maker.takeRemoval(slot);
+    for (quint32 slot = 0; delta.reset && slot < m_slots.size(); ++slot)
+        remove(slot);
 
     const QHash<quint32, quint32> wanted = wants ? wantedGenerations(delta, wants) : QHash<quint32, quint32>();
     const auto isWanted = [&](const LockEvent& event) {
-        return !wants || isFollowed(event.id) || wanted.value(event.id.slot) == event.id.generation
+        return !wants || isKnown(event.id) || wanted.value(event.id.slot) == event.id.generation
             || wants(event.database, event.key, LockMode::Exclusive);
     };
     for (const LockEvent& event : delta.events) {
         beginWith(event);
         if (event.kind == LockEventKind::Gap) {
+            ++m_gaps;
             m_maker.doubtOpen();
         } else if (event.id.isValid() && isWanted(event)) {
-            follow(event.id);
-            m_maker.takeEvent(
-                event.id.slot, liveEventOf(event), event.kind == LockEventKind::Expired && event.hold.wasShortened);
+            const bool isFound = event.kind == LockEventKind::Found && !event.inGap;
+            if (!isFound || !tryToDefer(event.id, event, event.atMs + setByMs, defer))
+                takeEvent(event);
         }
     }
 
     // The table also changes without events, and events can be dropped.
     beginWith(unreported);
     for (const LockId id : delta.removed) {
-        if (isFollowed(id))
-            m_maker.takeRemoval(id.slot);
+        if (isKnown(id))
+            remove(id.slot);
     }
     for (const SharedLock& lock : delta.changed) {
         state = &*lock;
-        if (!wants || isFollowed(lock->id) || wanted.contains(lock->id.slot))
+        nameLiveLock(unreported, *lock);
+        const bool isDeferred = isOnlyFound(*lock) && tryToDefer(lock->id, unreported, now.wallMs + setByMs, defer);
+        if (!isDeferred && (!wants || isKnown(lock->id) || wanted.contains(lock->id.slot)))
             takeState(*lock);
     }
 }

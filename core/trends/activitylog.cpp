@@ -18,7 +18,7 @@ template <typename Bars> void keepActivityBars(Bars& bars, qint64 first, qint64 
         bars.erase(std::prev(bars.cend()));
 }
 
-/// Waiters are counted every one or two seconds, and a count is lost if the hold ends first.
+/// Waiters are counted every one or two seconds, but only if the lock is held at that moment.
 constexpr qint64 waiterCountLastsMs = 10'000;
 
 /// The later description of a group, with the news from the earlier one.

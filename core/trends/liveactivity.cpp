@@ -8,31 +8,64 @@
 
 namespace lockscope {
 
-LiveActivity::Group& LiveActivity::groupOf(const LockEvent& event)
+LiveActivity::Group& LiveActivity::groupOf(qint32 database, const QByteArray& key, FamilyId family)
 {
     // Held locks alone must not use up the room of the groups that are active.
-    LockPlace place(event.database, groupPatternOf(event.key));
+    LockPlace place(database, groupPatternOf(key));
     if (std::ssize(m_groups) >= 2 * LockAccount::mostGroups && !m_groups.contains(place))
         place = {};
 
     Group& group = m_groups[place];
-    group.activity.add({ .firstKey = event.key, .family = event.family });
+    group.activity.add({ .firstKey = key, .family = family });
     return group;
+}
+
+void LiveActivity::addDeferred(quint32 slot, const LockEvent& found, qint64 atMs)
+{
+    Group& group = groupOf(found.database, found.key, found.family);
+    m_deferredIn.resize(std::max(m_deferredIn.size(), size_t(slot) + 1));
+    m_deferredIn[slot] = &group;
+
+    if (group.deferred++ == 0)
+        group.deferredUntilMs = atMs;
+    ++group.holders;
+    group.activity.sums.heldMs -= atMs;
+}
+
+/// The deferred keys of a group are held without a pause, so one made-up key stands for them.
+void LiveActivity::countDeferredKeys(Group& group, qint64 nowMs)
+{
+    if (group.deferred > 0 && nowMs > group.deferredUntilMs)
+        group.activity.sums.keys.add(0, nowMs - std::exchange(group.deferredUntilMs, nowMs));
+}
+
+/// The time of a deferred lock is counted up to this start, and from then on like that of any other.
+LiveActivity::Group& LiveActivity::groupOfStart(const HoldChange& change)
+{
+    Group* group = change.slot < m_deferredIn.size() ? std::exchange(m_deferredIn[change.slot], nullptr) : nullptr;
+    if (!group)
+        return groupOf(change.cause.database, change.cause.key, change.cause.family);
+
+    countDeferredKeys(*group, change.atMs);
+    --group->deferred;
+    --group->holders;
+    group->activity.sums.heldMs += change.atMs;
+    return *group;
 }
 
 void LiveActivity::addStart(const HoldChange& change)
 {
-    const quint32 slot = change.held.lock;
+    const quint32 lock = change.held.lock;
     m_startsMs.resize(std::max(m_startsMs.size(), size_t(change.number) + 1));
     m_startsMs[change.number] = change.atMs;
-    m_keys.resize(std::max(m_keys.size(), size_t(slot) + 1));
+    m_keys.resize(std::max(m_keys.size(), size_t(lock) + 1));
 
-    HeldKey& key = m_keys[slot];
+    HeldKey& key = m_keys[lock];
     if (key.holders == 0) {
-        Group& joined = groupOf(change.cause);
+        Group& joined = groupOfStart(change);
         key = { &joined, change.atMs, KeyTimes::printOf(change.cause.key), 0, joined.newest };
-        (joined.newest == noSlot ? joined.oldest : m_keys[joined.newest].newer) = slot;
-        joined.newest = slot;
+        (joined.newest == noKey ? joined.oldest : m_keys[joined.newest].newer) = lock;
+        joined.newest = lock;
     }
 
     ++key.holders;
@@ -66,8 +99,8 @@ void LiveActivity::addEnding(const HoldChange& change)
 
 void LiveActivity::unlink(const HeldKey& key)
 {
-    (key.older == noSlot ? key.group->oldest : m_keys[key.older].newer) = key.newer;
-    (key.newer == noSlot ? key.group->newest : m_keys[key.newer].older) = key.older;
+    (key.older == noKey ? key.group->oldest : m_keys[key.older].newer) = key.newer;
+    (key.newer == noKey ? key.group->newest : m_keys[key.newer].older) = key.older;
 }
 
 /// A group can have a million held keys. The oldest ones stand for all, because no key can be busier than they are.
@@ -79,8 +112,8 @@ void LiveActivity::countHeldKeys(Group& group, qint64 nowMs)
 
     KeyTimes& times = group.activity.sums.keys;
     int counted = 0;
-    for (quint32 slot = group.oldest; slot != noSlot; slot = m_keys[slot].newer) {
-        HeldKey& key = m_keys[slot];
+    for (quint32 lock = group.oldest; lock != noKey; lock = m_keys[lock].newer) {
+        HeldKey& key = m_keys[lock];
         const qint64 ms = nowMs - std::max(key.countedUntilMs, group.skippedAtMs);
         if (ms < leastCountedMs)
             return;
@@ -96,16 +129,14 @@ void LiveActivity::countHeldKeys(Group& group, qint64 nowMs)
 
 void LiveActivity::take(const LockDelta& delta, const EvidenceMoment& now)
 {
-    m_holds.take(delta, now,
-        [this](const HoldChange& change) { change.held.hasEnded() ? addEnding(change) : addStart(change); });
+    m_holds.take(
+        delta, now, [this](const HoldChange& change) { change.held.hasEnded() ? addEnding(change) : addStart(change); },
+        {}, [this](quint32 slot, const LockEvent& found, qint64 atMs) { addDeferred(slot, found, atMs); });
 
     // A census of the held locks would miss the waiters of brief holds.
-    for (const SharedLock& lock : delta.changed) {
-        const quint32 slot = lock->id.slot;
-        if (lock->extras->waiters > 0 && slot < m_keys.size() && m_keys[slot].holders > 0) {
-            qint64& waiting = m_keys[slot].group->activity.waiting;
-            waiting = std::max<qint64>(waiting, lock->extras->waiters);
-        }
+    for (const WaiterCount& count : delta.waiterCounts) {
+        qint64& waiting = groupOf(count.database, count.key, count.family).activity.waiting;
+        waiting = std::max<qint64>(waiting, count.clients);
     }
 }
 
@@ -116,6 +147,7 @@ void LiveActivity::flushInto(GroupActivities& activities, SteadyTime now)
         GroupSums& sums = group.activity.sums;
         sums.heldMs += group.holders * nowMs;
         countHeldKeys(group, nowMs);
+        countDeferredKeys(group, nowMs);
         const bool hasRoom = activities.size() < 2 * LockAccount::mostGroups || activities.contains(place);
         activities[hasRoom ? place : LockPlace()].add(group.activity);
 

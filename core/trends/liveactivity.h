@@ -20,15 +20,17 @@ public:
     void flushInto(GroupActivities& activities, SteadyTime now);
 
 private:
-    static constexpr quint32 noSlot = std::numeric_limits<quint32>::max();
+    static constexpr quint32 noKey = std::numeric_limits<quint32>::max();
 
     /// Each start subtracts its time from `heldMs`, and each ending adds its time.
     struct Group {
         GroupActivity activity {};
         qint64 holders = 0;
+        qint64 deferred = 0; ///< of `holders`; see LiveHolds::Deferrer
+        qint64 deferredUntilMs = 0; ///< GroupSums::keys includes them up to then
         qint64 skippedAtMs = 0; ///< the latest flush that could not count all of its held keys
-        quint32 oldest = noSlot; ///< the ends of the list of its held keys
-        quint32 newest = noSlot;
+        quint32 oldest = noKey; ///< the ends of the list of its held keys
+        quint32 newest = noKey;
     };
     /// A held key stays in its group, even if a declaration has regrouped it since.
     struct HeldKey {
@@ -36,11 +38,14 @@ private:
         qint64 countedUntilMs = 0; ///< in GroupSums::keys
         quint32 print = 0;
         quint32 holders = 0;
-        quint32 older = noSlot;
-        quint32 newer = noSlot;
+        quint32 older = noKey;
+        quint32 newer = noKey;
     };
 
-    [[nodiscard]] Group& groupOf(const LockEvent& event);
+    [[nodiscard]] Group& groupOf(qint32 database, const QByteArray& key, FamilyId family);
+    void addDeferred(quint32 slot, const LockEvent& found, qint64 atMs);
+    [[nodiscard]] Group& groupOfStart(const HoldChange& change);
+    static void countDeferredKeys(Group& group, qint64 nowMs);
     void addStart(const HoldChange& change);
     void addEnding(const HoldChange& change);
     void unlink(const HeldKey& key);
@@ -49,7 +54,8 @@ private:
     LiveHolds m_holds;
     std::map<LockPlace, Group> m_groups; // a map keeps the addresses of its values
     std::vector<qint64> m_startsMs; // by HoldChange::number
-    std::vector<HeldKey> m_keys; // by slot
+    std::vector<HeldKey> m_keys; // by HeldInterval::lock
+    std::vector<Group*> m_deferredIn; // by slot; null unless its lock is deferred
 };
 
 } // namespace lockscope

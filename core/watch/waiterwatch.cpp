@@ -103,23 +103,40 @@ bool WaiterWatch::askFor(LockId id)
     const LockStore::Slot* slot = m_tracker.store().find(id);
     if (!slot || !m_tracker.owns(*slot))
         return false;
-    const WaiterSource source = m_tracker.registry().family(slot->record().family).waiters(slot->record().key);
+    const LockRecord& lock = slot->record();
+    const WaiterSource source = m_tracker.registry().family(lock.family).waiters(lock.key);
     if (source.kind == WaiterSource::Kind::None)
         return false;
+
     m_budget.charge(1);
     ++m_unanswered;
-    readWaiters(m_connection, source, 0, [self = QPointer(this), id](const WaiterReading& reading) {
-        if (!self)
-            return;
-        --self->m_unanswered;
-        const bool isRefused = reading.error && reading.error->kind == ErrorKind::Permission;
-        self->m_wasRefused = self->m_wasRefused || isRefused;
-        // A count that cannot be repeated must not pass for a current one.
-        const qint32 count = isRefused ? -1 : qint32(std::min<qint64>(reading.count, INT32_MAX));
-        if ((isRefused || !reading.error) && setWaiters(self->m_tracker.store(), id, count))
-            Q_EMIT self->changed();
-    });
+    readWaiters(m_connection, source, 0,
+        [self = QPointer(this), id, count = WaiterCount { lock.database, lock.key, lock.family }](
+            const WaiterReading& reading) {
+            if (self)
+                self->take(id, count, reading);
+        });
     return true;
+}
+
+void WaiterWatch::take(LockId id, WaiterCount count, const WaiterReading& reading)
+{
+    --m_unanswered;
+    const bool isRefused = reading.error && reading.error->kind == ErrorKind::Permission;
+    m_wasRefused = m_wasRefused || isRefused;
+    if (reading.error && !isRefused)
+        return;
+
+    // A count that cannot be repeated must not pass for a current one.
+    count.clients = isRefused ? -1 : qint32(std::min<qint64>(reading.count, INT32_MAX));
+    const bool hasChanged = setWaiters(m_tracker.store(), id, count.clients);
+
+    // A brief hold ends before the reply arrives, or before the next delta is taken.
+    const bool hasWaiters = count.clients > 0;
+    if (hasWaiters)
+        m_tracker.noteWaiters(std::move(count));
+    if (hasChanged || hasWaiters)
+        Q_EMIT changed();
 }
 
 } // namespace lockscope

@@ -10,6 +10,8 @@
 
 namespace lockscope {
 
+struct WaiterReading;
+
 /// Counts the waiters of every lock whose library stores them in Redis, within the load budget. Locks on screen are
 /// counted once a second; all locks are counted in rotation, at most 200 a second. Engine thread.
 class WaiterWatch final : public QObject {
@@ -29,6 +31,7 @@ private:
     void ask();
     void rotate();
     [[nodiscard]] bool askFor(LockId id);
+    void take(LockId id, WaiterCount count, const WaiterReading& reading);
 
     Connection& m_connection;
     LockTracker& m_tracker;

@@ -26,6 +26,8 @@ bool DeltaMirror::pull(WatchEngine& engine)
         m_locks.insert(record.id.slot, record);
     }
     m_events.insert(m_events.end(), delta.events.begin(), delta.events.end());
+    for (const WaiterCount& count : delta.waiterCounts)
+        m_waiters.insert(count.key, count.clients);
     m_eventsDropped += delta.eventsDropped;
     return consistent;
 }

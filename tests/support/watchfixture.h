@@ -24,11 +24,14 @@ public:
     [[nodiscard]] const std::vector<LockEvent>& events() const { return m_events; }
     [[nodiscard]] QList<LockEventKind> kindsOf(const QByteArray& key) const;
     [[nodiscard]] quint64 eventsDropped() const { return m_eventsDropped; }
+    /// The latest of LockDelta::waiterCounts; 0 if there was none.
+    [[nodiscard]] qint32 waitersOf(const QByteArray& key) const { return m_waiters.value(key); }
     void forgetEvents() { m_events.clear(); }
 
 private:
     QHash<quint32, LockRecord> m_locks; // by slot
     std::vector<LockEvent> m_events;
+    QHash<QByteArray, qint32> m_waiters;
     quint64 m_eventsDropped = 0;
 };
 

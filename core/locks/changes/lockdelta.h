@@ -9,6 +9,14 @@
 
 namespace lockscope {
 
+/// How many clients were counted at a key. The count can outlast the hold for which it was requested.
+struct WaiterCount {
+    qint32 database = 0;
+    QByteArray key;
+    FamilyId family = FamilyId::None;
+    qint32 clients = 0;
+};
+
 /// All that changed since the last delta was taken, merged per lock. Apply in this order: reset, removed, changed.
 struct LockDelta {
     bool reset = false; ///< forget every lock first
@@ -19,6 +27,7 @@ struct LockDelta {
     quint64 eventsDropped = 0; ///< transitions not kept in `events` because the consumer was slow
     WatchStatus status;
     AnnouncementNews announcements {}; ///< with WatchOptions::receivesAnnouncements
+    std::vector<WaiterCount> waiterCounts {}; ///< not recorded, and not kept for a slow consumer
 };
 
 /// Every live lock at one instant.

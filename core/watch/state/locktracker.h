@@ -160,6 +160,7 @@ public:
     /// The server cannot tell of this key at present: what we know is as old as the last reading.
     void markStale(QByteArrayView key);
 
+    void noteWaiters(WaiterCount count) { m_watched.events->noteWaiters(std::move(count)); }
     void takeEvents(LockDelta& delta) { m_watched.events->takeInto(delta); }
 
 private:

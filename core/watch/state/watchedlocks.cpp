@@ -14,6 +14,13 @@ void LockEventLog::push(LockEvent event)
     m_events.push_back(std::move(event));
 }
 
+void LockEventLog::noteWaiters(WaiterCount count)
+{
+    constexpr size_t mostWaiterCounts = 500;
+    if (m_waiterCounts.size() < mostWaiterCounts)
+        m_waiterCounts.push_back(std::move(count));
+}
+
 bool LockEventLog::retract(LockId id)
 {
     const auto isOwn = [id](const LockEvent& event) { return event.id == id; };
@@ -32,6 +39,7 @@ void LockEventLog::takeInto(LockDelta& delta)
     delta.events.assign(std::make_move_iterator(m_events.begin()), std::make_move_iterator(m_events.end()));
     m_events.clear();
     delta.eventsDropped = std::exchange(m_dropped, 0);
+    delta.waiterCounts = std::exchange(m_waiterCounts, {});
 }
 
 } // namespace lockscope

@@ -14,15 +14,17 @@ public:
     /// Removes all events of a lock. False, and no change, if its first event has been taken already.
     [[nodiscard]] bool retract(LockId id);
     void noteMissed(quint64 events) { m_dropped += events; } ///< counted in LockDelta::eventsDropped
+    void noteWaiters(WaiterCount count); ///< ignored if several hundred counts have not been taken
     void setMost(size_t events) { m_most = events; }
-    [[nodiscard]] bool isEmpty() const { return m_events.empty(); }
+    [[nodiscard]] bool isEmpty() const { return m_events.empty() && m_waiterCounts.empty(); }
     /// Everything since the last call.
     [[nodiscard]] std::deque<LockEvent> take() { return std::exchange(m_events, {}); }
-    /// Fills events and eventsDropped.
+    /// Fills events, eventsDropped and waiterCounts.
     void takeInto(LockDelta& delta);
 
 private:
     std::deque<LockEvent> m_events;
+    std::vector<WaiterCount> m_waiterCounts;
     quint64 m_dropped = 0;
     size_t m_most = 5000;
 };

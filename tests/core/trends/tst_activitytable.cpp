@@ -212,16 +212,9 @@ void ActivityTableTest::waitingIsAMinimumOrUnknown()
 
     // The hold ends before a census can see it. No subscriber does not prove that nobody polls.
     for (const int waiters : { 0, 2 }) {
-        LockRecord lock;
-        lock.id = { 1000, quint32(1 + waiters) };
-        lock.key = "lock:inventory";
-        lock.extras.set(&LockExtras::waiters, waiters);
         LockDelta counted;
-        counted.changed = { lock };
+        counted.waiterCounts = { { .key = "lock:inventory", .clients = waiters } };
         shop.live.take(counted, shop.now());
-        LockDelta ended;
-        ended.removed = { lock.id };
-        shop.live.take(ended, shop.now());
         shop.work(2);
         QCOMPARE(shown(), waiters == 0 ? u"–|–|"_s : u"≥ 2|≥ 2|Clients waiting since "_s + timeAt(13));
     }

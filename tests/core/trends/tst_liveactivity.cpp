@@ -188,6 +188,8 @@ private Q_SLOTS:
     void aWatchAgreesWithItsRecording_data();
     void aWatchAgreesWithItsRecording();
     void aLockThatVanishesIsNoLongerInUse();
+    void deferredLocksCountLikeFollowedOnes();
+    void waitersCountWithoutTheirHold();
     void aRecordingKeepsItsBusiestGroups();
     void jsonHasTheMeasuredLength();
     void endedHoldsLeaveNothingBehind();
@@ -278,6 +280,79 @@ void LiveActivityTest::aLockThatVanishesIsNoLongerInUse()
         live.flushInto(activities, pastTime(10'000));
         QVERIFY(activities.isEmpty());
     }
+}
+
+void LiveActivityTest::deferredLocksCountLikeFollowedOnes()
+{
+    using enum LockEventKind;
+    const auto lockOf = [](quint32 slot, const QByteArray& group) {
+        LockRecord lock;
+        lock.id = { slot, 1 };
+        lock.key = group + QByteArray::number(slot);
+        lock.token = "holder-" + QByteArray::number(slot);
+        lock.firstSeen = pastTime(1000);
+        return lock;
+    };
+    const auto eventOf = [&](quint32 slot, LockEventKind kind, qint64 atMs) {
+        const LockRecord lock = lockOf(slot, "lock:job:");
+        LockEvent event;
+        event.atMs = atMs;
+        event.kind = kind;
+        event.id = lock.id;
+        event.key = lock.key;
+        event.hasToken = true;
+        event.token = kind == HolderChanged ? QByteArray("next") : lock.token;
+        event.hasPreviousToken = kind == HolderChanged;
+        event.previousToken = lock.token;
+        return event;
+    };
+
+    const auto figuresAfter = [&](quint32 otherLocks) -> QString {
+        std::array<LockDelta, 4> deltas;
+        for (quint32 slot = 0; slot < otherLocks; ++slot)
+            deltas[0].changed.emplace_back(lockOf(100 + slot, "lock:other:"));
+        deltas[1].events = { eventOf(0, Found, 2000), eventOf(1, Found, 2000) };
+        for (quint32 slot = 0; slot < 7; ++slot)
+            deltas[1].changed.emplace_back(lockOf(slot, "lock:job:"));
+        deltas[2].events = { eventOf(0, Released, 2500), eventOf(1, Expired, 2600), eventOf(2, HolderChanged, 2700),
+            eventOf(3, Renewed, 2800) };
+        deltas[2].removed = { { 0, 1 }, { 1, 1 }, { 4, 1 } };
+        deltas[3].events = { eventOf(0, Gap, 3400), eventOf(5, Expired, 3500) };
+
+        LiveActivity live;
+        GroupActivities activities;
+        for (qint64 atMs = 1000; const LockDelta& delta : deltas) {
+            live.take(delta, { pastTime(atMs), atMs });
+            live.flushInto(activities, pastTime(atMs));
+            atMs += 1000;
+        }
+        const GroupSums sums = activities.value({ 0, "lock:job:*" }).sums;
+        return comparedFigures(sums, true) + u", busiest %1"_s.arg(sums.keys.leastMs());
+    };
+    QCOMPARE(
+        figuresAfter(0), u"1 acquired, 5 ended, 1 expired, 0 timed, median -1, longest -1, held 9600, busiest 2000");
+    QCOMPARE(figuresAfter(LiveHolds::leastFollowedLocks), figuresAfter(0));
+
+    LockDelta many;
+    for (quint32 slot = 0; slot < LiveHolds::leastFollowedLocks + 50; ++slot)
+        many.changed.emplace_back(lockOf(slot, "lock:job:"));
+    int deferred = 0;
+    LiveHolds().take(
+        many, { pastTime(1000), 1000 }, [](const HoldChange&) {}, {},
+        [&deferred](quint32, const LockEvent&, qint64) { ++deferred; });
+    QCOMPARE(deferred, 50);
+}
+
+void LiveActivityTest::waitersCountWithoutTheirHold()
+{
+    LockDelta delta;
+    delta.waiterCounts = { { .key = "lock:job:1", .clients = 12 }, { .key = "lock:job:2", .clients = 3 } };
+    LiveActivity live;
+    live.take(delta, { pastTime(1000), 1000 });
+
+    GroupActivities activities;
+    live.flushInto(activities, pastTime(1000));
+    QCOMPARE(activities.value({ 0, "lock:job:*" }).waiting, 12);
 }
 
 void LiveActivityTest::aRecordingKeepsItsBusiestGroups()

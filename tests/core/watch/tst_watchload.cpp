@@ -6,6 +6,7 @@
 #include "support/watchfixture.h"
 
 #include <QElapsedTimer>
+#include <QTimer>
 
 using namespace lockscope;
 using namespace std::chrono_literals;
@@ -49,6 +50,7 @@ private Q_SLOTS:
     void smallKeySpacesAreThereAtOnce();
     void visibleLocksComeFirst();
     void waitersOfVisibleLocks();
+    void theWaitersOfBriefHoldsAreReported();
     void nobodyIsAskedForWaitersInAListing();
     void fingerprintsTellWhoWasHere();
     void fingerprintsForbidden();
@@ -206,6 +208,25 @@ void TestWatchLoad::waitersOfVisibleLocks()
     QTRY_COMPARE_WITH_TIMEOUT(fixture.lock("unseen")->extras->waiters, 1, patience); // in rotation
     QCOMPARE(fixture.lock("string")->extras->waiters, -1);
     QCOMPARE(fixture.mirror().kindsOf("seen"), QList { LockEventKind::Found });
+}
+
+void TestWatchLoad::theWaitersOfBriefHoldsAreReported()
+{
+    WatchFixture fixture;
+    fixture.run({ "RPUSH", "wanted:queue", "w1", "w2" });
+    fixture.watch(structures());
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.isWhole(), patience);
+
+    int holds = 0;
+    QTimer holders;
+    connect(&holders, &QTimer::timeout, this, [&] {
+        fixture.run({ "EVAL", "redis.call('DEL', 'wanted') redis.call('HSET', 'wanted', ARGV[1], 1)", "0",
+            "holder-" + QByteArray::number(++holds) });
+    });
+    holders.start(5);
+
+    const auto counted = [&fixture] { return fixture.isWhole() ? fixture.mirror().waitersOf("wanted") : 0; };
+    QTRY_COMPARE_WITH_TIMEOUT(counted(), 2, patience);
 }
 
 void TestWatchLoad::nobodyIsAskedForWaitersInAListing()
