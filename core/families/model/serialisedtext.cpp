@@ -53,7 +53,8 @@ QByteArrayView textOfJava(QByteArrayView value)
     return value.startsWith(header) ? textBetween(value, 7, bigEndianAt(value, 5, 2)) : QByteArrayView();
 }
 
-/// Python's pickle of one short string, protocols 2 to 5: a frame may stand before it, a memo behind.
+/// Python's pickle of one short `str`, or `bytes` that are text, protocols 2 to 5: a frame may stand before it, a memo
+/// behind.
 QByteArrayView textOfPickle(QByteArrayView value)
 {
     if (value.size() < 6 || value[0] != '\x80' || value[1] < 2 || value[1] > 5 || !value.endsWith('.'))
@@ -62,7 +63,7 @@ QByteArrayView textOfPickle(QByteArrayView value)
     qsizetype at = value[2] == '\x95' ? 2 + frameLength : 2;
     const char kind = at < value.size() ? value[at] : '\0';
     qsizetype length = -1;
-    if (kind == '\x8c') {
+    if (kind == '\x8c' || kind == 'C') {
         length = bigEndianAt(value, at + 1, 1);
         at += 2;
     } else if (kind == 'X' && at + 5 <= value.size() && value[at + 3] == 0 && value[at + 4] == 0) {
@@ -73,7 +74,7 @@ QByteArrayView textOfPickle(QByteArrayView value)
         return {};
     const QByteArrayView rest = value.sliced(at + length);
     const bool ends = rest == "." || rest == "\x94." || (rest.size() == 3 && rest.startsWith('q'));
-    return ends ? value.sliced(at, length) : QByteArrayView();
+    return ends && (kind != 'C' || isUtf8(value.sliced(at, length))) ? value.sliced(at, length) : QByteArrayView();
 }
 
 /// Ruby's Marshal of one short string in UTF-8 (`T`) or in US-ASCII (`F`), such as SecureRandom returns.

@@ -26,6 +26,7 @@ void SerialisedTextTest::oneTextIsUnwrapped_data()
     row("pickle 2", QByteArray("\x80\2X\5\0\0\0tokenq\0.", 15));
     row("pickle 3", QByteArray("\x80\3X\5\0\0\0token.", 13));
     row("pickle 4", QByteArray("\x80\4\x95\x09\0\0\0\0\0\0\0\x8c\5token\x94.", 20));
+    row("pickled bytes", QByteArray("\x80\4\x95\x09\0\0\0\0\0\0\0C\5token\x94.", 20));
     row("marshal", QByteArray("\4\bI\"\x0atoken\6:\6ET"));
     row("marshal, ASCII", QByteArray("\4\bI\"\x0atoken\6:\6EF"));
     row("json", "\"token\"");
