@@ -15756,6 +15756,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Expand or collapse a group</source>
         <translation>展开或折叠分组</translation>
     </message>
+    <message>
+        <source>Resize the Activity pane while it has the focus</source>
+        <translation>在“活动”窗格获得焦点时调整其高度</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::History</name>
@@ -28889,8 +28893,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>没有 MONITOR 时，只能通过令牌识别持有者，而 Redis 不记录谁在等待。</translation>
     </message>
     <message>
-        <source>The tokens name these holders, but Redis does not record who waits.</source>
-        <translation>令牌标明了这些持有者，但 Redis 不记录谁在等待。</translation>
+        <source>Tokens or earlier traces name these holders, but Redis does not record who waits.</source>
+        <translation>令牌或之前的追踪标明了这些持有者，但 Redis 不记录谁在等待。</translation>
+    </message>
+    <message>
+        <source>%1 The table shows the recorded holds, and not this trace.</source>
+        <translation>%1表格显示的是已记录的持有，而不是本次追踪。</translation>
+    </message>
+    <message>
+        <source>All locks: %1</source>
+        <translation>所有锁：%1</translation>
     </message>
     <message>
         <source>The tokens do not name their holders, and Redis does not record who waits.</source>

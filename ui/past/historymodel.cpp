@@ -99,8 +99,10 @@ void HistoryModel::arrange(Rows& rows)
         rows.history = shareHistory(std::move(part));
     }
 
-    if (rows.form == Form::Holds)
+    if (rows.form == Form::Holds) {
+        rows.parties.addPlaces(*rows.history);
         return sortHolds(rows);
+    }
     rows.sums = statisticsOf(*rows.history,
         rows.form == Form::ByLock         ? HistoryGrouping::Lock
             : rows.form == Form::ByPrefix ? HistoryGrouping::Prefix
@@ -220,7 +222,10 @@ QString HistoryModel::holdCell(const HeldInterval& held, HoldColumn column) cons
     case Key:
         return displayText(history.locks[held.lock].key, longestHistoryKey);
     case Holder: {
-        const QString holder = presentable(holderText(history.holderOf(held)));
+        // A client has the name of its lane. The tooltip has the thread and the port.
+        const HistoryHolder recorded = history.holderOf(held);
+        const StoryParty party = m_rows.parties.ofHolder(recorded.owner);
+        const QString holder = presentable(party.kind == StoryParty::Kind::Client ? party.name : holderText(recorded));
         return held.isUnread ? tr("unknown") : holder.isEmpty() ? unknownFigure() : holder;
     }
     case Token:

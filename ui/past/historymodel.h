@@ -5,6 +5,7 @@
 #include "past/historyreader.h"
 #include "recording/holdstatistics.h"
 #include "reports/diagnosis/holdevents.h"
+#include "reports/diagnosis/storyparties.h"
 
 #include <QAbstractTableModel>
 
@@ -48,6 +49,7 @@ private:
         LargeVector<quint32> sorted; // indices into the history's intervals, or into the sums
         LargeVector<HoldStatistics> sums;
         SelectedPeriod period {};
+        PartyFinder parties {};
     };
     static void arrange(Rows& rows);
     static void sortHolds(Rows& rows);

@@ -236,7 +236,8 @@ void HoldsPanel::setFile(const QString& file, bool isOpened)
 {
     m_isOpened = isOpened;
     m_reader->setFile(file);
-    m_followed.reset();
+    if (m_followed)
+        m_followed = SharedHistory(); // the page reads the new file, and a second read would slow it down
     setQuery(m_query);
 }
 

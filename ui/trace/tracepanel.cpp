@@ -215,15 +215,17 @@ QString TracePanel::originText() const
     if (report) {
         const std::optional<QByteArray>& key = m_trace.flow().reportKey();
         const QString start = m_trace.flow().reportStart().toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss");
-        return key
+        const QString origin = key
             ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePanelKey), start)
             : tr("Results for all locks, traced at %1.").arg(start);
+        const bool isTableRecorded = m_clients.lists.isEmpty() && !m_tables.isEmpty();
+        return isTableRecorded ? tr("%1 The table shows the recorded holds, and not this trace.").arg(origin) : origin;
     }
 
     if (const QString refusal = m_trace.refusal(); !refusal.isEmpty())
         return refusal;
     if (!m_tables.isEmpty())
-        return tr("The tokens name these holders, but Redis does not record who waits.");
+        return tr("Tokens or earlier traces name these holders, but Redis does not record who waits.");
     return m_chart ? tr("The tokens do not name their holders, and Redis does not record who waits.")
                    : tr("Redis does not record which clients hold a lock or wait for it. A brief trace finds them.");
 }
@@ -286,8 +288,11 @@ void TracePanel::showSummary(const TraceReport& report)
         const bool isCancellation = spot.kind == BlindSpot::Kind::TraceStopped && report.stop == TraceStop::Cancelled;
         return spot.couldChangeAnswer && !isCancellation;
     });
-    m_summary->showMessage(isCutShort ? Tone::Warning : Tone::Info,
-        tallySentence(m_trace.tally()) + u' ' + traceExtentText(report), details.join(u'\n'));
+
+    const QString tally = tallySentence(m_trace.tally());
+    const QString verdict = m_locks.isEverything() ? tally : tr("All locks: %1").arg(tally);
+    m_summary->showMessage(
+        isCutShort ? Tone::Warning : Tone::Info, verdict + u' ' + traceExtentText(report), details.join(u'\n'));
 }
 
 void TracePanel::showClients()

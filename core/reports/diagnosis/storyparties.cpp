@@ -109,13 +109,12 @@ private:
 void PartyFinder::addPlaces(const LockHistory& history)
 {
     const OwnerHint* previous = nullptr; // the tokens of a process share their hints
-    for (const HeldInterval& held : history.intervals) {
-        const QList<OwnerHint>* hints = history.owners.find(held.holder);
-        if (!hints || hints->isEmpty() || std::exchange(previous, hints->constData()) == hints->constData())
+    for (const QList<OwnerHint>& hints : history.owners) {
+        if (hints.isEmpty() || std::exchange(previous, hints.constData()) == hints.constData())
             continue;
 
-        if (hints->constLast().name == "traced_host")
-            m_places.insert(processOfPartyHints(*hints), hints->constLast().value);
+        if (hints.constLast().name == "traced_host")
+            m_places.insert(processOfPartyHints(hints), hints.constLast().value);
     }
 }
 

@@ -25,6 +25,7 @@ class HoldsPanelTest final : public QObject {
 private Q_SLOTS:
     void listsWhoHeldWhat();
     void aHoldLeadsToItsMoment();
+    void aHolderHasTheNameOfItsLane();
     void statesWhatItCovers();
     void sumsUp();
     void saysWhatToDoWhereNothingIs();
@@ -80,6 +81,21 @@ void HoldsPanelTest::listsWhoHeldWhat()
 
     page->view()->selectRow(0);
     QCOMPARE(page->findChild<LockActionBar*>()->subject().locks.value(0).recordedToken, tokenPrintOf("worker-2:78"));
+}
+
+void HoldsPanelTest::aHolderHasTheNameOfItsLane()
+{
+    LockHistory history;
+    history.locks.push_back({ .key = "lock:wallet", .family = {} });
+    history.intervals.push_back({ .holder = 7, .fromMs = 1000, .untilMs = 2000 });
+    history.owners.insert(7, { { "owner", QStringLiteral("api-1 (10.0.0.1:5321)") } });
+
+    HistoryModel model(nullptr);
+    model.setHistory(shareHistory(std::move(history)));
+    QTRY_COMPARE(model.rowCount(), 1);
+    const QModelIndex holder = model.index(0, HistoryModel::Holder);
+    QCOMPARE(holder.data().toString(), QStringLiteral("api-1 (10.0.0.1)"));
+    QVERIFY(holder.data(Qt::ToolTipRole).toString().contains(u"5321"));
 }
 
 void HoldsPanelTest::statesWhatItCovers()

@@ -359,6 +359,7 @@ void ClientsPageTest::aKeyShowsItsPeriodAndNoOtherProblem()
 
     QVERIFY(startTrace() && m_server->waitUntilMonitored() && finishTrace());
     QVERIFY(hasOtherProblem() && tabText().contains(u"Results for lock:job"));
+    QVERIFY2(tabText().contains(u"All locks: "), qPrintable(tabText()));
     QVERIFY2(!tabText().contains(u"lock:report") && !tabText().contains(u"not shown"), qPrintable(tabText()));
 }
 
@@ -369,7 +370,7 @@ void ClientsPageTest::withoutMonitorTheTokensNameTheHolders()
     open("lock:wallet");
     const QStringList named { u"web-1 · pid 200"_s, u"web-2 · pid 201"_s, u"web-3 · pid 202"_s };
     QTRY_COMPARE_WITH_TIMEOUT(tableHolds().keys(), named, clientsPatience);
-    QVERIFY(tabText().contains(u"The tokens name these holders"));
+    QVERIFY(tabText().contains(u"Tokens or earlier traces name these holders"));
 
     QVERIFY(startTrace());
     QTRY_VERIFY_WITH_TIMEOUT(flow().report() && flow().report()->isFinal, clientsPatience);
