@@ -3,6 +3,7 @@
 
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
+#include "base/text/letters.h"
 #include "families/familyregistry.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namevocabulary.h"
@@ -11,8 +12,9 @@
 
 #include <algorithm>
 #include <array>
+#include <bitset>
+#include <numeric>
 #include <span>
-#include <string_view>
 
 namespace lockscope {
 
@@ -25,11 +27,43 @@ constexpr qint64 assumedSecretTtlMs = 30'000;
 constexpr auto credentialWords = std::to_array<QByteArrayView>(
     { "2fa", "captcha", "credential", "cvc", "cvv", "hotp", "mfa", "otp", "pin", "pwd", "secret", "sms", "totp" });
 
-bool containsAnyPart(QByteArrayView text, std::span<const QByteArrayView> parts)
+/// These words rarely occur by chance, so they count however the name joins or separates them.
+constexpr auto secretCompounds = std::to_array<QByteArrayView>(
+    { "accesstoken", "apikey", "loginotp", "onetimecode", "passcode", "passphrase", "passwd", "password" });
+
+constexpr size_t letterTripleCount = 1U << 15U;
+
+/// Adds a letter of either case to the latest three, and ignores other bytes.
+size_t nextLetterTriple(size_t triple, char byte)
 {
-    const std::string_view whole(text.data(), size_t(text.size()));
-    return std::ranges::any_of(
-        parts, [whole](QByteArrayView part) { return whole.find(part.data(), 0, size_t(part.size())) != whole.npos; });
+    return isLetter(byte) ? (triple * 32 + uchar(byte) % 32U) % letterTripleCount : triple;
+}
+
+/// How each word that namesCredential() needs begins. A word with fewer than three letters can follow any letter.
+std::bitset<letterTripleCount> secretWordBeginnings()
+{
+    std::bitset<letterTripleCount> beginnings;
+    const auto add = [&beginnings](QByteArrayView word) {
+        for (size_t previous = 0; previous < 32; ++previous)
+            beginnings.set(std::accumulate(word.begin(), word.begin() + 3, previous, nextLetterTriple));
+    };
+    std::ranges::for_each(credentialWords, add);
+    std::ranges::for_each(secretCompounds, add);
+    add("code");
+    return beginnings;
+}
+
+/// Rules out most keys in one pass, because a recorder and a trace ask about each command.
+bool mayNameCredential(QByteArrayView key)
+{
+    static const std::bitset<letterTripleCount> beginnings = secretWordBeginnings();
+    size_t triple = 0;
+    for (const char byte : key) {
+        triple = nextLetterTriple(triple, byte);
+        if (beginnings[triple])
+            return true;
+    }
+    return false;
 }
 
 bool hasWorkerWord(QByteArrayView value)
@@ -62,15 +96,11 @@ QByteArrayList possibleSecretWordsOf(const QByteArray& key)
     return resourceNameOf(key).words + parts.split(' ') + letters.simplified().split(' ');
 }
 
-/// These words rarely occur by chance, so they count however the name joins or separates them.
 bool containsSecretCompound(const QByteArray& key)
 {
-    static constexpr auto compounds = std::to_array<QByteArrayView>(
-        { "accesstoken", "apikey", "loginotp", "onetimecode", "passcode", "passphrase", "passwd", "password" });
-
     QByteArray letters = key.toLower();
     letters.removeIf([](char c) { return c < 'a' || c > 'z'; });
-    return containsAnyPart(letters, compounds);
+    return std::ranges::any_of(secretCompounds, [&letters](QByteArrayView word) { return letters.contains(word); });
 }
 
 /// The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
@@ -79,10 +109,15 @@ bool namesCredential(const QByteArray& key)
     static constexpr auto kindsOfCode = std::to_array<QByteArrayView>({ "access", "activation", "auth", "confirm",
         "confirmation", "email", "login", "recovery", "reset", "security", "signin", "verification", "verify" });
 
+    if (!mayNameCredential(key))
+        return false;
     if (containsSecretCompound(key))
         return true;
+
     // Splitting a name into words takes far longer than this search.
-    if (const QByteArray lower = key.toLower(); !containsAnyPart(lower, credentialWords) && !lower.contains("code"))
+    const QByteArray lower = key.toLower();
+    const auto isPart = [&lower](QByteArrayView word) { return lower.contains(word); };
+    if (!isPart("code") && std::ranges::none_of(credentialWords, isPart))
         return false;
 
     const QByteArrayList words = possibleSecretWordsOf(key);

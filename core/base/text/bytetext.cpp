@@ -132,8 +132,12 @@ QString redisCliQuoted(QByteArrayView bytes)
 
 QString tokenFingerprint(QByteArrayView token)
 {
-    return QString::fromLatin1(
-        QCryptographicHash::hash(token.toByteArray(), QCryptographicHash::Sha256).toHex().left(8));
+    // A trace needs one for each token, and setting up the hash takes as long as using it.
+    thread_local QCryptographicHash hash(QCryptographicHash::Sha256);
+    hash.addData(token);
+    const QByteArray digits = QByteArray::fromRawData(hash.resultView().data(), 4).toHex();
+    hash.reset();
+    return QString::fromLatin1(digits);
 }
 
 } // namespace lockscope

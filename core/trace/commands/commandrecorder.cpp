@@ -300,9 +300,9 @@ void CommandRecorder::limitMemory()
         ranks.emplace_back(importance, isContended ? -slot.commands->sinceUs : slot.commands->lastUs, id);
     }
 
-    // Only an eighth is dropped, so a heap is cheaper than sorting.
+    // Only a quarter is dropped, so a heap is cheaper than sorting.
     std::make_heap(ranks.begin(), ranks.end(), std::greater());
-    for (auto end = ranks.end(); m_bytes > m_budget / 8 * 7; --end) {
+    for (auto end = ranks.end(); m_bytes > m_budget / 4 * 3; --end) {
         std::pop_heap(ranks.begin(), end, std::greater());
         const auto dropped = m_slots.extract(std::get<quint64>(*(end - 1)));
         m_bytes -= dropped.mapped().bytes;
