@@ -26,6 +26,12 @@ qint64 shortestInHoldBucket(qint32 index)
 HoldLengths::Bucket& HoldLengths::bucketAt(qint32 index)
 {
     const Bucket* first = m_buckets.constData();
+
+    // The buckets of a busy lock have no holes, and then need no search.
+    const qsizetype guess = m_buckets.isEmpty() ? -1 : index - first->index;
+    if (guess >= 0 && guess < m_buckets.size() && first[guess].index == index)
+        return m_buckets[guess];
+
     const qsizetype at = std::ranges::lower_bound(first, first + m_buckets.size(), index, {}, &Bucket::index) - first;
     if (at == m_buckets.size() || first[at].index != index)
         m_buckets.insert(at, Bucket { .index = index });

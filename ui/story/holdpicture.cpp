@@ -84,11 +84,10 @@ QImage holdLayerImage(const HoldLayer& layer, const HoldGrid& grid, HoldMark mar
     const std::vector<HoldStampPixel> faint = holdStamp(mark, false, pixelRatio, stride);
     const int crowdedRow = isSparse ? grid.rows : firstCrowdedHoldRow(layer, grid);
 
-    auto isBar = layer.bars.begin(); // indexing a vector of bits would take half of the time
     for (int row = 0; row < grid.rows; ++row) {
         uchar* center = image.scanLine(row + margin) + margin;
-        for (size_t cell = grid.cell(row, 0), end = grid.cell(row + 1, 0); cell < end; ++cell, ++center, ++isBar) {
-            for (int line = 0; *isBar && line <= int(pixelRatio); ++line)
+        for (size_t cell = grid.cell(row, 0), end = grid.cell(row + 1, 0); cell < end; ++cell, ++center) {
+            for (int line = 0; layer.bars[cell] != 0 && line <= int(pixelRatio); ++line)
                 center[line * stride] = std::max(center[line * stride], barOpacity);
             for (int i = std::min<int>(layer.endings[cell], mostStampsInCell); i > 0; --i) {
                 for (const HoldStampPixel& pixel : row < crowdedRow ? bold : faint)
@@ -231,7 +230,7 @@ void paintHoldColumns(QPainter& painter, const LaneFrame& frame, const HoldGrid&
 void paintHoldMark(QPainter& painter, const QPoint& center, HoldMark mark)
 {
     const double pixelRatio = painter.device()->devicePixelRatio();
-    QImage image = tintedHoldLayer(holdLayerImage({ { 1 }, { false } }, {}, mark, true, pixelRatio), mark);
+    QImage image = tintedHoldLayer(holdLayerImage({ { 1 }, { 0 } }, {}, mark, true, pixelRatio), mark);
     image.setDevicePixelRatio(pixelRatio);
     painter.drawImage(center - QPointF(holdMarkReach, holdMarkReach), image);
 }

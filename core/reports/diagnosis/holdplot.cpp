@@ -28,9 +28,9 @@ public:
             add(size_t(grid.columnOf(fromMs)), size_t(grid.columnOf(untilMs)));
     }
 
-    template <typename Count> [[nodiscard]] std::vector<Count> counts() const
+    template <typename Count, typename Stored = Count> [[nodiscard]] std::vector<Stored> counts() const
     {
-        std::vector<Count> all(m_cells);
+        std::vector<Stored> all(m_cells);
         int count = 0;
         for (size_t i = 0; i + 1 < m_steps.size(); ++i) {
             count += m_steps[i];
@@ -74,7 +74,7 @@ void plotHoldLengths(const HoldChart& chart, HoldPlot& plot)
 
     for (size_t mark = 0; mark < holdMarkCount; ++mark) {
         if (!plot.layers[mark].endings.empty())
-            plot.layers[mark].bars = bars[mark].counts<bool>();
+            plot.layers[mark].bars = bars[mark].counts<bool, quint8>(); // bytes are faster to draw than bits
     }
 }
 

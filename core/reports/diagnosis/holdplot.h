@@ -24,7 +24,7 @@ struct HoldGrid {
 /// The holds with one mark. Both vectors are by HoldGrid::cell(), and empty if there is no such hold.
 struct HoldLayer {
     std::vector<quint8> endings {}; ///< how many holds end in a cell, up to 255
-    std::vector<bool> bars {}; ///< whether a wide hold, or one that ends after the period, passes through it
+    std::vector<quint8> bars {}; ///< whether a wide hold, or one that ends after the period, passes through it
 };
 
 struct HoldLaneColumn {
