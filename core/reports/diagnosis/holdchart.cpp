@@ -5,6 +5,7 @@
 #include "reports/diagnosis/storyparties.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
 #include <map>
@@ -249,11 +250,24 @@ bool isChartBusy(const LockHistory& history, bool wasBusy)
     return latestMs >= history.lastMs - longestPauseMs && (wasBusy || count >= fewestHolds);
 }
 
+int computedHoldLevel(qint64 lengthMs)
+{
+    return int(std::lround(holdLevelsPerDecade * std::log10(double(std::max<qint64>(lengthMs, 1)))));
+}
+
 } // namespace
 
 int holdLevelOf(qint64 lengthMs)
 {
-    return int(std::lround(holdLevelsPerDecade * std::log10(double(std::max<qint64>(lengthMs, 1)))));
+    // Only brief holds come by the million.
+    static const std::array<int, 1000> briefLevels = [] {
+        std::array<int, 1000> levels {};
+        for (size_t ms = 0; ms < levels.size(); ++ms)
+            levels[ms] = computedHoldLevel(qint64(ms));
+        return levels;
+    }();
+    const bool isBrief = lengthMs >= 0 && lengthMs < std::ssize(briefLevels);
+    return isBrief ? briefLevels[size_t(lengthMs)] : computedHoldLevel(lengthMs);
 }
 
 SharedHoldChart holdChart(const SharedHistory& history, qint64 sinceMs, const HoldChart* previous,
