@@ -112,7 +112,7 @@ void HoldsPanelTest::statesWhatItCovers()
     options.wanted.key = "lock:other";
     const QString part = fixture.data.filePath(QStringLiteral("part.lockrec"));
     QVERIFY(whole && cutRecording(*whole, options, part));
-    page->setFile(part, true);
+    fixture.window.findChild<StoryPage*>()->setRecording(part, true);
     QTRY_VERIFY(coverage->text().contains(filterSentence({ options.wanted, true })));
 }
 
