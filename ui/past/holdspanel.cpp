@@ -217,9 +217,14 @@ void HoldsPanel::fitColumns()
     spare -= fit(HistoryModel::Token, digit * historyPrintWidth);
     const int figures = fit(HistoryModel::Renewals, digit * historyFigureWidth)
         + fit(HistoryModel::Waiters, digit * historyFigureWidth);
-    if (spare - figures >= digit * (m_query.key ? narrowestHoldTexts : comfortableHoldTexts))
+    const int texts = (m_query.key ? narrowestHoldTexts : comfortableHoldTexts) + (m_model->hasEvents() ? 40 : 0);
+    if (spare - figures >= digit * texts) {
         spare -= figures;
-    spare -= fit(HistoryModel::Events, spare * 2 / 5);
+    } else if (m_model->hasEvents()) { // the figures would push the events out of view
+        header->hideSection(HistoryModel::Renewals);
+        header->hideSection(HistoryModel::Waiters);
+    }
+    spare -= fit(HistoryModel::Events, std::min(spare / 2, spare - digit * narrowestHoldTexts));
     spare = std::max(spare, digit * narrowestHoldTexts);
     const int keyAndHolder
         = fit(HistoryModel::Key, spare * 37 / 100) + fit(HistoryModel::Holder, spare * (m_query.key ? 45 : 37) / 100);

@@ -227,6 +227,11 @@ void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
     QTRY_VERIFY2_WITH_TIMEOUT(events(1).contains(u"refused"), qPrintable(events(1)), patience);
     QVERIFY2(events(0).contains(u"deleted the lock of worker-b"), qPrintable(events(0)));
     QVERIFY(!holds->view()->isColumnHidden(HistoryModel::Events));
+    const auto hiddenWidth = [view = holds->view()] {
+        return view->columnViewportPosition(HistoryModel::Events) + view->columnWidth(HistoryModel::Events)
+            - view->viewport()->width();
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(hiddenWidth() <= 0, patience);
     keepPictures(u"story"_s);
 
     QFile page(m_server->cli.path(u"history.html"_s));
