@@ -179,7 +179,7 @@ void HoldsPanel::layOutColumns()
     header->setSortIndicator(isHolds ? int(HistoryModel::From) : int(HistoryModel::InAll), Qt::DescendingOrder);
 }
 
-// The text columns share the spare width. In a narrow page, Renewals and Waiters scroll out of view to make room.
+// The text columns share the spare width. In a narrow page, Renewals and Waiters scroll out of view or are hidden.
 void HoldsPanel::fitColumns()
 {
     const int width = m_view->viewport()->width();
