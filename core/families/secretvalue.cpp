@@ -9,10 +9,10 @@
 #include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
 #include "locks/names/resourcename.h"
+#include "locks/names/trigrams.h"
 
 #include <algorithm>
 #include <array>
-#include <bitset>
 #include <numeric>
 #include <span>
 
@@ -31,21 +31,16 @@ constexpr auto credentialWords = std::to_array<QByteArrayView>(
 constexpr auto secretCompounds = std::to_array<QByteArrayView>(
     { "accesstoken", "apikey", "loginotp", "onetimecode", "passcode", "passphrase", "passwd", "password" });
 
-constexpr size_t letterTripleCount = 1U << 15U;
-
-/// Adds a letter of either case to the latest three, and ignores other bytes.
-size_t nextLetterTriple(size_t triple, char byte)
-{
-    return isLetter(byte) ? (triple * 32 + uchar(byte) % 32U) % letterTripleCount : triple;
-}
+/// Ignores bytes other than letters, because a name can separate the parts of a compound.
+size_t nextLetterTrigram(size_t trigram, char byte) { return isLetter(byte) ? nextTrigram(trigram, byte) : trigram; }
 
 /// How each word that namesCredential() needs begins. A word with fewer than three letters can follow any letter.
-std::bitset<letterTripleCount> secretWordBeginnings()
+Trigrams secretWordBeginnings()
 {
-    std::bitset<letterTripleCount> beginnings;
+    Trigrams beginnings;
     const auto add = [&beginnings](QByteArrayView word) {
         for (size_t previous = 0; previous < 32; ++previous)
-            beginnings.set(std::accumulate(word.begin(), word.begin() + 3, previous, nextLetterTriple));
+            beginnings.set(std::accumulate(word.begin(), word.begin() + trigramBytes, previous, nextLetterTrigram));
     };
     std::ranges::for_each(credentialWords, add);
     std::ranges::for_each(secretCompounds, add);
@@ -56,11 +51,11 @@ std::bitset<letterTripleCount> secretWordBeginnings()
 /// Rules out most keys in one pass, because a recorder and a trace ask about each command.
 bool mayNameCredential(QByteArrayView key)
 {
-    static const std::bitset<letterTripleCount> beginnings = secretWordBeginnings();
-    size_t triple = 0;
+    static const Trigrams beginnings = secretWordBeginnings();
+    size_t trigram = 0;
     for (const char byte : key) {
-        triple = nextLetterTriple(triple, byte);
-        if (beginnings[triple])
+        trigram = nextLetterTrigram(trigram, byte);
+        if (beginnings[trigram])
             return true;
     }
     return false;

@@ -241,8 +241,7 @@ void HoldsPanel::setFile(const QString& file, bool isOpened)
 {
     m_isOpened = isOpened;
     m_reader->setFile(file);
-    if (m_followed)
-        m_followed = SharedHistory(); // the page reads the new file, and a second read would slow it down
+    m_followed.reset(); // the page reads the new file, and a second read would slow it down
     setQuery(m_query);
 }
 
@@ -278,12 +277,12 @@ void HoldsPanel::refresh()
 {
     if (!isVisible())
         return;
-    if (!m_followed || !m_holder->text().isEmpty())
+    if (!m_holder->text().isEmpty())
         return reload();
 
     m_reader->setFile(m_reader->file()); // drops the result for a holder
-    if (const SharedHistory history = m_followed.value_or(nullptr))
-        showHistory(history);
+    if (m_followed)
+        showHistory(m_followed);
 }
 
 void HoldsPanel::showHistory(const SharedHistory& history)

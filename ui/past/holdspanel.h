@@ -28,8 +28,8 @@ public:
     /// The locks and the period; its holder is ignored.
     void setQuery(const HistoryQuery& query);
     void setUnrecordedSource(const UnrecordedSource& source) { m_reader->setUnrecordedSource(source); }
-    /// From now on, the caller reads the query's history; null while that takes. The list follows it unless the user
-    /// has selected a row or a period, or has scrolled.
+    /// The query's history, or null while the caller reads it. The list follows it unless the user has selected a row
+    /// or a period, or has scrolled.
     void follow(const SharedHistory& history);
     /// Lists only the holds of this period, the longest first, if it is set.
     void selectPeriod(const SelectedPeriod& period);
@@ -80,7 +80,7 @@ private:
     int m_fittedWidth = 0; // the viewport width for which the columns were sized
     HistoryQuery m_query;
     SelectedPeriod m_period;
-    std::optional<SharedHistory> m_followed; // see follow()
+    SharedHistory m_followed; // see follow()
     std::optional<Error> m_error; // why the recording can't be read
     bool m_isOpened = false;
     bool m_isRead = false;

@@ -92,7 +92,6 @@ void StoryPage::buildTabs()
     m_tabs->addTab(m_trace, tr("Clients"));
     m_tabs->addTab(m_holds, tr("Holds"));
     m_tabs->addTab(m_commands, tr("Commands"));
-    m_holds->follow(nullptr);
 
     m_count->setObjectName(QStringLiteral("holdCount"));
     m_clear->setObjectName(QStringLiteral("clearPeriod"));

@@ -2,11 +2,11 @@
 #include "locks/names/namewords.h"
 
 #include "locks/names/namevocabulary.h"
+#include "locks/names/trigrams.h"
 #include "locks/names/wordset.h"
 
 #include <algorithm>
 #include <array>
-#include <bitset>
 #include <numeric>
 #include <string_view>
 
@@ -349,13 +349,6 @@ bool hasWorkWord(QByteArrayView key)
     }
     return letters > 2 && hasWorkWordAmong(key.last(letters));
 }
-
-/// A trigram has the low five bits of three adjacent bytes, which are the same for both cases of a letter.
-constexpr size_t trigramCount = 1U << 15U;
-constexpr qsizetype trigramBytes = 3;
-using Trigrams = std::bitset<trigramCount>;
-
-size_t nextTrigram(size_t trigram, char byte) { return (trigram * 32 + uchar(byte) % 32U) % trigramCount; }
 
 /// The trigrams at which lockWordAt() can find something.
 Trigrams lockWordBeginnings()

@@ -141,6 +141,7 @@ void HoldsPanelTest::sumsUp()
 void HoldsPanelTest::saysWhatToDoWhereNothingIs()
 {
     HoldsPanel page({});
+    page.setQuery({});
     page.show();
     const QList<QLabel*> labels = page.view()->findChildren<QLabel*>();
     QVERIFY(std::any_of(labels.begin(), labels.end(),

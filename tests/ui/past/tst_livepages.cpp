@@ -224,6 +224,7 @@ void LivePagesTest::presentationModeHidesRecordedHolders()
     HoldsPanel page({});
     page.setFile(m_live->window->past()->keeper().file(), false);
     page.show();
+    page.reload();
     QTRY_COMPARE_WITH_TIMEOUT(page.model()->rowCount(), 2, patienceMs);
     for (const bool isOn : { false, true }) {
         Presentation::instance().setOn(isOn);
@@ -323,6 +324,7 @@ void LivePagesTest::pagesFitASmallWindow()
     DoctorPage doctor(session());
     for (QWidget* page : std::initializer_list<QWidget*> { &panel, &rules, &history, &doctor })
         page->show();
+    history.reload();
     QTRY_VERIFY_WITH_TIMEOUT(!doctor.cards().isEmpty() && history.model()->rowCount() > 0, patienceMs);
     checkFit(panel, u"alerts"_s);
     checkFit(rules, u"rules"_s);

@@ -117,6 +117,7 @@ private Q_SLOTS:
     void aGroupShowsItsWaitChains();
     void aKeyShowsItsPeriodAndNoOtherProblem();
     void withoutMonitorTheTokensNameTheHolders();
+    void aTraceWithoutHoldsKeepsTheRecordedTable();
     void aSlowdownIsOnTheCardOfItsLocks();
     void thePageHasFewControls();
     void thePageNamesWhoShortenedATtl_data();
@@ -380,6 +381,22 @@ void ClientsPageTest::withoutMonitorTheTokensNameTheHolders()
     QVERIFY(m_window->visible<QTreeWidget>("clientRows")->isColumnHidden(ClientRow::Waited));
     QVERIFY(sentence().isEmpty());
     keepPictures(u"clients-no-monitor"_s);
+}
+
+void ClientsPageTest::aTraceWithoutHoldsKeepsTheRecordedTable()
+{
+    WalletWorkers workers(m_server->server->port(), "lock:wallet", true);
+    open("lock:wallet");
+    const QStringList named { u"web-1 · pid 200"_s, u"web-2 · pid 201"_s, u"web-3 · pid 202"_s };
+    QTRY_COMPARE_WITH_TIMEOUT(tableHolds().keys(), named, clientsPatience);
+    workers.stop();
+    m_server->client.run({ "DEL", "lock:wallet" });
+    QVERIFY(ShellFixture::settle(m_tab));
+
+    QVERIFY(startTrace() && m_server->waitUntilMonitored() && finishTrace());
+    QCOMPARE(tableHolds().keys(), named);
+    QVERIFY2(tabText().contains(u"The table shows the recorded holds, and not this trace."), qPrintable(tabText()));
+    keepPictures(u"clients-idle-trace"_s);
 }
 
 void ClientsPageTest::aSlowdownIsOnTheCardOfItsLocks()
