@@ -72,9 +72,13 @@ Task<> KeyExamination::run(QByteArrayList suspects)
         m_checks.skip(
             ProgramCheck::LateRelease, StressText::tr("The lock has no TTL, so the lab cannot make it expire."));
 
-    if (m_context.otherServers.areSeen()) {
-        m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
-        co_return;
+    if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
+        const bool isPrivate = co_await m_exclusion.isDecidedByPrivateServer();
+        if (!isPrivate) {
+            m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
+            co_return;
+        }
+        m_context.otherServers.ruleOutQuorum(m_key.name);
     }
     if (wants(ProgramCheck::AcquireError))
         co_await checkOutages();

@@ -27,6 +27,8 @@ public:
     /// Whether another undisturbed run prints the work.
     Task<bool> stillWorks();
     [[nodiscard]] static QString exhaustedWorkText();
+    /// False if a refused run may have acquired the lock on other servers. Call it only if isLock().
+    Task<bool> isDecidedByPrivateServer();
 
     void notePrintedWork(int client, const WorkSighting& sighting);
     void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);

@@ -119,18 +119,23 @@ bool OtherServers::canExplain(const LockCheck& check) const
     return areSeen() && (check.name == "exclusion" || check.name == "acquire_error");
 }
 
-void OtherServers::withdrawVerdicts(ProgramReport& report) const
+// Even without a quorum, a program may fall back to another server after an error, so no failure stands.
+bool OtherServers::withdrawVerdicts(ProgramReport& report) const
 {
+    bool hasWithdrawn = false;
     for (LockCheck& check : report.checks) {
         const bool isOfLock = std::ranges::count(report.locks, check.key, &ProgramLock::key) > 0;
-        if (!canExplain(check) || (check.result == CheckResult::NotTested && !isOfLock))
+        const bool stands = !mayHaveQuorum(check.key) && check.result != CheckResult::Failed;
+        if (!canExplain(check) || stands || (check.result == CheckResult::NotTested && !isOfLock))
             continue;
 
+        hasWithdrawn = true;
         check.result = CheckResult::NotTested;
         check.cause = StressText::tr("The program may have a quorum on its other Redis servers.");
         check.fix.clear();
         check.steps.clear();
     }
+    return hasWithdrawn;
 }
 
 } // namespace lockscope

@@ -19,14 +19,18 @@ public:
     [[nodiscard]] bool areSeen() const { return !m_addresses.isEmpty(); }
     /// What was seen, and how to test with one server. Translated; empty unless areSeen().
     [[nodiscard]] QString obstacle() const;
-    /// Withdraws the verdicts that a quorum on the other servers could explain.
-    void withdrawVerdicts(ProgramReport& report) const;
+    /// Notes that the private server alone decides who holds `key`, so its passes stand.
+    void ruleOutQuorum(const QByteArray& key) { m_privateKeys.insert(key); }
+    [[nodiscard]] bool mayHaveQuorum(const QByteArray& key) const { return areSeen() && !m_privateKeys.contains(key); }
+    /// Withdraws the verdicts that the other servers could explain, and returns whether there were any.
+    bool withdrawVerdicts(ProgramReport& report) const;
     [[nodiscard]] bool canExplain(const LockCheck& check) const;
 
 private:
     QSet<quint16> m_redisPorts; ///< on any host
     QSet<quint64> m_examinedSockets;
     QStringList m_addresses;
+    QSet<QByteArray> m_privateKeys;
 };
 
 } // namespace lockscope

@@ -132,12 +132,13 @@ void ProgramTester::finish(const QString& obstacle)
     if (!m_trial)
         return;
     m_trial.reset();
-    m_otherServers.withdrawVerdicts(m_report);
+    const bool hasWithdrawn = m_otherServers.withdrawVerdicts(m_report);
     noteUntestedGroups();
 
     // A program that never reached the private server has no quorum to speak of, only a wrong address.
-    QStringList causes { m_possibleLocks.isEmpty() ? QString() : m_otherServers.obstacle(), obstacleOfRejections(),
-        obstacle, m_blockedChecks.value(0), obstacleOfBroker() };
+    const bool mayHaveQuorum = !m_possibleLocks.isEmpty() && (hasWithdrawn || m_report.locks.isEmpty());
+    QStringList causes { mayHaveQuorum ? m_otherServers.obstacle() : QString(), obstacleOfRejections(), obstacle,
+        m_blockedChecks.value(0), obstacleOfBroker() };
     causes.removeAll(QString());
     causes.removeDuplicates();
     m_report.obstacle = causes.join(u' ');
@@ -543,7 +544,7 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     if (!isStartupLock && (!hasOwnLock() || m_locks.contains(key)))
         addHolderLines(m_report, holderLinesOf(m_first, m_second, key, examination.linesOfRefusedRun()), m_secrets);
 
-    if (examination.hasRunOutOfWork() && !m_otherServers.areSeen())
+    if (examination.hasRunOutOfWork() && !m_otherServers.mayHaveQuorum(key.name))
         co_await context.trial.notTested(KeyExclusion::exhaustedWorkText());
 }
 

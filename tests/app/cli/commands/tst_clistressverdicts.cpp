@@ -21,6 +21,8 @@ private Q_SLOTS:
     void theExitCodeIsEarned_data();
     void theExitCodeIsEarned();
     void aQuorumIsNotAccused();
+    void anUnrelatedServerKeepsAPass();
+    void leftoverLocksEarnNoPass();
     void aUnixSocketIsSeenToo();
     void aKilledRunTakesNoJob();
     void pythonIsUnbufferedBehindAPipe();
@@ -224,6 +226,52 @@ void CliStressVerdictsTest::aQuorumIsNotAccused()
     QCOMPARE_LE(connections, faulty.json().value(u"runs").toInt());
 }
 
+void CliStressVerdictsTest::anUnrelatedServerKeepsAPass()
+{
+    if (QSysInfo::kernelType() != u"linux")
+        QSKIP("only Linux shows the connections of a process");
+
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto cache = SandboxServer::start(options);
+    VERIFY_RESULT(cache);
+    const QString connect = u"exec 4<>/dev/tcp/127.0.0.1/%1; "_s.arg((*cache)->tcpSpec().endpoint().port);
+    const QStringList work { u"--work=done"_s };
+
+    for (const auto& [given, job] : { std::pair(work, u"acquire && { echo done; release; }"_s),
+             std::pair(QStringList(), u"acquire && { r SET result 1; release; }"_s),
+             std::pair(QStringList(), u"acquire && release"_s) }) {
+        const CliResult alone = stress(given, job);
+        const CliResult beside = stress(given, connect + job);
+        QVERIFY2(beside.status == 0, beside.out.constData());
+        QCOMPARE(beside.json().value(u"checks"), alone.json().value(u"checks"));
+    }
+
+    // After an error, the program may have taken its lock on the other server.
+    const QString fallback = u"acquire || [[ $reply == -* ]] && { echo done; release; }"_s;
+    QCOMPARE(verdictOf(stress(work, fallback)), u"4 acquire_error");
+    const CliResult undecided = stress(work, connect + fallback);
+    QVERIFY2(undecided.status == 1 && undecided.out.contains("another Redis server"), undecided.out.constData());
+}
+
+// Only the other server decides, and the lock of a killed run stays there until one more run has been refused.
+void CliStressVerdictsTest::leftoverLocksEarnNoPass()
+{
+    if (QSysInfo::kernelType() != u"linux")
+        QSKIP("only Linux shows the connections of a process");
+
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto other = SandboxServer::start(options);
+    VERIFY_RESULT(other);
+    const QString job = uR"sh(exec 4<>/dev/tcp/127.0.0.1/%1
+        other() { echo "$*" >&4; read -r vote <&4; }
+        other SET export 1 NX; acquire; r PING; [[ $vote == +OK* && $reply == +PONG ]] && echo done
+        other DEL export; release)sh"_s;
+    const CliResult result = stress({ u"--work=done"_s }, job.arg((*other)->tcpSpec().endpoint().port));
+    QVERIFY2(result.status == 1 && result.out.contains("another Redis server"), result.out.constData());
+}
+
 void CliStressVerdictsTest::aUnixSocketIsSeenToo()
 {
     SKIP_WITHOUT(testPython());
@@ -233,7 +281,8 @@ void CliStressVerdictsTest::aUnixSocketIsSeenToo()
     const auto other = SandboxServer::start({});
     VERIFY_RESULT(other);
     m_cli->setEnvironment(u"OTHER"_s, (*other)->spec().endpoint().path);
-    const CliResult result = stress({}, uR"sh(acquire && release; $PYTHON -Sc "import os, socket
+    const CliResult result
+        = stress({ u"--work=done"_s }, uR"sh(acquire; echo done; release; $PYTHON -Sc "import os, socket
 other = socket.socket(socket.AF_UNIX); other.connect(os.environ['OTHER']); other.send(b'PING\n'); other.recv(9)
 os.write(3, b'GET export\r\n'); os.read(3, 99)")sh"_s);
     QVERIFY2(result.status == 1 && result.out.contains("another Redis server (/"), result.out.constData());
