@@ -26,8 +26,8 @@ using namespace std::chrono_literals;
 namespace {
 
 /// A copy of the files that a release wrote while it recorded, diagnosed and force-released the locks of a master with
-/// one replica. 0.6.0 and 0.7.0 ran the same workload, and 0.8.0 has only the files that gained fields. The samples
-/// must never be rewritten.
+/// one replica. 0.6.0 and 0.7.0 ran the same workload, and later releases have only the files that gained fields. The
+/// samples must never be rewritten.
 struct ReleaseSamples {
     explicit ReleaseSamples(const QString& release)
     {
@@ -84,6 +84,7 @@ private Q_SLOTS:
     void everyFileOfAReleaseNamesItsServer();
     void readsTheFieldsThatRelease070Added();
     void readsTheFieldsThatRelease080Added();
+    void readsTheFieldsThatRelease090Added();
 };
 
 void ReleaseSamplesTest::readsTheAuditLogOfARelease()
@@ -243,6 +244,33 @@ void ReleaseSamplesTest::readsTheFieldsThatRelease080Added()
     const EvidenceMoment later { samples.now.steady, samples.now.wallMs + 7'200'000 };
     const LedgerEntries evidence = evidenceFromJson(fileContents(samples.file("evidence.json")), later).value();
     QVERIFY(evidence.value({ 0, "lock:nightly" }).hold.isAgeDoubted);
+}
+
+void ReleaseSamplesTest::readsTheFieldsThatRelease090Added()
+{
+    const ReleaseSamples samples(u"0.9.0"_s);
+    Result<Recording> recording = Recording::open(samples.file("lockrec"));
+    QVERIFY(recording);
+
+    const LockHistory history = historyOf(*recording, {});
+    QMap<QString, int> holdsByHost;
+    for (const HeldInterval& held : history.intervals) {
+        for (const HistoryHolder holder = history.holderOf(held); const OwnerHint& hint : holder.owner) {
+            if (hint.name == "traced_host")
+                ++holdsByHost[hint.value];
+        }
+    }
+    QCOMPARE(holdsByHost.keys(), (QStringList { u"127.0.1.1"_s, u"127.0.1.2"_s }));
+    QCOMPARE(holdsByHost.first() + holdsByHost.last(), 97);
+
+    constexpr qint64 provenUntilMs = 1'798'982'628'258;
+    const EvidenceMoment now { samples.now.steady, provenUntilMs + 30'000 };
+    const LedgerEntries evidence = evidenceFromJson(fileContents(samples.file("evidence.json")), now).value();
+    QVERIFY(evidence.value({ 0, "lock:export" }).hold.provenUntil == now.steady - 30s);
+
+    const TracedClient process = evidence.value({ -1, {} }).processes.value(0);
+    QCOMPARE(process.process, u"4f635a54"_s);
+    QCOMPARE(process.address, "127.0.1.1:39973");
 }
 
 QTEST_GUILESS_MAIN(ReleaseSamplesTest)
