@@ -95,7 +95,7 @@ struct AuditOutcome {
     std::optional<AuditAftermath> aftermath {}; ///< where it is known already; else AuditAppender::appendAftermaths()
 };
 
-/// One act as the log tells it afterwards: the intent and what came of it. Without the old value.
+/// One act as the log tells it afterwards: the intent and what came of it. Without a long old value.
 struct AuditEntry {
     qint64 id = 0; ///< of the intent: what `restore` takes
     qint64 atMs = 0; ///< wall clock, when the intent was written
@@ -129,6 +129,10 @@ struct AuditEntry {
     /// With AuditQuery::foldsBatches: how many entries of the batch have each outcome, most frequent first.
     QList<std::pair<QString, qint64>> batchOutcomes;
     qint64 savedBytes = 0; ///< the size of the saved value, or of the one that this entry undoes; 0: none
+    QByteArray shortSavedValue {}; ///< that value, if it has at most `longestShortValue` bytes. Never show or store it.
+
+    /// No saved value of a token below 16 bytes is longer. That of 32 hex digits is.
+    static constexpr qint64 longestShortValue = 43;
 };
 
 /// Which entries are wanted; everything that is set must hold.

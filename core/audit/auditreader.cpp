@@ -172,8 +172,9 @@ QString entryColumns(const QString& source)
         "i.environment, i.nodes, o.outcome, o.at_ms, o.token_fingerprint, o.error, o.nodes, a.token_fingerprint, "
         "a.after_ms, "
         "a.watched_ms, i.intent_id, "
-        "(SELECT max(length(old_value)) FROM %1 WHERE id IN (i.id, i.related_id))")
-        .arg(source);
+        "(SELECT max(length(old_value)) FROM %1 WHERE id IN (i.id, i.related_id)), "
+        "(SELECT old_value FROM %1 WHERE id IN (i.id, i.related_id) AND length(old_value) BETWEEN 1 AND %2)")
+        .arg(source, QString::number(AuditEntry::longestShortValue));
 }
 
 /// A restore counts only if its outcome says that it succeeded.
@@ -231,6 +232,7 @@ AuditEntry entryOf(const QSqlQuery& row)
     entry.aftermath = aftermathOf(entry.id, nextFingerprint, afterMs.isNull() ? -1 : afterMs.toLongLong(), watchedMs);
     entry.batch = next().toLongLong();
     entry.savedBytes = next().toLongLong();
+    entry.shortSavedValue = next().toByteArray();
     entry.restoredBy = next().toLongLong();
     return entry;
 }

@@ -7,7 +7,7 @@
 #include "memory/leadfile.h"
 #include "memory/othernames.h"
 #include "memory/recordingplace.h"
-#include "operations/model/restorable.h"
+#include "operations/restore/publicentry.h"
 #include "problems/announcedhistory.h"
 #include "problems/incidentending.h"
 #include "problems/incidentfile.h"

@@ -5,7 +5,7 @@
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
-#include "operations/model/restorable.h"
+#include "operations/restore/publicentry.h"
 #include "reports/csvfield.h"
 #include "reports/lockjson.h"
 

@@ -9,7 +9,7 @@
 #include "families/familyregistry.h"
 #include "families/secretvalue.h"
 #include "operations/inspect/inspectionrecord.h"
-#include "operations/model/restorable.h"
+#include "operations/restore/publicentry.h"
 #include "problems/announcedhistory.h"
 #include "recording/announcements/announcementfile.h"
 #include "recording/historytext.h"

@@ -109,7 +109,10 @@ HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
 {
     const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + wallTimeText(held.fromMs);
     const HoldAge age { Milliseconds(held.lengthMs()), held.isFromKnown ? HeldBound::Exact : HeldBound::AtLeast };
-    const QString length = age.isKnown() ? holdAgeText(age, recordedLengthText) : holdAgeText(age);
+    // A brief minimum says nothing about the age of a hold that may continue, but it does about a finished one.
+    const bool isFinished = held.ended != HoldEnd::StillHeld && held.ended != HoldEnd::Unknown;
+    const bool hasLength = age.isKnown() || (isFinished && held.lengthMs() > 0);
+    const QString length = hasLength ? holdAgeText(age, recordedLengthText) : holdAgeText(age);
     return { from, length, displayText(history.locks[held.lock].key, longestHistoryCell),
         held.isUnread          ? Cli::tr("unknown")
             : held.holder == 0 ? QStringLiteral("-")

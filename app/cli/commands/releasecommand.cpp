@@ -64,7 +64,7 @@ Result<int> ReleaseCommand::run(Session& session)
     if (!released)
         return failWithReplicaNote(session, released.error());
     if (released->wasForeign)
-        session.complain(foreignReleaseNote(*released, commandTarget(invocation())));
+        session.note(foreignReleaseNote(*released, commandTarget(invocation())));
     if (!invocation().json) {
         session.writeLine(Cli::tr("released"));
         return 0;

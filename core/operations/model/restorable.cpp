@@ -3,7 +3,6 @@
 
 #include "families/familyregistry.h"
 #include "families/libraryhabits.h"
-#include "families/secretvalue.h"
 
 #include <QCoreApplication>
 
@@ -40,26 +39,6 @@ QString unsavedValueObstacle()
 {
     return QCoreApplication::translate(
         "lockscope::Restore", "the lock changed hands after its value was saved, so the removed value is unknown");
-}
-
-AuditEntry withoutSecretFingerprints(AuditEntry entry)
-{
-    // An entry has no token, but no saved value of a token below 16 bytes has this size. 32 hex digits reach it.
-    constexpr qint64 shortestSavedRandomToken = 44;
-    constexpr QByteArrayView anyCode = "593017";
-    const bool hasOwnToken = entry.savedBytes == 0
-        && (entry.action == QLatin1StringView(auditaction::acquire)
-            || entry.action == QLatin1StringView(auditaction::extend)
-            || entry.action == QLatin1StringView(auditaction::release));
-    const FamilyId family = FamilyRegistry::instance().byName(entry.family.toUtf8());
-    if (hasOwnToken || entry.savedBytes >= shortestSavedRandomToken || !isGuessableSecret(family, entry.key, anyCode))
-        return entry;
-
-    entry.tokenFingerprint.clear();
-    entry.outcomeFingerprint.clear();
-    if (entry.aftermath)
-        entry.aftermath->nextFingerprint.clear();
-    return entry;
 }
 
 bool changedNothing(const AuditEntry& entry)

@@ -19,9 +19,6 @@ inline constexpr QLatin1StringView unsavedValueNote("the removed value differs f
 /// Why such a release cannot be undone. Translated.
 [[nodiscard]] QString unsavedValueObstacle();
 
-/// `entry` for everything but the audit log and a restore: without its fingerprints if they may reveal a short secret.
-[[nodiscard]] AuditEntry withoutSecretFingerprints(AuditEntry entry);
-
 /// Whether the entry's outcome proves that its action left the lock as it was.
 [[nodiscard]] bool changedNothing(const AuditEntry& entry);
 /// Whether the entry's action removes a holder. After any other action, only the holder can have released the lock.

@@ -13,6 +13,7 @@
 #include "operations/model/actanswer.h"
 #include "operations/model/quorumround.h"
 #include "operations/model/restorable.h"
+#include "operations/restore/publicentry.h"
 #include "operations/restore/restoreoperation.h"
 #include "redis/servertroubles.h"
 

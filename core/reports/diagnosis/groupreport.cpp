@@ -49,7 +49,11 @@ QString longestHoldCell(const GroupSummary& group)
     const HoldAge age { .length = Milliseconds(leastMs),
         .isProven = !isLongest(group.longestUnprovenMs),
         .isLastUse = isLongest(group.longestIdleMs) };
-    return age.isKnown() ? holdAgeText(age, durationText) : holdAgeText(age);
+    if (age.isKnown())
+        return holdAgeText(age, durationText);
+
+    // A brief minimum says nothing about one hold's age, but it is the longest length seen among timed holds.
+    return group.holdMaxMs >= 0 ? QStringLiteral("\u2265 ") + groupSpanCell(leastMs) : holdAgeText(age);
 }
 
 QStringList groupCells(const GroupSummary& group)

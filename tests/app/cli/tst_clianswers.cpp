@@ -114,6 +114,7 @@ private Q_SLOTS:
     void aUsageErrorBreaksNoWord();
     void noFileHasTheFingerprintOfASecret();
     void noExportHasTheFingerprintOfASecret();
+    void aHoldersNameKeepsItsFingerprintInTheAuditLog();
 };
 
 void CliAnswersTest::onlyTheErrorsOfOtherClientsAreCounted()
@@ -336,6 +337,11 @@ void CliAnswersTest::historyPrintsBriefHoldsInMilliseconds()
 
     const QByteArray totals = cli.run(history + QStringList { u"--stats"_s }).out;
     QVERIFY2(totals.contains(" 347 ms ") && totals.contains(" 321 ms "), totals.constData());
+
+    // This hold began before the recording.
+    const QString later = sourceDir("/tests/core/recording/samples/release-0.9.0/server.lockrec");
+    const QByteArray found = cli.run({ u"history"_s, u"--in"_s, later }).out;
+    QVERIFY2(found.contains("≥ 106 ms "), found.constData());
 }
 
 void CliAnswersTest::historyCountsTheFirstPermitsAsAcquired()
@@ -644,6 +650,28 @@ void CliAnswersTest::noExportHasTheFingerprintOfASecret()
     const QString ordinary = filesWithFingerprint(cli, answeredToken).join(u' ');
     for (const char* name : { "export.csv", "export.json", "ordinary.json", ".actions.json" })
         QVERIFY2(ordinary.contains(QLatin1StringView(name)), qPrintable(ordinary));
+}
+
+void CliAnswersTest::aHoldersNameKeepsItsFingerprintInTheAuditLog()
+{
+    CliFixture cli(cliPath());
+    const QByteArrayList holders { "worker-3", "web-3:4242", "9f86d081884c7d659a2f" };
+    const QByteArray code = "482913";
+    for (const QByteArray& token : holders + QByteArrayList { code }) {
+        for (const char* action : { "--act shorten --ttl 60s", "" }) {
+            cli.ask({ "SET", "lock:sms:send", token, "EX", "600" });
+            const QString line = u"force-release lock:sms:send --expect-token %1 --reason test --yes %2"_s;
+            const CliResult result
+                = answerOf(cli, line.arg(QLatin1StringView(token), QLatin1StringView(action)).trimmed());
+            QVERIFY2(result.status == 0, result.err.constData());
+        }
+    }
+
+    // Each of the two entries has the fingerprints of its intent and its outcome.
+    const QByteArray entries = answerOf(cli, u"audit --json"_s).out;
+    for (const QByteArray& token : holders)
+        QCOMPARE(entries.count(tokenFingerprint(token).toLatin1()), 4);
+    QCOMPARE(entries.count(tokenFingerprint(code).toLatin1()), 0);
 }
 
 QTEST_GUILESS_MAIN(CliAnswersTest)

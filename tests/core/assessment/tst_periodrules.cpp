@@ -111,6 +111,7 @@ private Q_SLOTS:
     void closedConnectionsOfOneHostAreOneProblem();
     void aLockThatOnlyTheWatchKnowsIsAwaited();
     void theLongestHoldMayHaveBegunEarlier();
+    void aBriefCurrentHoldKeepsTheLongestKnown();
     void leftoversWithoutATtlAreOneProblem();
     void aTraceExplainsTheReadsThatItSaw();
     void settingsAndMarkersAreNotReleased();
@@ -807,6 +808,18 @@ void PeriodRulesTest::theLongestHoldMayHaveBegunEarlier()
     locks.publish();
     const QString row = groupTable(locks.finder.account().groups({}, nullptr, locks.clock.now()), 5).value(1);
     QVERIFY2(row.startsWith(u"seat-*") && row.contains(u"\u2265 25.0 s"), qPrintable(row));
+}
+
+void PeriodRulesTest::aBriefCurrentHoldKeepsTheLongestKnown()
+{
+    GroupSummary group;
+    group.pattern = "lock:cart";
+    group.oldestHoldMs = 13;
+    QVERIFY(groupTable({ group }, 5).value(1).contains(u"unknown"));
+
+    group.holdMaxMs = 5;
+    const QString row = groupTable({ group }, 5).value(1);
+    QVERIFY2(row.contains(u"\u2265 13 ms"), qPrintable(row));
 }
 
 void PeriodRulesTest::leftoversWithoutATtlAreOneProblem()

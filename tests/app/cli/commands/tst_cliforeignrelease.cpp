@@ -66,7 +66,8 @@ void CliForeignReleaseTest::isAuditedAndUndone()
     QVERIFY2(restored.status == 0, restored.err.constData());
     QCOMPARE(ask(read), held);
 
-    const CliResult again = run("release " + key + " --token " + token + " --reason stuck --json");
+    const CliResult again = run("release " + key + " --token " + token + " --reason stuck --json --quiet");
+    QCOMPARE(again.err, "");
     const qint64 auditId = again.json().value("audit_id"_L1).toInteger();
     QCOMPARE(run("audit --json").lines().last().value("reason"_L1).toString(), u"stuck"_s);
     QCOMPARE(run("restore " + QByteArray::number(auditId) + " --yes").status, 0);

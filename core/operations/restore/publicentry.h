@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "audit/auditentry.h"
+
+namespace lockscope {
+
+/// `entry` for everything but the audit log and a restore: without its fingerprints if they may reveal a short secret.
+/// Any thread.
+[[nodiscard]] AuditEntry withoutSecretFingerprints(AuditEntry entry);
+
+} // namespace lockscope
