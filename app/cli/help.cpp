@@ -83,7 +83,8 @@ QString similarCommands(const QString& command)
     QList<std::pair<const char*, QString>> choices;
     if (command == u"diagnose" || command == u"trace" || command == u"doctor") {
         choices = { { "diagnose", Cli::tr("start here if work is stuck or slow; it scans, watches and traces") },
-            { "trace", Cli::tr("only reads MONITOR, or a saved capture, and reports how clients use their locks") },
+            { "trace",
+                Cli::tr("runs MONITOR briefly, or reads a saved capture, and reports how clients use their locks") },
             { "doctor", Cli::tr("checks the server's configuration, such as eviction and replication") } };
     } else if (command == u"audit" || command == u"history") {
         choices = { { "audit", Cli::tr("reads your audit log, which has the values that restore needs") },

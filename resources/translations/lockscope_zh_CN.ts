@@ -6759,6 +6759,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>应为端口，例如 9717 或 0.0.0.0:9717</translation>
     </message>
     <message>
+        <source>expected a duration of at least %1</source>
+        <translation>应为至少 %1 的时长</translation>
+    </message>
+    <message>
         <source>expected a duration such as 250ms, 90s, 5m or 2h, up to %1</source>
         <translation>应为 250ms、90s、5m 或 2h 这样的时长，最长 %1</translation>
     </message>
@@ -7043,8 +7047,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>临界区执行达到此次数后停止</translation>
     </message>
     <message>
-        <source>number of client threads</source>
-        <translation>客户端线程数</translation>
+        <source>number of client threads; not with --adapter</source>
+        <translation>客户端线程数；不能与 --adapter 一起使用</translation>
     </message>
     <message>
         <source>stop at the first violation</source>
@@ -7911,8 +7915,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>测试自己的加锁代码：每个客户端运行 -- 之后的 COMMAND</translation>
     </message>
     <message>
-        <source>run the COMMAND given after -- in a sandbox and check it for protocol errors</source>
-        <translation>在沙箱中运行 -- 之后的 COMMAND，并检查是否存在协议错误</translation>
+        <source>run the COMMAND given after -- in a sandbox and check it for protocol errors; writes no files</source>
+        <translation>在沙箱中运行 -- 之后的 COMMAND，并检查是否存在协议错误；不写入任何文件</translation>
     </message>
     <message>
         <source>NOT INJECTED: %1
@@ -8466,12 +8470,12 @@ are recorded here before any command is sent to the server.</source>
         <translation>在临时的独立服务器上运行测试</translation>
     </message>
     <message>
-        <source>write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)</source>
-        <translation>将所有操作写入文件，每行一个 JSON 对象（文件名以 .edn 结尾时使用 Jepsen 格式）</translation>
+        <source>write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn); not with --compare</source>
+        <translation>将所有操作写入文件，每行一个 JSON 对象（文件名以 .edn 结尾时使用 Jepsen 格式）；不能与 --compare 一起使用</translation>
     </message>
     <message>
-        <source>save the run&apos;s critical sections as a recording; to open it, run lockscope FILE</source>
-        <translation>将本次运行的临界区执行记录保存为录制文件；运行 lockscope FILE 可打开该文件</translation>
+        <source>save the run&apos;s critical sections as a recording; to open it, run lockscope FILE; not with --compare</source>
+        <translation>将本次运行的临界区执行记录保存为录制文件；运行 lockscope FILE 可打开该文件；不能与 --compare 一起使用</translation>
     </message>
     <message>
         <source>%1 is a replica; the lock may still exist on its master</source>
@@ -8590,8 +8594,8 @@ are recorded here before any command is sent to the server.</source>
 </translation>
     </message>
     <message>
-        <source>run several strategies one after another under the same load and compare them</source>
-        <translation>在同样的负载下轮流运行几种策略并加以比较</translation>
+        <source>run several strategies, and any adapter, one after another under the same load and compare them</source>
+        <translation>在同样的负载下轮流运行几种策略（以及适配器）并加以比较</translation>
     </message>
     <message>
         <source>percentage of read-only critical sections for the read-write strategy (default: 80)</source>
@@ -8710,8 +8714,8 @@ are recorded here before any command is sent to the server.</source>
 </translation>
     </message>
     <message>
-        <source>number of connections; set this equal to --clients to give each client its own connection</source>
-        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接</translation>
+        <source>number of connections; set this equal to --clients to give each client its own connection; not with --adapter</source>
+        <translation>连接数；设为与 --clients 相同可让每个客户端独占一个连接；不能与 --adapter 一起使用</translation>
     </message>
     <message>
         <source>MONITOR slows the server down and requires confirmation, but no terminal is available; add --yes</source>
@@ -9495,8 +9499,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>检查锁是否有错误，并在负载下测试它</translation>
     </message>
     <message>
-        <source>observe this lock&apos;s group without writing, test its TTL and hold times on a sandbox, and propose a TTL</source>
-        <translation>以只读方式观察此锁所在的组，在沙箱中测试其 TTL 和持有时间，并建议一个 TTL</translation>
+        <source>observe this lock&apos;s group without writing, test its TTL and hold times on a sandbox, and propose a TTL; replaces --ttl, --hold and --renew</source>
+        <translation>以只读方式观察此锁所在的组，在沙箱中测试其 TTL 和持有时间，并建议一个 TTL；取代 --ttl、--hold 和 --renew</translation>
     </message>
     <message>
         <source>longest observation time for --like (default: 20s)</source>
@@ -9633,8 +9637,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>在私有服务器上多次运行 -- 之后未经修改的 COMMAND，并测试其锁；地址通过 $REDIS_URL 传入，并会替换 {url}</translation>
     </message>
     <message>
-        <source>with --program, never test keys that match this pattern; can be specified more than once</source>
-        <translation>与 --program 一起使用，不测试匹配此模式的键；可多次指定</translation>
+        <source>with --program, never test keys that match this pattern; can be specified more than once; --match selects keys instead</source>
+        <translation>与 --program 一起使用，不测试匹配此模式的键；可多次指定；--match 则用于选择键</translation>
     </message>
     <message>
         <source>a program is always tested on one private server; remove --uri, --connection and --kube</source>
@@ -9889,8 +9893,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>任务卡住或变慢时从这里开始；它会扫描、监视并追踪</translation>
     </message>
     <message>
-        <source>only reads MONITOR, or a saved capture, and reports how clients use their locks</source>
-        <translation>只读取 MONITOR 或已保存的输出，并报告客户端如何使用锁</translation>
+        <source>runs MONITOR briefly, or reads a saved capture, and reports how clients use their locks</source>
+        <translation>短暂运行 MONITOR 或读取已保存的输出，并报告客户端如何使用锁</translation>
     </message>
     <message>
         <source>checks the server&apos;s configuration, such as eviction and replication</source>

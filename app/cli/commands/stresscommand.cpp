@@ -160,7 +160,8 @@ void StressCommand::addProgram()
         Cli::tr("with --program, the loopback port of the private server (default: any free port)"),
         number(m_program.redisPort, 1, 65535) });
     add({ "ignore", "GLOB",
-        Cli::tr("with --program, never test keys that match this pattern; can be specified more than once"),
+        Cli::tr("with --program, never test keys that match this pattern; can be specified more than once; --match "
+                "selects keys instead"),
         [this](const QString& glob) -> Status {
             m_program.ignores.append(patternOfTyped(argumentBytes(glob)));
             return {};
@@ -210,15 +211,16 @@ void StressCommand::addAdapter()
 {
     add({ "adapter", "", Cli::tr("test your own lock code: each client runs the COMMAND given after --"),
         flag(m_usesAdapter) });
-    add({ "check-adapter", "", Cli::tr("run the COMMAND given after -- in a sandbox and check it for protocol errors"),
+    add({ "check-adapter", "",
+        Cli::tr("run the COMMAND given after -- in a sandbox and check it for protocol errors; writes no files"),
         flag(m_checksAdapter) });
 }
 
 void StressCommand::addLike()
 {
     add({ "like", "KEY",
-        Cli::tr(
-            "observe this lock's group without writing, test its TTL and hold times on a sandbox, and propose a TTL"),
+        Cli::tr("observe this lock's group without writing, test its TTL and hold times on a sandbox, and propose a "
+                "TTL; replaces --ttl, --hold and --renew"),
         bytes(m_like) });
     add({ "observe", "TIME", Cli::tr("longest observation time for --like (default: 20s)"),
         duration(m_observation, { Milliseconds(1000), Milliseconds(1000), Milliseconds(86'400'000) }) });
@@ -263,9 +265,10 @@ void StressCommand::addLoad()
     add({ "rate", "N", Cli::tr("start this many critical sections per second, regardless of latency"),
         rate(m_config.rate) });
     add({ "connections", "N",
-        Cli::tr("number of connections; set this equal to --clients to give each client its own connection"),
+        Cli::tr("number of connections; set this equal to --clients to give each client its own connection; not with "
+                "--adapter"),
         number(m_config.connections) });
-    add({ "threads", "N", Cli::tr("number of client threads"), number(m_config.threads) });
+    add({ "threads", "N", Cli::tr("number of client threads; not with --adapter"), number(m_config.threads) });
     add({ "fault", "NAME[:P=V,...]",
         Cli::tr("inject a fault, with optional parameters such as at=5s, for=2s or every=10s; can be specified more "
                 "than once"),
@@ -292,7 +295,7 @@ void StressCommand::addStrategies()
         strategies += QString::fromLatin1(choice.name);
     add({ "strategy", "NAME", Cli::tr("locking strategy (default: set-nx)"), oneWord(strategies, m_strategy) });
     add({ "compare", "NAME,...",
-        Cli::tr("run several strategies one after another under the same load and compare them"),
+        Cli::tr("run several strategies, and any adapter, one after another under the same load and compare them"),
         [this](const QString& typed) -> Status {
             for (const QString& name : typed.split(QLatin1Char(','), Qt::SkipEmptyParts))
                 m_compared.append(name.trimmed().toUtf8());
@@ -321,14 +324,15 @@ void StressCommand::addReports()
     add({ "no-checks", "", Cli::tr("run only the load, without checking the lock's properties first"),
         flag(m_skipsChecks) });
     add({ "history", "FILE",
-        Cli::tr(
-            "write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in .edn)"),
+        Cli::tr("write every operation to a file, one JSON object per line (or in Jepsen format if the name ends in "
+                ".edn); not with --compare"),
         text(m_config.historyFile) });
     add({ "expect", "VERDICT",
         Cli::tr("exit with code 0 only for this verdict: 'held' (no violations, and every fault was injected) or "
                 "'violated'"),
         oneWord({ QStringLiteral("held"), QStringLiteral("violated") }, m_expected) });
-    add({ "record", "FILE", Cli::tr("save the run's critical sections as a recording; to open it, run lockscope FILE"),
+    add({ "record", "FILE",
+        Cli::tr("save the run's critical sections as a recording; to open it, run lockscope FILE; not with --compare"),
         text(m_config.recordingFile) });
 }
 

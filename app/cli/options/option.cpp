@@ -4,6 +4,7 @@
 #include "base/config/typedduration.h"
 #include "base/config/typedmoment.h"
 #include "base/durationtext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/closestword.h"
 #include "cli/options/rawargument.h"
@@ -84,6 +85,8 @@ Result<Milliseconds> readDuration(const QString& typed, const DurationRule& rule
     const std::optional<Milliseconds> read = typedDuration(typed, rule.bareUnit);
     if (read && *read >= rule.least && *read <= rule.most)
         return *read;
+    if (read && *read < rule.least)
+        return usage(Cli::tr("expected a duration of at least %1").arg(measuredLengthText(rule.least.count())));
     return usage(Cli::tr("expected a duration such as 250ms, 90s, 5m or 2h, up to %1").arg(durationText(rule.most)));
 }
 

@@ -24,6 +24,7 @@ private Q_SLOTS:
     void aCommandTellsItsOwnOptions();
     void similarCommandsAreCompared();
     void stressGroupsItsOptionsByMode();
+    void aDurationThatIsTooShortNamesTheMinimum();
     void anOptionTakesAValueInAllCommandsOrInNone();
     void examplesWorkAsTyped_data();
     void examplesWorkAsTyped();
@@ -128,6 +129,13 @@ void CliHelpTest::stressGroupsItsOptionsByMode()
     QVERIFY(sectionOf("work").startsWith(u"Test an unmodified program:"));
     QCOMPARE(sectionOf("observe"), sectionOf("like"));
     QVERIFY(sectionOf("clients").startsWith(u"Load and results"));
+}
+
+void CliHelpTest::aDurationThatIsTooShortNamesTheMinimum()
+{
+    const CliResult result = run(QStringLiteral("stress --like lock:a --observe 300ms"));
+    QCOMPARE(result.status, 2);
+    QVERIFY2(result.err.contains("at least 1"), result.err.constData());
 }
 
 /// It may stand before the command, where nobody knows yet which one is meant.
