@@ -78,7 +78,7 @@ Task<> KeyExamination::run(QByteArrayList suspects)
             m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
             co_return;
         }
-        m_context.otherServers.ruleOutQuorum(m_key.name);
+        m_context.otherServers.setMayHaveQuorum(m_key.name, false);
     }
     if (wants(ProgramCheck::AcquireError))
         co_await checkOutages();
@@ -237,11 +237,20 @@ Task<> KeyExamination::checkOutages()
     StepProxy::Failure failure = StepProxy::Failure::LostCommand;
     const bool isRequired = isProgramsOwnKey(m_context.config, m_key);
     const MissableSchedule schedule = [this, &failure, &hasWorked](bool) { return checkOutage(failure, hasWorked); };
-    co_await repeatMissedRuns(m_checks, ProgramCheck::AcquireError, isRequired, schedule);
+    for (int outage = 0; outage < 2 && !hasWorked; ++outage) {
+        failure = outage == 0 ? StepProxy::Failure::LostCommand : StepProxy::Failure::ErrorReply;
 
-    failure = StepProxy::Failure::ErrorReply;
-    if (!hasWorked)
+        bool areOthersFree = true;
+        if (m_context.otherServers.areSeen())
+            areOthersFree = co_await m_exclusion.areOtherServersFree();
+        if (!areOthersFree) {
+            m_context.otherServers.setMayHaveQuorum(m_key.name, true);
+            m_checks.skip(ProgramCheck::AcquireError, m_context.otherServers.obstacle());
+            co_return;
+        }
+
         co_await repeatMissedRuns(m_checks, ProgramCheck::AcquireError, isRequired, schedule);
+    }
 }
 
 // Other commands still pass, because the work may need them.

@@ -163,23 +163,26 @@ Task<bool> KeyExclusion::stillWorks()
     co_return !m_hasRunOutOfWork;
 }
 
-// The locks that killed runs leave on other servers would also stop a refused run. The refusal is therefore repeated
-// right after an undisturbed run has shown that those servers are free.
-Task<bool> KeyExclusion::isDecidedByPrivateServer()
+Task<bool> KeyExclusion::areOtherServersFree()
 {
-    // If no work is visible at all, neither exclusion nor an outage gets a verdict that a quorum could change.
-    if (!m_stopsWork && !m_refusal->hasSkippedWork())
-        co_return !m_work.isKnown() && !m_refusal->repeatsWrites;
-
     co_await resetProgramServer(m_context);
     ProgramRun control(m_context, m_plan);
     co_await control.finish();
+
     const auto isRepeated = [&control](const ProgramStep& write) {
         return std::ranges::count(control.trace().steps, write.shape, &ProgramStep::shape) > 0;
     };
-    const bool hasWorked
-        = m_stopsWork ? m_work.appearsIn(control.trace()) : std::ranges::all_of(m_refusal->work, isRepeated);
-    if (!hasWorked)
+    co_return m_stopsWork ? m_work.appearsIn(control.trace()) : std::ranges::all_of(m_refusal->work, isRepeated);
+}
+
+Task<bool> KeyExclusion::isDecidedByPrivateServer()
+{
+    // If a refusal stops nothing, there is no pass that other servers could have caused.
+    if (!m_stopsWork && !m_refusal->hasSkippedWork())
+        co_return !m_refusal->repeatsWrites;
+
+    const bool areFree = co_await areOtherServersFree();
+    if (!areFree)
         co_return false;
 
     Placements placements;

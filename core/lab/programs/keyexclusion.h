@@ -27,6 +27,10 @@ public:
     /// Whether another undisturbed run prints the work.
     Task<bool> stillWorks();
     [[nodiscard]] static QString exhaustedWorkText();
+    /// Whether an undisturbed run does what a refused run omitted. The locks that earlier runs have left on other
+    /// servers would stop a run too, so this precedes each schedule whose pass rests on missing work. Call it only if
+    /// isLock().
+    Task<bool> areOtherServersFree();
     /// False if a refused run may have acquired the lock on other servers. Call it only if isLock().
     Task<bool> isDecidedByPrivateServer();
 

@@ -3,6 +3,7 @@
 
 #include "lab/model/stressprogram.h"
 
+#include <QHash>
 #include <QSet>
 
 namespace lockscope {
@@ -19,9 +20,12 @@ public:
     [[nodiscard]] bool areSeen() const { return !m_addresses.isEmpty(); }
     /// What was seen, and how to test with one server. Translated; empty unless areSeen().
     [[nodiscard]] QString obstacle() const;
-    /// Notes that the private server alone decides who holds `key`, so its passes stand.
-    void ruleOutQuorum(const QByteArray& key) { m_privateKeys.insert(key); }
-    [[nodiscard]] bool mayHaveQuorum(const QByteArray& key) const { return areSeen() && !m_privateKeys.contains(key); }
+    /// False once the private server alone was seen to decide who holds `key`. Its passes then stand.
+    void setMayHaveQuorum(const QByteArray& key, bool isPossible) { m_mayHaveQuorum.insert(key, isPossible); }
+    [[nodiscard]] bool mayHaveQuorum(const QByteArray& key) const
+    {
+        return areSeen() && m_mayHaveQuorum.value(key, true);
+    }
     /// Withdraws the verdicts that the other servers could explain, and returns whether there were any.
     bool withdrawVerdicts(ProgramReport& report) const;
     [[nodiscard]] bool canExplain(const LockCheck& check) const;
@@ -30,7 +34,7 @@ private:
     QSet<quint16> m_redisPorts; ///< on any host
     QSet<quint64> m_examinedSockets;
     QStringList m_addresses;
-    QSet<QByteArray> m_privateKeys;
+    QHash<QByteArray, bool> m_mayHaveQuorum;
 };
 
 } // namespace lockscope

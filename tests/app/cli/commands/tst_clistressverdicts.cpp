@@ -240,6 +240,7 @@ void CliStressVerdictsTest::anUnrelatedServerKeepsAPass()
 
     for (const auto& [given, job] : { std::pair(work, u"acquire && { echo done; release; }"_s),
              std::pair(QStringList(), u"acquire && { r SET result 1; release; }"_s),
+             std::pair(work, u"key=setup; acquire && release; key=export; acquire && { echo done; release; }"_s),
              std::pair(QStringList(), u"acquire && release"_s) }) {
         const CliResult alone = stress(given, job);
         const CliResult beside = stress(given, connect + job);
@@ -270,6 +271,16 @@ void CliStressVerdictsTest::leftoverLocksEarnNoPass()
         other DEL export; release)sh"_s;
     const CliResult result = stress({ u"--work=done"_s }, job.arg((*other)->tcpSpec().endpoint().port));
     QVERIFY2(result.status == 1 && result.out.contains("another Redis server"), result.out.constData());
+
+    // This job needs both servers, and takes an error for a vote. A refused run leaves its lock on the other server,
+    // where it stops the next two runs.
+    const QString careless = uR"sh(exec 4<>/dev/tcp/127.0.0.1/%1
+        other() { echo "$*" >&4; read -r vote <&4; }
+        other LPOP leftover; [[ $vote == '$-1'* ]] || read -r <&4; isFree=$vote
+        acquire || [[ $reply == -* ]] || { other DEL leftover; other RPUSH leftover 1 1; exit; }
+        [[ $isFree == '$-1'* ]] && echo done; release)sh"_s;
+    const CliResult stopped = stress({ u"--work=done"_s }, careless.arg((*other)->tcpSpec().endpoint().port));
+    QVERIFY2(stopped.status == 1 && stopped.out.contains("another Redis server"), stopped.out.constData());
 }
 
 void CliStressVerdictsTest::aUnixSocketIsSeenToo()
