@@ -206,9 +206,17 @@ Task<QString> KeyExamination::crashBeforeTtl()
         if (!isLockedOut(successor.trace(), m_context.first, m_key))
             co_return missedRunText(successor.trace(), m_context.secrets);
         m_checks.skip(check, StressText::tr("The program did not repeat the commands that this check needs."));
-    } else if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after)) {
+        co_return QString();
+    }
+    if (!left.hasKeyWithoutTtl() || !left.hasSameTokenAs(crashed.step().after)) {
         m_checks.pass(check);
-    } else if (!successor.trace().hasFinished() || mayHoldTime(left.keys.first())) {
+        co_return QString();
+    }
+
+    bool mayBeReplaced = !successor.trace().hasFinished();
+    if (!mayBeReplaced && mayHoldTime(left.keys.first()))
+        mayBeReplaced = co_await mayBeDeadline(left.keys.first());
+    if (mayBeReplaced) {
         m_checks.remark(check,
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
@@ -220,6 +228,25 @@ Task<QString> KeyExamination::crashBeforeTtl()
         m_checks.convict(check, Mistake::TtlSetSeparately);
     }
     co_return QString();
+}
+
+// Many tokens contain a time only to be unique.
+Task<bool> KeyExamination::mayBeDeadline(SnapshotKey left)
+{
+    const QByteArray aged = withPastTimes(left.parts.value(0));
+    const bool canBeAged = left.type == "string" && aged != left.parts.value(0);
+    if (!canBeAged)
+        co_return true;
+
+    co_await m_context.sandbox.skipTime();
+    co_await m_context.sandbox.overwrite(m_key, aged);
+    ProgramRun successor(m_context, m_plan);
+    co_await successor.finish();
+
+    const ProgramSteps& steps = successor.trace().steps;
+    const bool hasTried = std::ranges::any_of(steps, [this](const ProgramStep& step) { return step.names(m_key); });
+    const bool hasChanged = std::ranges::any_of(steps, [this](const ProgramStep& step) { return step.changes(m_key); });
+    co_return hasChanged || !hasTried || !successor.trace().hasFinished();
 }
 
 // Clients report the two kinds of failure in different ways, and a program may handle only one.

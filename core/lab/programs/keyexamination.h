@@ -35,6 +35,8 @@ private:
     // The schedules return what repeatMissedRuns() expects.
     Task<> checkCrash();
     Task<QString> crashBeforeTtl();
+    /// Whether a run may replace `left` once the time in its value has passed.
+    Task<bool> mayBeDeadline(SnapshotKey left);
 
     Task<> checkOutages();
     Task<QString> checkOutage(StepProxy::Failure failure, bool& hasWorked);

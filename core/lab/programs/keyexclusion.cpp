@@ -4,6 +4,7 @@
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
 #include "lab/programs/missedruns.h"
+#include "lab/programs/otherlocks.h"
 
 #include <algorithm>
 
@@ -115,6 +116,11 @@ Task<> KeyExclusion::checkExclusion()
     co_await provokeRefusal();
     const bool isAtomic = m_hold.acquisition.isConditional;
     m_isLock = isAtomic && m_refusal && m_refusal->provesLock() && !mayBeSwappedData();
+
+    // A quorum of the other servers has let the work start, so a refusal here shows nothing about the key.
+    if (hasEarlyQuorum() && isAtomic && m_refusal && !m_refusal->isData && mayIgnoreRefusal())
+        m_isLock = true;
+
     if (!m_refusal || m_refusal->isData || !m_work.isKnown()) {
         judgeExclusionByWrites();
         co_return;
@@ -177,6 +183,14 @@ Task<bool> KeyExclusion::areOtherServersFree()
 
 Task<bool> KeyExclusion::isDecidedByPrivateServer()
 {
+    const auto isFailure
+        = [](const LockCheck& check) { return check.name == "exclusion" && check.result == CheckResult::Failed; };
+    if (!m_context.otherServers.areSeveral() && std::ranges::any_of(m_checks.results(), isFailure))
+        co_return true;
+
+    if (hasEarlyQuorum())
+        co_return false;
+
     // If a refusal stops nothing, there is no pass that other servers could have caused.
     if (!m_stopsWork && !m_refusal->hasSkippedWork())
         co_return !m_refusal->repeatsWrites;
@@ -229,7 +243,7 @@ Task<> KeyExclusion::checkIgnoredRefusal()
         const QList<ProgramKey> keys = m_context.createdKeys.mid(0, mostComparedKeys);
         for (const ProgramKey& key : keys) {
             const ProgramHold other = ProgramHold::of(m_context.first, key);
-            if (key != m_key)
+            if (key != m_key && !isProgramCounter(m_context.first, key))
                 placements[other.attemptShape()].append(withLastingTtl(other.token()));
         }
         trace = co_await runAgainst(placements);

@@ -57,6 +57,7 @@ private:
     Task<QString> tryAgainst(Placements placements, ProgramTrace& trace);
     Task<QString> takeHoldersValue();
     [[nodiscard]] bool mayBeSwappedData() const;
+    [[nodiscard]] bool hasEarlyQuorum() const { return m_context.hasEarlyQuorum && m_work.mayPrecedeReply(); }
     Task<> provokeRefusal();
     Task<> confirmStoppedWork();
     [[nodiscard]] bool mayIgnoreRefusal() const;

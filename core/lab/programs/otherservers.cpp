@@ -116,10 +116,13 @@ QString OtherServers::obstacle() const
 
 bool OtherServers::canExplain(const LockCheck& check) const
 {
-    return areSeen() && (check.name == "exclusion" || check.name == "acquire_error");
+    if (check.name == "exclusion")
+        return check.result == CheckResult::Failed ? areSeveral() : areSeen();
+    return areSeen() && check.name == "acquire_error";
 }
 
-// Even without a quorum, a program may fall back to another server after an error, so no failure stands.
+// Even without a quorum, a program may fall back to another server after an error, so no failure of
+// acquire_error stands.
 bool OtherServers::withdrawVerdicts(ProgramReport& report) const
 {
     bool hasWithdrawn = false;

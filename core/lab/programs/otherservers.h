@@ -18,6 +18,8 @@ public:
     void observe(const QList<qint64>& processes, quint16 privatePort);
 
     [[nodiscard]] bool areSeen() const { return !m_addresses.isEmpty(); }
+    /// One other server cannot be a quorum, so it does not excuse work after a refusal.
+    [[nodiscard]] bool areSeveral() const { return m_addresses.size() > 1; }
     /// What was seen, and how to test with one server. Translated; empty unless areSeen().
     [[nodiscard]] QString obstacle() const;
     /// False once the private server alone was seen to decide who holds `key`. Its passes then stand.

@@ -190,11 +190,12 @@ void addHolderLines(ProgramReport& report, const QStringList& lines, const Progr
     for (const QString& line : candidates) {
         const QString text = secrets.shown(line);
         const QString pattern = workPatternOf(text);
-        if (!pattern.isEmpty() && mayShowWork(text) && std::ranges::count(known, text, &ProgramHolderLine::text) == 0)
+        const bool isUseful = !pattern.isEmpty() && mayShowWork(text) && !onlyReportsLocking(pattern);
+        if (isUseful && std::ranges::count(known, text, &ProgramHolderLine::text) == 0)
             known.append({ text, pattern });
     }
 
-    // "Lock acquired" is missing from a refused run even if that run does the work.
+    // Any other line about a lock is also less likely to show the work.
     std::stable_partition(
         known.begin(), known.end(), [](const ProgramHolderLine& line) { return !mentionsLock(line.pattern); });
     known = known.mid(0, holderLinesShown);

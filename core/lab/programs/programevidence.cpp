@@ -545,6 +545,24 @@ bool mayHoldTime(const SnapshotKey& key)
     });
 }
 
+QByteArray withPastTimes(const QByteArray& value)
+{
+    constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
+    static const QRegularExpression time(QStringLiteral(R"((?<!\d)(?:(20\d\d)[-/]?[01]\d[-/]?[0-3]\d|(\d{10})))"));
+
+    QByteArray moved = value;
+    for (auto found = time.globalMatch(QString::fromLatin1(value)); found.hasNext();) {
+        const QRegularExpressionMatch match = found.next();
+        const qint64 seconds = match.captured(2).toLongLong();
+        if (match.hasCaptured(1))
+            moved.replace(
+                match.capturedStart(), 4, QByteArray::number(match.captured(1).toInt() - 4)); // keeps leap days
+        else if (qAbs(seconds - QDateTime::currentSecsSinceEpoch()) < yearSeconds)
+            moved.replace(match.capturedStart(), match.capturedLength(), QByteArray::number(seconds - 2 * yearSeconds));
+    }
+    return moved;
+}
+
 bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now)
 {
     const QStringList numbers = digitRunsIn(QString::fromLatin1(name));

@@ -97,6 +97,8 @@ struct ProgramHold {
 [[nodiscard]] bool hasLockName(const ProgramKey& key);
 /// Whether a value may contain a time, which would differ if the skipped time had really passed.
 [[nodiscard]] bool mayHoldTime(const SnapshotKey& key);
+/// The value with each Unix time and date in it moved at least a year into the past, in the same number of digits.
+[[nodiscard]] QByteArray withPastTimes(const QByteArray& value);
 /// Whether a key is named after the current minute, hour or day, so that nobody uses it once `ttl` has elapsed.
 [[nodiscard]] bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now);
 /// Whether the key belongs to one holder. A cooldown or an idempotency key does not, so anybody may change it.

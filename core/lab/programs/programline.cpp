@@ -112,6 +112,15 @@ bool mentionsLock(const QString& phrase)
     return phrase.contains(word);
 }
 
+bool onlyReportsLocking(const QString& phrase)
+{
+    static const QRegularExpression report(
+        QStringLiteral(R"(acquir|obtain|releas|unlock|\b(?:got|took|taken|held|hold\w*|have|has|own\w*)\b.*lock)"
+                       R"(|lock.*\b(?:got|taken|held|granted|ok|success\w*)\b|^locked$|\x{9501})"),
+        QRegularExpression::CaseInsensitiveOption);
+    return phrase.contains(report) && mentionsLock(phrase);
+}
+
 bool mentionsUnlocking(const QString& phrase)
 {
     static const QRegularExpression words(QStringLiteral(

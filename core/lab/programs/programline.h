@@ -46,6 +46,8 @@ struct ProgramLineForm {
 [[nodiscard]] bool mayShowWork(const QString& line);
 /// Whether a phrase is about locking or unlocking, rather than about the work.
 [[nodiscard]] bool mentionsLock(const QString& phrase);
+/// Whether a phrase says only that a lock was acquired or released. A run omits it after a refusal, even if it works.
+[[nodiscard]] bool onlyReportsLocking(const QString& phrase);
 [[nodiscard]] bool mentionsUnlocking(const QString& phrase);
 
 } // namespace lockscope

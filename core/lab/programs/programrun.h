@@ -38,6 +38,7 @@ struct ProgramContext {
     ProgramPlan plan {}; ///< of an undisturbed run
     QList<ProgramKey> createdKeys {}; ///< the possible locks of the first run
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
+    bool hasEarlyQuorum = false; ///< other servers let the work start before the private server has replied
     int runs = 0;
 };
 

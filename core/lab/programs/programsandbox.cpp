@@ -114,6 +114,12 @@ Task<> ProgramSandbox::restore(SnapshotKey key)
     co_await askIn(key.database, words);
 }
 
+Task<> ProgramSandbox::overwrite(ProgramKey key, QByteArray value)
+{
+    const QByteArrayList words = sandboxWords("SET", key.name, value, "XX");
+    co_await askIn(key.database, words);
+}
+
 Task<> ProgramSandbox::remove(QList<ProgramKey> keys)
 {
     for (const ProgramKey& key : std::as_const(keys)) {

@@ -26,6 +26,8 @@ public:
     Task<KeySnapshot> read(int database, QByteArrayList names);
     /// Writes a key as it was read, with the TTL that it had left then.
     Task<> restore(SnapshotKey key);
+    /// Replaces the value of an existing string key, and removes its TTL.
+    Task<> overwrite(ProgramKey key, QByteArray value);
     Task<> remove(QList<ProgramKey> keys);
     Task<> removeAll();
     /// Removes every key that has a TTL, as if all TTLs had elapsed.

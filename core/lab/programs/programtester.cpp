@@ -167,6 +167,8 @@ Task<> ProgramTester::test(Trial& trial)
         co_await trial.notTested(explainMissingWork(keys, m_second));
 
     const QList<ProgramKey> examined = keys.mid(0, m_budget.keys);
+    const auto precedesWork = [this](const ProgramKey& key) { return ProgramWork(m_first, m_second, key).isKnown(); };
+    context.hasEarlyQuorum = m_otherServers.areSeveral() && std::ranges::none_of(examined, precedesWork);
     for (const ProgramKey& key : examined)
         co_await examine(context, key);
 
@@ -305,7 +307,10 @@ QString ProgramTester::explainMissingWork(const QList<ProgramKey>& keys, const P
 /// True without a pattern.
 bool ProgramTester::showsWork(const QList<ProgramKey>& keys, const ProgramTrace& second) const
 {
-    const auto precedesWork = [&](const ProgramKey& key) { return ProgramWork(m_first, second, key).isKnown(); };
+    const auto precedesWork = [&](const ProgramKey& key) {
+        const ProgramWork work(m_first, second, key);
+        return work.isKnown() || (m_otherServers.areSeveral() && work.mayPrecedeReply());
+    };
     return m_config.work.isEmpty() || std::ranges::any_of(keys.mid(0, mostComparedKeys), precedesWork);
 }
 

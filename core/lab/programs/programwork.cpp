@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "lab/programs/otherlocks.h"
+
 namespace lockscope {
 
 namespace {
@@ -56,6 +58,13 @@ bool isSeparatedFromHold(const ProgramTrace& trace, const ProgramHold& hold, Ste
     return printedAt > hold.releasedAt()
         && (std::ranges::any_of(trace.steps, intervenes)
             || std::ranges::any_of(releasedHoldsBeside(trace, hold.key), containsLine));
+}
+
+/// Whether a matching line follows every earlier command of the run, and precedes the release.
+bool printsWorkAroundAcquisition(const ProgramTrace& trace, const ProgramHold& hold)
+{
+    const SteadyTime from = hold.earlier.isEmpty() ? SteadyTime::min() : hold.earlier.constLast().sentAt();
+    return std::ranges::any_of(programLinesBetween(trace, from, hold.releasedAt()), &ProgramLine::matchesWork);
 }
 
 /// Whether the trigger's line only confirms that a job was handed over, as it does if no work follows.
@@ -112,6 +121,8 @@ ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, 
     if (isKnown()) {
         learnCourse(first, hold);
         learnCourse(second, twin);
+    } else {
+        m_mayPrecedeReply = printsWorkAroundAcquisition(first, hold) && printsWorkAroundAcquisition(second, twin);
     }
 }
 
@@ -171,8 +182,9 @@ bool ProgramWork::takesLock(const ProgramTrace& trace, SteadyTime from, SteadyTi
         for (const SnapshotKey& state : step.after.keys) {
             const ProgramKey key { state.database, state.name };
             const SnapshotKey* const before = step.stateBefore(key);
-            const bool mayBeLock = step.isConditional || key == m_key || step.name() == "GETSET";
-            if (mayBeLock && !state.parts.isEmpty() && (!before || before->dump != state.dump))
+            const bool isWritten = !state.parts.isEmpty() && (!before || before->dump != state.dump);
+            const bool isAtomic = step.isConditional || step.name() == "GETSET";
+            if (isWritten && (key == m_key || (isAtomic && isAcquiredLikeLock(trace, step, key))))
                 return true;
         }
     }

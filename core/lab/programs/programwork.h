@@ -26,6 +26,8 @@ public:
 
     /// Whether both runs printed the same matching line after the acquisition.
     [[nodiscard]] bool isKnown() const { return !m_signs.isEmpty(); }
+    /// Whether the work is unknown only because a run printed it while it awaited the reply to its acquisition.
+    [[nodiscard]] bool mayPrecedeReply() const { return m_mayPrecedeReply; }
     /// Whether that line follows the release, so that it may only say that the program has finished.
     [[nodiscard]] bool followsRelease() const { return m_followsRelease; }
     /// The longest time from the acquisition to that line.
@@ -59,6 +61,7 @@ private:
     QHash<QString, Sign> m_signs; ///< by wording
     QSet<QString> m_wordingsOfHold; ///< of the holders' other lines, if the work follows the release
     SteadyTime::duration m_delay {};
+    bool m_mayPrecedeReply = false;
     bool m_followsRelease = false;
     bool m_precedesAnswer = true;
     bool m_belongsToKey = true;

@@ -5,6 +5,7 @@
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "base/text/programtext.h"
+#include "lab/model/lockcheck.h"
 #include "lab/model/stresstext.h"
 #include "lab/report/stresscommandline.h"
 
@@ -75,6 +76,8 @@ QString programPassText(const ProgramReport& report)
     QStringList untested = undecidedProgramChecks(report, locks);
     if (!report.untestedGroups.isEmpty())
         untested += programKeysText(report.untestedGroups, untestedGroupsNamed);
+    if (untested.isEmpty() && countChecks(report.checks, CheckResult::Remark) > 0)
+        return StressText::tr("No check failed for %1, but see the remarks.").arg(programKeysText(locks));
     if (untested.isEmpty())
         return StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
 

@@ -21,6 +21,7 @@ private Q_SLOTS:
     void theExitCodeIsEarned_data();
     void theExitCodeIsEarned();
     void aQuorumIsNotAccused();
+    void aQuorumMayReplyFirst();
     void anUnrelatedServerKeepsAPass();
     void leftoverLocksEarnNoPass();
     void aUnixSocketIsSeenToo();
@@ -32,6 +33,7 @@ private:
     static void addAccidents();
     static void addSpellings();
     static void addPrintedLines();
+    static void addExcuses();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -174,6 +176,37 @@ void CliStressVerdictsTest::addPrintedLines()
     addRow("wrong address", "", "echo Connection refused; exit 1", "1", "REDIS_URL");
 }
 
+void CliStressVerdictsTest::addExcuses()
+{
+    const char* const work = "--work=done";
+    const QByteArray count = "r EVAL \"redis.call('INCR', KEYS[1]) redis.call('EXPIRE', KEYS[1], 60)\" 1 calls;";
+    const QByteArray window
+        = "r EVAL \"redis.call('ZADD', KEYS[1], 1, ARGV[1]) redis.call('EXPIRE', KEYS[1], 60)\" 1 calls $token;";
+    const QByteArray ignoring = "acquire; echo done; release";
+    addRow("counter", work, QByteArray(count + ignoring).constData(), "4 exclusion", "");
+    addRow("counter without a script", work, QByteArray("r SET calls 0 NX EX 60; r INCR calls;" + ignoring).constData(),
+        "4 exclusion", "");
+    addRow("sliding window", work, QByteArray(window + ignoring).constData(), "4 exclusion", "");
+    addRow("counter and a correct lock", work, QByteArray(count + "acquire && { echo done; release; }").constData(),
+        "0", "");
+    addRow("second slot", work,
+        "take() { r EVAL \"return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'EX', 60)\" 1 $key $token; [[ $reply == "
+        "+OK ]]; };"
+        "take || { key=slot; take; } && { echo done; release; }",
+        "0", "");
+    addRow("a line about the lock", "", "acquire && { echo lock acquired; release; }", "0", "\"holder_lines\":[]");
+
+    addRow("time that makes a token unique", work,
+        "token=$(date +%s)_$token; r SETNX $key $token; [[ $reply == :1 ]] || { r GET $key; exit; };"
+        "r EXPIRE $key 60; echo done; release",
+        "4 interrupted_acquire", "");
+    addRow("time that is a deadline", work,
+        "now=$(date +%s); token=$((now + 600))_$token; r SETNX $key $token;"
+        "[[ $reply == :1 ]] || { r GET $key; ((${reply%_*} < now)) || exit; r GETSET $key $token; };"
+        "r EXPIRE $key 60; echo done; release",
+        "0", "see the remarks");
+}
+
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
 {
     QTest::addColumn<QStringList>("options");
@@ -183,6 +216,7 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addAccidents();
     addSpellings();
     addPrintedLines();
+    addExcuses();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
@@ -205,9 +239,11 @@ void CliStressVerdictsTest::aQuorumIsNotAccused()
     const auto other = SandboxServer::start(options);
     VERIFY_RESULT(other);
     const quint16 port = (*other)->tcpSpec().endpoint().port;
-    const auto judge = [this](quint16 peer, const QString& release) {
-        return stress(
-            { u"--work=done"_s }, u"acquire; exec 4<>/dev/tcp/127.0.0.1/%1; echo done; %2"_s.arg(peer).arg(release));
+    const auto another = SandboxServer::start(options);
+    VERIFY_RESULT(another);
+    const auto judge = [this, third = (*another)->tcpSpec().endpoint().port](quint16 peer, const QString& release) {
+        const QString connect = u"exec 4<>/dev/tcp/127.0.0.1/%1 5<>/dev/tcp/127.0.0.1/%2"_s.arg(peer).arg(third);
+        return stress({ u"--work=done"_s }, u"acquire; %1; echo done; %2"_s.arg(connect, release));
     };
 
     const CliResult sound = judge(port, u"release"_s);
@@ -215,7 +251,7 @@ void CliStressVerdictsTest::aQuorumIsNotAccused()
     QVERIFY(sound.out.contains(u"127.0.0.1:%1"_s.arg(port).toLatin1()) && sound.out.contains("only one server"));
     QCOMPARE(verdictOf(judge(port, u"r DEL $key"_s)), u"4 refused_attempt late_release");
 
-    // Any other service excuses nothing, and gets only the program's own connections.
+    // One other Redis server is no quorum. Any other service excuses nothing, and gets only the program's connections.
     QTcpServer database;
     QVERIFY(database.listen(QHostAddress::LocalHost));
     const CliResult faulty = judge(database.serverPort(), u"release"_s);
@@ -224,6 +260,26 @@ void CliStressVerdictsTest::aQuorumIsNotAccused()
     while (database.waitForNewConnection() && database.nextPendingConnection())
         ++connections;
     QCOMPARE_LE(connections, faulty.json().value(u"runs").toInt());
+}
+
+void CliStressVerdictsTest::aQuorumMayReplyFirst()
+{
+    if (QSysInfo::kernelType() != u"linux")
+        QSKIP("only Linux shows the connections of a process");
+
+    SandboxServer::Options options;
+    options.tcp = true;
+    const auto second = SandboxServer::start(options);
+    const auto third = SandboxServer::start(options);
+    VERIFY_RESULT(second);
+    VERIFY_RESULT(third);
+    const QString job = u"exec 4<>/dev/tcp/127.0.0.1/%1 5<>/dev/tcp/127.0.0.1/%2; echo done; acquire; "_s
+                            .arg((*second)->tcpSpec().endpoint().port)
+                            .arg((*third)->tcpSpec().endpoint().port);
+
+    QCOMPARE(verdictOf(stress({ u"--work=done"_s }, job + u"r DEL $key")), u"4 refused_attempt late_release");
+    const CliResult sound = stress({ u"--work=done"_s }, job + u"release");
+    QVERIFY2(sound.status == 1 && sound.out.contains("only one server"), sound.out.constData());
 }
 
 void CliStressVerdictsTest::anUnrelatedServerKeepsAPass()
@@ -292,8 +348,8 @@ void CliStressVerdictsTest::aUnixSocketIsSeenToo()
     const auto other = SandboxServer::start({});
     VERIFY_RESULT(other);
     m_cli->setEnvironment(u"OTHER"_s, (*other)->spec().endpoint().path);
-    const CliResult result
-        = stress({ u"--work=done"_s }, uR"sh(acquire; echo done; release; $PYTHON -Sc "import os, socket
+    const CliResult result = stress(
+        { u"--work=done"_s }, uR"sh(acquire || [[ $reply == -* ]] && echo done; release; $PYTHON -Sc "import os, socket
 other = socket.socket(socket.AF_UNIX); other.connect(os.environ['OTHER']); other.send(b'PING\n'); other.recv(9)
 os.write(3, b'GET export\r\n'); os.read(3, 99)")sh"_s);
     QVERIFY2(result.status == 1 && result.out.contains("another Redis server (/"), result.out.constData());

@@ -251,7 +251,7 @@ void ProgramWorkTest::theReportLeadsToTheNextRun()
     adviseWork(report, config);
     const QString text = programDetailLines(report).join(u'\n');
     QVERIFY2(text.endsWith(u"stress --work mailed --program -- ./job"), qPrintable(text));
-    QVERIFY(text.contains(u"] mailed 7") && report.holderLines.size() == 2);
+    QVERIFY(text.contains(u"] mailed 7") && report.holderLines.size() == 1);
     QCOMPARE(workPatternOf(u"2031/04/06 14:05:00 正在处理订单7"_s), u"正在处理订单");
 
     ProgramReport service;

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/otherlocks.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+bool isNumberWord(const QByteArray& word)
+{
+    bool isNumber = false;
+    word.toDouble(&isNumber);
+    return isNumber;
+}
+
+bool sendsIncrement(const ProgramStep& step, const ProgramKey& key)
+{
+    const auto increments = [&key](const auto& command) {
+        const QByteArray& name = command->words.constFirst();
+        return (name.startsWith("INCR") || name.startsWith("DECR")) && command->words.value(1) == key.name;
+    };
+    return step.names(key) && std::ranges::any_of(step.commands, increments);
+}
+
+/// A sliding window also drops members, but only in the step that adds one.
+bool givesKeyBack(const ProgramStep& step, const ProgramKey& key)
+{
+    const SnapshotKey* const before = step.stateBefore(key);
+    const SnapshotKey* const after = step.stateAfter(key);
+    return step.releases(key) || (before && after && after->parts.size() < before->parts.size());
+}
+
+bool isGivenBackAfter(const ProgramTrace& trace, SteadyTime time, const ProgramKey& key)
+{
+    return std::ranges::any_of(
+        trace.steps, [&](const ProgramStep& later) { return later.sentAt() > time && givesKeyBack(later, key); });
+}
+
+} // namespace
+
+bool isProgramCounter(const ProgramTrace& trace, const ProgramKey& key)
+{
+    const auto countsInScript = [&](const ProgramStep& step) {
+        const SnapshotKey* const state = step.stateAfter(key);
+        const bool writesNumber = step.mayCompare && state && state->type == "string" && step.hasWritten()
+            && isNumberWord(state->parts.value(0)) && !mayHoldTime(*state);
+        return writesNumber && !isGivenBackAfter(trace, step.sentAt(), key);
+    };
+    return std::ranges::any_of(
+        trace.steps, [&](const ProgramStep& step) { return sendsIncrement(step, key) || countsInScript(step); });
+}
+
+bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, const ProgramKey& key)
+{
+    if (isProgramCounter(trace, key))
+        return false;
+    if (!step.mayCompare && step.name() != "EXEC")
+        return true;
+
+    // A token bucket stores only numbers, and a sliding window stores its entries in a sorted set.
+    const SnapshotKey& state = *step.stateAfter(key);
+    const QByteArrayList words = step.words();
+    const auto isToken = [&words](const QByteArray& part) { return words.contains(part) && !isNumberWord(part); };
+    const bool storesToken
+        = state.type == "string" || (state.type == "hash" && std::ranges::any_of(state.parts, isToken));
+    return storesToken || isGivenBackAfter(trace, step.sentAt(), key);
+}
+
+} // namespace lockscope
