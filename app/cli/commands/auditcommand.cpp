@@ -30,7 +30,8 @@ QString shown(const QString& text) { return displayText(text.toUtf8()); }
 
 QString orDash(const QString& text) { return text.isEmpty() ? QStringLiteral("-") : text; }
 
-QString remarks(const AuditEntry& entry)
+/// The reason, and what a later undo depends on.
+QStringList reasonParts(const AuditEntry& entry)
 {
     QStringList parts { shown(entry.reason) };
     if (!entry.ticket.isEmpty())
@@ -46,6 +47,13 @@ QString remarks(const AuditEntry& entry)
         parts += Cli::tr("(for entry %1)").arg(entry.relatedId);
     if (entry.restoredBy > 0)
         parts += Cli::tr("(restored by entry %1)").arg(entry.restoredBy);
+    return parts;
+}
+
+/// The next holder, and the outcome on each master.
+QStringList sequelParts(const AuditEntry& entry)
+{
+    QStringList parts;
     const bool isAcquired = entry.aftermath && entry.aftermath->afterMs >= 0;
     if (isAcquired && entry.aftermath->nextFingerprint.isEmpty())
         parts += Cli::tr("(acquired by an unidentified client after %1)")
@@ -58,21 +66,54 @@ QString remarks(const AuditEntry& entry)
                      .arg(durationText(Milliseconds(entry.aftermath->watchedMs)));
     for (const AuditNodeResult& node : entry.nodes)
         parts += QStringLiteral("%1: %2").arg(shown(node.node), QString::fromUtf8(node.outcome));
+    return parts;
+}
+
+QString remarks(const AuditEntry& entry, bool isCompact)
+{
+    QStringList parts = reasonParts(entry) + (isCompact ? QStringList() : sequelParts(entry));
     if (!entry.error.isEmpty())
         parts += QStringLiteral("– ") + shown(entry.error);
     parts.removeAll(QString());
     return parts.join(QLatin1Char(' '));
 }
 
+QString outcomeCell(const AuditEntry& entry)
+{
+    return entry.outcome.isEmpty() ? Cli::tr("unfinished") : shown(entry.outcome);
+}
+
 TextTable::Row auditRow(const AuditEntry& entry)
 {
     const QDateTime at = QDateTime::fromMSecsSinceEpoch(entry.atMs);
     const QString& fingerprint = entry.tokenFingerprint.isEmpty() ? entry.outcomeFingerprint : entry.tokenFingerprint;
-    const QString outcome = entry.outcome.isEmpty() ? Cli::tr("unfinished") : shown(entry.outcome);
     return { QString::number(entry.id), at.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")),
         shown(entry.osUser + QLatin1Char('@') + entry.host),
         shown(entry.server) + QLatin1Char('/') + QString::number(entry.database), shown(entry.action),
-        orDash(displayText(entry.key, widestAuditCell)), orDash(shown(fingerprint)), outcome, remarks(entry) };
+        orDash(displayText(entry.key, widestAuditCell)), orDash(shown(fingerprint)), outcomeCell(entry),
+        remarks(entry, false) };
+}
+
+/// The time of an entry from today, and otherwise its date.
+TextTable::Row compactAuditRow(const AuditEntry& entry)
+{
+    const QDateTime at = QDateTime::fromMSecsSinceEpoch(entry.atMs);
+    const bool isToday = at.date() == QDate::currentDate();
+    return { QString::number(entry.id),
+        at.toString(isToday ? QStringLiteral("HH:mm:ss") : QStringLiteral("yyyy-MM-dd")), shown(entry.action),
+        orDash(displayText(entry.key)), outcomeCell(entry), remarks(entry, true) };
+}
+
+TextTable compactAuditTable(Session& session)
+{
+    const TextTable::Row titles { Cli::tr("ID"), Cli::tr("TIME"), Cli::tr("ACTION"), Cli::tr("KEY"), Cli::tr("OUTCOME"),
+        Cli::tr("REASON") };
+    TextTable table(
+        std::vector<TextTable::Column>(titles.size()), [&session](const QByteArray& piece) { session.write(piece); });
+    table.foldTo(TerminalStyle::of(session.streams().out), { 5, 3 }); // the reason, and then the key
+    table.keepShortLastCells();
+    table.add(titles);
+    return table;
 }
 
 TextTable auditTable(Session& session)
@@ -226,13 +267,14 @@ Result<int> AuditCommand::list(Session& session, const AuditBook& book) const
 {
     std::optional<TextTable> table;
     bool isEmpty = true;
+    const bool isCompact = needsCompactTable(TerminalStyle::of(session.streams().out)) && !invocation().verbose;
     const Status told = book.visitNow(m_query, [&](const QList<AuditEntry>& page) {
         isEmpty = false;
         if (!invocation().json && !table)
-            table = auditTable(session);
+            table = isCompact ? compactAuditTable(session) : auditTable(session);
         for (const AuditEntry& entry : page) {
             if (table)
-                table->add(auditRow(entry));
+                table->add(isCompact ? compactAuditRow(entry) : auditRow(entry));
             else
                 session.write(auditEntryToJson(entry) + '\n');
         }
@@ -244,6 +286,8 @@ Result<int> AuditCommand::list(Session& session, const AuditBook& book) const
         return fail(told.error());
     if (isEmpty && !invocation().json)
         session.note(Cli::tr("no entries (%1)").arg(book.file()));
+    else if (table && isCompact)
+        session.note(Cli::tr("add --verbose for users, servers, tokens and next holders"));
     return session.exitStatus(0);
 }
 

@@ -72,6 +72,7 @@ void writeTable(Session& session, const std::vector<HistoryRow>& rows)
     TextTable table(std::vector<TextTable::Column>(rows.front().size()),
         [&session](const QByteArray& piece) { session.write(piece); });
     table.foldTo(TerminalStyle::of(session.streams().out));
+    table.keepShortLastCells();
     constexpr size_t rowsPerSignalCheck = 1000;
     for (size_t i = 0; i < rows.size(); ++i) {
         table.add(rows[i]);
@@ -119,6 +120,22 @@ HistoryRow rowOf(const LockHistory& history, const HeldInterval& held)
                                : holderCell(history.holderOf(held)),
         withOriginMark(holdEndText(history, held), history.originOf(held)), QString::number(held.renewals),
         held.waitersMax < 0 ? QStringLiteral("-") : QString::number(held.waitersMax) };
+}
+
+/// rowOf() without the counts, the year, the milliseconds, and the fingerprint of a holder that has a name.
+HistoryRow compactRowOf(const LockHistory& history, const HeldInterval& held)
+{
+    constexpr int longestHolder = 20;
+    const HistoryRow full = rowOf(history, held);
+    const QDateTime start = QDateTime::fromMSecsSinceEpoch(held.fromMs);
+    const bool isToday = start.date() == QDate::currentDate();
+    const QString from = (held.isFromKnown ? QString() : QStringLiteral("\u2264 "))
+        + start.toString(isToday ? QStringLiteral("HH:mm:ss") : QStringLiteral("MM-dd HH:mm"));
+
+    const HistoryHolder holder = held.holder == 0 ? HistoryHolder() : history.holderOf(held);
+    const QString name = recordedHolderText(holder.owner, holder.tokenPrefix);
+    return { from, full.at(1), displayText(history.locks[held.lock].key),
+        name.isEmpty() ? full.at(3) : displayText(name.toUtf8(), longestHolder), full.at(4) };
 }
 
 /// Nobody reads thousands: the first few say what to look at.
@@ -373,8 +390,10 @@ void HistoryCommand::writeHolds(Session& session, const LockHistory& history) co
     }
     std::vector<HistoryRow> rows { { Cli::tr("FROM"), Cli::tr("HELD"), Cli::tr("KEY"), Cli::tr("HOLDER"),
         Cli::tr("ENDED"), Cli::tr("RENEWALS"), Cli::tr("WAITERS") } };
+    const bool isCompact = needsCompactTable(TerminalStyle::of(session.streams().out)) && !invocation().verbose;
     for (const HeldInterval& held : history.intervals)
-        rows.push_back(rowOf(history, held));
+        rows.push_back(isCompact ? compactRowOf(history, held) : rowOf(history, held));
+    rows.front().resize(rows.back().size());
     writeTable(session, rows);
 }
 

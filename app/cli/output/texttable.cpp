@@ -120,15 +120,29 @@ void TextTable::flush()
             const int width = std::max(widths[i], m_columns[i].widest > 0 ? cellWidth(cell) : 0);
             line += fitted(cell, width, m_columns[i].isRightAligned) + QString(columnGap, u' ');
         }
+
+        const bool isOnlyLastFolded
+            = widths.back() < 0 && std::ranges::count_if(widths, [](int width) { return width < 0; }) == 1;
+        const bool keepsLast
+            = m_keepsShortLastCells && isOnlyLastFolded && cellWidth(line) + cellWidth(row.back()) <= m_style.width;
+        if (keepsLast)
+            line += row.back();
+
         while (line.endsWith(QLatin1Char(' ')))
             line.chop(1);
-        text += m_style.painted(line, tone) + QLatin1Char('\n') + foldedCells(row, widths);
+        text += m_style.painted(line, tone) + QLatin1Char('\n') + (keepsLast ? QString() : foldedCells(row, widths));
         for (const QString& detail : details)
             text += hangingLines({}, detail, detailIndent, m_style.width > 0 ? m_style.width : INT_MAX);
     }
     m_lines.clear();
     if (!text.isEmpty())
         m_write(text.toUtf8());
+}
+
+bool needsCompactTable(const TerminalStyle& style)
+{
+    constexpr int narrowestFullTable = 100;
+    return style.width > 0 && style.width < narrowestFullTable;
 }
 
 QString hangingLines(const QString& left, const QString& text, int column, int width)

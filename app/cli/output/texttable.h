@@ -34,6 +34,8 @@ public:
     /// Instead of fitTo(), if nothing may be cut: columns that do not fit move below their row, first those of `order`,
     /// and then from the right. Call it before the first row, which must have the titles.
     void foldTo(const TerminalStyle& style, const std::vector<size_t>& order = {});
+    /// With foldTo(): a folded last column stays in each row that has room for it.
+    void keepShortLastCells() { m_keepsShortLastCells = true; }
     /// `details`: paragraphs that are indented below the row.
     void add(Row row, Tone tone = Tone::Plain, QStringList details = {});
     /// Writes what is kept. Without it that is lost.
@@ -57,7 +59,11 @@ private:
     std::vector<Line> m_lines;
     Row m_titles;
     bool m_folds = false;
+    bool m_keepsShortLastCells = false;
 };
+
+/// Whether a terminal is too narrow for a table's minor columns, which are then left out. False for a pipe.
+[[nodiscard]] bool needsCompactTable(const TerminalStyle& style);
 
 /// `left`, then `text` from cell `column` on, wrapped at spaces to `width` cells. Ends with a newline.
 [[nodiscard]] QString hangingLines(const QString& left, const QString& text, int column, int width);

@@ -93,11 +93,13 @@ constexpr std::array keyHelps {
     KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, clear the selection, or clear the filter") },
     KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
-    KeyHelp { ">20 m <20 m",
-        QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least (>) or at most (<) this value") },
+    KeyHelp { "\u2265 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least this value") },
+    KeyHelp { "\u2264 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at most this value") },
     KeyHelp { "~ 20 m+", QT_TRANSLATE_NOOP("lockscope::Cli", "an unproven age; with +, the hold may be much longer") },
     KeyHelp {
         "idle 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the age is unknown; the key was last used this long ago") },
+    KeyHelp { "TOKEN \u00d72", QT_TRANSLATE_NOOP("lockscope::Cli", "the holder has acquired the lock twice") },
+    KeyHelp { "TOKEN +3", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock has three more holders") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },
@@ -114,7 +116,7 @@ QStringList helpLines(bool isPast)
     QStringList lines;
     for (const KeyHelp& help : keyHelps) {
         if (help.where != elsewhere)
-            lines += fitted(QString::fromLatin1(help.key), keyCells) + Cli::tr(help.text);
+            lines += fitted(QString::fromUtf8(help.key), keyCells) + Cli::tr(help.text);
     }
     return lines;
 }
