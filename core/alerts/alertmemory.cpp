@@ -4,7 +4,7 @@
 #include "alerts/alertcondition.h"
 #include "alerts/noticejson.h"
 #include "base/config/typedbytes.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "problems/storedservers.h"
 #include "recording/recordedlock.h"
 
@@ -83,8 +83,8 @@ void MemoryWriter::lock(const LockRecord& record)
     json.field("node", record.node);
     json.field("waiters", record.extras->waiters);
     json.field("owner", record.extras->owner);
-    if (hasPublicToken(record))
-        json.field("print", latin(isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token))));
+    if (const PublicToken token(record); token)
+        json.field("print", token.shownFingerprint());
     if (record.extras->doubts)
         doubts(*record.extras->doubts);
     if (const auto& rhythm = record.extras->rhythm) {

@@ -4,6 +4,7 @@
 #include "alerts/alerttext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/holdend.h"
 #include "locks/verdict.h"
 
@@ -25,9 +26,7 @@ LockRecord recordOf(const LockEvent& event, const AlertMoment& moment)
     record.database = event.database;
     record.node = event.node;
     record.firstSeen = record.verifiedAt = moment.now;
-    if (event.hasToken)
-        record.extras.set(
-            &LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(event.family, event.token)));
+    record.extras.set(&LockExtras::owner, ownerText(PublicToken(event).ownerHints()));
     return record;
 }
 

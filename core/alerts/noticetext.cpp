@@ -9,7 +9,7 @@
 #include "assessment/rules/rules.h"
 #include "base/config/typedbytes.h"
 #include "base/text/bytetext.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "recording/recordedlock.h"
 #include "table/filterterms.h"
 
@@ -242,10 +242,7 @@ NoticedLock NoticeWriter::lockOf(const NoticedTrouble& trouble) const
 
 QString NoticeWriter::holderOf(const LockRecord& record) const
 {
-    if (!record.extras->owner.isEmpty() || !hasPublicToken(record))
-        return record.extras->owner;
-    return QString::fromLatin1(
-        m_setting.isPast || isFingerprint(record.token) ? record.token : shownPrint(tokenPrintOf(record.token)));
+    return record.extras->owner.isEmpty() ? PublicToken(record).shownFingerprint() : record.extras->owner;
 }
 
 QString NoticeWriter::evidenceOf(const AlertFinding& finding, bool namesHolder) const

@@ -10,6 +10,7 @@
 #include "base/text/plural.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/holdend.h"
 #include "locks/jobstate.h"
 #include "locks/lockage.h"
@@ -227,8 +228,7 @@ QString holderName(const LockRecord& record)
     if (isQueueOfFreeLock(record))
         return {};
 
-    const QString byToken
-        = record.hasToken ? ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)) : QString();
+    const QString byToken = ownerText(PublicToken(record).ownerHints());
     const HoldEvidence* evidence = record.extras->evidence.get();
     if (evidence && !evidence->holders.isEmpty())
         return tracedOwnerText(evidence->holders.first(), byToken);
@@ -418,8 +418,7 @@ QStringList evidenceTexts(const LockRecord& record, const Assessment& verdict, S
     for (const TraceFinding& finding : evidence ? evidence->findings : QList<TraceFinding>())
         texts += findingText(finding, now);
     if (verdict.isQueue && record.hasToken)
-        texts += AssessmentText::tr("The first waiter is %1.")
-                     .arg(ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)));
+        texts += AssessmentText::tr("The first waiter is %1.").arg(ownerText(PublicToken(record).ownerHints()));
     if (const QString blocked = blockedHolderEvidence(record, verdict); !blocked.isEmpty() && verdict.problem)
         texts += blocked;
     if (!verdict.isAgeProven && verdict.problem && record.ageDoubt != AgeDoubt::None)

@@ -15,7 +15,7 @@
 #include "assessment/ledger/watchedevidence.h"
 #include "assessment/problemreport.h"
 #include "assessment/thresholds.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "locks/evidence/contention.h"
 #include "locks/status/serverlineage.h"
 
@@ -49,7 +49,7 @@ bool shareToken(const QList<quint64>& one, const QList<quint64>& other)
 HoldIdentity ledgerIdentityOf(const LockRecord& lock, const QList<ServerIdentity>& servers)
 {
     HoldIdentity hold = holdIdentityOf(lock, servers);
-    if (lock.type == KeyType::String && lock.hasToken && !hasPublicToken(lock)) {
+    if (lock.type == KeyType::String && PublicToken(lock).isSecret()) {
         hold.tokenIds = { secretTokenId };
         hold.scope = TokenScope::Shared;
     }

@@ -21,7 +21,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
 #include "families/model/valuekind.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "families/separatelocks.h"
 #include "families/suggestedgroup.h"
 #include "locks/evidence/unseenrelease.h"
@@ -49,7 +49,7 @@ constexpr size_t mostSuggestedBatches = 10;
 /// A command can be bound to a hold only through its token. Nobody is advised to undo a take-over.
 bool isReleasable(const SharedLock& lock)
 {
-    return hasPublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
+    return PublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
         && !holdsApplicationData(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }
@@ -538,8 +538,7 @@ SuggestedRelease suggestedRelease(std::span<const SharedLock> locks, const QByte
             continue;
         // A record from a recording has only the fingerprint.
         const bool isPrint = isFingerprint(lock->token);
-        SuggestedHold hold { lock->key,
-            isPrint ? lock->token : QByteArray('#' + tokenFingerprint(lock->token).toLatin1()),
+        SuggestedHold hold { lock->key, PublicToken(*lock).shownFingerprint().toLatin1(),
             lock->hasDeadline() ? "any" : "never" };
         // Several libraries keep one random token for the lifetime of a lock object.
         const TokenScope scope = isPrint ? TokenScope::Shared : tokenScopeOf(lock->token, lock->type, lock->family);

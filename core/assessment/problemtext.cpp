@@ -9,7 +9,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "families/separatelocks.h"
 
 #include <QCoreApplication>
@@ -247,9 +247,9 @@ QString problemHolderText(const Problem& problem, SteadyTime now)
     }
     if (!name.isEmpty())
         return ProblemText::tr("%1. %2").arg(name, liveness);
-    if (!hasPublicToken(*lock))
+    const QString token = PublicToken(*lock).shownFingerprint();
+    if (token.isEmpty())
         return ProblemText::tr("Not identified. %1").arg(liveness);
-    const QString token = u'#' + tokenFingerprint(lock->token);
     return ProblemText::tr("Token %1 belongs to an unknown client. %2").arg(token, liveness);
 }
 

@@ -130,6 +130,11 @@ Result<bool> AuditDatabase::leaveWriteAheadLog()
 
 Status AuditDatabase::openForReading(const QString& file)
 {
+    if (m_mode == Mode::ReadIfFree)
+        return connectTo(file, QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_BUSY_TIMEOUT=0"));
+    if (m_mode == Mode::ReadUnlocked)
+        return openIgnoringLocks(file);
+
     Status opened = connectTo(file, QStringLiteral("QSQLITE_OPEN_READONLY;") + busyTimeout);
     // Somebody was ended while writing: what they had begun is undone by the next one who may write.
     const bool isUnfinished = QFileInfo(file + QStringLiteral("-journal")).size() > 0;
@@ -140,11 +145,14 @@ Status AuditDatabase::openForReading(const QString& file)
     // In a folder that is not ours SQLite cannot make the files that it reads a WAL database with. Without a WAL all is
     // in the file itself.
     m_database.close();
+    return openIgnoringLocks(file) ? Status() : opened;
+}
+
+Status AuditDatabase::openIgnoringLocks(const QString& file)
+{
     QUrl url = QUrl::fromLocalFile(file);
     url.setQuery(QStringLiteral("immutable=1"));
-    if (connectTo(url.toString(QUrl::FullyEncoded), QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI")))
-        return {};
-    return opened;
+    return connectTo(url.toString(QUrl::FullyEncoded), QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_OPEN_URI"));
 }
 
 Result<int> AuditDatabase::readVersion()

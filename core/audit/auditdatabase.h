@@ -46,7 +46,10 @@ class AuditDatabase {
 public:
     enum class Mode : quint8 {
         Append, ///< makes or migrates the schema
-        Read ///< never changes the file
+        Read, ///< never changes the file
+        ReadIfFree, ///< like Read, but fails at once if another process has locked the file
+        /// Like Read, but ignores locks. A concurrent write can cause an error, or a missing or uncommitted entry.
+        ReadUnlocked,
     };
 
     AuditDatabase();
@@ -74,6 +77,7 @@ public:
 private:
     [[nodiscard]] Status connectTo(const QString& name, const QString& options);
     [[nodiscard]] Status openForReading(const QString& file);
+    [[nodiscard]] Status openIgnoringLocks(const QString& file);
     [[nodiscard]] Status openForAppending(const QString& file);
     [[nodiscard]] Result<bool> leaveWriteAheadLog();
     [[nodiscard]] Status run(const QString& statement);

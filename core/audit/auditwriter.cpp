@@ -115,29 +115,4 @@ void AuditWriter::readOldValues(const QList<qint64>& ids, UniqueFunction<void(QL
     });
 }
 
-void AuditWriter::readHoldsOf(const QByteArray& key, UniqueFunction<void(QList<AuditOldValue>)> handler)
-{
-    post([this, key, handler = std::move(handler)]() mutable {
-        AuditQuery query;
-        query.key = key;
-        query.limit = 100;
-
-        QList<AuditOldValue> holds;
-        QList<qint64> ids;
-        for (const QList<AuditEntry> entries = m_log.entries(query).value_or(QList<AuditEntry>());
-             const AuditEntry& entry : entries) {
-            if (entry.type.isEmpty() || entry.type == u"none")
-                continue;
-            holds.prepend({ entry, {} });
-            ids.prepend(entry.id);
-        }
-
-        const QList<Result<AuditOldValue>> values
-            = ids.isEmpty() ? QList<Result<AuditOldValue>>() : m_log.oldValues(ids);
-        for (qsizetype i = 0; i < values.size(); ++i)
-            holds[i].payload = values.at(i) ? values.at(i)->payload : QByteArray();
-        answer([holds, handler = std::move(handler)]() mutable { handler(std::move(holds)); });
-    });
-}
-
 } // namespace lockscope

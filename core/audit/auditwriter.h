@@ -27,9 +27,7 @@ public:
     void appendAftermaths(const QList<AuditAftermath>& aftermaths, UniqueFunction<void(Status)> handler);
     /// AuditLog::oldValues(), for `restore`.
     void readOldValues(const QList<qint64>& ids, UniqueFunction<void(QList<Result<AuditOldValue>>)> handler);
-    /// The newest entries that saw `key` exist, the newest first, with their old values if those were kept. Empty if
-    /// the log cannot be read.
-    void readHoldsOf(const QByteArray& key, UniqueFunction<void(QList<AuditOldValue>)> handler);
+    [[nodiscard]] const QString& file() const { return m_log.file(); }
 
 Q_SIGNALS:
     void answersReady(); ///< internal: from the writing thread to this object's
@@ -40,7 +38,7 @@ private:
     void runAnswers();
     void write();
 
-    const AuditLog m_log; // used by the writing thread only
+    const AuditLog m_log; // read by the writing thread only
     AuditAppender* m_appender = nullptr; // the same; it lives there
     std::mutex m_mutex;
     std::condition_variable m_wake;

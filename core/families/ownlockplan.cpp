@@ -147,11 +147,17 @@ Result<OwnLockPlan> planChosenFormat(
     return OwnLockPlan { library.rule.format, conflict };
 }
 
+QString storedTimeCaution(const QByteArray& value)
+{
+    const double stored = value.toDouble();
+    return isEpochMs(stored) || isEpochMs(stored * 1000) ? OwnLockText::tr(ownLockMayBeDeadline) : QString();
+}
+
 /// Why the clients of a string lock with this value may not cope with a token; empty if the value is a token itself.
 QString storedValueCaution(const QByteArray& value)
 {
-    if (const double stored = value.toDouble(); isEpochMs(stored) || isEpochMs(stored * 1000))
-        return OwnLockText::tr(ownLockMayBeDeadline);
+    if (QString caution = storedTimeCaution(value); !caution.isEmpty())
+        return caution;
 
     const bool isNameInBrackets = value.startsWith('[') && !value.contains(',') && !value.contains('"');
     if (value.size() <= maximumTokenBytes && (isNameInBrackets || valueSenseOf(value).kind != ValueKind::Data))
@@ -176,17 +182,16 @@ QString markCaution(const AttributedFamily& library, const OwnLockEvidence& evid
                         "makes them fail with WRONGTYPE. If they store a string, choose the library “plain”"));
 }
 
-/// The strongest evidence against a string, other than the server's scripts; empty if there is none.
-QString stringCaution(const FamilyRegistry& registry, const AttributedFamily& library, const OwnLockWish& wish,
-    const OwnLockEvidence& evidence)
+/// OwnLockRule::doubt, unless the user does not want to hear it.
+const char* reportedDoubt(const OwnLockRule& rule, const OwnLockWish& wish)
 {
-    const SeenHold* former = formerHoldIn(evidence);
-    if (former && former->type != KeyType::String && former->type != KeyType::Other) {
-        return OwnLockText::tr("the last known holder stored this lock as a %1, so a string makes such clients fail "
-                               "with WRONGTYPE instead of waiting")
-            .arg(keyTypeName(former->type));
-    }
-    if (const char* reason = library.rule.obstacle ? library.rule.obstacle : library.rule.doubt) {
+    return wish.isQuiet && rule.isDoubtAdvisory ? nullptr : rule.doubt;
+}
+
+/// What the key's library has against a string; empty if nothing.
+QString libraryCaution(const FamilyRegistry& registry, const AttributedFamily& library, const OwnLockWish& wish)
+{
+    if (const char* reason = library.rule.obstacle ? library.rule.obstacle : reportedDoubt(library.rule, wish)) {
         return OwnLockText::tr("this key may belong to %1. If so, %2")
             .arg(registry.name(library.id), OwnLockText::tr(reason));
     }
@@ -198,6 +203,33 @@ QString stringCaution(const FamilyRegistry& registry, const AttributedFamily& li
                             "choose that library"))
             .arg(registry.name(library.id));
     }
+    return {};
+}
+
+/// For OwnLockWish::isQuiet: only what the key's name, its related keys and its current hold have against a string.
+QString quietStringCaution(const FamilyRegistry& registry, const OwnLockWish& wish, OwnLockEvidence evidence)
+{
+    evidence.formerHold.reset();
+    if (QString caution = libraryCaution(registry, attributeKey(registry, wish, evidence), wish); !caution.isEmpty())
+        return caution;
+    return evidence.hold ? storedTimeCaution(evidence.hold->token) : QString();
+}
+
+/// The strongest evidence against a string, other than the server's scripts; empty if there is none.
+QString stringCaution(const FamilyRegistry& registry, const AttributedFamily& library, const OwnLockWish& wish,
+    const OwnLockEvidence& evidence)
+{
+    if (wish.isQuiet)
+        return quietStringCaution(registry, wish, evidence);
+
+    const SeenHold* former = formerHoldIn(evidence);
+    if (former && former->type != KeyType::String && former->type != KeyType::Other) {
+        return OwnLockText::tr("the last known holder stored this lock as a %1, so a string makes such clients fail "
+                               "with WRONGTYPE instead of waiting")
+            .arg(keyTypeName(former->type));
+    }
+    if (QString caution = libraryCaution(registry, library, wish); !caution.isEmpty())
+        return caution;
 
     const SeenHold* hold = former || !evidence.hold ? former : &*evidence.hold;
     const bool storesRecordToo = valueSenseOf(wish.token).kind == ValueKind::Data;
@@ -314,7 +346,9 @@ Result<OwnLockPlan> planOwnLock(
         return planStringInDoubt(registry, library, wish, evidence);
     if (const QString conflict = structureConflict(registry, library, wish); !conflict.isEmpty())
         return refuseOwnLock(QStringLiteral("%1; %2").arg(conflict, OwnLockText::tr(ownLockOfWrongType)), wish);
-    return OwnLockPlan { rule.format, rule.doubt ? OwnLockText::tr(rule.doubt) : QString() };
+
+    const char* doubt = wish.isQuiet && !isKnown ? nullptr : reportedDoubt(rule, wish);
+    return OwnLockPlan { rule.format, doubt ? OwnLockText::tr(doubt) : QString() };
 }
 
 } // namespace lockscope

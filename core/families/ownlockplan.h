@@ -28,6 +28,9 @@ struct OwnLockWish {
     bool isRedlock = false;
     bool usesName = true; ///< the key's name counts as evidence
     bool canChoose = false; ///< the user is present, so OwnLockRule::servedDoubt is a refusal
+    /// Omits the cautions that a script would get on every run for a key that works: those that rest on a former hold,
+    /// a mark, the value's structure or a declared warning.
+    bool isQuiet = false;
 };
 
 struct OwnLockPlan {

@@ -3,8 +3,8 @@
 
 #include "families/model/lockscripts.h"
 #include "families/model/ownlockrule.h"
-#include "families/model/releasescripts.h"
 #include "families/model/sidekeys.h"
+#include "families/model/wakeups.h"
 #include "locks/fencing.h"
 
 namespace lockscope {
@@ -45,8 +45,8 @@ function lenient.call(name, ...)
     if type(reply) == 'table' and reply.err then return stand_ins[name] or false end
     return reply
 end
-local last_key = first_own + ARGV[first_own]
-pcall(recipe, lenient, {unpack(ARGV, first_own + 1, last_key)}, {unpack(ARGV, last_key + 1)})
+local last_key = first_own + 1 + ARGV[first_own + 1]
+pcall(recipe, lenient, {unpack(ARGV, first_own + 2, last_key)}, {unpack(ARGV, last_key + 1)})
 )";
 
 QByteArray ownLockPrelude(const OwnLockFormat& format)
@@ -128,14 +128,15 @@ OwnLockCall ownExtendCall(
 OwnLockCall ownReleaseCall(const FamilyRegistry& registry, const QByteArray& key, const QByteArray& token)
 {
     const FamilyId id = ownLockFamily(registry, key, token);
+    const QByteArray wakeUps = packedWakeUps(sharedFormWakeUps(key));
     if (id == FamilyId::None)
-        return { wakingReleaseScript(), { key }, { token } };
+        return { wakingReleaseScript(), { key }, { token, wakeUps } };
 
     const LockFamily& library = registry.family(id);
     const OwnLockFormat format = library.ownLockRule(key).format.value_or(OwnLockFormat());
-    QByteArrayList arguments = QByteArrayList { token } + format.arguments;
-    QByteArray source = ownLockPrelude(format) + ownLockState;
-    source += "if kind == 'string' then\n" + sharedFormWakeUpScript() + "end\n";
+    QByteArrayList arguments = QByteArrayList { token } + format.arguments + QByteArrayList { wakeUps };
+    QByteArray source = ownLockPrelude(format) + ownLockState + sleepersFunction() + wakeUpFunction();
+    source += "if kind == 'string' then wake_up(ARGV[first_own], may_have_sleepers()) end\n";
     source += "if kind ~= own_type then return redis.call('DEL', key) end\n";
 
     if (format.usesRecipe) {

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/secretvalue.h"
 
-#include "base/config/typedbytes.h"
-#include "base/text/bytetext.h"
 #include "base/text/letters.h"
 #include "families/familyregistry.h"
-#include "families/model/valuekind.h"
+#include "families/guessablevalue.h"
 #include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
 #include "locks/names/resourcename.h"
@@ -20,7 +18,6 @@ namespace lockscope {
 
 namespace {
 
-constexpr qsizetype shortestUnguessableId = 16;
 /// The verdict must not change while the TTL of a key elapses, so every key is judged with this one.
 constexpr qint64 assumedSecretTtlMs = 30'000;
 
@@ -61,12 +58,6 @@ bool mayNameCredential(QByteArrayView key)
     return false;
 }
 
-bool hasWorkerWord(QByteArrayView value)
-{
-    const QByteArray text = value.toByteArray().toLower();
-    return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
-}
-
 /// Also matches a plural, and compounds such as `smscode` and `pinlock`.
 bool isOneOfSecretWords(QByteArrayView word, std::span<const QByteArrayView> secrets)
 {
@@ -98,7 +89,9 @@ bool containsSecretCompound(const QByteArray& key)
     return std::ranges::any_of(secretCompounds, [&letters](QByteArrayView word) { return letters.contains(word); });
 }
 
-/// The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
+} // namespace
+
+// The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
 bool namesCredential(const QByteArray& key)
 {
     static constexpr auto kindsOfCode = std::to_array<QByteArrayView>({ "access", "activation", "auth", "confirm",
@@ -123,23 +116,6 @@ bool namesCredential(const QByteArray& key)
     });
 }
 
-} // namespace
-
-bool isGuessableData(QByteArrayView value)
-{
-    // A record from a recording has a fingerprint in the place of its token.
-    if (isFingerprint(value))
-        return false;
-
-    using enum ValueKind;
-    const ValueSense sense = valueSenseOf(value);
-    const bool isFlag = sense.kind == Empty || sense.kind == Off || sense.kind == Mark || sense.kind == State
-        || sense.saysLocked || sense.saysBusy;
-    const bool isLongId = sense.isGenerated() && value.size() >= shortestUnguessableId;
-    const bool namesProcess = sense.isProcess || sense.namesHolder || (sense.kind == Holder && hasWorkerWord(value));
-    return !isFlag && !isLongId && !namesProcess && sense.kind != Time;
-}
-
 bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView value)
 {
     // The name decides for most locks, and is cheaper to judge than the value.
@@ -160,21 +136,6 @@ bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView va
     sample.value = value.toByteArray();
     sample.ttlMs = sample.longestTtlMs = assumedSecretTtlMs;
     return registry.recognise(sample).own != Verdict::Lock;
-}
-
-QString publicFingerprint(FamilyId family, const QByteArray& key, QByteArrayView token)
-{
-    return token.isEmpty() || isGuessableSecret(family, key, token) ? QString() : tokenFingerprint(token);
-}
-
-bool hasPublicToken(const LockRecord& lock)
-{
-    return lock.hasToken && !isGuessableSecret(lock.family, lock.key, lock.token);
-}
-
-bool hasPublicToken(const LockEvent& event)
-{
-    return event.hasToken && !isGuessableSecret(event.family, event.key, event.token);
 }
 
 } // namespace lockscope

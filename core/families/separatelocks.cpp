@@ -4,6 +4,7 @@
 #include "families/familyregistry.h"
 #include "families/libraryhabits.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/lockage.h"
 
 #include <algorithm>
@@ -22,8 +23,7 @@ void representField(LockRecord& record, std::vector<LockHolder> fields)
     }
     if (record.token != first.token) {
         record.token = first.token;
-        record.extras.set(
-            &LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(record.family, record.token)));
+        record.extras.set(&LockExtras::owner, ownerText(PublicToken(record).ownerHints()));
         record.extras.set(&LockExtras::evidence, nullptr);
         record.extras.set(&LockExtras::waiters, -1);
     }

@@ -16,14 +16,14 @@ namespace {
 class ClientTokens final : public TokenSource {
 public:
     [[nodiscard]] static QByteArray tokenOf(quint32 client) { return "client " + QByteArray::number(client); }
-    [[nodiscard]] TokenPrint printOf(const QByteArray& token) override
+    [[nodiscard]] TokenPrint printOf(const PublicToken& token) override
     {
-        const auto known = m_prints.constFind(token);
-        return known != m_prints.constEnd() ? *known : *m_prints.insert(token, tokenPrintOf(token));
+        const auto known = m_prints.constFind(token.bytes());
+        return known != m_prints.constEnd() ? *known : *m_prints.insert(token.bytes(), tokenPrintOf(token.bytes()));
     }
-    [[nodiscard]] RecordedHolder holderOf(FamilyId /*family*/, const QByteArray& token) override
+    [[nodiscard]] RecordedHolder holderOf(const PublicToken& token) override
     {
-        return { { { "owner", QString::fromLatin1(token) } }, std::nullopt };
+        return { { { "owner", QString::fromLatin1(token.bytes()) } }, std::nullopt };
     }
 
 private:

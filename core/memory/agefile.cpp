@@ -10,7 +10,8 @@
 #include "base/files/versionedjson.h"
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
-#include "families/secretvalue.h"
+#include "families/guessablevalue.h"
+#include "families/publictoken.h"
 #include "problems/storedservers.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/holds/presumedgap.h"
@@ -225,7 +226,7 @@ void keepDeadlineOfLastRenewal(LockRecord& lock, const LockRecord& stored, Stead
 /// Any key that the operator names is read like a lock, whatever it stores.
 bool mayRevealData(const LockRecord& lock)
 {
-    return (verdictOf(lock) == Verdict::None && isGuessableData(lock.token)) || !hasPublicToken(lock);
+    return (verdictOf(lock) == Verdict::None && isGuessableData(lock.token)) || !PublicToken(lock);
 }
 
 /// The holder may have renewed the lock since, which a later command can still presume.
@@ -255,7 +256,7 @@ std::vector<LockRecord> updatedHolds(const std::vector<LockRecord>& stored, cons
             continue;
         if (before)
             std::ignore = earlier.recognize(lock, true);
-        lock.token = '#' + tokenFingerprint(lock.token).toLatin1();
+        lock.token = '#' + PublicToken(lock).fingerprint().toLatin1();
         if (before && before->token == lock.token)
             keepDeadlineOfLastRenewal(lock, *before, now);
         holds.push_back(std::move(lock));

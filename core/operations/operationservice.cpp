@@ -7,7 +7,6 @@
 #include "families/ownlocks.h"
 #include "operations/execute/askflow.h"
 #include "operations/execute/lockwrites.h"
-#include "operations/inspect/auditedhold.h"
 #include "operations/inspect/countersearch.h"
 #include "operations/inspect/releaseobserver.h"
 #include "operations/inspect/valuereader.h"
@@ -16,6 +15,7 @@
 #include "operations/model/restorable.h"
 #include "operations/model/serveridentity.h"
 #include "operations/release/forcereleasebatch.h"
+#include "operations/restore/formerhold.h"
 #include "operations/restore/restoretask.h"
 #include "redis/serverprobe.h"
 
@@ -79,10 +79,33 @@ void takeGrant(AuditOutcome& outcome, const Result<AcquireGrant>& grant)
     }
 }
 
+ReleaseOutcome releaseOutcomeOfVote(NodeVote vote)
+{
+    switch (vote) {
+    case NodeVote::Yes:
+        return ReleaseOutcome::Released;
+    case NodeVote::Taken:
+        return ReleaseOutcome::HolderChanged;
+    case NodeVote::Missing:
+        return ReleaseOutcome::AlreadyGone;
+    case NodeVote::Failed:
+        break;
+    }
+    return ReleaseOutcome::OutcomeUnknown;
+}
+
 void takeGrant(AuditOutcome& outcome, Result<ReleaseReceipt>& receipt)
 {
     if (!receipt)
         return;
+
+    // An undo writes only to the masters from which the lock was removed.
+    for (const NodeAnswer& node : std::as_const(receipt->nodes)) {
+        const QLatin1StringView ended = releaseOutcomeName(releaseOutcomeOfVote(node.vote));
+        outcome.nodes.append(
+            { node.node, QByteArray(ended.data(), ended.size()), node.error ? errorMessage(*node.error) : QString() });
+    }
+
     receipt->auditId = outcome.intentId;
     if (receipt->wasForeign && receipt->auditId == 0)
         receipt->noWayBack = OperationText::tr("the audit log could not be written");
@@ -434,35 +457,19 @@ void OperationService::setLaterHolderSource(LaterHolderSource source)
     m_restoreSteps->setLaterHolderSource(std::move(source));
 }
 
-/// The audit log is only evidence, so the acquisition proceeds without it after any error.
 void OperationService::addFormerHold(const AcquireRequest& request, UniqueFunction<void(AcquireRequest)> next)
 {
     if (request.check == LibraryCheck::None || !request.family.isEmpty() || request.formerHold)
         return next(request);
 
     ++m_tasks;
-    m_audit.readHoldsOf(
-        request.key, [this, request, next = std::move(next)](const QList<AuditOldValue>& holds) mutable {
-            auto proceed
-                = [this, request, next = std::move(next)](const Result<std::optional<SeenHold>>& hold) mutable {
-                      AcquireRequest completed = request;
-                      completed.formerHold = hold.value_or(std::nullopt);
-                      next(std::move(completed));
-                      endTask();
-                  };
-            if (holds.isEmpty())
-                return proceed(std::optional<SeenHold>());
-
-            const Act<std::optional<SeenHold>> choose
-                = [this, holds](LockTarget& target, Handler<std::optional<SeenHold>> chosen) {
-                      QStringList nodes;
-                      for (const MasterNode& master : m_router.map().masters)
-                          nodes += master.name();
-                      chosen(auditedHold(FamilyRegistry::instance(), holds, nodes, target.anyMaster().spec().database));
-                  };
-            m_router.perform<std::optional<SeenHold>>(
-                m_router.routeTo(request.key, request.place), choose, std::move(proceed));
-        });
+    auto found = [this, request, next = std::move(next)](std::optional<SeenHold> hold) mutable {
+        AcquireRequest completed = request;
+        completed.formerHold = std::move(hold);
+        next(std::move(completed));
+        endTask();
+    };
+    findFormerHold(*this, m_router, *m_restoreSteps, m_audit.file(), request, std::move(found));
 }
 
 void OperationService::acquire(const AcquireRequest& request, Completion<AcquireGrant> completion)
@@ -553,13 +560,17 @@ void OperationService::releaseHold(
     }
 
     const auto giveBack = [this, request, receipt](Handler<ReleaseReceipt> answered) {
-        auto done = [this, request, receipt, answered = std::move(answered)](const Status& released) mutable {
+        ReleaseRequest sent = request;
+        sent.votes = std::make_shared<QList<NodeAnswer>>();
+        auto done = [this, request = sent, receipt = receipt, answered = std::move(answered)](
+                        const Status& released) mutable {
             if (released || released.error().kind == ErrorKind::NotHeld || released.error().kind == ErrorKind::Expired)
                 m_gate->dropLease(request.key, request.token);
             Q_EMIT keyTouched(request.key, request.place);
+            receipt.nodes = *request.votes;
             answered(released ? Result<ReleaseReceipt>(receipt) : fail(released.error()));
         };
-        (request.leaseEnd ? writeCleanup : writeRelease)(m_writer, request, std::move(done));
+        (request.leaseEnd ? writeCleanup : writeRelease)(m_writer, sent, std::move(done));
     };
     OwnAct<ReleaseReceipt> act { auditaction::release, request.key, request.token, request.place, reason, giveBack };
     act.foreign = std::move(foreign);

@@ -6,7 +6,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/lockrole.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "problems/incidentvalues.h"
 
 #include <algorithm>
@@ -56,11 +56,12 @@ bool EndedIncidents::addLoss(const LockEvent& event, const WatchStatus& status)
     if (incident->keys.size() >= RecordedIncident::mostNamed)
         return isNews;
     const FamilyRegistry& registry = FamilyRegistry::instance();
+    const PublicToken token(event);
     incident->keys.append(event.key);
     incident->holds.append({ .key = event.key,
         .family = registry.name(event.family),
-        .fingerprint = hasPublicToken(event) ? tokenFingerprint(event.token) : QString(),
-        .owner = hasPublicToken(event) ? registry.ownerHints(event.family, event.token) : QList<OwnerHint>(),
+        .fingerprint = token.fingerprint(),
+        .owner = token.ownerHints(),
         .ending = incident->ending,
         .endedMs = event.atMs });
     return isNews;

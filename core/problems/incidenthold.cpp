@@ -2,7 +2,7 @@
 #include "problems/incidenthold.h"
 
 #include "base/text/bytetext.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 
 namespace lockscope {
 
@@ -10,7 +10,7 @@ Sameness compareIncidentHold(const RecordedIncident& incident, const IncidentHol
     const EvidenceMoment& now, const QList<ServerIdentity>& servers)
 {
     const HoldIdentity current = holdIdentityOf(lock, servers);
-    const bool hasToken = hold.fingerprint == (hasPublicToken(lock) ? tokenFingerprint(lock.token) : QString());
+    const bool hasToken = hold.fingerprint == PublicToken(lock).fingerprint();
     HoldIdentity recorded { .servers = incident.servers,
         .database = incident.database,
         .key = hold.key,

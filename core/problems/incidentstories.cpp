@@ -3,7 +3,7 @@
 
 #include "assessment/results/sameproblem.h"
 #include "assessment/thresholds.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "recording/search/eventstory.h"
 
 #include <QMultiHash>
@@ -28,7 +28,7 @@ void addStartOfHolds(LockStory& story, const Problem& problem, const ProblemRepo
             .atMs = report.takenAtMs - lock.surelyHeldFor(report.takenAt).count(),
             .database = lock.database,
             .key = lock.key,
-            .client = hasPublicToken(lock) ? storyHolderName(lock.family, lock.token) : QString() });
+            .client = storyHolderName(PublicToken(lock)) });
     }
 }
 

@@ -6,26 +6,20 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/jobname.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 
 #include <algorithm>
 
 namespace lockscope {
 
-QString fingerprintOfHold(const LockRecord& lock)
-{
-    if (!hasPublicToken(lock))
-        return {};
-    return isFingerprint(lock.token) ? QString::fromLatin1(lock.token.sliced(1)) : tokenFingerprint(lock.token);
-}
+QString fingerprintOfHold(const LockRecord& lock) { return PublicToken(lock).shownFingerprint().mid(1); }
 
 void describeIncidentHolder(IncidentHold& hold, const LockRecord& lock)
 {
     const FamilyRegistry& registry = FamilyRegistry::instance();
     hold.family = registry.name(lock.family);
     if (hold.owner.isEmpty())
-        hold.owner = withJobName(
-            hasPublicToken(lock) ? registry.ownerHints(lock.family, lock.token) : QList<OwnerHint>(), lock.extras->job);
+        hold.owner = withJobName(PublicToken(lock).ownerHints(), lock.extras->job);
     const HoldEvidence* evidence = lock.extras->evidence.get();
     const LockDoubts* doubts = lock.extras->doubts.get();
     if (evidence && !evidence->holders.isEmpty()) {

@@ -51,8 +51,11 @@ public:
     {
     }
     void readFrom(const EntryReader& reader) { m_reader = &reader; }
-    [[nodiscard]] TokenPrint printOf(const QByteArray& token) override { return printShownAs(token).value_or(0); }
-    [[nodiscard]] RecordedHolder holderOf(FamilyId /*family*/, const QByteArray& token) override
+    [[nodiscard]] TokenPrint printOf(const PublicToken& token) override
+    {
+        return printShownAs(token.bytes()).value_or(0);
+    }
+    [[nodiscard]] RecordedHolder holderOf(const PublicToken& token) override
     {
         const RecordedHolder* known = m_reader->holderOf(printOf(token));
         RecordedHolder holder = known ? *known : RecordedHolder();

@@ -4,7 +4,6 @@
 #include "assessment/assessmenttext.h"
 #include "base/bringnear.h"
 #include "families/familyregistry.h"
-#include "families/secretvalue.h"
 #include "locks/fencing.h"
 #include "recording/recordedrenewals.h"
 
@@ -229,21 +228,24 @@ WatchStatus statusFrom(const QCborMap& map)
 
 } // namespace
 
-TokenPrint TokenSource::printOf(const QByteArray& token)
+TokenPrint TokenSource::printOf(const PublicToken& token)
 {
-    if (token != m_lastToken || token.isEmpty()) {
-        m_lastToken = token;
-        m_lastPrint = tokenPrintOf(token);
+    if (!token)
+        return 0;
+    if (token.bytes() != m_lastToken || m_lastToken.isEmpty()) {
+        m_lastToken = token.bytes();
+        m_lastPrint = tokenPrintOf(token.bytes());
     }
     return m_lastPrint;
 }
 
 /// A hint that is the whole token would be the token in clear text.
-RecordedHolder TokenSource::holderOf(FamilyId family, const QByteArray& token)
+RecordedHolder TokenSource::holderOf(const PublicToken& token)
 {
-    RecordedHolder holder { FamilyRegistry::instance().ownerHints(family, token), fenceOfToken(token) };
-    holder.owner.removeIf([&token](const OwnerHint& hint) { return hint.value.toUtf8() == token; });
-    holder.tokenPrefix = token.left(std::min<qsizetype>(m_prefixBytes, token.size() / 2));
+    const QByteArray& bytes = token.bytes();
+    RecordedHolder holder { token.ownerHints(), fenceOfToken(bytes) };
+    holder.owner.removeIf([&bytes](const OwnerHint& hint) { return hint.value.toUtf8() == bytes; });
+    holder.tokenPrefix = bytes.left(std::min<qsizetype>(m_prefixBytes, bytes.size() / 2));
     return holder;
 }
 
@@ -318,13 +320,13 @@ quint64 EntryWriter::textNumber(const QByteArray& text)
 }
 
 /// Once a segment.
-void EntryWriter::tell(FamilyId family, const QByteArray& token)
+void EntryWriter::tell(const PublicToken& token)
 {
     const TokenPrint print = m_tokens.printOf(token);
-    if (m_told.contains(print))
+    if (!token || m_told.contains(print))
         return;
     m_told.insert(print);
-    const RecordedHolder holder = m_tokens.holderOf(family, token);
+    const RecordedHolder holder = m_tokens.holderOf(token);
     if (!holder.tokenPrefix.isEmpty()) {
         begin(PrefixTag);
         m_out.four(print);
@@ -341,18 +343,22 @@ void EntryWriter::tellTracedClient(const LockRecord& record)
     const HoldEvidence* evidence = record.extras->evidence.get();
     const bool isTraced = evidence && evidence->holders.size() == 1;
     const QString& host = record.extras->tracedHost;
-    if ((!isTraced && host.isEmpty()) || !hasPublicToken(record) || record.token.size() < shortestUniqueToken
+    if ((!isTraced && host.isEmpty()) || record.token.size() < shortestUniqueToken
         || (record.extras->holders && record.extras->holders->size() > 1))
         return;
 
-    const TokenPrint print = m_tokens.printOf(record.token);
+    const PublicToken token(record);
+    if (!token)
+        return;
+
+    const TokenPrint print = m_tokens.printOf(token);
     const QString client = isTraced ? tracedOwnerText(evidence->holders.first(), {}) : QString();
     if ((!isTraced && m_tracedClients.contains(print))
         || std::exchange(m_tracedClients[print], client + host) == client + host)
         return;
 
-    tell(record.family, record.token);
-    RecordedHolder holder = m_tokens.holderOf(record.family, record.token);
+    tell(token);
+    RecordedHolder holder = m_tokens.holderOf(token);
     if (isTraced)
         holder.owner.prepend({ "owner", client });
     if (!host.isEmpty())
@@ -402,12 +408,12 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
                                   : changedFields(record, fresh) | FirstSeenField | VerifiedField | WholeField;
     if (fields == 0)
         return;
-    const bool writesToken = (fields & TokenField) && hasPublicToken(record);
-    if (writesToken)
-        tell(record.family, record.token);
+    const PublicToken token = fields & TokenField ? PublicToken(record) : PublicToken();
+    if (token)
+        tell(token);
     if ((fields & HoldersField) && record.extras->holders) {
         for (const LockHolder& holder : *record.extras->holders)
-            tell(record.family, holder.token);
+            tell({ record.family, record.key, holder.token });
     }
     const quint64 doubt = (fields & DoubtField) && record.extras->doubt ? textNumber(record.extras->doubt) + 1 : 0;
     begin(LockTag);
@@ -416,9 +422,9 @@ void EntryWriter::lock(const LockRecord& record, const LockRecord* before, Stead
     if (fields & NodeField)
         m_out.number(record.node);
     if (fields & TokenField) {
-        m_out.byte(writesToken);
-        if (writesToken)
-            m_out.four(m_tokens.printOf(record.token));
+        m_out.byte(bool(token));
+        if (token)
+            m_out.four(m_tokens.printOf(token));
     }
     if (fields & NatureField)
         m_out.byte(natureOf(record));
@@ -455,7 +461,7 @@ void EntryWriter::extras(const LockRecord& record, quint64 fields, SteadyTime no
         m_out.number(count);
         for (size_t i = 0; i < count; ++i) {
             const LockHolder& holder = (*extras.holders)[i];
-            m_out.four(m_tokens.printOf(holder.token));
+            m_out.four(m_tokens.printOf({ record.family, record.key, holder.token }));
             m_out.signedNumber(holder.ttlMs);
             m_out.signedNumber(holder.count);
             m_out.byte(quint8(holder.mode));
@@ -476,7 +482,8 @@ void EntryWriter::extras(const LockRecord& record, quint64 fields, SteadyTime no
             const LockDoubts& doubts = *extras.doubts;
             const bool isToken = record.hasToken && doubts.identity == record.token;
             m_out.byte(quint8(doubts.link));
-            m_out.bytes(isToken ? shownPrint(m_tokens.printOf(record.token)) : doubts.identity.left(mostKeyBytes));
+            m_out.bytes(
+                isToken ? shownPrint(m_tokens.printOf(PublicToken(record))) : doubts.identity.left(mostKeyBytes));
             m_out.bytes(doubts.address.left(mostKeyBytes));
             optionalTime(true, doubts.lastConnected, now);
             optionalTime(true, doubts.goneSince, now);
@@ -490,10 +497,11 @@ void EntryWriter::extras(const LockRecord& record, quint64 fields, SteadyTime no
         const LockVotes votes = extras.votes ? *extras.votes : LockVotes();
         m_out.number(votes.byNode.size());
         for (const LockVote& vote : votes.byNode) {
-            const bool hasToken = vote.hasToken && !isGuessableSecret(record.family, record.key, vote.token);
+            const PublicToken token(record.family, record.key, vote.token);
+            const bool hasToken = vote.hasToken && token;
             m_out.byte(quint8(vote.exists | hasToken << 1 | vote.isStale << 2));
             if (hasToken)
-                m_out.four(m_tokens.printOf(vote.token));
+                m_out.four(m_tokens.printOf(token));
             optionalTime(vote.deadline != noDeadline, vote.deadline, now);
         }
         if (!votes.byNode.empty()) {
@@ -521,13 +529,12 @@ void EntryWriter::writeLength(const LockEvent& event)
 
 void EntryWriter::event(const LockEvent& event)
 {
-    const bool hasToken = hasPublicToken(event);
-    const bool hasPreviousToken
-        = event.hasPreviousToken && !isGuessableSecret(event.family, event.key, event.previousToken);
-    if (hasToken)
-        tell(event.family, event.token);
-    if (hasPreviousToken)
-        tell(event.family, event.previousToken);
+    const PublicToken token(event);
+    const PublicToken previous = PublicToken::before(event);
+    if (token)
+        tell(token);
+    if (previous)
+        tell(previous);
     writeLength(event);
     begin(EventTag);
     m_out.number(event.id.slot);
@@ -535,12 +542,12 @@ void EntryWriter::event(const LockEvent& event)
     const auto detail = quint8(quint8(event.loss) | (event.forced ? ForcedBit : 0) | (event.inGap ? InGapBit : 0)
         | (event.unread ? UnreadBit : 0));
     const auto flags = quint8((detail != 0 ? DetailFlag : 0) | (event.certain ? CertainFlag : 0)
-        | (hasToken ? TokenFlag : 0) | (hasPreviousToken ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
+        | (token ? TokenFlag : 0) | (previous ? PreviousFlag : 0) | (event.ttlMs >= 0 ? TtlFlag : 0));
     m_out.byte(flags);
-    if (hasToken)
-        m_out.four(m_tokens.printOf(event.token));
-    if (hasPreviousToken)
-        m_out.four(m_tokens.printOf(event.previousToken));
+    if (token)
+        m_out.four(m_tokens.printOf(token));
+    if (previous)
+        m_out.four(m_tokens.printOf(previous));
     if (event.ttlMs >= 0)
         m_out.number(quint64(event.ttlMs));
     if (detail != 0)

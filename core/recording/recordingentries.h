@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/slottable.h"
+#include "families/publictoken.h"
 #include "locks/status/watchstatus.h"
 #include "recording/packedbytes.h"
 #include "recording/recordedlock.h"
@@ -29,9 +30,10 @@ public:
     }
     virtual ~TokenSource() = default;
     Q_DISABLE_COPY_MOVE(TokenSource)
-    [[nodiscard]] virtual TokenPrint printOf(const QByteArray& token);
+    /// 0 for a secret.
+    [[nodiscard]] virtual TokenPrint printOf(const PublicToken& token);
     /// What may be kept of its holder.
-    [[nodiscard]] virtual RecordedHolder holderOf(FamilyId family, const QByteArray& token);
+    [[nodiscard]] virtual RecordedHolder holderOf(const PublicToken& token);
 
 private:
     const int m_prefixBytes;
@@ -79,7 +81,7 @@ public:
 private:
     void begin(quint8 tag);
     [[nodiscard]] quint64 textNumber(const QByteArray& text);
-    void tell(FamilyId family, const QByteArray& token);
+    void tell(const PublicToken& token);
     void tellTracedClient(const LockRecord& record);
     void writeLength(const LockEvent& event);
     void writeHolder(TokenPrint print, const RecordedHolder& holder);

@@ -8,7 +8,7 @@
 #include "assessment/tracedevidence.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "locks/holdend.h"
 #include "reports/coveragejson.h"
 #include "reports/diagnosis/contentionreport.h"
@@ -49,8 +49,7 @@ void writeProblemHolder(JsonWriter& json, const LockRecord* lock, const Evidence
     json.name("holder");
     if (!lock || isQueueOfFreeLock(*lock))
         return json.null();
-    const QList<OwnerHint> hints
-        = lock->hasToken ? FamilyRegistry::instance().ownerHints(lock->family, lock->token) : QList<OwnerHint>();
+    const QList<OwnerHint> hints = PublicToken(*lock).ownerHints();
     const HoldEvidence* evidence = lock->extras->evidence.get();
     const bool isTraced = evidence && !evidence->holders.isEmpty();
     const LockDoubts* doubts = lock->extras->doubts.get();
@@ -88,7 +87,7 @@ void writeProblemLocks(JsonWriter& json, const Problem& problem, SteadyTime now)
         json.beginObject();
         json.bytes("key", lock->key);
         json.fieldOrNull("family", FamilyRegistry::instance().name(lock->family));
-        json.fieldOrNull("token_fingerprint", hasPublicToken(*lock) ? tokenFingerprint(lock->token) : QString());
+        json.fieldOrNull("token_fingerprint", PublicToken(*lock).fingerprint());
         json.fieldOrNull("job", lock->extras->job);
         writeProblemCount(
             json, "ttl_ms", lock->hasDeadline() && !problem.hasEnded() ? lock->remaining(now).count() : -1);

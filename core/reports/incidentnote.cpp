@@ -7,7 +7,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/urlpasswords.h"
 #include "families/familyregistry.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/restore/publicentry.h"
 #include "problems/announcedhistory.h"
@@ -85,20 +85,23 @@ QStringList holderLines(const LockInspection& seen, const LockCard& card)
     const bool hasNoHolder = !card.fact(CardFact::Holder).text.isEmpty() && card.fact(CardFact::HeldFor).text.isEmpty();
     if (!seen.exists || !seen.held || hasNoHolder)
         return { NoteText::tr("no current holder") };
-    if (seen.hasToken && isGuessableSecret(seen.family, seen.key, seen.token))
+    const PublicToken token(seen.family, seen.key, seen.token);
+    if (seen.hasToken && token.isSecret())
         return { NoteText::tr("the value is omitted, because it may be a secret") };
 
     const CardValue& name = card.fact(CardFact::Holder);
     const bool isNamed = !name.text.isEmpty() && name.certainty != ValueCertainty::Unknown;
     if (isNamed && seen.hasToken && seen.holders.size() <= 1)
-        return { NoteText::tr("%1, token %2").arg(codeSpan(name.text), fingerprintText(tokenFingerprint(seen.token))) };
+        return { NoteText::tr("%1, token %2").arg(codeSpan(name.text), fingerprintText(token.fingerprint())) };
 
     QStringList lines;
-    for (const LockHolder& holder : seen.holders)
-        lines += holderLine(
-            tokenFingerprint(holder.token), FamilyRegistry::instance().ownerHints(seen.family, holder.token));
+    for (const LockHolder& holder : seen.holders) {
+        const PublicToken held(seen.family, seen.key, holder.token);
+        lines += held ? holderLine(held.fingerprint(), held.ownerHints())
+                      : NoteText::tr("the value is omitted, because it may be a secret");
+    }
     if (lines.isEmpty())
-        lines += seen.hasToken ? holderLine(tokenFingerprint(seen.token), seen.owner)
+        lines += seen.hasToken ? holderLine(token.fingerprint(), seen.owner)
                                : NoteText::tr("the holder information could not be read");
     if (const qsizetype others = std::max(lines.size(), qsizetype(seen.holderCount)) - mostNotedHolders; others > 0) {
         lines = lines.first(std::min(lines.size(), mostNotedHolders));
@@ -168,10 +171,22 @@ QString cardNoteLines(const IncidentFacts& facts)
     return text;
 }
 
+QString masterValueText(const LockInspection& seen, const NodeLook& node)
+{
+    if (node.error)
+        return NoteText::tr("no reply");
+    if (!node.exists)
+        return NoteText::tr("nothing");
+
+    const PublicToken token(seen.family, seen.key, node.token);
+    return token ? token.shownFingerprint() : NoteText::tr("the value is omitted, because it may be a secret");
+}
+
 QString holdLine(const NotedHold& hold, const LockInspection& seen)
 {
     const QString from = (hold.isFromKnown ? QString() : QStringLiteral("\u2264 ")) + instantText(hold.fromMs);
-    const bool hasCurrentToken = seen.exists && seen.hasToken && hold.fingerprint == tokenFingerprint(seen.token);
+    const PublicToken token(seen.family, seen.key, seen.token);
+    const bool hasCurrentToken = seen.exists && seen.hasToken && token && hold.fingerprint == token.fingerprint();
     if (hold.ended == HoldEnd::StillHeld && hasCurrentToken && seen.holders.size() <= 1)
         return NoteText::tr("From %1, the current holder has had the lock.").arg(from);
 
@@ -309,13 +324,7 @@ QString incidentNote(const IncidentFacts& facts)
         NoteText::tr("%1, database %2").arg(markdownCode(seen.node), QString::number(seen.database)));
     note += cardNoteLines(facts);
     for (const NodeLook& node : seen.nodes)
-        line(NoteText::tr("Master:"),
-            markdownCode(node.node + QStringLiteral(": ")
-                + (node.error          ? NoteText::tr("no reply")
-                        : !node.exists ? NoteText::tr("nothing")
-                        : isGuessableSecret(seen.family, seen.key, node.token)
-                        ? NoteText::tr("the value is omitted, because it may be a secret")
-                        : QLatin1Char('#') + tokenFingerprint(node.token))));
+        line(NoteText::tr("Master:"), markdownCode(node.node + QStringLiteral(": ") + masterValueText(seen, node)));
     // A link needs the exact key, so it is left out if the key contains a password.
     if (!facts.link.isEmpty() && withMaskedUrls(seen.key) == seen.key)
         line(NoteText::tr("Open it:"), markdownCode(facts.link));

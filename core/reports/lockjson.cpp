@@ -330,7 +330,7 @@ void writeInspectedFields(JsonWriter& json, const LockInspection& seen, const Lo
     const auto ttl = ttlOrNull(seen.ttlMs);
     writeHolders(
         json, { recordOf(seen), seen.at, std::max<qint64>(seen.heldMs, 0) }, seen.holders, seen.holderCount, ttl, 0);
-    writeOwner(json, seen.owner);
+    writeOwner(json, withJobName(hintsOf(seen.family, seen.hasToken, seen.token), jobNameOf(seen.owner)));
     json.field("ttl_ms", ttl);
     json.timeField("expires_at", ttl ? std::optional(seen.atMs + *ttl) : std::nullopt);
     json.timeField("first_seen", seen.atMs);

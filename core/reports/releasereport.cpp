@@ -5,7 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "families/familyregistry.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "reports/csvfield.h"
 
 #include <QDateTime>
@@ -16,7 +16,7 @@ namespace {
 
 QString reportedFingerprint(const ForceReleaseResult& result, const QByteArray& token)
 {
-    return publicFingerprint(result.target.family, result.target.key, token);
+    return token.isEmpty() ? QString() : PublicToken(result.target.family, result.target.key, token).fingerprint();
 }
 
 /// `NODE=released; NODE=refused (cannot connect)`

@@ -5,6 +5,7 @@
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/lockage.h"
 
 namespace lockscope {
@@ -31,7 +32,7 @@ LockRecord withOnlyHolder(LockRecord lock, const LockHolder& holder)
     if (holder.token != lock.token) {
         lock.extras.set(&LockExtras::tracedHost, {});
         lock.extras.set(&LockExtras::owner,
-            ownerText(withJobName(FamilyRegistry::instance().ownerHints(lock.family, holder.token), lock.extras->job)));
+            ownerText(withJobName(PublicToken(lock.family, lock.key, holder.token).ownerHints(), lock.extras->job)));
     }
     lock.token = holder.token;
     lock.extras.set(&LockExtras::holders, std::make_shared<const std::vector<LockHolder>>(1, holder));

@@ -120,7 +120,7 @@ bool KeyTrace::apply(LockEffect effect)
     const bool namesHolder = (effect.kind == Release || effect.kind == Renew)
         && (token.instance != 0 || (token.process != 0 && effect.peer()->processName.isEmpty()));
     if (!effect.token.empty() && (asks || namesHolder))
-        noteTokenProcess(*effect.peer(), token, effect.token);
+        noteTokenProcess(*effect.peer(), token, effect.key, effect.token);
     if (writes && state() == TracedLock::State::Free && m_waits.entryCount() > 0)
         m_waits.tally().noteFreePeriod(m_changedUs, effect.timeUs);
     if (writes)

@@ -6,6 +6,7 @@
 #include "families/model/ownerhints.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
+#include "families/publictoken.h"
 #include "locks/evidence/tracereport.h"
 #include "locks/keysample.h"
 
@@ -69,11 +70,14 @@ TokenFacts TokenFacts::of(std::string_view token, KeyType type)
     return facts;
 }
 
-void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view token)
+void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view key, std::string_view token)
 {
     // The version 1 UUIDs of one process can differ in every part.
     const quint64 process = facts.instance != 0 ? facts.instance : (facts.createdUs == 0 ? facts.process : 0);
     if (std::exchange(peer.process, process) == process || process == 0)
+        return;
+
+    if (!PublicToken(FamilyId::None, traceBytes(key).toByteArray(), traceBytes(token).toByteArray()))
         return;
 
     const std::optional<HostAndPid> named = facts.instance == 0 ? decodeHostAndPid(traceBytes(token)) : std::nullopt;

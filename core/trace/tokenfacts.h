@@ -28,8 +28,9 @@ struct TokenFacts {
     [[nodiscard]] static TokenFacts of(std::string_view token, KeyType type);
 };
 
-/// Remembers the process that a token of this connection names: a Redisson client, or a host and a process ID.
-void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view token);
+/// Remembers the process that a token of this connection names: a Redisson client, or a host and a process ID. A
+/// secret under `key` names nobody.
+void noteTokenProcess(TracePeer& peer, const TokenFacts& facts, std::string_view key, std::string_view token);
 
 /// Whether a value looks like the identifier of one holder, as opposed to a flag, a number or data.
 [[nodiscard]] bool looksLikeLockToken(std::string_view value);

@@ -2,8 +2,8 @@
 #include "trace/traceanalysis.h"
 
 #include "assessment/ledger/secrettokenid.h"
-#include "families/model/releasescripts.h"
-#include "families/secretvalue.h"
+#include "families/model/bytetests.h"
+#include "families/publictoken.h"
 #include "trace/blockedholders.h"
 #include "trace/commands/activitysnapshot.h"
 #include "trace/tracefindings.h"
@@ -59,7 +59,7 @@ TracedLockSummary mergedTracedLock(std::span<TracedLockSummary> group, int quoru
 void hideSecretTokenIds(TracedLockSummary& summary)
 {
     const TracedKey& key = *summary.key;
-    if (key.type != KeyType::String || !isGuessableSecret(key.family, key.key, key.token))
+    if (key.type != KeyType::String || PublicToken(key.family, key.key, key.token))
         return;
 
     summary.lock.tokenIds.fill(secretTokenId);
@@ -250,11 +250,12 @@ bool mayHavePatternWaiters(const TracedLocks& locks)
         if (!release || family.waiters(lock.key).kind != WaiterSource::Kind::None)
             return false;
         if (!release->isSharedForm)
-            return std::ranges::any_of(release->wakeUps, [](const auto& words) { return words.value(0) == "PUBLISH"; });
+            return std::ranges::any_of(
+                release->wakeUps, [](const WakeUp& wakeUp) { return wakeUp.kind == WakeUp::Kind::Publish; });
         if (!sleepers.contains(&node))
             sleepers[&node] = databasesWithSleepers(node);
-        return sleepers[&node].contains(lock.database)
-            && !sharedFormWakeUps(lock.key, summary.key->token, false).isEmpty();
+        // No library that sleeps on a channel stores a number in a string.
+        return sleepers[&node].contains(lock.database) && !isDecimal(summary.key->token) && !release->wakeUps.isEmpty();
     });
 }
 

@@ -5,6 +5,7 @@
 #include "families/libraryhabits.h"
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/lockage.h"
 #include "redis/link/connection.h"
 #include "watch/jobqueuewatch.h"
@@ -126,7 +127,7 @@ void JobRecordWatch::annotate(const LockRecord& read, const JobFacts& job)
         setAge(lock, { .storedMs = storedMs, .idleSeconds = lock.idleSeconds(), .idleDoubt = lock.ageDoubt });
     lock.extras.set(&LockExtras::job, job.name);
     lock.extras.set(
-        &LockExtras::owner, ownerText(withJobName(m_tracker.registry().ownerHints(lock.family, lock.token), job.name)));
+        &LockExtras::owner, publicOwnerText(lock, m_tracker.registry().ownerHints(lock.family, lock.token)));
     store.touch(*slot);
 }
 

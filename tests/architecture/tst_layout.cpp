@@ -180,6 +180,7 @@ private Q_SLOTS:
     void partsIncludeOnlyEarlierParts();
     void uiFoldersHaveNoIncludeCycle();
     void verdictsNameNoLibrary();
+    void writersUsePublicTokens();
     void fileNamesAreValidOnWindows();
 
 private:
@@ -245,6 +246,34 @@ void LayoutTest::verdictsNameNoLibrary()
     const Sources sample { { u"core/assessment/a.cpp"_s, u"key.startsWith(\"huey.results\")"_s },
         { u"core/families/libraries/b.cpp"_s, u"huey"_s } };
     QCOMPARE(libraryNamesInVerdicts(sample), QStringList { u"core/assessment/a.cpp: huey"_s });
+}
+
+/// The modules that store or report holds derive nothing from a token, except through families/publictoken.h.
+void LayoutTest::writersUsePublicTokens()
+{
+    static const QRegularExpression writer(
+        u"^core/(alerts|assessment|doctor|memory|problems|problemlines|recording|reports|sharing|trace|trends)/.*cpp$"_s);
+    static const QRegularExpression derivation(
+        uR"(secretvalue\.h|[ (](tokenFingerprint|tokenPrintOf)\((?!token\.bytes\(\))|[.>]ownerHints\([^)])"_s);
+
+    QStringList files;
+    for (const auto& [path, text] : m_sources.asKeyValueRange()) {
+        if (path.contains(writer) && text.contains(derivation))
+            files += path;
+    }
+
+    const QStringList exceptions {
+        u"core/alerts/alertcondition.cpp"_s, // compares
+        u"core/assessment/search/storednames.cpp"_s, // compares
+        u"core/memory/markfile.cpp"_s, // Lockscope's own token
+        u"core/memory/stalledages.cpp"_s, // compares
+        u"core/problems/followedholds.cpp"_s, // compares
+        u"core/recording/lockhistory.cpp"_s, // a search
+        u"core/recording/recordedlock.cpp"_s, // the definition
+        u"core/reports/lockjson.cpp"_s, // `list`, `show` and `watch` print the token itself
+        u"core/trace/commands/commandtext.cpp"_s, // CommandJudge has chosen the tokens
+    };
+    QCOMPARE(files, exceptions);
 }
 
 void LayoutTest::fileNamesAreValidOnWindows()

@@ -4,6 +4,7 @@
 #include "base/randomtoken.h"
 #include "base/text/bytetext.h"
 #include "cli/commands/commands.h"
+#include "cli/options/unitoptions.h"
 #include "cli/output/granttext.h"
 #include "cli/session/lockedchild.h"
 #include "cli/session/progress.h"
@@ -108,7 +109,7 @@ public:
     {
         invocation().isForOwnLock = true;
         add(ttlOption(invocation(), m_ttl, Cli::tr("TTL of the lock (default: 30s; Redlock: 8s)")));
-        add({ "wait", "TIME", Cli::tr("how long to wait if the lock is already held (default: 0)"), duration(m_wait) });
+        add(waitOption(invocation(), m_wait, Cli::tr("how long to wait if the lock is already held (default: 0)")));
         add(tokenOptions(invocation(), m_token));
         add({ "conflict-exit", "N", Cli::tr("exit code if the lock is already held (default: 1)"),
             number(m_conflictStatus, 0, 255) });
@@ -161,6 +162,7 @@ Result<int> AcquireCommand::run(Session& session)
     request.family = invocation().typed.families.value(0).toUtf8();
     // An operator can choose the family and try again, but a script must keep working.
     request.check = TerminalPrompt::isPossible() ? LibraryCheck::Refuse : LibraryCheck::Warn;
+    request.isQuiet = invocation().quiet;
     if (!m_child.isEmpty()) {
         if (const Status possible = checkScripts(session, request.key); !possible)
             return fail(possible.error());

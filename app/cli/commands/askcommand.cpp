@@ -3,6 +3,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/jsonwriter.h"
 #include "cli/commands/commands.h"
+#include "cli/options/unitoptions.h"
 #include "cli/session/namehint.h"
 #include "cli/session/progress.h"
 #include "cli/session/replicanote.h"
@@ -54,7 +55,7 @@ AskCommand::AskCommand()
                 { QStringLiteral("lockscope-cli ask lock:orders:42 --wait 1s || lockscope-cli show lock:orders:42"),
                     Cli::tr("exit with code 1 if the same holder still has the lock") } } })
 {
-    add({ "wait", "TIME", Cli::tr("how long to wait for the holder to release the lock"), duration(m_wait) });
+    add(waitOption(invocation(), m_wait, Cli::tr("how long to wait for the holder to release the lock")));
     add(reasonOption(invocation()));
     add(oneDatabaseOption(invocation()));
     add(armOption(invocation()));

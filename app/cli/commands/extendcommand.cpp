@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/commands.h"
+#include "cli/options/unitoptions.h"
 #include "cli/output/granttext.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"

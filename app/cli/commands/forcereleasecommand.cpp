@@ -7,6 +7,7 @@
 #include "cli/options/commandtarget.h"
 #include "cli/options/rawargument.h"
 #include "cli/options/tablechoice.h"
+#include "cli/options/unitoptions.h"
 #include "cli/output/releaseplan.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
@@ -32,13 +33,11 @@ namespace lockscope::cli {
 
 namespace {
 
-/// A bare number below this is more likely meant as seconds, as with EXPIRE.
-constexpr Milliseconds shortestPlausibleTtl { 10'000 };
-
 /// What was selected, and the action on it.
 struct Selection {
     ReleaseSelection holds;
     std::unique_ptr<LockRelease> release {};
+    QByteArrayList keysWithWrongToken {}; ///< see hasWrongToken()
 };
 
 /// Runs until `isDone`; false where a signal came before.
@@ -275,7 +274,6 @@ private:
     bool m_anyToken = false;
     bool m_possible = false; ///< takes what may be a lock, too
     bool m_unprovenAge = false;
-    bool m_isTtlBare = false; ///< --ttl has no unit
     LockAct m_act = LockAct::Release;
     std::optional<Milliseconds> m_ttl;
     std::optional<QByteArray> m_newToken;
@@ -335,10 +333,7 @@ void ForceReleaseCommand::addActs()
         Cli::tr("action to perform: release (default), shorten, add-ttl, take-over, hand-back or kill-connection; see "
                 "also --ttl"),
         oneOf(acts, m_act, [](const QString& name) { return lockActByName(name); }) });
-    add({ "ttl", "TIME", Cli::tr("new TTL, for actions that set one"), [this](const QString& typed) {
-             m_isTtlBare = std::ranges::none_of(typed, [](QChar c) { return c.isLetter(); });
-             return duration(m_ttl, { Milliseconds(1), Milliseconds(1) })(typed);
-         } });
+    add(ttlOption(invocation(), m_ttl, Cli::tr("new TTL, for actions that set one"), TtlWarning::OthersLock));
     add({ "new-token", "TOKEN", Cli::tr("token to restore (for hand-back)"), bytes(m_newToken) });
     add({ "client", "ID", Cli::tr("ID of the client to disconnect (for kill-connection)"),
         number(m_client, 1, std::numeric_limits<qint64>::max()) });
@@ -484,7 +479,12 @@ Result<Selection> ForceReleaseCommand::selectNamed(Session& session)
     });
     if (const Status looked = lookAtLocks(session, *named.release); !looked)
         return fail(looked.error());
-    named.holds.noteUnreadHolders(named.release->review());
+    const ReleaseReview& review = named.release->review();
+    named.holds.noteUnreadHolders(review);
+    for (qsizetype i = 0; i < review.count(); ++i) {
+        if (hasWrongToken(review.at(i)))
+            named.keysWithWrongToken += review.at(i).seen.key;
+    }
     if (m_act == LockAct::KillConnection)
         chooseClient(*named.release, m_client);
     return named;
@@ -560,8 +560,9 @@ bool ForceReleaseCommand::writeReport(Session& session, const QList<ForceRelease
 int ForceReleaseCommand::conclude(Session& session, const Selection& selection) const
 {
     const QList<ForceReleaseResult> results = selection.release->review().outcomes();
-    session.writeReport(
-        invocation().json ? resultsJson(results, selection.holds) : resultsText(results, commandTarget(invocation())));
+    session.writeReport(invocation().json
+            ? resultsJson(results, selection.holds)
+            : resultsText(results, commandTarget(invocation()), selection.keysWithWrongToken));
     if (restorableLocks(results).size() > 1 && !invocation().json)
         session.note(Cli::tr("to undo the whole batch, add --batch to one of these commands"));
     const bool isReported = writeReport(session, results);
@@ -630,10 +631,6 @@ Result<int> ForceReleaseCommand::run(Session& session)
     noteOmissions(session, selection->holds);
     if (!takesMany()) // a scan reports a replica itself
         noteIfReplica(session);
-    if (m_isTtlBare && m_ttl < shortestPlausibleTtl)
-        session.complain(Cli::tr(
-            "--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s")
-                             .arg(m_ttl->count()));
     if (invocation().dryRun)
         return showPlan(session, *selection);
     if (const Status count = selection->holds.checkLimit(release.review()); !count)

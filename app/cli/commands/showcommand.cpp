@@ -16,6 +16,7 @@
 #include "cli/session/typedlock.h"
 #include "connections/locklink.h"
 #include "families/familyregistry.h"
+#include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "locks/lockage.h"
 #include "memory/auditbook.h"
@@ -197,7 +198,11 @@ ShownFields tokenFields(const LockInspection& seen)
 
     if (seen.freePermits)
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "free"), QString::number(*seen.freePermits));
-    for (const OwnerHint& hint : seen.owner) {
+
+    // LockInspection::owner omits what a report must not store, but this output has the token itself.
+    const QList<OwnerHint> decoded
+        = seen.hasToken ? FamilyRegistry::instance().ownerHints(seen.family, seen.token) : QList<OwnerHint>();
+    for (const QList<OwnerHint> hints = withJobName(decoded, jobNameOf(seen.owner)); const OwnerHint& hint : hints) {
         add(QT_TRANSLATE_NOOP("lockscope::Cli", "owner"),
             QString::fromUtf8(hint.name) + QLatin1Char(' ') + displayText(hint.value.toUtf8()), true);
     }

@@ -8,6 +8,7 @@
 #include "cli/commands/lockobservation.h"
 #include "cli/commands/stressjob.h"
 #include "cli/commands/stressprogramjob.h"
+#include "cli/options/unitoptions.h"
 #include "cli/session/session.h"
 #include "lab/like/stresslike.h"
 #include "lab/report/stressjunit.h"
@@ -311,9 +312,8 @@ void StressCommand::addStrategies()
 
 void StressCommand::addLocks()
 {
-    add({ "ttl", "TIME", Cli::tr("TTL of each lock (default: 10s)"),
-        duration(m_config.ttl, { Milliseconds(1), Milliseconds(1) }) });
-    add({ "wait", "TIME", Cli::tr("how long a client waits for a lock (default: 10s)"), duration(m_config.wait) });
+    add(ttlOption(invocation(), m_config.ttl, Cli::tr("TTL of each lock (default: 10s)"), TtlWarning::None));
+    add(waitOption(invocation(), m_config.wait, Cli::tr("how long a client waits for a lock (default: 10s)")));
     add({ "renew", "", Cli::tr("renew the lock at intervals of one third of its TTL"), flag(m_config.renew) });
     add({ "retry", "TIME[..TIME]", Cli::tr("delay between attempts for clients that poll (default: 50ms..250ms)"),
         durationRange(m_config.retry, { Milliseconds(1), Milliseconds(1), Milliseconds(60'000) }) });

@@ -59,6 +59,7 @@ struct Invocation {
     bool quiet = false;
     bool verbose = false;
     QStringList remarks; ///< about what was typed, to be said before the command runs
+    QStringList notes; ///< like `remarks`, but --quiet hides them
 
     // What acts on locks.
     QString reason;

@@ -11,6 +11,7 @@
 #include "cli/output/texttable.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "operations/inspect/holderselection.h"
 #include "operations/release/acttext.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/actshell.h"
@@ -28,7 +29,8 @@ namespace {
 
 constexpr int refusedStatus = 3;
 
-QString outcomeText(ReleaseOutcome outcome)
+/// `isWrongToken`: the lock did not have the given token when it was first read, so no change was seen.
+QString outcomeText(ReleaseOutcome outcome, bool isWrongToken)
 {
     switch (outcome) {
     case ReleaseOutcome::Released:
@@ -42,7 +44,8 @@ QString outcomeText(ReleaseOutcome outcome)
     case ReleaseOutcome::AlreadyGone:
         return Cli::tr("already gone");
     case ReleaseOutcome::HolderChanged:
-        return Cli::tr("not released: the holder has changed");
+        return isWrongToken ? Cli::tr("not released: the token does not match")
+                            : Cli::tr("not released: the holder has changed");
     case ReleaseOutcome::Refused:
         return Cli::tr("nothing was done");
     case ReleaseOutcome::OutcomeUnknown:
@@ -53,7 +56,7 @@ QString outcomeText(ReleaseOutcome outcome)
 
 QString restoredTtlText(qint64 ttlMs) { return ttlMs < 0 ? Cli::tr("no TTL") : durationText(Milliseconds(ttlMs)); }
 
-QString plannedText(const ForceReleaseResult& expected)
+QString plannedText(const ForceReleaseResult& expected, bool isWrongToken)
 {
     switch (expected.outcome) {
     case ReleaseOutcome::Released:
@@ -63,8 +66,9 @@ QString plannedText(const ForceReleaseResult& expected)
     case ReleaseOutcome::Refused:
         return Cli::tr("left alone: %1").arg(expected.error ? errorMessage(*expected.error) : QString());
     default:
-        return expected.error ? outcomeText(expected.outcome) + QStringLiteral(": ") + expected.error->detail
-                              : outcomeText(expected.outcome);
+        return expected.error
+            ? outcomeText(expected.outcome, isWrongToken) + QStringLiteral(": ") + expected.error->detail
+            : outcomeText(expected.outcome, isWrongToken);
     }
 }
 
@@ -111,7 +115,7 @@ QString otherHoldersText(const QList<ForceReleaseResult>& expected, qsizetype ke
             ? Cli::tr("  and holder %1").arg(displayText(holder.target.expectedToken))
             : Cli::tr("  and key %1, which has the same token and expiry time").arg(displayText(holder.target.key));
         if (holder.outcome != expected.first().outcome)
-            text += QStringLiteral(": ") + plannedText(holder);
+            text += QStringLiteral(": ") + plannedText(holder, false);
         text += QLatin1Char('\n');
     }
     if (expected.size() > mostHolders + 1)
@@ -137,7 +141,7 @@ QString lockLine(const ReleaseCandidate& candidate, const ForceReleaseResult& ex
         : found.ttlMs < 0              ? Cli::tr("no TTL")
                                        : durationText(Milliseconds(found.ttlMs));
     return Cli::tr("%1: %2 (holder: %3, TTL: %4)")
-               .arg(displayText(candidate.seen.key), plannedText(expected),
+               .arg(displayText(candidate.seen.key), plannedText(expected, hasWrongToken(candidate)),
                    found.owner.isEmpty() ? holder : QString(holder + u' ' + hintsText(found.owner)), left)
         + QLatin1Char('\n');
 }
@@ -150,7 +154,8 @@ QString plannedLockText(const ReleaseCandidate& candidate, const std::optional<I
         = described && style.width > 0 && !described->card.fact(CardFact::Token).text.isEmpty();
     if (!doesCardNameHolder)
         return lockLine(candidate, expected);
-    return Cli::tr("%1: %2").arg(displayText(candidate.seen.key), plannedText(expected)) + u'\n';
+    return Cli::tr("%1: %2").arg(displayText(candidate.seen.key), plannedText(expected, hasWrongToken(candidate)))
+        + u'\n';
 }
 
 /// What stands in the way of the action, and how it is done.
@@ -248,7 +253,7 @@ QByteArray planTableText(const ReleaseReview& review, const TerminalStyle& style
         const ReleaseCandidate& candidate = review.at(i);
         const ForceReleaseResult expected = review.expectedOutcomesAt(i).constFirst();
         ImpactCard& described = cards[size_t(i)];
-        notes.append(QList<CardLine> { { Cli::tr("Action"), plannedText(expected) } });
+        notes.append(QList<CardLine> { { Cli::tr("Action"), plannedText(expected, hasWrongToken(candidate)) } });
         if (candidate.found.exists && candidate.impact) {
             described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
             notes.last() += plannedLockNotes(*candidate.impact, described, expected.target);
@@ -398,7 +403,7 @@ QByteArray batchPlanText(const ReleaseReview& review)
         const QList<ForceReleaseResult> expected = review.expectedOutcomesAt(i);
         const bool isSent = review.forecast(i).isSent();
         const LockInspection found = describeHolder(candidate.found, expected.first().target.expectedToken);
-        QStringList parts { plannedText(expected.first()) };
+        QStringList parts { plannedText(expected.first(), hasWrongToken(candidate)) };
         if (isSent) {
             const QString owner = ownerText(found.owner);
             parts = { owner.isEmpty() ? displayText(found.token, longestToken) : displayText(owner.toUtf8()),
@@ -483,11 +488,18 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     return { question, fingerprint.right(confirmationLength).toLatin1() };
 }
 
-QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target)
+bool hasWrongToken(const ReleaseCandidate& candidate)
+{
+    return candidate.isTokenGiven && candidate.found.exists && !mayBeHeldWith(candidate.found, candidate.seen.token);
+}
+
+QByteArray resultsText(
+    const QList<ForceReleaseResult>& results, const CommandTarget& target, const QByteArrayList& keysWithWrongToken)
 {
     QString text;
     for (const ForceReleaseResult& result : results) {
-        text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result.outcome);
+        const bool isWrongToken = keysWithWrongToken.contains(result.target.key);
+        text += displayText(result.target.key) + QStringLiteral(": ") + outcomeText(result.outcome, isWrongToken);
         if (result.target.isOneOfSeveral && !result.target.expectedToken.isEmpty())
             text += QStringLiteral("; ") + Cli::tr("selected holder %1").arg(displayText(result.target.expectedToken));
         else if (result.outcome == ReleaseOutcome::HolderChanged)
@@ -504,7 +516,7 @@ QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTa
             text += QStringLiteral(": ")
                 + (result.outcome == ReleaseOutcome::HolderChanged ? result.error->detail : errorNote(*result.error));
         for (const NodeRelease& node : result.nodes) {
-            text += QStringLiteral("\n  ") + node.node + QStringLiteral(": ") + outcomeText(node.outcome);
+            text += QStringLiteral("\n  ") + node.node + QStringLiteral(": ") + outcomeText(node.outcome, isWrongToken);
             if (node.error)
                 text += QStringLiteral(": ") + errorMessage(*node.error);
         }

@@ -32,7 +32,11 @@ struct Confirmation {
     const ReleaseReview& review, Environment environment, PlanDetail shown = PlanDetail::Brief);
 
 /// A line a lock, with what `restore` takes.
-[[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target);
+[[nodiscard]] QByteArray resultsText(const QList<ForceReleaseResult>& results, const CommandTarget& target,
+    const QByteArrayList& keysWithWrongToken = {});
+/// Whether the token that the operator has given was not the lock's at its last read. After the first read, that shows
+/// no change of the holder, so pass such keys to resultsText().
+[[nodiscard]] bool hasWrongToken(const ReleaseCandidate& candidate);
 /// What came of putting a lock back, in a line.
 [[nodiscard]] QByteArray restoreText(const RestoreResult& result);
 /// `{"results":[…],"possible":…}`

@@ -429,21 +429,6 @@ Option reasonOption(Invocation& invocation)
     return { "reason", "TEXT", Cli::tr("reason, recorded in the audit log"), sentence(invocation.reason) };
 }
 
-Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const QString& summary)
-{
-    const auto read = [&invocation, &ttl](const QString& typed) -> Status {
-        constexpr Milliseconds hardlyMeant { 100 };
-        const Result<Milliseconds> lease = readDuration(typed, { Milliseconds(1), Milliseconds(1) });
-        if (!lease)
-            return fail(lease.error());
-        ttl = *lease;
-        if (*lease < hardlyMeant && typed.back().isDigit())
-            invocation.remarks += Cli::tr("--ttl %1 means %1 milliseconds; for seconds, use %1s").arg(typed);
-        return {};
-    };
-    return { "ttl", "TIME", summary, read };
-}
-
 std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArray>& token)
 {
     const auto take = [&token](const QByteArray& typed) -> Status {

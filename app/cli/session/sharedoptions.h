@@ -23,8 +23,6 @@ namespace lockscope::cli {
 [[nodiscard]] Option deepOption(Invocation& invocation);
 [[nodiscard]] Option armOption(Invocation& invocation);
 [[nodiscard]] Option reasonOption(Invocation& invocation);
-/// The length of a lease. A bare number that is hardly meant as milliseconds is remarked upon.
-[[nodiscard]] Option ttlOption(Invocation& invocation, std::optional<Milliseconds>& ttl, const QString& summary);
 [[nodiscard]] std::vector<Option> tokenOptions(Invocation& invocation, std::optional<QByteArray>& token);
 [[nodiscard]] std::vector<Option> confirmationOptions(Invocation& invocation); ///< --dry-run, --yes
 /// Whether a write that needs confirmation has its --arm and its --yes. One error names both. Errors: NotArmed, Usage.

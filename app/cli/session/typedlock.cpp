@@ -2,8 +2,13 @@
 #include "cli/session/typedlock.h"
 
 #include "base/config/typedbytes.h"
+#include "base/randomtoken.h"
 #include "base/text/bytetext.h"
 #include "cli/options/option.h"
+#include "families/model/serialisedtext.h"
+#include "locks/fencing.h"
+
+#include <QSet>
 
 namespace lockscope::cli {
 
@@ -36,6 +41,20 @@ Status findShortenedKey(Session& session, const QByteArray& typed)
     return session.open();
 }
 
+/// The window shows only the text inside a serialized token. No value unless that identifies exactly one of `held`.
+std::optional<QByteArray> serializedTokenMeant(const QByteArray& typed, const QByteArrayList& held)
+{
+    QSet<QByteArray> meant;
+    for (const QByteArray& token : held) {
+        const QByteArray text = textInside(token).toByteArray();
+        const bool isShownSo
+            = !text.isEmpty() && (text == typed || displayText(text).toUtf8() == typed || isShortenedFrom(typed, text));
+        if (isShownSo || isShortenedFrom(typed, token))
+            meant.insert(token);
+    }
+    return meant.size() == 1 ? std::optional(*meant.cbegin()) : std::nullopt;
+}
+
 } // namespace
 
 Status findTypedKey(Session& session)
@@ -58,7 +77,8 @@ Status findTypedKey(Session& session)
 
 void findTypedToken(Session& session, QByteArray& token)
 {
-    if (!mayBeShown(token))
+    // Any other token may be the text of a serialized one.
+    if (isSignedToken(withoutFence(token)) && !mayBeShown(token))
         return;
     const Result<LockInspection> seen = session.await(session.deployment().inspect({ session.invocation().key() }));
     if (seen)
@@ -76,7 +96,9 @@ QByteArray heldTokenMeant(const LockInspection& seen, const QByteArray& typed)
         if (node.hasToken)
             held += node.token;
     }
-    return tokenMeant(typed, held).value_or(typed);
+    if (const std::optional<QByteArray> token = tokenMeant(typed, held))
+        return *token;
+    return serializedTokenMeant(typed, held).value_or(typed);
 }
 
 } // namespace lockscope::cli

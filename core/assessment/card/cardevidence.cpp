@@ -9,6 +9,7 @@
 #include "base/durationtext.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/lockage.h"
 
 #include <QDateTime>
@@ -38,7 +39,7 @@ QList<CardEvidence> evidenceNamingClients(const JudgedHold& hold)
     const LockRecord& lock = *hold.lock;
     QList<CardEvidence> lines;
     if (hold.verdict.isQueue && lock.hasToken) {
-        const QString first = ownerText(FamilyRegistry::instance().ownerHints(lock.family, lock.token));
+        const QString first = ownerText(PublicToken(lock).ownerHints());
         lines += sentenceEvidence(CardWords::tr("The first waiter is %1.").arg(first), true);
     }
 

@@ -15,7 +15,7 @@
 #include "families/lockrole.h"
 #include "families/model/lockholders.h"
 #include "families/model/serialisedtext.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "locks/jobstate.h"
 
 #include <QDateTime>
@@ -404,10 +404,8 @@ CardValue tokenValue(const JudgedHold& hold, const CardContext& context)
     if (context.disclosure == Disclosure::Tokens || isFingerprint(lock.token))
         return { lock.token.isEmpty() ? CardWords::tr("empty") : displayToken(lock.token, widestCardToken) };
 
-    // A short value could be guessed from its fingerprint.
-    if (!hasPublicToken(lock) || mayHoldApplicationData(lock))
-        return {};
-    return { u'#' + tokenFingerprint(lock.token) };
+    // Application data could be guessed from its fingerprint.
+    return { mayHoldApplicationData(lock) ? QString() : PublicToken(lock).shownFingerprint() };
 }
 
 } // namespace lockscope

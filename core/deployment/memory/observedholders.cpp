@@ -4,6 +4,7 @@
 #include "base/async/workerpool.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
+#include "families/publictoken.h"
 #include "memory/recordingplace.h"
 #include "operations/model/actanswer.h"
 #include "recording/lockhistory.h"
@@ -53,6 +54,7 @@ void addRecordedSightings(LaterHolderSearch& search, const QString& file, Millis
                 recordedHolderText(history.holderOf(held).owner, {}) };
 
         const RecordedName& lock = history.locks[held.lock];
+        holder.type = lock.type;
         addHolderSighting(search.sightings[{ lock.database, lock.key }],
             { holder, held.fromMs - clockOffset.count(), held.isFromKnown });
     }
@@ -120,7 +122,9 @@ void ObservedHolders::take(const LockDelta& delta)
         LaterHolder holder;
         if (event.hasToken) {
             const LockFamily& family = actingFamily(FamilyRegistry::instance(), event.family);
-            holder = { tokenFingerprint(event.token), recordedHolderText(family.ownerHints(event.token), {}) };
+            holder = { tokenFingerprint(event.token),
+                recordedHolderText(PublicToken(event).allowed(family.ownerHints(event.token)), {}),
+                family.keyType().value_or(KeyType::Other) };
         }
         addHolderSighting(*lock, { holder, event.atMs, isAcquisition });
     }

@@ -10,6 +10,7 @@
 #include "families/model/ownerhints.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
+#include "families/model/wakeups.h"
 
 #include <QCoreApplication>
 
@@ -162,8 +163,8 @@ DeclaredFamily::DeclaredFamily(FamilyDeclaration declaration)
     : m_declared(std::move(declaration))
     , m_keysFact(keysFactOf(m_declared))
     , m_tokenFact(tokenFactOf(m_declared))
-    , m_releaseScript(
-          declaredReleaseScript(m_declared.type, m_declared.holder, m_declared.deletesKey, m_declared.countMarksHeld))
+    , m_releaseScript(declaredReleaseScript(m_declared.type, m_declared.holder, m_declared.deletesKey,
+          m_declared.countMarksHeld, !m_declared.prefixChannel.isEmpty()))
 {
     const auto add = [this](std::vector<NamePattern>& names, const NameTemplate& what) {
         for (const NamePattern& key : m_declared.keys)
@@ -472,7 +473,10 @@ QList<QByteArray> DeclaredFamily::releaseArguments(const QByteArray& key) const
 {
     if (touchesOnlyTheLock())
         return {};
-    QList<QByteArray> arguments { nameOf(m_declared.channel, key), m_declared.message, nameOf(m_declared.wakeList, key),
+    const QByteArray message = m_declared.prefixChannel.isEmpty()
+        ? m_declared.message
+        : packedWakeUps(prefixWakeUps(key, m_declared.prefixChannel));
+    QList<QByteArray> arguments { nameOf(m_declared.channel, key), message, nameOf(m_declared.wakeList, key),
         m_declared.wakeValue, QByteArray::number(m_declared.wakeTtlMs), m_declared.holderField };
     if (m_declared.holder != HolderPlace::Field)
         return arguments + m_declared.ignoredFields;
@@ -489,9 +493,10 @@ std::optional<ReleaseTransaction> DeclaredFamily::releaseTransaction(const QByte
     for (const NameTemplate& one : m_declared.auxiliary)
         transaction.deletedKeys.append(nameOf(one, key));
     if (m_declared.wakeList)
-        transaction.wakeUps = listWakeUps(nameOf(m_declared.wakeList, key), m_declared.wakeValue, m_declared.wakeTtlMs);
+        transaction.wakeUps
+            = { { WakeUp::Kind::Push, nameOf(m_declared.wakeList, key), m_declared.wakeValue, m_declared.wakeTtlMs } };
     if (m_declared.channel) {
-        for (const char* publish : { "PUBLISH", "SPUBLISH" })
+        for (const WakeUp::Kind publish : { WakeUp::Kind::Publish, WakeUp::Kind::ShardPublish })
             transaction.wakeUps.append({ publish, nameOf(m_declared.channel, key), m_declared.message });
     }
     return transaction;

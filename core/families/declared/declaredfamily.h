@@ -66,8 +66,9 @@ private:
 /// with it and the list that wakes waiters, as far as they may be named. ARGV[3] channel, ARGV[4] message, ARGV[5] that
 /// list again, ARGV[6] what is pushed, ARGV[7] its TTL in ms or 0, ARGV[8] the holder's field, ARGV[9…] fields that
 /// hold nothing, or the count field of a holder in a field; what is not there is empty. With holders in fields, ARGV[8]
-/// is their prefix. `deletesKey` and `countMarksHeld`: as in FamilyDeclaration.
-[[nodiscard]] QByteArray declaredReleaseScript(
-    KeyType type, HolderPlace place, bool deletesKey = false, bool countMarksHeld = false);
+/// is their prefix. `deletesKey` and `countMarksHeld`: as in FamilyDeclaration. With `hasPackedWakeUps`, there is no
+/// channel, and ARGV[4] is packedWakeUps().
+[[nodiscard]] QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey = false,
+    bool countMarksHeld = false, bool hasPackedWakeUps = false);
 
 } // namespace lockscope

@@ -130,6 +130,7 @@ OwnLockRule declaredOwnLockRule(
             && (hasForm("1800000000") || hasForm("1800000000000")) && !hasForm("18000") && !hasForm("180000000a");
         if (storesOnlyTimes && !rule.doubt)
             rule.doubt = ownLockMayBeDeadline;
+        rule.isDoubtAdvisory = !storesOnlyTimes;
         return rule;
     }
 
@@ -139,8 +140,10 @@ OwnLockRule declaredOwnLockRule(
     format.newToken = [hasForm] { return newDeclaredToken(hasForm); };
     format.persistsRest = !declared.hasTtl.value_or(false);
     rule.format = std::move(format);
-    if (declared.holder == HolderPlace::Fields && !declared.countInValue && hasForm("resource") && !rule.doubt)
+    const bool mayBeOneField = declared.holder == HolderPlace::Fields && !declared.countInValue && hasForm("resource");
+    if (mayBeOneField && !rule.doubt)
         rule.doubt = ownLockMayBeOneField;
+    rule.isDoubtAdvisory = !mayBeOneField;
     return rule;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/declared/declaredfamily.h"
 #include "families/model/elements.h"
+#include "families/model/wakeups.h"
 
 namespace lockscope {
 
@@ -99,7 +100,8 @@ local function take() redis.call('LREM', KEYS[1], 1, holder) end
 // libraries do that use one: what an earlier release left there is replaced, so that not two waiters go at once.
 constexpr const char* release = R"(if ARGV[3] ~= '' then wake(ARGV[3], ARGV[4]) end
 for i = 2, #KEYS do
-    if KEYS[i] == ARGV[5] then
+    local kind = KEYS[i] == ARGV[5] and redis.call('TYPE', KEYS[i]).ok
+    if kind == 'list' or kind == 'none' then
         redis.call('DEL', KEYS[i])
         redis.call('LPUSH', KEYS[i], ARGV[6])
         if ARGV[7] ~= '0' then redis.call('PEXPIRE', KEYS[i], ARGV[7]) end
@@ -136,10 +138,14 @@ const char* finderOf(KeyType type, HolderPlace place)
 
 } // namespace
 
-QByteArray declaredReleaseScript(KeyType type, HolderPlace place, bool deletesKey, bool countMarksHeld)
+QByteArray declaredReleaseScript(
+    KeyType type, HolderPlace place, bool deletesKey, bool countMarksHeld, bool hasPackedWakeUps)
 {
+    const QByteArray wakeUps
+        = hasPackedWakeUps ? QByteArray(wakeUpFunction() + "wake_up(ARGV[4], false)\n") : QByteArray();
     const QByteArray body = QByteArray("local wanted, any, deletes_key = ARGV[1], ARGV[2] == '1', ")
-        + (deletesKey ? "true\n" : "false\n") + (countMarksHeld ? heldField : "") + finderOf(type, place) + release;
+        + (deletesKey ? "true\n" : "false\n") + (countMarksHeld ? heldField : "") + finderOf(type, place) + wakeUps
+        + release;
     return wakingRecipeFor(type, body.constData());
 }
 

@@ -91,6 +91,7 @@ struct FamilyDeclaration {
     bool queueIsSorted = false; ///< a sorted set, else a list
     std::optional<NameTemplate> channel {};
     QByteArray message = "1";
+    QByteArray prefixChannel {}; ///< the suffix for prefixWakeUps(); empty: none. Never together with `channel`
     std::optional<NameTemplate> wakeList {};
     QByteArray wakeValue = "1";
     qint64 wakeTtlMs = 0; ///< 0: none

@@ -162,6 +162,7 @@ const std::vector<FamilySection::EntryFacts>& FamilySection::entryTable()
         { "sorted-queue", Kind::Family, &S::keepTemplate },
         { "channel", Kind::Family, &S::keepTemplate },
         { "message", Kind::Family, &S::readMessage, false, EntryFacts::Form::Bytes },
+        { "prefix-channel", Kind::Family, &S::readPrefixChannel },
         { "wake-list", Kind::Family, &S::keepTemplate },
         { "wake-value", Kind::Family, &S::readWakeValue, false, EntryFacts::Form::Bytes },
         { "wake-ttl", Kind::Family, &S::readWakeTtl },
@@ -711,6 +712,8 @@ void FamilySection::finishHolder()
         "type = hash: count = value (holder = fields), count = field NAME (holder = field NAME)");
     onlyFor("reader-count", m_family.type == KeyType::String, "type = string");
     onlyFor("message", m_lines.contains("channel"), "channel");
+    onlyFor("prefix-channel", m_family.type != KeyType::String && !m_lines.contains("channel"),
+        "type = hash, set, zset or list, without channel");
     onlyFor("wake-value", m_lines.contains("wake-list"), "wake-list");
     onlyFor("wake-ttl", m_lines.contains("wake-list"), "wake-list");
     onlyFor("sorted-queue", !m_lines.contains("queue"), "no queue");

@@ -69,6 +69,7 @@ private:
     void addConfidenceFault(int line);
     void readScript(QByteArrayView value);
     void readSeveralKeys(QByteArrayView value);
+    void readPrefixChannel(QByteArrayView value) { m_family.prefixChannel = bytesOf(value); }
     void readMessage(QByteArrayView value) { m_family.message = bytesOf(value); }
     void readWakeValue(QByteArrayView value) { m_family.wakeValue = bytesOf(value); }
     void readWakeTtl(QByteArrayView value);

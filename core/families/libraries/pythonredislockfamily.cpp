@@ -3,6 +3,7 @@
 #include "families/model/families.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
+#include "families/model/wakeups.h"
 
 #include <QCoreApplication>
 
@@ -22,6 +23,16 @@ constexpr const char* pythonRedisLockExplanation = QT_TRANSLATE_NOOP("lockscope:
     "cluster, the waiter is woken only if the lock and the list are in the same slot.");
 constexpr const char* asleep = QT_TRANSLATE_NOOP("lockscope::Recipes",
     "By default, waiters block indefinitely until the lock is released. They are not woken when the lock expires.");
+
+// Waiters sleep until this push, so a user who may not send it changes nothing. A key of another type is left alone.
+constexpr const char* pushPythonSignal
+    = R"(local signal = KEYS[2] and KEYS[2] ~= KEYS[1] and redis.call('TYPE', KEYS[2]).ok
+if signal == 'list' or signal == 'none' then
+    redis.call('DEL', KEYS[2])
+    redis.call('LPUSH', KEYS[2], '1')
+    redis.call('PEXPIRE', KEYS[2], 1000)
+end
+)";
 
 constexpr const char* pythonRedisLockVersion = "python-redis-lock 4.0.1";
 
@@ -53,16 +64,12 @@ public:
     }
     [[nodiscard]] ReleaseRecipe releaseRecipe() const override
     {
-        static const QByteArray source = compareAndDeleteScript("if KEYS[2] and KEYS[2] ~= KEYS[1] then\n"
-                                                                "    redis.call('DEL', KEYS[2])\n"
-                                                                "    redis.call('LPUSH', KEYS[2], '1')\n"
-                                                                "    redis.call('PEXPIRE', KEYS[2], 1000)\n"
-                                                                "end\n");
+        static const QByteArray source = compareAndDeleteScript(pushPythonSignal);
         return { source, pythonRedisLockExplanation };
     }
     [[nodiscard]] std::optional<ReleaseTransaction> releaseTransaction(const QByteArray& key) const override
     {
-        return ReleaseTransaction { .wakeUps = listWakeUps(signalOf(key), "1", 1000) };
+        return ReleaseTransaction { .wakeUps = { pythonWakeUp(key) } };
     }
     [[nodiscard]] QList<QByteArray> releaseKeys(const QByteArray& key) const override { return { key, signalOf(key) }; }
     [[nodiscard]] ActRecipe actRecipe(LockAct act) const override
@@ -71,7 +78,7 @@ public:
     }
 
 private:
-    static QByteArray signalOf(const QByteArray& key) { return "lock-signal:" + key.mid(pythonRedisLockPrefix.size()); }
+    static QByteArray signalOf(const QByteArray& key) { return pythonWakeUp(key).name; }
 };
 
 } // namespace

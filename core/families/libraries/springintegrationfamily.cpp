@@ -5,6 +5,7 @@
 #include "families/model/operatortoken.h"
 #include "families/model/releasescripts.h"
 #include "families/model/stringfamily.h"
+#include "families/model/wakeups.h"
 
 #include <QCoreApplication>
 
@@ -80,7 +81,10 @@ public:
     }
     [[nodiscard]] QList<QByteArray> releaseArguments(const QByteArray& key) const override
     {
-        return springChannels(key);
+        QList<QByteArray> channels;
+        for (const WakeUps wakeUps = springWakeUps(key); const WakeUp& wakeUp : wakeUps)
+            channels += wakeUp.name;
+        return channels;
     }
     /// As a registry has it, so that the lock is still seen to be one of this family, and its release wakes the
     /// waiters.

@@ -68,14 +68,14 @@ QList<QByteArray> LockFamily::releaseKeys(const QByteArray& key) const { return 
 
 QList<QByteArray> LockFamily::releaseArguments(const QByteArray& /*key*/) const { return {}; }
 
-std::optional<ReleaseTransaction> LockFamily::releaseTransaction(const QByteArray& /*key*/) const
+std::optional<ReleaseTransaction> LockFamily::releaseTransaction(const QByteArray& key) const
 {
     static const QByteArray simple = compareAndDeleteScript();
     static const QByteArray sharedForm = sharedFormReleaseScript();
     const QByteArray source = releaseRecipe().luaSource;
-    if (source != simple && source != sharedForm)
-        return std::nullopt;
-    return ReleaseTransaction { .isSharedForm = source == sharedForm };
+    if (source == sharedForm)
+        return ReleaseTransaction { .wakeUps = sharedFormWakeUps(key), .isSharedForm = true };
+    return source == simple ? std::optional(ReleaseTransaction()) : std::nullopt;
 }
 
 HolderStorage LockFamily::holderStorage(const QByteArray& token) const { return { { token } }; }

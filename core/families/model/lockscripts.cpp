@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/lockscripts.h"
 
-#include "families/model/releasescripts.h"
 #include "families/model/sidekeys.h"
+#include "families/model/wakeups.h"
 
 // A key of another type is not held with this token; any other error of GET is the caller's to see.
 
@@ -52,9 +52,11 @@ const LuaScript& releaseScript()
 const LuaScript& wakingReleaseScript()
 {
     // Access to side keys doubles the server's time for this script, and most releases need none.
-    static constexpr const char* remove = "return redis.call('DEL', KEYS[1])";
-    static const LuaScript script(unlessListsAreNeeded(whileHeld(channelWakeUpScript() + remove))
-        + withSideKeyAccess(whileHeld(sharedFormWakeUpScript() + remove), SideKeyUse::Optional));
+    static const auto release = [](const char* usesLists) {
+        return whileHeld(wakeUpFunction() + "wake_up(ARGV[2], " + usesLists + ")\nreturn redis.call('DEL', KEYS[1])");
+    };
+    static const LuaScript script(sleepersFunction() + "if not may_have_sleepers() then\n" + release("false")
+        + "\nend\n" + withSideKeyAccess(release("true"), SideKeyUse::Optional));
     return script;
 }
 

@@ -17,7 +17,7 @@ namespace lockscope {
 [[nodiscard]] const LuaScript& extendScript();
 /// KEYS[1] the lock, ARGV[1] the token. 1: deleted, 0: nobody held it, -1: another token does.
 [[nodiscard]] const LuaScript& releaseScript();
-/// releaseScript() that also runs sharedFormWakeUpScript(), and can defer a wake-up (sidekeys.h).
+/// releaseScript() that also wakes waiters: ARGV[2] is packedWakeUps(). It can defer a wake-up (sidekeys.h).
 [[nodiscard]] const LuaScript& wakingReleaseScript();
 
 } // namespace lockscope

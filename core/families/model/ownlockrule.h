@@ -50,6 +50,7 @@ struct OwnLockRule {
     const char* doubt = nullptr; ///< why an own lock may not keep it out
     const char* servedDoubt = nullptr; ///< the risk for any key on a server that has the library's scripts
     std::optional<OwnLockFormat> format {}; ///< no value: a plain string
+    bool isDoubtAdvisory = false; ///< `doubt` is omitted for OwnLockWish::isQuiet
     bool isSelectable = false; ///< `--family` offers the format
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "families/model/wakeups.h"
+
 #include <QByteArrayList>
 
 namespace lockscope {
@@ -10,9 +12,8 @@ namespace lockscope {
 struct ReleaseTransaction {
     QByteArrayList deletedKeys {}; ///< deleted with the lock
     QByteArrayList siblingKeys {}; ///< deleted with the lock if they contain the same token
-    /// Commands that wake waiters. They are sent after the lock is deleted, and their errors are ignored.
-    QList<QByteArrayList> wakeUps {};
-    /// The library is unknown: a counter is refused, and waiters are woken as sharedFormWakeUps() specifies.
+    WakeUps wakeUps {}; ///< sent after the lock is deleted
+    /// The library is unknown: a counter is refused, and lists are used only if the server has a blocked client.
     bool isSharedForm = false;
     bool countsReaders = false; ///< a value above 1 is decremented, which releases one reader
 };

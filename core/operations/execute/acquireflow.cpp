@@ -191,7 +191,8 @@ void AcquireFlow::plan()
         .needsString = m_request.fence || !m_isOwnToken,
         .isRedlock = m_masters.size() > 1,
         .usesName = m_request.check != LibraryCheck::None,
-        .canChoose = m_request.check == LibraryCheck::Refuse };
+        .canChoose = m_request.check == LibraryCheck::Refuse,
+        .isQuiet = m_request.isQuiet };
     Result<OwnLockPlan> planned = planOwnLock(m_registry, wish, m_evidence);
     if (!planned) {
         reportFailure(planned.error());

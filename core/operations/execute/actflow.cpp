@@ -158,7 +158,8 @@ void ActFlow::onExecuted(const ActCall& call, const Result<ReplyView>& reply, co
     else if (!reply->isArray())
         setRetaken(m_result);
     else if (reply->at(0).isError())
-        setActFailure(m_result, errorFromReply(reply->at(0).toByteArray(), m_connection.spec().endpoint().text()));
+        return completeScript(
+            call, fail(errorFromReply(reply->at(0).toByteArray(), m_connection.spec().endpoint().text())));
     else
         return completeScript(call, reply->at(0));
     conclude();

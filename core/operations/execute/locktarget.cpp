@@ -355,6 +355,8 @@ void LockTarget::releaseOwn(const ReleaseRequest& request, const FamilyRegistry&
     question.grace = lastAnswers;
     auto answered = [self = QPointer(this), request, &registry, handler = std::move(handler)](
                         const Result<std::vector<RoundAnswer>>& answers) mutable {
+        if (self && answers && self->isQuorum() && request.votes)
+            *request.votes = nodeAnswers(nodeNames(self->m_masters), *answers, {});
         if (!self || answers)
             return handler(answers ? Status() : fail(answers.error()));
 
@@ -381,7 +383,7 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
     if (!seen.noLock.isEmpty())
         return handler(fail(ErrorKind::NotSupported, seen.noLock));
 
-    // The shared recipe wakes nobody if the token is a number, which `acquire --token` allows.
+    // The shared recipe can take a number for a counter, but `acquire --token` allows numbers.
     const QByteArray recipe = actingFamily(*m_registry, seen.family).releaseRecipe().luaSource;
     const bool isPlainLease = recipe == sharedFormReleaseScript() && seen.family != FamilyId::None && seen.ttlMs >= 0;
     if (recipe == compareAndDeleteScript() || isPlainLease)

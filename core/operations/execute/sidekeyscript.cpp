@@ -5,6 +5,7 @@
 #include "base/text/programtext.h"
 #include "families/model/sidekeys.h"
 #include "operations/model/operationtext.h"
+#include "redis/scriptprobe.h"
 #include "redis/topology/topologymap.h"
 
 #include <QMap>
@@ -132,6 +133,9 @@ void SideKeyCompletion::onReply(const Result<ReplyView>& reply)
         m_openSlot = reply.error();
         for (const QByteArray& key : std::as_const(m_script.call.keys))
             m_places.insert(key, Place::Here);
+    } else if (!reply && mayRejectScripts(reply.error()) && m_connection) {
+        return probeScriptRefusal(*m_connection, lock(), reply.error(),
+            [self = shared_from_this()](Error error) { self->m_handler(fail(std::move(error)), {}); });
     } else {
         return m_handler(reply, m_left);
     }

@@ -4,7 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "families/model/countednumber.h"
-#include "families/model/releasescripts.h"
+#include "families/model/wakeups.h"
 #include "operations/inspect/releaseobserver.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/operationtext.h"
@@ -40,6 +40,8 @@ struct WatchedLock {
     QByteArray type;
     qint64 length = 0;
     QByteArrayList sameValueKeys;
+    QByteArrayList wakeUpLists; ///< those that exist and are lists
+    WakeUps pushed;
     bool mayBeBlocked = true;
     bool isDeleted = false;
     std::optional<Error> error; ///< the first one
@@ -69,6 +71,9 @@ private:
     void observeRelease();
     void retireLink();
     void wake();
+    void sendWakeUps();
+    void pushToLists();
+    void expireLists();
     void reportReleased() { finish(ReleaseOutcome::Released); }
     void send(const Command& command, const Reader& reader = {}, Errors errors = Errors::Keep);
     /// Calls `step` when every command sent since the previous step has its reply.
@@ -274,12 +279,50 @@ void TransactionQueue::wake()
             OperationText::tr("the lock changed during every release attempt, which means that its holder is still "
                               "running. Nothing was deleted")));
     } else {
-        if (job.transaction.isSharedForm)
-            job.transaction.wakeUps += sharedFormWakeUps(job.target.key, m_lock.sample.value, m_lock.mayBeBlocked);
-        for (const QByteArrayList& command : std::as_const(job.transaction.wakeUps))
-            send(Command(command), {}, Errors::Ignore);
-        then(&TransactionQueue::reportReleased);
+        sendWakeUps();
     }
+}
+
+void TransactionQueue::sendWakeUps()
+{
+    WakeUps& wakeUps = m_jobs.front().transaction.wakeUps;
+    const auto isPush = [](const WakeUp& wakeUp) { return wakeUp.kind == WakeUp::Kind::Push; };
+    if (!m_lock.mayBeBlocked)
+        wakeUps.removeIf(isPush);
+
+    for (const WakeUp& wakeUp : std::as_const(wakeUps)) {
+        const auto noteType = [name = wakeUp.name](WatchedLock& lock, ReplyView type) {
+            if (type.bytes() == "list")
+                lock.wakeUpLists.append(name);
+        };
+        if (isPush(wakeUp))
+            send({ "TYPE", wakeUp.name }, noteType, Errors::Ignore);
+        else
+            send({ wakeUp.command(), wakeUp.name, wakeUp.message }, {}, Errors::Ignore);
+    }
+    wakeUps.removeIf(std::not_fn(isPush));
+    then(&TransactionQueue::pushToLists);
+}
+
+void TransactionQueue::pushToLists()
+{
+    for (const WakeUp& wakeUp : std::as_const(m_jobs.front().transaction.wakeUps)) {
+        if (m_lock.wakeUpLists.contains(wakeUp.name))
+            send({ "DEL", wakeUp.name }, {}, Errors::Ignore);
+        const auto notePush = [wakeUp](WatchedLock& lock, ReplyView /*length*/) { lock.pushed.append(wakeUp); };
+        send({ wakeUp.command(), wakeUp.name, wakeUp.message }, notePush, Errors::Ignore);
+    }
+    then(&TransactionQueue::expireLists);
+}
+
+/// A key of another type has rejected the push, and must not get the TTL.
+void TransactionQueue::expireLists()
+{
+    for (const WakeUp& wakeUp : std::as_const(m_lock.pushed)) {
+        if (wakeUp.ttlMs > 0)
+            send({ "PEXPIRE", wakeUp.name, QByteArray::number(wakeUp.ttlMs) }, {}, Errors::Ignore);
+    }
+    then(&TransactionQueue::reportReleased);
 }
 
 /// Only before EXEC is sent: a lost reply to WATCH or MULTI has changed nothing.

@@ -103,18 +103,20 @@ QByteArray dumpedString(QByteArrayView payload)
     return lzfExpanded(DumpCursor(cursor.take(compressedSize)));
 }
 
-std::optional<SeenHold> auditedHold(
-    const FamilyRegistry& registry, const QList<AuditOldValue>& holds, const QStringList& nodes, int database)
+const AuditOldValue* auditedHold(const QList<AuditOldValue>& holds, const QStringList& nodes, int database)
 {
     const auto isOurNode = [&nodes](const QString& node) { return nodes.contains(node); };
     for (const AuditOldValue& hold : holds) {
-        const AuditEntry& entry = hold.entry;
-        if (entry.database != database || std::ranges::none_of(entry.server.split(u','), isOurNode))
-            continue;
-        return SeenHold { keyTypeByName(entry.type.toLatin1()), registry.byName(entry.family.toUtf8()),
-            dumpedString(hold.payload) };
+        if (hold.entry.database == database && std::ranges::any_of(hold.entry.server.split(u','), isOurNode))
+            return &hold;
     }
-    return std::nullopt;
+    return nullptr;
+}
+
+SeenHold seenHoldOf(const FamilyRegistry& registry, const AuditOldValue& hold)
+{
+    const AuditEntry& entry = hold.entry;
+    return { keyTypeByName(entry.type.toLatin1()), registry.byName(entry.family.toUtf8()), dumpedString(hold.payload) };
 }
 
 } // namespace lockscope

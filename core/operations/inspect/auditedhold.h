@@ -12,8 +12,11 @@ namespace lockscope {
 /// The value in the DUMP payload of a string; empty if the payload has another type or is damaged.
 [[nodiscard]] QByteArray dumpedString(QByteArrayView payload);
 
-/// The first of `holds` that was in `database` on one of `nodes`, which are `host:port` or socket paths.
-[[nodiscard]] std::optional<SeenHold> auditedHold(
-    const FamilyRegistry& registry, const QList<AuditOldValue>& holds, const QStringList& nodes, int database);
+/// The first of `holds` that was in `database` on one of `nodes`, which are `host:port` or socket paths. Null if there
+/// is none; otherwise it points into `holds`.
+[[nodiscard]] const AuditOldValue* auditedHold(
+    const QList<AuditOldValue>& holds, const QStringList& nodes, int database);
+
+[[nodiscard]] SeenHold seenHoldOf(const FamilyRegistry& registry, const AuditOldValue& hold);
 
 } // namespace lockscope

@@ -2,6 +2,7 @@
 #include "operations/inspect/holderselection.h"
 
 #include "families/familyregistry.h"
+#include "families/publictoken.h"
 #include "operations/inspect/holderevidence.h"
 #include "operations/model/actanswer.h"
 
@@ -46,7 +47,7 @@ LockInspection describeHolder(LockInspection lock, const QByteArray& token)
     if (token != lock.token)
         lock.heldMs = -1;
     lock.token = token;
-    lock.owner = FamilyRegistry::instance().ownerHints(lock.family, token);
+    lock.owner = PublicToken(lock.family, lock.key, token).ownerHints();
     const auto holder = std::find_if(
         lock.holders.begin(), lock.holders.end(), [&token](const LockHolder& one) { return one.token == token; });
     if (holder == lock.holders.end())

@@ -54,6 +54,7 @@ private:
     UniqueFunction<void(Result<OldValue>)> m_handler;
     KeySample m_sample;
     OldValue m_value;
+    std::optional<Error> m_interruption;
 };
 
 void HolderSnapshot::start()
@@ -70,6 +71,8 @@ void HolderSnapshot::start()
             self->m_sample.serverMs = reply->at(0).toInteger() * 1000 + reply->at(1).toInteger() / 1000;
     });
     m_connection.send({ "PTTL", m_sample.key }, [self](const Result<ReplyView>& reply) {
+        if (!reply && interruptsSaving(reply.error()))
+            self->m_interruption = reply.error();
         self->m_sample.ttlMs = self->m_value.ttlMs = reply ? reply->toInteger() : -2;
         self->m_value.readAtMs = self->m_clock.wallNow().toMSecsSinceEpoch();
     });
@@ -79,15 +82,19 @@ void HolderSnapshot::start()
 
 void HolderSnapshot::takeContext(Result<HolderContext> context)
 {
+    if (!context && interruptsSaving(context.error()))
+        m_interruption = context.error();
+    if (m_interruption) {
+        m_handler(fail(*m_interruption));
+        return;
+    }
+
     if (m_storage.names.isEmpty() && (!context || !context->isComplete)) {
         saveWholeKey();
         return;
     }
     if (!context) {
-        if (isNoAnswer(context.error()))
-            m_handler(fail(context.error()));
-        else
-            finish(OldValueState::Unreadable);
+        finish(OldValueState::Unreadable);
         return;
     }
     if (context->size == 0) {

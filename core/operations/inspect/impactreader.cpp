@@ -11,6 +11,7 @@
 #include "operations/inspect/sametoken.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/serveridentity.h"
+#include "redis/scriptprobe.h"
 #include "redis/serverfacts.h"
 #include "redis/servertroubles.h"
 #include "redis/topology/topologymap.h"
@@ -182,7 +183,7 @@ void ImpactReader::probeScripts()
 {
     ++m_awaited;
     m_connection.send({ "EVAL", "return 0", "0" }, [self = shared_from_this()](const Result<ReplyView>& reply) {
-        if (!reply && isScriptRefusal(reply.error()))
+        if (!reply && (isScriptRefusal(reply.error()) || mayRejectScripts(reply.error())))
             self->m_impact.scriptsDisabled = true;
         self->answered();
     });

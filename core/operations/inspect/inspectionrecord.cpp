@@ -5,6 +5,7 @@
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "locks/evidence/holdevidence.h"
 #include "locks/verdict.h"
 #include "operations/inspect/holderselection.h"
@@ -112,7 +113,7 @@ LockInspection inspectionOf(const LockRecord& lock, const WatchStatus& status, S
     seen.ttlMs = left(lock.deadline);
     seen.family = lock.family;
     seen.confidence = lock.confidence;
-    seen.owner = lock.hasToken ? FamilyRegistry::instance().ownerHints(lock.family, lock.token) : QList<OwnerHint>();
+    seen.owner = PublicToken(lock).ownerHints();
     seen.owner = withJobName(seen.owner, lock.extras->job);
     seen.database = lock.database;
     seen.node = status.nodeName(lock.node);

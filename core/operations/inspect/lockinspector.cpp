@@ -9,6 +9,7 @@
 #include "families/model/jobname.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "families/structurereader.h"
 #include "families/waiterreader.h"
 #include "locks/fencing.h"
@@ -315,7 +316,8 @@ void Inspection::takeHolders(const LockReading& lock)
     setHolders(record, lock, Milliseconds(0), { m_seen.at, m_sample.serverMs, true });
     m_seen.holders = listedHolders(record);
     if (m_seen.hasToken)
-        m_seen.owner = m_registry.ownerHints(m_seen.family, m_seen.token);
+        m_seen.owner = PublicToken(m_seen.family, m_seen.key, m_seen.token)
+                           .allowed(m_registry.ownerHints(m_seen.family, m_seen.token));
     takeAge(lock.sinceMs);
 }
 

@@ -2,6 +2,7 @@
 #include "operations/inspect/nextholderwatch.h"
 
 #include "families/model/lockholders.h"
+#include "families/publictoken.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/lockinspector.h"
 #include "operations/inspect/releaseobserver.h"
@@ -168,7 +169,8 @@ std::optional<NextHolder> NextHolderWatch::identifiedHolder() const
         next.token = *token;
         next.afterMs = elapsedMs();
         if (master.family != FamilyId::None)
-            next.owner = m_registry.family(master.family).ownerHints(*token);
+            next.owner = PublicToken(master.family, m_lock.key, *token)
+                             .allowed(m_registry.family(master.family).ownerHints(*token));
         return next;
     }
     return {};

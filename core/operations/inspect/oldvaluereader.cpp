@@ -23,10 +23,15 @@ struct Reading {
         value.state = state;
         handler(std::move(value));
     }
-    /// A refusal says something of the value, silence does not.
+    /// For a read that the value can do without if the server refuses it.
+    void noteFailure(const Error& why)
+    {
+        if (!error && interruptsSaving(why))
+            error = why;
+    }
     void leave(const Error& why)
     {
-        if (isNoAnswer(why))
+        if (interruptsSaving(why))
             handler(fail(why));
         else
             finish(OldValueState::Unreadable);
@@ -40,8 +45,8 @@ Result<qint64> sizeInReply(const Result<ReplyView>& reply)
 
 void takeDump(Reading& reading, const Result<ReplyView>& reply)
 {
-    if (!reply)
-        return reading.leave(reply.error());
+    if (reading.error || !reply)
+        return reading.leave(reading.error ? *reading.error : reply.error());
     if (reply->isNil())
         return reading.finish(OldValueState::None);
     if (reply->isTooLong() || reply->bytes().size() > maximumOldValueBytes)
@@ -63,6 +68,8 @@ void dumpIfSmall(Connection& connection, const QByteArray& key, const std::share
             { "GETRANGE", key, "0", QByteArray::number(maximumTokenBytes) }, [reading](const Result<ReplyView>& token) {
                 if (token)
                     reading->value.tokens = { token->toByteArray() };
+                else
+                    reading->noteFailure(token.error());
             });
     }
     connection.send({ "DUMP", key }, [reading](const Result<ReplyView>& dump) { takeDump(*reading, dump); });
@@ -91,7 +98,7 @@ void dumpBySize(Connection& connection, const QByteArray& key, const std::shared
         return reading->handler(fail(*reading->error));
     if (reading->value.type == "none")
         return reading->finish(OldValueState::None);
-    if (!reading->memoryBytes && !isNoAnswer(reading->memoryBytes.error()))
+    if (!reading->memoryBytes && !interruptsSaving(reading->memoryBytes.error()))
         return dumpIfShort(connection, key, reading);
 
     constexpr qint64 overhead = 4; // a structure takes several times its serialised size
@@ -99,6 +106,12 @@ void dumpBySize(Connection& connection, const QByteArray& key, const std::shared
 }
 
 } // namespace
+
+bool interruptsSaving(const Error& error)
+{
+    return isNoAnswer(error) || error.kind == ErrorKind::Loading || error.kind == ErrorKind::Busy
+        || error.serverCode == "MOVED" || error.serverCode == "ASK";
+}
 
 void readOldValue(
     Connection& connection, const Clock& clock, const QByteArray& key, UniqueFunction<void(Result<OldValue>)> handler)
@@ -120,6 +133,8 @@ void readOldValue(
     connection.send({ "PTTL", key }, [reading, &clock, finishOne](const Result<ReplyView>& reply) {
         if (reply)
             reading->value.ttlMs = reply->toInteger();
+        else
+            reading->noteFailure(reply.error());
         reading->value.readAtMs = clock.wallNow().toMSecsSinceEpoch();
         finishOne();
     });

@@ -3,6 +3,7 @@
 
 #include "operations/model/actanswer.h"
 #include "redis/luascript.h"
+#include "redis/scriptprobe.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -111,7 +112,7 @@ void checkRestoreScript(Connection& connection, HolderRestoreHandler handler)
 {
     connection.send(
         { "EVAL", "return 0", "0" }, [handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
-            if (!reply && isScriptRefusal(reply.error()))
+            if (!reply && (isScriptRefusal(reply.error()) || mayRejectScripts(reply.error())))
                 handler(RestoreOutcome::Refused, reply.error());
             else
                 handler(RestoreOutcome::Possible, std::nullopt);

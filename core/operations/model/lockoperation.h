@@ -63,6 +63,7 @@ struct AcquireRequest {
     QByteArray family {}; ///< one of ownLockFamilies(); empty: chosen as `check` says
     LibraryCheck check = LibraryCheck::None;
     std::optional<SeenHold> formerHold {}; ///< what the user last saw of the key; no value: the audit log is consulted
+    bool isQuiet = false; ///< see OwnLockWish::isQuiet
 };
 /// When a hold expires on its server, as far as the round trip of its last write allows to tell.
 struct DeadlineRange {
@@ -105,11 +106,14 @@ struct ReleaseRequest {
     std::optional<SteadyTime> leaseEnd {};
     /// With `leaseEnd`: AcquireGrant::deadline(), which tells this hold from a later one with a reused token.
     DeadlineRange deadline {};
+    /// Engine thread only; may be null. Receives each master's vote if the release of a Redlock succeeds.
+    std::shared_ptr<QList<NodeAnswer>> votes {};
 };
 struct ReleaseReceipt {
     bool wasForeign = false; ///< Lockscope cannot have acquired the hold
     qint64 auditId = 0; ///< 0: no entry was needed, or the log could not be written
     QString noWayBack {}; ///< `wasForeign`: why `restore` cannot undo the release, translated; empty if it can
+    QList<NodeAnswer> nodes {}; ///< Redlock: every master, in the order of the URIs; empty if not known
 };
 /// Identifies one WATCH of a key, which lasts as long as a copy of the ticket exists.
 using WatchTicket = std::shared_ptr<const char>;

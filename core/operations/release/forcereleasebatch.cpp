@@ -6,10 +6,11 @@
 #include "base/text/bytetext.h"
 #include "base/text/processname.h"
 #include "families/familyregistry.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "operations/execute/announcer.h"
 #include "operations/execute/lockwrites.h"
 #include "operations/inspect/holderselection.h"
+#include "operations/inspect/oldvaluereader.h"
 #include "operations/model/actanswer.h"
 #include "operations/model/restorable.h"
 #include "operations/restore/savedttl.h"
@@ -246,11 +247,11 @@ void ForceReleaseBatch::findHoldingMasters(qsizetype index, LockTarget& quorum)
 
 void ForceReleaseBatch::onOldValue(qsizetype index, Result<OldValue> old)
 {
-    // An act must not fail because it cannot be undone.
+    // A value that the server refuses prevents only the undo. After a passing error, the operator can try again.
     OldValue kept = old.value_or(OldValue());
     if (!old)
         kept.state = OldValueState::Unreadable;
-    if (!old && isNoAnswer(old.error()))
+    if (!old && interruptsSaving(old.error()))
         m_unanswered.insert(index, old.error());
     m_oldValues[index] = std::move(kept);
     --m_inFlight;
@@ -384,8 +385,8 @@ void ForceReleaseBatch::announceResults()
         announcement.reason = m_request.reason;
         announcement.ticket = m_request.ticket;
         const QByteArray& token = result.target.anyToken ? result.token : result.target.expectedToken;
-        announcement.locks.append(
-            { result.target.key, publicFingerprint(result.target.family, result.target.key, token) });
+        const PublicToken announced(result.target.family, result.target.key, token);
+        announcement.locks.append({ result.target.key, token.isEmpty() ? QString() : announced.fingerprint() });
     }
     for (auto& [kind, group] : groups)
         announce(m_router, group.first, std::move(group.second));

@@ -5,6 +5,7 @@
 #include "families/model/operatortoken.h"
 #include "locks/fencing.h"
 #include "operations/inspect/holderselection.h"
+#include "operations/inspect/oldvaluereader.h"
 #include "operations/model/serveridentity.h"
 
 #include <QPointer>
@@ -29,7 +30,7 @@ bool isBeyondAcquire(const LockInspection& seen)
     return seen.type != "string" || !hasTtl;
 }
 
-/// A value that cannot be read prevents the undo, but not the release.
+/// A value that the server refuses prevents the undo, but not the release.
 void saveForeignHold(LockTarget& target, const ForceReleaseTarget& lock, ForeignHoldHandler done)
 {
     auto identified = [target = QPointer(&target), lock, done = std::move(done)](
@@ -40,6 +41,8 @@ void saveForeignHold(LockTarget& target, const ForceReleaseTarget& lock, Foreign
         ForeignHold hold { lock.family, {}, servers.value_or(QList<ServerIdentity>()) };
         hold.value.state = OldValueState::Unreadable;
         target->readOldValue(lock, [hold, done = std::move(done)](const Result<OldValue>& value) mutable {
+            if (!value && interruptsSaving(value.error()))
+                return done(fail(value.error()));
             hold.value = value.value_or(hold.value);
             done(std::optional(std::move(hold)));
         });
@@ -68,7 +71,7 @@ void readForeignHold(LockRouter& router, const ReleaseRequest& request, ForeignH
 
     auto finished = [done = std::move(done)](Result<std::optional<ForeignHold>> hold) mutable {
         const ErrorKind kind = hold ? ErrorKind::Internal : hold.error().kind;
-        if (hold || isNoAnswer(hold.error()) || kind == ErrorKind::Cancelled || kind == ErrorKind::Permission)
+        if (hold || interruptsSaving(hold.error()) || kind == ErrorKind::Cancelled || kind == ErrorKind::Permission)
             done(std::move(hold));
         else
             done(std::optional<ForeignHold>());

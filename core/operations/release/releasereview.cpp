@@ -4,6 +4,7 @@
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/model/actanswer.h"
 #include "operations/release/acttext.h"
@@ -300,7 +301,7 @@ void ReleaseReview::choose(qsizetype index, const QByteArrayList& tokens)
     LockRecord& seen = candidate.seen;
     if (!tokens.isEmpty() && tokens.first() != seen.token) {
         seen.token = tokens.first();
-        seen.extras.set(&LockExtras::owner, ownerText(FamilyRegistry::instance().ownerHints(seen.family, seen.token)));
+        seen.extras.set(&LockExtras::owner, ownerText(PublicToken(seen.family, seen.key, seen.token).ownerHints()));
     }
     if (candidate.look != Look::Same && candidate.look != Look::HolderChanged)
         return;

@@ -3,6 +3,7 @@
 
 #include "audit/auditentry.h"
 #include "base/uniquefunction.h"
+#include "locks/keytype.h"
 
 #include <functional>
 
@@ -12,6 +13,7 @@ namespace lockscope {
 struct LaterHolder {
     QString fingerprint {}; ///< of its token; empty if the token was not read
     QString name {}; ///< what the token says about the client; may be empty
+    KeyType type = KeyType::Other; ///< of the key during this hold; Other if unknown
 };
 using LaterHolders = QList<LaterHolder>;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/restore/publicentry.h"
 
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "operations/inspect/auditedhold.h"
 #include "operations/restore/savedttl.h"
 
@@ -27,7 +27,7 @@ AuditEntry withoutSecretFingerprints(AuditEntry entry)
             || entry.action == QLatin1StringView(auditaction::release));
     const bool hasLongToken = entry.savedBytes > AuditEntry::longestShortValue;
     const FamilyId family = FamilyRegistry::instance().byName(entry.family.toUtf8());
-    if (hasOwnToken || hasLongToken || !isGuessableSecret(family, entry.key, savedTokenOrCode(entry)))
+    if (hasOwnToken || hasLongToken || PublicToken(family, entry.key, savedTokenOrCode(entry)))
         return entry;
 
     entry.tokenFingerprint.clear();

@@ -298,7 +298,10 @@ bool RestoreTask::mayBeOtherHold(const LockInspection& seen) const
 void RestoreTask::limitToReleasedMasters()
 {
     const QList<AuditNodeResult>& former = m_old.entry.nodes;
-    if (former.isEmpty() || !takesLockAway(m_old.entry))
+    if (!takesLockAway(m_old.entry))
+        return;
+    m_hasUnconfirmedMaster = former.isEmpty() && m_result.nodes.size() > 1;
+    if (former.isEmpty())
         return;
 
     // With RestoreRequest::onOtherServer, the masters can have other names.
@@ -309,8 +312,11 @@ void RestoreTask::limitToReleasedMasters()
     });
 
     QStringList names;
-    for (const NodeRestore& node : std::as_const(m_result.nodes))
+    for (const NodeRestore& node : std::as_const(m_result.nodes)) {
+        const auto same = std::ranges::find(former, node.node, &AuditNodeResult::node);
+        m_hasUnconfirmedMaster = m_hasUnconfirmedMaster || same == former.end() || same->outcome == "outcome_unknown";
         names += node.node;
+    }
     m_result.server = names.join(u',');
 }
 
@@ -569,6 +575,9 @@ QString RestoreTask::caution() const
         sentences += m_laterHolderCaution;
     if (mayBeBack && isUnconfirmedRelease(m_old.entry))
         sentences += unconfirmedReleaseCaution();
+    else if (mayBeBack && m_hasUnconfirmedMaster)
+        sentences += RestoreText::tr("It is unknown whether the release removed the lock from every master that the "
+                                     "restore writes to. The restore may give the lock a quorum that it did not have.");
     if (isBack && !m_ttlChange && m_result.ttlMs >= 0)
         sentences += restoreCaution(FamilyRegistry::instance().byName(m_old.entry.family.toUtf8()));
     return sentences.join(u' ').trimmed();

@@ -80,6 +80,7 @@ private:
     Completion<RestoreResult> m_answer;
     RestoreResult m_result;
     QString m_laterHolderCaution;
+    bool m_hasUnconfirmedMaster = false; // the restore writes to a master whose outcome of the release is unknown
     qsizetype m_awaited = 0;
     qint64 m_roundTripMs = 0;
 };

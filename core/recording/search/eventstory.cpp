@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "recording/search/eventstory.h"
 
-#include "families/familyregistry.h"
-#include "families/secretvalue.h"
 #include "recording/historytext.h"
 
 namespace lockscope {
@@ -27,32 +25,28 @@ StoryStep storyStepOf(HoldEnd end)
     return StoryStep::Ended;
 }
 
-QString storyHolderName(FamilyId family, const QByteArray& token)
+QString storyHolderName(const PublicToken& token)
 {
-    return holderText({ tokenPrintOf(token), FamilyRegistry::instance().ownerHints(family, token) });
+    return token ? holderText({ tokenPrintOf(token.bytes()), token.ownerHints() }) : QString();
 }
 
 LockStory storyOf(const LockEvent& event)
 {
     const bool isHandover = event.kind == LockEventKind::HolderChanged;
     const StoryEvent common { .atMs = event.atMs, .database = event.database, .key = event.key };
-    const auto holderOf = [&event](const QByteArray& token) {
-        return isGuessableSecret(event.family, event.key, token) ? QString() : storyHolderName(event.family, token);
-    };
 
     LockStory story;
     if (const std::optional<HoldEnd> ending = holdEndOf(event)) {
         StoryEvent& end = story.emplace_back(common);
         end.step = event.inGap && !isLoss(event) ? StoryStep::Ended : storyStepOf(*ending);
-        if (isHandover ? event.hasPreviousToken : event.hasToken)
-            end.client = holderOf(isHandover ? event.previousToken : event.token);
+        end.client = storyHolderName(isHandover ? PublicToken::before(event) : PublicToken(event));
         end.other = event.forcedBy;
         end.isCertain = event.certain || end.step == StoryStep::Ended;
     }
     if (isHandover || event.kind == LockEventKind::Acquired) {
         StoryEvent& start = story.emplace_back(common);
         start.step = StoryStep::Acquired;
-        start.client = event.hasToken ? holderOf(event.token) : QString();
+        start.client = storyHolderName(PublicToken(event));
         start.ttlMs = std::max<qint64>(event.ttlMs, 0);
     }
     return story;

@@ -5,7 +5,7 @@
 #include "assessment/thresholds.h"
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "locks/evidence/tracereport.h"
 #include "recording/historytext.h"
 #include "recording/search/eventstory.h"
@@ -61,21 +61,19 @@ void ObservedStory::begin(const HoldChange& change, bool isOfKey)
     }
 
     const LockEvent& event = change.cause;
-    const bool isNamed = hasPublicToken(event);
+    const PublicToken token(event);
     Hold& hold = holds.emplace_back();
     hold.number = change.number;
     hold.fromMs = event.unread ? event.sinceMs : event.atMs;
     hold.isFromKnown = isAcquired;
-    if (isNamed) {
-        hold.tokenId = traceTokenId(event.token);
-        hold.fingerprint = tokenFingerprint(event.token);
-        hold.owner = FamilyRegistry::instance().ownerHints(event.family, event.token);
-    }
+    hold.tokenId = token ? traceTokenId(token.bytes()) : 0;
+    hold.fingerprint = token.fingerprint();
+    hold.owner = token.ownerHints();
 
     hold.start = hold.renewals = hold.end = { .step = isAcquired ? StoryStep::Acquired : StoryStep::Found,
         .database = event.database,
         .key = event.key,
-        .client = holderText({ isNamed ? tokenPrintOf(event.token) : 0, hold.owner }) };
+        .client = holderText({ token ? tokenPrintOf(token.bytes()) : 0, hold.owner }) };
     hold.start.atMs = hold.fromMs;
     hold.start.ttlMs = isAcquired ? std::max<qint64>(event.ttlMs, 0) : 0;
 }

@@ -8,7 +8,7 @@
 #include "families/familyregistry.h"
 #include "families/model/lockholders.h"
 #include "families/model/valuekind.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "reports/facts/keyjournal.h"
 
@@ -271,8 +271,8 @@ void addHoldFacts(FactSheet& sheet, const LockRecord& lock, const FactSources& s
         return;
 
     sheet.stored->isLock = isLock;
-    if (isLock && hasPublicToken(lock) && holderCountOf(lock) <= 1 && !mayHoldApplicationData(lock))
-        sheet.stored->fingerprint = tokenFingerprint(lock.token);
+    if (isLock && holderCountOf(lock) <= 1 && !mayHoldApplicationData(lock))
+        sheet.stored->fingerprint = PublicToken(lock).fingerprint();
 }
 
 /// A waiter's name is `CLIENT:THREAD`, and a process has one client.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/commandverdict.h"
 
-#include "families/secretvalue.h"
+#include "families/guessablevalue.h"
+#include "families/publictoken.h"
 #include "locks/names/namewords.h"
 
 #include <algorithm>
@@ -38,10 +39,9 @@ bool isEvidentLock(const TracedKey& key)
 /// Applications also store login codes with SET NX, and redeem them with a script that looks like a release.
 bool mayShowFingerprint(const TracedKey& key, std::string_view value)
 {
-    if (key.isRecognised)
-        return true;
-    return isProvenLock(key) ? !isGuessableSecret(key.family, key.key, traceBytes(value))
-                             : !isGuessableData(traceBytes(value));
+    if (!isProvenLock(key))
+        return !isGuessableData(traceBytes(value));
+    return bool(PublicToken(key.family, key.key, QByteArray::fromRawData(value.data(), qsizetype(value.size()))));
 }
 
 /// See CommandVerdict::earlierHoldSinceUs. Only a generated token tells the holder from the clients that have tried.
@@ -126,14 +126,15 @@ bool CommandJudge::isToken(std::string_view value, bool isLock) const
 {
     using enum LockEffect::Kind;
     const LockEffect::Kind kind = m_effect.kind;
-    if (value.empty() || (!isLock && kind > Check) || !mayShowFingerprint(m_key, value))
+    if (value.empty() || (!isLock && kind > Check))
         return false;
 
     const bool isOwnValue = value == m_effect.token && !m_effect.hasNoToken;
     const bool isCompared = kind == ReleaseIf || kind == RenewIf
         || ((kind == Check || kind == Release) && m_effect.argumentIds.size() == 1 && m_effect.isSoleKey);
     const bool isOffered = kind == Attempt || (kind == Grant && m_effect.wasChecked);
-    return (isLock && isOwnValue && (isCompared || isOffered) && mayBeLockValue(value)) || looksLikeLockToken(value);
+    const bool isUsedAsToken = isLock && isOwnValue && (isCompared || isOffered) && mayBeLockValue(value);
+    return (isUsedAsToken || looksLikeLockToken(value)) && mayShowFingerprint(m_key, value);
 }
 
 bool CommandJudge::hasSetTtl(CommandOutcome outcome) const

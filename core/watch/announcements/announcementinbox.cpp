@@ -5,7 +5,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/globpattern.h"
 #include "families/model/operatortoken.h"
-#include "families/secretvalue.h"
+#include "families/publictoken.h"
 
 #include <QSet>
 
@@ -145,7 +145,7 @@ bool AnnouncementInbox::explains(const Awaited& awaited, const Ending& ending)
     // A secret is announced without its fingerprint.
     const AnnouncedLock& lock = awaited.end.lock;
     const bool hasSameToken = lock.fingerprint.isEmpty()
-        ? !ending.token || isGuessableSecret(FamilyId::None, lock.key, *ending.token)
+        ? !ending.token || PublicToken(FamilyId::None, lock.key, *ending.token).isSecret()
         : ending.token && lock.fingerprint == tokenFingerprint(*ending.token);
     if (awaited.database != ending.database || (awaited.isTakeOver && !ending.isTakenOver) || !hasSameToken)
         return false;

@@ -7,6 +7,7 @@
 #include "families/fingerprintprobe.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/model/ownerhints.h"
+#include "families/publictoken.h"
 #include "redis/link/linkoptions.h"
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
@@ -390,7 +391,8 @@ void Discovery::noteSighting(const KeyReading& reading, const FamilyMatch& match
             sighting.holders = lock.holders.size();
             sighting.token = lock.holders.empty() ? QByteArray() : lock.holders.front().token;
             sighting.confidence = match.recognition.confidence;
-            sighting.owner = ownerText(m_registry.ownerHints(id, sighting.token));
+            const PublicToken token(id, reading.sample.key, sighting.token);
+            sighting.owner = ownerText(token.allowed(m_registry.ownerHints(id, sighting.token)));
         } else if (const char* objection = family->objection(reading.sample)) {
             sighting.objection = objection;
         }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/scanning/possiblesample.h"
 
+#include "families/guessablevalue.h"
 #include "families/lockrole.h"
-#include "families/secretvalue.h"
 #include "watch/holds/earlierholds.h"
 #include "watch/lockexaminer.h"
 

@@ -6,6 +6,7 @@
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
 #include "families/model/valuekind.h"
+#include "families/publictoken.h"
 #include "families/separatelocks.h"
 #include "watch/state/lockannotations.h"
 
@@ -370,7 +371,7 @@ QString LockTracker::ownerOf(const LockRecord& record) const
 {
     if (!record.hasToken)
         return {};
-    return ownerText(withJobName(registry().ownerHints(record.family, record.token), record.extras->job));
+    return publicOwnerText(record, registry().ownerHints(record.family, record.token));
 }
 
 void LockTracker::setHolder(LockRecord& record, const LockLook& look)
@@ -383,7 +384,7 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
     const QList<OwnerHint> hints
         = record.hasToken ? registry().ownerHints(record.family, record.token) : QList<OwnerHint>();
     record.extras.set(&LockExtras::job, look.reading.job);
-    record.extras.set(&LockExtras::owner, ownerText(withJobName(hints, look.reading.job)));
+    record.extras.set(&LockExtras::owner, publicOwnerText(record, hints));
     record.renewals = 0;
     record.firstSeen = look.reading.receivedAt;
     const qint64 sinceMs = look.lock.sinceMs > 0 ? look.lock.sinceMs : look.reading.jobStartedMs;

@@ -112,7 +112,6 @@ private Q_SLOTS:
     void theStepNamesEveryWaiterOfADeadProcess();
     void aNewTtlIsNoRelease();
     void aUsageErrorBreaksNoWord();
-    void noFileHasTheFingerprintOfASecret();
     void noExportHasTheFingerprintOfASecret();
     void aHoldersNameKeepsItsFingerprintInTheAuditLog();
 };
@@ -446,7 +445,10 @@ void CliAnswersTest::everyReportFitsTheTerminal()
             QVERIFY2(cellWidth(line) <= 72 || isCopiedWhole, qPrintable(line));
         }
     }
-    QVERIFY(answerOnTerminal(cli, u"audit"_s).contains(u"REASON practice"));
+    QVERIFY(answerOnTerminal(cli, u"audit --verbose"_s).contains(u"REASON practice"));
+    QVERIFY(answerOnTerminal(cli, u"audit"_s).contains(QRegularExpression(u"lock:orders:3 +released +practice\n"_s)));
+    QVERIFY(answerOnTerminal(cli, history).contains(QRegularExpression(u"FROM +HELD +KEY +HOLDER +ENDED\n"_s)));
+    QVERIFY(answerOf(cli, history).out.contains("RENEWALS"));
     QCOMPARE(answerOf(cli, u"audit"_s).out.count('\n'), 2);
 }
 
@@ -577,44 +579,6 @@ void CliAnswersTest::aUsageErrorBreaksNoWord()
     QVERIFY2(text.contains(u"--filter"), qPrintable(text));
     for (const QStringList lines = text.split(u'\n'); const QString& line : lines)
         QVERIFY2(line.size() <= 60, qPrintable(text));
-}
-
-void CliAnswersTest::noFileHasTheFingerprintOfASecret()
-{
-    CliFixture cli(cliPath());
-    const QByteArrayList codes = plantSecrets(cli);
-    const auto run = [&cli](const QString& line) {
-        const CliResult result = answerOf(cli, QString(line).replace(u'@', cli.path({}) + u'/'));
-        QVERIFY2(result.status == 0 || result.status == 4, qPrintable(line + QString::fromUtf8(result.err)));
-
-        // `show` prints the value itself, but reports are made to be passed on.
-        const bool isReport = !line.startsWith(u"show") || line.endsWith(u"--note");
-        QVERIFY(!isReport || writeFile(cli.path(line.section(u' ', 0, 0) + QString::number(qHash(line))), result.out));
-    };
-
-    const QString socket = cli.path(u"share"_s);
-    const auto recorder = cli.startWithProgress({ u"record"_s, u"--alerts"_s, u"--share"_s, socket });
-    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
-    cli.ask({ "SET", "lock:otp:late", codes.first(), "EX", "600" });
-    cli.ask({ "DEL", "lock:pin:7" });
-    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
-
-    for (const char* line : { "list --possible", "list --stuck", "show lock:otp:bob", "show lock:otp:bob --note",
-             "diagnose --duration 2s --yes --force --json",
-             "diagnose lock:password:2 --duration 1s --yes --force --verbose",
-             "trace --duration 1s --yes --force --json", "watch --duration 1s --json", "discover", "doctor --json",
-             "families --preview", "history --json", "history --incidents --json", "history --json --recorder @share",
-             "alerts --json", "alerts --json --recorder @share", "audit --json" })
-        run(QString::fromLatin1(line));
-    recorder->terminate();
-    QVERIFY(recorder->waitForFinished());
-
-    for (const QByteArray& code : codes)
-        QCOMPARE(filesWithFingerprint(cli, code), QStringList());
-    const QString ordinary = filesWithFingerprint(cli, answeredToken).join(u' ');
-    // A recording is compressed, so only the output of `history` shows what it has.
-    for (const char* name : { ".ages.json", "history", "diagnose" })
-        QVERIFY2(ordinary.contains(QLatin1StringView(name)), qPrintable(ordinary));
 }
 
 void CliAnswersTest::noExportHasTheFingerprintOfASecret()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/auditdatabase.h"
 #include "families/ownlockplan.h"
 #include "families/ownlocks.h"
 #include "redis/commandgate.h"
@@ -78,7 +79,10 @@ private Q_SLOTS:
     void theGateAllowsEveryFormat();
     void theLastReleaseIsEvidence_data();
     void theLastReleaseIsEvidence();
+    void aLaterHoldOverridesTheLastRelease();
+    void aLockedAuditLogDelaysNoAcquisition();
     void aMarkIsEvidence();
+    void quietKeepsOnlyTheWarningsAboutTheLibrary();
     void aRefusalAdvisesOnlyWhatWorks();
     void anEmptyDatabaseOnlyWarnsAReader();
 
@@ -347,10 +351,61 @@ void CliOwnFormatsTest::theLastReleaseIsEvidence()
     ask(hold.insert(hold.indexOf(' '), ' ' + key));
     QCOMPARE(run("force-release " + key + " --any-token --reason stuck --yes").status, 0);
 
+    QCOMPARE(run("acquire --quiet " + key + options + " -- true").err, QByteArray());
     const CliResult result = run("acquire " + key + options);
     QCOMPARE(result.status, 0);
     QVERIFY2(warning.isEmpty() ? result.err.isEmpty() : result.err.contains(warning), result.err.constData());
     QCOMPARE(ask("TYPE " + key), options.contains("--db") ? QByteArray("none") : type);
+}
+
+void CliOwnFormatsTest::aLaterHoldOverridesTheLastRelease()
+{
+    CliFixture cli(cliPath());
+    const auto runOn = [&cli](const char* line) { return cli.run(QString::fromLatin1(line).split(u' ')).status; };
+    const auto recorder = cli.startWithProgress({ QStringLiteral("record") });
+    for (const char* key : { "lock:moved", "lock:kept" })
+        cli.ask({ "HSET", key, "b983c153-7421-469a-addb-44fb92259a1b:31", "1" });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    QCOMPARE(runOn("force-release lock:moved lock:kept --any-token --reason stuck --yes"), 0);
+
+    cli.ask({ "SET", "lock:moved", "web-1:4711", "EX", "600" });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    cli.ask({ "DEL", "lock:moved" });
+    QVERIFY(CliFixture::waitUntilRecorded(*recorder));
+    recorder->terminate();
+    QVERIFY(recorder->waitForFinished());
+
+    QCOMPARE(runOn("acquire lock:moved"), 0);
+    QCOMPARE(runOn("acquire lock:kept"), 0);
+    QCOMPARE(cli.ask({ "TYPE", "lock:moved" }), QByteArray("string"));
+    QCOMPARE(cli.ask({ "TYPE", "lock:kept" }), QByteArray("hash"));
+}
+
+/// A read that waited for the lock would time out, and find no former hold.
+void CliOwnFormatsTest::aLockedAuditLogDelaysNoAcquisition()
+{
+    ask("HSET guarded b983c153-7421-469a-addb-44fb92259a1b:31 1");
+    QCOMPARE(run("force-release guarded --any-token --reason stuck --yes").status, 0);
+
+    AuditDatabase other;
+    VERIFY_RESULT(other.open(m_cli->auditFile(), AuditDatabase::Mode::Append));
+    QVERIFY(QSqlQuery(other.handle()).exec(QStringLiteral("BEGIN EXCLUSIVE")));
+
+    QCOMPARE(run("acquire guarded").status, 0);
+    QCOMPARE(ask("TYPE guarded"), QByteArray("hash"));
+    QCOMPARE(run("acquire audited --reason deploy").status, 3);
+    QCOMPARE(ask("TYPE audited"), QByteArray("none"));
+}
+
+void CliOwnFormatsTest::quietKeepsOnlyTheWarningsAboutTheLibrary()
+{
+    QCOMPARE(run("families --mark quiet:7 lock").status, 0);
+    QCOMPARE(run("families --mark quiet:8 none").status, 0);
+    for (const QByteArray& key : QByteArrayList { "quiet:7", "quiet:8", "pr/acme/shop/dir/default" }) {
+        QVERIFY2(run("acquire " + key + " -- true").err.contains("warning"), key.constData());
+        QCOMPARE(run("acquire --quiet " + key + " -- true").err, QByteArray());
+    }
+    QVERIFY(run("acquire --quiet resources -- true").err.contains("separate lock"));
 }
 
 void CliOwnFormatsTest::aMarkIsEvidence()

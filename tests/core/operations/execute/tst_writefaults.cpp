@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/familyregistry.h"
 #include "operations/lease/ownlease.h"
 #include "operations/model/leftovernote.h"
 #include "operations/restore/formerservers.h"
@@ -18,6 +19,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr int patienceMs = 60'000;
+constexpr const char* redissonThread = "6f1c1b1e-3c1a-4a57-9a52-0f0f7b0b8a11:41";
 
 /// A state is `free`, or a token and its TTL: `forever`, `long` (an hour) or `short` (ten minutes).
 struct WriteKind {
@@ -170,6 +172,16 @@ private Q_SLOTS:
     void twoClosedConnections();
     void redirect_data();
     void redirect();
+    void aMigratedHashIsSaved();
+    void anErrorOfTheSavingRead_data();
+    void anErrorOfTheSavingRead();
+    void aRedlockUndoSparesOtherMasters_data();
+    void aRedlockUndoSparesOtherMasters();
+    void everyReleaseWakesTheSameWaiters_data();
+    void everyReleaseWakesTheSameWaiters();
+    void aForceReleaseWakesIoredfour();
+    void onlyARejectedScriptIsReplaced_data();
+    void onlyARejectedScriptIsReplaced();
     void replacedMaster_data();
     void replacedMaster();
     void aFailoverAndALostSentinel();
@@ -193,6 +205,8 @@ private:
     void open(const ConnectionSpec& spec, Milliseconds timeout = 60s);
     void prepare(const WriteKind& kind, const StoredLock& lock);
     RunningWrite send(const WriteKind& kind);
+    /// Removes an application's lock with `release` or with a force-release. Returns the ID of the audit entry, or 0.
+    qint64 removeForeign(const QByteArray& way, const QByteArray& key, const QByteArray& token);
     QFuture<Result<ReleaseReceipt>> cleanUp(const QByteArray& key, const QByteArray& token);
 
     std::unique_ptr<LiveDeployment> m_deployment;
@@ -244,6 +258,20 @@ QFuture<Result<ReleaseReceipt>> WriteFaultsTest::cleanUp(const QByteArray& key, 
     const SteadyTime end = steadyNow() + 1h;
     return m_deployment->release(
         { .key = key, .token = token, .leaseEnd = end, .deadline = { end - 5min, end + 5min } });
+}
+
+qint64 WriteFaultsTest::removeForeign(const QByteArray& way, const QByteArray& key, const QByteArray& token)
+{
+    if (way == "release") {
+        const auto receipt = await(m_deployment->release({ .key = key, .token = token, .asItsLibrary = true }));
+        return receipt ? receipt->auditId : 0;
+    }
+
+    const FamilyId family = FamilyRegistry::instance().byName(token == redissonThread ? "redisson" : "plain");
+    ForceReleaseRequest request { { { key, family, token } }, QStringLiteral("test") };
+    request.evenIfLost = true;
+    const auto results = await(m_deployment->forceRelease(request));
+    return verdictOf(results) == "success" ? results->first().auditId : 0;
 }
 
 void WriteFaultsTest::changedHolder()
@@ -328,6 +356,194 @@ void WriteFaultsTest::redirect()
 
         COMPARE_WRITE(send(kind)(), "success");
         COMPARE_WRITE(moved.state(), kind.after);
+    }
+}
+
+void WriteFaultsTest::aMigratedHashIsSaved()
+{
+    ClusterFixture cluster(2, false);
+    cluster.servers().runAll({ "CONFIG", "SET", "cluster-node-timeout", "15000" });
+    QVERIFY(cluster.waitUntilOk());
+    for (const QByteArray& way : QByteArrayList { "force-release", "release" }) {
+        open(cluster.spec());
+        const QByteArray key = "lock:" + way;
+        const int source = cluster.ownerOf(key);
+        cluster.servers().run(source, { "HSET", key, redissonThread, "1" });
+        cluster.beginMove(clusterSlotOf(key), source, 1 - source);
+        cluster.moveKeys(clusterSlotOf(key), source, 1 - source);
+
+        const qint64 entry = removeForeign(way, key, redissonThread);
+        QCOMPARE(verdictOf(await(m_deployment->restore({ entry, {} }))), "success");
+        QCOMPARE((StoredLock { cluster.servers(), 1 - source, key }.run({ "HLEN", key }).number), 1);
+    }
+}
+
+void WriteFaultsTest::anErrorOfTheSavingRead_data()
+{
+    QTest::addColumn<QByteArray>("command");
+    QTest::addColumn<QByteArray>("error");
+    QTest::addColumn<bool>("isReleased");
+    for (const char* command : { "PTTL", "MEMORY", "DUMP" }) {
+        for (const char* error : { "BUSY a script is running", "TRYAGAIN later", "LOADING the data set" })
+            QTest::addRow("%s %s", command, error) << QByteArray(command) << QByteArray(error) << false;
+    }
+    for (const char* error : { "NOPERM no permission", "ERR unknown command", "ERR this proxy has its own words" })
+        QTest::addRow("DUMP %s", error) << QByteArray("DUMP") << QByteArray(error) << true;
+}
+
+/// A passing error stops the release, which can then be repeated with its undo. A refusal costs only the undo.
+void WriteFaultsTest::anErrorOfTheSavingRead()
+{
+    QFETCH(const QByteArray, command);
+    QFETCH(const QByteArray, error);
+    QFETCH(const bool, isReleased);
+    GroupFixture servers(1);
+    CommandProxy proxy({ servers.server(0).socketPath() });
+    open(proxy.spec());
+
+    for (const QByteArray& way : QByteArrayList { "force-release", "release" }) {
+        for (const QByteArray& token : QByteArrayList { "web-1:11", redissonThread }) {
+            servers.run(0, { "FLUSHALL" });
+            servers.run(0,
+                token == redissonThread ? QByteArrayList { "HSET", "lock:a", token, "1" }
+                                        : QByteArrayList { "SET", "lock:a", token });
+            proxy.refuse(command, error);
+            QCOMPARE(removeForeign(way, "lock:a", token) > 0, isReleased);
+            QCOMPARE(servers.run(0, { "EXISTS", "lock:a" }).number, isReleased ? 0 : 1);
+
+            proxy.allow(command);
+            if (!isReleased)
+                QCOMPARE(
+                    verdictOf(await(m_deployment->restore({ removeForeign(way, "lock:a", token), {} }))), "success");
+        }
+    }
+}
+
+void WriteFaultsTest::aRedlockUndoSparesOtherMasters_data()
+{
+    QTest::addColumn<QByteArray>("way");
+    QTest::addColumn<bool>("isReplyLost");
+    for (const char* way : { "force-release", "release" }) {
+        QTest::addRow("%s, free master", way) << QByteArray(way) << false;
+        QTest::addRow("%s, lost reply", way) << QByteArray(way) << true;
+    }
+}
+
+void WriteFaultsTest::aRedlockUndoSparesOtherMasters()
+{
+    QFETCH(const QByteArray, way);
+    QFETCH(const bool, isReplyLost);
+    GroupFixture servers(3);
+    CommandProxy third({ servers.server(2).socketPath() });
+    DeploymentOptions options;
+    options.specs = { servers.server(0).spec(), servers.server(1).spec(), third.spec() };
+    options.watchLocks = false;
+    m_deployment = start(options);
+    for (int master = 0; master < (isReplyLost ? 3 : 2); ++master)
+        servers.run(master, { "SET", "lock:a", "web-1:11" });
+    if (isReplyLost)
+        third.closeAt("EVALSHA");
+
+    const qint64 entry = removeForeign(way, "lock:a", "web-1:11");
+    servers.run(2, { "DEL", "lock:a" });
+    third.allow("EVALSHA");
+    const Result<RestoreResult> restored = await(m_deployment->restore({ entry, {} }));
+
+    QCOMPARE(verdictOf(restored), "success");
+    // On a busy machine, even the reply of the free master can come too late.
+    const bool warns = restored->caution.contains(u"every master");
+    QVERIFY(warns || (!isReplyLost && servers.run(2, { "EXISTS", "lock:a" }).number == 0));
+}
+
+void WriteFaultsTest::everyReleaseWakesTheSameWaiters_data()
+{
+    QTest::addColumn<bool>("isForced");
+    QTest::addColumn<bool>("hasScripts");
+    QTest::newRow("force-release") << true << true;
+    QTest::newRow("own lock") << false << true;
+    QTest::newRow("transaction") << true << false;
+}
+
+void WriteFaultsTest::everyReleaseWakesTheSameWaiters()
+{
+    QFETCH(const bool, isForced);
+    QFETCH(const bool, hasScripts);
+    GroupFixture servers(1);
+    if (!hasScripts)
+        servers.run(0, { "ACL", "SETUSER", "default", "-@scripting" });
+    open(servers.server(0).spec());
+    servers.run(0, { "MSET", "lock:a b", "4711", "lock.event:a b", "data" });
+
+    BlockingClient blocked(servers.server(0).socketPath());
+    blocked.queue({ "BLPOP", "lock-signal:a b", "0" });
+    blocked.flush();
+    BlockingClient subscriber(servers.server(0).socketPath());
+    subscriber.run({ "PSUBSCRIBE", "lock-*" });
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO", "clients" }).text.contains("blocked_clients:1"), patienceMs);
+
+    if (isForced)
+        QVERIFY(removeForeign("force-release", "lock:a b", "4711") > 0);
+    else
+        VERIFY_RESULT(await(m_deployment->release({ "lock:a b", "4711" })));
+
+    QCOMPARE(blocked.read().items.size(), 2);
+    for (const char* channel : { "lock-channel:lock:a b", "lock-channel", "lock-release" }) {
+        const BlockingClient::Answer message = subscriber.read();
+        QCOMPARE(message.items.value(2).text, channel);
+        QCOMPARE(message.items.value(3).text, "lock:a b");
+    }
+    QCOMPARE((StoredLock { servers, 0, "lock.event:a b" }.state()), "data forever");
+}
+
+void WriteFaultsTest::aForceReleaseWakesIoredfour()
+{
+    GroupFixture servers(1);
+    open(servers.server(0).spec());
+    for (const auto& [key, subscription] : { std::pair("mail:mbwr:7", "SUBSCRIBE mail-release"),
+             std::pair("mail:{ior4_ab12}:7", "SSUBSCRIBE mail:{ior4_ab12}-release") }) {
+        servers.run(0, { "HSET", key, "index", "1841" });
+        BlockingClient waiter(servers.server(0).socketPath());
+        waiter.run(QByteArray(subscription).split(' '));
+
+        const ForceReleaseTarget target { key, FamilyRegistry::instance().byName("ioredfour"), "1841" };
+        QCOMPARE(verdictOf(await(m_deployment->forceRelease({ { target }, QStringLiteral("test") }))), "success");
+        QCOMPARE(waiter.read().items.value(2).text, key);
+    }
+}
+
+void WriteFaultsTest::onlyARejectedScriptIsReplaced_data()
+{
+    QTest::addColumn<QByteArray>("error");
+    QTest::addColumn<QByteArrayList>("commands");
+    QTest::addColumn<bool>("isReleased");
+    const auto row = [](const char* error, const QByteArrayList& commands, bool isReleased) {
+        QTest::newRow(error) << QByteArray(error) << commands << isReleased;
+    };
+    row("ERR Could not find scripting engine 'lua'", { "EVAL" }, true);
+    row("FORBIDDEN by policy 7", { "EVAL", "EVALSHA" }, true);
+    row("ERR only this script has failed", { "EVALSHA" }, false);
+    row("ERR the upstream server did not reply", { "EVAL", "EVALSHA", "TYPE" }, false);
+}
+
+void WriteFaultsTest::onlyARejectedScriptIsReplaced()
+{
+    QFETCH(const QByteArray, error);
+    QFETCH(const QByteArrayList, commands);
+    QFETCH(const bool, isReleased);
+    GroupFixture servers(1);
+    for (const WriteKind& kind : writeKinds) {
+        if (qstrcmp(kind.after, "free") != 0 || kind.is("cleanup"))
+            continue;
+        CommandProxy proxy({ servers.server(0).socketPath() });
+        open(proxy.spec());
+        const StoredLock lock { servers, 0, kind.key() };
+        prepare(kind, lock);
+        for (const QByteArray& command : commands)
+            proxy.refuse(command, error);
+
+        COMPARE_WRITE(send(kind)(), isReleased ? "success" : "failure");
+        COMPARE_WRITE(lock.state(), isReleased ? kind.after : kind.before);
+        QCOMPARE(proxy.seen("WATCH") > 0, isReleased);
     }
 }
 

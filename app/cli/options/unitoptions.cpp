@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/options/unitoptions.h"
+
+#include <algorithm>
+
+using namespace std::chrono_literals;
+
+namespace lockscope::cli {
+
+Result<Milliseconds> readMilliseconds(
+    Invocation& invocation, const char* name, const QString& typed, Milliseconds least, TtlWarning warning)
+{
+    constexpr Milliseconds secondsOfAnHour { 3600 };
+
+    Result<Milliseconds> read = readDuration(typed, { 1ms, least });
+    const bool hasUnit = std::ranges::any_of(typed, [](QChar c) { return c.isLetter(); });
+    if (!read || hasUnit || *read == 0ms)
+        return read;
+
+    const QString number = QString::number(read->count());
+    const QString unitText
+        = Cli::tr("--%1 %2 means %2 milliseconds; for seconds, use %2s").arg(QLatin1StringView(name), number);
+    if (warning == TtlWarning::OthersLock && *read < 10s) {
+        invocation.remarks += Cli::tr(
+            "--ttl %1 means %1 milliseconds, so the lock will expire almost at once. For seconds, use --ttl %1s")
+                                  .arg(number);
+    } else if (warning == TtlWarning::OwnLock && *read < 100ms) {
+        invocation.remarks += unitText;
+    } else if (*read <= secondsOfAnHour) {
+        invocation.notes += unitText;
+    }
+    return read;
+}
+
+} // namespace lockscope::cli

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/guessablevalue.h"
+
+#include "base/config/typedbytes.h"
+#include "base/text/bytetext.h"
+#include "base/text/letters.h"
+#include "families/model/bytetests.h"
+#include "families/model/serialisedtext.h"
+#include "families/model/tokencontents.h"
+#include "families/model/valuekind.h"
+#include "locks/names/namevocabulary.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+/// 11 random letters and digits need more than 2^56 guesses.
+constexpr qsizetype fewestRandomCharacters = 11;
+/// The milliseconds of a time need about as many guesses as two characters.
+constexpr qsizetype charactersOfMilliseconds = 2;
+
+/// For each letter, the letters that often follow it in English words and in pinyin.
+constexpr auto usualSuccessors = std::to_array<QByteArrayView>({ "bcdgiklmnoprstuvy", "aeiloruy", "aehiklortu",
+    "adeimorsu", "acdefilmnprstvwxy", "aefilortu", "aehiloru", "aeiotu", "acdefglmnoprstv", "aiou", "aeiy",
+    "adeilostuy", "abeimopuy", "acdegiknostuy", "bcdfgiklmnoprstuvw", "aehiloprsu", "iu", "acdeimnorstuy",
+    "acehikopstuwy", "aehiorstuy", "abcegilmnoprst", "aeio", "aehio", "i", "aeos", "aeh" });
+
+/// How much more likely `c` follows `before` in words with numbers than in random characters, in half bits.
+int wordinessOfPair(char before, char c)
+{
+    if (isDigit(before))
+        return isDigit(c) ? 3 : -3;
+    if (isDigit(c))
+        return -2;
+    if (isSmall(before) && isCapital(c))
+        return -2;
+    return usualSuccessors.at(size_t(lowered(before) - 'a')).contains(lowered(c)) ? 4 : -5;
+}
+
+/// Whether these letters and digits are more like `sunshine2024` than like `k3j9x0qz7m2`.
+bool readsLikeWords(QByteArrayView text)
+{
+    int wordiness = 0;
+    for (qsizetype i = 1; i < text.size(); ++i)
+        wordiness += wordinessOfPair(text[i - 1], text[i]);
+    return wordiness > 0;
+}
+
+/// Hexadecimal has too many digits and usual pairs for readsLikeWords(). PHP's `uniqid()` can have a prefix.
+bool isGeneratedHex(QByteArrayView text)
+{
+    constexpr qsizetype uniqidLength = 13;
+    constexpr qsizetype shortestDigest = 16;
+    const QByteArrayView end = text.last(std::min(text.size(), uniqidLength));
+    const bool isUniqid = end.size() == uniqidLength && end[0] >= '5' && end[0] <= '7' && isLowerHex(end);
+    if (isUniqid && !isDecimal(end))
+        return true;
+
+    const auto letters = std::ranges::count_if(text, isLetter);
+    return isHex(text) && letters >= (text.size() >= shortestDigest ? 1 : 2);
+}
+
+/// `part` has only the characters of base64.
+bool isGeneratedPart(QByteArray part, qsizetype fewestCharacters)
+{
+    // The signs either separate fields, or belong to one token in base64.
+    const auto isSign = [](char c) { return !isLetter(c) && !isDigit(c); };
+    const auto isGenerated = [fewestCharacters](QByteArrayView text) {
+        return text.size() >= fewestCharacters && !isDecimal(text) && (isGeneratedHex(text) || !readsLikeWords(text));
+    };
+
+    std::ranges::replace_if(part, isSign, ' ');
+    if (std::ranges::any_of(part.split(' '), isGenerated))
+        return true;
+
+    part.removeIf(isSign);
+    return part.size() >= fewestRandomCharacters && !readsLikeWords(part);
+}
+
+/// A value without the times in it, and without the signs that joined them to the rest.
+struct UntimedValue {
+    QByteArray rest;
+    bool hadTime = false;
+    bool hadMilliseconds = false;
+};
+
+UntimedValue untimedValueOf(QByteArrayView text)
+{
+    // An ISO 8601 time, or the result of PHP's microtime().
+    static const QRegularExpression writtenTime(QStringLiteral(
+        R"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:?\d\d(?!\d))?|(?<!\d)0\.\d{8} \d{10}(?!\d))"));
+
+    UntimedValue value { text.toByteArray() };
+    if (text.contains(':') || text.contains(' '))
+        value.rest = QString::fromLatin1(text).replace(writtenTime, QStringLiteral(":")).toLatin1();
+    while (const std::optional<TokenTime> time = timeInToken(value.rest)) {
+        value.hadMilliseconds = value.hadMilliseconds || time->size >= 13;
+        value.rest.replace(time->start, time->size, ":");
+    }
+
+    value.hadTime = value.rest.size() != text.size();
+    const auto isJoint = [](char c) { return QByteArrayView(":-_|@#,;/. ").contains(c); };
+    while (value.hadTime && !value.rest.isEmpty() && isJoint(value.rest.back()))
+        value.rest.chop(1);
+    while (value.hadTime && !value.rest.isEmpty() && isJoint(value.rest.front()))
+        value.rest.remove(0, 1);
+    return value;
+}
+
+bool hasGeneratedPart(const UntimedValue& value)
+{
+    // Beside a time, programs write a random fraction or a random integer of 64 bits.
+    static const QRegularExpression randomNumber(QStringLiteral(R"(\b0\.\d{14}|\d{17})"));
+    if (value.hadMilliseconds && QString::fromLatin1(value.rest).contains(randomNumber))
+        return true;
+
+    QByteArray parts = value.rest;
+    std::ranges::replace_if(
+        parts, [](char c) { return !isLetter(c) && !isDigit(c) && !QByteArrayView("-_+/").contains(c); }, ' ');
+    const qsizetype fewest = fewestRandomCharacters - (value.hadMilliseconds ? charactersOfMilliseconds : 0);
+    return std::ranges::any_of(
+        parts.split(' '), [fewest](const QByteArray& part) { return isGeneratedPart(part, fewest); });
+}
+
+bool hasWorkerWord(const QByteArray& value)
+{
+    const QByteArray text = value.toLower();
+    return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
+}
+
+/// `bob@example.com:730415` has the form of `USER@HOST:PID`.
+bool beginsWithMailAddress(const QByteArray& value)
+{
+    static const QRegularExpression address(QStringLiteral(R"(^[^@:]+@\w+\.(?!local|internal)[a-z]+(\.[a-z]{2})?:)"));
+    return value.contains('@') && QString::fromLatin1(value).contains(address);
+}
+
+/// A record can have a field for a code beside the one for its holder.
+bool isRecordOfHolder(QByteArrayView text)
+{
+    static const QRegularExpression secretField(
+        QStringLiteral(R"re((code|otp|pin|pass\w*|pwd|secret|token|value)"\s*:)re"),
+        QRegularExpression::CaseInsensitiveOption);
+    // PHP's list of a process ID and a host has the same form as one of a code and a time.
+    return text.startsWith('{') ? !QString::fromLatin1(text).contains(secretField) : !timeInToken(text);
+}
+
+QByteArrayView unwrappedValue(QByteArrayView value)
+{
+    const QByteArrayView inside = textInside(value);
+    return inside.isEmpty() ? value : inside;
+}
+
+bool isNameOfProcess(const QByteArray& text)
+{
+    const ValueSense sense = valueSenseOf(text);
+    return (sense.isProcess && !beginsWithMailAddress(text))
+        || (sense.kind == ValueKind::Holder && hasWorkerWord(text));
+}
+
+bool isFlagValue(QByteArrayView text, const ValueSense& sense)
+{
+    using enum ValueKind;
+    return sense.kind == Empty || sense.kind == Off || sense.kind == Mark || sense.kind == State || sense.saysBusy
+        || (sense.saysLocked && std::ranges::none_of(text, isDigit));
+}
+
+/// Most tokens are of this kind, which needs no search for parts.
+bool isWholeRandomId(QByteArrayView text, const ValueSense& sense)
+{
+    const TokenShape shape = tokenShape(text);
+    const bool hasIdShape = shape == TokenShape::Uuid || shape == TokenShape::TimeUuid || shape == TokenShape::Hex
+        || shape == TokenShape::Base64;
+    return sense.kind == ValueKind::Random && (hasIdShape || !isUtf8(text));
+}
+
+} // namespace
+
+bool isNameOfHolder(QByteArrayView value)
+{
+    const QByteArrayView text = unwrappedValue(value);
+    return valueSenseOf(value).namesHolder ? isRecordOfHolder(text) : isNameOfProcess(untimedValueOf(text).rest);
+}
+
+bool isGuessableData(QByteArrayView value)
+{
+    // A record from a recording has a fingerprint in the place of its token.
+    if (isFingerprint(value))
+        return false;
+
+    const ValueSense sense = valueSenseOf(value);
+    const QByteArrayView text = unwrappedValue(value);
+    if (isFlagValue(text, sense) || isWholeRandomId(text, sense))
+        return false;
+
+    // The fields of other data can be known or encoded, so only a record of a holder is searched for a token.
+    const bool isData = sense.kind == ValueKind::Data || sense.kind == ValueKind::Text;
+    if (isData && !sense.namesHolder && !sense.saysLocked)
+        return true;
+
+    const UntimedValue untimed = untimedValueOf(text);
+    const bool isTimedFlag = untimed.hadTime && isFlagValue(untimed.rest, valueSenseOf(untimed.rest));
+    return !isTimedFlag && !isNameOfHolder(value) && !hasGeneratedPart(untimed);
+}
+
+} // namespace lockscope

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/familyregistry.h"
+#include "families/publictoken.h"
+#include "support/testseed.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+namespace lockscope {
+
+namespace {
+
+PublicToken plainTokenOf(const QByteArray& key, const QByteArray& value)
+{
+    return { FamilyRegistry::instance().byName("plain"), key, value };
+}
+
+QByteArray randomTextOf(QRandomGenerator& random, QByteArrayView alphabet, qsizetype size)
+{
+    QByteArray text;
+    while (text.size() < size)
+        text += alphabet[random.bounded(alphabet.size())];
+    return text;
+}
+
+} // namespace
+
+class PublicTokenTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aValueUnderACredentialsName_data();
+    void aValueUnderACredentialsName();
+    void randomTokensAreKeptAndShorterCodesAreNot();
+    void aRandomPartProtectsNoOtherPart();
+};
+
+void PublicTokenTest::aValueUnderACredentialsName_data()
+{
+    QTest::addColumn<QByteArray>("value");
+    QTest::addColumn<bool>("isPublic");
+    const auto rows = [](bool isPublic, const QByteArrayList& values) {
+        for (const QByteArray& value : values)
+            QTest::newRow(value.constData()) << value << isPublic;
+    };
+
+    rows(true,
+        { "6778f1a2b3c4d", "6778f1a2b3c4d3.12345678", "sms6778f1a2b3c4d", "k3j9x0qz7m2", "\"k3j9x0qz7m2\"",
+            "V1StGXR8_Z5jdHi6B-myT", "0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90", "web:0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90",
+            "01ARZ3NDEKTSV4RRFFQ69G5FAV", "1767225600000-k3j9x0qz7", "1767225600000-0.5432198765432109", "1", "locked",
+            "1767225600000", "2026-12-23T14:38:05Z", "0.58211800 1766110321", "locked:1767225600", "worker-3",
+            "web-3:4211", "web-3:4211:1767225600000", "deploy@web-3.example.com:4211",
+            R"({"host":"web","pid":4211})" });
+    rows(false,
+        { "730415", "\"730415\"", "s:6:\"730415\";", "i:730415;", "K7Q2-9XPA", "k3j9x0qz7m", "73041598217364",
+            "4111111111111111", "sunshine2024", "CorrectHorseBatteryStaple", "correct1horse2battery3", "Summer2026Rain",
+            "woaini1314520", "blue-sky-river-42", "730415_1767225600000", "1767225600000-730415",
+            "K7Q29X:1767225600000", "730415 1767225600", "2026-12-23T14:38:05Z|730415", "730415_13800138000",
+            "bob@example.com:730415", "locked by 730415", R"({"owner":"bob","code":730415})",
+            R"(a:2:{i:0;i:730415;i:1;s:10:"1767225600";})" });
+}
+
+void PublicTokenTest::aValueUnderACredentialsName()
+{
+    QFETCH(const QByteArray, value);
+    QFETCH(const bool, isPublic);
+    const PublicToken token = plainTokenOf("lock:sms:15550100", value);
+
+    QCOMPARE(bool(token), isPublic);
+    QCOMPARE(token.bytes(), isPublic ? value : QByteArray());
+    QCOMPARE(token.fingerprint().isEmpty(), !isPublic);
+    QVERIFY(isPublic || token.ownerHints().isEmpty());
+    QVERIFY(plainTokenOf("lock:export", value));
+}
+
+/// Some random texts read like words by chance, and lose their fingerprint.
+void PublicTokenTest::randomTokensAreKeptAndShorterCodesAreNot()
+{
+    QRandomGenerator random(testSeed());
+    for (const QByteArrayView alphabet : { "0123456789abcdef", "0123456789abcdefghijklmnopqrstuvwxyz",
+             "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" }) {
+        const auto keptOf1000 = [&](qsizetype size) {
+            int kept = 0;
+            for (int i = 0; i < 1000; ++i)
+                kept += plainTokenOf("lock:otp:bob", randomTextOf(random, alphabet, size)) ? 1 : 0;
+            return kept;
+        };
+
+        const QList<int> kept { keptOf1000(11), keptOf1000(16), keptOf1000(24) };
+        qInfo() << alphabet.size() << kept;
+        QVERIFY(kept.at(0) >= 900 && kept.at(1) >= 950 && kept.at(2) >= 975);
+        // A few short texts contain a word for a worker, or are a time.
+        QVERIFY(keptOf1000(6) <= 5 && keptOf1000(10) <= 10);
+    }
+}
+
+void PublicTokenTest::aRandomPartProtectsNoOtherPart()
+{
+    const auto hintNames = [](const QByteArray& key, const QByteArray& value) {
+        QByteArrayList names;
+        for (const QList<OwnerHint> hints = plainTokenOf(key, value).ownerHints(); const OwnerHint& hint : hints)
+            names += hint.name;
+        return names.join(' ');
+    };
+
+    QCOMPARE(hintNames("lock:export", "730415-1767225600000-k3j9x0qz7m2"), "pid created_at");
+    QCOMPARE(hintNames("lock:otp:bob", "730415-1767225600000-k3j9x0qz7m2"), "created_at");
+    QCOMPARE(hintNames("lock:export", "\"k3j9x0qz7m2\""), "text");
+    QCOMPARE(hintNames("lock:otp:bob", "\"k3j9x0qz7m2\""), "");
+    QCOMPARE(hintNames("lock:otp:bob", "web-3:4211"), "host pid");
+}
+
+} // namespace lockscope
+
+QTEST_GUILESS_MAIN(lockscope::PublicTokenTest)
+#include "tst_publictoken.moc"
