@@ -131,8 +131,8 @@ struct AuditEntry {
     qint64 savedBytes = 0; ///< the size of the saved value, or of the one that this entry undoes; 0: none
     QByteArray shortSavedValue {}; ///< that value, if it has at most `longestShortValue` bytes. Never show or store it.
 
-    /// No saved value of a token below 16 bytes is longer. That of 32 hex digits is.
-    static constexpr qint64 longestShortValue = 43;
+    /// Leaves room for a short secret in a serializer's wrapping, or in a small record.
+    static constexpr qint64 longestShortValue = 160;
 };
 
 /// Which entries are wanted; everything that is set must hold.

@@ -16,6 +16,7 @@
 #include "deployment/problemkeeper.h"
 #include "deployment/traceservice.h"
 #include "doctor/doctorround.h"
+#include "families/publictoken.h"
 #include "memory/markfile.h"
 #include "memory/presumedages.h"
 #include "memory/stalledages.h"
@@ -191,7 +192,7 @@ void EngineWorker::rememberTaken(const QByteArray& key, const QByteArray& token,
     KeyMarks::Entry entry = m_options.watch.marks.entryOf(database, key);
     entry.takenWith = tokenFingerprint(token);
     mark(database, key, entry);
-    if (m_options.specs.first().topology == Topology::Sandbox)
+    if (m_options.specs.first().topology == Topology::Sandbox || !PublicToken(FamilyId::None, key, token))
         return;
     if (const Status noted = MarkFile().noteTaken(MarkFile::serverName(m_options.specs), database, key, token); !noted)
         qCWarning(logDeployment).noquote() << errorMessage(noted.error());

@@ -48,7 +48,8 @@ bool readsLikeWords(QByteArrayView text)
     int wordiness = 0;
     for (qsizetype i = 1; i < text.size(); ++i)
         wordiness += wordinessOfPair(text[i - 1], text[i]);
-    return wordiness > 0;
+    // Words score about 3 for each character, and random characters about -2.
+    return wordiness > text.size() * 2 / 3;
 }
 
 /// Hexadecimal has too many digits and usual pairs for readsLikeWords(). PHP's `uniqid()` can have a prefix.
@@ -133,18 +134,21 @@ bool hasWorkerWord(const QByteArray& value)
     return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
 }
 
-/// `bob@example.com:730415` has the form of `USER@HOST:PID`.
-bool beginsWithMailAddress(const QByteArray& value)
+/// `bob@example.com:730415` and `user-42:730415` have the forms of `USER@HOST:PID` and `HOST:PID`.
+bool beginsWithRecipient(const QByteArray& value)
 {
-    static const QRegularExpression address(QStringLiteral(R"(^[^@:]+@\w+\.(?!local|internal)[a-z]+(\.[a-z]{2})?:)"));
-    return value.contains('@') && QString::fromLatin1(value).contains(address);
+    static const QRegularExpression recipient(
+        QStringLiteral(R"(^(?:[^@:]+@\w+\.(?!local|internal)[a-z]+(?:\.[a-z]{2})?)"
+                       R"(|(?:account|customer|device|id|member|order|phone|session|tenant|u|uid|user)[-_.]?\d+):)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return QString::fromLatin1(value).contains(recipient);
 }
 
 /// A record can have a field for a code beside the one for its holder.
 bool isRecordOfHolder(QByteArrayView text)
 {
     static const QRegularExpression secretField(
-        QStringLiteral(R"re((code|otp|pin|pass\w*|pwd|secret|token|value)"\s*:)re"),
+        QStringLiteral(R"re((code|otp|pin|pass\w*|pwd|secret|token|value)"\s*:|(owner|holder)"\s*:\s*"?\d+["},])re"),
         QRegularExpression::CaseInsensitiveOption);
     // PHP's list of a process ID and a host has the same form as one of a code and a time.
     return text.startsWith('{') ? !QString::fromLatin1(text).contains(secretField) : !timeInToken(text);
@@ -159,8 +163,7 @@ QByteArrayView unwrappedValue(QByteArrayView value)
 bool isNameOfProcess(const QByteArray& text)
 {
     const ValueSense sense = valueSenseOf(text);
-    return (sense.isProcess && !beginsWithMailAddress(text))
-        || (sense.kind == ValueKind::Holder && hasWorkerWord(text));
+    return (sense.isProcess && !beginsWithRecipient(text)) || (sense.kind == ValueKind::Holder && hasWorkerWord(text));
 }
 
 bool isFlagValue(QByteArrayView text, const ValueSense& sense)

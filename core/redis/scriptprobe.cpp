@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redis/scriptprobe.h"
 
-#include "base/diagnosis.h"
-
 #include <algorithm>
 #include <array>
 #include <memory>
 
 namespace lockscope {
+
+namespace {
+
+/// A mark in Error::elsewhere, which leaves the error's kind, exit code and advice unchanged.
+constexpr QLatin1StringView provenRefusal("no scripts");
+
+} // namespace
+
+bool isProvenScriptRefusal(const Error& error) { return error.elsewhere == provenRefusal; }
 
 bool mayRejectScripts(const Error& error)
 {
@@ -34,11 +41,8 @@ void probeScriptRefusal(
             if (--awaited > 0)
                 return;
 
-            if (isRefusal) {
-                error.kind = ErrorKind::NotSupported;
-                error.command = "EVAL";
-                error.trouble = Trouble::CommandMissing;
-            }
+            if (isRefusal)
+                error.elsewhere = provenRefusal;
             handler(std::move(error));
         }
     };

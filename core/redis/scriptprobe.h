@@ -9,9 +9,11 @@ namespace lockscope {
 [[nodiscard]] bool mayRejectScripts(const Error& error);
 
 /// Finds out whether `error` means that the server runs no scripts, whatever its wording. That is certain if the server
-/// can read `key`, but gives the same error code for a script that does nothing. `handler` then gets the error as a
-/// refusal of EVAL (NotSupported), and otherwise unchanged. It is called exactly once, on the connection's thread.
+/// can read `key`, but gives the same error code for a script that does nothing. `handler` gets the error back, exactly
+/// once, on the connection's thread.
 void probeScriptRefusal(
     Connection& connection, const QByteArray& key, const Error& error, UniqueFunction<void(Error)> handler);
+/// Whether probeScriptRefusal() has found that the script of this error did not run.
+[[nodiscard]] bool isProvenScriptRefusal(const Error& error);
 
 } // namespace lockscope

@@ -10,6 +10,7 @@
 #include "memory/auditbook.h"
 #include "operations/model/restorable.h"
 #include "operations/model/restorerequest.h"
+#include "operations/restore/publicentry.h"
 #include "reports/audittext.h"
 
 #include <QFileInfo>
@@ -274,7 +275,7 @@ Result<int> AuditCommand::list(Session& session, const AuditBook& book) const
             table = isCompact ? compactAuditTable(session) : auditTable(session);
         for (const AuditEntry& entry : page) {
             if (table)
-                table->add(isCompact ? compactAuditRow(entry) : auditRow(entry));
+                table->add(isCompact ? compactAuditRow(entry) : auditRow(withoutSecretFingerprints(entry)));
             else
                 session.write(auditEntryToJson(entry) + '\n');
         }

@@ -3,6 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "operations/model/operationtext.h"
+#include "redis/scriptprobe.h"
 
 #include <QCoreApplication>
 
@@ -32,6 +33,8 @@ Error wrongTypeError(const QByteArray& type)
 
 bool isScriptRefusal(const Error& error)
 {
+    if (isProvenScriptRefusal(error))
+        return true;
     // Without a server code the connection was closed at the command, which does not prove that nothing ran.
     if (error.command != "EVAL" || error.serverCode.isEmpty())
         return false;

@@ -25,7 +25,10 @@ AuditEntry withoutSecretFingerprints(AuditEntry entry)
         && (entry.action == QLatin1StringView(auditaction::acquire)
             || entry.action == QLatin1StringView(auditaction::extend)
             || entry.action == QLatin1StringView(auditaction::release));
-    const bool hasLongToken = entry.savedBytes > AuditEntry::longestShortValue;
+    // The size of a set or a hash says nothing about one member, but a library generates its own tokens.
+    const bool isString = entry.type.isEmpty() || entry.type == u"none" || entry.type == u"string";
+    const bool hasLongToken
+        = isString ? entry.savedBytes > AuditEntry::longestShortValue : !entry.family.startsWith(u"plain");
     const FamilyId family = FamilyRegistry::instance().byName(entry.family.toUtf8());
     if (hasOwnToken || hasLongToken || PublicToken(family, entry.key, savedTokenOrCode(entry)))
         return entry;

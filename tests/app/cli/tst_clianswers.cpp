@@ -601,6 +601,12 @@ void CliAnswersTest::noExportHasTheFingerprintOfASecret()
     recorder->terminate();
     QVERIFY(recorder->waitForFinished());
 
+    cli.ask({ "SADD", "lock:otp:set", code });
+    run(u"families --mark lock:otp:set lock"_s);
+    run(u"force-release lock:otp:set --reason test --yes --expect-token "_s + QLatin1StringView(code));
+    run(u"acquire otp:own --token "_s + QLatin1StringView(code));
+
+    run(u"audit"_s, u"audit.txt"_s);
     run(u"audit --export @export.csv"_s);
     run(u"audit --export @export.json"_s);
     run(u"history --actions --json"_s, u"actions.json"_s);

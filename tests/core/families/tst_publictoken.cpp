@@ -55,8 +55,8 @@ void PublicTokenTest::aValueUnderACredentialsName_data()
             "4111111111111111", "sunshine2024", "CorrectHorseBatteryStaple", "correct1horse2battery3", "Summer2026Rain",
             "woaini1314520", "blue-sky-river-42", "730415_1767225600000", "1767225600000-730415",
             "K7Q29X:1767225600000", "730415 1767225600", "2026-12-23T14:38:05Z|730415", "730415_13800138000",
-            "bob@example.com:730415", "locked by 730415", R"({"owner":"bob","code":730415})",
-            R"(a:2:{i:0;i:730415;i:1;s:10:"1767225600";})" });
+            "bob@example.com:730415", "user-42:730415", "order-17:730415:1767225600000", R"({"owner": "730415"})",
+            "locked by 730415", R"({"owner":"bob","code":730415})", R"(a:2:{i:0;i:730415;i:1;s:10:"1767225600";})" });
 }
 
 void PublicTokenTest::aValueUnderACredentialsName()
@@ -85,9 +85,9 @@ void PublicTokenTest::randomTokensAreKeptAndShorterCodesAreNot()
             return kept;
         };
 
-        const QList<int> kept { keptOf1000(11), keptOf1000(16), keptOf1000(24) };
-        qInfo() << alphabet.size() << kept;
-        QVERIFY(kept.at(0) >= 900 && kept.at(1) >= 950 && kept.at(2) >= 975);
+        QCOMPARE_GE(keptOf1000(11), 920);
+        QCOMPARE_GE(keptOf1000(16), 960);
+        QCOMPARE_GE(keptOf1000(24), 985);
         // A few short texts contain a word for a worker, or are a time.
         QVERIFY(keptOf1000(6) <= 5 && keptOf1000(10) <= 10);
     }

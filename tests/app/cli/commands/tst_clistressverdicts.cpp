@@ -152,7 +152,8 @@ void CliStressVerdictsTest::addSpellings()
         "[[ $reply == +OK ]] && { echo done; r DEL $key; }",
         "4 refused_attempt late_release", "");
     addRow("first TTL", work,
-        "now=$(date +%s); r SETNX $key $((now + 900)); [[ $reply == :1 ]] || { r GET $key; exit; };"
+        "now=$(date +%s); r SETNX $key $((now + 900)); [[ $reply == :1 ]] ||"
+        "{ r GET $key; ((reply < now)) || exit; r GETSET $key $((now + 900)); };"
         "echo done; r GETSET $key $((now + 30)); r EXPIREAT $key $((now + 30))",
         "4 late_release", "deadline in the");
     addRow("shorter TTL in two steps", work, "acquire && { echo done; r SET $key over; r EXPIRE $key 5; }",

@@ -544,6 +544,9 @@ void WriteFaultsTest::onlyARejectedScriptIsReplaced()
         COMPARE_WRITE(send(kind)(), isReleased ? "success" : "failure");
         COMPARE_WRITE(lock.state(), isReleased ? kind.after : kind.before);
         QCOMPARE(proxy.seen("WATCH") > 0, isReleased);
+
+        const Result<AcquireGrant> extended = await(m_deployment->extend({ kind.key(), "web-1:11", 1h }));
+        QVERIFY(!extended && exitStatus(extended.error().kind) == 3);
     }
 }
 
