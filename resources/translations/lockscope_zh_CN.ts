@@ -7781,10 +7781,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>每秒最多校验的键数（默认：随服务器负载自动调整）</translation>
     </message>
     <message>
-        <source>--ttl %1 means %1 milliseconds; for seconds, use %1s</source>
-        <translation>--ttl %1 表示 %1 毫秒；如需以秒计，请使用 %1s</translation>
-    </message>
-    <message>
         <source>the lock&apos;s token; prefer --token-file, because arguments are visible in the process list</source>
         <translation>锁的令牌；命令行参数在进程列表中可见，建议使用 --token-file</translation>
     </message>
@@ -8974,10 +8970,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>允许扫描给服务器带来多大负载（默认：auto）</translation>
     </message>
     <message>
-        <source>the lock&apos;s age is at least (&gt;) or at most (&lt;) this value</source>
-        <translation>所示的值是该锁持有时长的下限（&gt;）或上限（&lt;）</translation>
-    </message>
-    <message>
         <source>show who held each lock, when, and how each hold ended</source>
         <translation>显示锁的历任持有者、持有时间，以及锁是被释放还是过期</translation>
     </message>
@@ -9935,6 +9927,34 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>NOTE</source>
         <translation>提示</translation>
+    </message>
+    <message>
+        <source>add --verbose for users, servers, tokens and next holders</source>
+        <translation>加上 --verbose 可显示用户、服务器、令牌和下一个持有者</translation>
+    </message>
+    <message>
+        <source>--%1 %2 means %2 milliseconds; for seconds, use %2s</source>
+        <translation>--%1 %2 表示 %2 毫秒；如需以秒为单位，请使用 %2s</translation>
+    </message>
+    <message>
+        <source>not released: the token does not match</source>
+        <translation>未释放：令牌不匹配</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s age is at least this value</source>
+        <translation>锁的持有时长至少为此值</translation>
+    </message>
+    <message>
+        <source>the lock&apos;s age is at most this value</source>
+        <translation>锁的持有时长至多为此值</translation>
+    </message>
+    <message>
+        <source>the holder has acquired the lock twice</source>
+        <translation>持有者已获取该锁两次</translation>
+    </message>
+    <message>
+        <source>the lock has three more holders</source>
+        <translation>该锁还有三个持有者</translation>
     </message>
 </context>
 <context>
@@ -20415,10 +20435,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>如果键的值未变，则删除该键。对于信号量，这会释放所有持有者的许可。</translation>
     </message>
     <message>
-        <source>Deletes the field `index` if it still holds this number. Waiting clients are not notified; they retry when the original TTL elapses.</source>
-        <translation>如果字段 `index` 的值仍是该编号，则删除该字段。等待中的客户端不会收到通知，会在原 TTL 到期时重试。</translation>
-    </message>
-    <message>
         <source>An expiry time cannot be set, because only the application knows the lease length. The key only records when each holder acquired or renewed its permit.</source>
         <translation>无法设置过期时间，因为只有应用程序知道租约时长。该键只保存各持有者获取或续期许可的时间。</translation>
     </message>
@@ -20497,6 +20513,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Deletes the key if it still holds this token, and publishes the key name on the lock registry&apos;s channel to wake waiters. If the key name contains several colons, Lockscope cannot determine the registry name and notifies every possible channel. The holder keeps running, and learns of the loss only when it unlocks. Other threads of the holder&apos;s process wait inside the JVM and stay blocked until the holder unlocks, so restart that process if the holder hangs.</source>
         <translation>如果键仍包含此令牌，则删除该键，并在锁注册表的频道上发布键名以唤醒等待者。如果键名包含多个冒号，Lockscope 无法确定注册表名称，会通知所有可能的频道。持有者继续运行，直到解锁时才会发现锁已丢失。持有者进程中的其他线程在 JVM 内部等待，在持有者解锁前会一直阻塞，因此如果持有者已挂起，请重启该进程。</translation>
+    </message>
+    <message>
+        <source>Deletes the field `index` if it still holds this number, and publishes the key on the release channel of each possible namespace to wake waiters.</source>
+        <translation>如果字段 `index` 仍为此数字，则将其删除，并在每个可能的命名空间的释放频道上发布该键，以唤醒等待者。</translation>
     </message>
 </context>
 <context>
@@ -21785,6 +21805,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>entry %1 is for %2 (database %3), but you are connected to %4 (database %5). Connect to the original server, or restore the lock on this server anyway</source>
         <translation>条目 %1 针对的是 %2（数据库 %3），但您连接的是 %4（数据库 %5）。请连接到原服务器，或仍在此服务器上恢复该锁</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the release removed the lock from every master that the restore writes to. The restore may give the lock a quorum that it did not have.</source>
+        <translation>无法确定释放操作是否已从恢复将写入的每个主节点上移除该锁。恢复可能使该锁获得原本没有的法定多数。</translation>
     </message>
 </context>
 <context>
@@ -27213,6 +27237,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>acquires the lock on a majority of independent masters (specify one URI per master)</source>
         <translation>在多数独立主节点上获取锁（每个主节点指定一个 URI）</translation>
+    </message>
+    <message>
+        <source>No check failed for %1, but see the remarks.</source>
+        <translation>%1 没有未通过的检查，但请查看备注。</translation>
     </message>
 </context>
 <context>

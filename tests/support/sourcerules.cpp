@@ -64,7 +64,8 @@ bool isOpenTo(const QString& include, const QString& target)
         QStringLiteral("operations/model/lockoperation.h"), QStringLiteral("operations/release/releasereview.h"),
         QStringLiteral("operations/model/restorable.h"), QStringLiteral("operations/model/restorerequest.h"),
         QStringLiteral("operations/model/safetysettings.h"), QStringLiteral("doctor/doctorreport.h"),
-        QStringLiteral("operations/release/releasechallenge.h"), QStringLiteral("operations/model/leftovernote.h") };
+        QStringLiteral("operations/release/releasechallenge.h"), QStringLiteral("operations/model/leftovernote.h"),
+        QStringLiteral("operations/restore/publicentry.h") };
     return openRooms.contains(target) || openHeaders.contains(include)
         || (target == QLatin1String("lab")
             && include.contains(QLatin1String("/stress"))); // its configuration, run and reports

@@ -11,7 +11,6 @@
 #include "cli/output/texttable.h"
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
-#include "operations/inspect/holderselection.h"
 #include "operations/release/acttext.h"
 #include "problemlines/releaseadvice.h"
 #include "reports/actshell.h"
