@@ -24,6 +24,7 @@
 #include "watch/announcements/announcementlistener.h"
 #include "watch/discovery/discoveryround.h"
 #include "watch/discovery/keyfinder.h"
+#include "watch/holds/holdhistory.h"
 #include "watch/load/deltainterval.h"
 
 using namespace std::chrono_literals;
@@ -284,6 +285,10 @@ void EngineWorker::startMemory()
             if (const KeyMarks::Entry known = m_options.watch.marks.entryOf(database, key); !known.mark)
                 mark(database, key, { .mark = KeyMark::Lock, .takenWith = known.takenWith, .isDiscovered = true });
         });
+    connect(&m_memory->evidence(), &EvidenceKeeper::lockUseSeen, this, [this](const QByteArray& key) {
+        if (m_watch && m_options.watch.holds && m_options.watch.holds->lockKeys().add(key))
+            m_watch->useMarks(m_options.watch.marks, key);
+    });
     connect(m_operations.get(), &OperationService::lockReleased, this,
         [this](const QByteArray& key, const LockLocation& place) {
             const LockPlace lock { place.database < 0 ? m_specs.first().database : place.database, key };

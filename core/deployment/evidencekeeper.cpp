@@ -3,6 +3,7 @@
 
 #include "assessment/thresholds.h"
 #include "base/async/workerpool.h"
+#include "families/heuristics/plainfamily.h"
 #include "recording/evidencefile.h"
 #include "watch/watchengine.h"
 
@@ -19,6 +20,14 @@ constexpr qsizetype locksPerReviewStep = 256;
 constexpr qsizetype mostDiscoveredLocks = 200;
 /// Locks that change hands faster than this are not worth adding to the watch.
 constexpr qint64 shortestDiscoveredHoldMs = 3000;
+
+/// Whether the key was released repeatedly, or was released after it had kept another client out.
+bool isUsedAsLockInTrace(const TracedLock& lock)
+{
+    const bool isReleased = lock.releases >= (lock.failedAttempts > 0 ? 1 : threshold::conclusiveReleases);
+    const bool isData = lock.holdsData || lock.hasDataValue || lock.isUsedAsThrottle;
+    return lock.acquisitions > 0 && isReleased && !isData && mayNameUsedLock(lock.key);
+}
 
 } // namespace
 
@@ -109,6 +118,9 @@ void EvidenceKeeper::add(TraceReport& report)
     m_ledger.add(report);
     m_ledger.correct(report);
     for (const TracedLock& lock : std::as_const(report.locks)) {
+        if (!lock.isRecognised && isUsedAsLockInTrace(lock))
+            Q_EMIT lockUseSeen(lock.key);
+
         const LockPlace place(lock.database, lock.key);
         const bool isBlocked = lock.state == TracedLock::State::Held && !lock.waiters.isEmpty()
             && lock.observedMs >= shortestDiscoveredHoldMs;

@@ -52,6 +52,8 @@ Q_SIGNALS:
     void newsAvailable();
     /// Clients wait for this key, but the watch does not list it.
     void lockDiscovered(qint32 database, const QByteArray& key);
+    /// Clients acquire and release this key, but a scan would not list it. Emitted for every report that shows it.
+    void lockUseSeen(const QByteArray& key);
 
 private:
     [[nodiscard]] EvidenceLedger::Finder finder() const;

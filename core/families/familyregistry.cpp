@@ -302,7 +302,7 @@ FamilyMatch FamilyRegistry::recognise(const KeySample& sample, const FamilySet& 
     if (sample.explicitMatch && !isSimple) {
         KeySample unnamed = sample;
         unnamed.explicitMatch = false;
-        match.recognition.own = bestMatch(unnamed, served).recognition.confidence;
+        match.recognition.own = bestMatch(unnamed, served).recognition.ownConfidence();
     }
     match.own = verdictAt(match.recognition.ownConfidence());
     return match;

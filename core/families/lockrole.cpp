@@ -53,6 +53,12 @@ QByteArray groupPatternOf(QByteArrayView key)
     return match.group ? match.group->globs[match.key] : keyPatternOf(key);
 }
 
+QByteArray peerPatternOf(QByteArrayView key)
+{
+    const GroupMatch match = FamilyRegistry::instance().groupOf(key);
+    return match.group ? match.group->globs[match.key] : jobPatternOf(key);
+}
+
 std::optional<qint64> storedDeadlineMs(const LockRecord& record)
 {
     if (record.type != KeyType::String || !record.hasToken)

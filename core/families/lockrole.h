@@ -26,6 +26,9 @@ struct KnownRole {
 
 /// The glob that names the key's group in every output: the declared one, or else keyPatternOf(). Cheap.
 [[nodiscard]] QByteArray groupPatternOf(QByteArrayView key);
+/// The glob of the keys whose holds are similar to this key's: the declared group, or else jobPatternOf(). A group can
+/// contain several jobs.
+[[nodiscard]] QByteArray peerPatternOf(QByteArrayView key);
 
 /// The deadline that the library keeps in the value instead of a TTL, in ms since the epoch. A time in the past
 /// counts only for libraries that are known to store deadlines, because others store when the lock was acquired.

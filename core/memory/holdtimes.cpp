@@ -104,6 +104,13 @@ HoldTimesKeeper::HoldTimesKeeper(const QList<ConnectionSpec>& specs, std::shared
     , m_history(std::move(history))
 {
     QObject::connect(&m_save, &QTimer::timeout, &m_save, [this] { save(true); });
+    if (m_file.isEmpty())
+        return;
+
+    // A single scan can end before the server is identified. The keys of a former server can only list a possible lock.
+    const QList<QJsonObject> sections = readHoldSections(m_file).value_or(QList<QJsonObject>());
+    if (!sections.isEmpty())
+        m_history->lockKeys().addStored(sections.first().value(u"lock_keys").toArray());
 }
 
 bool HoldTimesKeeper::follow(const ServerLineage& lineage)

@@ -94,6 +94,12 @@ QString nothingSeenAdvice(const ProblemReport& diagnosis)
                             "expected a lock, observe for longer with --duration, and check the server address.");
 }
 
+QString unrecognizedLockAdvice()
+{
+    return IncidentText::tr("The lock may also be unrecognized, if neither its name nor its value suggests a lock. To "
+                            "name it, use diagnose --key KEY or --match GLOB, or run families --mark KEY lock.");
+}
+
 /// One line for each group, except for a lock that one of the `entries` describes.
 QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentSection>& entries, bool isFull)
 {
@@ -134,7 +140,7 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull, bo
     if (const QString counts = groupCountsLine(diagnosis, isFull); statesTotals && !counts.isEmpty())
         lines += counts;
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
-        lines += nothingSeenAdvice(diagnosis);
+        lines << nothingSeenAdvice(diagnosis) << unrecognizedLockAdvice();
 
     // Nearly every large server has skipped keys, and they matter only if the report would otherwise pass the server.
     const auto isSample = [](const BlindSpot& spot) { return spot.kind == BlindSpot::Kind::SampledKeys; };

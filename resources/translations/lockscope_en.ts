@@ -350,6 +350,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>left out: %n matching possible locks whose values look like data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</source>
+        <translation>
+            <numerusform>left out: %n matching possible lock whose value looks like data (%1). --possible does not include such keys. To release it, pass its KEY with --any-token</numerusform>
+            <numerusform>left out: %n matching possible locks whose values look like data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Restore %n locks with their previous values and remaining TTLs? Type yes: </source>
         <translation>
             <numerusform>Restore %n lock with its previous value and remaining TTL? Type yes: </numerusform>

@@ -3787,6 +3787,10 @@
         <translation>任务可能尚未到执行时间，也可能正在其进程内部等待。如果预期应有锁，请用 --duration 延长观察时间，并检查数据库编号。</translation>
     </message>
     <message>
+        <source>The lock may also be unrecognized, if neither its name nor its value suggests a lock. To name it, use diagnose --key KEY or --match GLOB, or run families --mark KEY lock.</source>
+        <translation>如果键名和值都不像锁，该锁也可能未被识别。要指定该锁，请使用 diagnose --key KEY 或 --match GLOB，或运行 families --mark KEY lock。</translation>
+    </message>
+    <message>
         <source>Search</source>
         <translation>搜索</translation>
     </message>
@@ -6879,6 +6883,16 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>已排除：%n 个匹配但可能不是锁的键（使用 --possible 可包含这些键）</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>left out: %n matching possible locks whose values look like data (%1). --possible does not include such keys. To release one, pass its KEY with --any-token</source>
+        <translation>
+            <numerusform>已排除：%n 个匹配的疑似锁，其值看起来像数据（%1）。--possible 不包含这类键。要释放其中一个，请传入其 KEY 并加上 --any-token</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>listed locks that could also be data: %1. A force-release by pattern or filter includes them only with --possible</source>
+        <translation>列出的锁中也可能是数据的：%1 个。按模式或筛选条件强制释放时，只有加上 --possible 才会包含这些锁</translation>
     </message>
     <message>
         <source>preview the restore</source>
@@ -13345,6 +13359,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the value is a number, which may be a counter or a setting</source>
         <translation>值是数字，可能是计数器或设置</translation>
+    </message>
+    <message>
+        <source>the value is a note and the key has no TTL, so it could also be data</source>
+        <translation>值是一条备注，且键没有 TTL，因此也可能是数据</translation>
     </message>
     <message>
         <source>the value is a status rather than a holder, and the key has no TTL</source>
@@ -22292,6 +22310,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>fields of the JSON token</source>
         <translation>JSON 令牌中的字段</translation>
+    </message>
+    <message>
+        <source>clients were seen to acquire and release the key</source>
+        <translation>已观察到客户端获取并释放该键</translation>
+    </message>
+    <message>
+        <source>a start time in the JSON token</source>
+        <translation>JSON 令牌中的开始时间</translation>
     </message>
     <message>
         <source>the worker ID in the token</source>

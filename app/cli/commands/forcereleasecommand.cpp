@@ -3,6 +3,7 @@
 #include "base/errortext.h"
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "cli/commands/commands.h"
 #include "cli/options/commandtarget.h"
 #include "cli/options/rawargument.h"
@@ -141,6 +142,12 @@ void noteOmissions(Session& session, const ReleaseSelection& selection)
 {
     if (selection.possibleCount() > 0)
         session.note(leftOutText(selection.possibleCount()));
+    // The exit code does not show these keys, so --quiet must not hide them.
+    if (selection.onlyByNameCount() > 0)
+        session.complain(Cli::tr("left out: %n matching possible locks whose values look like data (%1). --possible "
+                                 "does not include such keys. To release one, pass its KEY with --any-token",
+            nullptr, pluralCount(selection.onlyByNameCount()))
+                             .arg(selection.onlyByNameText()));
     const Coverage& coverage = selection.coverage();
     for (const BlindSpot& spot : coverage.blindSpots()) {
         if (spot.couldChangeAnswer)

@@ -196,6 +196,12 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         = std::ranges::count_if(snapshot.locks, [](const LockRecord& lock) { return stuckScore(lock) > 0; });
     if (problems > 0 && !m_stuck && session.streams().outIsTerminal)
         session.note(Cli::tr("possibly stuck locks found: %1. Add --stuck to see the evidence").arg(problems));
+    const auto unselected = std::ranges::count_if(
+        snapshot.locks, [](const LockRecord& lock) { return !isPossible(lock) && verdictOf(lock) != Verdict::Lock; });
+    if (unselected > 0)
+        session.note(Cli::tr("listed locks that could also be data: %1. A force-release by pattern or filter includes "
+                             "them only with --possible")
+                         .arg(unselected));
     for (const QString& omission : omissionTexts(snapshot.status, invocation().deployment.specs.first().user))
         session.note(omission);
     if (isSampled && snapshot.locks.empty())

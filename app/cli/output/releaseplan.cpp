@@ -354,6 +354,12 @@ QString restoreOutcomeText(const RestoreResult& result)
     return Cli::tr("outcome unknown; the action was not retried");
 }
 
+void writeLeftOutCounts(JsonWriter& json, const ReleaseSelection& selection)
+{
+    json.field("possible", selection.possibleCount() + selection.onlyByNameCount());
+    json.field("only_by_name_count", selection.onlyByNameCount());
+}
+
 } // namespace
 
 QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style)
@@ -432,7 +438,7 @@ QByteArray planJson(const ReleaseReview& review, const ReleaseSelection& selecti
             writeTarget(json, review, i, expected);
     }
     json.endArray();
-    json.field("possible", selection.possibleCount());
+    writeLeftOutCounts(json, selection);
     writeCoverage(json, selection.coverage());
     json.endObject();
     return json.take() + '\n';
@@ -552,7 +558,7 @@ QByteArray resultsJson(const QList<ForceReleaseResult>& results, const ReleaseSe
         text += (i > 0 ? "," : "") + releaseResultToJson(results.at(i));
     JsonWriter rest;
     rest.beginObject();
-    rest.field("possible", selection.possibleCount());
+    writeLeftOutCounts(rest, selection);
     writeCoverage(rest, selection.coverage());
     rest.endObject();
     return text + "]," + rest.take().sliced(1) + '\n';

@@ -39,7 +39,7 @@ void restorePeerComparison(LockRecord& record, const HoldEvidence& hold, SteadyT
     doubts.usualHoldMs = quint32(std::min<qint64>(hold.exceededUsualHold.count(), std::numeric_limits<quint32>::max()));
     doubts.usualHolds = quint32(hold.comparedHolds);
     doubts.holdFactorLog2 = quint8(std::bit_width(quint64(held / hold.exceededUsualHold)) - 1);
-    doubts.pattern = groupPatternOf(record.key);
+    doubts.pattern = peerPatternOf(record.key);
     record.extras.set(&LockExtras::doubts, std::make_shared<const LockDoubts>(std::move(doubts)));
 }
 

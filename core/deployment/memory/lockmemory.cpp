@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "deployment/memory/lockmemory.h"
 
+#include "assessment/advice/applicationdata.h"
 #include "assessment/deadlinereading.h"
 #include "assessment/holdage.h"
 #include "assessment/rules/rules.h"
@@ -11,6 +12,7 @@
 #include "base/logging.h"
 #include "deployment/livedeployment.h"
 #include "families/familyregistry.h"
+#include "families/heuristics/plainfamily.h"
 #include "families/separatelocks.h"
 #include "memory/leadfile.h"
 #include "memory/oldestholds.h"
@@ -77,12 +79,25 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
     return origin == ServerOrigin::Unidentified ? source.isOfLiveSource || hasHold : source.isOfLiveSource && hasHold;
 }
 
+/// Whether a watch or a trace has seen clients use the key as a lock, and the key does not hold data now.
+bool wasSeenUsedAsLock(const LockRecord& lock, const UsedLockKeys& keys)
+{
+    const HoldEvidence& evidence = evidenceIn(lock);
+    // Clients also poll ordinary data.
+    if (wasTracedAsBlocking({ lock.database, lock.key }, evidence))
+        return evidence.refusals > 0 || !mayHoldApplicationData(lock);
+
+    const bool isString = lock.type == KeyType::String && lock.hasToken;
+    return isString && keys.contains(lock.key) && mayBeUsedLock({ lock.key, lock.token });
+}
+
 /// One read sees neither the age that an earlier read has erased, nor that clients use a doubtful key as a lock.
-SharedLock withEarlierVerdict(const SharedLock& read, SteadyTime heldSince, SteadyTime now)
+SharedLock withEarlierVerdict(const SharedLock& read, bool isUsedAsLock, SteadyTime heldSince, SteadyTime now)
 {
     if (verdictAt(read->confidence) == Verdict::Lock)
         return assess(*read, now).isWarning() ? read : withPresumedAge(read, heldSince, now);
-    if (read->family == FamilyId::None || !wasTracedAsBlocking({ read->database, read->key }, evidenceIn(*read)))
+    if (read->family == FamilyId::None
+        || !(isUsedAsLock || wasTracedAsBlocking({ read->database, read->key }, evidenceIn(*read))))
         return read;
 
     LockRecord lock = *read;
@@ -652,8 +667,9 @@ void LockMemory::apply(ReleaseImpact& impact)
         seen.heldMs = heldMs;
         seen.heldBound = HeldBound::AtLeast;
     }
+    impact.isUsedAsLock = wasSeenUsedAsLock(*impact.known, m_holds->lockKeys());
     if (!m_watch || !m_follows)
-        impact.known = withEarlierVerdict(impact.known, shown.surelyHeldSince(), seen.at);
+        impact.known = withEarlierVerdict(impact.known, impact.isUsedAsLock, shown.surelyHeldSince(), seen.at);
     if (!m_watch) {
         m_holdTimes.follow(m_places.lineage);
         impact.known = withReviewedLease(impact.known, *m_holds, seen.at);

@@ -32,8 +32,10 @@ Recognition weighExplicit(const StringEvidence& seen, const Recognition& own)
     Recognition named { std::max(own.confidence, leastLockConfidence), namedByOperator };
     if (seen.hasTtl)
         named = seen.isShaped() ? Recognition { 0.9F, namedWithToken } : Recognition { 0.7F, namedWithTtl };
-    if (own.confidence >= leastLockConfidence)
+    if (own.confidence >= leastLockConfidence) {
+        named.doubt = own.doubt;
         return named;
+    }
     const bool isData = seen.value.kind == ValueKind::Data || seen.value.kind == ValueKind::Text
         || (seen.value.isWrapped && seen.value.kind != ValueKind::Random);
     if (isData && !(seen.value.namesHolder && seen.hasTtl))
@@ -71,6 +73,43 @@ bool mayShareLockToken(const KeySample& sample)
         && !name.ofAddress && !name.ofListing;
 }
 
+bool mayNameUsedLock(QByteArrayView key)
+{
+    const NameSense name = nameSenseOf(key);
+    if (name.ofPresence || name.ofAddress || name.ofDescription || name.ofOtherLock || name.ofSignIn
+        || isKnownAuxiliary(key))
+        return false;
+
+    // `rebuild_index` locks the index, whereas `index:7` stores one.
+    const bool isOfWork = name.ofOperation || name.ofActivity || name.ofWork || name.endsInLock;
+    const bool isLastWordWork = name.endsInOperation || name.endsInActivity || name.endsInLock;
+    const bool isDataClear = !name.ofData || (isOfWork && name.dataIsResource);
+    const bool isSecretClear = !name.ofSecret || (isLastWordWork && name.dataIsResource);
+    const bool isMeasureClear = !name.ofMeasure || (isOfWork && name.measureIsResource);
+    return isDataClear && isSecretClear && isMeasureClear && (isOfWork || (!name.ofOutcome && !name.ofListing));
+}
+
+bool mayBeUsedLock(const KeySample& sample)
+{
+    if (sample.type != KeyType::String)
+        return false;
+
+    const ValueKind kind = valueSenseOf(sample.value).kind;
+    const bool isData
+        = kind == ValueKind::Data || kind == ValueKind::Text || kind == ValueKind::Number || kind == ValueKind::Off;
+    return !isData && mayNameUsedLock(sample.key);
+}
+
+bool mayBeCycledLock(const KeySample& sample)
+{
+    if (sample.type != KeyType::String)
+        return false;
+
+    // A cache serializes the identifiers that it stores.
+    const ValueSense value = valueSenseOf(sample.value);
+    return value.isGenerated() && !value.isWrapped && mayNameUsedLock(sample.key);
+}
+
 bool isKnownAuxiliary(QByteArrayView key)
 {
     const WordLists& lists = wordLists();
@@ -104,7 +143,7 @@ Recognition PlainFamily::recognise(const KeySample& sample) const
     if (!sample.explicitMatch)
         return own;
     Recognition named = weighExplicit(seen, own);
-    named.own = isNothing ? 0 : own.confidence;
+    named.own = isNothing ? 0 : own.ownConfidence();
     return named;
 }
 

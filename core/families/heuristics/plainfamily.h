@@ -30,6 +30,13 @@ inline constexpr qint64 longestNamelessMs = 300'000;
 [[nodiscard]] bool mayBeRenewedLock(const KeySample& sample);
 /// Whether this string would be a lock if a known lock had the same token.
 [[nodiscard]] bool mayShareLockToken(const KeySample& sample);
+/// Whether the name leaves room for a lock. It does not if it indicates a cache entry, a session, a login code or a
+/// one-time link, which are created and deleted too.
+[[nodiscard]] bool mayNameUsedLock(QByteArrayView key);
+/// Whether this string is a lock if its key has been seen used as one: neither its name nor its value indicates data.
+[[nodiscard]] bool mayBeUsedLock(const KeySample& sample);
+/// Whether repeated creation and deletion with values like this one would indicate that the string is a lock.
+[[nodiscard]] bool mayBeCycledLock(const KeySample& sample);
 
 /// Whether a key's name says that it is a lock (locks/names/namewords.h).
 [[nodiscard]] bool hasLockLikeName(QByteArrayView key);

@@ -28,6 +28,9 @@ constexpr const char* nameIsOfMeasure
 constexpr const char* onlyOneWord = QT_TRANSLATE_NOOP("lockscope::Doubts",
     "'lock' is only part of a longer word in the key name, and the value does not identify a holder");
 
+constexpr const char* noteMayBeData
+    = QT_TRANSLATE_NOOP("lockscope::Doubts", "the value is a note and the key has no TTL, so it could also be data");
+
 constexpr const char* mayBeLockout = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key name and the TTL suggest an account lockout after failed sign-in attempts");
 
@@ -55,18 +58,23 @@ bool isLockRecord(const StringEvidence& seen, const NameSense& name, LockWord wo
         || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !isOfAccount)));
 }
 
-/// `deploy:lock` = `hotfix in progress, ask user-1`
-bool isLockSentence(const StringEvidence& seen, const NameSense& name, LockWord word)
+/// `deploy:lock` = `hotfix in progress, ask alice`
+Recognition weighNote(const StringEvidence& seen, const NameSense& name, LockWord word)
 {
     const QByteArray& text = seen.sample.value;
-    if (word != LockWord::Lock || !isUnambiguous(name) || text.size() > maximumShapeBytes
-        || text.trimmed().contains('\n'))
-        return false;
-    // Without a TTL, the text must say who holds the lock or since when, unlike a label or a list of codes.
+    const bool isOneLine = text.size() <= maximumShapeBytes && !text.trimmed().contains('\n');
     const bool isLocation = text.startsWith('/') || text.contains("://");
-    const bool isNote
+    if (word != LockWord::Lock || !isUnambiguous(name) || !isOneLine || (isLocation && !seen.hasTtl))
+        return doubted(0.3F, seen.hasTtl ? plainNameAndTtl : lockLikeName, valueIsData);
+    if (seen.hasTtl)
+        return { 0.6F, nameAndRecord };
+
+    // A note that says neither who holds the lock nor since when could be a label, which no pattern may select.
+    const bool saysWhoOrWhen
         = seen.value.saysLocked || text.contains(" by ") || text.contains('@') || std::ranges::any_of(text, isDigit);
-    return seen.hasTtl || (isNote && !isLocation);
+    if (saysWhoOrWhen)
+        return { 0.55F, nameAndRecord };
+    return { .confidence = leastLockConfidence, .rule = nameAndRecord, .doubt = noteMayBeData, .own = 0.3F };
 }
 
 /// A number without a TTL is a lock if it counts attempts at running work, or if it is a process ID or a random number.
@@ -132,10 +140,11 @@ Recognition weighNamed(const StringEvidence& seen, LockWord word)
 {
     const char* rule = seen.hasTtl ? plainNameAndTtl : lockLikeName;
     const NameSense name = nameSenseOf(seen.sample.key);
-    if (seen.value.kind == ValueKind::Data || seen.value.kind == ValueKind::Text) {
-        const bool isLock
-            = seen.value.kind == ValueKind::Data ? isLockRecord(seen, name, word) : isLockSentence(seen, name, word);
-        return isLock ? Recognition { seen.hasTtl ? 0.6F : 0.55F, nameAndRecord } : doubted(0.3F, rule, valueIsData);
+    if (seen.value.kind == ValueKind::Text)
+        return weighNote(seen, name, word);
+    if (seen.value.kind == ValueKind::Data) {
+        return isLockRecord(seen, name, word) ? Recognition { seen.hasTtl ? 0.6F : 0.55F, nameAndRecord }
+                                              : doubted(0.3F, rule, valueIsData);
     }
     if (!seen.isShaped() && name.ofMeasure && !locksMeasure(seen, name))
         return seen.hasTtl ? doubted(0.3F, rule, nameIsOfMeasure) : Recognition {};

@@ -5,6 +5,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/bytetests.h"
+#include "families/model/recordfields.h"
 #include "families/model/tokencontents.h"
 #include "families/model/tokenshape.h"
 
@@ -27,6 +28,7 @@ constexpr const char* epochRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a Unix 
 constexpr const char* guessedTimeRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a number in the token that looks like a timestamp");
 constexpr const char* jsonRule = QT_TRANSLATE_NOOP("lockscope::Rules", "fields of the JSON token");
+constexpr const char* recordTimeRule = QT_TRANSLATE_NOOP("lockscope::Rules", "a start time in the JSON token");
 constexpr const char* shedLockRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "a timestamp and host name in ShedLock's format");
 constexpr const char* isoTimeRule = QT_TRANSLATE_NOOP("lockscope::Rules", "an ISO 8601 timestamp in the token");
@@ -50,13 +52,60 @@ constexpr JsonField jsonFields[] = {
     { "process_id", "pid" },
     { "thread", "thread" },
     { "thread_id", "thread" },
-    { "created_at", "created_at" },
 };
 
 void append(QList<OwnerHint>& hints, const char* name, const QByteArray& value, const char* rule)
 {
     if (!value.isEmpty())
         hints.append({ name, displayText(value, 80), rule });
+}
+
+/// A Unix time or an ISO date as ms since the epoch; 0 for other text. Without a zone, a date could be off by hours.
+qint64 timeOfRecordField(QString text)
+{
+    const QByteArray bytes = text.toLatin1();
+    if (const std::optional<TokenTime> time = timeInToken(bytes); time && time->size == bytes.size())
+        return time->ms;
+
+    const QDateTime date = QDateTime::fromString(text.replace(u' ', u'T'), Qt::ISODateWithMs);
+    return date.isValid() && date.timeSpec() != Qt::LocalTime ? date.toMSecsSinceEpoch() : 0;
+}
+
+QString textOfRecordField(const QJsonValue& value)
+{
+    if (!value.isDouble())
+        return value.toString();
+
+    const qint64 whole = value.toInteger(-1);
+    return whole >= 0 ? QString::number(whole) : QString::number(value.toDouble(), 'f', 3);
+}
+
+/// Each start is an upper bound of the age, so the latest one that has passed is the best.
+void appendRecordStart(QList<OwnerHint>& hints, const QJsonObject& record)
+{
+    constexpr QLatin1StringView hintName("created_at");
+    constexpr qint64 clockSkewMs = 5000;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+
+    // A field that has the name of the hint is passed on as it is written.
+    QString start = textOfRecordField(record.value(hintName));
+    qint64 startMs = 0;
+    for (auto field = record.begin(); field != record.end(); ++field) {
+        const QString text = textOfRecordField(field.value());
+        const qint64 ms = namesHoldStart(field.key().toUtf8()) ? timeOfRecordField(text) : 0;
+        if (ms <= startMs || ms > nowMs + clockSkewMs)
+            continue;
+
+        startMs = ms;
+        start = field.key() == hintName ? text : rfc3339(QDateTime::fromMSecsSinceEpoch(ms));
+    }
+    append(hints, "created_at", start.toUtf8(), recordTimeRule);
+}
+
+/// Whether only the position or the name of a number suggests that it is the start of the hold.
+bool isGuessedTime(const OwnerHint& hint)
+{
+    return qstrcmp(hint.rule, guessedTimeRule) == 0 || qstrcmp(hint.rule, recordTimeRule) == 0;
 }
 
 QList<OwnerHint> fromJson(const QByteArray& token)
@@ -78,6 +127,7 @@ QList<OwnerHint> fromJson(const QByteArray& token)
         else if (value.isDouble())
             append(hints, known.name, QByteArray::number(value.toInteger()), jsonRule);
     }
+    appendRecordStart(hints, object);
     return hints;
 }
 
@@ -124,7 +174,7 @@ QList<OwnerHint> ownerHintsByShape(const QByteArray& token)
 {
     if (std::optional<QList<OwnerHint>> timed = fromIsoTime(token))
         return std::move(*timed);
-    if (token.startsWith('{') && tokenShape(token) == TokenShape::Json)
+    if (token.startsWith('{') && token.endsWith('}'))
         return fromJson(token);
     if (token.startsWith("ADDED:"))
         return fromShedLock(token);
@@ -217,8 +267,8 @@ AgeEvidence ageEvidenceOf(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 
     for (const OwnerHint& hint : hints) {
         if (evidence.tokenMs >= 0 || hint.name != "created_at")
             continue;
-        evidence.tokenMs = ageOf(QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch());
-        evidence.isTokenTimeGuessed = qstrcmp(hint.rule, guessedTimeRule) == 0;
+        evidence.tokenMs = ageOf(timeOfRecordField(hint.value));
+        evidence.isTokenTimeGuessed = isGuessedTime(hint);
     }
     return evidence;
 }
@@ -227,8 +277,7 @@ bool hasGuessedAge(const LockRecord& record)
 {
     if (!record.hasToken || record.heldBound(record.verifiedAt) != HeldBound::AtMost)
         return false;
-    return std::ranges::any_of(FamilyRegistry::instance().ownerHints(record.family, record.token),
-        [](const OwnerHint& hint) { return qstrcmp(hint.rule, guessedTimeRule) == 0; });
+    return std::ranges::any_of(FamilyRegistry::instance().ownerHints(record.family, record.token), isGuessedTime);
 }
 
 } // namespace lockscope

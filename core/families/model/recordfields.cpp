@@ -1,11 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/model/recordfields.h"
 
+#include "base/text/letters.h"
 #include "families/model/tokenshape.h"
 #include "locks/names/namevocabulary.h"
 #include "locks/names/wordset.h"
 
+#include <QByteArray>
+
 namespace lockscope {
+
+namespace {
+
+/// Whether `letters` consists of qualifiers and, unless `hasStart`, one word for the start.
+bool spellsHoldStart(QByteArrayView letters, bool hasStart)
+{
+    if (letters.isEmpty())
+        return hasStart;
+
+    const auto continuesWith = [letters](const WordList& words, bool isStarted) {
+        return words.any([&](QByteArrayView word) {
+            return letters.startsWith(word) && spellsHoldStart(letters.sliced(word.size()), isStarted);
+        });
+    };
+    return continuesWith(wordLists().startFields, true) || continuesWith(wordLists().startQualifiers, hasStart);
+}
+
+} // namespace
+
+bool namesHoldStart(QByteArrayView field)
+{
+    // Some spellings have no word boundaries, so only the letters count.
+    QByteArray letters = field.toByteArray().toLower();
+    letters.removeIf([](char c) { return !isLetter(c); });
+    return letters.size() <= longestNameWord && spellsHoldStart(letters, false);
+}
 
 void RecordFields::add(QByteArrayView field)
 {

@@ -28,4 +28,8 @@ struct RecordFields {
 /// value need not be well formed. Other formats have no fields.
 [[nodiscard]] RecordFields recordFieldsOf(QByteArrayView record);
 
+/// Whether a field name in any spelling (`createdAt`, `LOCKED_SINCE`, `starttime`) names the start of a hold, rather
+/// than its deadline or its latest renewal.
+[[nodiscard]] bool namesHoldStart(QByteArrayView field);
+
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "locks/names/namewords.h"
 
 #include <QStringBuilder>
+#include <QVarLengthArray>
 
 #include <algorithm>
 #include <utility>
@@ -114,14 +115,129 @@ QByteArray patternOfSegments(QByteArrayView key)
     return pattern;
 }
 
+/// Bytes beyond ASCII are the letters of other scripts.
+bool isLetterOfName(char c) { return isLetter(c) || uchar(c) >= 0x80; }
+
+bool hasWordLeft(QByteArrayView pattern) { return std::ranges::any_of(pattern, isLetterOfName); }
+
+/// A run of letters and digits, or a whole UUID, since some of its parts may have no digit.
+struct SegmentPart {
+    QByteArrayView gap; ///< the punctuation before it
+    QByteArrayView text;
+};
+
+qsizetype segmentPartSize(QByteArrayView rest)
+{
+    constexpr QByteArrayView uuid("xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx");
+    const auto fitsUuid = [](char c, char form) { return form == '-' ? c == '-' || c == '_' : isHexDigit(c); };
+    if (rest.size() >= uuid.size() && std::ranges::equal(rest.first(uuid.size()), uuid, fitsUuid))
+        return uuid.size();
+
+    return std::ranges::find_if(rest, [](char c) { return !isLetterOfName(c) && !isDigit(c); }) - rest.begin();
+}
+
+QVarLengthArray<SegmentPart, 8> partsOfSegment(QByteArrayView rest)
+{
+    QVarLengthArray<SegmentPart, 8> parts;
+    while (!rest.isEmpty()) {
+        const qsizetype gap
+            = std::ranges::find_if(rest, [](char c) { return isLetterOfName(c) || isDigit(c); }) - rest.begin();
+        const qsizetype size = segmentPartSize(rest.sliced(gap));
+        parts.append({ rest.first(gap), rest.sliced(gap, size) });
+        rest = rest.sliced(gap + size);
+    }
+    return parts;
+}
+
+/// Whether the text is a piece of a Base64 identifier, whose other pieces can be letters without a digit.
+bool isPieceOfBase64(QByteArrayView text)
+{
+    const qsizetype capitals = std::ranges::count_if(text, isCapital);
+    const qsizetype smalls = std::ranges::count_if(text, isSmall);
+    return capitals > 1 && smalls > 0 && 2 * capitals > smalls;
+}
+
+/// The words of a part, with a star for its identifier.
+QByteArray patternOfPart(QByteArrayView text, bool isBesideBase64)
+{
+    if (std::ranges::any_of(text, isDigit))
+        return isBesideBase64 && isPieceOfBase64(text) ? QByteArray("*") : patternAroundNumber(text);
+
+    // Abbreviations such as `pdf` are short, whereas the random end of a pod's name has five consonants.
+    constexpr qsizetype longestAbbreviation = 4;
+    const auto isConsonant = [](char c) { return isLetter(c) && !QByteArrayView("aeiouy").contains(lowered(c)); };
+    const bool isUnpronounceable = text.size() > longestAbbreviation && std::ranges::all_of(text, isConsonant);
+    const bool isRandom = isBesideBase64 ? isPieceOfBase64(text) || !readsAsWords(text) : isUnpronounceable;
+    return isRandom ? QByteArray("*") : text.toByteArray();
+}
+
+/// For a segment that has a digit. One star stands for adjacent identifiers, such as the parts of a date.
+QByteArray patternOfSegmentWords(QByteArrayView segment)
+{
+    if (!hasWordLeft(segment))
+        return "*";
+
+    const QVarLengthArray<SegmentPart, 8> parts = partsOfSegment(segment);
+    const bool hasBase64 = std::ranges::any_of(parts,
+        [](const SegmentPart& part) { return isPieceOfBase64(part.text) && std::ranges::any_of(part.text, isDigit); });
+
+    QByteArray pattern;
+    for (const SegmentPart& part : parts) {
+        const QByteArray words = part.text.isEmpty() ? QByteArray() : patternOfPart(part.text, hasBase64);
+        if (!pattern.endsWith('*'))
+            pattern.append(words.startsWith('*') ? part.gap.first(std::min<qsizetype>(part.gap.size(), 1)) : part.gap);
+        else if (words.startsWith('*'))
+            pattern.chop(1);
+        else if (!words.isEmpty() && !part.gap.isEmpty())
+            pattern.append(part.gap.back());
+        pattern.append(words);
+    }
+    return hasWordLeft(pattern) ? pattern : QByteArray("*");
+}
+
+QByteArray patternWithAllWords(QByteArrayView key)
+{
+    const bool isCut = key.size() > longestPattern;
+    QByteArrayView rest = isCut ? key.first(longestPattern) : key;
+
+    QByteArray pattern;
+    while (!rest.isEmpty()) {
+        const QByteArrayView segment = rest.first(std::ranges::find_if(rest, isSeparator) - rest.begin());
+        if (std::ranges::any_of(segment, isDigit))
+            pattern.append(patternOfSegmentWords(segment));
+        else
+            pattern.append(segment);
+
+        rest = rest.sliced(segment.size());
+        if (!rest.isEmpty()) {
+            pattern.append(rest.front());
+            rest = rest.sliced(1);
+        }
+    }
+
+    if (isCut && !pattern.endsWith('*'))
+        pattern += '*';
+    return pattern;
+}
+
 } // namespace
 
 QByteArray keyPatternOf(QByteArrayView key)
 {
     QByteArray pattern = patternOfSegments(key);
     if (pattern == "*" && key.size() <= longestPattern && std::ranges::any_of(key, isDigit))
-        return patternAroundNumber(key);
-    return pattern;
+        pattern = patternAroundNumber(key);
+    if (hasWordLeft(pattern))
+        return pattern;
+
+    QByteArray withWords = patternWithAllWords(key);
+    return hasWordLeft(withWords) ? withWords : pattern;
+}
+
+QByteArray jobPatternOf(QByteArrayView key)
+{
+    QByteArray pattern = patternWithAllWords(key);
+    return hasWordLeft(pattern) ? pattern : keyPatternOf(key);
 }
 
 bool wasInStarGroup(QByteArrayView key) { return patternOfSegments(key) == "*" && keyPatternOf(key) != "*"; }

@@ -48,6 +48,8 @@ constexpr auto wordListsByName = std::to_array<std::pair<QByteArrayView, WordLis
     { "holder-fields", &WordLists::holderFields },
     { "lock-fields", &WordLists::lockFields },
     { "context-fields", &WordLists::contextFields },
+    { "start-fields", &WordLists::startFields },
+    { "start-qualifiers", &WordLists::startQualifiers },
     { "other-fields", &WordLists::otherFields },
     { "envelope-fields", &WordLists::envelopeFields },
     { "off-values", &WordLists::offValues },

@@ -80,6 +80,8 @@ struct WordLists {
     WordList holderFields;
     WordList lockFields;
     WordList contextFields;
+    WordList startFields;
+    WordList startQualifiers;
     WordList otherFields;
     WordList envelopeFields;
     WordList offValues;

@@ -406,6 +406,7 @@ struct ReleaseImpact {
     bool mayHaveMoreKeys = false; ///< the search for `seen.together` and `ofSameThread` was cut short
     ServerIdentity server {}; ///< the one that was read; its address is `seen.node`
     AgeDoubt idleDoubt = AgeDoubt::Unchecked; ///< why `seen.idleSeconds` may exceed the age of the hold
+    bool isUsedAsLock = false; ///< a watch or a trace has seen clients use the key as a lock
 };
 
 } // namespace lockscope

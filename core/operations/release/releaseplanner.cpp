@@ -149,7 +149,8 @@ QString doubtOf(const ReleaseCandidate& candidate)
     const bool isKnown = candidate.impact && candidate.impact->known;
     if (holdsApplicationData(isKnown ? *candidate.impact->known : candidate.seen))
         return ReviewText::tr("the value is application data, unlike the values that clients write to acquire the key");
-    if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock)
+    const bool isUsedAsLock = candidate.impact && candidate.impact->isUsedAsLock;
+    if (candidate.mark == KeyMark::Lock || verdictOf(candidate.seen) == Verdict::Lock || isUsedAsLock)
         return {};
     if (const QString doubt = doubtText(candidate.seen); !doubt.isEmpty())
         return doubt;

@@ -107,9 +107,12 @@ ReleaseSelection ReleaseSelection::ofListing(
     const bool hasAgeCondition = !rules.filter.ageThresholds().isEmpty();
     QByteArrayList unmeasured;
     for (const LockRecord& lock : locks) {
-        // Data that only has a matching name is not even a possible lock, so no option selects it.
-        if (verdictOf(lock) == Verdict::None && isPossible(lock))
+        // Only the pattern suggests a lock, and the value looks like data, so no option selects the key.
+        if (verdictOf(lock) == Verdict::None && isPossible(lock)) {
+            if (selection.matches(lock))
+                selection.m_onlyByName.append(lock.key);
             continue;
+        }
         if (verdictOf(lock) != Verdict::Lock && !rules.includesPossible)
             selection.m_possible += selection.matches(lock) ? 1 : 0;
         else if (dependsOnUnmeasuredCount(rules.filter, lock, now))
@@ -122,6 +125,7 @@ ReleaseSelection ReleaseSelection::ofListing(
     std::ranges::sort(selection.m_locks, [](const Selected& a, const Selected& b) {
         return std::tie(a.lock.key, a.lock.database) < std::tie(b.lock.key, b.lock.database);
     });
+    std::ranges::sort(selection.m_onlyByName);
     selection.noteOmissions();
     if (!unmeasured.isEmpty()) {
         selection.m_coverage.add({ BlindSpot::Kind::NotChecked,
@@ -162,6 +166,8 @@ ReleaseSelection ReleaseSelection::ofKeys(const QList<NamedHold>& holds, bool is
     selection.m_includesOtherKeys = selection.m_named.size() == 1 && !isOnlyNamed;
     return selection;
 }
+
+QString ReleaseSelection::onlyByNameText() const { return firstKeysText(m_onlyByName); }
 
 void ReleaseSelection::liftDefaultLimit()
 {

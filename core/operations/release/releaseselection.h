@@ -44,7 +44,12 @@ public:
     [[nodiscard]] qsizetype batchCount() const { return m_batches; } ///< taken so far
     [[nodiscard]] qsizetype limit() const { return m_safety.maximumLocksPerAct; } ///< locks per action
     [[nodiscard]] const QStringList& limitFaults() const { return m_safety.faults; } ///< why the limit is one lock
-    [[nodiscard]] qsizetype possibleCount() const { return m_possible; } ///< matching possible locks that were left out
+    /// Matching keys that were left out, and that Rules::includesPossible would select.
+    [[nodiscard]] qsizetype possibleCount() const { return m_possible; }
+    /// Matching keys that a list shows as possible locks, but that only their own name selects.
+    [[nodiscard]] qsizetype onlyByNameCount() const { return m_onlyByName.size(); }
+    /// The first few of those keys, for a message.
+    [[nodiscard]] QString onlyByNameText() const;
     [[nodiscard]] qsizetype skippedCount() const { return m_skipped.size(); } ///< locks with an unproven age
     /// Whether the age of a selected lock was proven by its idle time.
     [[nodiscard]] bool usesIdleTime() const { return m_usesIdleTime; }
@@ -91,6 +96,7 @@ private:
     QList<Selected> m_presumed; ///< match only by evidence that may be about an earlier hold
     QMap<QString, QByteArrayList> m_unprovenAges; ///< the keys of `m_skipped`, by cause
     QByteArrayList m_unknownAges; ///< keys that do not match as listed, but might at their true age
+    QByteArrayList m_onlyByName;
     qsizetype m_possible = 0;
     qsizetype m_taken = 0;
     qsizetype m_batches = 0;

@@ -254,20 +254,34 @@ void AnnouncedHolds::forget(QByteArrayView key)
     m_parts[partOf(hashed)].remove(hashed);
 }
 
-void AnnouncedHolds::rememberName(QByteArrayView key, FamilyId family)
+AnnouncedHolds::Name& AnnouncedHolds::nameOf(QByteArrayView key)
 {
     m_names.resize(rememberedNames);
     const size_t hash = qHash(key);
-    m_names[hash % rememberedNames] = { quint32(hash / rememberedNames), family };
+    Name& name = m_names[hash % rememberedNames];
+    if (name.hash != quint32(hash / rememberedNames))
+        name = { .hash = quint32(hash / rememberedNames) };
+    return name;
 }
 
-FamilyId AnnouncedHolds::familyOfName(QByteArrayView key) const
+AnnouncedHolds::Name AnnouncedHolds::findName(QByteArrayView key) const
 {
     if (m_names.empty())
-        return FamilyId::None;
+        return {};
+
     const size_t hash = qHash(key);
     const Name& name = m_names[hash % rememberedNames];
-    return name.hash == quint32(hash / rememberedNames) ? name.family : FamilyId::None;
+    return name.hash == quint32(hash / rememberedNames) ? name : Name();
+}
+
+void AnnouncedHolds::rememberName(QByteArrayView key, FamilyId family) { nameOf(key).family = family; }
+
+FamilyId AnnouncedHolds::familyOfName(QByteArrayView key) const { return findName(key).family; }
+
+void AnnouncedHolds::noteSeenEnd(QByteArrayView key, SteadyTime::duration held, SteadyTime end)
+{
+    SeenEnds& seen = nameOf(key).seen;
+    seen = { std::max(seen.longestHold, held), end };
 }
 
 } // namespace lockscope

@@ -30,6 +30,12 @@ struct HoldTiming {
     SteadyTime from = unknownTime; ///< set only if the hold began before its LockRecord::acquiredAt
 };
 
+/// The holds of one key whose end a read has proven.
+struct SeenEnds {
+    SteadyTime::duration longestHold {};
+    SteadyTime latest = unknownTime; ///< unknown if there was none
+};
+
 /// What the server announced for each key since the key was last read. A read returns only the current holder, so this
 /// is the only trace of holds that are shorter than a round trip. No I/O; one thread.
 class AnnouncedHolds {
@@ -80,6 +86,9 @@ public:
     /// Remembers, for a few thousand keys, that the key was a lock of this family.
     void rememberName(QByteArrayView key, FamilyId family);
     [[nodiscard]] FamilyId familyOfName(QByteArrayView key) const; ///< None: not remembered
+    /// A read has shown the key absent or with another value, after a hold of this length. Remembered like the names.
+    void noteSeenEnd(QByteArrayView key, SteadyTime::duration held, SteadyTime end);
+    [[nodiscard]] SeenEnds seenEndsOf(QByteArrayView key) const { return findName(key).seen; }
 
 private:
     struct Entry {
@@ -103,6 +112,7 @@ private:
     struct Name {
         quint32 hash = 0;
         FamilyId family = FamilyId::None;
+        SeenEnds seen {};
     };
 
     static constexpr size_t partCount = 31; ///< odd, because QHash selects a bucket by the low bits of the same hash
@@ -115,6 +125,8 @@ private:
     [[nodiscard]] static Entry withCarriedTouch(const Entry& entry);
     static void noteTouch(Entry& entry, SteadyTime now);
     [[nodiscard]] static std::vector<UnreadHold> take(Entry& entry, quint32 firstTouch, quint32 pairs);
+    [[nodiscard]] Name& nameOf(QByteArrayView key); ///< displaces another key
+    [[nodiscard]] Name findName(QByteArrayView key) const;
     void dropIfEmpty(QByteArrayView key, const Entry& entry);
 
     // Growing or clearing one table of all keys would block the thread for a tenth of a second.

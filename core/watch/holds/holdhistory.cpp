@@ -119,7 +119,7 @@ bool HoldHistory::noteSlowHold(Pattern& pattern, Milliseconds held, qint64 ended
 void HoldHistory::note(QByteArrayView key, Milliseconds held, HoldClass kind, qint64 endedMs)
 {
     const std::lock_guard guard(m_mutex);
-    Pattern& pattern = patternFor(groupPatternOf(key));
+    Pattern& pattern = patternFor(peerPatternOf(key));
     if (kind == HoldClass::Slow && noteSlowHold(pattern, held, endedMs))
         return;
     const bool isNewWorkload = pattern.tooLongInARow >= tooLongUntilUsual;
@@ -150,7 +150,7 @@ void HoldHistory::offer(FinishedHold hold)
 void HoldHistory::noteExpiry(QByteArrayView key)
 {
     const std::lock_guard guard(m_mutex);
-    Pattern& pattern = patternFor(groupPatternOf(key));
+    Pattern& pattern = patternFor(peerPatternOf(key));
     ++pattern.expiries;
     fade(pattern);
 }
@@ -169,7 +169,7 @@ Milliseconds HoldHistory::longestWithout(const Pattern& pattern, quint32 skipped
 std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
 {
     const std::lock_guard guard(m_mutex);
-    auto found = m_index.isEmpty() ? m_index.constEnd() : m_index.constFind(groupPatternOf(key));
+    auto found = m_index.isEmpty() ? m_index.constEnd() : m_index.constFind(peerPatternOf(key));
     if (found == m_index.constEnd() && m_index.contains(formerStarGroup) && wasInStarGroup(key)
         && groupPatternOf(key) == keyPatternOf(key))
         found = m_index.constFind(formerStarGroup);
@@ -189,13 +189,14 @@ void HoldHistory::clear()
     m_patterns.clear();
     m_index.clear();
     m_hand = 0;
+    m_lockKeys.clear();
     ++m_changes;
 }
 
 quint64 HoldHistory::changes() const
 {
     const std::lock_guard guard(m_mutex);
-    return m_changes;
+    return m_changes + m_lockKeys.changes();
 }
 
 QByteArray HoldHistory::toJson() const
@@ -226,6 +227,11 @@ QByteArray HoldHistory::toJson() const
         json.endObject();
     }
     json.endArray();
+
+    json.beginArray("lock_keys");
+    for (const QStringList digests = m_lockKeys.stored(); const QString& digest : digests)
+        json.string(digest);
+    json.endArray();
     json.endObject();
     return json.take();
 }
@@ -237,6 +243,8 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         return false;
     const auto countIn
         = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };
+    m_lockKeys.addStored(document->value(QStringLiteral("lock_keys")).toArray());
+
     const QJsonArray patterns = withFormerStarGroup(document->value(QStringLiteral("patterns")).toArray());
     const std::lock_guard guard(m_mutex);
     for (const QJsonValue& saved : patterns) {

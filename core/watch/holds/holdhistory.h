@@ -3,6 +3,7 @@
 
 #include "locks/lockevent.h"
 #include "watch/holds/earlierholds.h"
+#include "watch/holds/usedlockkeys.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -36,7 +37,7 @@ struct FinishedHold {
     HoldClass kind = HoldClass::Usual;
 };
 
-/// How long locks with similar names are usually held: one histogram for each group (groupPatternOf()).
+/// How long locks with similar names are usually held: one histogram for each job (peerPatternOf()).
 /// It keeps at most 1024 patterns of a quarter of a kilobyte each and drops those that are not used. Old holds fade as
 /// new ones arrive. Thread-safe: the engine learns while other threads read and add.
 class HoldHistory {
@@ -61,6 +62,8 @@ public:
     /// Empty: none. Like offer(), only in the engine's thread.
     void setScreen(std::function<void(FinishedHold)> screen) { m_screen = std::move(screen); }
     [[nodiscard]] EarlierHolds& earlier() { return m_earlier; }
+    /// Saved, loaded and cleared together with the hold times.
+    [[nodiscard]] UsedLockKeys& lockKeys() { return m_lockKeys; }
     void noteExpiry(QByteArrayView key);
     /// Nothing if no hold of such a key has ended yet.
     [[nodiscard]] std::optional<Usual> usual(QByteArrayView key);
@@ -102,6 +105,7 @@ private:
 
     std::function<void(FinishedHold)> m_screen;
     EarlierHolds m_earlier;
+    UsedLockKeys m_lockKeys;
     mutable std::mutex m_mutex; // guards all that follows
     std::vector<Pattern> m_patterns;
     QHash<QByteArray, size_t> m_index;

@@ -4,8 +4,12 @@
 #include "families/model/valuekind.h"
 #include "locks/renewalrhythm.h"
 #include "watch/lockexaminer.h"
+#include "watch/state/lockdeadlines.h"
 
+#include <algorithm>
 #include <array>
+#include <optional>
+#include <span>
 
 namespace lockscope {
 
@@ -22,21 +26,43 @@ constexpr int exactExpiryFactor = 20;
 /// A handover that races with a read can look like a renewal, but rarely several times in a row.
 constexpr quint32 mostMistakenRenewals = 2;
 
-/// Whether `touches` are releases that were each followed at once by an acquisition. Renewals are evenly spaced
-/// instead, and a watchdog lets at least a third of the lease pass.
-bool areHandovers(std::span<const SteadyTime> touches, SteadyTime heldSince, const LockRecord& record)
-{
-    if (touches.empty() || touches.size() % 2 != 0)
-        return false;
+/// A handover is inferred only after a hold of at most this many times the longest one whose end was seen.
+constexpr int longestInferredHoldFactor = 4;
 
-    for (size_t i = 0; i < touches.size(); i += 2) {
+/// What the timing of the writes to a key suggests.
+struct TouchTiming {
+    bool areHandovers = false; ///< releases that were each followed at once by an acquisition
+    bool isEarly = false; ///< the first one came too early for a watchdog, which lets a third of the lease pass
+    SteadyTime::duration longestHold {}; ///< if they are handovers
+};
+
+/// Renewals are evenly spaced, whereas handovers come in pairs.
+TouchTiming touchTimingOf(std::span<const SteadyTime> touches, SteadyTime heldSince, const LockRecord& record)
+{
+    const auto isBeforeRenewal = [&record](SteadyTime::duration held) {
+        return !record.hasDeadline() || 4 * held <= Milliseconds(record.lease);
+    };
+
+    TouchTiming timing { .areHandovers = touches.size() % 2 == 0,
+        .isEarly = isBeforeRenewal(touches.front() - heldSince) };
+    for (size_t i = 0; timing.areHandovers && i < touches.size(); i += 2) {
         const auto held = touches[i] - std::exchange(heldSince, touches[i + 1]);
         const auto free = touches[i + 1] - touches[i];
-        const bool isRenewalDue = record.hasDeadline() && 4 * held > Milliseconds(record.lease);
-        if (2 * free >= held || isRenewalDue)
-            return false;
+        timing.areHandovers = 2 * free < held && isBeforeRenewal(held);
+        timing.longestHold = std::max(timing.longestHold, held);
     }
-    return true;
+    return timing;
+}
+
+/// Clients that send EXPIRE after a refused SETNX also write in pairs, so the timing alone proves no handover. The key
+/// must have been seen to end similar holds, and within one lease, or such clients could hide a dead holder forever.
+bool supportsHandovers(const SeenEnds& seen, const TouchTiming& timing, const LockRecord& record, SteadyTime now)
+{
+    if (seen.latest == unknownTime)
+        return false;
+
+    const bool isRecent = !record.hasDeadline() || now - seen.latest <= Milliseconds(record.lease);
+    return isRecent && timing.longestHold <= longestInferredHoldFactor * seen.longestHold;
 }
 
 } // namespace
@@ -158,11 +184,12 @@ HoldTiming HoldEndings::timingOf(
     return timing;
 }
 
-bool HoldEndings::isReacquired(const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const
+SameToken HoldEndings::judgeSameToken(
+    const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const
 {
     const LockRecord& record = slot.record();
     if (!hints.byEvent || record.state == LockState::Stale)
-        return false;
+        return SameToken::SameHold;
 
     const LeaseEnd fresh = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
     const bool hasDeadlines = fresh.at != noDeadline && slot.deadline != noDeadline;
@@ -170,27 +197,49 @@ bool HoldEndings::isReacquired(const LockStore::Slot& slot, const KeyReading& re
         // An ambiguous end may be the previous holder's, unless the lease has restarted since the last read.
         const auto error = fresh.uncertainty + std::chrono::microseconds(slot.uncertaintyUs);
         const bool isRestarted = hasDeadlines && fresh.at - slot.deadline > error;
-        return m_announced.isReopened(record.key) && (isRestarted || !m_announced.isEndAmbiguous(record.key));
+        const bool isHandover
+            = m_announced.isReopened(record.key) && (isRestarted || !m_announced.isEndAmbiguous(record.key));
+        return isHandover ? SameToken::Handover : SameToken::SameHold;
     }
 
     // The writes to a structure can also be re-entries.
-    if (!hints.touched || record.type != KeyType::String || record.acquiredAt == unknownTime
-        || record.renewals > mostMistakenRenewals || (hasDeadlines && fresh.at < slot.deadline - fresh.uncertainty))
-        return false;
+    const bool isShortened = hasDeadlines && fresh.at < slot.deadline - fresh.uncertainty;
+    return hints.touched && record.type == KeyType::String && !isShortened ? judgeTouches(slot) : SameToken::SameHold;
+}
 
+SameToken HoldEndings::judgeTouches(const LockStore::Slot& slot) const
+{
+    const LockRecord& record = slot.record();
     const std::span<const SteadyTime> touches = m_announced.touchesOf(record.key);
-    const SteadyTime lastWrite = record.extras->rhythm ? record.extras->rhythm->lastBeat : record.acquiredAt;
-    // If a reply overtook the second message of a handover, the first one was taken for a renewal.
-    const bool isHandover = touches.size() == 1 && record.renewals == 1
-        ? areHandovers(std::array { lastWrite, touches.front() }, record.acquiredAt, record)
-        : areHandovers(touches, lastWrite, record);
-    if (!isHandover)
-        return false;
+    const bool isStartKnown = record.acquiredAt != unknownTime;
+    const SteadyTime start = isStartKnown ? record.acquiredAt : record.firstSeen;
+    const SteadyTime lastWrite = record.extras->rhythm ? record.extras->rhythm->lastBeat : start;
 
-    // A token that names its holder may be renewed with two commands, unless this key is known to be released.
-    const ValueKind kind = valueSenseOf(record.token).kind;
-    return (kind != ValueKind::Random && kind != ValueKind::Holder)
-        || m_announced.familyOfName(record.key) != FamilyId::None;
+    // A read that finds the key after a single write proves that the write was no release. The exception is a reply
+    // that has overtaken the second message of a handover, which then follows at once.
+    const bool isOvertaken
+        = touches.size() == 1 && record.renewals == 1 && touches.front() - slot.verifiedAt <= socketSkew;
+    if (touches.size() < 2 && !isOvertaken)
+        return SameToken::SameHold;
+
+    const TouchTiming timing = isOvertaken ? touchTimingOf(std::array { lastWrite, touches.front() }, start, record)
+                                           : touchTimingOf(touches, lastWrite, record);
+
+    const bool isSupported = supportsHandovers(m_announced.seenEndsOf(record.key), timing, record, touches.back());
+    if (timing.areHandovers && isSupported && isStartKnown && record.renewals <= mostMistakenRenewals)
+        return SameToken::Handover;
+
+    // The next holder would have generated another token.
+    const bool mayBeHandover = isOvertaken ? timing.areHandovers : timing.isEarly;
+    return mayBeHandover && !valueSenseOf(record.token).isGenerated() ? SameToken::Unknown : SameToken::SameHold;
+}
+
+void HoldEndings::noteSeenEnd(const LockRecord& record, SteadyTime end)
+{
+    // The hold may consist of several that were not told apart, of which the last began with the last write.
+    const SteadyTime lastWrite = record.extras->rhythm ? record.extras->rhythm->lastBeat : record.surelyHeldSince();
+    if (record.type == KeyType::String && record.state != LockState::Stale)
+        m_announced.noteSeenEnd(record.key, end - lastWrite, end);
 }
 
 /// Replies and announcements travel on different sockets. If the first read of this holder overtook the announcements

@@ -11,6 +11,13 @@ namespace lockscope {
 /// Whether the reading shows that the key does not exist, or is no longer visible.
 [[nodiscard]] bool isKeyGone(const KeyReading& reading);
 
+/// What the writes since the last read were, if the key still has the same token.
+enum class SameToken : quint8 {
+    SameHold, ///< there were none, or they were renewals
+    Handover, ///< a release and an acquisition
+    Unknown, ///< client tracking cannot tell a handover from renewals or from the writes of refused clients
+};
+
 /// Collects the evidence for decideEnding() in one database: announcements, deadlines and the server's losses. No I/O;
 /// one thread.
 class HoldEndings {
@@ -30,10 +37,11 @@ public:
     /// If the reading shows that the hold ended before its deadline without a notification: what is known about it.
     [[nodiscard]] std::optional<Disappearance> unexplainedEnd(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
-    /// The reading has the token of the hold in `slot`. Returns whether the lock was nevertheless released and acquired
-    /// again since the last read.
-    [[nodiscard]] bool isReacquired(
+    /// The reading has the token of the hold in `slot`. This is the one place that decides whether the hold continues.
+    [[nodiscard]] SameToken judgeSameToken(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+    /// A read has shown that the hold ended at `end`: its key was absent, or had another value.
+    void noteSeenEnd(const LockRecord& record, SteadyTime end);
     /// The known holder was read again. Returns how many earlier holds can no longer be reported.
     [[nodiscard]] quint32 confirmHolder(const LockRecord& record, const ChangeHints& hints, const Clock& clock);
     /// Call for every ending that was decided.
@@ -41,6 +49,7 @@ public:
     [[nodiscard]] quint64 forgotten() const { return m_forgotten; } ///< locks lost in restarts and failovers, ever
 
 private:
+    [[nodiscard]] SameToken judgeTouches(const LockStore::Slot& slot) const;
     [[nodiscard]] KeyVerb endingVerb(QByteArrayView key, KeyVerb latest) const;
     [[nodiscard]] bool endedAtDeadline(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints, const LeaseEnd* fresh) const;

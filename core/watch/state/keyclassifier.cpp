@@ -4,6 +4,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/model/bytetests.h"
 #include "locks/evidence/tracereport.h"
+#include "watch/holds/holdhistory.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -27,13 +28,11 @@ constexpr const char* littleSpeaks = QT_TRANSLATE_NOOP(
 constexpr const char* onlyRenewed = QT_TRANSLATE_NOOP(
     "lockscope::Doubts", "the key is renewed regularly, but its name and value are not typical of a lock");
 
+constexpr const char* usedAsLock
+    = QT_TRANSLATE_NOOP("lockscope::Rules", "clients were seen to acquire and release the key");
+
 constexpr float confidenceByBehaviour = 0.6F;
 constexpr float confidenceByRenewalOnly = 0.3F;
-
-// A job has a few locks with a long TTL or weak evidence; many such keys of one form are data. Both limits are below
-// the number of similar keys that KeySelector reads where reads affect eviction.
-constexpr qsizetype mostLongLeases = 15;
-constexpr qsizetype mostWeakLocks = 5;
 
 constexpr size_t mostRegistries = 100'000; ///< more than any program has
 
@@ -93,6 +92,7 @@ KeyClassifier::KeyClassifier(Options options, KnownTest isKnown)
     : m_options(std::move(options))
     , m_isKnown(std::move(isKnown))
     , m_examiner(*m_options.registry, m_options.families, m_options.explicitMatch, m_options.namedKey)
+    , m_holds(m_options.holds ? m_options.holds : std::make_shared<HoldHistory>())
 {
 }
 
@@ -106,7 +106,7 @@ void KeyClassifier::setRegistry(const FamilyRegistry& registry)
 
 bool KeyClassifier::isMarked(QByteArrayView key) const
 {
-    if (!key.isEmpty() && key == QByteArrayView(m_options.namedKey))
+    if ((!key.isEmpty() && key == QByteArrayView(m_options.namedKey)) || m_holds->lockKeys().contains(key))
         return true;
     return !m_options.marks.isEmpty()
         && m_options.marks.entryOf(m_database, QByteArray::fromRawData(key.data(), key.size())) != KeyMarks::Entry();
@@ -167,6 +167,56 @@ bool KeyClassifier::observeRenewal(const KeyReading& reading, const LockRecord* 
     const SteadyTime deadline = leaseEndOf(reading, { sample.ttlMs, sample.ttlMs }).at;
     m_isNewlyEvident = m_behaviour.noteLease(sample.key, sample.value, deadline, reading.receivedAt);
     return m_isNewlyEvident;
+}
+
+void KeyClassifier::observeChange(QByteArrayView key, KeyVerb verb, SteadyTime now)
+{
+    if (m_cycles.noteChange(key, verb, now))
+        m_holds->lockKeys().add(key);
+}
+
+void KeyClassifier::observeMissing(const KeyReading& reading)
+{
+    if (m_cycles.noteMissing(reading.sample.key, reading.receivedAt))
+        m_holds->lockKeys().add(reading.sample.key);
+}
+
+/// Makes a lock of a key that has been seen used as one, and collects such evidence for a possible lock. Returns
+/// whether the key is recognized now.
+bool KeyClassifier::weighUse(LockLook& look, bool isRecognised)
+{
+    const KeySample& sample = look.reading.sample;
+    const bool isWatched = m_options.observesRenewals;
+    if (isRecognised && look.match.own == Verdict::Lock) {
+        m_cycles.forget(sample.key);
+        return true;
+    }
+
+    const bool isUsed = m_holds->lockKeys().contains(sample.key);
+    if (isWatched && isRecognised && isTokenKnown(look.reading) && mayBeCycledLock(sample))
+        m_cycles.noteToken(sample.key, sample.value, look.deadline.at);
+    else
+        m_cycles.forget(sample.key);
+    if (!isUsed || !isTokenKnown(look.reading))
+        return isRecognised;
+
+    if (!mayBeUsedLock(sample) || m_cycles.isCrowded(sample.key)) {
+        m_holds->lockKeys().remove(sample.key);
+        return isRecognised;
+    }
+
+    // A release by pattern selects from a single scan by the key's own verdict, and nobody need look at its selection.
+    const bool isPromotable = isWatched ? isRecognised || m_examiner.wants(registry().byName("plain"))
+                                        : isRecognised && look.match.own == Verdict::Possible;
+    if (!isPromotable)
+        return isRecognised;
+
+    if (!isRecognised)
+        m_examiner.examineMarked(look);
+    look.match.recognition = { std::max(look.match.recognition.confidence, confidenceByBehaviour), usedAsLock };
+    if (isWatched)
+        look.match.own = Verdict::Lock;
+    return look.lock.held;
 }
 
 /// Raises the verdict by one step if the key's behavior supports it. Returns false if the key is still not a lock.
@@ -307,7 +357,8 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
     const bool hasMarkedMembers = mark == KeyMark::Lock && m_options.marks.entryOf(m_database, key).isMarkedAsLock()
         && m_examiner.examineMembers(look);
     bool isLock = hasMarkedMembers || (mark != KeyMark::None && m_examiner.examine(look, known));
-    if (mark == KeyMark::Lock && (!isLock || verdictAt(look.match.recognition.confidence) != Verdict::Lock)) {
+    const Recognition& found = look.match.recognition;
+    if (mark == KeyMark::Lock && (!isLock || verdictAt(found.confidence) != Verdict::Lock || *found.doubt)) {
         m_examiner.examineMarked(look);
         isLock = look.lock.held;
     }
@@ -315,7 +366,7 @@ bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
         m_similar.postpone(key);
         return false;
     }
-    if (mark == KeyMark::None || !weighBehaviour(look, isLock)) {
+    if (mark == KeyMark::None || !weighBehaviour(look, weighUse(look, isLock))) {
         countPossible(key, Verdict::None);
         return false;
     }

@@ -7,12 +7,16 @@
 #include "watch/scanning/possiblesample.h"
 #include "watch/state/behaviourevidence.h"
 #include "watch/state/lockstore.h"
+#include "watch/state/releasecycles.h"
 #include "watch/state/similarkeys.h"
 #include "watch/state/storewalk.h"
 
 #include <functional>
+#include <memory>
 
 namespace lockscope {
+
+class HoldHistory;
 
 /// Decides which keys of one database belong in the table: by their family, the operator's marks, similar keys and
 /// their behavior. Counts the possible locks. No I/O; one thread.
@@ -26,6 +30,7 @@ public:
         KeyMarks marks {};
         const FamilyRegistry* registry = &FamilyRegistry::instance(); ///< outlives the classifier
         QByteArray namedKey {}; ///< see WatchOptions
+        std::shared_ptr<HoldHistory> holds {}; ///< keeps the keys that were used as locks; null: the classifier's own
     };
     using KnownTest = std::function<bool(const QByteArray& key)>;
     using SlotTest = std::function<bool(const LockStore::Slot&)>;
@@ -45,13 +50,19 @@ public:
     [[nodiscard]] const FamilyRegistry& registry() const { return *m_options.registry; }
     [[nodiscard]] const LockExaminer& examiner() const { return m_examiner; }
     [[nodiscard]] bool wantsAllFamilies() const { return m_options.families.isEmpty(); }
-    /// Whether the operator has marked this key, or Lockscope has acquired it.
+    /// Whether the operator has marked this key, Lockscope has acquired it, or clients have used it as a lock.
     [[nodiscard]] bool isMarked(QByteArrayView key) const;
     [[nodiscard]] bool isMarkedAsData(QByteArrayView key) const;
 
     /// Call for every reading of a value, before classify(). `known` may be null. True if the key's renewals have just
     /// become evidence, so that a known key has to be classified again.
     bool observeRenewal(const KeyReading& reading, const LockRecord* known);
+    /// Call for every notification or invalidation.
+    void observeChange(QByteArrayView key, KeyVerb verb, SteadyTime now);
+    /// Call for every reading that found no key.
+    void observeMissing(const KeyReading& reading);
+    /// Whether further holds could show that this possible lock is a lock.
+    [[nodiscard]] bool mayProveLock(QByteArrayView key) const { return m_cycles.isFollowed(key); }
     /// Completes `look`. False: the key does not belong in the table, or not yet.
     [[nodiscard]] bool classify(LockLook& look, const LockRecord* known);
     /// Whether the latest reading revealed a lock that already existed.
@@ -81,15 +92,18 @@ private:
     class RegistrySearch;
 
     [[nodiscard]] bool askCompany(LockLook& look);
+    [[nodiscard]] bool weighUse(LockLook& look, bool isRecognised);
     [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
     void nameRegistry(LockLook& look) const;
 
     Options m_options;
     const KnownTest m_isKnown;
     LockExaminer m_examiner;
+    const std::shared_ptr<HoldHistory> m_holds;
     qint32 m_database = 0;
     SimilarKeys m_similar;
     BehaviourEvidence m_behaviour;
+    ReleaseCycles m_cycles;
     StoreWalk m_tokenWalk;
     std::vector<QByteArray> m_keysWithSharedTokens; // that m_tokenWalk has found
     QSet<size_t> m_registries; // of Spring Integration

@@ -75,6 +75,18 @@ bool isReplacedByData(const LockRecord& record, const KeyReading& reading)
     return isData(reading.sample.value) && !isData(record.token);
 }
 
+/// The hold was written again before its key was listed, so it has not been silent since it was first seen.
+void noteEarlierWrite(LockRecord& record, SteadyTime writtenAt, bool hasTtl)
+{
+    if (!hasTtl) {
+        record.ageDoubt = AgeDoubt::Rewritten;
+        return;
+    }
+
+    record.renewals = 1;
+    record.extras.set(&LockExtras::rhythm, rhythmRestartedAt({}, writtenAt));
+}
+
 void takeMatch(LockRecord& record, const FamilyMatch& match)
 {
     record.family = match.id;
@@ -89,7 +101,7 @@ LockTracker::LockTracker(const Clock& clock, Options options, WatchedLocks books
     : m_clock(clock)
     , m_options(std::move(options))
     , m_classifier({ m_options.possible, m_options.explicitMatch, m_options.families, m_options.keepDeadlines,
-                       m_options.marks, m_options.registry, m_options.namedKey },
+                       m_options.marks, m_options.registry, m_options.namedKey, m_options.holds },
           [this](const QByteArray& key) { return knows(key); })
     , m_watched(std::move(books))
     , m_store(*m_watched.store)
@@ -105,6 +117,12 @@ void LockTracker::setPlace(qint32 database, quint16 node)
     m_classifier.setDatabase(database);
     // All masters of a quorum see the same holds. Only the first one shares them, so that each hold counts once.
     m_reviewer.setLearnsAlone(node != 0 && !m_options.keysMove);
+}
+
+void LockTracker::setHearsChanges(bool hears)
+{
+    m_endings.setHearsChanges(hears);
+    m_unlisted.setHearsChanges(hears);
 }
 
 LockStore::Slot* LockTracker::find(QByteArrayView key)
@@ -248,6 +266,9 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     m_unreadable.note(reading, hints);
     if (reading.outcome != KeyReading::Outcome::Present) {
         m_classifier.countPossible(reading.sample.key, Verdict::None);
+        m_unlisted.forget(reading.sample.key);
+        if (reading.outcome == KeyReading::Outcome::Missing)
+            m_classifier.observeMissing(reading);
         if (!slot && reading.outcome == KeyReading::Outcome::Missing)
             reportMissing(reading.sample.key);
         else if (!slot)
@@ -264,9 +285,11 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         }
         return false;
     }
-    if (slot && endIfReacquired(*slot, reading, hints))
+    const SameToken sameToken = slot ? settleSameToken(*slot, reading, hints) : SameToken::SameHold;
+    if (sameToken == SameToken::Handover)
         slot = nullptr;
-    if (m_classifier.observeRenewal(reading, slot ? &slot->record() : nullptr) && slot)
+    if (sameToken != SameToken::Unknown && m_classifier.observeRenewal(reading, slot ? &slot->record() : nullptr)
+        && slot)
         --slot->families; // examined again
     LockLook look { reading, hints, {}, {}, {} };
     if (slot && slot->families != m_families) {
@@ -279,7 +302,7 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
         if (slot)
             removeGone(*slot, reading, hints);
         else if (look.match.id != FamilyId::None)
-            m_idleTimes.keep(reading);
+            m_unlisted.keep(reading);
         m_endings.announced().forget(reading.sample.key);
         return false;
     } else if (slot) {
@@ -290,12 +313,19 @@ bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
     return look.deadline.uncertainty > preciseDeadline;
 }
 
-/// Consecutive holds can have the same token.
-bool LockTracker::endIfReacquired(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
+SameToken LockTracker::settleSameToken(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints)
 {
     const bool hasSameToken = isSameString(slot.record(), reading) || isSameHashHolder(slot.record(), reading.sample);
-    if (!hasSameToken || !m_endings.isReacquired(slot, reading, hints))
-        return false;
+    const SameToken verdict = hasSameToken ? m_endings.judgeSameToken(slot, reading, hints) : SameToken::SameHold;
+    if (verdict == SameToken::Unknown) {
+        // Each message may have been a release or an acquisition, so the counts become minimums.
+        m_watched.events->noteMissed(std::max<quint64>(m_endings.announced().touchesOf(reading.sample.key).size(), 2));
+        m_endings.announced().forget(reading.sample.key);
+        m_store.edit(slot).ageDoubt = AgeDoubt::Rewritten;
+        m_store.touch(slot);
+    }
+    if (verdict != SameToken::Handover)
+        return verdict;
 
     const LeaseEnd lease = leaseEndOf(reading, { reading.sample.ttlMs, reading.sample.ttlMs });
     const EndEvidence evidence = m_endings.evidenceOf(slot, reading, hints, &lease);
@@ -304,7 +334,7 @@ bool LockTracker::endIfReacquired(LockStore::Slot& slot, const KeyReading& readi
     timing.isAmbiguous = timing.isAmbiguous || !isNotified;
     remove(slot, isNotified ? decideEnding(evidence) : HoldEnding { LockEventKind::Released, false }, timing,
         isNotified ? LockEventSource::Notification : LockEventSource::Tracking);
-    return true;
+    return verdict;
 }
 
 void LockTracker::confirmByTtl(LockStore::Slot& slot, const KeyReading& reading)
@@ -373,7 +403,7 @@ QString LockTracker::ownerOf(const LockRecord& record) const
     return ownerText(withJobName(registry().ownerHints(record.family, record.token), record.extras->job));
 }
 
-void LockTracker::setHolder(LockRecord& record, const LockLook& look)
+void LockTracker::setHolder(LockRecord& record, const LockLook& look, const std::optional<UnlistedHolds::Hold>& earlier)
 {
     takeMatch(record, look.match);
     record.type = look.reading.sample.type;
@@ -385,11 +415,15 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
     record.extras.set(&LockExtras::job, look.reading.job);
     record.extras.set(&LockExtras::owner, ownerText(withJobName(hints, look.reading.job)));
     record.renewals = 0;
-    record.firstSeen = look.reading.receivedAt;
+
+    record.firstSeen = earlier ? earlier->firstSeen : look.reading.receivedAt;
+    const qint64 firstSeenMs
+        = sample.serverMs - duration_cast<Milliseconds>(look.reading.receivedAt - record.firstSeen).count();
     const qint64 sinceMs = look.lock.sinceMs > 0 ? look.lock.sinceMs : look.reading.jobStartedMs;
-    AgeEvidence age = ageEvidenceOf(sinceMs, hints, sample.serverMs, m_idleTimes.take(look.reading));
+    AgeEvidence age
+        = ageEvidenceOf(sinceMs, hints, firstSeenMs, earlier ? earlier->idleSeconds : look.reading.idleSeconds);
     age.idleDoubt
-        = idleTimeDoubt({ age.idleSeconds, sample.serverMs, sample.type == KeyType::String ? sample.value.size() : -1,
+        = idleTimeDoubt({ age.idleSeconds, firstSeenMs, sample.type == KeyType::String ? sample.value.size() : -1,
                             registry().family(record.family).createsFreshKey() },
             m_idleTimeFacts);
     setAge(record, age);
@@ -401,11 +435,18 @@ void LockTracker::setHolder(LockRecord& record, const LockLook& look)
     record.extras.set(&LockExtras::rhythm, {});
     record.extras.set(&LockExtras::doubts, {});
     record.extras.set(&LockExtras::presumedSince, unknownTime);
+    if (earlier && earlier->writtenAt != unknownTime)
+        noteEarlierWrite(record, earlier->writtenAt, look.deadline.at != noDeadline);
 }
 
 void LockTracker::insert(const LockLook& look)
 {
-    const bool isNew = isAcquired(look) && (look.hints.byEvent || !look.hints.wasSkipped);
+    std::optional<UnlistedHolds::Hold> earlier = m_unlisted.take(look.reading);
+    const bool isNew = isAcquired(look) && (look.hints.byEvent || (!look.hints.wasSkipped && !earlier));
+    // A write that makes a lock of the key, such as EXPIRE after SETNX, is part of its acquisition.
+    if (isNew)
+        earlier.reset();
+
     // The touches of a lock that may have existed before can all be renewals.
     const bool countsTouches = isNew && look.reading.sample.type == KeyType::String;
     m_events.addUnread(m_place, look.reading.sample.key, look.match.id,
@@ -417,7 +458,7 @@ void LockTracker::insert(const LockLook& look)
     record.key = look.reading.sample.key;
     record.database = m_place.database;
     record.node = m_place.node;
-    setHolder(record, look);
+    setHolder(record, look, earlier);
     record.verifiedAt = look.reading.receivedAt;
     if (record.key == m_newlyMarked)
         m_newlyMarked.clear();
@@ -522,6 +563,7 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     const EndEvidence evidence = m_endings.evidenceOf(slot, look.reading, look.hints, &look.deadline);
     const HoldEnding ending = decideEnding(evidence);
     const HoldTiming timing = m_endings.timingOf(slot, look.reading, look.hints, evidence);
+    m_endings.noteSeenEnd(slot.record(), timing.until);
     const bool countsTouches = slot.record().type == KeyType::String && slot.record().renewals == 0;
     if (ending.kind != LockEventKind::HolderChanged
         || m_endings.announced().hasUnread(slot.record().key, countsTouches)) {
@@ -572,6 +614,9 @@ FamilyId LockTracker::familyByName(QByteArrayView key)
 void LockTracker::noteAnnouncement(QByteArrayView key, KeyVerb verb, bool isLockName)
 {
     using Known = AnnouncedHolds::Known;
+    m_classifier.observeChange(key, verb, m_clock.now());
+    m_unlisted.noteChange(key, verb, m_clock.now());
+
     const LockStore::Slot* slot = find(key);
     if (!m_options.keepEvents || (!slot && !isLockName && familyByName(key) == FamilyId::None))
         return;
@@ -597,6 +642,7 @@ void LockTracker::reportMissing(QByteArrayView key)
     if (remembered == FamilyId::None
         && (mayBeElsewhere || !m_classifier.wantsAllFamilies() || registry().isAuxiliary(key, KeyType::String)))
         return;
+    m_endings.announced().noteSeenEnd(key, holds.back().until - holds.back().from, holds.back().until);
     if (!m_classifier.isMarkedAsData(key))
         m_events.addUnread(m_place, key, remembered == FamilyId::None ? registry().byName("plain") : remembered, holds);
 }
@@ -620,7 +666,10 @@ void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, c
     HoldEnding ending = decideEnding(evidence);
     ending.overwritten = evidence.verb == KeyVerb::Ignored && ending.kind == LockEventKind::Released
         && isReplacedByData(slot.record(), reading);
-    remove(slot, ending, m_endings.timingOf(slot, reading, hints, evidence), source);
+    const HoldTiming timing = m_endings.timingOf(slot, reading, hints, evidence);
+    if (ending.kind == LockEventKind::Released)
+        m_endings.noteSeenEnd(slot.record(), timing.until);
+    remove(slot, ending, timing, source);
 }
 
 /// `verb`: the latest notification that the key is gone.
@@ -697,6 +746,7 @@ void LockTracker::confirmUnchanged(SteadyTime until, std::function<bool(QByteArr
 void LockTracker::markAllStale()
 {
     m_endings.announced().clear();
+    m_unlisted.noteGap();
     m_store.markStale(m_place);
 }
 

@@ -4,11 +4,11 @@
 #include "locks/lockage.h"
 #include "watch/state/holdendings.h"
 #include "watch/state/holdreviewer.h"
-#include "watch/state/idlememory.h"
 #include "watch/state/keyclassifier.h"
 #include "watch/state/lockdeadlines.h"
 #include "watch/state/nameforms.h"
 #include "watch/state/passhistory.h"
+#include "watch/state/unlistedholds.h"
 #include "watch/state/unreadablekeys.h"
 
 namespace lockscope {
@@ -55,8 +55,9 @@ public:
     {
         m_deadlines.prefetch(m_store.prefetch(m_place.database, keys));
     }
-    /// Whether the operator has marked this key, or Lockscope has acquired it.
+    /// As in KeyClassifier.
     [[nodiscard]] bool isMarked(QByteArrayView key) const { return m_classifier.isMarked(key); }
+    [[nodiscard]] bool mayProveLock(QByteArrayView key) const { return m_classifier.mayProveLock(key); }
     /// The type of a known lock; String of others.
     [[nodiscard]] KeyType typeOf(QByteArrayView key);
     [[nodiscard]] const FamilyRegistry& registry() const { return m_classifier.registry(); }
@@ -116,7 +117,7 @@ public:
     [[nodiscard]] LossEvidence& losses() { return m_endings.losses(); }
     [[nodiscard]] quint64 holdersSeen() const { return m_holdersSeen; } ///< holds that were read, ever
     /// Whether notifications or client tracking announce every change.
-    void setHearsChanges(bool hears) { m_endings.setHearsChanges(hears); }
+    void setHearsChanges(bool hears);
     /// Every notification for a change before this time has arrived. Empty: unknown.
     void setNotifiedUntil(std::optional<SteadyTime> time) { m_notifiedUntil = time; }
     /// Whether other databases of the server have keys. Client tracking does not say which database changed.
@@ -176,9 +177,11 @@ private:
     void changeHolder(LockStore::Slot& slot, const LockLook& look);
     void setOtherHolders(LockStore::Slot& slot, const LockLook& look);
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);
-    void setHolder(LockRecord& record, const LockLook& look);
+    /// `earlier`: what was seen of the hold before its key was listed.
+    void setHolder(LockRecord& record, const LockLook& look, const std::optional<UnlistedHolds::Hold>& earlier = {});
     [[nodiscard]] QString ownerOf(const LockRecord& record) const;
-    [[nodiscard]] bool endIfReacquired(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
+    /// Ends the hold in `slot` after a handover with the same token, and notes the doubt if there may have been one.
+    [[nodiscard]] SameToken settleSameToken(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void removeGone(LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints);
     void removeAnnounced(LockStore::Slot& slot, KeyVerb verb);
     void remove(LockStore::Slot& slot, const HoldEnding& ending, const HoldTiming& timing, LockEventSource source);
@@ -198,7 +201,7 @@ private:
     NameForms m_nameForms;
     PassHistory m_passes;
     UnreadableKeys m_unreadable;
-    IdleMemory m_idleTimes;
+    UnlistedHolds m_unlisted;
     IdleTimeFacts m_idleTimeFacts;
     QByteArray m_newlyMarked;
     std::optional<SteadyTime> m_notifiedUntil;

@@ -164,9 +164,9 @@ void LockVerifier::learnFromReading(const KeyReading& reading, const LockStore::
     const bool isLock = slot && verdictAt(slot->record().confidence) == Verdict::Lock;
     if (reading.outcome == KeyReading::Outcome::Missing)
         probe(key);
-    else if (!isLock)
+    else if (!isLock && !m_tracker.mayProveLock(key))
         m_tracker.nameForms().noteData(key);
-    else if (slot->record().type == KeyType::Hash && !isLockName(key))
+    else if (isLock && slot->record().type == KeyType::Hash && !isLockName(key))
         m_tracker.noteHashLock(key, slot->record().family);
 }
 

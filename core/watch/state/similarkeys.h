@@ -10,6 +10,11 @@
 
 namespace lockscope {
 
+// A job has a few locks with a long TTL or weak evidence; many such keys of one form are data. Both limits are below
+// the number of similar keys that KeySelector reads where reads affect eviction.
+inline constexpr qsizetype mostLongLeases = 15;
+inline constexpr qsizetype mostWeakLocks = 5;
+
 /// What keys with names of one form (`name:42`, `name:43`) tell of each other. An identifier with a lifetime of an hour
 /// looks like a lock in its last minutes; the others of its form tell the difference.
 class SimilarKeys {

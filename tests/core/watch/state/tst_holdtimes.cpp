@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/holdage.h"
 #include "locks/holdend.h"
 #include "support/steppedclock.h"
 #include "watch/state/locktracker.h"
@@ -48,6 +49,7 @@ public:
     {
         LockDelta delta;
         m_tracker.takeEvents(delta);
+        m_missedEvents += delta.eventsDropped;
         QStringList holds;
         for (const LockEvent& event : delta.events) {
             const qint64 startMs = event.holdEndMs() - event.hold.heldMs - m_startMs;
@@ -60,6 +62,13 @@ public:
     {
         return m_tracker.find(key)->record().surelyHeldFor(m_clock.now() - 1ms).count();
     }
+    /// The age on which a release may rely.
+    [[nodiscard]] qint64 releaseAgeMs()
+    {
+        return provenAgesOf(m_tracker.find(key)->record(), m_clock.now(), false).least.count();
+    }
+    /// As of the latest call of endedHolds().
+    [[nodiscard]] bool areCountsMinimums() const { return m_missedEvents > 0; }
 
 private:
     static constexpr const char* key = "lock:stock";
@@ -114,6 +123,7 @@ private:
     ChangeHints m_sent;
     ChangeHints m_next;
     SteadyTime m_sentAt {};
+    quint64 m_missedEvents = 0;
     int m_ms = 0;
     int m_writtenMs = 0;
     bool m_inFlight = false;
@@ -129,6 +139,9 @@ private Q_SLOTS:
     void messagesArePaired_data();
     void messagesArePaired();
     void holdsWithOneValueAreSeparate();
+    void unprovenHandoversMakeTheCountsMinimums();
+    void refusedAttemptsAreNoHandovers();
+    void refusedAttemptsDoNotHideAHoldForever();
     void renewalsAreNoHandovers();
     void aLongBurstKeepsItsCount();
     void pollingIsNeverExact();
@@ -188,22 +201,76 @@ void HoldTimesTest::messagesArePaired()
 
 void HoldTimesTest::holdsWithOneValueAreSeparate()
 {
-    const KeyWrites writes { { 0, "1" }, { 100, "" }, { 102, "1" }, { 200, "" }, { 202, "1" }, { 300, "" } };
+    // The first hold shows that this key is released.
+    const KeyWrites writes { { 0, "1" }, { 100, "" }, { 200, "1" }, { 300, "" }, { 302, "1" }, { 400, "" },
+        { 402, "1" }, { 500, "" } };
     for (const int roundTripMs : { 3, 30 }) {
         DelayedWatch watch(ListenMode::Tracking, roundTripMs);
-        watch.run(writes, 500);
-        QCOMPARE(watch.endedHolds(), u"0+100? 102+98? 202+98"_s);
+        watch.run(writes, 700);
+        QCOMPARE(watch.endedHolds(), u"0+100 200+100? 302+98? 402+98"_s);
+        QVERIFY(!watch.areCountsMinimums());
     }
 
-    // The reply shows the second hold before its message arrives.
+    // So does another value.
+    DelayedWatch replaced(ListenMode::Tracking, 30);
+    replaced.run({ { 0, "1" }, { 100, "" }, { 102, "2" }, { 200, "" }, { 202, "2" }, { 300, "" } }, 500);
+    QCOMPARE(replaced.endedHolds().count(u'+'), 3);
+
+    // The reply shows the next hold before its message arrives.
     DelayedWatch overtaken(ListenMode::Tracking, 1);
-    overtaken.run({ { 0, "1" }, { 100, "1" }, { 102, "1" }, { 300, "" } }, 500);
-    QCOMPARE(overtaken.endedHolds().count(u'+'), 2);
+    overtaken.run({ { 0, "1" }, { 100, "" }, { 200, "1" }, { 300, "1" }, { 302, "1" }, { 400, "" } }, 500);
+    QCOMPARE(overtaken.endedHolds().count(u'+'), 3);
 
     // An end that closely follows a read is checked by another read, which finds the same value.
     DelayedWatch notified(ListenMode::Notifications, 3);
     notified.run({ { 0, "1" }, { 10, "" }, { 11, "1" }, { 100, "" } }, 500);
     QCOMPARE(notified.endedHolds().remove(u'?'), u"0+10 11+89"_s);
+}
+
+void HoldTimesTest::unprovenHandoversMakeTheCountsMinimums()
+{
+    KeyWrites writes { { 0, "1" } };
+    for (int ms = 100; ms < 2000; ms += 100)
+        writes.insert({ { ms, "" }, { ms + 2, "1" } });
+
+    DelayedWatch watch(ListenMode::Tracking, 30);
+    watch.run(writes, 2000);
+    QCOMPARE(watch.endedHolds(), QString());
+    QVERIFY(watch.areCountsMinimums());
+    QCOMPARE(watch.releaseAgeMs(), 0);
+}
+
+// The holder has died. Two workers each send EXPIRE after their SETNX was refused.
+void HoldTimesTest::refusedAttemptsAreNoHandovers()
+{
+    for (const bool wasReleasedBefore : { false, true }) {
+        for (const int roundTripMs : { 1, 30, 200 }) {
+            for (const int workerGapMs : { 2, 150 }) {
+                KeyWrites writes { { 1000, "1" } };
+                if (wasReleasedBefore)
+                    writes.insert({ { 0, "1" }, { 50, "" } });
+                for (int ms = 2000; ms < 8000; ms += 1000)
+                    writes.insert({ { ms, "1" }, { ms + workerGapMs, "1" } });
+
+                DelayedWatch watch(ListenMode::Tracking, roundTripMs);
+                watch.run(writes, 8000);
+                QCOMPARE(watch.endedHolds().count(u'+'), wasReleasedBefore ? 1 : 0);
+                QCOMPARE(watch.provenAgeMs(), 7000);
+            }
+        }
+    }
+}
+
+// These attempts come as often as the key really changed hands before its holder died.
+void HoldTimesTest::refusedAttemptsDoNotHideAHoldForever()
+{
+    KeyWrites writes { { 0, "1" }, { 500, "" }, { 600, "1" } };
+    for (int ms = 1000; ms < 20'000; ms += 500)
+        writes.insert({ { ms, "1" }, { ms + 2, "1" } });
+
+    DelayedWatch watch(ListenMode::Tracking, 30);
+    watch.run(writes, 20'000);
+    QVERIFY(watch.provenAgeMs() >= 14'000);
 }
 
 // A release can depend on the age, which a mistaken handover would reset.

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/buildpaths.h"
+#include "support/clifixture.h"
+#include "support/tracefixture.h"
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QTest>
+#include <QUuid>
+
+using namespace lockscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr const char* doubtOfRelease = "Possibly not a lock";
+
+QStringList stuckCommand(const char* line) { return QString::fromLatin1(line).split(u' '); }
+
+QByteArray freshToken() { return QUuid::createUuid().toByteArray(QUuid::Id128); }
+
+bool listsKey(CliFixture& cli, const QString& key)
+{
+    const QJsonArray locks = cli.run(stuckCommand("list --json")).json().value(u"locks").toArray();
+    return locks.size() == 1 && locks.first().toObject().value(u"key").toString() == key;
+}
+
+} // namespace
+
+/// A stuck lock is on the list even if it does not look like one, and no pattern releases it on that evidence alone.
+class CliStuckLocksTest final : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void laterCommandsKnowWhatARecorderHasSeen();
+    void aTraceRemovesTheDoubtOfARelease();
+    void aNoteIsListedButNeedsPossible();
+    void aRecordTellsItsAgeButAuthorizesNothing();
+    void aPatternAdmitsWhatItSkips();
+    void nothingSeenSaysHowToNameTheLock();
+};
+
+void CliStuckLocksTest::laterCommandsKnowWhatARecorderHasSeen()
+{
+    CliFixture cli(cliPath());
+    const auto recorder = cli.startWithProgress(stuckCommand("record"));
+    QVERIFY(CliFixture::waitUntilWatching(*recorder));
+    for (int i = 0; i < 4; ++i) {
+        cli.ask({ "SET", ":1:send-invoices", freshToken(), "NX" });
+        QVERIFY(CliFixture::waitUntilWatching(*recorder));
+        cli.ask({ "DEL", ":1:send-invoices" });
+        QVERIFY(CliFixture::waitUntilWatching(*recorder));
+    }
+    recorder->terminate();
+    QCOMPARE(CliFixture::finish(*recorder).status, 0);
+
+    cli.ask({ "SET", ":1:send-invoices", freshToken(), "NX" });
+    cli.ask({ "SET", ":1:other-value", freshToken(), "NX" });
+    QVERIFY(listsKey(cli, u":1:send-invoices"_s));
+    QVERIFY(
+        !cli.run(stuckCommand("force-release :1:send-invoices --any-token --dry-run")).out.contains(doubtOfRelease));
+    QVERIFY(cli.run(stuckCommand("force-release :1:other-value --any-token --dry-run")).out.contains(doubtOfRelease));
+
+    QCOMPARE(cli.run(stuckCommand("force-release --match :1:* --reason test --yes")).status, 1);
+    QCOMPARE(cli.run(stuckCommand("force-release --filter invoices --reason test --yes")).status, 1);
+    QCOMPARE(cli.ask({ "DBSIZE" }), "2");
+}
+
+void CliStuckLocksTest::aTraceRemovesTheDoubtOfARelease()
+{
+    TraceFixture fixture(cliPath());
+    fixture.client.run({ "SET", ":1:send-invoices", freshToken() });
+    const QStringList preview = stuckCommand("force-release :1:send-invoices --any-token --dry-run");
+    QVERIFY(fixture.cli.run(preview).out.contains(doubtOfRelease));
+
+    TracedApplication waiter(fixture.server->tcpSpec().port);
+    const QByteArray token = freshToken();
+    const auto diagnosis = fixture.cli.start(stuckCommand("diagnose --yes --force --duration 14s"));
+    const CliResult report = finishWhile(*diagnosis, [&] { waiter.run({ "SET", ":1:send-invoices", token, "NX" }); });
+    QVERIFY2(report.out.contains("Blocking"), report.out.constData());
+
+    const CliResult after = fixture.cli.run(preview);
+    QVERIFY2(after.status == 0 && !after.out.contains(doubtOfRelease), after.out.constData());
+}
+
+void CliStuckLocksTest::aNoteIsListedButNeedsPossible()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "SET", "lock:deploy", "alice (branch new-editor)" });
+    cli.ask({ "SET", "lock:label", "please close the door" });
+    QVERIFY(listsKey(cli, u"lock:deploy"_s));
+    QVERIFY(cli.run({ u"list"_s }).err.contains("--possible"));
+
+    for (const char* selection : { "--match lock:d*", "--filter deploy" }) {
+        const CliResult result = cli.run(stuckCommand("force-release --reason test --yes") + stuckCommand(selection));
+        QVERIFY2(result.status == 1 && result.err.contains("--possible"), result.err.constData());
+    }
+    QCOMPARE(cli.ask({ "EXISTS", "lock:deploy" }), "1");
+
+    QCOMPARE(cli.run(stuckCommand("force-release --match lock:d* --possible --reason test --yes")).status, 0);
+    QCOMPARE(cli.ask({ "EXISTS", "lock:deploy" }), "0");
+}
+
+void CliStuckLocksTest::aRecordTellsItsAgeButAuthorizesNothing()
+{
+    constexpr qint64 ageMs = 725'000;
+    CliFixture cli(cliPath());
+    const QByteArray start = QByteArray::number(QDateTime::currentMSecsSinceEpoch() - ageMs);
+    cli.ask({ "SET", "lock:reference", R"({"ownerId":"updater_k3","createdAt":)" + start + '}', "EX", "1000" });
+
+    const QJsonObject lock = cli.run(stuckCommand("show lock:reference --json")).json();
+    QCOMPARE(lock.value(u"held_bound").toString(), u"at_most");
+    QVERIFY(lock.value(u"held_ms").toInteger() >= ageMs);
+
+    for (const char* filter : { "held>10m", "held<1h" })
+        cli.run(stuckCommand("force-release --reason test --yes --filter") + stuckCommand(filter));
+    QCOMPARE(cli.ask({ "DBSIZE" }), "1");
+}
+
+void CliStuckLocksTest::aPatternAdmitsWhatItSkips()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "SET", "shop:page:7", "<html>Garden chairs</html>", "EX", "600" });
+    cli.ask({ "SET", "shop:visits", "4211" });
+    QCOMPARE(cli.run(stuckCommand("list --json --match shop:*")).json().value(u"possible").toInt(), 2);
+
+    for (const char* options : { "--json", "--json --possible", "--json --quiet" }) {
+        const CliResult result
+            = cli.run(stuckCommand("force-release --match shop:* --reason test --yes") + stuckCommand(options));
+        QCOMPARE(result.status, 0);
+        QCOMPARE(result.json().value(u"possible").toInt(), 2);
+        QCOMPARE(result.json().value(u"only_by_name_count").toInt(), 2);
+    }
+
+    const CliResult text = cli.run(stuckCommand("force-release --match shop:* --reason test --yes"));
+    QVERIFY2(text.err.contains("2 matching possible locks") && text.err.contains("shop:visits")
+            && text.err.contains("--any-token"),
+        text.err.constData());
+    QCOMPARE(cli.ask({ "DBSIZE" }), "2");
+}
+
+void CliStuckLocksTest::nothingSeenSaysHowToNameTheLock()
+{
+    CliFixture cli(cliPath());
+    const QByteArray report = cli.run(stuckCommand("diagnose --no-trace --duration 1s")).out.simplified();
+    QVERIFY2(report.contains("No lock activity was seen") && report.contains("unrecognized")
+            && report.contains("--mark KEY lock"),
+        report.constData());
+}
+
+QTEST_GUILESS_MAIN(CliStuckLocksTest)
+#include "tst_clistucklocks.moc"
