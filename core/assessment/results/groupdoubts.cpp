@@ -9,6 +9,7 @@
 #include "base/text/bytetext.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
+#include "families/lockrole.h"
 #include "families/model/lockholders.h"
 #include "families/separatelocks.h"
 #include "locks/jobstate.h"
@@ -258,7 +259,8 @@ MaybeDoubt stoppedDoubt(const GroupCase& group, const ProblemReport& report)
 Milliseconds usualHoldOfCase(const GroupCase& group, const LockRecord& lock)
 {
     const HoldEvidence& evidence = evidenceIn(lock);
-    if (habitsOf(lock).mixesJobs)
+    const bool hasOtherJob = group.watched && peerPatternOf(group.watched->firstKey) != peerPatternOf(lock.key);
+    if (habitsOf(lock).mixesJobs || hasOtherJob)
         return evidence.longestHold;
     const Milliseconds earlier
         = std::max(evidence.longestHold, Milliseconds(group.remembered ? group.remembered->longestReleasedMs : 0));

@@ -58,6 +58,13 @@ bool isLockRecord(const StringEvidence& seen, const NameSense& name, LockWord wo
         || (!fields.isEntity() && (isTokenOnly || (fields.namesContext && !isOfAccount)));
 }
 
+/// `DE AT CH`: unlike the words of a sentence, codes have one length.
+bool isListOfCodes(const QByteArray& text)
+{
+    const QByteArrayList words = text.simplified().split(' ');
+    return std::ranges::all_of(words, [&words](const QByteArray& word) { return word.size() == words.first().size(); });
+}
+
 /// `deploy:lock` = `hotfix in progress, ask alice`
 Recognition weighNote(const StringEvidence& seen, const NameSense& name, LockWord word)
 {
@@ -74,6 +81,8 @@ Recognition weighNote(const StringEvidence& seen, const NameSense& name, LockWor
         = seen.value.saysLocked || text.contains(" by ") || text.contains('@') || std::ranges::any_of(text, isDigit);
     if (saysWhoOrWhen)
         return { 0.55F, nameAndRecord };
+    if (isListOfCodes(text))
+        return doubted(0.3F, lockLikeName, valueIsData);
     return { .confidence = leastLockConfidence, .rule = nameAndRecord, .doubt = noteMayBeData, .own = 0.3F };
 }
 

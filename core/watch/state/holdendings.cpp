@@ -225,12 +225,15 @@ SameToken HoldEndings::judgeTouches(const LockStore::Slot& slot) const
     const TouchTiming timing = isOvertaken ? touchTimingOf(std::array { lastWrite, touches.front() }, start, record)
                                            : touchTimingOf(touches, lastWrite, record);
 
-    const bool isSupported = supportsHandovers(m_announced.seenEndsOf(record.key), timing, record, touches.back());
+    const SeenEnds seen = m_announced.seenEndsOf(record.key);
+    const bool isSupported = supportsHandovers(seen, timing, record, touches.back());
     if (timing.areHandovers && isSupported && isStartKnown && record.renewals <= mostMistakenRenewals)
         return SameToken::Handover;
 
+    // Evenly spaced writes are renewals, unless the key is known to be released and a renewal was not due.
+    const bool mayBeHandover = timing.areHandovers || (!isOvertaken && timing.isEarly && seen.latest != unknownTime);
+
     // The next holder would have generated another token.
-    const bool mayBeHandover = isOvertaken ? timing.areHandovers : timing.isEarly;
     return mayBeHandover && !valueSenseOf(record.token).isGenerated() ? SameToken::Unknown : SameToken::SameHold;
 }
 
