@@ -160,6 +160,9 @@ bool isPieceOfBase64(QByteArrayView text)
 /// The words of a part, with a star for its identifier.
 QByteArray patternOfPart(QByteArrayView text, bool isBesideBase64)
 {
+    const bool isUuid = text.contains('-') || text.contains('_');
+    if (isUuid)
+        return "*";
     if (std::ranges::any_of(text, isDigit))
         return isBesideBase64 && isPieceOfBase64(text) ? QByteArray("*") : patternAroundNumber(text);
 

@@ -73,7 +73,7 @@ void CliStuckLocksTest::aTraceRemovesTheDoubtOfARelease()
     const QStringList preview = stuckCommand("force-release :1:send-invoices --any-token --dry-run");
     QVERIFY(fixture.cli.run(preview).out.contains(doubtOfRelease));
 
-    TracedApplication waiter(fixture.server->tcpSpec().port);
+    TracedApplication waiter(fixture.server->port());
     const QByteArray token = freshToken();
     const auto diagnosis = fixture.cli.start(stuckCommand("diagnose --yes --force --duration 14s"));
     const CliResult report = finishWhile(*diagnosis, [&] { waiter.run({ "SET", ":1:send-invoices", token, "NX" }); });

@@ -108,7 +108,7 @@ void RecognitionTest::theOperatorsWordIsWeighedApart()
     for (int i = 0; i < 5000; ++i) {
         KeySample sample { pieced(random, names, 5), values[random.bounded(int(values.size()))],
             random.bounded(3) == 0 ? -1 : 30'000 };
-        const Verdict own = verdictAt(registry.recognise(sample).recognition.confidence);
+        const Verdict own = registry.recognise(sample).own;
         sample.explicitMatch = true;
         const FamilyMatch named = registry.recognise(sample);
         QCOMPARE(named.own, named.id == FamilyId::None ? Verdict::None : own);

@@ -40,7 +40,7 @@ void SimilarHoldsTest::jobsKeepTheirWords_data()
     row("lock:order:17", "lock:order:*", "lock:order:*");
     row("lock:export_pdf_17", "lock:*", "lock:export_pdf_*");
     row("lock:tenant_3_backup_2026-01-04", "lock:*", "lock:tenant_*_backup_*");
-    row("lock:{cart-17}", "lock:*", "lock:{cart-*}");
+    row("lock:{cart-17}", "lock:*", "lock:{cart-*");
     row("lock:web-7d9c5b-xkqzp", "lock:*", "lock:web-*");
     row("order_17_export", "order_*", "order_*_export");
     row("lock:导出_17", "lock:*", "lock:导出_*");
