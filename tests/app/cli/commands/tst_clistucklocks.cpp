@@ -52,7 +52,7 @@ void CliStuckLocksTest::laterCommandsKnowWhatARecorderHasSeen()
         QVERIFY(CliFixture::waitUntilWatching(*recorder));
     }
     recorder->terminate();
-    QCOMPARE(CliFixture::finish(*recorder).status, 0);
+    QCOMPARE(CliFixture::finish(*recorder).status, 130);
 
     cli.ask({ "SET", ":1:send-invoices", freshToken(), "NX" });
     cli.ask({ "SET", ":1:other-value", freshToken(), "NX" });
