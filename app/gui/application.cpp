@@ -9,6 +9,7 @@
 #include "base/version.h"
 #include "common/session.h"
 #include "common/settings.h"
+#include "common/style/defaultfont.h"
 #include "common/style/icons.h"
 #include "connections/givenpassword.h"
 #include "connections/kubeaccess.h"
@@ -221,6 +222,7 @@ int runGui(int argc, char** argv)
     if (picture)
         settings = Settings::inMemory();
     rememberSystemTheme();
+    useWindowFont();
     applyTheme(options->theme.value_or(settings.themeMode()));
     QGuiApplication::setWindowIcon(themedIcon(QStringLiteral("lockscope")));
     FamilyFileWatcher families(options->familiesFile.isEmpty() ? standardFamilyFile() : options->familiesFile);

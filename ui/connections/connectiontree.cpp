@@ -99,7 +99,6 @@ ConnectionTree::ConnectionTree(QWidget* parent)
     setAccessibleName(tr("Saved connections"));
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     setDragDropMode(QAbstractItemView::InternalMove);
-    setAlternatingRowColors(true);
     setUniformRowHeights(true);
     setTextElideMode(Qt::ElideMiddle);
     setAllColumnsShowFocus(true);

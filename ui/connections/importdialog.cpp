@@ -59,7 +59,6 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
     setWindowTitle(tr("Import connections"));
     m_list->setHeaderLabels({ tr("Name"), tr("Status"), tr("Environment"), tr("Server"), tr("Notes") });
     m_list->setRootIsDecorated(false);
-    m_list->setAlternatingRowColors(true);
     m_list->setAccessibleName(tr("Exported connections"));
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->setItemDelegate(new WrappingDelegate(m_list));

@@ -96,7 +96,6 @@ void FindLocksDialog::buildList()
 {
     setUpList(m_list, tr("Patterns found"),
         { tr("Pattern"), tr("Library"), tr("In the sample"), tr("Confidence"), tr("Without TTL"), tr("Acquisitions") });
-    m_list->setAlternatingRowColors(true);
     m_list->setItemDelegateForColumn(ConfidenceColumn, new ConfidenceBar(m_list));
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);

@@ -116,7 +116,6 @@ QWidget* FamiliesDialog::buildList()
     addClearButton(m_search);
     m_search->setAccessibleName(m_search->placeholderText());
     setUpList(m_list, tr("All libraries"), { tr("Family"), tr("Source"), tr("Libraries") });
-    m_list->setAlternatingRowColors(true);
     m_list->header()->setStretchLastSection(true);
     m_list->header()->setSectionResizeMode(FamilyNameColumn, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(FromColumn, QHeaderView::ResizeToContents);

@@ -82,7 +82,6 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_summary->setTextFormat(Qt::PlainText);
     setUpList(m_list, tr("Keys that the declarations match"),
         { tr("Key"), tr("Section"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
-    m_list->setAlternatingRowColors(true);
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::Interactive);

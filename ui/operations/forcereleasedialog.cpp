@@ -6,7 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/nextholders.h"
-#include "common/style/themestyle.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formarea.h"
 #include "common/widgets/labels.h"
@@ -198,7 +198,8 @@ QLayout* ForceReleaseDialog::buildButtons()
     for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
-    m_releaseButton->setProperty(ThemeStyle::isDangerous, true);
+    markPrimary(m_releaseButton);
+    markDestructive(m_releaseButton);
     m_tryAgain->setToolTip(tr("Rereads the lock and asks for confirmation before making any changes"));
     m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);

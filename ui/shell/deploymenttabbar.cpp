@@ -64,7 +64,7 @@ DeploymentTabBar::DeploymentTabBar(QWidget* parent)
     setElideMode(Qt::ElideNone); // the environment must stay readable, so many tabs scroll instead
     setUsesScrollButtons(true);
     setFocusPolicy(Qt::TabFocus);
-    addTab(themedIcon(QStringLiteral("overview")), tr("Overview"));
+    addTab(tr("Overview"));
 }
 
 int DeploymentTabBar::addDeployment()
@@ -127,7 +127,7 @@ void DeploymentTabBar::paintEvent(QPaintEvent* event)
     for (int i = 1; i < count(); ++i) {
         const TabTail* tail = tailOfTab(*this, i);
         const QColor color = tail ? environmentColor(tail->summary.environment) : QColor();
-        const QRect tab = tabRect(i).adjusted(1, i == currentIndex() ? 0 : 2, -1, 0);
+        const QRect tab = tabRect(i).adjusted(1, 0, -1, 0);
         if (color.isValid())
             painter.fillRect(tab.x(), tab.y(), tab.width(), tabStripeHeight, color);
     }

@@ -103,10 +103,10 @@ void ShellWindow::build()
     add->setToolTip(action->toolTip());
     add->setText(actionTitle(action));
     connect(add, &QToolButton::clicked, action, &QAction::trigger);
-    auto* row = new QHBoxLayout;
-    row->setContentsMargins(4, 2, 4, 0);
-    row->setSpacing(2);
-    addParts(row, { m_bar, add, boxStretch(1) });
+    auto* row = new QWidget(this);
+    row->setBackgroundRole(QPalette::AlternateBase);
+    row->setAutoFillBackground(true);
+    addParts(paddedLayout<QHBoxLayout>(row, { 2, 0, 4, 0 }, 6), { m_bar, add, boxStretch(1) });
     m_stack->addWidget(m_overview);
     auto* centre = new QWidget(this);
     addParts(flushLayout<QVBoxLayout>(centre, 0), { row, separatorLine(centre), { m_stack, 1 } });

@@ -31,7 +31,7 @@ QString estimateText(const Estimate& estimate, int decimals)
 QIcon verdictIcon(const QString& name, const QColor& color)
 {
     QIcon icon(tintedPixmap(name, color, 14));
-    icon.addPixmap(tintedPixmap(name, currentColors().accentText, 14), QIcon::Selected);
+    icon.addPixmap(tintedPixmap(name, currentColors().text, 14), QIcon::Selected);
     return icon;
 }
 

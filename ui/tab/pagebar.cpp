@@ -2,6 +2,8 @@
 #include "tab/pagebar.h"
 
 #include "common/style/icons.h"
+#include "common/style/shapepaint.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "tab/pagelist.h"
 
@@ -17,7 +19,7 @@ namespace lockscope {
 namespace {
 
 constexpr int pageIconSize = 20;
-constexpr int pageButtonPadding = 6;
+constexpr int pageButtonPadding = 7;
 constexpr int narrowestPageButton = 60;
 
 struct PageBarEntry {
@@ -73,13 +75,13 @@ public:
     }
     [[nodiscard]] QSize sizeHint() const override
     {
-        return { std::max(narrowestPageButton, fontMetrics().horizontalAdvance(text()) + 2 * pageButtonPadding),
+        return { std::max(narrowestPageButton, fontMetrics().horizontalAdvance(text()) + pageButtonPadding),
             pageIconSize + fontMetrics().height() + 2 * pageButtonPadding + 2 };
     }
     /// In a low window, the button shows only its icon.
     [[nodiscard]] QSize minimumSizeHint() const override
     {
-        return { sizeHint().width(), pageIconSize + 2 * pageButtonPadding };
+        return { sizeHint().width(), pageIconSize + 2 * pageButtonPadding - 2 };
     }
 
 protected:
@@ -94,9 +96,10 @@ protected:
         if (isChecked())
             painter.setBrush(colors.infoGround);
         else if (underMouse() && isEnabled())
-            painter.setBrush(colors.border);
+            painter.setBrush(hoverShade());
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
-        const QColor color = isChecked() ? colors.info : palette().color(QPalette::WindowText);
+        const QColor resting = isEnabled() ? colors.muted : palette().color(QPalette::WindowText);
+        const QColor color = isChecked() ? colors.info : resting;
         const QPoint corner((width() - pageIconSize) / 2, pageButtonPadding);
         painter.drawPixmap(corner, tintedPixmap(m_icon, color, pageIconSize, devicePixelRatioF()));
         painter.setPen(color);
@@ -126,8 +129,8 @@ PageBar::PageBar(const ActionRegistry& registry, PageList& pages, QWidget* paren
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_viewBar->setAccessibleName(tr("Views of this page"));
     m_viewBar->hide();
-    auto* layout = paddedLayout<QVBoxLayout>(this, { 4, 4, 5, 4 }, 2);
-    auto* views = paddedLayout<QHBoxLayout>(m_viewBar, { 8, 4, 8, 0 }, 2);
+    auto* layout = paddedLayout<QVBoxLayout>(this, { 4, 6, 5, 4 }, 2);
+    auto* views = paddedLayout<QHBoxLayout>(m_viewBar, { paneMargin, controlSpacing, paneMargin, 0 }, 2);
     for (const PageBarEntry& entry : pageBarEntries) {
         if (entry.id == entry.page)
             layout->addWidget(addPage(entry.id));
@@ -192,7 +195,12 @@ void PageBar::setAlertCount(qsizetype count, Tone tone)
     m_incidents->setAccessibleDescription(count > 0 ? tr("%Ln alerts", nullptr, int(count)) : QString());
 }
 
-void PageBar::paintEvent(QPaintEvent*) { QPainter(this).fillRect(width() - 1, 0, 1, height(), currentColors().border); }
+void PageBar::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), currentColors().window);
+    painter.fillRect(width() - 1, 0, 1, height(), currentColors().border);
+}
 
 ActionId pageOfView(ActionId view) { return pageBarEntryOf(view).page; }
 

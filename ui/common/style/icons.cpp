@@ -58,7 +58,7 @@ private:
         const QPalette palette = QGuiApplication::palette();
         if (mode == QIcon::Disabled)
             return palette.color(QPalette::Disabled, QPalette::ButtonText);
-        return palette.color(mode == QIcon::Selected ? QPalette::HighlightedText : QPalette::ButtonText);
+        return palette.color(QPalette::ButtonText);
     }
 
     QString m_name;
@@ -103,8 +103,7 @@ QIcon tintedListIcon(const QString& name, const QColor& color)
     constexpr int side = 16;
     const qreal ratio = qApp->devicePixelRatio();
     QIcon icon(tintedPixmap(name, color, side, ratio));
-    icon.addPixmap(
-        tintedPixmap(name, QGuiApplication::palette().color(QPalette::HighlightedText), side, ratio), QIcon::Selected);
+    icon.addPixmap(tintedPixmap(name, color, side, ratio), QIcon::Selected);
     return icon;
 }
 

@@ -10,7 +10,7 @@ namespace lockscope {
 [[nodiscard]] QIcon themedIcon(const QString& name);
 /// The same in one fixed colour.
 [[nodiscard]] QPixmap tintedPixmap(const QString& name, const QColor& color, int size, qreal devicePixelRatio = 1);
-/// A 16-pixel icon for a list row. In a selected row, it has the color of selected text.
+/// A 16-pixel icon for a list row. It keeps its color in a selected row.
 [[nodiscard]] QIcon tintedListIcon(const QString& name, const QColor& color);
 
 } // namespace lockscope

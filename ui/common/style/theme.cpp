@@ -19,54 +19,62 @@ ThemeMode currentMode = ThemeMode::System;
 ThemeColors lightColors()
 {
     ThemeColors c;
-    c.window = QColor(0xf3f4f6);
+    c.window = QColor(0xf6f7f9);
     c.base = QColor(0xffffff);
-    c.alternate = QColor(0xf7f8fa);
-    c.text = QColor(0x1c2128);
-    c.muted = QColor(0x57606a);
-    c.border = QColor(0xd0d5dc);
+    c.alternate = QColor(0xf6f7f9);
+    c.text = QColor(0x1b1f24);
+    c.muted = QColor(0x5c6570);
+    c.border = QColor(0xe3e6ea);
+    c.buttonOutline = QColor(0xc9ced6);
+    c.fieldOutline = QColor(0x858d98);
+    c.selection = QColor(0xe6f0fd);
+    c.dangerFill = QColor(0xb4232a);
     c.accent = QColor(0x0b5fcc);
     c.accentText = QColor(0xffffff);
     c.link = QColor(0x0b5fcc);
-    c.info = QColor(0x0b56b8);
-    c.positive = QColor(0x116329);
-    c.warning = QColor(0x7a4b00);
-    c.danger = QColor(0xa8121b);
+    c.info = QColor(0x0b5fcc);
+    c.positive = QColor(0x17702f);
+    c.warning = QColor(0x8a5a00);
+    c.danger = QColor(0xb4232a);
     c.production = QColor(0x6227a8);
     c.staging = QColor(0x0b6570);
     c.development = QColor(0x116329);
     c.environmentText = QColor(0xffffff);
-    c.infoGround = QColor(0xe1edfb);
-    c.positiveGround = QColor(0xdcf2e2);
-    c.warningGround = QColor(0xfff0c7);
-    c.dangerGround = QColor(0xfde3e3);
+    c.infoGround = QColor(0xe6f0fd);
+    c.positiveGround = QColor(0xe4f6e9);
+    c.warningGround = QColor(0xfff4d6);
+    c.dangerGround = QColor(0xfdeceb);
     return c;
 }
 
 ThemeColors darkColors()
 {
     ThemeColors c;
-    c.window = QColor(0x20242b);
+    c.window = QColor(0x1e2228);
     c.base = QColor(0x171a1f);
-    c.alternate = QColor(0x1c2026);
+    c.alternate = QColor(0x1e2228);
     c.text = QColor(0xe6e9ee);
-    c.muted = QColor(0xa5aeba);
-    c.border = QColor(0x3b424d);
-    c.accent = QColor(0x2b67c7);
+    c.muted = QColor(0x9aa4b1);
+    c.border = QColor(0x2c323a);
+    c.buttonOutline = QColor(0x454d58);
+    c.fieldOutline = QColor(0x6b7480);
+    c.selection = QColor(0x1c3352);
+    c.dangerFill = QColor(0xc4343a);
+    c.accent = QColor(0x2569cf);
     c.accentText = QColor(0xffffff);
-    c.link = QColor(0x86b7ff);
-    c.info = QColor(0x8cbcff);
+    c.link = QColor(0x6cadff);
+    c.info = QColor(0x6cadff);
     c.positive = QColor(0x6fd08c);
-    c.warning = QColor(0xf0c050);
-    c.danger = QColor(0xff8f8a);
+    c.warning = QColor(0xedbe5c);
+    c.danger = QColor(0xff8b86);
     c.production = QColor(0x7f48cf);
     c.staging = QColor(0x12737f);
     c.development = QColor(0x1f7a3a);
     c.environmentText = QColor(0xffffff);
-    c.infoGround = QColor(0x182c47);
-    c.positiveGround = QColor(0x173020);
-    c.warningGround = QColor(0x392d10);
-    c.dangerGround = QColor(0x421c1f);
+    c.infoGround = QColor(0x1c3352);
+    c.positiveGround = QColor(0x18331f);
+    c.warningGround = QColor(0x372d16);
+    c.dangerGround = QColor(0x3b2022);
     return c;
 }
 
@@ -80,7 +88,16 @@ bool systemIsDark()
     return systemWasDark;
 }
 
-void setDark(bool dark) { QApplication::setPalette(themePalette(dark)); }
+void setDark(bool dark)
+{
+    QPalette palette = themePalette(dark);
+    QApplication::setPalette(palette);
+
+    // A selected row is tinted and keeps its text color. Selected text needs the stronger accent.
+    palette.setColor(QPalette::Highlight, themeColors(dark).selection);
+    palette.setColor(QPalette::HighlightedText, themeColors(dark).text);
+    QApplication::setPalette(palette, "QAbstractItemView");
+}
 
 } // namespace
 
@@ -146,14 +163,14 @@ bool isDarkPalette(const QPalette& palette)
 QPalette themePalette(bool dark)
 {
     const ThemeColors& c = themeColors(dark);
-    QPalette palette(c.window);
-    palette.setColor(QPalette::Window, c.window);
+    QPalette palette(c.base);
+    palette.setColor(QPalette::Window, c.base);
     palette.setColor(QPalette::WindowText, c.text);
     palette.setColor(QPalette::Base, c.base);
     palette.setColor(QPalette::AlternateBase, c.alternate);
     palette.setColor(QPalette::Text, c.text);
     palette.setColor(QPalette::PlaceholderText, c.muted);
-    palette.setColor(QPalette::Button, dark ? QColor(0x2c323b) : QColor(0xfbfbfc));
+    palette.setColor(QPalette::Button, c.base);
     palette.setColor(QPalette::ButtonText, c.text);
     palette.setColor(QPalette::BrightText, c.danger);
     palette.setColor(QPalette::ToolTipBase, dark ? QColor(0x2c323b) : QColor(0x2b3038));

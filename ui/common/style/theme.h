@@ -21,7 +21,13 @@ enum class Tone : quint8 { Neutral, Info, Positive, Warning, Danger };
 /// Every colour of the interface beyond the palette's. Text colours keep a contrast of 4.5:1 on the grounds they are
 /// used on.
 struct ThemeColors {
-    QColor window, base, alternate, text, muted, border;
+    QColor window; ///< the menu bar, tabs, rail and status bar, and an inset box
+    QColor base; ///< the content of pages and dialogs
+    QColor alternate, text, muted;
+    QColor border; ///< dividers
+    QColor buttonOutline, fieldOutline;
+    QColor selection; ///< the background of a selected row
+    QColor dangerFill; ///< a filled destructive button, below accentText
     QColor accent, accentText, link;
     QColor info, positive, warning, danger; ///< text and shapes on window, base and their own grounds
     /// The flag of an environment, and its word on it. Red and amber are reserved for trouble.
@@ -37,7 +43,7 @@ struct ThemeColors {
 [[nodiscard]] bool isDarkPalette(const QPalette& palette);
 [[nodiscard]] QPalette themePalette(bool dark);
 
-/// Sets Fusion and the palette for the whole application; System follows the desktop, also when it changes later.
+/// Sets the style and the palette for the whole application; System follows the desktop, also when it changes later.
 void applyTheme(ThemeMode mode);
 /// The mode of the last applyTheme(); System before it.
 [[nodiscard]] ThemeMode appliedTheme();

@@ -1,40 +1,91 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/style/themestyle.h"
 
+#include "common/style/buttonpaint.h"
+#include "common/style/fieldpaint.h"
+#include "common/style/menupaint.h"
+#include "common/style/shapepaint.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
+#include "common/style/viewpaint.h"
 
+#include <QAbstractItemView>
+#include <QApplication>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QStyleOption>
-#include <QWidget>
+
+#include <algorithm>
+#include <optional>
 
 namespace lockscope {
 
 namespace {
 
-constexpr QRgb boxOutlineSource = 0xff9aa3ae; // Fusion's shade of it is seen on light and on dark
-constexpr int arrowSpace = 14; // beside the text, for the arrow and the gap before it
-constexpr int arrowSize = 8;
-constexpr int lineSpace = 4;
+constexpr int fieldTextPadding = 6;
+constexpr int cellTextPadding = 8;
 
-/// The whole button opens a menu; one that has a part of its own for it is Fusion's.
-const QStyleOptionToolButton* menuButton(const QStyleOption* option)
+std::optional<Qt::ArrowType> arrowOfPrimitive(QStyle::PrimitiveElement element, const QStyleOption& option)
 {
-    const auto* button = qstyleoption_cast<const QStyleOptionToolButton*>(option);
-    return button && button->features.testFlag(QStyleOptionToolButton::HasMenu)
-            && !button->features.testFlag(QStyleOptionToolButton::MenuButtonPopup)
-        ? button
-        : nullptr;
+    switch (element) {
+    case QStyle::PE_IndicatorArrowUp:
+        return Qt::UpArrow;
+    case QStyle::PE_IndicatorArrowDown:
+        return Qt::DownArrow;
+    case QStyle::PE_IndicatorArrowLeft:
+        return Qt::LeftArrow;
+    case QStyle::PE_IndicatorArrowRight:
+        return Qt::RightArrow;
+    case QStyle::PE_IndicatorBranch:
+        if (!option.state.testFlag(QStyle::State_Children))
+            return std::nullopt;
+        return option.state.testFlag(QStyle::State_Open) ? Qt::DownArrow : Qt::RightArrow;
+    case QStyle::PE_IndicatorHeaderArrow:
+        // Qt calls the indicator of an ascending order SortDown.
+        if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(&option))
+            return header->sortIndicator == QStyleOptionHeader::SortDown ? Qt::UpArrow : Qt::DownArrow;
+        return std::nullopt;
+    default:
+        return std::nullopt;
+    }
 }
 
-/// Fusion derives the edge of a field from the window color, which leaves it too faint in both palettes.
-template <typename Option> std::optional<Option> withVisibleEdge(const QStyleOption* option)
+std::optional<int> flatPixelMetric(QStyle::PixelMetric metric)
 {
-    const auto* field = qstyleoption_cast<const Option*>(option);
-    if (!field)
+    switch (metric) {
+    case QStyle::PM_ButtonShiftHorizontal:
+    case QStyle::PM_ButtonShiftVertical:
+    case QStyle::PM_TabBarTabShiftVertical:
+    case QStyle::PM_TabBarTabOverlap:
+    case QStyle::PM_MenuBarItemSpacing:
+        return 0;
+    case QStyle::PM_SplitterWidth: // Qt widens the area that the pointer can grab
+    case QStyle::PM_MenuPanelWidth:
+        return 1;
+    case QStyle::PM_MenuVMargin:
+    case QStyle::PM_MenuBarHMargin:
+        return 4;
+    case QStyle::PM_ScrollBarExtent:
+        return 12;
+    case QStyle::PM_IndicatorWidth:
+    case QStyle::PM_IndicatorHeight:
+    case QStyle::PM_ExclusiveIndicatorWidth:
+    case QStyle::PM_ExclusiveIndicatorHeight:
+    case QStyle::PM_MenuButtonIndicator:
+        return 16;
+    case QStyle::PM_HeaderMargin:
+        return cellTextPadding;
+    default:
         return std::nullopt;
-    Option outlined(*field);
-    outlined.palette.setColor(QPalette::Window, QColor(boxOutlineSource));
-    return outlined;
+    }
+}
+
+bool isLayoutMargin(QStyle::PixelMetric metric)
+{
+    return metric == QStyle::PM_LayoutLeftMargin || metric == QStyle::PM_LayoutTopMargin
+        || metric == QStyle::PM_LayoutRightMargin || metric == QStyle::PM_LayoutBottomMargin;
 }
 
 } // namespace
@@ -47,78 +98,259 @@ ThemeStyle::ThemeStyle()
 void ThemeStyle::drawControl(
     ControlElement element, const QStyleOption* option, QPainter* painter, const QWidget* widget) const
 {
-    const auto* button = element == CE_PushButton ? qstyleoption_cast<const QStyleOptionButton*>(option) : nullptr;
-    if (!button || !widget || !widget->property(isDangerous).toBool() || !button->state.testFlag(State_Enabled))
-        return QProxyStyle::drawControl(element, option, painter, widget);
-    const ThemeColors& colors = currentColors();
-    painter->save();
-    painter->setRenderHint(QPainter::Antialiasing);
-    painter->setPen(button->state.testFlag(State_HasFocus) ? QPen(colors.text, 2) : QPen(colors.danger, 2));
-    painter->setBrush(colors.danger.darker(button->state.testFlag(State_Sunken) ? 120 : 100));
-    painter->drawRoundedRect(button->rect.adjusted(1, 1, -1, -1), 2, 2);
-    painter->restore();
-    QStyleOptionButton label(*button);
-    label.palette.setColor(QPalette::ButtonText, colors.base);
-    QProxyStyle::drawControl(CE_PushButtonLabel, &label, painter, widget);
+    const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option);
+    const auto* menuItem = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
+    const auto* progress = qstyleoption_cast<const QStyleOptionProgressBar*>(option);
+    if (element == CE_PushButton && button)
+        return paintPushButton(*this, *button, *painter, widget);
+    if (element == CE_MenuItem && menuItem)
+        return paintMenuItem(*baseStyle(), *menuItem, *painter, widget);
+    if (element == CE_MenuBarItem && menuItem)
+        return paintMenuBarItem(*this, *menuItem, *painter, widget);
+    if (element == CE_ProgressBar && progress)
+        return paintProgressBar(*progress, *painter);
+
+    switch (element) {
+    case CE_HeaderSection:
+    case CE_HeaderEmptyArea:
+        return paintHeaderGround(*option, *painter);
+    case CE_HeaderLabel:
+    case CE_TabBarTabLabel:
+        return drawMutedLabel(element, *option, *painter, widget);
+    case CE_TabBarTabShape:
+        return paintTabGround(*option, *painter);
+    case CE_MenuBarEmptyArea:
+        return painter->fillRect(option->rect, currentColors().window);
+    case CE_Splitter:
+        return painter->fillRect(option->rect, currentColors().border);
+    default:
+        QProxyStyle::drawControl(element, option, painter, widget);
+    }
+}
+
+/// Column titles, and the titles of tabs in the background, are secondary text.
+void ThemeStyle::drawMutedLabel(
+    ControlElement element, const QStyleOption& option, QPainter& painter, const QWidget* widget) const
+{
+    const auto drawMuted = [&](auto label) {
+        for (const QPalette::ColorRole role : { QPalette::ButtonText, QPalette::WindowText })
+            label.palette.setColor(role, currentColors().muted);
+        QProxyStyle::drawControl(element, &label, &painter, widget);
+    };
+
+    const auto* tab = qstyleoption_cast<const QStyleOptionTab*>(&option);
+    if (const auto* elidedHeader = qstyleoption_cast<const QStyleOptionHeaderV2*>(&option))
+        drawMuted(*elidedHeader);
+    else if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(&option))
+        drawMuted(*header);
+    else if (tab && tab->state.testFlag(State_Enabled) && !tab->state.testFlag(State_Selected))
+        drawMuted(*tab);
+    else
+        QProxyStyle::drawControl(element, &option, &painter, widget);
 }
 
 void ThemeStyle::drawPrimitive(
     PrimitiveElement element, const QStyleOption* option, QPainter* painter, const QWidget* widget) const
 {
-    if (const auto field = element == PE_FrameLineEdit ? withVisibleEdge<QStyleOptionFrame>(option) : std::nullopt)
-        return QProxyStyle::drawPrimitive(element, &*field, painter, widget);
-    const auto* box = qstyleoption_cast<const QStyleOptionButton*>(option);
-    if (!box || (element != PE_IndicatorCheckBox && element != PE_IndicatorRadioButton)) {
-        QProxyStyle::drawPrimitive(element, option, painter, widget);
+    const ThemeColors& colors = currentColors();
+    const QRect& rect = option->rect;
+    const auto* field = qstyleoption_cast<const QStyleOptionFrame*>(option);
+    const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
+    if (element == PE_PanelLineEdit && field)
+        return paintLineEdit(*field, *painter, widget);
+    if (element == PE_PanelItemViewItem && item)
+        return paintItemGround(*item, *painter);
+    if (const std::optional<Qt::ArrowType> arrow = arrowOfPrimitive(element, *option))
+        return paintChevron(
+            *painter, rect, *arrow, option->state.testFlag(State_Enabled) ? colors.muted : colors.buttonOutline);
+
+    switch (element) {
+    case PE_IndicatorCheckBox:
+    case PE_IndicatorItemViewItemCheck:
+        return paintCheckBox(*option, *painter);
+    case PE_IndicatorRadioButton:
+        return paintRadioButton(*option, *painter);
+    case PE_PanelButtonCommand:
+        return paintButtonBox(*option, *painter);
+    case PE_Frame:
+        return paintPanelFrame(*option, *painter, widget);
+    case PE_FrameFocusRect:
+        if (option->state.testFlag(State_KeyboardFocusChange))
+            paintRoundedBox(*painter, rect, { .outline = colors.link, .radius = 3 });
         return;
+    case PE_PanelMenu:
+        return paintMenuPanel(*option, *painter);
+    case PE_PanelStatusBar:
+        return painter->fillRect(rect, colors.window);
+    case PE_FrameTabBarBase:
+        return painter->fillRect(rect.left(), rect.bottom(), rect.width(), 1, colors.border);
+    case PE_FrameTabWidget:
+        return painter->fillRect(rect.left(), rect.top(), rect.width(), 1, colors.border);
+    case PE_FrameMenu:
+    case PE_FrameStatusBarItem:
+    case PE_IndicatorBranch:
+    case PE_PanelScrollAreaCorner:
+        return;
+    default:
+        QProxyStyle::drawPrimitive(element, option, painter, widget);
     }
-    QStyleOptionButton outlined(*box);
-    outlined.palette.setColor(QPalette::Window, QColor(boxOutlineSource));
-    QProxyStyle::drawPrimitive(element, &outlined, painter, widget);
 }
 
 void ThemeStyle::drawComplexControl(
     ComplexControl control, const QStyleOptionComplex* option, QPainter* painter, const QWidget* widget) const
 {
-    if (const auto field = withVisibleEdge<QStyleOptionSpinBox>(option))
-        return QProxyStyle::drawComplexControl(control, &*field, painter, widget);
-    const QStyleOptionToolButton* button = control == CC_ToolButton ? menuButton(option) : nullptr;
-    if (!button) {
+    const auto* slider = qstyleoption_cast<const QStyleOptionSlider*>(option);
+    if (control == CC_ScrollBar && slider)
+        paintScrollBar(*slider, *painter);
+    else if (const auto* button = qstyleoption_cast<const QStyleOptionToolButton*>(option))
+        paintToolButton(*this, *button, *painter, widget);
+    else if (const auto* combo = qstyleoption_cast<const QStyleOptionComboBox*>(option))
+        paintComboBox(*this, *combo, *painter, widget);
+    else if (const auto* spin = qstyleoption_cast<const QStyleOptionSpinBox*>(option))
+        paintSpinBox(*this, *spin, *painter, widget);
+    else
         QProxyStyle::drawComplexControl(control, option, painter, widget);
-        return;
-    }
-    QStyleOptionToolButton label(*button);
-    label.features &= ~QStyleOptionToolButton::HasMenu;
-    QStyleOptionToolButton empty(label);
-    empty.text.clear();
-    empty.icon = QIcon();
-    QProxyStyle::drawComplexControl(control, &empty, painter, widget);
-
-    const QRect whole = button->rect;
-    label.rect = visualRect(button->direction, whole, whole.adjusted(0, 0, -arrowSpace + 2, 0));
-    QProxyStyle::drawControl(CE_ToolButtonLabel, &label, painter, widget);
-
-    QStyleOption arrow(*button);
-    const QRect place(whole.right() - arrowSpace + 1, whole.center().y() - arrowSize / 2 + 1, arrowSize, arrowSize);
-    arrow.rect = visualRect(button->direction, whole, place);
-    QProxyStyle::drawPrimitive(PE_IndicatorArrowDown, &arrow, painter, widget);
 }
 
 QSize ThemeStyle::sizeFromContents(
     ContentsType type, const QStyleOption* option, const QSize& contents, const QWidget* widget) const
 {
-    QSize size = QProxyStyle::sizeFromContents(type, option, contents, widget);
-    if (type == CT_ToolButton && menuButton(option))
-        size.rwidth() += arrowSpace;
-    if (type == CT_ItemViewItem)
-        size.rheight() += lineSpace;
-    return size;
+    const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option);
+    const auto* tool = qstyleoption_cast<const QStyleOptionToolButton*>(option);
+    if (type == CT_PushButton && button)
+        return pushButtonSize(*button, contents);
+    if (type == CT_ToolButton && tool)
+        return toolButtonSize(*tool, contents);
+
+    const QSize size = QProxyStyle::sizeFromContents(type, option, contents, widget);
+    if (!option)
+        return size;
+
+    const int control = controlHeightFor(option->fontMetrics);
+    const int row = rowHeightFor(option->fontMetrics);
+    const auto* menuItem = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
+    switch (type) {
+    case CT_LineEdit:
+    case CT_ComboBox:
+    case CT_SpinBox:
+        return { size.width() + 2 * fieldTextPadding, control };
+    case CT_ItemViewItem:
+        return { size.width(), std::max(row, size.height() + 4) };
+    case CT_HeaderSection: // Qt adds the horizontal margin above and below the title too
+        return { size.width(),
+            std::max(control, size.height() - 2 * pixelMetric(PM_HeaderMargin, option, widget) + 8) };
+    case CT_TabBarTab:
+        return { size.width(), control + 4 };
+    case CT_MenuBarItem:
+        return { contents.width() + 18, row };
+    case CT_MenuItem:
+        if (menuItem && menuItem->menuItemType == QStyleOptionMenuItem::Separator && menuItem->text.isEmpty())
+            return { size.width(), 9 };
+        return { size.width(), std::max(row + 2, size.height()) };
+    default:
+        return size;
+    }
+}
+
+QRect ThemeStyle::subElementRect(SubElement element, const QStyleOption* option, const QWidget* widget) const
+{
+    const QRect rect = QProxyStyle::subElementRect(element, option, widget);
+    const auto* field = qstyleoption_cast<const QStyleOptionFrame*>(option);
+    if (element == SE_LineEditContents && field && field->lineWidth > 0)
+        return rect.adjusted(fieldTextPadding, 0, -fieldTextPadding, 0);
+    if (element == SE_HeaderLabel)
+        return { rect.left(), option->rect.top() + 4, rect.width(), option->rect.height() - 8 };
+    if (element == SE_HeaderArrow) {
+        const QRect end(option->rect.right() - 14, option->rect.top(), 12, option->rect.height());
+        return visualRect(option->direction, option->rect, end);
+    }
+    return rect;
+}
+
+QRect ThemeStyle::subControlRect(
+    ComplexControl control, const QStyleOptionComplex* option, SubControl part, const QWidget* widget) const
+{
+    const auto* slider = qstyleoption_cast<const QStyleOptionSlider*>(option);
+    if (control == CC_ScrollBar && slider)
+        return scrollBarPart(*slider, part);
+
+    const QRect rect = QProxyStyle::subControlRect(control, option, part, widget);
+    const bool isText = (control == CC_ComboBox && part == SC_ComboBoxEditField)
+        || (control == CC_SpinBox && part == SC_SpinBoxEditField);
+    return isText ? rect.adjusted(fieldTextPadding - 1, 0, 0, 0) : rect;
 }
 
 int ThemeStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, const QWidget* widget) const
 {
     const QVariant margin = metric == PM_HeaderMargin && widget ? widget->property(headerMargin) : QVariant();
-    return margin.isValid() ? margin.toInt() : QProxyStyle::pixelMetric(metric, option, widget);
+    if (margin.isValid())
+        return margin.toInt();
+
+    // Qt pads the text of a cell by this margin plus one pixel.
+    if (metric == PM_FocusFrameHMargin && qobject_cast<const QAbstractItemView*>(widget))
+        return cellTextPadding - 1;
+    if (isLayoutMargin(metric))
+        return widget && widget->isWindow() ? widePaneMargin : paneMargin;
+    if (metric == PM_LayoutHorizontalSpacing)
+        return controlSpacing;
+
+    const std::optional<int> flat = flatPixelMetric(metric);
+    return flat ? *flat : QProxyStyle::pixelMetric(metric, option, widget);
+}
+
+int ThemeStyle::styleHint(
+    StyleHint hint, const QStyleOption* option, const QWidget* widget, QStyleHintReturn* result) const
+{
+    switch (hint) {
+    case SH_DialogButtonBox_ButtonsHaveIcons:
+    case SH_ComboBox_Popup:
+    case SH_EtchDisabledText:
+        return 0;
+    case SH_Table_GridLineColor:
+        return int(currentColors().border.rgba());
+    case SH_UnderlineShortcut:
+        // In an open menu, a letter works without Alt.
+        return int((m_isAltHeld || qobject_cast<const QMenu*>(widget))
+            && QProxyStyle::styleHint(hint, option, widget, result) != 0);
+    default:
+        return QProxyStyle::styleHint(hint, option, widget, result);
+    }
+}
+
+void ThemeStyle::polish(QWidget* widget)
+{
+    QProxyStyle::polish(widget);
+    if (auto* header = qobject_cast<QHeaderView*>(widget)) {
+        header->viewport()->setAttribute(Qt::WA_Hover);
+        return;
+    }
+
+    // On a page, a list is a pane, and a pane has no frame. In a dialog or popup, the frame shows where the list ends.
+    auto* view = qobject_cast<QAbstractItemView*>(widget);
+    if (view && view->window()->windowType() == Qt::Window)
+        view->setFrameShape(QFrame::NoFrame);
+}
+
+void ThemeStyle::polish(QApplication* application)
+{
+    QProxyStyle::polish(application);
+    application->installEventFilter(this);
+}
+
+/// Underlines the access keys while Alt is held.
+bool ThemeStyle::eventFilter(QObject* watched, QEvent* event)
+{
+    const QEvent::Type type = event->type();
+    const bool isKey = type == QEvent::KeyPress || type == QEvent::KeyRelease;
+    const bool isAlt = isKey && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Alt;
+    const bool isHeld = type == QEvent::KeyPress;
+    if ((isAlt || type == QEvent::ApplicationStateChange) && isHeld != m_isAltHeld) {
+        m_isAltHeld = isHeld;
+        const QWidgetList windows = QApplication::topLevelWidgets();
+        for (QWidget* window : windows)
+            window->update();
+    }
+    return QProxyStyle::eventFilter(watched, event);
 }
 
 } // namespace lockscope

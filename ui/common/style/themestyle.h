@@ -5,17 +5,14 @@
 
 namespace lockscope {
 
-/// Fusion, with three things mended. It sets lines of lists so close that the eye slips from one to the next; it
-/// outlines an empty box with a darker shade of its window's colour, which nobody would see on a dark window; and it
-/// hangs the arrow of a button with a menu below the button's text, at its corner.
+/// The flat style of every window, in the colors of currentColors(). Fusion supplies the behavior and the layout of
+/// labels. GUI thread.
 class ThemeStyle final : public QProxyStyle {
     Q_OBJECT
 public:
     ThemeStyle();
     /// Dynamic property of a header view: the room beside its titles, in pixels.
     static constexpr const char* headerMargin = "headerMargin";
-    /// Dynamic property of a push button: if it is true, the button has the danger color while it is enabled.
-    static constexpr const char* isDangerous = "isDangerous";
 
     void drawControl(ControlElement element, const QStyleOption* option, QPainter* painter,
         const QWidget* widget = nullptr) const override;
@@ -23,10 +20,30 @@ public:
         const QWidget* widget = nullptr) const override;
     void drawComplexControl(ComplexControl control, const QStyleOptionComplex* option, QPainter* painter,
         const QWidget* widget = nullptr) const override;
+
     [[nodiscard]] QSize sizeFromContents(
         ContentsType type, const QStyleOption* option, const QSize& contents, const QWidget* widget) const override;
+    [[nodiscard]] QRect subElementRect(
+        SubElement element, const QStyleOption* option, const QWidget* widget) const override;
+    [[nodiscard]] QRect subControlRect(ComplexControl control, const QStyleOptionComplex* option, SubControl part,
+        const QWidget* widget) const override;
     [[nodiscard]] int pixelMetric(
         PixelMetric metric, const QStyleOption* option = nullptr, const QWidget* widget = nullptr) const override;
+    [[nodiscard]] int styleHint(StyleHint hint, const QStyleOption* option = nullptr, const QWidget* widget = nullptr,
+        QStyleHintReturn* result = nullptr) const override;
+
+    using QProxyStyle::polish;
+    void polish(QWidget* widget) override;
+    void polish(QApplication* application) override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void drawMutedLabel(
+        ControlElement element, const QStyleOption& option, QPainter& painter, const QWidget* widget) const;
+
+    bool m_isAltHeld = false;
 };
 
 } // namespace lockscope

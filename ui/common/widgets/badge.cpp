@@ -2,6 +2,7 @@
 #include "common/widgets/badge.h"
 
 #include "common/style/icons.h"
+#include "common/style/shapepaint.h"
 
 #include <QPainter>
 
@@ -44,7 +45,7 @@ void Badge::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_tone == Tone::Neutral ? colors.border : colors.ground(m_tone));
+    painter.setBrush(m_tone == Tone::Neutral ? hoverShade() : colors.ground(m_tone));
     painter.drawRoundedRect(rect(), 5, 5);
     QRect content = rect().adjusted(padding, 0, -padding, 0);
     if (!m_icon.isEmpty()) {

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/viewsetup.h"
 
+#include "common/style/stylemetrics.h"
+
 #include <QEvent>
 #include <QHeaderView>
 #include <QScrollArea>
 #include <QTableView>
 #include <QToolButton>
 #include <QTreeWidget>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -47,12 +51,13 @@ void setUpList(QTreeWidget* list, const QString& name, const QStringList& header
 void setUpTable(QTableView* table, int padding)
 {
     table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table->setAlternatingRowColors(true);
     table->setShowGrid(false);
     table->setWordWrap(false);
     table->setTabKeyNavigation(false);
     table->verticalHeader()->hide();
-    table->verticalHeader()->setDefaultSectionSize(table->fontMetrics().height() + padding);
+    table->verticalHeader()->setDefaultSectionSize(
+        std::max(rowHeightFor(table->fontMetrics()), table->fontMetrics().height() + padding));
+    table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table->horizontalHeader()->setHighlightSections(false);
 }
 

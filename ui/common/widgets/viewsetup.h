@@ -16,7 +16,7 @@ namespace lockscope {
 void keepFromWheel(QWidget* field);
 /// A flat list whose rows have the same height.
 void setUpList(QTreeWidget* list, const QString& name, const QStringList& headers);
-/// A table that looks and behaves like a list. Its rows are `padding` pixels higher than their text.
+/// A table that looks and behaves like a list. Its rows are at least `padding` pixels higher than their text.
 void setUpTable(QTableView* table, int padding = 7);
 /// A frameless area that scrolls only vertically.
 void setUpScrolling(QScrollArea* area, const QString& name);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/style/theme.h"
 
+#include "common/style/buttonroles.h"
+#include "common/style/defaultfont.h"
 #include "common/style/icons.h"
 #include "locktable/recentchangepaint.h"
 #include "support/buildpaths.h"
@@ -15,8 +17,14 @@
 #include <QStyle>
 #include <QToolButton>
 
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QFontDatabase>
 #include <QLineEdit>
 #include <QPainter>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSpinBox>
 #include <algorithm>
 
 namespace lockscope {
@@ -40,6 +48,9 @@ static QList<ColorPair> themeColorPairs(bool dark)
         { "muted on base", c.muted, c.base },
         { "muted on alternate rows", c.muted, c.alternate },
         { "selected text", c.accentText, c.accent },
+        { "text of a selected row", c.text, c.selection },
+        { "muted in a selected row", c.muted, c.selection },
+        { "filled destructive button", c.accentText, c.dangerFill },
         { "link on window", c.link, c.window },
         { "link on base", c.link, c.base },
         { "button text", palette.color(QPalette::ButtonText), palette.color(QPalette::Button) },
@@ -72,6 +83,14 @@ private Q_SLOTS:
     void emptyBoxesAreSeen();
     void fieldEdgesAndFadedRowsAreSeen();
     void menuButtonsHaveTheirArrowBesideTheText();
+    void controlsHaveOneHeight();
+    void onlyAPrimaryButtonIsFilled();
+    void theFocusIsVisible();
+    void dialogButtonsHaveNoIcons();
+    void aSelectedRowIsTintedAndHasABar();
+    void aScrollBarHasNoArrows();
+    void accessKeysAppearWithAlt();
+    void theDesktopsFontWins();
 };
 
 void ThemeTest::contrastIsComputedAsWcagSays()
@@ -239,6 +258,126 @@ void ThemeTest::menuButtonsHaveTheirArrowBesideTheText()
     QVERIFY(strongestContrast(window, window.palette().color(QPalette::Window), &arrow) >= 3);
     QVERIFY2(std::abs(arrow.center().y() - button.rect().center().y()) <= 2, qPrintable(QString::number(arrow.y())));
     QVERIFY(arrow.right() < button.width() - 1);
+}
+
+void ThemeTest::controlsHaveOneHeight()
+{
+    applyTheme(ThemeMode::Light);
+    QWidget window;
+    const QList<QWidget*> controls { new QPushButton(QStringLiteral("Show"), &window), new QLineEdit(&window),
+        new QComboBox(&window), new QSpinBox(&window) };
+    for (const QWidget* control : controls)
+        QCOMPARE(control->sizeHint().height(), 28);
+
+    QFont large = window.font();
+    large.setPointSize(24);
+    QPushButton button(QStringLiteral("Show"));
+    button.setFont(large);
+    QVERIFY(button.sizeHint().height() > button.fontMetrics().height());
+}
+
+void ThemeTest::onlyAPrimaryButtonIsFilled()
+{
+    applyTheme(ThemeMode::Light);
+    const auto fillOf = [](QPushButton& button) {
+        const QImage image = button.grab().toImage();
+        const QColor top = image.pixelColor(6, 5);
+        return top == image.pixelColor(6, image.height() - 6) ? top : QColor(); // a gradient has no single color
+    };
+
+    QPushButton button(QStringLiteral("Release"));
+    QCOMPARE(fillOf(button), currentColors().base);
+    markDestructive(&button);
+    QCOMPARE(fillOf(button), currentColors().base);
+    markPrimary(&button);
+    QCOMPARE(fillOf(button), currentColors().dangerFill);
+    button.setEnabled(false);
+    QCOMPARE(fillOf(button), currentColors().base);
+
+    QPushButton primary(QStringLiteral("Start"));
+    markPrimary(&primary);
+    QCOMPARE(fillOf(primary), currentColors().accent);
+}
+
+void ThemeTest::theFocusIsVisible()
+{
+    applyTheme(ThemeMode::Light);
+    QWidget window;
+    auto* primary = new QPushButton(QStringLiteral("Start"), &window);
+    auto* link = new QPushButton(QStringLiteral("Back"), &window);
+    auto* tool = new QToolButton(&window);
+    markPrimary(primary);
+    link->setFlat(true);
+    tool->setAutoRaise(true);
+    const QList<QWidget*> controls { primary, link, tool, new QPushButton(&window), new QComboBox(&window),
+        new QCheckBox(QStringLiteral("Renew"), &window) };
+    window.show();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QTest::keyClick(&window, Qt::Key_Tab);
+
+    for (QWidget* control : controls) {
+        control->clearFocus();
+        const QImage resting = control->grab().toImage();
+        control->setFocus(Qt::TabFocusReason);
+        QVERIFY2(control->grab().toImage() != resting, control->metaObject()->className());
+    }
+}
+
+void ThemeTest::dialogButtonsHaveNoIcons()
+{
+    applyTheme(ThemeMode::Light);
+    const QDialogButtonBox buttons(QDialogButtonBox::Cancel);
+    QVERIFY(buttons.button(QDialogButtonBox::Cancel)->icon().isNull());
+}
+
+void ThemeTest::aSelectedRowIsTintedAndHasABar()
+{
+    applyTheme(ThemeMode::Light);
+    QListWidget list;
+    list.addItem(QStringLiteral("lock"));
+    list.setCurrentRow(0);
+    list.show();
+    QCOMPARE(list.sizeHintForRow(0), 24);
+    QCOMPARE(list.frameWidth(), 0);
+
+    const QImage image = list.viewport()->grab().toImage();
+    QCOMPARE(image.pixelColor(1, 12), currentColors().link);
+    QCOMPARE(image.pixelColor(image.width() - 10, 12), currentColors().selection);
+    QCOMPARE(list.palette().color(QPalette::HighlightedText), currentColors().text);
+}
+
+void ThemeTest::aScrollBarHasNoArrows()
+{
+    applyTheme(ThemeMode::Light);
+    QScrollBar bar(Qt::Vertical);
+    bar.setRange(0, 1000);
+    bar.setPageStep(100);
+    bar.resize(bar.sizeHint().width(), 300);
+
+    QTest::mouseClick(&bar, Qt::LeftButton, {}, QPoint(bar.width() / 2, 297));
+    QCOMPARE(bar.value(), 100);
+}
+
+void ThemeTest::accessKeysAppearWithAlt()
+{
+    applyTheme(ThemeMode::Light);
+    QPushButton button(QStringLiteral("&Start"));
+    const QImage plain = button.grab().toImage();
+
+    QTest::keyPress(&button, Qt::Key_Alt);
+    QVERIFY(button.grab().toImage() != plain);
+    QTest::keyRelease(&button, Qt::Key_Alt);
+    QCOMPARE(button.grab().toImage(), plain);
+}
+
+void ThemeTest::theDesktopsFontWins()
+{
+    const QFont chosen(QStringLiteral("Cantarell"), 11);
+    QCOMPARE(windowFont(chosen), chosen);
+
+    const QFont fallback(QStringLiteral("Sans Serif"), 9);
+    const QString roboto = QStringLiteral("Roboto");
+    QCOMPARE(windowFont(fallback).family(), QFontDatabase::hasFamily(roboto) ? roboto : fallback.family());
 }
 
 } // namespace lockscope
