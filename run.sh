@@ -35,6 +35,8 @@ packages=("${packages_build[@]}" "${packages_run[@]}")
 if has_display; then
     packages+=("${packages_desktop[@]}")
 fi
+# shellcheck disable=SC2034 # read by try_packages
+packages_optional=(fonts-roboto-unhinted) # the font of the window, unless the desktop sets one
 users_path=$PATH
 ensure_dependencies "$root" "$install" "$from" "${packages[@]}"
 built=$root/build/$preset

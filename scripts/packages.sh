@@ -18,6 +18,8 @@ packages_run=(
 )
 # Only where there is a display: Wayland, and the system's own light or dark look.
 packages_desktop=(qt6-wayland qt6-gtk-platformtheme)
+# Installed only together with a required package, and only if apt offers them.
+packages_optional=()
 packages_test=(
     mold # links two hundred tests
     ccache
@@ -75,6 +77,9 @@ missing_packages() {
     done
 }
 
+# Prints the version of a package that apt would install, or nothing.
+candidate_version() { LC_ALL=C apt-cache policy "$1" 2>/dev/null | sed -n '2,3s/^ *Candidate: \([0-9]\)/\1/p'; }
+
 # Prints the first package whose installed version, or else the version that apt offers, is too old. cmake/LockscopeRequirements.cmake
 # has the same limits.
 outdated_package() {
@@ -84,7 +89,7 @@ outdated_package() {
         if [[ -z $(missing_packages "$package") ]]; then
             version=$(dpkg-query --show --showformat '${Version}\n' "$package" | sed -n 1p)
         else
-            version=$(LC_ALL=C apt-cache policy "$package" 2>/dev/null | sed -n '2,3s/^ *Candidate: \([0-9]\)/\1/p')
+            version=$(candidate_version "$package")
         fi
         if [[ -n $version ]] && dpkg --compare-versions "$version" lt "${limit#*=}"; then
             echo "this system has $package ${version#*:}, but Lockscope needs ${limit##*[=:]} or later"
@@ -101,7 +106,7 @@ is_root_without_password() { [[ $(id -u) == 0 ]] || sudo -n true 2>/dev/null; }
 
 # try_packages yes|no PACKAGE…: installs what is missing, unless the first argument is no. On failure, $obstacle is the reason.
 try_packages() {
-    local may_install=$1 missing
+    local may_install=$1 missing package
     shift
     obstacle="this system does not use Debian packages"
     has_program dpkg-query && has_program apt-get || return 1
@@ -121,6 +126,9 @@ try_packages() {
     run_quietly as_root apt-get update -q || complain "apt-get update failed; trying with the lists that are here"
     obstacle=$(outdated_package) # apt may have had no package lists until now
     [[ -z $obstacle ]] || return 1
+    for package in ${packages_optional[@]+"${packages_optional[@]}"}; do
+        if [[ -n $(missing_packages "$package") && -n $(candidate_version "$package") ]]; then missing+=("$package"); fi
+    done
     say "installing ${#missing[@]} distribution packages, without starting or enabling their services: ${missing[*]}"
     obstacle="apt-get could not install the missing packages"
     run_quietly as_root env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 \

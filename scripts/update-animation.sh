@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # update-animation.sh [BUILD [OUTPUT]]: records the README's animation from the demo, with the programs in BUILD
 # (build/release). Beside it, the script saves two frames for the guide.
-# It needs the Debian packages xvfb, openbox, xdotool and imagemagick.
+# It needs the Debian packages xvfb, openbox, xdotool, imagemagick and fonts-roboto-unhinted.
 set -euo pipefail
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 build=${1:-$root/build/release}

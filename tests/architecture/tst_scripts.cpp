@@ -8,7 +8,9 @@
 #include <QRegularExpression>
 #include <QTemporaryDir>
 
+#include <algorithm>
 #include <memory>
+#include <optional>
 
 using namespace Qt::StringLiterals;
 
@@ -152,6 +154,7 @@ private Q_SLOTS:
     void saysWhatIsMissing_data();
     void saysWhatIsMissing();
     void theAdviceNamesAnInstallCommand();
+    void robotoIsOptional();
     void packagesEnableNoService();
     void macosMustStartAndStayAwake();
     void theEnvironmentIsCreatedOnce();
@@ -262,6 +265,29 @@ void ScriptsTest::theAdviceNamesAnInstallCommand()
 {
     QVERIFY(StubSystem("macos brew").run("run.sh").errors.endsWith(": brew install micromamba\n"));
     QVERIFY(StubSystem("root").run("test.sh").errors.contains("curl -fL https://micro.mamba.pm/install.sh"));
+}
+
+void ScriptsTest::robotoIsOptional()
+{
+    SKIP_WITHOUT(u"dpkg"_s);
+    const auto installsRoboto = [](const StubSystem& system) {
+        const ScriptResult result = system.run("run.sh --version");
+        const auto isInstallation = [](const QByteArray& call) {
+            return call.startsWith("apt-get install") && call.contains("fonts-roboto-unhinted");
+        };
+        return result.status == 0 ? std::optional(std::ranges::any_of(result.calls.split('\n'), isInstallation))
+                                  : std::nullopt;
+    };
+    QCOMPARE(installsRoboto(StubSystem("debian root")), std::optional(true));
+
+    const StubSystem unoffered("debian root");
+    unoffered.stub("apt-cache", "");
+    QCOMPARE(installsRoboto(unoffered), std::optional(false));
+
+    const StubSystem lacksOnlyRoboto("debian root");
+    lacksOnlyRoboto.stub("dpkg-query",
+        R"(case $3 in *Version*) echo 9:99 ;; *) shift 3; printf 'installed:%s ' "$@" | sed s/roboto// ;; esac)");
+    QCOMPARE(installsRoboto(lacksOnlyRoboto), std::optional(false));
 }
 
 void ScriptsTest::packagesEnableNoService()
