@@ -4,6 +4,8 @@
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
+#include <chrono>
+#include <optional>
 
 namespace lockscope {
 
@@ -182,10 +184,17 @@ void FaultTimeline::reportMissed(std::vector<ClientHit> hits, StressReport& repo
             return hit.fault == spec(fault).name && hit.length == lengthOf(fault) && hit.at >= since;
         });
         if (found == hits.end())
-            return false;
+            return std::optional<ClientHit>();
+        const std::optional<ClientHit> hit = *found;
         hits.erase(found); // one hit is not evidence of two faults
-        return true;
+        return hit;
     };
+    // A pause that should outlast the lock tests nothing until the lock has expired.
+    const qint64 ttlNs = std::chrono::nanoseconds(m_plan.config.ttl).count();
+    const auto isUnfinishedPause = [&](const ClientHit& hit) {
+        return hit.fault == "pause-client" && hit.length > ttlNs && hit.at + ttlNs > report.elapsed;
+    };
+
     for (int fault = 0; fault < m_plan.config.faults.size(); ++fault) {
         const FaultFacts::Onset onset = findFault(spec(fault).name)->facts().onset;
         const auto course = m_courses.constFind(fault);
@@ -193,9 +202,14 @@ void FaultTimeline::reportMissed(std::vector<ClientHit> hits, StressReport& repo
         if (course == m_courses.constEnd() || (onset == FaultFacts::Onset::End && !course->hasEnded))
             note = StressText::tr("The fault %1 was never injected, because the run ended first. Run the test for "
                                   "longer, or set 'at=' to an earlier time.");
-        else if (onset == FaultFacts::Onset::ClientHit && !takeHit(fault, course->firstBegan))
+        else if (onset != FaultFacts::Onset::ClientHit)
+            continue;
+        else if (const std::optional<ClientHit> hit = takeHit(fault, course->firstBegan); !hit)
             note = StressText::tr("The fault %1 was never injected, because its target client did not acquire a lock "
                                   "before the run ended. Use a longer run or fewer clients.");
+        else if (isUnfinishedPause(*hit))
+            note = StressText::tr("The fault %1 was not tested, because the run ended before the paused client's lock "
+                                  "expired. Use a longer run or a shorter TTL.");
         else
             continue;
         report.faultsNotInjected.append(QString::fromUtf8(spec(fault).text()));

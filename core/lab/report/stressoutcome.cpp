@@ -45,6 +45,37 @@ StressOutcome StressOutcome::of(const ComparisonReport& report)
     return all;
 }
 
+TestResult testResultOf(StressVerdict load)
+{
+    switch (load) {
+    case StressVerdict::Violated:
+        return TestResult::Failed;
+    case StressVerdict::Stalled:
+        return TestResult::Stalled;
+    case StressVerdict::Held:
+        return TestResult::Passed;
+    case StressVerdict::NotTested:
+        break;
+    }
+    return TestResult::NotTested;
+}
+
+TestResult testResultOf(const StressOutcome& outcome)
+{
+    if (countChecks(outcome.checks, CheckResult::Failed) > 0)
+        return TestResult::Failed;
+
+    const bool isUnearned = outcome.load == StressVerdict::Held && (outcome.missedFaults || outcome.missedCheck);
+    return isUnearned ? TestResult::NotTested : testResultOf(outcome.load);
+}
+
+TestResult testResultOf(const ProgramReport& report)
+{
+    if (report.result() == CheckResult::Failed)
+        return TestResult::Failed;
+    return report.result() == CheckResult::Passed ? TestResult::Passed : TestResult::NotTested;
+}
+
 bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation)
 {
     const bool isUnearned = (expectation.verdict == StressVerdict::Held && outcome.missedFaults)

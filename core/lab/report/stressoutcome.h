@@ -29,6 +29,14 @@ struct StressOutcome {
     [[nodiscard]] static StressOutcome of(const ComparisonReport& report);
 };
 
+/// The word with which a result begins, the worst first.
+enum class TestResult : quint8 { Failed, Stalled, NotTested, Passed };
+
+[[nodiscard]] TestResult testResultOf(StressVerdict load);
+/// A failed check fails the run. A run that missed a requested fault or an essential check has not passed.
+[[nodiscard]] TestResult testResultOf(const StressOutcome& outcome);
+[[nodiscard]] TestResult testResultOf(const ProgramReport& report);
+
 /// Whether the load had the expected verdict. An explicit `held` also requires that every fault was injected, and a
 /// default run that no essential check is missing.
 [[nodiscard]] bool isLoadAsExpected(const StressOutcome& outcome, const StressExpectation& expectation);

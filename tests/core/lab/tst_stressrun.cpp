@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
+#include "lab/report/stressoutcome.h"
 #include "lab/stressrun.h"
 #include "recording/lockhistory.h"
 #include "redis/sandboxserver.h"
@@ -49,6 +50,7 @@ private Q_SLOTS:
     void brokenStrategiesAreCaught_data();
     void brokenStrategiesAreCaught();
     void aPauseShowsWhatALeaseCannotDo();
+    void anUnfinishedPauseIsNoPass();
     void fencingBlocksTheStaleWrites();
     void redlockSurvivesTheLossOfAMinority();
     void lostAnswersAreCarriedThrough();
@@ -194,6 +196,21 @@ void StressRunTest::aPauseShowsWhatALeaseCannotDo()
     // The lock service kept its word: it was the client that overstayed.
     QCOMPARE(int(report->linearizability.kind), int(LinearizabilityVerdict::Kind::Linearizable));
     QVERIFY(report->counters.overruns > 0);
+}
+
+void StressRunTest::anUnfinishedPauseIsNoPass()
+{
+    StressConfig config = with(baseConfig(), { "pause-client:at=100ms" });
+    config.ttl = std::chrono::minutes(10);
+    const auto isPaused = [](const StressProgress& progress) {
+        return std::ranges::count(progress.lanes, LaneSpan::Kind::Paused, &LaneSpan::kind) > 0;
+    };
+
+    const auto report = runUntil(config, isPaused);
+    QVERIFY(report);
+    QCOMPARE(report->faultsNotInjected.size(), 1);
+    QVERIFY(!report->notes.filter(QStringLiteral("before the paused client's lock expired")).isEmpty());
+    QVERIFY(testResultOf(StressOutcome::of(*report)) != TestResult::Passed);
 }
 
 void StressRunTest::fencingBlocksTheStaleWrites()
