@@ -334,6 +334,16 @@
     </message>
 </context>
 <context>
+    <name>lockscope::ChecksView</name>
+    <message numerus="yes">
+        <source>%Ln checks passed</source>
+        <translation>
+            <numerusform>%Ln check passed</numerusform>
+            <numerusform>%Ln checks passed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Cli</name>
     <message numerus="yes">
         <source>%n locks</source>
@@ -838,6 +848,16 @@
         <translation>
             <numerusform>%1 of %2 lock has no TTL (%3). Scope: %4</numerusform>
             <numerusform>%1 of %2 locks have no TTL (%3). Scope: %4</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DoctorPage</name>
+    <message numerus="yes">
+        <source>%Ln things to fix</source>
+        <translation>
+            <numerusform>%Ln thing to fix</numerusform>
+            <numerusform>%Ln things to fix</numerusform>
         </translation>
     </message>
 </context>

@@ -1955,6 +1955,10 @@
         <source>The alert rules or silences have errors. The last valid rules and silences remain in effect.</source>
         <translation>告警规则或静默规则有误。将继续使用最近一次有效的配置。</translation>
     </message>
+    <message>
+        <source>Show the possibly stuck locks</source>
+        <translation>显示可能卡住的锁</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::AlertRulesDialog</name>
@@ -5651,13 +5655,11 @@ are recorded here before any command is sent to the server.</source>
         <source>Fix:</source>
         <translation>修复：</translation>
     </message>
-    <message>
-        <source>Not tested</source>
-        <translation>未测试</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>通过</translation>
+    <message numerus="yes">
+        <source>%Ln checks passed</source>
+        <translation>
+            <numerusform>%Ln 项检查已通过</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10075,10 +10077,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>尚未运行</translation>
     </message>
     <message>
-        <source>held</source>
-        <translation>守住</translation>
-    </message>
-    <message>
         <source>Strategy</source>
         <translation>策略</translation>
     </message>
@@ -10129,16 +10127,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>来源</translation>
     </message>
     <message>
-        <source>not tested</source>
-        <translation>未测试</translation>
-    </message>
-    <message>
         <source>not injected: %1</source>
         <translation>未注入：%1</translation>
-    </message>
-    <message>
-        <source>stalled</source>
-        <translation>已停滞</translation>
     </message>
     <message>
         <source>hold time: %1 to %2</source>
@@ -11426,6 +11416,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The lock has changed hands since you selected it.</source>
         <translation>选中之后，这把锁已更换持有者。</translation>
+    </message>
+    <message>
+        <source>As traced at %1.</source>
+        <translation>以上为 %1 的追踪结果。</translation>
     </message>
 </context>
 <context>
@@ -13153,10 +13147,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::DoctorPage</name>
     <message>
-        <source>Doctor</source>
-        <translation>体检</translation>
-    </message>
-    <message>
         <source>Findings</source>
         <translation>结果</translation>
     </message>
@@ -13233,8 +13223,30 @@ To declare what is normal for some keys, add lines like these to
         <translation>显示或隐藏此类检查结果：%1</translation>
     </message>
     <message>
-        <source>Results: %1. Checked at %2.</source>
-        <translation>结果：%1。检查时间：%2。</translation>
+        <source>Server checks</source>
+        <translation>服务器检查</translation>
+    </message>
+    <message>
+        <source>Checked at %1.</source>
+        <translation>检查时间：%1。</translation>
+    </message>
+    <message>
+        <source>The results are out of date</source>
+        <translation>结果已过时</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln things to fix</source>
+        <translation>
+            <numerusform>%Ln 项需要修复</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Some checks are incomplete</source>
+        <translation>部分检查未完成</translation>
+    </message>
+    <message>
+        <source>Nothing to fix</source>
+        <translation>没有需要修复的项目</translation>
     </message>
 </context>
 <context>
@@ -23116,6 +23128,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Under Clients and violations, the times are converted back to those of the real lock.</source>
         <translation>“客户端和违规”中的时间已换算回真实锁的时间。</translation>
     </message>
+    <message>
+        <source>Two clients held the lock at once.</source>
+        <translation>两个客户端同时持有了该锁。</translation>
+    </message>
+    <message>
+        <source>Clients during violation %1</source>
+        <translation>违规 %1 期间的客户端</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::SafetySettings</name>
@@ -23657,10 +23677,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>暂停于 %1</translation>
     </message>
     <message>
-        <source>Not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
         <source>%1, db %2</source>
         <translation>%1，数据库 %2</translation>
     </message>
@@ -23829,6 +23845,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>verification limit: %1 keys/s, bandwidth limit: %2/s</source>
         <translation>校验速率上限：%1 个键/秒，带宽上限：%2/秒</translation>
+    </message>
+    <message>
+        <source>Rates</source>
+        <translation>速率</translation>
+    </message>
+    <message>
+        <source>Scans and load</source>
+        <translation>扫描与负载</translation>
     </message>
 </context>
 <context>
@@ -24467,10 +24491,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>持有记录</translation>
     </message>
     <message>
-        <source>&amp;Back to the locks</source>
-        <translation>返回锁列表(&amp;B)</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>时间</translation>
     </message>
@@ -24481,10 +24501,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Entire recording</source>
         <translation>全部录制内容</translation>
-    </message>
-    <message>
-        <source>&amp;Go to time…</source>
-        <translation>跳转到时间(&amp;G)…</translation>
     </message>
     <message>
         <source>Export the history</source>
@@ -24565,6 +24581,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Record token &amp;prefixes…</source>
         <translation>录制令牌前缀(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Back to the locks</source>
+        <translation>返回锁列表</translation>
+    </message>
+    <message>
+        <source>Use h&amp;ost names from a file…</source>
+        <translation>使用文件中的主机名(&amp;O)…</translation>
     </message>
 </context>
 <context>
@@ -27214,6 +27242,10 @@ To declare what is normal for some keys, add lines like these to
         <source>acquires the lock on a majority of independent masters (specify one URI per master)</source>
         <translation>在多数独立主节点上获取锁（每个主节点指定一个 URI）</translation>
     </message>
+    <message>
+        <source>The fault %1 was not tested, because the run ended before the paused client&apos;s lock expired. Use a longer run or a shorter TTL.</source>
+        <translation>故障 %1 未得到测试，因为运行在被暂停客户端的锁过期之前就已结束。请延长运行时间或缩短 TTL。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -27382,6 +27414,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Another client deleted the lock earlier without checking the token.</source>
         <translation>其他客户端此前未校验令牌就删除了该锁。</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>Not tested</source>
+        <translation>未测试</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
     </message>
 </context>
 <context>
@@ -28807,17 +28855,17 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 Occurrences: %2.</source>
         <translation>%1 次数：%2。</translation>
     </message>
+    <message>
+        <source>%1, ended at %2</source>
+        <translation>%1，已于 %2 结束</translation>
+    </message>
+    <message>
+        <source>%1, last seen at %2</source>
+        <translation>%1，最后出现于 %2</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TracePanel</name>
-    <message>
-        <source>H&amp;ost names…</source>
-        <translation>主机名(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Show host or pod names from a file in /etc/hosts format</source>
-        <translation>从 /etc/hosts 格式的文件中读取并显示主机名或 Pod 名称</translation>
-    </message>
     <message>
         <source>Keys that are used as locks</source>
         <translation>被用作锁的键</translation>

@@ -2,6 +2,7 @@
 #include "alerts/alertbar.h"
 
 #include "base/platform/desktop/notificationservice.h"
+#include "common/lockrequest.h"
 #include "common/presentation.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -16,6 +17,8 @@
 namespace lockscope {
 
 namespace {
+
+constexpr QLatin1StringView stuckLocksFilter("stuck:");
 
 /// Says "No alerts" only when the rules were evaluated for all locks and nothing speaks against it.
 QString alertSummary(const AlertWatch& alerts)
@@ -40,11 +43,18 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
     , m_alerts(alerts)
     , m_summary(textLabel({}, this))
     , m_remarks(textLabel({}, this))
+    , m_showStuck(new QPushButton(tr("Show the possibly stuck locks"), this))
     , m_trouble(new MessageStrip(this))
 {
     m_summary->setObjectName(QStringLiteral("alertSummary"));
     m_remarks->setObjectName(QStringLiteral("alertRemarks"));
     m_remarks->setForegroundRole(QPalette::PlaceholderText);
+    m_showStuck->setObjectName(QStringLiteral("showStuckLocks"));
+    m_showStuck->setFlat(true);
+    connect(m_showStuck, &QPushButton::clicked, this, [this] {
+        sendLockRequest(*this, LockRequest::Action::Show, { {}, stuckLocksFilter });
+    });
+
     auto* silences = new QPushButton(tr("S&ilences…"), this);
     auto* rules = new QPushButton(tr("&Rules…"), this);
     silences->setObjectName(QStringLiteral("silences"));
@@ -52,7 +62,7 @@ AlertBar::AlertBar(const AlertWatch& alerts, QWidget* parent)
     connect(silences, &QPushButton::clicked, this, &AlertBar::silencesWanted);
     connect(rules, &QPushButton::clicked, this, &AlertBar::rulesWanted);
     auto* bar = addParts(new QHBoxLayout, { { m_summary, 1 }, silences, rules });
-    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { bar, m_remarks });
+    auto* layout = addParts(flushLayout<QVBoxLayout>(this), { bar, m_remarks, { m_showStuck, 0, Qt::AlignLeading } });
     if (!NotificationService::isSupported()) {
         QLabel* note
             = textLabel(tr("Desktop notifications are unavailable because this build has no D-Bus support."), this);
@@ -76,6 +86,9 @@ void AlertBar::refresh()
     // Firing alerts get the room.
     const bool qualifiesSummary = m_alerts.firingCount() == 0 || !m_alerts.remarks().coverage.isComplete();
     m_remarks->setVisible(!isPresenting && qualifiesSummary && !m_alerts.remarks().lines.isEmpty());
+    // The remark about these locks names their filter in every language.
+    m_showStuck->setVisible(!m_remarks->isHidden() && m_remarks->text().contains(stuckLocksFilter));
+
     if (m_alerts.trouble().isEmpty())
         m_trouble->clear();
     else

@@ -4,6 +4,7 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 
 namespace lockscope {
 
@@ -27,6 +28,7 @@ private:
     const AlertWatch& m_alerts;
     QLabel* m_summary;
     QLabel* m_remarks;
+    QPushButton* m_showStuck;
     MessageStrip* m_trouble;
 };
 

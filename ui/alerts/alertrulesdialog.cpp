@@ -5,6 +5,7 @@
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/locktext.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
@@ -140,6 +141,7 @@ void AlertRulesDialog::build()
     m_preview->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_preview->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     m_save->setObjectName(QStringLiteral("saveRules"));
+    markPrimary(m_save);
     auto* writing = new QWidget(this);
     addParts(flushLayout<QVBoxLayout>(writing), { { buildEditors(), 1 }, m_faults });
     auto* showing = new QWidget(this);

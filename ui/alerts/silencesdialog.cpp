@@ -8,6 +8,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/screenroom.h"
+#include "common/widgets/tonelabel.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/alertwatch.h"
 #include "table/filterterms.h"
@@ -59,7 +60,7 @@ SilencesDialog::SilencesDialog(AlertWatch& alerts, const Notice* about, QWidget*
     : EnterSafeDialog(parent)
     , m_alerts(alerts)
     , m_match(new QComboBox(this))
-    , m_preview(textLabel({}, this))
+    , m_preview(new ToneLabel({}, Tone::Neutral, this))
     , m_time(new QComboBox(this))
     , m_reason(new QLineEdit(this))
     , m_message(new MessageStrip(this))
@@ -94,10 +95,7 @@ void SilencesDialog::checkMatch()
     const Result<QString> selector
         = silenceSelector(silence.match, m_alerts.silenceableRules(), alertedKeys(m_alerts.notices()));
     m_selector = selector && !silence.match.isEmpty() ? std::optional(*selector) : std::nullopt;
-    QPalette colors;
-    if (!selector)
-        colors.setColor(QPalette::WindowText, currentColors().danger);
-    m_preview->setPalette(colors);
+    m_preview->setTone(selector ? Tone::Neutral : Tone::Danger);
     m_preview->setText(selector ? QString() : selector.error().detail);
     if (m_selector) {
         silence.selector = *m_selector;

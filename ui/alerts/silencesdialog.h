@@ -13,6 +13,7 @@ class QTreeWidget;
 
 namespace lockscope {
 
+class ToneLabel;
 class AlertWatch;
 class MessageStrip;
 struct Notice;
@@ -34,7 +35,7 @@ private:
 
     AlertWatch& m_alerts;
     QComboBox* m_match;
-    QLabel* m_preview;
+    ToneLabel* m_preview;
     QComboBox* m_time;
     QLineEdit* m_reason;
     MessageStrip* m_message;

@@ -96,7 +96,7 @@ AuditDetails::AuditDetails(QWidget* parent)
     makePlaceholder(m_nothing);
     // A grid: QFormLayout of Qt 6.4 writes beyond its arrays when rows with wrapped text are hidden.
     auto* grid = new QGridLayout(m_facts);
-    grid->setContentsMargins(4, 4, 4, 4);
+    grid->setContentsMargins({});
     grid->setHorizontalSpacing(10);
     grid->setColumnStretch(1, 1);
     for (const QString& title :
@@ -106,9 +106,9 @@ AuditDetails::AuditDetails(QWidget* parent)
         QLabel* value = textLabel({}, m_facts);
         value->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
         value->setAccessibleName(title);
-        auto* label = new QLabel(title, m_facts);
+        QLabel* label = mutedLabel(title, m_facts);
         const int row = int(m_values.size());
-        grid->addWidget(label, row, 0, Qt::AlignTop | Qt::AlignRight);
+        grid->addWidget(label, row, 0, Qt::AlignTop | Qt::AlignLeading);
         grid->addWidget(value, row, 1, Qt::AlignTop);
         m_titles.push_back(label);
         m_values.push_back(value);

@@ -11,7 +11,6 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/style/characterwidth.h"
-#include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -87,10 +86,10 @@ AuditWindow::AuditWindow(const Session& session, const QString& auditFile, QWidg
     , m_typing(new QTimer(this))
     , m_empty(new QLabel(m_view->viewport()))
     , m_count(new QLabel(this))
-    , m_verify(new QPushButton(themedIcon(QStringLiteral("check")), tr("Verif&y the chain"), this))
-    , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export…"), this))
-    , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("&Restore…"), this))
-    , m_reload(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Rel&oad"), this))
+    , m_verify(new QPushButton(tr("Verif&y the chain"), this))
+    , m_export(new QPushButton(tr("&Export…"), this))
+    , m_restore(new QPushButton(tr("&Restore…"), this))
+    , m_reload(new QPushButton(tr("Rel&oad"), this))
     , m_toggleBatch(new QPushButton(this))
 {
     build();

@@ -4,7 +4,7 @@
 #include "audit/auditlabels.h"
 #include "common/sentacts.h"
 #include "common/session.h"
-#include "common/style/icons.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -45,7 +45,7 @@ BatchRestoreDialog::BatchRestoreDialog(const Session& session, const QList<Resto
     , m_obstacle(textLabel({}, this))
     , m_progress(new QProgressBar(this))
     , m_stop(new QPushButton(tr("S&top"), this))
-    , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), {}, this))
+    , m_restore(new QPushButton(this))
     , m_close(new QPushButton(this))
 {
     build();
@@ -112,6 +112,7 @@ void BatchRestoreDialog::build()
     m_restore->setObjectName(QStringLiteral("restoreAll"));
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);
+    markPrimary(m_restore);
     auto* form = new QFormLayout;
     form->addRow(tr("&Reason (required):"), m_reason);
     auto* buttons = addParts(new QHBoxLayout, { { m_obstacle, 1 }, m_stop, m_restore, m_close });

@@ -7,7 +7,7 @@
 #include "common/locktext.h"
 #include "common/sentacts.h"
 #include "common/session.h"
-#include "common/style/icons.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
@@ -52,7 +52,7 @@ RestoreDialog::RestoreDialog(const Session& session, const AuditEntry& entry, QW
     , m_despiteLaterHolder(new QCheckBox(tr("Restore &although the lock has had another holder"), this))
     , m_reason(new QLineEdit(this))
     , m_missing(new QLabel(this))
-    , m_restore(new QPushButton(themedIcon(QStringLiteral("restore")), tr("Re&store"), this))
+    , m_restore(new QPushButton(tr("Re&store"), this))
     , m_close(new QPushButton(tr("&Cancel"), this))
 {
     build(entry);
@@ -83,6 +83,7 @@ void RestoreDialog::build(const AuditEntry& entry)
     m_despiteLaterHolder->hide();
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);
+    markPrimary(m_restore);
     auto* form = new QFormLayout;
     form->addRow(tr("Key:"), textLabel(displayText(entry.key), this));
     form->addRow(tr("Fingerprint:"),

@@ -20,7 +20,7 @@ LockActionBar::LockActionBar(QWidget* parent)
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    row->setSpacing(8);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_show = addButton("showLocks", tr("Show"), QStringLiteral("details"));
     m_show->setToolTip(tr("Show in the lock table"));
@@ -102,7 +102,11 @@ void LockActionBar::reserveRoomForRelease()
     m_release->setSizePolicy(policy);
 }
 
-void LockActionBar::setOffersHistory(bool offersHistory) { m_history->setVisible(offersHistory); }
+void LockActionBar::offerOnlyRelease()
+{
+    for (QToolButton* button : { m_show, m_history, m_copy })
+        button->hide();
+}
 
 void LockActionBar::takeKeysOf(QWidget* widget) { widget->installEventFilter(this); }
 

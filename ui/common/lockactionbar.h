@@ -28,7 +28,7 @@ public:
     [[nodiscard]] static const LockActionBar* selectedIn(const QWidget& page);
     /// False removes the Release button, instead of disabling it.
     void setOffersRelease(bool offersRelease);
-    void setOffersHistory(bool offersHistory); ///< false on the page that the History button opens
+    void offerOnlyRelease(); ///< for a page whose lock is the subject of the window's menus
     /// Copy as calls `commands` when its menu opens. Without this function, the menu offers only the keys.
     void setCommands(std::function<QList<Command>()> commands) { m_commands = std::move(commands); }
     /// While `widget` or one of its children has the focus, Del releases and F6 shows the history of the subject.

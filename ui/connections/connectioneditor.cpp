@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "connections/connectioneditor.h"
 
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/formarea.h"
@@ -246,6 +247,7 @@ void ConnectionEditor::layOut()
     auto* buttons = m_buttons = new QDialogButtonBox(this);
     m_saveButton = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
     m_saveButton->setDefault(true);
+    markPrimary(m_saveButton);
     m_testButton = buttons->addButton(tr("&Test the connection"), QDialogButtonBox::ActionRole);
     buttons->addButton(QDialogButtonBox::Cancel);
     auto* end = new QVBoxLayout;
@@ -394,6 +396,8 @@ void ConnectionEditor::check()
         // Enter must not discard a name.
         const bool saves = !m_saveButton->isHidden() && !m_name->text().trimmed().isEmpty();
         (saves ? m_saveButton : m_connectButton)->setDefault(true);
+        markPrimary(saves ? m_saveButton : m_connectButton);
+        unmarkPrimary(saves ? m_connectButton : m_saveButton);
     }
     unfoldIfUsed();
     m_matchesNote->setText(matchesNote(m_matches->text()));
@@ -474,6 +478,8 @@ void ConnectionEditor::offerConnect(const ConnectOptions& options)
     m_saveButton->setVisible(options.canSave);
     m_connectButton = m_buttons->addButton(tr("&Connect"), QDialogButtonBox::ApplyRole);
     m_connectButton->setDefault(true);
+    markPrimary(m_connectButton);
+    unmarkPrimary(m_saveButton);
     connect(m_connectButton, &QPushButton::clicked, this, [this] {
         Result<SavedConnection> connection = described();
         if (!connection)

@@ -2,6 +2,7 @@
 #include "connections/connectionsdialog.h"
 
 #include "base/async/workerpool.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
@@ -155,6 +156,7 @@ QLayout* ConnectionsDialog::buildBottom()
     bottom->addStretch(1);
     m_open = addBottom(tr("&Connect"));
     m_open->setDefault(true);
+    markPrimary(m_open);
     connect(addBottom(tr("Close")), &QPushButton::clicked, this, &QDialog::reject);
     return bottom;
 }

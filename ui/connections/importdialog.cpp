@@ -2,6 +2,7 @@
 #include "connections/importdialog.h"
 
 #include "base/async/workerpool.h"
+#include "common/style/buttonroles.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/environmentstrip.h"
@@ -70,6 +71,7 @@ ImportDialog::ImportDialog(const QString& file, const SavedConnections& book, Se
     auto* buttons = new QDialogButtonBox(this);
     m_take = buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole);
     m_take->setDefault(true);
+    markPrimary(m_take);
     buttons->addButton(QDialogButtonBox::Cancel);
     addParts(new QVBoxLayout(this), { m_message, { m_list, 1 }, m_withPasswords, buttons });
     setMinimumSize(smallestSize);

@@ -4,10 +4,12 @@
 #include "base/diagnosis.h"
 #include "base/errortext.h"
 #include "common/presentation.h"
+#include "common/style/buttonroles.h"
 #include "common/style/characterwidth.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/tonelabel.h"
 
 #include <QEvent>
 #include <QFormLayout>
@@ -43,7 +45,7 @@ PasswordForm::PasswordForm(QWidget* parent)
     , m_server(textLabel({}, this))
     , m_user(new QLineEdit(this))
     , m_password(new QLineEdit(this))
-    , m_reason(textLabel({}, this))
+    , m_reason(new ToneLabel({}, Tone::Danger, this))
 {
     scaleFont(m_heading, 1.3);
     makeNote(m_server);
@@ -54,6 +56,7 @@ PasswordForm::PasswordForm(QWidget* parent)
     m_password->setAccessibleName(tr("Password"));
     auto* connectButton = new QPushButton(tr("Co&nnect"), this);
     connectButton->setAutoDefault(true);
+    markPrimary(connectButton);
 
     auto* box = new QWidget(this);
     box->setMinimumWidth(passwordFormCharacters * characterWidth(fontMetrics()));
@@ -90,9 +93,6 @@ void PasswordForm::showError()
     m_heading->setText(isOfSentinel ? tr("The Sentinel requires a password") : tr("The server requires a password"));
     m_server->setText(presentable(m_error.endpoint));
 
-    QPalette colors;
-    colors.setColor(QPalette::WindowText, currentColors().danger);
-    m_reason->setPalette(colors);
     m_reason->setText(passwordRefusalText(m_error, m_isDefaultUser));
     m_password->setAccessibleDescription(m_reason->text());
 }

@@ -4,7 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
-#include "common/style/icons.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -52,7 +52,7 @@ FindLocksDialog::FindLocksDialog(Deployment* deployment, const ProblemWatch& pro
     , m_message(new MessageStrip(this))
     , m_list(new QTreeWidget(this))
     , m_watch(new QPushButton(tr("&Watch these"), this))
-    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Search a&gain"), this))
+    , m_again(new QPushButton(tr("Search a&gain"), this))
     , m_close(new QPushButton(tr("&Close"), this))
 {
     build();
@@ -86,6 +86,7 @@ void FindLocksDialog::build()
     buttons->addButton(m_again, QDialogButtonBox::ActionRole);
     buttons->addButton(m_close, QDialogButtonBox::RejectRole);
     m_watch->setDefault(true);
+    markPrimary(m_watch);
     m_again->setAutoDefault(false);
     m_close->setAutoDefault(false);
     addParts(

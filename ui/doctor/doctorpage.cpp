@@ -5,6 +5,7 @@
 #include "common/clipboard.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -23,6 +24,8 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 #include <QToolButton>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -60,11 +63,16 @@ QWidget* DoctorPage::buildHeader()
 {
     auto* header = new QWidget(this);
     m_verdictIcon = new QLabel(header);
+    m_verdictIcon->setFixedSize(verdictIconSize, verdictIconSize);
+    m_headline = textLabel({}, header);
+    m_headline->setObjectName(QStringLiteral("doctorHeadline"));
+    makeBold(m_headline);
+    scaleFont(m_headline, 1.25);
     m_verdict = new QLabel(header);
-    makeParagraph(m_verdict);
+    makeNote(m_verdict);
     m_verdict->setAccessibleName(tr("Result"));
-    m_again = new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Check &again"), header);
-    m_copy = new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Copy as text"), header);
+    m_again = new QPushButton(tr("Check &again"), header);
+    m_copy = new QPushButton(tr("&Copy as text"), header);
     m_export = new QPushButton(tr("&Export\u2026"), header);
     m_again->setToolTip(tr("Run the checks again (F5)"));
     connect(m_again, &QPushButton::clicked, this, [this] { m_running ? cancel() : examine(); });
@@ -73,14 +81,14 @@ QWidget* DoctorPage::buildHeader()
     });
     connect(m_export, &QPushButton::clicked, this, &DoctorPage::chooseFile);
     auto* top = new QHBoxLayout;
-    top->addWidget(headingLabel(tr("Doctor"), header), 1);
+    top->setSpacing(controlSpacing);
+    addParts(top, { m_verdictIcon, { m_headline, 1 } });
     for (QPushButton* button : { m_copy, m_export, m_again })
         top->addWidget(button);
-    auto* verdict = new QHBoxLayout;
-    verdict->setSpacing(10);
-    addParts(verdict, { { m_verdictIcon, 0, Qt::AlignVCenter }, { m_verdict, 1 } });
+
     m_filters = buildFilters();
-    addParts(paddedLayout<QVBoxLayout>(header, { 12, 0, 12, 10 }, 10), { top, verdict, m_filters });
+    addParts(paddedLayout<QVBoxLayout>(header, { paneMargin, controlSpacing, paneMargin, controlSpacing }, 6),
+        { top, m_verdict, m_filters });
     return header;
 }
 
@@ -91,7 +99,8 @@ QWidget* DoctorPage::buildFilters()
     for (int i = severityCount - 1; i >= 0; --i) {
         auto* toggle = new QToolButton(filters);
         toggle->setCheckable(true);
-        toggle->setChecked(true);
+        toggle->setChecked(Severity(i) >= Severity::Unknown); // what needs no fix starts folded
+        toggle->setAutoRaise(true);
         toggle->setIcon(themedIcon(severityIcon(Severity(i))));
         toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         toggle->setToolTip(tr("Show or hide findings in this category: %1").arg(severityTitle(Severity(i))));
@@ -204,7 +213,7 @@ void DoctorPage::showReport()
     layout->addStretch();
     for (int i = 0; m_report && i < severityCount; ++i) {
         m_toggles[size_t(i)]->setText(tr("%1: %2").arg(severityTitle(Severity(i))).arg(m_report->counts()[size_t(i)]));
-        m_toggles[size_t(i)]->setEnabled(m_report->counts()[size_t(i)] > 0);
+        m_toggles[size_t(i)]->setVisible(m_report->counts()[size_t(i)] > 0);
     }
     applyFilters();
     updateState();
@@ -236,10 +245,18 @@ void DoctorPage::addSection(Severity severity)
 
 void DoctorPage::addCapabilities()
 {
-    QLayout* layout = m_area->widget()->layout();
-    layout->addWidget(headingLabel(tr("Permissions and affected features")));
-    for (const NodeCapabilities& node : std::as_const(m_report->nodes))
+    auto* cards = new QWidget;
+    auto* layout = flushLayout<QVBoxLayout>(cards, controlSpacing);
+    bool lacksPermission = false;
+    for (const NodeCapabilities& node : std::as_const(m_report->nodes)) {
         layout->addWidget(new CapabilityCard(node));
+        lacksPermission |= std::ranges::any_of(node.capabilities,
+            [](const Capability& capability) { return capability.state == CapabilityState::Missing; });
+    }
+
+    auto* fold = new QToolButton;
+    m_area->widget()->layout()->addWidget(foldSection(fold, tr("Permissions and affected features"), cards));
+    fold->setChecked(lacksPermission);
 }
 
 void DoctorPage::setShown(Severity severity, bool shown) { m_toggles[size_t(severity)]->setChecked(shown); }
@@ -270,8 +287,10 @@ void DoctorPage::updateState()
             : isReady              ? tr("The checks have not run yet. They are read-only and take a few seconds.")
             : isAwaited ? tr("The server is not responding. The checks will run as soon as it is available again.")
                         : tr("Connect to a server to run the checks."));
+    m_headline->setText(tr("Server checks"));
     if (!m_report)
         return;
+
     m_area->widget()->setEnabled(!m_isOutdated);
     const bool isUnknown = m_isOutdated || (!m_report->coverage.isComplete() && m_report->worst() < Severity::Unknown);
     const Severity worst = isUnknown ? Severity::Unknown : m_report->worst();
@@ -279,10 +298,23 @@ void DoctorPage::updateState()
     m_verdictIcon->setPixmap(
         tintedPixmap(severityIcon(worst), tone == Tone::Neutral ? currentColors().muted : currentColors().tone(tone),
             verdictIconSize, devicePixelRatioF()));
+    m_headline->setText(headline(worst));
     const QString checkedAt = wallTimeText(m_report->takenAtMs);
     m_verdict->setText(m_isOutdated
             ? tr("Outdated: a server has been disconnected or replaced since the checks ran at %1.").arg(checkedAt)
-            : tr("Results: %1. Checked at %2.").arg(countsText(*m_report), checkedAt));
+            : tr("Checked at %1.").arg(checkedAt));
+}
+
+QString DoctorPage::headline(Severity worst) const
+{
+    if (m_isOutdated)
+        return tr("The results are out of date");
+
+    const auto counts = m_report->counts();
+    const auto fixes = int(counts[size_t(Severity::Serious)] + counts[size_t(Severity::Warning)]);
+    if (fixes > 0)
+        return tr("%Ln things to fix", nullptr, fixes);
+    return worst == Severity::Unknown ? tr("Some checks are incomplete") : tr("Nothing to fix");
 }
 
 void DoctorPage::showEvent(QShowEvent* event)

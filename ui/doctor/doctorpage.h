@@ -57,6 +57,7 @@ private:
     void addCapabilities();
     void applyFilters();
     void updateState();
+    [[nodiscard]] QString headline(Severity worst) const;
     void moveFocus(int step);
     void chooseFile();
 
@@ -68,6 +69,7 @@ private:
     bool m_running = false;
     quint32 m_run = 0; // answers of earlier ones are not shown
     MessageStrip* m_message;
+    QLabel* m_headline = nullptr;
     QLabel* m_verdict = nullptr;
     QLabel* m_verdictIcon = nullptr;
     QLabel* m_emptyText = nullptr;

@@ -20,7 +20,6 @@ namespace lockscope {
 namespace {
 
 constexpr int findingIconSize = 18;
-constexpr int band = 4;
 constexpr int cardRadius = 6;
 
 } // namespace
@@ -89,7 +88,7 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         actions->takeKeysOf(this);
         texts->addWidget(actions, 0, Qt::AlignLeading);
     }
-    addParts(paddedLayout<QHBoxLayout>(this, { band + 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12 }, 12),
+    addParts(paddedLayout<QHBoxLayout>(this, { 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12 }, 12),
         { { m_icon, 0, Qt::AlignTop }, { texts, 1 } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     updateIcon();
@@ -181,16 +180,12 @@ void FindingCard::copyCommands() const
 void FindingCard::paintEvent(QPaintEvent* /*event*/)
 {
     const ThemeColors& colors = currentColors();
-    const Tone tone = severityTone(m_finding.severity);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF frame = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
-    painter.setPen(QPen(hasFocus() ? colors.accent : colors.border, hasFocus() ? 2 : 1));
+    painter.setPen(QPen(hasFocus() ? colors.link : colors.border, hasFocus() ? 2 : 1));
     painter.setBrush(colors.base);
     painter.drawRoundedRect(frame, cardRadius, cardRadius);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(tone == Tone::Neutral ? colors.muted : colors.tone(tone));
-    painter.drawRoundedRect(QRectF(frame.left() + 3, frame.top() + 5, band, frame.height() - 10), 2, 2);
 }
 
 void FindingCard::changeEvent(QEvent* event)

@@ -3,6 +3,7 @@
 
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -102,6 +103,7 @@ void FamiliesDialog::build()
     m_tabs->addTab(buildEditor(), tr("&Your declarations"));
     auto* buttons = new QDialogButtonBox(this);
     buttons->addButton(m_save, QDialogButtonBox::ActionRole);
+    markPrimary(m_save);
     buttons->addButton(m_revert, QDialogButtonBox::ActionRole);
     buttons->addButton(m_close, QDialogButtonBox::RejectRole);
     for (QPushButton* button : { m_save, m_revert, m_close })

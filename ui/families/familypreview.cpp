@@ -70,7 +70,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     , m_session(session)
     , m_summary(new QLabel(this))
     , m_progress(new QProgressBar(this))
-    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Search a&gain"), this))
+    , m_again(new QPushButton(tr("Search a&gain"), this))
     , m_list(new QTreeWidget(this))
 {
     m_progress->setRange(0, 0);

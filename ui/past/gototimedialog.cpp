@@ -4,6 +4,7 @@
 #include "base/config/typedmoment.h"
 #include "base/durationtext.h"
 #include "common/locktext.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 
@@ -30,6 +31,7 @@ GoToTimeDialog::GoToTimeDialog(QWidget* parent)
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_go = buttons->addButton(tr("&Go"), QDialogButtonBox::AcceptRole);
     m_go->setDefault(true);
+    markPrimary(m_go);
     addParts(new QVBoxLayout(this), { m_entry, { m_meaning, 1 }, buttons });
     connect(m_entry, &QLineEdit::textChanged, this, &GoToTimeDialog::interpret);
     connect(buttons, &QDialogButtonBox::accepted, this, &GoToTimeDialog::accept);

@@ -94,7 +94,7 @@ void RecordingSign::say(Tone tone, const QString& icon, const QString& text, con
 void RecordingSign::paintTone()
 {
     QPalette colors = palette();
-    const QColor color = m_tone == Tone::Neutral ? currentColors().text : currentColors().tone(m_tone);
+    const QColor color = m_tone == Tone::Neutral ? currentColors().muted : currentColors().tone(m_tone);
     colors.setColor(QPalette::ButtonText, color);
     colors.setColor(QPalette::WindowText, color);
     if (palette() != colors)

@@ -6,6 +6,7 @@
 #include "common/livetext.h"
 #include "common/locktext.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -33,8 +34,7 @@ namespace {
 
 constexpr int ticksPerReport = 2;
 constexpr std::array spans { 1, 5, 15 }; // minutes
-constexpr int factsWidth = 400;
-constexpr int narrowServerPage = 860; // the facts go below the checks, or the plots below the facts
+constexpr int narrowServerPage = 860; // the facts go below the checks
 
 qint64 nowMs() { return QDateTime::currentMSecsSinceEpoch(); }
 
@@ -55,22 +55,19 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
 {
     setObjectName(QStringLiteral("serverPage"));
     setWindowTitle(tr("Server"));
-    // One scroll area holds the facts and the plots, so that the page itself never needs to scroll.
+    // One scroll area holds the facts and the counters, so that the page itself never needs to scroll.
     auto* body = new QWidget;
-    m_body = new QBoxLayout(QBoxLayout::TopToBottom, body);
-    m_body->setContentsMargins(12, 0, 12, 12);
-    m_body->setSpacing(16);
-    m_body->addWidget(buildFacts());
-    m_body->addWidget(buildPlots(), 1);
+    addParts(paddedLayout<QVBoxLayout>(body, { widePaneMargin, 4, widePaneMargin, paneMargin }, controlSpacing),
+        { buildSection(tr("Server"), Address, Latency), buildLibraries(), buildCounters(), buildRates(),
+            boxStretch(1) });
     auto* area = new QScrollArea(this);
     setUpScrolling(area, tr("Server details"));
     area->setWidget(body);
-    area->installEventFilter(this);
     m_halves = new QSplitter(this);
     m_halves->setChildrenCollapsible(false);
     m_halves->addWidget(new DoctorPage(session, this));
     m_halves->addWidget(area);
-    addParts(flushLayout<QVBoxLayout>(this, 4), { buildHeader(), m_message, { m_halves, 1 } });
+    addParts(flushLayout<QVBoxLayout>(this, 0), { m_message, { m_halves, 1 } });
     connect(&m_timer, &QTimer::timeout, this, &ServerPage::tick);
     connect(&session, &Session::deploymentChanged, this, &ServerPage::beginAnew);
     connect(&session, &Session::statusChanged, this, [this] {
@@ -80,16 +77,9 @@ ServerPage::ServerPage(const Session& session, RateHistory& history, QWidget* pa
     refresh();
 }
 
-QWidget* ServerPage::buildHeader()
+QWidget* ServerPage::buildRates()
 {
-    auto* header = new QWidget(this);
-    m_title = new QLabel(header);
-    QFont font = m_title->font();
-    font.setPointSizeF(font.pointSizeF() * 1.25);
-    font.setWeight(QFont::DemiBold);
-    m_title->setFont(font);
-    m_title->setTextFormat(Qt::PlainText);
-    m_title->setMinimumWidth(1);
+    auto* header = new QWidget;
     m_pausedNote = new QLabel(header);
     m_pausedNote->setForegroundRole(QPalette::PlaceholderText);
     m_span = new QComboBox(header);
@@ -103,24 +93,31 @@ QWidget* ServerPage::buildHeader()
     m_pause->setCheckable(true);
     m_pause->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_pause->setToolTip(tr("Pause the plots without stopping data collection (Space)"));
-    addParts(paddedLayout<QHBoxLayout>(header, { 12, 10, 12, 2 }), { { m_title, 1 }, m_pausedNote, m_span, m_pause });
+    addParts(flushLayout<QHBoxLayout>(header), { m_span, m_pause, { m_pausedNote, 1 } });
     connect(m_span, &QComboBox::currentIndexChanged, this, &ServerPage::draw);
     connect(m_pause, &QToolButton::toggled, this, &ServerPage::setPaused);
-    return header;
+
+    auto* rates = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(rates, controlSpacing), { header, buildPlots() });
+    auto* fold = new QToolButton;
+    fold->setObjectName(QStringLiteral("serverRates"));
+    return foldSection(fold, tr("Rates"), rates);
 }
 
-QWidget* ServerPage::buildFacts()
+QWidget* ServerPage::buildCounters()
 {
     auto* facts = new QWidget;
-    auto* layout = paddedLayout<QVBoxLayout>(facts, { 0, 0, 8, 0 }, 2);
-    addParts(
-        layout, { buildSection(tr("Server"), Address, Latency), buildSection(tr("Completeness"), Locks, ClientList) });
+    auto* layout = flushLayout<QVBoxLayout>(facts, 2);
+    layout->addWidget(buildSection(tr("Completeness"), Locks, ClientList));
     m_progress = new QProgressBar;
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(8);
     m_progress->setAccessibleName(tr("Scan progress"));
-    addParts(layout, { m_progress, buildSection(tr("Lockscope load"), Load, Events), buildLibraries(), boxStretch() });
-    return facts;
+    addParts(layout, { m_progress, buildSection(tr("Lockscope load"), Load, Events) });
+
+    auto* fold = new QToolButton;
+    fold->setObjectName(QStringLiteral("serverCounters"));
+    return foldSection(fold, tr("Scans and load"), facts);
 }
 
 QWidget* ServerPage::buildSection(const QString& title, Row first, Row last)
@@ -136,7 +133,7 @@ QWidget* ServerPage::buildSection(const QString& title, Row first, Row last)
     form->addRow(headingLabel(title));
     for (int row = first; row <= last; ++row) {
         m_values[size_t(row)] = makeValue(titles[size_t(row)]);
-        form->addRow(titles[size_t(row)], m_values[size_t(row)]);
+        form->addRow(mutedLabel(titles[size_t(row)]), m_values[size_t(row)]);
     }
     return section;
 }
@@ -166,7 +163,7 @@ QWidget* ServerPage::buildPlots()
     layout->setSpacing(10);
     for (int i = 0; i < rateCount; ++i) {
         m_plots[size_t(i)] = new RatePlot(Rate(i), titles[size_t(i)], tips[size_t(i)]);
-        layout->addWidget(m_plots[size_t(i)], i / 2, i % 2);
+        layout->addWidget(m_plots[size_t(i)], i, 0);
     }
     auto* empty = new QLabel(tr("No metrics yet. Metrics appear one second after Lockscope connects."));
     makePlaceholder(empty);
@@ -214,18 +211,7 @@ void ServerPage::resizeEvent(QResizeEvent* event)
     if (orientation == m_halves->orientation() && event->oldSize().isValid())
         return;
     m_halves->setOrientation(orientation);
-    m_halves->setSizes({ 10'000, 10'000 }); // the splitter scales them
-}
-
-bool ServerPage::eventFilter(QObject* watched, QEvent* event)
-{
-    if (event->type() != QEvent::Resize)
-        return QWidget::eventFilter(watched, event);
-    const bool isNarrow = static_cast<QResizeEvent*>(event)->size().width() < narrowServerPage;
-    m_body->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_body->setStretch(0, isNarrow ? 0 : 1);
-    m_body->itemAt(0)->widget()->setMaximumWidth(isNarrow ? QWIDGETSIZE_MAX : factsWidth);
-    return false;
+    m_halves->setSizes({ 12'000, 7'000 }); // the splitter scales them
 }
 
 void ServerPage::hideEvent(QHideEvent* event)
@@ -285,7 +271,6 @@ void ServerPage::refresh()
     for (const NodeStatus& node : status.nodes)
         nodes.append(node.name);
     const QString address = nodes.isEmpty() ? unknownFigure() : nodes.join(QStringLiteral(", "));
-    m_title->setText(m_session.deployment() ? m_session.serverTitle() : tr("Not connected"));
     set(Address, tr("%1, db %2").arg(address, QString::number(status.database)));
     set(Name, serverNameText(status, m_report));
     set(Role, serverRoleText(status, m_report));

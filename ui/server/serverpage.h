@@ -10,7 +10,6 @@
 #include <array>
 #include <optional>
 
-class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QProgressBar;
@@ -42,7 +41,6 @@ public:
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
     void hideEvent(QHideEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
@@ -67,8 +65,8 @@ private:
         Events,
         rowCount
     };
-    [[nodiscard]] QWidget* buildHeader();
-    [[nodiscard]] QWidget* buildFacts();
+    [[nodiscard]] QWidget* buildRates();
+    [[nodiscard]] QWidget* buildCounters();
     [[nodiscard]] QWidget* buildSection(const QString& title, Row first, Row last);
     [[nodiscard]] QWidget* buildLibraries();
     [[nodiscard]] QWidget* buildPlots();
@@ -91,13 +89,11 @@ private:
     std::array<QLabel*, rowCount> m_values {};
     std::array<RatePlot*, rateCount> m_plots {};
     MessageStrip* m_message;
-    QLabel* m_title = nullptr;
     QLabel* m_pausedNote = nullptr;
     QLabel* m_libraries = nullptr;
     QProgressBar* m_progress = nullptr;
     QStackedWidget* m_plotPages = nullptr;
     QSplitter* m_halves = nullptr; // the checks, and the body
-    QBoxLayout* m_body = nullptr; // the facts, and the plots
     QComboBox* m_span = nullptr;
     QToolButton* m_pause = nullptr;
 };

@@ -3,6 +3,7 @@
 
 #include "common/presentation.h"
 #include "common/settings.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
@@ -159,10 +160,9 @@ QWidget* OverviewPage::buildOpener()
     m_uri->setObjectName(QStringLiteral("overviewUri"));
     m_uri->setAccessibleName(tr("Redis URI"));
     m_uri->setPlaceholderText(tr("Paste a URI, such as redis://user:password@host:6379/0"));
-    m_uri->setTextMargins(4, 5, 4, 5);
-    auto* open = new QPushButton(themedIcon(QStringLiteral("connect")), tr("Connect"), opener);
+    auto* open = new QPushButton(tr("Connect"), opener);
+    markPrimary(open);
     open->setObjectName(QStringLiteral("overviewConnect"));
-    open->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     open->setMinimumWidth(110);
     connect(m_uri, &QLineEdit::returnPressed, open, &QPushButton::click);
     connect(open, &QPushButton::clicked, this, [this] {
@@ -181,7 +181,6 @@ QWidget* OverviewPage::buildOpener()
         auto* button = new QPushButton(
             id == ActionId::Connect ? themedIcon(QStringLiteral("add")) : action->icon(), text, opener);
         button->setObjectName(action->objectName() + QStringLiteral("Button"));
-        button->setMinimumHeight(button->sizeHint().height() + 10);
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
         others->addWidget(button);
     }
@@ -245,7 +244,14 @@ void OverviewPage::openTyped(const QString& text)
     if (!masters)
         return m_notice->showError(masters.error());
     m_uri->setText({}); // unlike clear(), this also drops a password from the undo history
-    Q_EMIT addressChosen(*masters);
+    Q_EMIT addressTyped(*masters, text);
+}
+
+void OverviewPage::returnAddress(const QString& text, const Error& error)
+{
+    m_uri->setText(text);
+    m_uri->setFocus(Qt::OtherFocusReason);
+    m_notice->showError(error);
 }
 
 void OverviewPage::setDeployments(const QList<TabSummary>& deployments)

@@ -29,10 +29,13 @@ public:
     [[nodiscard]] MessageStrip& notice() const { return *m_notice; }
 
     void setDeployments(const QList<TabSummary>& deployments);
+    /// Puts a typed address back into its field, with the reason why the connection failed.
+    void returnAddress(const QString& text, const Error& error);
     void reloadConnections(); ///< reads the saved connections again in a worker, and then lists them
 
 Q_SIGNALS:
     void addressChosen(const QList<lockscope::ConnectionSpec>& masters); ///< not empty
+    void addressTyped(const QList<lockscope::ConnectionSpec>& masters, const QString& text); ///< not empty
     void linkChosen(const QString& link);
     void savedChosen(const lockscope::SavedConnection& connection);
     void deploymentChosen(int index); ///< in the list of setDeployments()

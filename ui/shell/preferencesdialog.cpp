@@ -2,6 +2,7 @@
 #include "shell/preferencesdialog.h"
 
 #include "common/settings.h"
+#include "common/style/buttonroles.h"
 #include "common/style/motion.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formarea.h"
@@ -17,8 +18,8 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QGroupBox>
 #include <QLabel>
+#include <QPushButton>
 #include <QSpinBox>
 
 namespace lockscope {
@@ -46,10 +47,13 @@ QLabel* preferenceNote(const QString& text)
     return note;
 }
 
-QFormLayout* preferenceForm(QGroupBox* group)
+QFormLayout* preferenceForm(QWidget* group, const QString& title)
 {
     auto* form = new QFormLayout(group);
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    form->setContentsMargins(0, 0, 0, 4);
+    form->addRow(headingLabel(title));
+    group->setAccessibleName(title);
     return form;
 }
 
@@ -87,6 +91,7 @@ PreferencesDialog::PreferencesDialog(Settings& settings, QWidget* parent)
     addParts(flushLayout<QVBoxLayout>(area->widget()),
         { buildAppearance(), buildRecording(), buildServers(), boxStretch() });
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+    markPrimary(buttons->button(QDialogButtonBox::Ok));
     connect(buttons, &QDialogButtonBox::accepted, this, &PreferencesDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     addParts(new QVBoxLayout(this), { { area, 1 }, m_message, buttons });
@@ -95,7 +100,7 @@ PreferencesDialog::PreferencesDialog(Settings& settings, QWidget* parent)
     m_language->setFocus();
 }
 
-QGroupBox* PreferencesDialog::buildAppearance()
+QWidget* PreferencesDialog::buildAppearance()
 {
     m_language->addItem(tr("System language"), QString());
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
@@ -107,8 +112,8 @@ QGroupBox* PreferencesDialog::buildAppearance()
     m_theme->setCurrentIndex(int(appliedTheme()));
     m_reduceMotion->setObjectName(QStringLiteral("reduceMotion"));
     m_reduceMotion->setChecked(m_settings.value(Setting::ReducedMotion).toBool());
-    auto* group = new QGroupBox(tr("Appearance"));
-    QFormLayout* form = preferenceForm(group);
+    auto* group = new QWidget;
+    QFormLayout* form = preferenceForm(group, tr("Appearance"));
     addPreferenceRow(form, tr("&Language:"), m_language, "language");
     form->addRow(preferenceNote(qEnvironmentVariableIsEmpty("LOCKSCOPE_LANGUAGE")
             ? tr("Language changes take effect after you restart Lockscope.")
@@ -118,7 +123,7 @@ QGroupBox* PreferencesDialog::buildAppearance()
     return group;
 }
 
-QGroupBox* PreferencesDialog::buildRecording()
+QWidget* PreferencesDialog::buildRecording()
 {
     const RecordingLimits usual;
     const auto stored = [this](Setting setting, qint64 otherwise) {
@@ -133,8 +138,8 @@ QGroupBox* PreferencesDialog::buildRecording()
         m_megabytes, 16, 1'000'000, stored(Setting::RecordingMegabytes, usual.bytes / mebibyte), QStringLiteral("MiB"));
     m_tokenPrefixes->setObjectName(QStringLiteral("recordTokenPrefixes"));
     m_tokenPrefixes->setChecked(m_settings.value(Setting::RecordingTokenPrefix).toBool());
-    auto* group = new QGroupBox(tr("Recording"));
-    QFormLayout* form = preferenceForm(group);
+    auto* group = new QWidget;
+    QFormLayout* form = preferenceForm(group, tr("Recording"));
     form->addRow(m_records);
     addPreferenceRow(form, tr("Rete&ntion:"), m_days, "recordingDays");
     addPreferenceRow(form, tr("Maximum si&ze:"), m_megabytes, "recordingMegabytes");
@@ -143,7 +148,7 @@ QGroupBox* PreferencesDialog::buildRecording()
     return group;
 }
 
-QGroupBox* PreferencesDialog::buildServers()
+QWidget* PreferencesDialog::buildServers()
 {
     setUpPreferenceNumber(
         m_budget, defaultVerifyRate, largestVerifyRate, m_settings.value(Setting::VerifyRate).toInt(), tr("keys/s"));
@@ -154,8 +159,8 @@ QGroupBox* PreferencesDialog::buildServers()
     m_safetyLimit->setSpecialValueText(tr("No limit"));
     if (const QStringList faults = safety.faults + m_settings.faults(); !faults.isEmpty())
         m_message->showMessage(Tone::Warning, tr("The settings file has errors."), faults.join(u'\n'));
-    auto* group = new QGroupBox(tr("Load and safety"));
-    QFormLayout* form = preferenceForm(group);
+    auto* group = new QWidget;
+    QFormLayout* form = preferenceForm(group, tr("Load and safety"));
     addPreferenceRow(form, tr("Load &budget:"), m_budget, "loadBudget");
     form->addRow(preferenceNote(
         tr("The maximum rate at which Lockscope reads keys from each deployment during scans and verification.")));

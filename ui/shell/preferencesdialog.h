@@ -5,7 +5,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QGroupBox;
 class QSpinBox;
 
 namespace lockscope {
@@ -28,9 +27,9 @@ Q_SIGNALS:
     void applied(bool hasNewBudget);
 
 private:
-    [[nodiscard]] QGroupBox* buildAppearance();
-    [[nodiscard]] QGroupBox* buildRecording();
-    [[nodiscard]] QGroupBox* buildServers();
+    [[nodiscard]] QWidget* buildAppearance();
+    [[nodiscard]] QWidget* buildRecording();
+    [[nodiscard]] QWidget* buildServers();
     /// The values of the fields, by Setting.
     [[nodiscard]] QMap<int, QVariant> values() const;
 

@@ -19,6 +19,7 @@
 #include "operations/heldlocksquestion.h"
 #include "shell/connectiondialogs.h"
 #include "shell/deploymenttabbar.h"
+#include "shell/firstattempt.h"
 #include "shell/helpdialogs.h"
 #include "shell/manualwindow.h"
 #include "shell/overviewpage.h"
@@ -52,6 +53,14 @@ QStringList storableUris(const QList<ConnectionSpec>& masters)
     for (const ConnectionSpec& master : masters)
         uris += storableUri(master);
     return uris;
+}
+
+ConnectionChoice choiceOfMasters(const QList<ConnectionSpec>& masters)
+{
+    ConnectionChoice choice;
+    choice.spec = masters.first();
+    choice.furtherMasters = masters.sliced(1);
+    return choice;
 }
 
 } // namespace
@@ -116,6 +125,7 @@ void ShellWindow::build()
 void ShellWindow::wireOverview()
 {
     connect(m_overview, &OverviewPage::addressChosen, this, &ShellWindow::openAddress);
+    connect(m_overview, &OverviewPage::addressTyped, this, &ShellWindow::openTyped);
     connect(m_overview, &OverviewPage::savedChosen, this, &ShellWindow::openSaved);
     connect(
         m_overview, &OverviewPage::deploymentChosen, this, [this](int index) { setCurrentTab(m_tabs.value(index)); });
@@ -292,12 +302,26 @@ DeploymentTab* ShellWindow::openAddress(const QList<ConnectionSpec>& masters)
 {
     if (DeploymentTab* open = findTab([&masters](const ConnectionChoice& other) { return other.masters() == masters; }))
         return open;
-    ConnectionChoice choice;
-    choice.spec = masters.first();
-    choice.furtherMasters = masters.sliced(1);
     DeploymentTab* tab = openTab();
-    tab->connectNoted(choice, {});
+    tab->connectNoted(choiceOfMasters(masters), {});
     return tab;
+}
+
+void ShellWindow::openTyped(const QList<ConnectionSpec>& masters, const QString& text)
+{
+    if (findTab([&masters](const ConnectionChoice& other) { return other.masters() == masters; }))
+        return;
+
+    DeploymentTab* tab = openTab();
+    watchFirstAttempt(*tab, [this, tab, text](const Error& error) {
+        // A user who has moved on keeps the tab, which retries.
+        if (tab != currentTab() || Presentation::isOn())
+            return;
+        tab->close();
+        setCurrentTab(nullptr);
+        m_overview->returnAddress(text, error);
+    });
+    tab->connectNoted(choiceOfMasters(masters), {});
 }
 
 DeploymentTab* ShellWindow::openLink(const LockLink& link, Environment environment)

@@ -61,6 +61,7 @@ protected:
 private:
     void build();
     void wireOverview();
+    void openTyped(const QList<ConnectionSpec>& masters, const QString& text);
     void wireActions();
     void followPresentation();
     void wireTab(DeploymentTab* tab);

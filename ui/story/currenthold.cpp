@@ -2,11 +2,14 @@
 #include "story/currenthold.h"
 
 #include "base/async/workerpool.h"
+#include "base/durationtext.h"
 #include "card/cardview.h"
 #include "card/livecard.h"
 #include "card/stepbox.h"
 #include "common/lockactionbar.h"
 #include "common/session.h"
+#include "common/sessiontrace.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "families/model/lockholders.h"
@@ -15,6 +18,8 @@
 #include "story/holdpicture.h"
 #include "story/periodcard.h"
 #include "table/lockrows.h"
+
+#include <QPainter>
 
 namespace lockscope {
 
@@ -73,16 +78,17 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     , m_actions(new LockActionBar(this))
 {
     setObjectName(QStringLiteral("currentHold"));
-    m_actions->setOffersHistory(false);
+    m_actions->offerOnlyRelease();
     m_actions->reserveRoomForRelease();
     m_period->hide();
     m_sentence->setObjectName(QStringLiteral("clientSentence"));
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* sentence = addParts(new QVBoxLayout, { m_sentence });
-    sentence->setContentsMargins(10, 0, 0, 0);
+    auto* sentence = addParts(new QVBoxLayout, { m_sentence, { m_actions, 0, Qt::AlignLeading } });
+    sentence->setSpacing(controlSpacing);
+    sentence->setContentsMargins(widePaneMargin, 0, widePaneMargin, 0);
     // The stretch takes the spare height only while the card of the hold is hidden.
-    addParts(flushLayout<QVBoxLayout>(this, 4),
-        { { m_card, 1000 }, m_period, sentence, boxStretch(1), { m_actions, 0, Qt::AlignRight } });
+    addParts(paddedLayout<QVBoxLayout>(this, { 1, 0, 0, controlSpacing }, controlSpacing),
+        { { m_card, 1000 }, m_period, sentence, boxStretch(1) });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -97,6 +103,13 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     });
     m_tick.start(currentHoldTick);
     hide();
+}
+
+void CurrentHold::paintEvent(QPaintEvent* /*event*/)
+{
+    // In a narrow window, the card is above the history instead of beside it.
+    const QRect divider = x() > 0 ? QRect(0, 0, 1, height()) : QRect(0, height() - 1, width(), 1);
+    QPainter(this).fillRect(divider, currentColors().border);
 }
 
 void CurrentHold::setLock(const std::optional<LockSubject::Lock>& lock)
@@ -134,10 +147,13 @@ void CurrentHold::setPeriod(
     const SlowdownNote slowed = picture.chart && m_slowdowns ? m_slowdowns(picture.figures.period) : SlowdownNote();
     const bool explains
         = !traced.sentence.isEmpty() && (isInPeriod || !m_isSelected) && slowed.fromMs <= traced.period.untilMs;
+    // The sentence of a trace is in the present tense, so it needs a date once the trace has ended.
+    const bool isDated = explains && m_session.trace().flow().step() != TraceFlow::Step::Running;
+    const QString date = tr("As traced at %1.").arg(wallTimeText(traced.period.untilMs).section(u'.', 0, 0));
     if (const QString sentence = explains ? traced.sentence : slowed.sentence; sentence.isEmpty())
         m_sentence->clear();
     else
-        m_sentence->showMessage(Tone::Info, sentence);
+        m_sentence->showMessage(Tone::Neutral, sentence, isDated ? date : QString());
 
     if (!m_isSearching || m_isBusy)
         refresh();

@@ -43,6 +43,9 @@ public:
     /// Whether the card is visible and advises what to do about a problem.
     [[nodiscard]] bool advisesOnProblem() const;
 
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
 private:
     void follow();
     void search();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "story/periodcard.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -29,7 +30,8 @@ PeriodCard::PeriodCard(QWidget* parent)
 
     auto* heading = addParts(new QVBoxLayout, { m_title, m_period });
     heading->setSpacing(2);
-    addParts(paddedLayout<QVBoxLayout>(this, { 10, 6, 4, 6 }, 8), { m_state, heading, m_facts });
+    addParts(paddedLayout<QVBoxLayout>(this, { widePaneMargin, paneMargin, widePaneMargin, 4 }, 8),
+        { m_state, heading, m_facts });
 }
 
 void PeriodCard::showPeriod(const QString& title, const HoldPicture& picture, const LockClients* traced, bool isInUse)

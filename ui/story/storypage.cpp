@@ -6,12 +6,15 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/elidedlabel.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/separatorline.h"
 #include "common/widgets/taborder.h"
 #include "past/holdspanel.h"
 #include "past/pasttext.h"
@@ -76,10 +79,12 @@ StoryPage::StoryPage(
     m_sentence->setObjectName(QStringLiteral("storySentence"));
     m_fix->setObjectName(QStringLiteral("storyFix"));
     buildTabs();
-    auto* layout = new QVBoxLayout(this);
+    auto* layout = flushLayout<QVBoxLayout>(this, 0);
     auto* history = addParts(new QVBoxLayout, { m_message, m_sentence, m_lanes, m_fix, { m_tabs, 1 } });
+    history->setContentsMargins(paneMargin, controlSpacing, paneMargin, 0);
+    history->setSpacing(controlSpacing);
     m_body = addParts(new QBoxLayout(QBoxLayout::BottomToTop), { { history, 1 }, m_current });
-    addParts(layout, { buildHeader(), { m_body, 1 } });
+    addParts(layout, { buildHeader(), separatorLine(this), { m_body, 1 } });
     orderTabs(layout);
     wireSources();
     wireChart();
@@ -106,8 +111,11 @@ void StoryPage::buildTabs()
 
 QLayout* StoryPage::buildHeader()
 {
-    auto* back = new QPushButton(tr("&Back to the locks"), this);
+    auto* back = new QPushButton(themedIcon(QStringLiteral("back")), tr("Locks"), this);
     m_back = back;
+    back->setFlat(true);
+    back->setAccessibleName(tr("Back to the locks"));
+    back->setShortcut(Qt::ALT | Qt::Key_B);
     back->setObjectName(QStringLiteral("leaveStory"));
     connect(back, &QPushButton::clicked, this, &QWidget::hide);
     makeBold(m_title);
@@ -123,10 +131,11 @@ QLayout* StoryPage::buildHeader()
         m_isOpening = false;
         readAgain();
     });
-    auto* goTo = new QPushButton(tr("&Go to time…"), this);
-    goTo->setObjectName(QStringLiteral("storyGoTo"));
-    connect(goTo, &QPushButton::clicked, this, &StoryPage::timeEntryWanted);
-    return addParts(new QHBoxLayout, { back, { m_title, 1 }, m_since, goTo, buildExport() });
+
+    auto* header = addParts(new QHBoxLayout, { back, { m_title, 1 }, m_since, buildExport() });
+    header->setContentsMargins(controlSpacing, controlSpacing, paneMargin, controlSpacing);
+    header->setSpacing(controlSpacing);
+    return header;
 }
 
 QWidget* StoryPage::buildExport()
@@ -151,15 +160,20 @@ QWidget* StoryPage::buildExport()
     };
     const QList<QAction*> trace { addExport(tr("&Trace as HTML…"), m_trace, &TracePanel::askForFile, true),
         addExport(tr("Trace as &JSON…"), m_trace, &TracePanel::askForFile, false) };
+    QAction* names = menu->addAction(tr("Use h&ost names from a file…"), this, [this] {
+        m_tabs->setCurrentWidget(m_trace);
+        m_trace->askForNames();
+    });
     menu->addSeparator();
     const QList<QAction*> recording { addExport(tr("&Recording…"), m_holds, &HoldsPanel::chooseFile, false),
         addExport(tr("&Anonymized recording…"), m_holds, &HoldsPanel::chooseFile, true) };
     QAction* prefixes = menu->addAction(tr("Record token &prefixes…"), this, &StoryPage::preferencesWanted);
 
-    connect(menu, &QMenu::aboutToShow, this, [this, history, trace, recording, prefixes] {
+    connect(menu, &QMenu::aboutToShow, this, [this, history, trace, names, recording, prefixes] {
         history->setVisible(!m_locks.isEverything());
         for (QAction* action : trace)
             action->setEnabled(m_trace->canSave());
+        names->setEnabled(m_trace->showsTrace());
         for (QAction* action : recording)
             action->setEnabled(!m_reader->file().isEmpty());
         prefixes->setVisible(!m_isOpened);
@@ -479,11 +493,11 @@ void StoryPage::showSentence(const LockChronicle& chronicle)
     const bool isNeedless = chronicle.sentence.isEmpty() || m_locks.isEverything()
         || (m_lanes->isDense() && chronicle.urgency == Urgency::None);
     const bool repeatsCard = chronicle.isAboutCurrentHolds && m_current->advisesOnProblem();
-    const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Info;
+    const Tone tone = chronicle.urgency > Urgency::WorthChecking ? urgencyTone(chronicle.urgency) : Tone::Neutral;
     if (!repeatsCard && !isNeedless)
         m_sentence->showMessage(tone, chronicle.sentence, limits);
     else if (!limits.isEmpty())
-        m_sentence->showMessage(Tone::Info, limits);
+        m_sentence->showMessage(Tone::Neutral, limits);
     else
         m_sentence->clear();
     m_fix->setText(tr("What to do: %1").arg(chronicle.fix));

@@ -59,7 +59,6 @@ public:
 
 Q_SIGNALS:
     void momentWanted(qint64 ms, const lockscope::LockName& lock); ///< in the table
-    void timeEntryWanted();
     void preferencesWanted();
 
 protected:

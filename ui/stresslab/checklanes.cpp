@@ -4,6 +4,7 @@
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/tonelabel.h"
 #include "stresslab/resultparts.h"
 
 #include <QLabel>

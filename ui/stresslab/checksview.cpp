@@ -4,11 +4,15 @@
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/viewsetup.h"
+#include "lab/report/stressoutcome.h"
 #include "lab/report/stresswording.h"
 #include "stresslab/checklanes.h"
 #include "stresslab/resultparts.h"
 
 #include <QGridLayout>
+#include <QLabel>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -17,13 +21,6 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostPassesInOneColumn = 8;
-
-Badge* checkBadge(Tone tone, const QString& text)
-{
-    auto* badge = new Badge;
-    badge->setState(tone, {}, text);
-    return badge;
-}
 
 bool isSameCheckResult(const LockCheck& a, const LockCheck& b)
 {
@@ -34,7 +31,15 @@ bool isSameCheckResult(const LockCheck& a, const LockCheck& b)
 
 ChecksView::ChecksView(QWidget* parent)
     : QWidget(parent)
+    , m_passedFold(new QToolButton)
+    , m_passedList(new QWidget)
+    , m_passedSection(foldSection(m_passedFold, {}, m_passedList))
 {
+    m_passedFold->setObjectName(QStringLiteral("passedChecks"));
+    paddedLayout<QGridLayout>(m_passedList, { 20, 0, 0, 4 }, 4);
+    m_passedSection->setParent(parent);
+    m_passedSection->hide();
+
     setAccessibleName(tr("Checks"));
     flushLayout<QVBoxLayout>(this);
     hide();
@@ -54,12 +59,13 @@ void ChecksView::setChecks(const QList<LockCheck>& checks)
         if (check.result == CheckResult::Failed || check.result == CheckResult::Remark)
             cards->addWidget(makeFinding(check));
     }
-    if (cards->count() < sorted.size())
-        cards->addWidget(makeSummary());
+    if (countChecks(sorted, CheckResult::NotTested) > 0)
+        cards->addWidget(makeUntestedCard());
 
     layout()->addWidget(m_cards);
     m_cards->show();
-    setHidden(sorted.isEmpty());
+    setHidden(cards->count() == 0);
+    showPassed();
 }
 
 QString ChecksView::titleOf(const LockCheck& check) const
@@ -94,21 +100,15 @@ QWidget* ChecksView::makeFinding(const LockCheck& check) const
     return card;
 }
 
-QWidget* ChecksView::makeSummary() const
+QWidget* ChecksView::makeUntestedCard() const
 {
-    QWidget* card = labparts::card();
-    auto* grid = flushLayout<QGridLayout>(card, 12);
-    grid->setColumnStretch(1, 1);
-    const auto addRow = [grid](int row, Badge* badge, QLayout* content) {
-        content->setContentsMargins(8, 3, 0, 0);
-        grid->addWidget(badge, row, 0, Qt::AlignTop | Qt::AlignLeading);
-        grid->addLayout(content, row, 1);
-    };
+    auto* badge = new Badge;
+    labparts::showResult(*badge, TestResult::NotTested, Tone::Neutral);
+    QLayout* checks = makeUntested();
+    checks->setContentsMargins(0, 3, 0, 0);
 
-    if (countChecks(m_checks, CheckResult::NotTested) > 0)
-        addRow(0, checkBadge(Tone::Neutral, tr("Not tested")), makeUntested());
-    if (countChecks(m_checks, CheckResult::Passed) > 0)
-        addRow(1, checkBadge(Tone::Positive, tr("Passed")), makePassed());
+    QWidget* card = labparts::card();
+    addParts(flushLayout<QHBoxLayout>(card, 16), { { badge, 0, Qt::AlignTop }, { checks, 1 } });
     return card;
 }
 
@@ -135,18 +135,22 @@ QLayout* ChecksView::makeUntested() const
     return lines;
 }
 
-QLayout* ChecksView::makePassed() const
+void ChecksView::showPassed()
 {
     const int count = countChecks(m_checks, CheckResult::Passed);
     const int rows = count > mostPassesInOneColumn ? (count + 1) / 2 : count;
+    m_passedSection->setHidden(count == 0);
+    m_passedFold->setText(tr("%Ln checks passed", nullptr, count));
 
-    auto* grid = new QGridLayout;
-    grid->setVerticalSpacing(3);
-    for (const LockCheck& check : m_checks) {
-        if (check.result == CheckResult::Passed)
-            grid->addWidget(textLabel(titleOf(check)), grid->count() % rows, grid->count() / rows);
+    qDeleteAll(m_passedList->findChildren<QLabel*>());
+    auto* grid = static_cast<QGridLayout*>(m_passedList->layout());
+    for (const LockCheck& check : std::as_const(m_checks)) {
+        if (check.result != CheckResult::Passed)
+            continue;
+        QLabel* title = textLabel(titleOf(check));
+        grid->addWidget(title, grid->count() % rows, grid->count() / rows);
+        title->show();
     }
-    return grid;
 }
 
 } // namespace lockscope

@@ -5,8 +5,11 @@
 #include "common/figure.h"
 #include "common/style/icons.h"
 #include "common/style/theme.h"
+#include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
+#include "lab/report/stressoutcome.h"
 #include "stresslab/labtext.h"
+#include "stresslab/resultparts.h"
 
 #include <QLocale>
 
@@ -27,12 +30,37 @@ QString estimateText(const Estimate& estimate, int decimals)
     return text;
 }
 
-/// In the colour of the text where the row is selected.
-QIcon verdictIcon(const QString& name, const QColor& color)
+QIcon verdictIcon(TestResult result)
 {
-    QIcon icon(tintedPixmap(name, color, 14));
-    icon.addPixmap(tintedPixmap(name, currentColors().text, 14), QIcon::Selected);
-    return icon;
+    const Tone tone = labparts::toneOf(result);
+    return tintedListIcon(toneIcon(tone), currentColors().tone(tone));
+}
+
+/// Empty if the result's word says everything.
+QString verdictReason(const ComparedRow& row)
+{
+    const int violated = row.figures.violatedRuns();
+    const auto runs = int(row.figures.runs.size());
+    if (violated > 0 && row.isSingleRun)
+        return CompareModel::tr("%1 violations", nullptr, pluralCount(row.figures.violations()))
+            .arg(countText(double(row.figures.violations())));
+    if (violated > 0)
+        return CompareModel::tr("violations in %1 of %2 runs", nullptr, pluralCount(runs)).arg(violated).arg(runs);
+    if (const int failed = countChecks(row.figures.checks(), CheckResult::Failed); failed > 0)
+        return CompareModel::tr("failed checks: %1").arg(failed);
+
+    const QStringList missed = row.figures.faultsNotInjected();
+    return missed.isEmpty() ? QString() : CompareModel::tr("not injected: %1").arg(missed.join(QStringLiteral("; ")));
+}
+
+QString comparedVerdictText(const ComparedRow& row)
+{
+    if (row.figures.runs.empty())
+        return CompareModel::tr("not run yet");
+
+    const QString word = testResultWord(testResultOf(StressOutcome::of(row.figures)));
+    const QString reason = verdictReason(row);
+    return reason.isEmpty() ? word : QString(word + u" \u00b7 " + reason);
 }
 
 int decimalsOf(CompareColumn column) { return column == CompareColumn::Throughput ? 0 : 2; }
@@ -110,28 +138,13 @@ int CompareModel::columnCount(const QModelIndex& parent) const { return parent.i
 
 QString CompareModel::text(const ComparedRow& row, CompareColumn column) const
 {
-    const int violated = row.figures.violatedRuns();
-    const auto runs = int(row.figures.runs.size());
-    const QStringList missed = row.figures.faultsNotInjected();
     switch (column) {
     case CompareColumn::Strategy:
         return QString::fromLatin1(row.figures.name);
     case CompareColumn::Origin:
         return row.origin;
     case CompareColumn::Verdict:
-        if (runs == 0)
-            return tr("not run yet");
-        if (const int failed = countChecks(row.figures.checks(), CheckResult::Failed); failed > 0 && violated == 0)
-            return tr("failed checks: %1").arg(failed);
-        if (row.figures.verdict() == StressVerdict::NotTested)
-            return tr("not tested");
-        if (row.figures.verdict() == StressVerdict::Stalled)
-            return tr("stalled");
-        if (violated == 0)
-            return missed.isEmpty() ? tr("held") : tr("not injected: %1").arg(missed.join(QStringLiteral("; ")));
-        return row.isSingleRun ? tr("%1 violations", nullptr, pluralCount(row.figures.violations()))
-                                     .arg(countText(double(row.figures.violations())))
-                               : tr("violations in %1 of %2 runs", nullptr, pluralCount(runs)).arg(violated).arg(runs);
+        return comparedVerdictText(row);
     default:
         return estimateText(*estimateOf(row.figures, column), decimalsOf(column));
     }
@@ -149,13 +162,7 @@ QVariant CompareModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         if (column != CompareColumn::Verdict || row.figures.runs.empty())
             return {};
-        if (countChecks(row.figures.checks(), CheckResult::Failed) > 0)
-            return verdictIcon(QStringLiteral("danger"), currentColors().danger);
-        if (row.figures.verdict() == StressVerdict::NotTested || row.figures.verdict() == StressVerdict::Stalled
-            || (row.figures.violatedRuns() == 0 && !row.figures.faultsNotInjected().isEmpty()))
-            return verdictIcon(QStringLiteral("warning"), currentColors().warning);
-        return row.figures.violatedRuns() > 0 ? verdictIcon(QStringLiteral("danger"), currentColors().danger)
-                                              : verdictIcon(QStringLiteral("check"), currentColors().positive);
+        return verdictIcon(testResultOf(StressOutcome::of(row.figures)));
     case Qt::ToolTipRole:
         return plainTip(row.load);
     case Qt::TextAlignmentRole:

@@ -2,7 +2,7 @@
 #include "stresslab/comparepage.h"
 
 #include "base/files/savefile.h"
-#include "common/style/icons.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/savedialog.h"
@@ -47,9 +47,9 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     , m_model(new CompareModel(this))
     , m_strategies(new QListWidget(this))
     , m_repeats(labparts::number(tr("Runs per strategy"), 1, 100))
-    , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Compare"), this))
+    , m_start(new QPushButton(tr("&Compare"), this))
     , m_stop(new QPushButton(tr("Stop comp&aring"), this))
-    , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("Export comparison…"), this))
+    , m_export(new QPushButton(tr("Export comparison…"), this))
     , m_progress(new QProgressBar(this))
     , m_message(new MessageStrip(this))
     , m_table(new QTableView(this))
@@ -57,6 +57,7 @@ ComparePage::ComparePage(std::function<StressConfig()> load, QWidget* parent)
     , m_plot(new ComparePlot(this))
 {
     m_repeats->setValue(usualRepeats);
+    markPrimary(m_start);
     auto* body = new QHBoxLayout;
     body->setSpacing(18);
     addParts(body, { buildChoice(), { buildResult(), 1 } });

@@ -5,6 +5,7 @@
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/plaintip.h"
+#include "common/widgets/tonelabel.h"
 
 #include <QComboBox>
 #include <QKeyEvent>
@@ -42,7 +43,7 @@ FaultEditor::FaultEditor(QWidget* parent)
     , m_more(new QLineEdit(this))
     , m_none(new QLabel(tr("No faults are scheduled."), m_list->viewport()))
     , m_hint(new QLabel(this))
-    , m_error(new QLabel(this))
+    , m_error(new ToneLabel({}, Tone::Danger, this))
     , m_add(new QToolButton(this))
     , m_remove(new QToolButton(this))
 {
@@ -142,12 +143,9 @@ void FaultEditor::add()
 {
     const Result<FaultSpec> fault = written();
     m_error->setVisible(!fault);
-    if (!fault) {
-        QPalette palette = m_error->palette();
-        palette.setColor(QPalette::WindowText, currentColors().danger);
-        m_error->setPalette(palette);
+    if (!fault)
         return m_error->setText(fault.error().detail);
-    }
+
     append(*fault);
     m_list->setCurrentRow(m_list->count() - 1);
     updateButtons();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/labtext.h"
 
+#include "lab/report/stressoutcome.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -14,6 +16,13 @@ namespace {
 /// Carries tr() for the texts of this file that people read.
 struct LabText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::StressLab)
+};
+
+constexpr std::array testResultWords {
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Failed"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Stalled"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Not tested"),
+    QT_TRANSLATE_NOOP("lockscope::StressLab", "Passed"),
 };
 
 constexpr std::array violationTitles {
@@ -53,6 +62,7 @@ constexpr std::array causeSentences {
     QT_TRANSLATE_NOOP("lockscope::StressLab", "The lock service granted the lock to both clients."),
 };
 
+static_assert(testResultWords.size() == size_t(TestResult::Passed) + 1);
 static_assert(violationTitles.size() == size_t(ViolationKind::Orphan) + 1);
 static_assert(causeTitles.size() == size_t(ViolationCause::GrantedTwice) + 1);
 static_assert(causeSentences.size() == causeTitles.size());
@@ -69,6 +79,8 @@ bool hasChosenLoad(const StressConfig& config)
     return loadOf(config) != loadOf(usual);
 }
 
+QString testResultWord(TestResult result) { return LabText::tr(testResultWords.at(size_t(result))); }
+
 QString violationTitle(ViolationKind kind) { return LabText::tr(violationTitles[size_t(kind)]); }
 
 QString causeTitle(ViolationCause cause) { return LabText::tr(causeTitles[size_t(cause)]); }
@@ -78,7 +90,8 @@ QString causeSentence(ViolationCause cause) { return LabText::tr(causeSentences[
 QString RunScale::timeText(qint64 ns) const
 {
     const double seconds = double(ns) * double(factor) / 1e9;
-    return LabText::tr("%1 s").arg(QLocale().toString(seconds, 'f', factor > 1 ? 2 : 4));
+    return QCoreApplication::translate("lockscope::StressLab", "%1 s")
+        .arg(QLocale().toString(seconds, 'f', factor > 1 ? 2 : 4));
 }
 
 QString lengthText(qint64 ns)

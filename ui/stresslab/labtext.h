@@ -7,6 +7,8 @@
 
 namespace lockscope {
 
+enum class TestResult : quint8;
+
 // How the lab's window says what a run has found.
 
 /// Converts what a run measured into the terms of the live lock that it imitates. A value.
@@ -20,6 +22,8 @@ struct RunScale {
 
 /// Whether the load differs from the default one, so that its settings and metrics are of interest.
 [[nodiscard]] bool hasChosenLoad(const StressConfig& config);
+/// `Failed`, `Stalled`, `Not tested` or `Passed`.
+[[nodiscard]] QString testResultWord(TestResult result);
 /// `Overlap`, `Lost update`…
 [[nodiscard]] QString violationTitle(ViolationKind kind);
 /// `Client paused`, `Refusal ignored`…

@@ -2,8 +2,11 @@
 #include "stresslab/resultheading.h"
 
 #include "common/presentation.h"
+#include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
+#include "common/widgets/tonelabel.h"
+#include "stresslab/resultparts.h"
 
 #include <QRegularExpression>
 
@@ -11,15 +14,24 @@ namespace lockscope {
 
 ResultHeading::ResultHeading(QWidget* parent)
     : QWidget(parent)
+    , m_result(new Badge(this))
     , m_title(new ToneLabel)
     , m_subject(labparts::code({}))
     , m_rest(textLabel({}))
     , m_detail(textLabel({}))
 {
+    m_result->setObjectName(QStringLiteral("testResult"));
+    m_result->hide();
+    makeBold(m_result);
+    scaleFont(m_result, 1.1);
     makeBold(m_title);
     scaleFont(m_title, 1.5);
     makeNote(m_subject);
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 0, 4 }, 5), { m_title, m_subject, m_rest, m_detail });
+    makeNote(m_detail);
+
+    auto* headline = addParts(new QHBoxLayout, { m_result, { m_title, 1 } });
+    headline->setSpacing(10);
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 0, 0, 4 }, 5), { headline, m_subject, m_rest, m_detail });
 
     connect(&Presentation::instance(), &Presentation::changed, this, [this] { setSubject(m_subject->text()); });
     setSubject({});
@@ -31,13 +43,25 @@ void ResultHeading::showMessage(Tone tone, const QString& text, const QString& d
     const qsizetype titleLength = text.indexOf(sentenceEnd) + 1;
 
     m_text = text;
-    m_title->setTone(tone);
+    m_tone = tone;
+    m_result->hide();
+    m_title->setTone(tone == Tone::Danger ? tone : Tone::Neutral);
     m_title->setText(text.left(titleLength));
     m_rest->setText(text.mid(titleLength).trimmed());
     m_detail->setText(detail);
     for (QLabel* label : { m_rest, m_detail })
         label->setHidden(label->text().isEmpty());
     setAccessibleName(QString(text + u' ' + detail).trimmed());
+}
+
+void ResultHeading::showResult(TestResult result, Tone tone, const QString& text, const QString& detail)
+{
+    showMessage(tone, text, detail);
+
+    labparts::showResult(*m_result, result, tone);
+    m_result->show();
+    m_title->setTone(Tone::Neutral);
+    setAccessibleName(m_result->accessibleName() + QStringLiteral(": ") + accessibleName());
 }
 
 void ResultHeading::setSubject(const QString& subject)

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "stresslab/resultparts.h"
 
-#include "common/widgets/labels.h"
+#include "common/widgets/badge.h"
+#include "common/widgets/tonelabel.h"
+#include "lab/report/stressoutcome.h"
+#include "stresslab/labtext.h"
 
-#include <QEvent>
 #include <QFontDatabase>
 #include <QPainter>
 
@@ -27,7 +29,7 @@ protected:
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(m_isInset ? colors.window : colors.border);
         painter.setBrush(m_isInset ? colors.window : colors.base);
-        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
+        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
     }
 
 private:
@@ -35,35 +37,6 @@ private:
 };
 
 } // namespace
-
-ToneLabel::ToneLabel(const QString& text, Tone tone, QWidget* parent)
-    : QLabel(parent)
-{
-    makeParagraph(this);
-    setText(text);
-    setTextInteractionFlags(Qt::TextSelectableByMouse);
-    setMinimumWidth(1);
-    setTone(tone);
-}
-
-void ToneLabel::setTone(Tone tone)
-{
-    m_tone = tone;
-    const QColor color = tone == Tone::Neutral ? currentColors().text : currentColors().tone(tone);
-    if (palette().color(QPalette::Active, QPalette::WindowText) == color)
-        return;
-
-    QPalette tinted;
-    tinted.setColor(QPalette::WindowText, color);
-    setPalette(tinted);
-}
-
-void ToneLabel::changeEvent(QEvent* event)
-{
-    QLabel::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        setTone(m_tone);
-}
 
 QWidget* labparts::card() { return new LabResultBox(false); }
 
@@ -76,6 +49,18 @@ QLabel* labparts::code(const QString& text, Tone tone)
     font.setPointSizeF(label->font().pointSizeF());
     label->setFont(font);
     return label;
+}
+
+void labparts::showResult(Badge& badge, TestResult result, Tone tone)
+{
+    badge.setState(tone, {}, testResultWord(result));
+}
+
+Tone labparts::toneOf(TestResult result)
+{
+    if (result == TestResult::Failed)
+        return Tone::Danger;
+    return result == TestResult::Passed ? Tone::Positive : Tone::Warning;
 }
 
 } // namespace lockscope

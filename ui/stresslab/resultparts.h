@@ -3,27 +3,15 @@
 
 #include "common/style/theme.h"
 
-#include <QLabel>
+class QLabel;
+class QWidget;
 
 namespace lockscope {
 
+class Badge;
+enum class TestResult : quint8;
+
 // The building blocks of a test's result. They follow the theme. GUI thread.
-
-/// Plain, selectable text that wraps, in the color of a tone. Tone::Neutral is the usual text color.
-class ToneLabel final : public QLabel {
-    Q_OBJECT
-public:
-    explicit ToneLabel(const QString& text = {}, Tone tone = Tone::Neutral, QWidget* parent = nullptr);
-
-    void setTone(Tone tone);
-    [[nodiscard]] Tone tone() const { return m_tone; }
-
-protected:
-    void changeEvent(QEvent* event) override;
-
-private:
-    Tone m_tone = Tone::Neutral;
-};
 
 // The caller owns what these return.
 namespace labparts {
@@ -34,6 +22,10 @@ namespace labparts {
 [[nodiscard]] QWidget* inset();
 /// A command or a program's output, in a fixed-width font.
 [[nodiscard]] QLabel* code(const QString& text, Tone tone = Tone::Neutral);
+
+/// Makes `badge` show the word for `result`.
+void showResult(Badge& badge, TestResult result, Tone tone);
+[[nodiscard]] Tone toneOf(TestResult result);
 
 } // namespace labparts
 

@@ -5,13 +5,14 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/figure.h"
+#include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
-#include "common/widgets/messagestrip.h"
 #include "common/widgets/plaintip.h"
 #include "common/widgets/viewsetup.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stresscommandline.h"
+#include "lab/report/stressoutcome.h"
 #include "lab/report/stressprogramtext.h"
 #include "lab/report/stresswording.h"
 #include "lab/stressrun.h"
@@ -22,6 +23,7 @@
 #include "stresslab/labtext.h"
 #include "stresslab/lanesview.h"
 #include "stresslab/programdetails.h"
+#include "stresslab/resultparts.h"
 #include "stresslab/violationdetails.h"
 #include "stresslab/violationmodel.h"
 
@@ -62,6 +64,29 @@ QString millisecondsPair(qint64 first, qint64 second)
     return text(first) + QStringLiteral(" / ") + text(second);
 }
 
+QWidget* testedTtlCard(const TestedTtl& ttl)
+{
+    const TestResult result = testResultOf(ttl.verdict);
+    auto* badge = new Badge;
+    labparts::showResult(*badge, result, labparts::toneOf(result));
+    makeBold(badge);
+    QLabel* price = textLabel(ttl.price);
+    makeNote(price);
+
+    QWidget* card = labparts::card();
+    addParts(flushLayout<QVBoxLayout>(card, 6), { badge, textLabel(ttl.result), price, boxStretch() });
+    return card;
+}
+
+/// The load had no violation, although the strategy is known to be unsafe.
+bool isBugUnprovoked(const StressReport& report)
+{
+    const auto isUnsafe
+        = [&report](const StressChoice& choice) { return choice.name == report.config.strategy && !choice.isSafe; };
+    return report.verdict() == StressVerdict::Held && countChecks(report.checks, CheckResult::Failed) == 0
+        && std::ranges::any_of(stressStrategies(), isUnsafe);
+}
+
 } // namespace
 
 RunView::RunView(QWidget* parent)
@@ -89,6 +114,7 @@ RunView::RunView(QWidget* parent)
     , m_zoomOut(makeButton(QStringLiteral("−"), tr("Zoom out (−)")))
     , m_previous(makeButton(QStringLiteral("◂"), tr("Previous violation (P)")))
     , m_next(makeButton(QStringLiteral("▸"), tr("Next violation (N)")))
+    , m_lanesTitle(headingLabel({}))
     , m_load(new QWidget(this))
     , m_clientsFold(new QToolButton)
     , m_metricsFold(new QToolButton)
@@ -102,15 +128,13 @@ RunView::RunView(QWidget* parent)
 
     auto* metrics = new QWidget;
     addParts(flushLayout<QVBoxLayout>(metrics, 10), { m_figures, buildPlots() });
-    setUpFold(m_clientsFold, tr("Clients and violations"), below);
-    setUpFold(m_metricsFold, tr("Throughput and latency"), metrics);
+    m_metrics = foldSection(m_metricsFold, tr("Throughput and latency"), metrics);
 
     flushLayout<QVBoxLayout>(m_ttls, 6);
-    addParts(flushLayout<QVBoxLayout>(m_load, 6),
-        { m_buttons, { m_clientsFold, 0, Qt::AlignLeading }, { below, 1 }, { m_metricsFold, 0, Qt::AlignLeading },
-            metrics, boxStretch() });
-    addParts(paddedLayout<QVBoxLayout>(this, { 0, 8, 0, 0 }, 8),
-        { m_verdict, m_ttls, m_checks, m_program, { m_load, 1 }, boxStretch() });
+    addParts(flushLayout<QVBoxLayout>(m_load, 8),
+        { m_buttons, foldSection(m_clientsFold, tr("Clients and violations"), below) });
+    addParts(paddedLayout<QVBoxLayout>(this, { 0, 12, 0, 0 }, 8),
+        { m_verdict, m_ttls, m_checks, m_program, m_load, m_checks->passedSection(), m_metrics, boxStretch(1) });
     wire();
 }
 
@@ -143,12 +167,12 @@ QWidget* RunView::buildLanes()
     m_follow->setChecked(true);
     auto* top = new QHBoxLayout;
     top->setSpacing(4);
-    addParts(top, { headingLabel(tr("Clients")), boxStretch() });
+    addParts(top, { m_lanesTitle, boxStretch() });
     for (QToolButton* button : { m_previous, m_next, m_zoomOut, m_zoomIn, m_follow })
         top->addWidget(button);
     auto* box = new QWidget;
     addParts(flushLayout<QVBoxLayout>(box, 4), { top, { m_lanes, 1 } });
-    m_lanes->setMinimumHeight(130);
+    m_lanes->setMinimumHeight(160);
     return box;
 }
 
@@ -223,6 +247,7 @@ void RunView::begin(const StressConfig& config, const LikePlan* like)
     m_isOver = false;
     m_ttls->hide();
     m_load->show();
+    m_metrics->show();
     for (QToolButton* fold : { m_clientsFold, m_metricsFold })
         fold->setChecked(hasChosenLoad(config) && !like);
 
@@ -284,7 +309,7 @@ void RunView::setViolations(const std::vector<Violation>& violations, const std:
     for (QToolButton* button : { m_previous, m_next })
         button->setEnabled(!isEmpty);
     if (isEmpty)
-        m_details->show(nullptr);
+        showCurrent(-1);
 }
 
 void RunView::show(const StressProgress& progress)
@@ -313,14 +338,19 @@ void RunView::show(const StressReport& report)
     m_buttons->setRun(report.config, false);
     m_buttons->hide();
     showVerdict(report);
-    if (report.like && !report.violations.empty())
+
+    // A violation that the user has opened during the run stays open.
+    if (!report.violations.empty() && !m_table->selectionModel()->hasSelection()) {
         m_table->selectRow(0);
+        showCurrent(0);
+    }
 }
 
 void RunView::beginProgram(const ProgramConfig& config)
 {
     m_ttls->hide();
     m_load->hide();
+    m_metrics->hide();
     m_verdict->setToolTip({});
     m_verdict->setSubject(testedCommandLine(config));
     show(ProgramReport(), false);
@@ -341,7 +371,8 @@ void RunView::showVerdict(const ProgramReport& report)
 {
     const bool isSettled = report.result() == CheckResult::Passed && report.advice == ProgramAdvice::None;
     if (report.result() != CheckResult::Failed)
-        return m_verdict->showMessage(isSettled ? Tone::Positive : Tone::Warning, programHeadline(report));
+        return m_verdict->showResult(
+            testResultOf(report), isSettled ? Tone::Positive : Tone::Warning, programHeadline(report));
 
     // The cards give the causes, so the title only counts them.
     QByteArrayList keys;
@@ -354,7 +385,7 @@ void RunView::showVerdict(const ProgramReport& report)
     const QString title = keys.size() > 1 ? tr("%1 locks have mistakes").arg(keys.size())
         : mistakes > 1                    ? tr("%1 has %2 mistakes").arg(key, QString::number(mistakes))
                                           : tr("%1 has one mistake").arg(key);
-    m_verdict->showMessage(Tone::Danger, title, report.obstacle);
+    m_verdict->showResult(TestResult::Failed, Tone::Danger, title, report.obstacle);
 }
 
 void RunView::showTestedTtls(const StressReport& report)
@@ -367,22 +398,15 @@ void RunView::showTestedTtls(const StressReport& report)
     auto* content = new QWidget(m_ttls);
     auto* cards = new QHBoxLayout;
     const QList<TestedTtl> tested = testedTtls(report);
-    for (const TestedTtl& ttl : tested) {
-        const Tone tone = ttl.verdict == StressVerdict::Violated ? Tone::Danger
-            : ttl.verdict == StressVerdict::Held                 ? Tone::Positive
-                                                                 : Tone::Warning;
-        auto* card = new MessageStrip(content);
-        card->showMessage(tone, ttl.result, ttl.price);
-        cards->addWidget(card, 1);
-    }
+    for (const TestedTtl& ttl : tested)
+        cards->addWidget(testedTtlCard(ttl), 1);
 
     QLabel* method = textLabel(likeMethodText(report.like->plan));
     if (report.like->plan.divisor > 1)
         method->setText(method->text() + u' '
             + tr("Under Clients and violations, the times are converted back to those of the real lock."));
-    auto* fold = new QToolButton;
-    setUpFold(fold, tr("Method: the timings were tested, not your code"), method);
-    addParts(flushLayout<QVBoxLayout>(content, 8), { cards, { fold, 0, Qt::AlignLeading }, method });
+    QWidget* fold = foldSection(new QToolButton, tr("Method: the timings were tested, not your code"), method);
+    addParts(flushLayout<QVBoxLayout>(content, 8), { cards, fold });
     m_ttls->layout()->addWidget(content);
 }
 
@@ -391,15 +415,18 @@ void RunView::showError(const Error& error)
     m_isOver = true;
     m_buttons->setRun({}, false);
     if (error.kind == ErrorKind::Cancelled)
-        m_verdict->showMessage(Tone::Neutral, tr("The run was stopped before any load was generated."));
+        m_verdict->showResult(
+            TestResult::NotTested, Tone::Neutral, tr("The run was stopped before any load was generated."));
     else if (error.kind == ErrorKind::Adapter) // the detail continues with the adapter's standard error
-        m_verdict->showMessage(Tone::Danger, tr("The adapter failed: %1").arg(error.detail.section(u'\n', 0, 0)),
+        m_verdict->showResult(TestResult::NotTested, Tone::Danger,
+            tr("The adapter failed: %1").arg(error.detail.section(u'\n', 0, 0)),
             error.detail.section(u'\n', 1).trimmed());
     else if (error.kind == ErrorKind::Timeout) // the usual hint names an option of the CLI
-        m_verdict->showMessage(Tone::Danger, capitalized(errorMessage(error)),
+        m_verdict->showResult(TestResult::NotTested, Tone::Danger, capitalized(errorMessage(error)),
             tr("The server may be blocked or stopped. Try a longer timeout."));
     else
-        m_verdict->showMessage(Tone::Danger, capitalized(errorMessage(error)), capitalized(errorHint(error)));
+        m_verdict->showResult(
+            TestResult::NotTested, Tone::Danger, capitalized(errorMessage(error)), capitalized(errorHint(error)));
 }
 
 void RunView::showVerdict(const StressProgress& progress)
@@ -426,8 +453,11 @@ void RunView::showVerdict(const StressProgress& progress)
             Tone::Danger, tr("Safety violation: %1 detected in %2.").arg(oracleText(progress.oracle), sections), stage);
 }
 
-void RunView::showVerdict(const StressReport& report)
+QString RunView::detailsOf(const StressReport& report)
 {
+    if (report.like && !report.interrupted)
+        return (QStringList(likeSummary(report.like->plan)) + report.notes).join(u' ');
+
     const QString sections = tr("%1 sections", nullptr, pluralCount(report.counters.sections))
                                  .arg(countText(double(report.counters.sections)));
     QStringList details;
@@ -450,23 +480,24 @@ void RunView::showVerdict(const StressReport& report)
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
     if (report.oracle.violations() > 0)
         details.prepend(tr("Safety violation: %1 detected in %2.").arg(oracleText(report.oracle), sections));
-    const bool isUnprovoked = verdict == StressVerdict::Held && !hasFailedCheck
-        && std::ranges::any_of(stressStrategies(),
-            [&report](const StressChoice& choice) { return choice.name == report.config.strategy && !choice.isSafe; });
-    if (isUnprovoked)
+    if (isBugUnprovoked(report))
         details.prepend(tr("This strategy is unsafe, but this load did not provoke its bug. Click Load example."));
-
-    Tone tone = Tone::Warning;
-    if (hasFailedCheck || verdict == StressVerdict::Violated)
-        tone = Tone::Danger;
-    else if (verdict == StressVerdict::Held && report.faultsNotInjected.isEmpty() && !isUnprovoked
-        && !report.missingCheck())
-        tone = Tone::Positive;
-    if (tone == Tone::Positive && !report.checks.isEmpty())
+    else if (testResultOf(StressOutcome::of(report)) == TestResult::Passed && !report.checks.isEmpty())
         details.append(leaseLimitsText());
-    if (report.like && !report.interrupted)
-        details = QStringList(likeSummary(report.like->plan)) + report.notes;
-    m_verdict->showMessage(tone, stressHeadline(report), details.join(u' '));
+    return details.join(u' ');
+}
+
+void RunView::showVerdict(const StressReport& report)
+{
+    const TestResult result = testResultOf(StressOutcome::of(report));
+    const Tone tone = isBugUnprovoked(report) ? Tone::Warning : labparts::toneOf(result);
+
+    // The headline of a load names the cause, so the title first says what went wrong.
+    const bool isAboutLoad = !report.like && countChecks(report.checks, CheckResult::Failed) == 0;
+    QString text = stressHeadline(report);
+    if (isAboutLoad && report.oracle.overlaps > 0)
+        text.prepend(tr("Two clients held the lock at once.") + u' ');
+    m_verdict->showResult(result, tone, text, detailsOf(report));
 
     QStringList tip { tr("Seed %1.").arg(report.config.seed) };
     // The operations have long tokens, which would bury the verdict.
@@ -480,6 +511,7 @@ void RunView::showCurrent(int row)
 {
     const Violation* violation = m_model->at(row);
     m_details->show(violation);
+    m_lanesTitle->setText(violation ? tr("Clients during violation %1").arg(row + 1) : tr("Clients"));
     if (violation)
         m_lanes->showViolation(*violation, m_model->scene(row));
 }

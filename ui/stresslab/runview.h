@@ -67,6 +67,7 @@ private:
     void showVerdict(const StressProgress& progress);
     void showVerdict(const StressReport& report);
     void showVerdict(const ProgramReport& report);
+    [[nodiscard]] static QString detailsOf(const StressReport& report);
     void showTestedTtls(const StressReport& report);
     void showCurrent(int row);
     void stepViolation(int by);
@@ -90,7 +91,9 @@ private:
     QToolButton* m_zoomOut;
     QToolButton* m_previous;
     QToolButton* m_next;
-    QWidget* m_load; // everything that a program's test does not have
+    QLabel* m_lanesTitle;
+    QWidget* m_load; // the faults, clients and violations, which a program's test does not have
+    QWidget* m_metrics = nullptr;
     QToolButton* m_clientsFold;
     QToolButton* m_metricsFold;
     QBoxLayout* m_plots = nullptr;

@@ -7,11 +7,14 @@
 #include "common/clipboard.h"
 #include "common/presentation.h"
 #include "common/settings.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/separatorline.h"
 #include "common/widgets/viewsetup.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stresshtml.h"
@@ -49,6 +52,7 @@ namespace {
 constexpr int narrowestTwoColumnSetup = 900;
 constexpr int widestLabColumn = 1080;
 constexpr int progressSteps = 1000;
+constexpr QMargins labPageMargins { widePaneMargin, paneMargin, widePaneMargin, paneMargin };
 
 /// `hold: …` as a sentence.
 QString sentence(QString text)
@@ -58,7 +62,7 @@ QString sentence(QString text)
 }
 
 /// Lines that span a wide screen are hard to read.
-QWidget* centeredLabColumn(QWidget* column, const QMargins& margins = {})
+QWidget* centeredLabColumn(QWidget* column, const QMargins& margins)
 {
     column->setMaximumWidth(widestLabColumn);
     auto* page = new QWidget;
@@ -88,11 +92,11 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     , m_compare(new ComparePage([this] { return m_setup->config(); }))
     , m_pages(new QStackedWidget(this))
     , m_message(new MessageStrip(this))
-    , m_start(new QPushButton(themedIcon(QStringLiteral("resume")), tr("&Start"), this))
+    , m_start(new QPushButton(tr("&Start"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
     , m_copy(new QPushButton(tr("Cop&y as command"), this))
-    , m_export(new QPushButton(themedIcon(QStringLiteral("copy")), tr("&Export"), this))
-    , m_back(new QPushButton(tr("New test"), this))
+    , m_export(new QPushButton(tr("&Export"), this))
+    , m_back(new QPushButton(themedIcon(QStringLiteral("back")), tr("New test"), this))
     , m_again(new QPushButton(tr("Run again"), this))
     , m_showResult(new QPushButton(tr("Last result"), this))
     , m_showComparison(new QPushButton(tr("Co&mpare"), this))
@@ -102,12 +106,13 @@ StressLabWindow::StressLabWindow(Settings& settings, QWidget* parent)
     setObjectName(QStringLiteral("stressLab"));
     setWindowTitle(tr("Stress lab"));
     m_pages->addWidget(buildQuestion());
-    QWidget* result = makeScrollable(centeredLabColumn(m_view));
+    QWidget* result = makeScrollable(centeredLabColumn(m_view, labPageMargins));
     result->setAccessibleName(tr("Test result"));
     result->setFocusPolicy(Qt::StrongFocus); // its cards take no focus, but must scroll by keyboard
     m_pages->addWidget(result);
+    m_compare->setContentsMargins(labPageMargins);
     m_pages->addWidget(makeScrollable(m_compare));
-    addParts(paddedLayout<QVBoxLayout>(this, { 12, 10, 12, 10 }, 4), { buildControls(), m_message, { m_pages, 1 } });
+    addParts(flushLayout<QVBoxLayout>(this, 0), { buildControls(), m_message, { m_pages, 1 } });
     wire();
     m_setup->restore(m_settings.bytes(Setting::StressLab));
     updateState();
@@ -129,6 +134,7 @@ QWidget* StressLabWindow::buildQuestion()
     m_serverRow = new QWidget;
     m_serverRow->setLayout(server);
     m_start->setDefault(true);
+    markPrimary(m_start);
     auto* buttons = addParts(new QHBoxLayout, { m_start, m_copy, boxStretch(), m_showResult, m_showComparison });
 
     auto* column = new QWidget;
@@ -137,7 +143,7 @@ QWidget* StressLabWindow::buildQuestion()
 
     auto* area = new QScrollArea;
     setUpScrolling(area, tr("Run settings"));
-    area->setWidget(centeredLabColumn(column, { 0, 8, 8, 0 }));
+    area->setWidget(centeredLabColumn(column, labPageMargins));
     return area;
 }
 
@@ -159,9 +165,7 @@ QWidget* StressLabWindow::buildControls()
     m_progress->setRange(0, progressSteps);
     m_progress->setTextVisible(false);
     m_progress->setMaximumHeight(8);
-    QSizePolicy policy = m_progress->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    m_progress->setSizePolicy(policy);
+    m_progress->setMaximumWidth(240);
     m_progress->setAccessibleName(tr("Progress of the run"));
     m_start->setToolTip(tr("Start the run (Ctrl+Enter)"));
     m_stop->setToolTip(tr("Stop the load, undo all faults, and remove the keys (Ctrl+.)"));
@@ -172,9 +176,15 @@ QWidget* StressLabWindow::buildControls()
     m_copy->setToolTip(tr("Copy the lockscope-cli command that runs these settings"));
     m_export->setMenu(menu);
 
-    auto* buttons = addParts(new QHBoxLayout, { m_back, boxStretch(), m_stop, m_timeline, m_again, m_export });
-    addParts(flushLayout<QVBoxLayout>(box, 4), { buttons, m_progress });
-    return centeredLabColumn(box);
+    m_back->setFlat(true);
+    markPrimary(m_again);
+
+    auto* buttons = addParts(
+        new QHBoxLayout, { m_back, boxStretch(1), { m_progress, 1 }, m_stop, m_timeline, m_export, m_again });
+    buttons->setContentsMargins(controlSpacing, controlSpacing, paneMargin, controlSpacing);
+    buttons->setSpacing(controlSpacing);
+    addParts(flushLayout<QVBoxLayout>(box, 0), { buttons, separatorLine(box) });
+    return box;
 }
 
 void StressLabWindow::wire()

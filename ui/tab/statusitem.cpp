@@ -7,6 +7,7 @@
 #include "common/locktext.h"
 #include "common/session.h"
 #include "common/style/icons.h"
+#include "common/style/shapepaint.h"
 #include "common/widgets/plaintip.h"
 #include "locks/status/coverage.h"
 #include "locks/status/health.h"
@@ -25,6 +26,7 @@ namespace {
 
 constexpr int statusItemPadding = 7;
 constexpr int statusItemIconSize = 14;
+constexpr int statusItemArrowWidth = 14;
 constexpr int statusItemTextLeft = statusItemPadding + statusItemIconSize + 5;
 
 // Grouped with thin spaces, which no locale mistakes for a decimal mark.
@@ -167,7 +169,8 @@ void StatusItem::openMenu()
 QSize StatusItem::sizeHint() const
 {
     // The advance is rounded, and a text that lacks a fraction of a pixel is elided.
-    return { statusItemTextLeft + fontMetrics().horizontalAdvance(text()) + 1 + statusItemPadding,
+    return { statusItemTextLeft + fontMetrics().horizontalAdvance(text()) + 1 + statusItemArrowWidth
+            + statusItemPadding,
         std::max(fontMetrics().height(), statusItemIconSize) + 6 };
 }
 
@@ -180,7 +183,7 @@ void StatusItem::paintEvent(QPaintEvent*)
     const bool hasGap = m_tone == Tone::Warning;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus() ? QPen(colors.accent) : QPen(Qt::NoPen));
+    painter.setPen(hasFocus() ? QPen(colors.link) : QPen(Qt::NoPen));
     painter.setBrush(hasGap ? QBrush(colors.warningGround) : QBrush());
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
 
@@ -188,8 +191,11 @@ void StatusItem::paintEvent(QPaintEvent*)
     painter.drawPixmap(statusItemPadding, (height() - statusItemIconSize) / 2,
         tintedPixmap(icon, colors.tone(m_tone), statusItemIconSize, devicePixelRatioF()));
 
-    const QRect area = rect().adjusted(statusItemTextLeft, 0, -statusItemPadding, 0);
-    painter.setPen(hasGap ? colors.warning : colors.text);
+    const QRect area = rect().adjusted(statusItemTextLeft, 0, -statusItemPadding - statusItemArrowWidth, 0);
+    const QColor ink = hasGap ? colors.warning : colors.muted;
+    // The arrow shows that a click opens the menu with Pause.
+    paintChevron(painter, QRect(area.right() + 3, 0, statusItemArrowWidth, height()), Qt::DownArrow, ink);
+    painter.setPen(ink);
     painter.drawText(area, Qt::AlignVCenter, fontMetrics().elidedText(text(), Qt::ElideRight, area.width()));
 }
 

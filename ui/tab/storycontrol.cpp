@@ -105,7 +105,6 @@ QWidget* StoryControl::makePage()
     m_page->setRecording(m_past.file(), m_past.isFileOpened());
     m_page->showLocks({}, tr("All locks"), 0);
     connect(m_page, &StoryPage::momentWanted, &m_past, &PastControl::goToLock);
-    connect(m_page, &StoryPage::timeEntryWanted, &m_past, &PastControl::askForTime);
     connect(m_page, &StoryPage::preferencesWanted, m_past.sign(), &RecordingSign::preferencesWanted);
     return m_page;
 }

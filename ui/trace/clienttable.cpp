@@ -105,7 +105,7 @@ void ClientTable::showTable(const ClientList& list)
     if (list.explanation.isEmpty())
         m_explanation->clear();
     else
-        m_explanation->showMessage(Tone::Info, list.explanation);
+        m_explanation->showMessage(Tone::Neutral, list.explanation);
 }
 
 } // namespace lockscope

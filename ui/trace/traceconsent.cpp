@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/traceconsent.h"
 
-#include "common/style/icons.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
@@ -26,11 +26,12 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     , m_durationLabel(new QLabel(tr("Duration:"), this))
     , m_duration(new QSpinBox(this))
     , m_progress(new QProgressBar(this))
-    , m_start(new QPushButton(themedIcon(QStringLiteral("trace")), {}, this))
+    , m_start(new QPushButton(this))
     , m_cancel(new QPushButton(tr("Cancel trace"), this))
 {
     m_force->setObjectName(QStringLiteral("forceTrace"));
     m_start->setObjectName(QStringLiteral("startTrace"));
+    markPrimary(m_start);
     m_cancel->setObjectName(QStringLiteral("cancelTrace"));
     auto* layout = addParts(flushLayout<QVBoxLayout>(this), { m_error, m_load, m_risks, m_force });
     layout->addLayout(buildControls());

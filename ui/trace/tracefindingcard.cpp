@@ -3,6 +3,7 @@
 
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
+#include "base/durationtext.h"
 #include "common/lockactionbar.h"
 #include "common/urgencytone.h"
 #include "common/widgets/badge.h"
@@ -63,15 +64,29 @@ void TraceFindingCard::setField(QLabel* field, const QString& text)
     m_form->labelForField(field)->setHidden(text.isEmpty());
 }
 
-void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceReport& report)
+void TraceFindingCard::showHeading(const TraceFinding& finding, const Problem* ended)
 {
     m_tone = std::array { Tone::Info, Tone::Warning, Tone::Danger }[size_t(finding.severity)];
     // As in the problem panel, red means that clients are blocked.
     if (m_tone == Tone::Warning
         && (finding.kind == TraceFinding::Kind::Blocking || finding.kind == TraceFinding::Kind::SilentHolder))
         m_tone = Tone::Danger;
-    m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
+
+    if (ended) {
+        const QString dated = ended->state() == ProblemState::Ended ? tr("%1, ended at %2") : tr("%1, last seen at %2");
+        m_tone = Tone::Neutral;
+        m_heading->setState(m_tone, QStringLiteral("history"),
+            dated.arg(traceKindTitle(finding.kind), wallTimeText(ended->endedAtMs).section(u'.', 0, 0)));
+    } else {
+        m_heading->setState(m_tone, toneIcon(m_tone), traceFindingHeading(finding));
+    }
     setAccessibleName(m_heading->text());
+}
+
+void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceReport& report, const Problem* ended)
+{
+    showHeading(finding, ended);
+
     const bool isRepeatedMistake = finding.count > 1 && finding.kind > TraceFinding::Kind::Deadlock
         && finding.kind < TraceFinding::Kind::SilentHolder;
     setField(m_evidence,
@@ -82,6 +97,7 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
     setField(m_culprits, traceFindingClientsText(finding.clients, finding.hasMoreClients));
     setField(m_victims, traceFindingClientsText(finding.victims, finding.hasMoreVictims));
     setField(m_fix, finding.fix);
+
     LockSubject subject;
     for (const TracedLock& lock : report.locks) {
         if (finding.names(lock.database, lock.key))
@@ -92,10 +108,10 @@ void TraceFindingCard::showFinding(const TraceFinding& finding, const TraceRepor
         subject.mostReleased = 0;
     if (finding.kind == TraceFinding::Kind::Deadlock)
         subject.mostReleased = 1; // enough to break the cycle
-    m_actions->setOffersRelease(finding.severity != TraceSeverity::Info);
+    m_actions->setOffersRelease(finding.severity != TraceSeverity::Info && !ended);
     m_actions->setSubject(subject);
     // The graph would present an unconfirmed cycle as a deadlock.
-    const bool hasGraph = finding.kind == TraceFinding::Kind::Deadlock && !finding.cycle.isEmpty();
+    const bool hasGraph = finding.kind == TraceFinding::Kind::Deadlock && !finding.cycle.isEmpty() && !ended;
     m_graph->setCycle(hasGraph ? finding.cycle : QList<DeadlockStep>());
     m_graph->setHidden(!hasGraph);
     update();
@@ -139,9 +155,6 @@ void TraceFindingCard::paintEvent(QPaintEvent* /*event*/)
     painter.setPen(colors.border);
     painter.setBrush(colors.base);
     painter.drawRoundedRect(frame, 6, 6);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colors.tone(m_tone));
-    painter.drawRoundedRect(QRectF(frame.left() + 3, frame.top() + 5, 4, frame.height() - 10), 2, 2);
 }
 
 } // namespace lockscope

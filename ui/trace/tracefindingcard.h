@@ -23,7 +23,8 @@ class TraceFindingCard final : public QWidget {
     Q_OBJECT
 public:
     explicit TraceFindingCard(QWidget* parent);
-    void showFinding(const TraceFinding& finding, const TraceReport& report);
+    /// `ended` is the finding's problem if that is over, and otherwise null.
+    void showFinding(const TraceFinding& finding, const TraceReport& report, const Problem* ended = nullptr);
     /// For a problem without a finding or a hold. `now` is the time of its report.
     void showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target);
 
@@ -32,6 +33,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void showHeading(const TraceFinding& finding, const Problem* ended);
     void setField(QLabel* field, const QString& text);
 
     Tone m_tone = Tone::Info;

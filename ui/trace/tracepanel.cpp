@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/tracepanel.h"
 
+#include "assessment/endedfinding.h"
 #include "base/async/workerpool.h"
 #include "base/durationtext.h"
 #include "base/errortext.h"
@@ -59,7 +60,6 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     , m_session(session)
     , m_trace(session.trace())
     , m_find(new QPushButton(this))
-    , m_names(new QPushButton(tr("H&ost names…"), this))
     , m_duration(mutedLabel({}, this))
     , m_header(new QBoxLayout(QBoxLayout::LeftToRight))
     , m_message(new MessageStrip(this))
@@ -76,6 +76,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
 {
     m_message->setObjectName(QStringLiteral("traceMessage"));
     m_message->setClosable(true);
+    makeNote(m_origin);
     m_origin->setObjectName(QStringLiteral("traceOrigin"));
     m_findings->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // it yields to the question
     TraceFlow& flow = m_trace.flow();
@@ -99,11 +100,8 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
 QLayout* TracePanel::buildHeader()
 {
     m_find->setObjectName(QStringLiteral("findClients"));
-    m_names->setToolTip(tr("Show host or pod names from a file in /etc/hosts format"));
     connect(m_find, &QPushButton::clicked, this, &TracePanel::prepare);
-    connect(m_names, &QPushButton::clicked, this, &TracePanel::askForNames);
-    return addParts(
-        m_header, { { m_origin, 1 }, m_names, { m_find, 0, Qt::AlignCenter }, { m_duration, 0, Qt::AlignCenter } });
+    return addParts(m_header, { { m_origin, 1 }, { m_find, 0, Qt::AlignCenter }, { m_duration, 0, Qt::AlignCenter } });
 }
 
 QWidget* TracePanel::buildResults()
@@ -236,7 +234,6 @@ void TracePanel::refreshControls()
     const bool mayTrace = m_trace.refusal().isEmpty();
     m_find->setText(hasEvidence() ? tr("Trace &again…") : tr("Find holders and &waiters…"));
     m_find->setEnabled(mayTrace && isIdle);
-    m_names->setVisible(shownReport() != nullptr);
     m_origin->setText(originText());
 
     // On an empty tab, the button is in the middle, below its explanation.
@@ -246,7 +243,6 @@ void TracePanel::refreshControls()
     m_header->setSpacing(isInvitation ? 14 : 6);
     m_origin->setAlignment(isInvitation ? Qt::AlignCenter : Qt::AlignLeft | Qt::AlignVCenter);
     m_find->setDefault(isInvitation);
-    m_find->setMinimumSize(isInvitation ? m_find->sizeHint() + QSize(40, 12) : QSize(0, 0));
     m_duration->setText(tr("Traces the server for %1.").arg(wholeSecondsText(m_trace.flow().request().duration)));
     m_duration->setVisible(isInvitation && mayTrace);
 }
@@ -292,7 +288,7 @@ void TracePanel::showSummary(const TraceReport& report)
     const QString tally = tallySentence(m_trace.tally());
     const QString verdict = m_locks.isEverything() ? tally : tr("All locks: %1").arg(tally);
     m_summary->showMessage(
-        isCutShort ? Tone::Warning : Tone::Info, verdict + u' ' + traceExtentText(report), details.join(u'\n'));
+        isCutShort ? Tone::Warning : Tone::Neutral, verdict + u' ' + traceExtentText(report), details.join(u'\n'));
 }
 
 void TracePanel::showClients()
@@ -363,7 +359,8 @@ void TracePanel::showFindings(const TraceReport& report)
             m_cardColumn->addWidget(m_cards.constLast());
         }
         if (findings.at(i).finding)
-            m_cards.at(i)->showFinding(*findings.at(i).finding, report);
+            m_cards.at(i)->showFinding(
+                *findings.at(i).finding, report, endedProblemOf(*findings.at(i).finding, diagnosis));
         else
             m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt, adviceTarget(m_trace));
     }

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] bool canSave() const;
     /// Asks for a file's name, and calls exportTo().
     void askForFile(bool isHtml);
+    void askForNames(); ///< asks for a file in /etc/hosts format that names the traced hosts
+    [[nodiscard]] bool showsTrace() const { return shownReport() != nullptr; }
     /// Saves the report as HTML if the name ends in `.html` or `.htm`, otherwise as JSON. The page shows the outcome.
     void exportTo(const QString& path);
     /// Reads a file in hosts format in the background. The page shows the outcome.
@@ -54,7 +56,6 @@ private:
     [[nodiscard]] QWidget* buildResults();
     [[nodiscard]] QWidget* buildOffer();
     void prepare();
-    void askForNames();
     void markOfferedKey();
     [[nodiscard]] const TraceReport* shownReport() const;
     [[nodiscard]] bool hasEvidence() const; ///< about m_locks
@@ -76,7 +77,6 @@ private:
     QString m_namesFile;
     QList<quint64> m_marked; // TracedLock::id
     QPushButton* m_find;
-    QPushButton* m_names;
     QLabel* m_duration;
     QBoxLayout* m_header;
     MessageStrip* m_message;

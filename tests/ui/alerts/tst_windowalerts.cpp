@@ -4,7 +4,6 @@
 #include "alerts/alertrulesdialog.h"
 #include "connections/connectionopener.h"
 #include "deployment/alertwatch.h"
-#include "locktable/filterbar.h"
 #include "memory/recordingplace.h"
 #include "support/secretservicefixture.h"
 #include "support/testprograms.h"
@@ -148,9 +147,15 @@ void WindowAlertsTest::aStuckLockIsNeverAnAllClear()
     m_fixture->fake->put("lock:fine", "web-1:1", std::chrono::minutes(1));
     const QString allClear = AlertBar::tr("No alerts");
     QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
-    m_fixture->fake->put("lock:forever", "web-2:1", Milliseconds(-1));
+    const LockId stuck = m_fixture->fake->put("lock:forever", "web-2:1", Milliseconds(-1));
     QTRY_VERIFY_WITH_TIMEOUT(remarks->isVisible() && remarks->text().contains(QStringLiteral("stuck:")), patience);
     QVERIFY(summary->text() != allClear);
+
+    part<QPushButton>("showStuckLocks")->click();
+    QVERIFY(m_fixture->window.view()->isVisible());
+    QCOMPARE(m_fixture->window.view()->currentLock(), stuck);
+    m_fixture->action(ActionId::ShowAlerts)->trigger();
+
     m_fixture->fake->remove("lock:forever");
     QTRY_COMPARE_WITH_TIMEOUT(summary->text(), allClear, patience);
     m_fixture->fake->changeStatus([](WatchStatus& status) { status.link = LinkState::Lost; });

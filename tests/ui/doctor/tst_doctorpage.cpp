@@ -154,7 +154,15 @@ void DoctorPageTest::filtersHideASeverity()
     WindowFixture fixture;
     QTRY_VERIFY(fixture.window.status().link == LinkState::Ready);
     DoctorPage* page = opened(fixture, report());
-    QTRY_COMPARE(visibleCards(*page), 6);
+    QTRY_COMPARE(page->cards().size(), 6);
+    QTRY_VERIFY(page->cards().first()->isVisible());
+    for (const FindingCard* card : page->cards())
+        QCOMPARE(card->isVisible(), card->finding().severity >= Severity::Unknown);
+    QVERIFY(page->findChild<QLabel*>(QStringLiteral("doctorHeadline"))->text().endsWith(u"to fix"));
+
+    page->setShown(Severity::Info, true);
+    page->setShown(Severity::Ok, true);
+    QCOMPARE(visibleCards(*page), 6);
     page->setShown(Severity::Ok, false);
     QCOMPARE(visibleCards(*page), 4);
     page->setShown(Severity::Serious, false);
@@ -189,6 +197,8 @@ void DoctorPageTest::theKeyboardReachesEveryFinding()
     QTRY_VERIFY(fixture.window.status().link == LinkState::Ready);
     DoctorPage* page = opened(fixture, report());
     QTRY_COMPARE(page->cards().size(), 6);
+    page->setShown(Severity::Info, true);
+    page->setShown(Severity::Ok, true);
     for (FindingCard* card : page->cards()) {
         QTest::keyClick(page, Qt::Key_Down);
         QCOMPARE(page->focusWidget(), card);
@@ -387,7 +397,7 @@ void DoctorPageTest::screens()
         page->resize(1000, 1150);
         QCoreApplication::processEvents();
         const QImage picture = page->grab().toImage();
-        QCOMPARE(picture.pixelColor(3, picture.height() - 3), themeColors(mode == ThemeMode::Dark).window);
+        QCOMPARE(picture.pixelColor(3, picture.height() - 3), themeColors(mode == ThemeMode::Dark).base);
         if (!folder.isEmpty())
             picture.save(folder + QStringLiteral("/doctor-") + themeModeName(mode) + QStringLiteral(".png"));
         page->resize(560, 700);

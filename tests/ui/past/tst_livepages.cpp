@@ -106,7 +106,7 @@ void LivePagesTest::goToTimeShowsWhoHeldTheLock()
     m_live->hold("lock:later", "web-3:33");
     QVERIFY(waitForHolds(3));
     showHolds();
-    m_live->part<QPushButton>("storyGoTo")->click();
+    m_live->action(ActionId::GoToTime)->trigger();
     auto* entry = m_live->part<QLineEdit>("timeEntry");
     for (const QString& refused : { u"soon"_s, u"2999-01-01 03:12"_s }) {
         entry->setText(refused);

@@ -107,6 +107,9 @@ void TestServerPage::emptyBeforeTheFirstFigures()
     QVERIFY(!page.plot(Rate::Events)->isVisible());
     QCOMPARE(page.draws(), 0);
     fill(history, 5);
+    QTRY_VERIFY_WITH_TIMEOUT(page.draws() > 0, 20000);
+    QVERIFY(!page.plot(Rate::Events)->isVisible()); // the counters start folded
+    page.findChild<QToolButton*>(QStringLiteral("serverRates"))->click();
     QTRY_VERIFY_WITH_TIMEOUT(page.plot(Rate::Events)->isVisible(), 20000);
 }
 

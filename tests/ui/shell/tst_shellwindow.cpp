@@ -26,6 +26,7 @@
 #include <QScrollBar>
 #include <QSpinBox>
 #include <QTabBar>
+#include <QTcpServer>
 #include <QTextBrowser>
 #include <QTranslator>
 #include <QTreeWidget>
@@ -44,6 +45,7 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void cleanup();
     void theOverviewOpensWhatIsPasted();
+    void aMistypedAddressStaysOnTheOverview();
     void everyStartJobIsOneClickAway();
     void everyViewIsTwoClicksAwayAndMadeOnDemand();
     void detailsAppearOnlyWithASelection();
@@ -144,6 +146,31 @@ void ShellWindowTest::theOverviewOpensWhatIsPasted()
     const ConnectionSpec& recent = fixture.shell->currentTab()->connector().choice().spec;
     QCOMPARE(recent.user, QStringLiteral("ops"));
     QVERIFY(recent.password.isEmpty());
+}
+
+void ShellWindowTest::aMistypedAddressStaysOnTheOverview()
+{
+    QTcpServer listener;
+    QVERIFY(listener.listen(QHostAddress::LocalHost));
+    const QString address = QStringLiteral("127.0.0.1:%1").arg(listener.serverPort());
+    listener.close();
+
+    const ShellFixture fixture;
+    auto* uri = fixture.visible<QLineEdit>("overviewUri");
+    uri->setText(address);
+    QVERIFY(fixture.click("overviewConnect"));
+    const MessageStrip& notice = fixture.shell->overview()->notice();
+    QTRY_VERIFY_WITH_TIMEOUT(notice.isVisible(), ShellFixture::patience);
+    QCOMPARE(notice.tone(), Tone::Danger);
+    QCOMPARE(uri->text(), address);
+    QVERIFY(fixture.shell->tabs().isEmpty());
+    keepPicture(*fixture.shell, QStringLiteral("shell-mistyped"));
+
+    // An address from elsewhere keeps its tab, which retries.
+    const DeploymentTab* tab = fixture.shell->openAddress(*parseConnectionUris(address));
+    QTRY_COMPARE_WITH_TIMEOUT(tab->status().link, LinkState::Lost, ShellFixture::patience);
+    QCoreApplication::processEvents();
+    QCOMPARE(fixture.shell->currentTab(), tab);
 }
 
 void ShellWindowTest::everyStartJobIsOneClickAway()

@@ -2,6 +2,7 @@
 #include "common/lockrequest.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/widgets/badge.h"
 #include "common/widgets/messagestrip.h"
 #include "lab/like/stressliketext.h"
 #include "lab/report/stresswording.h"
@@ -47,6 +48,7 @@ class LabChecksTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aFailureIsListedFirstAndDrawnInLanes();
+    void aResultLeadsWithItsWord();
     void theDefaultsAreThoseOfTheCli();
     void defaultSettingsExposeAnUnsafeStrategy();
     void aLiveLockIsTested();
@@ -112,8 +114,10 @@ void LabChecksTest::aFailureIsListedFirstAndDrawnInLanes()
     view.show(report);
     QCOMPARE(view.verdict()->tone(), Tone::Danger);
     QCOMPARE(view.verdict()->text(), stressHeadline(report));
-    const QString shown = visibleText(*view.checks());
-    QVERIFY(shown.contains(failed.title) && shown.indexOf(failed.title) < shown.indexOf(report.checks.first().title));
+    QVERIFY(visibleText(*view.checks()).contains(failed.title));
+    QVERIFY(!visibleText(view).contains(report.checks.first().title));
+    view.findChild<QToolButton*>(u"passedChecks"_s)->click();
+    QVERIFY(visibleText(view).contains(report.checks.first().title));
     QTRY_VERIFY(visibleText(*view.checks()).contains(failed.cause));
     for (const QString& text : { failed.fix, failed.steps.last().text, failed.steps.last().command })
         QVERIFY2(visibleText(*view.checks()).contains(text), qPrintable(text));
@@ -127,6 +131,38 @@ void LabChecksTest::aFailureIsListedFirstAndDrawnInLanes()
 
     view.begin({});
     QVERIFY(!view.checks()->isVisible());
+}
+
+void LabChecksTest::aResultLeadsWithItsWord()
+{
+    RunView view;
+    view.QWidget::show();
+    const auto* badge = view.findChild<Badge*>(u"testResult"_s);
+    const auto wordFor = [&view, badge](const StressReport& report) {
+        view.begin({});
+        view.show(report);
+        return badge->isVisible() ? badge->text() : QString();
+    };
+
+    StressReport report;
+    QCOMPARE(wordFor(report), u"Not tested");
+    report.counters.sections = 10;
+    report.checks = { { "free", u"A free lock can be acquired"_s, CheckResult::Passed, {}, {}, {} } };
+    QCOMPARE(wordFor(report), u"Passed");
+    report.faultsNotInjected = { u"pause-client"_s };
+    QCOMPARE(wordFor(report), u"Not tested");
+    report.stalledKeys = 1;
+    QCOMPARE(wordFor(report), u"Stalled");
+
+    report.oracle.overlaps = 2;
+    report.violations.resize(2);
+    QCOMPARE(wordFor(report), u"Failed");
+    QVERIFY(view.verdict()->accessibleName().startsWith(u"Failed: Two clients held the lock at once."));
+    QVERIFY(!allText(view).contains(u"Passed"));
+    QVERIFY(view.lanes()->isVisible() && view.lanes()->lanes().marked());
+
+    view.begin({});
+    QVERIFY(!badge->isVisible());
 }
 
 void LabChecksTest::theDefaultsAreThoseOfTheCli()
@@ -172,9 +208,10 @@ void LabChecksTest::defaultSettingsExposeAnUnsafeStrategy()
     lab.start();
     QVERIFY(ended.wait(200'000) && lab.report());
     QCOMPARE(lab.view()->verdict()->tone(), Tone::Danger);
-    lab.resize(1280, 800);
+    lab.resize(1280, 1000);
+    lab.findChild<QToolButton*>(u"passedChecks"_s)->click();
     for (const LockCheck& check : lab.report()->checks)
-        QTRY_VERIFY2(isOnScreen(*lab.view()->checks(), check.title), check.name.constData());
+        QTRY_VERIFY2(isOnScreen(*lab.view(), check.title), check.name.constData());
     QTRY_VERIFY(lab.findChild<CheckLanes*>() && lab.findChild<CheckLanes*>()->isVisible());
     keepPictures(lab, u"lab-failed-check"_s);
 }
@@ -236,6 +273,7 @@ void LabChecksTest::aLiveLockIsTested()
     QCOMPARE(lab->view()->verdict()->text(), u"The TTL of lock:job:* is too short.");
     QTRY_VERIFY(visibleText(*lab).contains(testedTtls(*lab->report()).constLast().result));
     QVERIFY(lab->view()->lanes()->isVisible() && !lab->view()->figures()->isVisible());
+    QVERIFY(allText(*lab->view()).count(u"\nFailed") >= 2 && allText(*lab->view()).contains(u"\nPassed"));
     verifyRealTerms(*lab);
     keepPictures(shell, u"lab-like-result"_s);
     lab->exportTo(live.cli.path(u"report.xml"_s));
@@ -311,7 +349,7 @@ void LabChecksTest::aServiceIsTestedWithAPickedLine()
     keepPictures(*lab.window(), u"lab-service"_s);
     QCOMPARE(lab.view()->verdict()->text(), u"lock:order:7 has one mistake");
     QVERIFY(visibleText(*lab.findChild<CheckLanes*>()).contains(u"order 7 charged"));
-    for (const QString& text : { u"shop.py"_s, u"Fix:"_s, u"Passed"_s })
+    for (const QString& text : { u"shop.py"_s, u"Fix:"_s, u"Failed"_s })
         QVERIFY2(allText(lab).contains(text), qPrintable(text));
 
     const auto folds = lab.view()->findChildren<QToolButton*>();

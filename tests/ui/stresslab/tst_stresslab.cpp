@@ -166,7 +166,7 @@ void StressLabTest::aBrokenStrategyIsShown()
     QVERIFY(lab.end());
     QVERIFY(lab.window.report());
     QCOMPARE(view->verdict()->tone(), Tone::Danger);
-    QCOMPARE(view->verdict()->text(), stressHeadline(*lab.window.report()));
+    QVERIFY(view->verdict()->text().endsWith(stressHeadline(*lab.window.report())));
     QCOMPARE(lab.window.report()->keysLeft, qint64(0));
 
     // Enter on a row opens it on the lanes, at that instant, with both clients on top.
@@ -271,7 +271,7 @@ void StressLabTest::theVerdictGivesCauseAndFix()
     QVERIFY(lab.end());
     QVERIFY(!lab.window.setup()->findChild<Badge*>()->isVisibleTo(lab.window.setup())); // it would be a second verdict
     StressReport report = *lab.window.report();
-    QCOMPARE(lab.window.view()->verdict()->text(), stressHeadline(report));
+    QVERIFY(lab.window.view()->verdict()->text().endsWith(stressHeadline(report)));
     // On a loaded machine, a client may outlive its lease before the first pause.
     report.violations.resize(1);
     report.violations.front().cause = ViolationCause::ClientPaused;
@@ -610,7 +610,8 @@ void StressLabTest::strategiesAreCompared()
         = [&](int row, CompareColumn column) { return page->model()->index(row, int(column)).data().toString(); };
     QCOMPARE(text(0, CompareColumn::Strategy), QStringLiteral("set-nx"));
     QVERIFY(text(0, CompareColumn::Throughput).contains(QStringLiteral("±")));
-    QVERIFY(text(0, CompareColumn::Verdict).contains(QStringLiteral("held")));
+    QVERIFY(text(0, CompareColumn::Verdict).startsWith(u"Passed"));
+    QVERIFY(text(1, CompareColumn::Verdict).startsWith(u"Failed"));
     QVERIFY(text(1, CompareColumn::Verdict).contains(QStringLiteral("2 of 2")));
     QVERIFY(!text(2, CompareColumn::Throughput).contains(QStringLiteral("±")));
     QCOMPARE(page->plot()->points(), 3);

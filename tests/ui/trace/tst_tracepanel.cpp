@@ -10,6 +10,7 @@
 #include "operations/forcereleasedialog.h"
 #include "problems/problempanel.h"
 #include "story/storyview.h"
+#include "support/blockingclient.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
 #include "support/tracedcapture.h"
@@ -633,6 +634,15 @@ void TracePanelTest::drawsTheSandboxDeadlock()
     QVERIFY(visibleText(ui.page()).contains(ui.flow().report()->findings.first().fix));
     keepTracePictures(
         ui.page(), QStringLiteral("trace-deadlock"), { { 640, 640 }, { 1024, 640 }, { 1100, 440 }, { 1600, 900 } });
+
+    // Once the deadlock is over, its finding has a date and offers no release.
+    QVERIFY(!allText(ui.page()).contains(u"Deadlock, "));
+    BlockingClient client(ui.window.status().nodeName(0));
+    client.run({ "DEL", "lock:account:alice" });
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        allText(ui.page()).contains(u"Deadlock, ended at"), qPrintable(allText(ui.page())), tracePatience);
+    QVERIFY(!allText(ui.page()).contains(u"Force-release"));
+    keepTracePictures(ui.page(), QStringLiteral("trace-ended"), { { 1024, 640 } });
 }
 
 void TracePanelTest::theDemoHasASlowWorker()

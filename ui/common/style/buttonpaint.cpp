@@ -22,6 +22,7 @@ namespace {
 constexpr int pushButtonPadding = 12;
 constexpr int flatButtonPadding = 4;
 constexpr int narrowestPushButton = 60;
+constexpr int iconTextGap = 6;
 constexpr int menuArrowSpace = 14; // beside the text, for the arrow and the gap before it
 
 bool isButtonHovered(const QStyleOption& button)
@@ -29,10 +30,13 @@ bool isButtonHovered(const QStyleOption& button)
     return button.state.testFlag(QStyle::State_Enabled) && button.state.testFlag(QStyle::State_MouseOver);
 }
 
-/// A button without a box shows its focus only to users of the keyboard.
+/// A ring after every click would compete with the primary button. In a dialog, the ring shows what Enter presses.
 bool hasKeyboardFocus(const QStyleOption& button)
 {
-    return button.state.testFlag(QStyle::State_HasFocus) && button.state.testFlag(QStyle::State_KeyboardFocusChange);
+    const auto* push = qstyleoption_cast<const QStyleOptionButton*>(&button);
+    const bool takesEnter = push && push->features.testFlag(QStyleOptionButton::DefaultButton);
+    return button.state.testFlag(QStyle::State_HasFocus)
+        && (takesEnter || button.state.testFlag(QStyle::State_KeyboardFocusChange));
 }
 
 void paintButtonShade(const QStyleOption& button, QPainter& painter)
@@ -81,6 +85,29 @@ QRect paintMenuArrow(const QStyleOption& button, QPainter& painter, const QRect&
     const QRect arrow(room.right() - menuArrowSpace + 5, room.top(), menuArrowSpace - 4, room.height());
     paintChevron(painter, QStyle::visualRect(button.direction, button.rect, arrow), Qt::DownArrow, color);
     return QStyle::visualRect(button.direction, button.rect, room.adjusted(0, 0, -menuArrowSpace, 0));
+}
+
+/// Centers the icon and the text of a push button or tool button, with a wider gap than Qt's.
+template <typename Option>
+void paintIconAndText(const QStyle& style, const Option& label, QPainter& painter, const QWidget* widget)
+{
+    const bool isEnabled = label.state.testFlag(QStyle::State_Enabled);
+    const int textWidth = label.fontMetrics.size(Qt::TextShowMnemonic, label.text).width();
+    const int spare = label.rect.width() - label.iconSize.width() - iconTextGap - textWidth;
+    QRect icon = label.rect.translated(std::max(spare / 2, 0), 0);
+    icon.setWidth(label.iconSize.width());
+    QRect text = label.rect;
+    text.setLeft(icon.right() + 1 + iconTextGap);
+
+    const QPixmap pixmap = label.icon.pixmap(label.iconSize, painter.device()->devicePixelRatioF(),
+        isEnabled ? QIcon::Normal : QIcon::Disabled, label.state.testFlag(QStyle::State_On) ? QIcon::On : QIcon::Off);
+    style.drawItemPixmap(&painter, QStyle::visualRect(label.direction, label.rect, icon), Qt::AlignCenter, pixmap);
+
+    const bool showsMnemonic = style.styleHint(QStyle::SH_UnderlineShortcut, &label, widget) != 0;
+    const int flags
+        = Qt::AlignLeading | Qt::AlignVCenter | (showsMnemonic ? Qt::TextShowMnemonic : Qt::TextHideMnemonic);
+    style.drawItemText(&painter, QStyle::visualRect(label.direction, label.rect, text), flags, label.palette, isEnabled,
+        label.text, QPalette::ButtonText);
 }
 
 /// Paints the box of a push button, and returns the color of its label.
@@ -157,7 +184,7 @@ void paintButtonBox(const QStyleOption& button, QPainter& painter)
             .outline = isEnabled ? colors.buttonOutline : colors.border });
 
     paintButtonShade(button, painter);
-    if (button.state.testFlag(QStyle::State_HasFocus))
+    if (hasKeyboardFocus(button))
         paintFocusRing(painter, button.rect);
 }
 
@@ -172,7 +199,11 @@ void paintPushButton(const QStyle& style, const QStyleOptionButton& button, QPai
         label.icon = recoloredIcon(button.icon, button.iconSize, ink, painter.device()->devicePixelRatioF());
     if (button.features.testFlag(QStyleOptionButton::HasMenu))
         label.rect = paintMenuArrow(button, painter, button.rect.adjusted(8, 0, -8, 0), ink);
-    style.drawControl(QStyle::CE_PushButtonLabel, &label, &painter, widget);
+
+    if (!label.icon.isNull() && !label.text.isEmpty())
+        paintIconAndText(style, label, painter, widget);
+    else
+        style.drawControl(QStyle::CE_PushButtonLabel, &label, &painter, widget);
 }
 
 QSize pushButtonSize(const QStyleOptionButton& button, const QSize& contents)
@@ -206,7 +237,13 @@ void paintToolButton(
     } else if (button.features.testFlag(QStyleOptionToolButton::HasMenu)) {
         label.rect = paintMenuArrow(button, painter, label.rect, ink);
     }
-    style.drawControl(QStyle::CE_ToolButtonLabel, &label, &painter, widget);
+
+    const bool hasIconAndText = button.toolButtonStyle == Qt::ToolButtonTextBesideIcon && !button.icon.isNull()
+        && !button.text.isEmpty() && !isFoldButton(button);
+    if (hasIconAndText)
+        paintIconAndText(style, label, painter, widget);
+    else
+        style.drawControl(QStyle::CE_ToolButtonLabel, &label, &painter, widget);
 }
 
 QSize toolButtonSize(const QStyleOptionToolButton& button, const QSize& contents)

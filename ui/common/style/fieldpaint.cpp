@@ -53,7 +53,7 @@ void paintComboBox(const QStyle& style, const QStyleOptionComboBox& box, QPainte
         paintFieldBox(box, painter);
     else if (box.frame)
         paintButtonBox(box, painter);
-    else if (box.state.testFlag(QStyle::State_HasFocus))
+    if (box.state.testFlag(QStyle::State_HasFocus))
         paintFocusRing(painter, box.rect);
 
     const QRect arrow = style.subControlRect(QStyle::CC_ComboBox, &box, QStyle::SC_ComboBoxArrow, widget);

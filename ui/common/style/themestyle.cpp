@@ -25,7 +25,7 @@ namespace lockscope {
 namespace {
 
 constexpr int fieldTextPadding = 6;
-constexpr int cellTextPadding = 8;
+constexpr int cellTextPadding = 6;
 
 std::optional<Qt::ArrowType> arrowOfPrimitive(QStyle::PrimitiveElement element, const QStyleOption& option)
 {
@@ -42,11 +42,6 @@ std::optional<Qt::ArrowType> arrowOfPrimitive(QStyle::PrimitiveElement element, 
         if (!option.state.testFlag(QStyle::State_Children))
             return std::nullopt;
         return option.state.testFlag(QStyle::State_Open) ? Qt::DownArrow : Qt::RightArrow;
-    case QStyle::PE_IndicatorHeaderArrow:
-        // Qt calls the indicator of an ascending order SortDown.
-        if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(&option))
-            return header->sortIndicator == QStyleOptionHeader::SortDown ? Qt::UpArrow : Qt::DownArrow;
-        return std::nullopt;
     default:
         return std::nullopt;
     }
@@ -107,6 +102,8 @@ void ThemeStyle::drawControl(
         return paintMenuItem(*baseStyle(), *menuItem, *painter, widget);
     if (element == CE_MenuBarItem && menuItem)
         return paintMenuBarItem(*this, *menuItem, *painter, widget);
+    if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option); header && element == CE_Header)
+        return paintHeaderSection(*this, *header, *painter, widget);
     if (element == CE_ProgressBar && progress)
         return paintProgressBar(*progress, *painter);
 
@@ -114,9 +111,8 @@ void ThemeStyle::drawControl(
     case CE_HeaderSection:
     case CE_HeaderEmptyArea:
         return paintHeaderGround(*option, *painter);
-    case CE_HeaderLabel:
     case CE_TabBarTabLabel:
-        return drawMutedLabel(element, *option, *painter, widget);
+        return drawTabLabel(*option, *painter, widget);
     case CE_TabBarTabShape:
         return paintTabGround(*option, *painter);
     case CE_MenuBarEmptyArea:
@@ -128,25 +124,17 @@ void ThemeStyle::drawControl(
     }
 }
 
-/// Column titles, and the titles of tabs in the background, are secondary text.
-void ThemeStyle::drawMutedLabel(
-    ControlElement element, const QStyleOption& option, QPainter& painter, const QWidget* widget) const
+/// The title of a tab in the background is secondary text.
+void ThemeStyle::drawTabLabel(const QStyleOption& option, QPainter& painter, const QWidget* widget) const
 {
-    const auto drawMuted = [&](auto label) {
-        for (const QPalette::ColorRole role : { QPalette::ButtonText, QPalette::WindowText })
-            label.palette.setColor(role, currentColors().muted);
-        QProxyStyle::drawControl(element, &label, &painter, widget);
-    };
-
     const auto* tab = qstyleoption_cast<const QStyleOptionTab*>(&option);
-    if (const auto* elidedHeader = qstyleoption_cast<const QStyleOptionHeaderV2*>(&option))
-        drawMuted(*elidedHeader);
-    else if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(&option))
-        drawMuted(*header);
-    else if (tab && tab->state.testFlag(State_Enabled) && !tab->state.testFlag(State_Selected))
-        drawMuted(*tab);
-    else
-        QProxyStyle::drawControl(element, &option, &painter, widget);
+    if (!tab)
+        return;
+
+    QStyleOptionTab label(*tab);
+    if (tab->state.testFlag(State_Enabled) && !tab->state.testFlag(State_Selected))
+        label.palette.setColor(QPalette::WindowText, currentColors().muted);
+    QProxyStyle::drawControl(CE_TabBarTabLabel, &label, &painter, widget);
 }
 
 void ThemeStyle::drawPrimitive(
@@ -237,6 +225,9 @@ QSize ThemeStyle::sizeFromContents(
     case CT_ItemViewItem:
         return { size.width(), std::max(row, size.height() + 4) };
     case CT_HeaderSection: // Qt adds the horizontal margin above and below the title too
+        if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option);
+            header && header->orientation == Qt::Vertical)
+            return size;
         return { size.width(),
             std::max(control, size.height() - 2 * pixelMetric(PM_HeaderMargin, option, widget) + 8) };
     case CT_TabBarTab:
@@ -258,12 +249,6 @@ QRect ThemeStyle::subElementRect(SubElement element, const QStyleOption* option,
     const auto* field = qstyleoption_cast<const QStyleOptionFrame*>(option);
     if (element == SE_LineEditContents && field && field->lineWidth > 0)
         return rect.adjusted(fieldTextPadding, 0, -fieldTextPadding, 0);
-    if (element == SE_HeaderLabel)
-        return { rect.left(), option->rect.top() + 4, rect.width(), option->rect.height() - 8 };
-    if (element == SE_HeaderArrow) {
-        const QRect end(option->rect.right() - 14, option->rect.top(), 12, option->rect.height());
-        return visualRect(option->direction, option->rect, end);
-    }
     return rect;
 }
 
@@ -285,6 +270,11 @@ int ThemeStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, cons
     const QVariant margin = metric == PM_HeaderMargin && widget ? widget->property(headerMargin) : QVariant();
     if (margin.isValid())
         return margin.toInt();
+
+    // The margin of a vertical header sets the least height of a row.
+    const auto* header = qobject_cast<const QHeaderView*>(widget);
+    if (metric == PM_HeaderMargin && header && header->orientation() == Qt::Vertical)
+        return 2;
 
     // Qt pads the text of a cell by this margin plus one pixel.
     if (metric == PM_FocusFrameHMargin && qobject_cast<const QAbstractItemView*>(widget))
@@ -325,9 +315,11 @@ void ThemeStyle::polish(QWidget* widget)
         return;
     }
 
-    // On a page, a list is a pane, and a pane has no frame. In a dialog or popup, the frame shows where the list ends.
-    auto* view = qobject_cast<QAbstractItemView*>(widget);
-    if (view && view->window()->windowType() == Qt::Window)
+    // On a page, a list or chart is a pane, and a pane has no frame. In a dialog or popup, the frame shows where it
+    // ends.
+    auto* view = qobject_cast<QAbstractScrollArea*>(widget);
+    const bool isPane = view && !view->inherits("QPlainTextEdit") && !view->inherits("QTextEdit");
+    if (isPane && view->window()->windowType() == Qt::Window)
         view->setFrameShape(QFrame::NoFrame);
 }
 

@@ -40,8 +40,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void drawMutedLabel(
-        ControlElement element, const QStyleOption& option, QPainter& painter, const QWidget* widget) const;
+    void drawTabLabel(const QStyleOption& option, QPainter& painter, const QWidget* widget) const;
 
     bool m_isAltHeld = false;
 };

@@ -13,6 +13,7 @@ namespace lockscope {
 
 namespace {
 
+constexpr int sortArrowWidth = 12;
 constexpr int shortestScrollHandle = 28;
 
 int scrollHandleLength(const QStyleOptionSlider& bar, int trackLength)
@@ -37,6 +38,39 @@ void paintHeaderGround(const QStyleOption& header, QPainter& painter)
     // The edge of a column appears where the user can drag it.
     if (header.type == QStyleOption::SO_Header && header.state.testFlag(QStyle::State_MouseOver))
         painter.fillRect(rect.right(), rect.top() + 5, 1, rect.height() - 10, colors.buttonOutline);
+}
+
+void paintHeaderSection(const QStyle& style, const QStyleOptionHeader& header, QPainter& painter, const QWidget* widget)
+{
+    paintHeaderGround(header, painter);
+
+    const QColor ink = currentColors().muted;
+    const int margin = style.pixelMetric(QStyle::PM_HeaderMargin, &header, widget);
+    QRect room = header.rect.adjusted(margin, 0, -margin, -1);
+    if (header.sortIndicator != QStyleOptionHeader::None) {
+        // The arrow follows the title. Qt calls the indicator of an ascending order SortDown.
+        room.setRight(room.right() - sortArrowWidth);
+        const bool isLeading = !header.textAlignment.testAnyFlags(Qt::AlignRight | Qt::AlignHCenter);
+        const int titleEnd = room.left() + header.fontMetrics.size(0, header.text).width();
+        const int left = isLeading && header.icon.isNull() ? std::min(titleEnd, room.right()) : room.right();
+        const QRect arrow(left + 3, room.top(), sortArrowWidth, room.height());
+        paintChevron(painter, QStyle::visualRect(header.direction, header.rect, arrow),
+            header.sortIndicator == QStyleOptionHeader::SortDown ? Qt::UpArrow : Qt::DownArrow, ink);
+    }
+
+    const auto paintTitle = [&](auto title) {
+        title.rect = QStyle::visualRect(header.direction, header.rect, room);
+        title.palette.setColor(QPalette::ButtonText, ink);
+        if (title.textAlignment.testFlag(Qt::AlignTop))
+            title.rect.setTop(title.rect.top() + 4);
+        else
+            title.textAlignment |= Qt::AlignVCenter;
+        style.drawControl(QStyle::CE_HeaderLabel, &title, &painter, widget);
+    };
+    if (const auto* elided = qstyleoption_cast<const QStyleOptionHeaderV2*>(&header))
+        paintTitle(*elided);
+    else
+        paintTitle(header);
 }
 
 void paintItemGround(const QStyleOptionViewItem& item, QPainter& painter)

@@ -6,13 +6,18 @@
 
 class QPainter;
 class QStyleOption;
+class QStyleOptionHeader;
 class QStyleOptionSlider;
 class QStyleOptionViewItem;
+class QWidget;
 
 // How ThemeStyle draws the headers, rows, tabs and scroll bars of views. GUI thread.
 namespace lockscope {
 
 void paintHeaderGround(const QStyleOption& header, QPainter& painter);
+/// A column's title as secondary text, with its sort indicator. `widget` may be null.
+void paintHeaderSection(
+    const QStyle& style, const QStyleOptionHeader& header, QPainter& painter, const QWidget* widget);
 /// The background of one cell.
 void paintItemGround(const QStyleOptionViewItem& item, QPainter& painter);
 void paintTabGround(const QStyleOption& tab, QPainter& painter);

@@ -2,6 +2,8 @@
 #include "common/widgets/viewsetup.h"
 
 #include "common/style/stylemetrics.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/separatorline.h"
 
 #include <QEvent>
 #include <QHeaderView>
@@ -82,6 +84,15 @@ void setUpFold(QToolButton* button, const QString& text, QWidget* content)
     };
     QObject::connect(button, &QToolButton::toggled, button, fold);
     fold(false);
+}
+
+QWidget* foldSection(QToolButton* button, const QString& text, QWidget* content)
+{
+    auto* section = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(section, controlSpacing),
+        { separatorLine(section), { button, 0, Qt::AlignLeading }, { content, 1 } });
+    setUpFold(button, text, content);
+    return section;
 }
 
 } // namespace lockscope

@@ -22,5 +22,7 @@ void setUpTable(QTableView* table, int padding = 7);
 void setUpScrolling(QScrollArea* area, const QString& name);
 /// A button with an arrow that shows and hides `content`, which starts hidden. `content` may be null.
 void setUpFold(QToolButton* button, const QString& text, QWidget* content);
+/// Sets up a fold, and returns a new widget with a divider, the button and the content. The caller owns the widget.
+[[nodiscard]] QWidget* foldSection(QToolButton* button, const QString& text, QWidget* content);
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "common/style/buttonroles.h"
 #include "common/style/defaultfont.h"
 #include "common/style/icons.h"
+#include "common/widgets/viewsetup.h"
 #include "locktable/recentchangepaint.h"
 #include "support/buildpaths.h"
 #include "support/testsupport.h"
@@ -25,6 +26,7 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSpinBox>
+#include <QTableWidget>
 #include <algorithm>
 
 namespace lockscope {
@@ -339,6 +341,10 @@ void ThemeTest::aSelectedRowIsTintedAndHasABar()
     list.show();
     QCOMPARE(list.sizeHintForRow(0), 24);
     QCOMPARE(list.frameWidth(), 0);
+
+    QTableWidget table(1, 1);
+    setUpTable(&table);
+    QCOMPARE(table.rowHeight(0), 24);
 
     const QImage image = list.viewport()->grab().toImage();
     QCOMPARE(image.pixelColor(1, 12), currentColors().link);
