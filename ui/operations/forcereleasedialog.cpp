@@ -149,7 +149,7 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 30 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    const int lines = 32 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
     resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(700, lines * fontMetrics().height())));
 }
 
