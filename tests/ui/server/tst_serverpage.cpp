@@ -236,6 +236,7 @@ void TestServerPage::followsTheTheme()
     Session session;
     ServerPage page(session, history);
     page.show();
+    page.findChild<QToolButton*>(QStringLiteral("serverRates"))->click();
     for (const ThemeMode mode : { ThemeMode::Light, ThemeMode::Dark }) {
         applyTheme(mode);
         page.setPaused(true);

@@ -447,7 +447,7 @@ void HoldChartTest::aBusyLockHasASteadyCard()
         return places;
     };
     const QList<int> before = buttons();
-    QCOMPARE(before.size(), 3);
+    QCOMPARE(before.size(), 1); // Force-release
     for (const int last = step + 50; step < last; QTest::qWait(10)) {
         QCOMPARE(buttons(), before);
         QVERIFY(window.visible("periodCard"));

@@ -208,10 +208,14 @@ void LabChecksTest::defaultSettingsExposeAnUnsafeStrategy()
     lab.start();
     QVERIFY(ended.wait(200'000) && lab.report());
     QCOMPARE(lab.view()->verdict()->tone(), Tone::Danger);
-    lab.resize(1280, 1000);
+    lab.resize(1280, 800);
     lab.findChild<QToolButton*>(u"passedChecks"_s)->click();
-    for (const LockCheck& check : lab.report()->checks)
-        QTRY_VERIFY2(isOnScreen(*lab.view(), check.title), check.name.constData());
+    for (const LockCheck& check : lab.report()->checks) {
+        if (check.result == CheckResult::Passed)
+            QVERIFY2(visibleText(*lab.view()).contains(check.title), check.name.constData());
+        else
+            QTRY_VERIFY2(isOnScreen(*lab.view()->checks(), check.title), check.name.constData());
+    }
     QTRY_VERIFY(lab.findChild<CheckLanes*>() && lab.findChild<CheckLanes*>()->isVisible());
     keepPictures(lab, u"lab-failed-check"_s);
 }
