@@ -1713,4 +1713,24 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>lockscope::ChecksView</name>
+    <message numerus="yes">
+        <source>%Ln checks passed</source>
+        <translation>
+            <numerusform>%Ln check passed</numerusform>
+            <numerusform>%Ln checks passed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DoctorPage</name>
+    <message numerus="yes">
+        <source>%Ln things to fix</source>
+        <translation>
+            <numerusform>%Ln thing to fix</numerusform>
+            <numerusform>%Ln things to fix</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

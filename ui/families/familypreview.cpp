@@ -70,7 +70,7 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     , m_session(session)
     , m_summary(new QLabel(this))
     , m_progress(new QProgressBar(this))
-    , m_again(new QPushButton(themedIcon(QStringLiteral("refresh")), tr("Search a&gain"), this))
+    , m_again(new QPushButton(tr("Search a&gain"), this))
     , m_list(new QTreeWidget(this))
 {
     m_progress->setRange(0, 0);
@@ -82,7 +82,6 @@ FamilyPreview::FamilyPreview(const Session& session, QWidget* parent)
     m_summary->setTextFormat(Qt::PlainText);
     setUpList(m_list, tr("Keys that the declarations match"),
         { tr("Key"), tr("Section"), tr("Verdict"), tr("Token"), tr("Owner"), tr("TTL") });
-    m_list->setAlternatingRowColors(true);
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(QHeaderView::Interactive);

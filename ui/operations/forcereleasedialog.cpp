@@ -6,7 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "common/nextholders.h"
-#include "common/style/themestyle.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formarea.h"
 #include "common/widgets/labels.h"
@@ -149,7 +149,7 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 30 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    const int lines = 32 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
     resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(700, lines * fontMetrics().height())));
 }
 
@@ -198,7 +198,8 @@ QLayout* ForceReleaseDialog::buildButtons()
     for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
         button->setAutoDefault(false);
     m_cancel->setDefault(true);
-    m_releaseButton->setProperty(ThemeStyle::isDangerous, true);
+    markPrimary(m_releaseButton);
+    markDestructive(m_releaseButton);
     m_tryAgain->setToolTip(tr("Rereads the lock and asks for confirmation before making any changes"));
     m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);

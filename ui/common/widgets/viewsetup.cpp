@@ -1,12 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/widgets/viewsetup.h"
 
+#include "common/style/stylemetrics.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/separatorline.h"
+
 #include <QEvent>
 #include <QHeaderView>
 #include <QScrollArea>
 #include <QTableView>
 #include <QToolButton>
 #include <QTreeWidget>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -47,12 +53,13 @@ void setUpList(QTreeWidget* list, const QString& name, const QStringList& header
 void setUpTable(QTableView* table, int padding)
 {
     table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    table->setAlternatingRowColors(true);
     table->setShowGrid(false);
     table->setWordWrap(false);
     table->setTabKeyNavigation(false);
     table->verticalHeader()->hide();
-    table->verticalHeader()->setDefaultSectionSize(table->fontMetrics().height() + padding);
+    table->verticalHeader()->setDefaultSectionSize(
+        std::max(rowHeightFor(table->fontMetrics()), table->fontMetrics().height() + padding));
+    table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table->horizontalHeader()->setHighlightSections(false);
 }
 
@@ -77,6 +84,15 @@ void setUpFold(QToolButton* button, const QString& text, QWidget* content)
     };
     QObject::connect(button, &QToolButton::toggled, button, fold);
     fold(false);
+}
+
+QWidget* foldSection(QToolButton* button, const QString& text, QWidget* content)
+{
+    auto* section = new QWidget;
+    addParts(flushLayout<QVBoxLayout>(section, controlSpacing),
+        { separatorLine(section), { button, 0, Qt::AlignLeading }, { content, 1 } });
+    setUpFold(button, text, content);
+    return section;
 }
 
 } // namespace lockscope
