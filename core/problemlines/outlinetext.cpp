@@ -5,7 +5,6 @@
 #include "assessment/nextsteps.h"
 #include "assessment/problemtext.h"
 #include "base/text/bytetext.h"
-#include "problemlines/rowfacts.h"
 
 #include <QCoreApplication>
 
@@ -66,36 +65,6 @@ QString groupRowName(const GroupTrend& group)
 QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& held)
 {
     return joinedOutlineParts({ outlineRoleText(group, standbys), held });
-}
-
-QString diagnosisLimitText(const Coverage& diagnosis, const Coverage& list)
-{
-    for (const QList<BlindSpot> spots = diagnosis.blindSpots(); const BlindSpot& spot : spots) {
-        const bool isUsual = spot.kind == BlindSpot::Kind::NotAssessed || spot.kind == BlindSpot::Kind::TraceNotRun;
-        if (spot.couldChangeAnswer && !isUsual && !list.has(spot.kind))
-            return spot.message;
-    }
-    return {};
-}
-
-QString answerLine(const ProblemTally& tally, const AnswerSetting& setting)
-{
-    using State = ProblemTally::State;
-    if (tally.state == State::Unknown)
-        return tallySentence(tally);
-
-    const bool isAllQuiet = tally.quietSinceMs != 0;
-    QStringList parts;
-    if (!setting.hasRows)
-        parts += tallySentence(tally);
-    else if (isAllQuiet)
-        parts += tallySentence({ .state = State::Incomplete, .quietSinceMs = tally.quietSinceMs });
-
-    if (!isAllQuiet && !setting.quietGroups.isEmpty())
-        parts += OutlineText::tr("%1.", "a sentence").arg(setting.quietGroups);
-    if (tally.state == State::Incomplete && tally.problems == 0 && !setting.limit.isEmpty())
-        parts += OutlineText::tr("Problems may be missed: %1.").arg(setting.limit);
-    return joinedOutlineParts(parts, u" ");
 }
 
 } // namespace lockscope

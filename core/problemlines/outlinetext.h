@@ -16,16 +16,4 @@ namespace lockscope {
 /// `semaphore · 9 held`. `held` is the count as text. `standbys` is set for a leader whose standbys retry.
 [[nodiscard]] QString groupRowStatus(const GroupTrend& group, std::optional<qint64> standbys, const QString& held);
 
-/// The first gap of a diagnosis that could hide a problem, except for the lack of a trace and the gaps of the lock
-/// list, which listStatusOf() names. Empty if there is none.
-[[nodiscard]] QString diagnosisLimitText(const Coverage& diagnosis, const Coverage& list);
-
-struct AnswerSetting {
-    QString limit {}; ///< from diagnosisLimitText()
-    QString quietGroups {}; ///< from quietGroupsText()
-    bool hasRows = false; ///< problems, leads or ended problems are listed, so the answer does not count them
-};
-/// The line below the problems. Empty if it has nothing to add to their rows.
-[[nodiscard]] QString answerLine(const ProblemTally& tally, const AnswerSetting& setting);
-
 } // namespace lockscope

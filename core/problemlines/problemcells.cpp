@@ -2,7 +2,9 @@
 #include "problemlines/problemcells.h"
 
 #include "assessment/card/lockcard.h"
-#include "base/text/plural.h"
+#include "assessment/problemtext.h"
+#include "assessment/results/leadtext.h"
+#include "base/text/bytetext.h"
 #include "problemlines/rowfacts.h"
 
 #include <QCoreApplication>
@@ -29,12 +31,7 @@ bool isEndedProblemRow(const OutlineRow& row)
 
 void setProblemButton(ProblemCells& cells, const OutlineRow& row, const LockCard& card, bool canTrace)
 {
-    const qsizetype released = row.isProblem() && card.releaseCount > 0 ? suggestedReleaseCount(*row.problem) : 0;
-    if (released > 0) {
-        cells.button = ProblemButton::ForceRelease;
-        cells.buttonText = released == 1 ? ProblemCellText::tr("Force-release…")
-                                         : ProblemCellText::tr("Force-release %1…").arg(released);
-    } else if (row.problem && row.problem->kind == ProblemKind::LeaseTooShort) {
+    if (row.problem && row.problem->kind == ProblemKind::LeaseTooShort) {
         cells.button = ProblemButton::TestLock;
         cells.buttonText = ProblemCellText::tr("Test this lock");
     } else if (card.next.action == StepAction::Diagnose && canTrace && !isEndedProblemRow(row)) {
@@ -44,6 +41,31 @@ void setProblemButton(ProblemCells& cells, const OutlineRow& row, const LockCard
         cells.button = ProblemButton::History;
         cells.buttonText = ProblemCellText::tr("History");
     }
+}
+
+QString problemRowSentence(const Problem& problem)
+{
+    constexpr int longestKey = 120;
+    const bool isProvenCycle
+        = problem.kind == ProblemKind::Deadlock && problem.isCurrent() && !problem.verdict.isPresumed;
+    if (isProvenCycle && problem.keys.size() == 2) {
+        const auto [first, second] = std::minmax(problem.keys.at(0), problem.keys.at(1));
+        return ProblemCellText::tr("The holders of %1 and %2 wait for each other.")
+            .arg(displayText(first, longestKey), displayText(second, longestKey));
+    }
+
+    const QString subject = problemSubject(problem);
+    if (!problem.isAboutCurrentHolds() || problem.verdict.holdsData || problem.locks.empty())
+        return ProblemCellText::tr("%1 – %2.", "locks and their problem").arg(subject, problemPhraseOf(problem));
+    const QString sentence = problem.keys.size() == 1 ? ProblemCellText::tr("%1 is still held: %2.")
+                                                      : ProblemCellText::tr("%1 are still held: %2.");
+    return sentence.arg(subject, problemPhraseOf(problem));
+}
+
+QString leadRowSentence(const GroupSummary& lead, const ProblemReport& report)
+{
+    const LeadText text = leadText(lead, report);
+    return ProblemCellText::tr("%1 – %2", "a lock and sentences about it").arg(text.subject, text.facts);
 }
 
 QString problemRowExplanation(const ProblemCells& cells, const LockCard& card)
@@ -78,35 +100,16 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
         cells.row.who = card.verdict;
     }
 
+    cells.sentence = row.problem ? problemRowSentence(*row.problem) : leadRowSentence(*row.lead, *context.report);
     setProblemButton(cells, row, card, canTrace);
     cells.explanation = problemRowExplanation(cells, card);
-    return cells;
-}
-
-ProblemCells foldedProblemCells(const QList<OutlineRow>& folded)
-{
-    const int leads = pluralCount(std::ranges::count(folded, nullptr, &OutlineRow::problem));
-    const int ended = pluralCount(std::ranges::count_if(folded, isEndedProblemRow));
-    const int remarks = pluralCount(folded.size()) - leads - ended;
-
-    QStringList counts;
-    if (leads > 0)
-        counts += ProblemCellText::tr("%Ln groups", nullptr, leads);
-    if (remarks > 0)
-        counts += ProblemCellText::tr("%Ln remarks", nullptr, remarks);
-    if (ended > 0)
-        counts += ProblemCellText::tr("%Ln ended problems", nullptr, ended);
-
-    ProblemCells cells;
-    cells.verdict = leads + remarks > 0 ? urgencyText(Urgency::WorthChecking) : ProblemCellText::tr("Ended");
-    cells.count = counts.join(u" \u00b7 ");
-    cells.explanation = cells.verdict + u'\n' + cells.count;
     return cells;
 }
 
 ProblemCells outdatedProblemCells(const ProblemCells& last)
 {
     ProblemCells cells { .verdict = ProblemCellText::tr("Ended"), .subject = last.subject, .count = last.count };
+    cells.sentence = joinedProblemCells({ cells.subject, cells.count }, u" \u00b7 ");
     cells.explanation = joinedProblemCells({ cells.verdict, cells.subject, cells.count }, u"\n");
     return cells;
 }

@@ -4,11 +4,11 @@
 #include "assessment/card/cardparts.h"
 #include "problemlines/lockoutline.h"
 
-// The rows above the lock list, in translated plain text. Pure functions, for any thread.
+// The problems and leads of the answer line, in translated plain text. Pure functions, for any thread.
 namespace lockscope {
 
-/// The one button of a row.
-enum class ProblemButton : quint8 { None, ForceRelease, Diagnose, TestLock, History };
+/// What a row offers besides Show. A release is never offered here, because it acts on the selection.
+enum class ProblemButton : quint8 { None, Diagnose, TestLock, History };
 
 /// One row. Each cell is a few words, and may be empty. A value.
 struct ProblemCells {
@@ -19,6 +19,7 @@ struct ProblemCells {
     CardRow row {};
     ProblemButton button = ProblemButton::None;
     QString buttonText {};
+    QString sentence {}; ///< names the lock, but no client
     QString explanation {}; ///< the cells and the rest of the card, in several lines
 };
 
@@ -26,8 +27,6 @@ struct ProblemCells {
 /// could start now. Takes some microseconds for each lock of a problem.
 [[nodiscard]] ProblemCells problemCells(
     const OutlineRow& row, const GroupTrend* group, const CardContext& context, bool canTrace);
-/// The gray row that stands for all rows that are not current problems: `2 groups · 1 ended problem`.
-[[nodiscard]] ProblemCells foldedProblemCells(const QList<OutlineRow>& folded);
 /// For a row that is still on screen although the report no longer has it.
 [[nodiscard]] ProblemCells outdatedProblemCells(const ProblemCells& last);
 

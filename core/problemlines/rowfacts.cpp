@@ -1,20 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problemlines/rowfacts.h"
 
-#include "base/text/bytetext.h"
 #include "trends/activitytext.h"
 
-#include <QCoreApplication>
-
 namespace lockscope {
-
-namespace {
-
-struct RowFactText {
-    Q_DECLARE_TR_FUNCTIONS(lockscope::Monitor)
-};
-
-} // namespace
 
 QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTrend* group)
 {
@@ -25,23 +14,6 @@ QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTr
     QStringList parts = row.lead ? QStringList { quiet, text } : QStringList { text, quiet };
     parts.removeAll(QString());
     return parts.join(u" \u00b7 ");
-}
-
-QString quietGroupsText(const LockTrends& trends)
-{
-    constexpr int longestName = 28;
-    // The row of a problem already explains the silence of its group.
-    const auto quietSinceMs
-        = [](const GroupTrend& group) { return group.urgency > Urgency::WorthChecking ? 0 : group.quietSinceMs; };
-    const qsizetype count = std::ranges::count_if(trends.groups(), quietSinceMs);
-    if (count == 0)
-        return {};
-
-    const GroupTrend& latest = *std::ranges::max_element(trends.groups(), {}, quietSinceMs);
-    const QString name
-        = latest.name().isEmpty() ? RowFactText::tr("(other groups)") : displayText(latest.name(), longestName);
-    return count == 1 ? RowFactText::tr("%1 is quiet").arg(name)
-                      : RowFactText::tr("%1 and %2 more are quiet").arg(name, QString::number(count - 1));
 }
 
 } // namespace lockscope

@@ -8,7 +8,5 @@ namespace lockscope {
 
 /// Adds quietSinceText() to the text of a problem or lead. `group` may be null.
 [[nodiscard]] QString withQuietSince(const QString& text, const OutlineRow& row, const GroupTrend* group);
-/// `lock:mail:* is quiet`, for the group that stopped last, and the number of others. Empty if no group is quiet.
-[[nodiscard]] QString quietGroupsText(const LockTrends& trends);
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/names/namequery.h"
 #include "table/lockfilter.h"
 #include "trends/activitylog.h"
 
@@ -23,6 +24,7 @@ public:
 private:
     LockFilter m_filter;
     QByteArray m_typedGroup;
+    NameQuery m_name; // fits nothing unless the search consists of plain words
     QSet<LockPlace> m_matched; // at most LockAccount::mostGroups
 };
 

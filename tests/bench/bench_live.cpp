@@ -22,8 +22,8 @@
 #include "ui/tabinshell.h"
 
 #include <QApplication>
-#include <QComboBox>
 #include <QEventLoop>
+#include <QMenu>
 #include <QProcess>
 #include <QScrollBar>
 #include <QTemporaryDir>
@@ -200,7 +200,7 @@ bool Live::load()
     const ListGrouping grouping = m_view == u"holders" ? ListGrouping::Holder
         : m_view == u"groups" || m_view == u"expanded" ? ListGrouping::LockGroup
                                                        : ListGrouping::None;
-    m_window.findChild<QComboBox*>(QStringLiteral("grouping"))->setCurrentIndex(int(grouping));
+    m_window.findChild<QMenu*>(QStringLiteral("grouping"))->actions().at(int(grouping))->trigger();
     m_window.connectTo(choice);
     const bool whole = QTest::qWaitFor(
         [this] { return m_window.status().completeness.complete && m_window.model()->liveRowCount() >= m_locks; },

@@ -3,18 +3,20 @@
 
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
+#include "problems/answerline.h"
 #include "problems/problemlist.h"
 #include "tab/rowcontrol.h"
 
-#include <QComboBox>
+#include <QAbstractButton>
 #include <QMenu>
 #include <QTest>
 
-// Operates the problem lines and the lock list of a tab. A line is valid until the event loop runs again.
+// Operates the answer line and the lock list of a tab. A line is valid until the event loop runs again.
 
 namespace lockscope {
 
 inline ProblemList* problemsOf(const QWidget& tab) { return tab.findChild<ProblemList*>(); }
+inline AnswerLine* answerOf(const QWidget& tab) { return tab.findChild<AnswerLine*>(); }
 
 /// The first line that `matches`; null if there is none.
 inline ProblemLine* findLine(const QWidget& tab, const std::function<bool(const ProblemLine&)>& matches)
@@ -44,7 +46,7 @@ inline QString spokenText(const QListWidgetItem* line)
     return line ? line->data(Qt::AccessibleTextRole).toString() : QString();
 }
 
-/// The same for all lines, including the folded ones.
+/// The same for all lines, whether or not their list is open.
 inline QString spokenProblems(const QWidget& tab)
 {
     QStringList lines;
@@ -53,27 +55,33 @@ inline QString spokenProblems(const QWidget& tab)
     return lines.join(u'\n');
 }
 
-/// Brings the line on screen.
+/// Opens the list for a line that is not the first one, and returns the line's rectangle.
 inline QRect lineRect(const ProblemLine* line)
 {
     auto* list = static_cast<ProblemList*>(line->listWidget());
-    if (line->isHidden())
-        list->setLeadsExpanded(true);
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    if (!list->isVisible())
+        list->parentWidget()->findChild<QAbstractButton*>(QStringLiteral("moreAnswers"))->click();
     list->scrollToItem(line);
     return list->visualItemRect(line);
 }
 
+/// Clicks the line's Show button.
 inline void clickLine(const ProblemLine* line)
 {
-    QTest::mouseClick(line->listWidget()->viewport(), Qt::LeftButton, {}, lineRect(line).center());
+    auto* list = static_cast<ProblemList*>(line->listWidget());
+    if (list->row(line) == 0)
+        return list->parentWidget()->findChild<QAbstractButton*>(QStringLiteral("showAnswer"))->click();
+
+    lineRect(line);
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->buttonRect(list->row(line), true).center());
 }
 
+/// Clicks the other button of a line that is not the first one.
 inline void clickMainAction(const QWidget& tab, const ProblemLine* line)
 {
-    const QRect rect = lineRect(line);
-    QTest::mouseClick(
-        problemsOf(tab)->viewport(), Qt::LeftButton, {}, problemsOf(tab)->columns().buttonRect(rect).center());
+    lineRect(line);
+    const ProblemList* list = problemsOf(tab);
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->buttonRect(list->row(line), false).center());
 }
 
 /// The visible entries of the selected row's menu.
@@ -100,7 +108,7 @@ inline QList<QAction*> rowActions(const QWidget& tab)
 
 inline void groupList(const QWidget& tab, ListGrouping grouping)
 {
-    tab.findChild<QComboBox*>(QStringLiteral("grouping"))->setCurrentIndex(int(grouping));
+    tab.findChild<QMenu*>(QStringLiteral("grouping"))->actions().at(int(grouping))->trigger();
 }
 
 /// The row of the lock or group that shows this name; -1 if there is none.

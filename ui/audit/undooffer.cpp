@@ -1,34 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "audit/undooffer.h"
 
-#include "base/text/bytetext.h"
 #include "common/sentacts.h"
 #include "common/session.h"
-#include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
 
-#include <QPushButton>
 #include <QSet>
 
 namespace lockscope {
 
 namespace {
 
-constexpr int maximumUndoKey = 80;
 constexpr std::chrono::seconds undoCheckInterval { 2 };
 
 } // namespace
 
-UndoOffer::UndoOffer(MessageStrip& strip, const Session& session, QWidget* window, QObject* parent)
+UndoOffer::UndoOffer(const Session& session, QWidget* window, QObject* parent)
     : QObject(parent)
-    , m_strip(strip)
     , m_session(session)
     , m_window(window)
 {
-    m_strip.setObjectName(QStringLiteral("undoOffer"));
-    m_strip.setClosable(true);
-    connect(m_strip.addButton(tr("&Restore…")), &QPushButton::clicked, this, &UndoOffer::take);
-    connect(&m_strip, &MessageStrip::closed, this, &UndoOffer::withdraw);
     connect(&session, &Session::deploymentChanged, this, &UndoOffer::withdraw);
     connect(&session.sentActs(), &SentActs::restored, this, &UndoOffer::dropRestored);
     connect(&session.sentActs(), &SentActs::acquiredAgain, this, &UndoOffer::drop);
@@ -39,14 +30,14 @@ UndoOffer::UndoOffer(MessageStrip& strip, const Session& session, QWidget* windo
 void UndoOffer::drop(qint64 auditId)
 {
     if (m_locks.removeIf([auditId](const RestorableLock& lock) { return lock.auditId == auditId; }) > 0)
-        show();
+        Q_EMIT changed();
 }
 
 void UndoOffer::dropRestored(const QList<qint64>& auditIds)
 {
     const QSet<qint64> ids(auditIds.begin(), auditIds.end());
     m_restoredCount += m_locks.removeIf([&ids](const RestorableLock& lock) { return ids.contains(lock.auditId); });
-    show();
+    Q_EMIT changed();
 }
 
 void UndoOffer::checkNext()
@@ -76,7 +67,7 @@ void UndoOffer::offer(const QList<ForceReleaseResult>& results, quint64 selectio
     m_restoredCount = 0;
     m_isBatch = results.size() > 1 || m_locks.size() > 1;
     m_check.start(undoCheckInterval);
-    show();
+    Q_EMIT changed();
 }
 
 void UndoOffer::take()
@@ -91,23 +82,7 @@ void UndoOffer::take()
 void UndoOffer::withdraw()
 {
     m_locks.clear();
-    show();
-}
-
-void UndoOffer::show()
-{
-    if (m_locks.isEmpty())
-        return m_strip.clear();
-    const QString what = m_locks.size() == 1 ? displayText(m_locks.constFirst().key, maximumUndoKey)
-                                             : tr("%Ln locks", nullptr, int(m_locks.size()));
-    if (m_restoredCount > 0)
-        return m_strip.showMessage(
-            Tone::Warning, tr("Restored %Ln locks. Not restored: %1.", nullptr, int(m_restoredCount)).arg(what));
-    if (m_locks.constFirst().isTtlChange)
-        return m_strip.showMessage(Tone::Info, tr("TTL changed: %1.").arg(what),
-            tr("You can restore the previous TTL as long as the lock has not been renewed or released."));
-    m_strip.showMessage(Tone::Info, tr("Force-released: %1.").arg(what),
-        tr("You can restore a lock as long as it has not been acquired again and its TTL has not elapsed."));
+    Q_EMIT changed();
 }
 
 } // namespace lockscope

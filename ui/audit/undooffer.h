@@ -8,32 +8,30 @@
 
 namespace lockscope {
 
-class MessageStrip;
-
-/// Offers in the strip to restore what was just force-released, until it has been restored or no longer can be. GUI
-/// thread.
+/// The locks that were just force-released, until they have been restored or no longer can be. GUI thread.
 class UndoOffer final : public QObject {
     Q_OBJECT
 public:
-    /// `strip` and `session` outlive it. `window` is the parent of its dialog.
-    UndoOffer(MessageStrip& strip, const Session& session, QWidget* window, QObject* parent = nullptr);
+    /// `session` outlives it. `window` is the parent of its dialog.
+    UndoOffer(const Session& session, QWidget* window, QObject* parent = nullptr);
     /// Replaces the offer, or adds to it if `selection` is nonzero and the same as in the previous call.
     void offer(const QList<ForceReleaseResult>& results, quint64 selection);
     [[nodiscard]] bool hasLocks() const { return !m_locks.isEmpty(); }
+    [[nodiscard]] const QList<RestorableLock>& locks() const { return m_locks; }
+    [[nodiscard]] qsizetype restoredCount() const { return m_restoredCount; }
+    void withdraw();
     void take(); ///< as a click on Restore does
 
 Q_SIGNALS:
+    void changed();
     /// The user wants to restore the only lock. For several locks, the offer opens a dialog itself.
     void taken(qint64 auditId);
 
 private:
-    void withdraw();
     void drop(qint64 auditId);
     void dropRestored(const QList<qint64>& auditIds);
     void checkNext();
-    void show();
 
-    MessageStrip& m_strip;
     const Session& m_session;
     QWidget* m_window;
     QList<RestorableLock> m_locks;

@@ -4,6 +4,7 @@
 #include "card/factrows.h"
 #include "common/livetext.h"
 #include "common/presentation.h"
+#include "common/style/buttonroles.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/wraplayout.h"
@@ -15,7 +16,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr QMargins stepPadding { 10, 8, 10, 8 };
+constexpr QMargins stepPadding { 12, 10, 12, 12 };
 
 /// Empty for a release, which has a button of its own.
 QString stepButtonText(StepAction action)
@@ -57,6 +58,7 @@ StepBox::StepBox(QWidget* parent)
     m_step->setObjectName(QStringLiteral("takeStep"));
     m_release = addButton({});
     m_release->setObjectName(QStringLiteral("releaseCardLocks"));
+    markDestructive(m_release);
     addParts(paddedLayout<QVBoxLayout>(this, stepPadding, 8), { m_text, m_buttons });
 
     connect(m_step, &QPushButton::clicked, this, &StepBox::takeStep);
@@ -87,11 +89,6 @@ void StepBox::showStep(const LockCard& card, const LockSubject& target)
     m_release->setText(
         m_target.mostReleased > 1 ? tr("Force-release %L1…").arg(m_target.mostReleased) : tr("Force-release…"));
     m_release->setVisible(canAct && m_target.mostReleased > 0);
-    if (m_release->palette().color(QPalette::ButtonText) != currentColors().danger) {
-        QPalette colors;
-        colors.setColor(QPalette::ButtonText, currentColors().danger);
-        m_release->setPalette(colors);
-    }
 
     const QString text = stepBoxText(card);
     if (text.isEmpty() != m_text->isHidden()) {
@@ -127,9 +124,9 @@ void StepBox::paintEvent(QPaintEvent*)
 
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(currentColors().border);
-    painter.setBrush(currentColors().base);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(currentColors().window);
+    painter.drawRoundedRect(rect(), 6, 6);
 }
 
 } // namespace lockscope

@@ -64,6 +64,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     , m_remarks(new QLabel(this))
     , m_possible(new QToolButton(this))
     , m_row(new QHBoxLayout(this))
+    , m_menu(new QMenu(this))
 {
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->addWidget(m_edit, 1);
@@ -76,6 +77,7 @@ FilterBar::FilterBar(QWidget* returnFocusTo, QWidget* parent)
     m_possible->hide();
     connect(m_possible, &QToolButton::toggled, this, &FilterBar::possibleToggled);
     addClearButton(m_edit);
+    buildMenu();
     m_edit->setMinimumWidth(characterWidth(m_edit->fontMetrics()) * leastCharacters);
     m_edit->setPlaceholderText(tr("Find a job, key or holder"));
     m_edit->setAccessibleName(tr("Filter locks"));
@@ -168,30 +170,35 @@ void FilterBar::focusSearch()
     m_edit->selectAll();
 }
 
+void FilterBar::buildMenu()
+{
+    m_menu->setObjectName(QStringLiteral("searchMenu"));
+    QAction* open = m_edit->addAction(themedIcon(QStringLiteral("search")), QLineEdit::LeadingPosition);
+    open->setObjectName(QStringLiteral("openSearchMenu"));
+    open->setText(tr("Saved views and grouping"));
+    connect(
+        open, &QAction::triggered, this, [this] { m_menu->popup(m_edit->mapToGlobal(m_edit->rect().bottomLeft())); });
+    m_edit->findChildren<QToolButton*>().constLast()->setAccessibleName(open->text());
+}
+
+void FilterBar::addMenu(QMenu* menu) { m_menu->addMenu(menu); }
+
 void FilterBar::setViewsMenu(QMenu* menu)
 {
-    m_views = new QToolButton(this);
-    m_views->setIcon(themedIcon(QStringLiteral("star")));
-    m_views->setText(tr("Views"));
-    m_views->setAccessibleName(tr("Saved views"));
-    m_views->setToolTip(tr("Saved views: save and reuse a filter, sort order and columns (Ctrl+Shift+V)"));
-    m_views->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_views->setAutoRaise(true);
-    m_views->setPopupMode(QToolButton::InstantPopup);
-    m_views->setMenu(menu);
-    m_row->insertWidget(1, m_views);
+    m_views = menu;
+    addMenu(menu);
 }
 
 void FilterBar::addFilterButton(QToolButton* button)
 {
     m_row->insertWidget(m_row->indexOf(m_counts), button);
-    setTabOrder(m_views ? static_cast<QWidget*>(m_views) : m_edit, button);
+    setTabOrder(m_edit, button);
 }
 
 void FilterBar::openViewsMenu()
 {
     if (m_views)
-        m_views->menu()->popup(m_views->mapToGlobal(QPoint(0, m_views->height())));
+        m_views->popup(m_edit->mapToGlobal(m_edit->rect().bottomLeft()));
 }
 
 void FilterBar::publish()

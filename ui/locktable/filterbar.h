@@ -40,7 +40,9 @@ public:
     void focusSearch();
     /// Not the bar's focus proxy: the bar would be a second Tab stop for the box, and Tab would circle between them.
     [[nodiscard]] QWidget* searchBox() const;
-    /// Shows a star button with this menu beside the box; once.
+    /// Adds a submenu to the menu of the box, and does not take ownership.
+    void addMenu(QMenu* menu);
+    /// The same for the saved views; once.
     void setViewsMenu(QMenu* menu);
     /// Places a button that acts on the filter right after the box, and takes ownership of it.
     void addFilterButton(QToolButton* button);
@@ -59,6 +61,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    void buildMenu();
     void publish();
     void showCounts();
     bool escape();
@@ -75,7 +78,8 @@ private:
     Picture m_picture = Picture::Whole;
     bool m_isArranging = false;
     QHBoxLayout* m_row;
-    QToolButton* m_views = nullptr;
+    QMenu* m_menu;
+    QMenu* m_views = nullptr;
     QTimer m_debounce;
 };
 

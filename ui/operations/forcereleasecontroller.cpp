@@ -4,6 +4,7 @@
 #include "assessment/holdidentity.h"
 #include "base/async/readyfuture.h"
 #include "base/text/bytetext.h"
+#include "common/lockrequest.h"
 #include "common/nextholders.h"
 #include "common/presentation.h"
 #include "common/sentacts.h"
@@ -73,6 +74,8 @@ ForceReleaseController::ForceReleaseController(const Session& session, QWidget* 
     connect(&session, &Session::deploymentChanged, this, [this] {
         if (m_dialog)
             m_dialog->reject();
+        if (m_report)
+            m_report->deleteLater();
         m_taken.clear();
     });
     connect(&session, &Session::statusChanged, this, &ForceReleaseController::updateRefusal);
@@ -172,6 +175,8 @@ void ForceReleaseController::openBatch(const ForceReleaseDialog::Entries& entrie
         openBatch(entered, place);
     });
     connect(m_dialog, &ForceReleaseDialog::otherLockChosen, this, &ForceReleaseController::switchTo);
+    connect(m_dialog, &ForceReleaseDialog::releasedPlainly, this,
+        [this, release, dialog = m_dialog.data()] { closeAfterRelease(*release, dialog); });
     m_dialog->show();
     release->lookAtAll();
     release->prepareFollow();
@@ -224,6 +229,33 @@ void ForceReleaseController::listen(LockRelease* release, const QPointer<ForceRe
     });
     connect(dialog, &QObject::destroyed, release, &LockRelease::leave);
     connect(release, &LockRelease::over, release, &QObject::deleteLater);
+}
+
+void ForceReleaseController::closeAfterRelease(const LockRelease& release, ForceReleaseDialog* dialog)
+{
+    if (m_report)
+        m_report->deleteLater();
+    m_report = dialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose, false);
+    dialog->accept();
+
+    const auto resultOf = [&release] { return release.review().at(0).result; };
+    connect(&release, &LockRelease::changed, this, [this, resultOf, tag = deploymentTagOf(*this)] {
+        if (const std::optional<ForceReleaseResult> result = resultOf(); result && tag == deploymentTagOf(*this))
+            Q_EMIT followed(*result);
+    });
+    if (const std::optional<ForceReleaseResult> result = resultOf())
+        Q_EMIT closedAfterRelease(*result);
+}
+
+void ForceReleaseController::showReport()
+{
+    if (!m_report || Presentation::isOn())
+        return;
+
+    m_dialog = m_report; // the report can offer to try again, so it must learn of refusals
+    updateRefusal();
+    m_report->show();
 }
 
 void ForceReleaseController::rememberTakenOver(const QList<ForceReleaseResult>& results)

@@ -25,8 +25,13 @@ public:
     /// proven. The dialog proposes `reason`.
     void open(const QList<LockRecord>& locks, const LockFilter& filter = {}, const QString& reason = {});
     [[nodiscard]] ForceReleaseDialog* dialog() const { return m_dialog; }
+    void showReport(); ///< opens the dialog of the latest closedAfterRelease() again
 
 Q_SIGNALS:
+    /// One lock was released with no warning or further step, so its dialog has closed.
+    void closedAfterRelease(const lockscope::ForceReleaseResult& result);
+    /// The result of such a release has changed, usually because the next holder is known.
+    void followed(const lockscope::ForceReleaseResult& result);
     void refusalChanged(const QString& refusal);
     /// A release was answered, whoever looks at it. All batches of one selection have the same nonzero `selection`.
     void finished(const QList<lockscope::ForceReleaseResult>& results, quint64 selection = 0);
@@ -41,12 +46,14 @@ private:
     void openBatch(const ForceReleaseDialog::Entries& entries, const QRect& geometry = {});
     void switchTo(const LockRecord& lock);
     void listen(LockRelease* release, const QPointer<ForceReleaseDialog>& dialog);
+    void closeAfterRelease(const LockRelease& release, ForceReleaseDialog* dialog);
     void rememberTakenOver(const QList<ForceReleaseResult>& results);
     void updateRefusal();
 
     const Session& m_session;
     QWidget* m_window;
     QPointer<ForceReleaseDialog> m_dialog;
+    QPointer<ForceReleaseDialog> m_report; ///< closed by itself, and kept for showReport()
     ReleaseSelection m_selection; ///< of the locks that open() was given, with the tokens that were on screen then
     QByteArray m_draftKey; ///< the first key of the dialog that was last canceled before it sent anything
     QString m_draftReason; ///< what had been typed there

@@ -25,6 +25,7 @@
 #include "operations/reportbuttons.h"
 #include "operations/targetcard.h"
 #include "operations/typedconfirmation.h"
+#include "problemlines/releaseoutcome.h"
 #include "reports/countertext.h"
 #include "trace/releasetrace.h"
 
@@ -129,6 +130,7 @@ void ForceReleaseDialog::build(const Options& options)
     m_heading->addOmissions(options.coverage, review());
     buildLimit(options);
     auto* layout = addParts(new QVBoxLayout(this), { m_heading, m_limit });
+    m_card->setKeyInHeading(count == 1 && ReleaseHeading::showsWholeKey(review()));
     if (options.trace)
         layout->addWidget((new ReleaseTrace(*options.trace, m_release, this))->warning());
     if (count > 1) {
@@ -149,8 +151,8 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 30 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
-    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(700, lines * fontMetrics().height())));
+    const int lines = 27 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(38, lines) * fontMetrics().height()));
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)
@@ -383,6 +385,21 @@ void ForceReleaseDialog::refresh()
     refreshButtons();
     refreshProgress();
     makeRoom();
+
+    if (isVisible() && isReleasedPlainly() && !std::exchange(m_hasToldRelease, true))
+        Q_EMIT releasedPlainly();
+}
+
+bool ForceReleaseDialog::isReleasedPlainly() const
+{
+    if (m_keepsSize || !m_isSelectionComplete || m_release.step() != LockRelease::Step::Done)
+        return false;
+
+    // The search for counters can still add a note.
+    const bool hasFurtherStep = m_release.isSearchingCounters() || !m_counters->isHidden();
+    const QList<ForceReleaseResult> results = checkedOutcomes(review());
+    return !hasFurtherStep && results.size() == 1
+        && isPlainRelease(results.constFirst(), review().isAccepted(ReleaseCaution::NoWayBack));
 }
 
 void ForceReleaseDialog::refreshOptions()
@@ -554,6 +571,9 @@ void ForceReleaseDialog::showOutcome()
 
 void ForceReleaseDialog::tick()
 {
+    if (!isVisible())
+        return;
+
     m_card->tick();
     if (m_list)
         m_list->viewport()->update(); // TTLs count down, and a server that stops replying sends no signal

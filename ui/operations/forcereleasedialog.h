@@ -68,6 +68,7 @@ public:
     [[nodiscard]] Entries entries() const;
 
 Q_SIGNALS:
+    void releasedPlainly(); ///< at most once: the only lock was released, and the dialog has nothing more to say
     void nextBatchRequested();
     void otherLockChosen(const lockscope::LockRecord& lock); ///< to break the deadlock
 
@@ -94,6 +95,7 @@ private:
     void refreshButtons();
     void refreshProgress();
     void showOutcome();
+    [[nodiscard]] bool isReleasedPlainly() const;
     void tick();
     [[nodiscard]] QString missing() const;
     [[nodiscard]] QString releaseButtonText() const;
@@ -133,6 +135,7 @@ private:
     QTimer* m_timer;
     ReleaseTally m_tally; ///< as of the last refresh(), so that typing does not go through all locks
     QString m_refusal;
+    bool m_hasToldRelease = false;
     bool m_isConnected = true;
     bool m_wasExpanded = false; ///< automatically; it happens once
 };

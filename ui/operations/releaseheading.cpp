@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/releaseheading.h"
 
+#include "base/text/bytetext.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -14,6 +15,16 @@
 namespace lockscope {
 
 namespace {
+
+constexpr int longestHeadingKey = 40;
+
+/// The heading asks until the action was sent, and then only names the lock.
+QString releaseQuestionText(const ReleaseReview& review)
+{
+    const QString key = displayText(review.at(0).seen.key, longestHeadingKey);
+    const bool asks = review.act().act == LockAct::Release && !review.finished();
+    return asks ? ReleaseHeading::tr("Force-release %1?").arg(key) : key;
+}
 
 /// Blank until a lock has been read, so that the rows below stay in place.
 QString adviceOfReview(const ReleaseReview& review, const ReleaseTally& tally, bool isWarned)
@@ -48,20 +59,27 @@ QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
 ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, QWidget* parent)
     : QWidget(parent)
     , m_isProduction(facts.isProduction)
+    , m_question(textLabel({}, this))
     , m_warning(new MessageStrip(this))
     , m_advice(textLabel({}, this))
     , m_holders(textLabel({}, this))
     , m_exits(new QWidget(this))
 {
-    QLabel* server = textLabel(tr("Server: %1").arg(facts.server), this);
+    QLabel* server = textLabel(facts.server, this);
     server->setObjectName(QStringLiteral("server"));
     m_warning->setObjectName(QStringLiteral("releaseWarning"));
     m_advice->setObjectName(QStringLiteral("releaseAdvice"));
     m_holders->setObjectName(QStringLiteral("holderSummary"));
-    makeBold(server);
+    m_question->setObjectName(QStringLiteral("releaseQuestion"));
+
+    makeBold(m_question);
+    scaleFont(m_question, 1.15);
+    makeNote(server);
+    server->setContentsMargins(0, 0, 0, 4);
     makeBold(m_advice);
+    m_warning->addHeading(m_advice);
     buildExits(facts.exits, review);
-    addParts(flushLayout<QVBoxLayout>(this), { server, m_warning, m_advice, m_holders, m_exits });
+    addParts(flushLayout<QVBoxLayout>(this), { m_question, server, m_warning, m_holders, m_exits });
 }
 
 void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseReview& review)
@@ -86,6 +104,12 @@ QString ReleaseHeading::title(const ReleaseReview& review) const
     return m_isProduction ? tr("PRODUCTION \u2013 %1").arg(text) : text;
 }
 
+bool ReleaseHeading::showsWholeKey(const ReleaseReview& review)
+{
+    const QByteArray& key = review.at(0).seen.key;
+    return displayText(key, longestHeadingKey) == displayText(key);
+}
+
 void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview& review)
 {
     auto* strip = new MessageStrip(this);
@@ -108,6 +132,8 @@ void ReleaseHeading::addOmissions(const Coverage& coverage, const ReleaseReview&
 void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& tally)
 {
     const bool isOpen = !review.finished();
+    m_question->setText(releaseQuestionText(review));
+    m_question->setVisible(review.count() == 1); // the list of a batch needs the room
     m_advice->setVisible(isOpen);
     m_exits->setVisible(isOpen && m_exits->layout()->count() > 0);
     m_holders->setVisible(isOpen && review.count() > 1);

@@ -13,8 +13,8 @@ namespace lockscope {
 class Coverage;
 class MessageStrip;
 
-/// The top of the force-release dialog: the server, a warning that depends on the holders' states, the recommendation,
-/// and the choices that break a deadlock. GUI thread.
+/// The top of the force-release dialog: the question, the server, a warning that depends on the holders' states, the
+/// recommendation, and the choices that break a deadlock. GUI thread.
 class ReleaseHeading final : public QWidget {
     Q_OBJECT
 public:
@@ -29,6 +29,7 @@ public:
     /// Shows the warning until the review is finished. From then on, the strip is free for the outcome.
     [[nodiscard]] MessageStrip* strip() const { return m_warning; }
     [[nodiscard]] QString title(const ReleaseReview& review) const; ///< of the dialog
+    [[nodiscard]] static bool showsWholeKey(const ReleaseReview& review); ///< of a review of one lock
     /// Says which matching locks the selection may have missed.
     void addOmissions(const Coverage& coverage, const ReleaseReview& review);
     void refresh(const ReleaseReview& review, const ReleaseTally& tally);
@@ -42,6 +43,7 @@ private:
     void refreshWarning(const ReleaseReview& review, const ReleaseTally& tally);
 
     const bool m_isProduction;
+    QLabel* m_question;
     MessageStrip* m_warning;
     QLabel* m_advice;
     QLabel* m_holders;

@@ -3,7 +3,6 @@
 
 #include "base/files/savefile.h"
 #include "common/clipboard.h"
-#include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/savedialog.h"
 #include "reports/csvfield.h"
@@ -16,7 +15,7 @@ namespace lockscope {
 ReportButtons::ReportButtons(QWidget* parent)
     : QWidget(parent)
 {
-    auto* copy = new QPushButton(themedIcon(QStringLiteral("copy")), tr("Cop&y report"), this);
+    auto* copy = new QPushButton(tr("Cop&y report"), this);
     auto* save = new QPushButton(tr("&Save report\u2026"), this);
     auto* layout = flushLayout<QHBoxLayout>(this);
     for (QPushButton* button : { copy, save }) {

@@ -156,7 +156,6 @@ TargetCard::TargetCard(const ReleaseCandidate& candidate, QWidget* parent)
     , m_holders(new HolderPicker(this))
     , m_form(new QFormLayout)
 {
-    setFrameShape(QFrame::StyledPanel);
     build();
     show(candidate, false);
 }
@@ -185,13 +184,15 @@ void TargetCard::build()
     m_form->addRow(withColon(cardFactLabel(CardFact::Waiters)), m_waiters);
     m_form->addRow(withColon(cardFactLabel(CardFact::HeldFor)), m_held);
     m_form->addRow(withColon(cardFactLabel(CardFact::Ttl)), m_remaining);
+    for (int row = 0; row < m_form->rowCount(); ++row)
+        m_form->itemAt(row, QFormLayout::LabelRole)->widget()->setForegroundRole(QPalette::PlaceholderText);
     m_difference->setAccessibleName(tr("Changes"));
     m_difference->hide();
 
     auto* status = addParts(new QHBoxLayout,
         { { m_badge, 0, Qt::AlignTop }, { m_note, 1, Qt::AlignTop }, { m_adopt, 0, Qt::AlignTop },
             { m_lookAgain, 0, Qt::AlignTop } });
-    addParts(new QVBoxLayout(this), { m_form, status, m_difference, boxStretch(1) });
+    addParts(flushLayout<QVBoxLayout>(this), { m_form, status, m_difference, boxStretch(1) });
     connect(m_holders, &HolderPicker::selectionChanged, this, &TargetCard::holdersChosen);
     connect(m_adopt, &QPushButton::clicked, this, &TargetCard::adoptRequested);
     connect(m_lookAgain, &QPushButton::clicked, this, &TargetCard::lookRequested);
@@ -221,6 +222,7 @@ void TargetCard::setBrief(bool isBrief)
 void TargetCard::showSeen(const LockRecord& seen, bool namesDatabase)
 {
     m_key->setBytes(seen.key);
+    showFormRow(m_form, m_key, !m_isKeyInHeading);
     m_database->setText(QString::number(seen.database));
     showFormRow(m_form, m_database, namesDatabase);
     const bool isUnwrapped = isTokenUnwrapped(seen.token);
@@ -294,7 +296,7 @@ void TargetCard::showLines(const QList<ImpactLine>& lines)
 {
     while (m_impact.size() < lines.size()) {
         m_impact.append(textLabel({}, this));
-        auto* subject = new QLabel(this);
+        QLabel* subject = mutedLabel({}, this);
         subject->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::MinimumExpanding);
         subject->setAlignment(Qt::AlignLeading | Qt::AlignTop); // beside the first line of several
         m_form->addRow(subject, m_impact.last());

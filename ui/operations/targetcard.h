@@ -27,6 +27,7 @@ public:
     void show(const ReleaseCandidate& candidate, bool anyToken);
     /// Shows only the lock, its holder, the verdict and the warnings.
     void setBrief(bool isBrief);
+    void setKeyInHeading(bool isInHeading) { m_isKeyInHeading = isInHeading; } ///< from the next show() on
     /// `validity` is from readValidity(). It applies from the next show() or tick().
     void setReadValidity(Milliseconds validity) { m_validity = validity; }
     /// The trace and the journal for the fact sheet, from the next show() on. `trace` is null or outlives the card.
@@ -58,6 +59,7 @@ private:
     const SessionTrace* m_trace = nullptr;
     LockAct m_act = LockAct::Release;
     bool m_anyToken = false;
+    bool m_isKeyInHeading = false;
     bool m_isBrief = false;
     bool m_isUnconfirmed = false;
     Milliseconds m_validity = usualReadValidity;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "problems/problemline.h"
 
+#include "base/text/bytetext.h"
 #include "common/presentation.h"
 #include "common/urgencytone.h"
 #include "common/widgets/plaintip.h"
@@ -31,8 +32,10 @@ LockSubject ProblemLine::subject() const
 {
     if (row.problem)
         return subjectOfProblem(*row.problem);
-    if (!row.lead)
-        return {};
+    if (!row.lead) {
+        return { .locks = { { note.firstKey, row.place.first } },
+            .pattern = note.hasOtherKeys ? row.place.second : QByteArray() };
+    }
     return { .locks = { { row.lead->keys.value(0), row.place.first } },
         .pattern = row.lead->keys.size() == 1 ? QByteArray() : row.place.second };
 }
@@ -41,8 +44,13 @@ const ProblemCells& ProblemLine::cells() const
 {
     if (m_cells)
         return *m_cells;
-    if (isFold())
-        return m_cells.emplace();
+    if (isNote()) {
+        const ProblemCells made { .verdict = note.title,
+            .subject = displayText(row.place.second),
+            .sentence = note.sentence,
+            .explanation = note.title + u'\n' + note.sentence };
+        return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
+    }
 
     const SteadyTime start = steadyNow();
     const CardContext context { .now = start,
@@ -50,44 +58,33 @@ const ProblemCells& ProblemLine::cells() const
         .report = &m_setting.report,
         .target = m_setting.target,
         .isForWindow = true };
-    ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
-    if (!m_setting.isConfirmed && made.button == ProblemButton::ForceRelease)
-        made.button = ProblemButton::None;
+    const ProblemCells made = problemCells(row, group(), context, m_setting.canTrace);
     m_keepCellsUntil = start + problemCardRestPerLock * (row.problem ? std::ssize(row.problem->locks) : 0);
     return m_cells.emplace(isOutdated ? outdatedProblemCells(made) : made);
 }
 
 Tone ProblemLine::tone() const
 {
+    if (isNote() && !isOutdated)
+        return note.isAllClear ? Tone::Positive : rank == AnswerRank::WarningHint ? Tone::Warning : Tone::Neutral;
+
     const bool isCurrent = row.isProblem() && !isOutdated && m_setting.isConfirmed;
     return isCurrent ? urgencyTone(urgencyOf(*row.problem)) : Tone::Neutral;
 }
 
-void ProblemLine::setRow(const OutlineRow& latest)
+void ProblemLine::setEntry(const AnswerEntry& latest, bool isGone)
 {
-    if (isOutdated || steadyNow() >= m_keepCellsUntil || !isSameProblemState(row, latest))
+    if (isOutdated != isGone || steadyNow() >= m_keepCellsUntil || !isSameProblemState(row, latest.row))
         m_cells.reset();
-    row = latest;
-    isOutdated = false;
-}
-
-void ProblemLine::markOutdated()
-{
-    if (!std::exchange(isOutdated, true))
-        forgetCells();
-}
-
-void ProblemLine::forgetCells()
-{
-    if (!isFold())
-        m_cells.reset();
+    AnswerEntry::operator=(latest);
+    isOutdated = isGone;
 }
 
 QVariant ProblemLine::data(int role) const
 {
     switch (role) {
     case Qt::DisplayRole:
-        return cells().subject;
+        return cells().sentence;
     case Qt::AccessibleTextRole:
         return cells().explanation;
     case Qt::ToolTipRole:

@@ -3,6 +3,7 @@
 
 #include "common/lockrequest.h"
 #include "common/style/theme.h"
+#include "problemlines/answerentries.h"
 #include "problemlines/problemcells.h"
 
 #include <QListWidgetItem>
@@ -18,9 +19,8 @@ struct ProblemLineSetting {
     bool isConfirmed = true; ///< false: the server cannot be seen, so no problem is known to be current
 };
 
-/// One line of a ProblemList: a problem, a lead, or the line into which all but the current problems are folded. Its
-/// cells are made on demand, so a line that is not on screen costs nothing. GUI thread.
-class ProblemLine final : public QListWidgetItem {
+/// One entry of a ProblemList. Its cells are made on demand, so a line that is not on screen costs nothing. GUI thread.
+class ProblemLine final : public QListWidgetItem, public AnswerEntry {
 public:
     /// `setting` outlives it.
     explicit ProblemLine(const ProblemLineSetting& setting)
@@ -28,26 +28,20 @@ public:
     {
     }
 
-    [[nodiscard]] bool isFold() const { return !row.problem && !row.lead; }
     [[nodiscard]] const GroupTrend* group() const { return row.groupIn(m_setting.trends); }
     [[nodiscard]] LockSubject subject() const;
     [[nodiscard]] const ProblemCells& cells() const; ///< valid until the line changes
-    [[nodiscard]] Tone tone() const; ///< Neutral unless the line is a current problem
-    [[nodiscard]] static int heightFor(const QFontMetrics& metrics) { return metrics.height() + 13; }
+    [[nodiscard]] Tone tone() const;
+    [[nodiscard]] bool canShow() const { return !isOutdated && (!isNote() || note.target != AnswerNote::Target::None); }
 
-    /// Shows the latest state of a row. The cells of an unchanged problem with many locks are renewed less often.
-    void setRow(const OutlineRow& latest);
-    /// Of the fold line.
-    void setFolded(const QList<OutlineRow>& rows) { m_cells = foldedProblemCells(rows); }
-    /// The report no longer has the row, and the line stays only because lines must not move now.
-    void markOutdated();
+    /// Shows the latest state of an entry. The cells of an unchanged problem with many locks are renewed less often.
+    void setEntry(const AnswerEntry& latest, bool isGone);
     /// Call it after the setting or presentation mode has changed.
-    void forgetCells();
+    void forgetCells() { m_cells.reset(); }
 
     [[nodiscard]] QVariant data(int role) const override;
 
-    OutlineRow row; ///< change it with setRow()
-    bool isOutdated = false;
+    bool isOutdated = false; ///< the entry is gone, and the line stays only because lines must not move now
 
 private:
     const ProblemLineSetting& m_setting;

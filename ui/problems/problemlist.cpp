@@ -2,13 +2,12 @@
 #include "problems/problemlist.h"
 
 #include "common/presentation.h"
-#include "locktable/locktablemodel.h"
-#include "locktable/tablefreeze.h"
+#include "problems/answerpaint.h"
 
+#include <QHash>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QScopedValueRollback>
-#include <QScrollBar>
 #include <QStyledItemDelegate>
 
 namespace lockscope {
@@ -17,56 +16,84 @@ namespace {
 
 class ProblemLineDelegate final : public QStyledItemDelegate {
 public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+    explicit ProblemLineDelegate(ProblemList* list)
+        : QStyledItemDelegate(list)
+        , m_list(*list)
+    {
+    }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
-        const auto* list = static_cast<const ProblemList*>(parent());
-        const ProblemLine& line = *list->line(index.row());
-        const ThemeColors& colors = currentColors();
-        const QRect rect = option.rect;
+        const ProblemLine& line = *m_list.line(index.row());
         painter->save();
-        painter->fillRect(rect, line.isSelected() && !line.isFold() ? colors.infoGround : colors.base);
-        painter->fillRect(rect.left(), rect.bottom(), rect.width(), 1, colors.window);
-        list->columns().paint(
-            *painter, list->labelsOf(line, rect), line.tone(), line.cells().button == ProblemButton::ForceRelease);
+        paintAnswerGround(*painter, option.rect, line.tone());
 
-        const bool hasFocus = list->hasFocus() && list->currentItem() == &line;
-        if (hasFocus && list->window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
-            painter->setPen(colors.accent);
-            painter->setBrush(Qt::NoBrush);
-            painter->drawRect(rect.adjusted(0, 0, -1, -1));
+        QRect text = option.rect.adjusted(answerTextLeft, 0, -answerMargin, 0);
+        for (const bool isShow : { true, false }) {
+            const QRect button = m_list.buttonRect(index.row(), isShow);
+            if (button.isEmpty())
+                continue;
+            paintButton(*painter, button, isShow ? ProblemList::tr("Show") : line.cells().buttonText);
+            text.setRight(button.left() - answerGap);
+        }
+        paintText(*painter, text, line);
+
+        if (m_list.hasFocus() && m_list.currentItem() == &line) {
+            painter->setPen(currentColors().link);
+            painter->drawRect(option.rect.adjusted(0, 0, -1, -1));
         }
         painter->restore();
     }
 
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex&) const override
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& /*index*/) const override
     {
-        return { 0, ProblemLine::heightFor(option.fontMetrics) };
+        return { 0, answerHeight(option.fontMetrics) };
     }
+
+private:
+    void paintButton(QPainter& painter, const QRect& rect, const QString& text) const
+    {
+        QStyleOptionButton button;
+        button.initFrom(&m_list);
+        button.state = QStyle::State_Enabled | QStyle::State_Raised;
+        button.rect = rect;
+        button.text = text;
+        m_list.style()->drawControl(QStyle::CE_PushButton, &button, &painter);
+    }
+
+    void paintText(QPainter& painter, QRect rect, const ProblemLine& line) const
+    {
+        constexpr int flags = int(Qt::AlignVCenter) | Qt::TextSingleLine;
+        QFont bold = m_list.font();
+        bold.setBold(true);
+        painter.setFont(bold);
+        painter.setPen(answerTitleColor(line.tone()));
+        painter.drawText(rect, flags, line.cells().verdict);
+
+        rect.setLeft(rect.left() + painter.fontMetrics().horizontalAdvance(line.cells().verdict) + answerGap);
+        painter.setFont(m_list.font());
+        painter.setPen(currentColors().text);
+        painter.drawText(
+            rect, flags, painter.fontMetrics().elidedText(line.cells().sentence, Qt::ElideRight, rect.width()));
+    }
+
+    const ProblemList& m_list;
 };
 
 } // namespace
 
-ProblemList::ProblemList(
-    const ProblemReport& report, const LockTableModel& table, const LockTrends& trends, QWidget* parent)
+ProblemList::ProblemList(const ProblemReport& report, const LockTrends& trends, QWidget* parent)
     : QListWidget(parent)
     , m_setting { report, trends }
-    , m_table(table)
-    , m_freeze(new TableFreeze(this))
 {
     setObjectName(QStringLiteral("problemList"));
-    setAccessibleName(tr("Problems"));
+    setAccessibleName(tr("Other findings"));
     setItemDelegate(new ProblemLineDelegate(this));
     setFrameShape(NoFrame);
-    setVerticalScrollMode(ScrollPerPixel);
+    setUniformItemSizes(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    setMouseTracking(true);
     hide();
 
-    // Scrolling brings other lines into view, and with them other column widths.
-    connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&Presentation::instance(), &Presentation::changed, this, &ProblemList::forgetCells);
     connect(this, &QListWidget::itemSelectionChanged, this, [this] {
         if (!m_isArranging && selectedLine())
@@ -74,113 +101,91 @@ ProblemList::ProblemList(
     });
 }
 
-/// With the fold line, whose row is empty.
-QList<OutlineRow> ProblemList::wantedRows() const
+void ProblemList::setEntries(const QList<AnswerEntry>& entries)
 {
-    QList<OutlineRow> rows = m_outline.rows();
-    const qsizetype problems = std::ranges::count_if(m_outline.rows(), &OutlineRow::isProblem);
-    if (rows.size() > problems)
-        rows.insert(problems, OutlineRow { .id = "leads" });
-    return rows;
+    m_entries = entries;
+    arrange();
 }
 
-void ProblemList::refresh()
+void ProblemList::setAimedAt(bool isAimedAt)
 {
-    m_outline.update({ m_setting.report, m_setting.trends.groups(), *m_table.census().rows });
-    {
-        const QScopedValueRollback arranging(m_isArranging, true);
-        if (m_freeze->isStill() || isLockListStill())
-            updateLinesInPlace(wantedRows());
-        else
-            placeLines(wantedRows());
-        foldLeads();
+    m_isAimedAt = isAimedAt;
+    arrange();
+}
+
+void ProblemList::arrange()
+{
+    const bool isStill = (m_isAimedAt || isVisible()) && count() > 0 && !m_entries.isEmpty();
+    QSet<QByteArray> gone;
+    const QList<AnswerEntry> entries = isStill ? entriesInPlace(gone) : m_entries;
+
+    if (!entries.isEmpty()) {
+        const AnswerRank rank = entries.constFirst().rank;
+        m_firstRank = isStill ? std::max(m_firstRank, rank) : rank;
     }
+    placeLines(entries, gone);
     Q_EMIT refreshed();
 }
 
-void ProblemList::placeLines(const QList<OutlineRow>& rows)
+/// The entries in the order of the lines, followed by the new ones. `gone` gets those that only keep their place.
+QList<AnswerEntry> ProblemList::entriesInPlace(QSet<QByteArray>& gone) const
 {
+    QList<AnswerEntry> entries;
+    QHash<QByteArray, qsizetype> places;
+    for (int i = 0; i < count(); ++i) {
+        entries += *line(i);
+        places.insert(line(i)->row.id, i);
+        gone.insert(line(i)->row.id);
+    }
+
+    for (const AnswerEntry& entry : m_entries) {
+        if (gone.remove(entry.row.id)) {
+            entries[places.value(entry.row.id)] = entry;
+        } else {
+            places.insert(entry.row.id, entries.size());
+            entries += entry;
+        }
+    }
+
+    // Good news must never stand above a finding, and a lost server must not outlast its return.
+    const AnswerEntry& worst = m_entries.constFirst();
+    if (worst.rank > m_firstRank || m_firstRank == AnswerRank::Unknown)
+        entries.swapItemsAt(0, places.value(worst.row.id));
+
+    // A closed list has no place to keep.
+    if (!isVisible()) {
+        const auto isGone = [&gone](const AnswerEntry& entry) { return gone.contains(entry.row.id); };
+        entries.erase(std::remove_if(entries.begin() + 1, entries.end(), isGone), entries.end());
+    }
+    return entries;
+}
+
+void ProblemList::placeLines(const QList<AnswerEntry>& entries, const QSet<QByteArray>& gone)
+{
+    const QScopedValueRollback arranging(m_isArranging, true);
     const bool wasSelected = currentItem() && currentItem()->isSelected();
     const QByteArray currentId = currentItem() ? line(currentRow())->row.id : QByteArray();
-    const auto current = std::ranges::find(rows, currentId, &OutlineRow::id);
-    const int row = current == rows.end() ? -1 : int(current - rows.begin());
+    const auto current = std::ranges::find(entries, currentId, [](const AnswerEntry& entry) { return entry.row.id; });
+    const int row = current == entries.end() ? -1 : int(current - entries.begin());
     // Qt would select a neighbor, which is about other locks.
     if (row != currentRow())
         selectionModel()->clear();
 
-    while (count() > rows.size())
+    while (count() > entries.size())
         delete takeItem(count() - 1);
-    while (count() < rows.size())
+    while (count() < entries.size())
         addItem(new ProblemLine(m_setting));
     for (int i = 0; i < count(); ++i)
-        line(i)->setRow(rows.at(i));
+        line(i)->setEntry(entries.at(i), gone.contains(entries.at(i).row.id));
     if (row != currentRow())
         setCurrentRow(row, wasSelected ? QItemSelectionModel::ClearAndSelect : QItemSelectionModel::NoUpdate);
-}
 
-void ProblemList::updateLinesInPlace(QList<OutlineRow> rows)
-{
-    for (int i = 0; i < count(); ++i) {
-        const auto same = std::ranges::find(std::as_const(rows), line(i)->row.id, &OutlineRow::id);
-        if (same == rows.cend())
-            line(i)->markOutdated();
-        else
-            line(i)->setRow(rows.takeAt(same - rows.cbegin()));
-    }
-
-    // A new problem takes the line of one that has ended, unless the user aims at that line.
-    for (int i = 0; i < count() && !rows.isEmpty() && rows.constFirst().isProblem(); ++i) {
-        if (line(i)->isOutdated && !isRowHidden(i) && i != currentRow() && line(i) != itemAt(m_pointer))
-            line(i)->setRow(rows.takeFirst());
-    }
-
-    // A further line moves only the locks below, so it can come unless the user aims at those.
-    const int room = mostLines() * ProblemLine::heightFor(fontMetrics());
-    while (!isLockListStill() && !rows.isEmpty() && rows.constFirst().isProblem() && shownHeight() < room) {
-        auto* added = new ProblemLine(m_setting);
-        added->setRow(rows.takeFirst());
-        addItem(added);
-    }
-}
-
-void ProblemList::foldLeads()
-{
-    QList<OutlineRow> leads = m_outline.rows();
-    leads.removeIf([](const OutlineRow& row) { return row.isProblem(); });
-
-    const bool isStill = m_freeze->isStill() || isLockListStill();
-    bool isBelowFold = false;
-    for (int i = 0; i < count(); ++i) {
-        if (!isStill || !m_isArranging)
-            setRowHidden(i, isBelowFold && !m_areLeadsExpanded && !line(i)->row.isProblem());
-        isBelowFold = isBelowFold || line(i)->isFold();
-        if (line(i)->isFold())
-            line(i)->setFolded(leads);
-    }
-    keepRoomOfFold(isBelowFold);
-
-    m_columns.reset();
-    executeDelayedItemsLayout(); // until then, Qt paints no line at all after one was added or removed
-    setVisible(shownHeight() > 0 && !m_showsPast);
-    updateGeometry();
+    if (count() > 0 && !isRowHidden(0))
+        setRowHidden(0, true);
+    if (isVisible())
+        executeDelayedItemsLayout(); // until then, Qt paints no line at all after one was added or removed
     viewport()->update();
 }
-
-/// A fold line that has returned will probably do so again, and would move the locks each time.
-void ProblemList::keepRoomOfFold(bool hasFold)
-{
-    constexpr std::chrono::minutes calmTime(2);
-    if (hasFold && !m_hasFold)
-        m_isFoldBlinking = !m_foldIsRecent.hasExpired();
-    else if (m_foldIsRecent.hasExpired() && !isLockListStill())
-        m_isFoldBlinking = false;
-
-    m_hasFold = hasFold;
-    if (hasFold)
-        m_foldIsRecent.setRemainingTime(calmTime);
-}
-
-bool ProblemList::isLockListStill() const { return m_isPaused || m_table.isStill(); }
 
 void ProblemList::setCircumstances(const CommandTarget& target, bool canTrace, bool isConfirmed)
 {
@@ -197,223 +202,149 @@ void ProblemList::forgetCells()
 {
     for (int i = 0; i < count(); ++i)
         line(i)->forgetCells();
-    m_columns.reset();
     viewport()->update();
-}
-
-// Only the lines on screen count, so that the others need no card.
-const ProblemColumns& ProblemList::columns() const
-{
-    if (m_columns)
-        return *m_columns;
-
-    QList<const ProblemCells*> shown;
-    const int first = std::max(indexAt(QPoint(0, 0)).row(), 0);
-    for (int i = first; i < count() && shown.size() <= mostLines(); ++i) {
-        if (!isRowHidden(i))
-            shown += &line(i)->cells();
-    }
-    return m_columns.emplace(shown, font(), viewport()->width());
-}
-
-QList<ProblemColumns::Label> ProblemList::labelsOf(const ProblemLine& line, const QRect& rect) const
-{
-    const QString link = m_areLeadsExpanded ? tr("Hide") : tr("Show");
-    return columns().labels(line.cells(), rect, line.isFold() ? link : QString());
-}
-
-void ProblemList::paintEvent(QPaintEvent* event)
-{
-    m_columns.reset();
-    QListWidget::paintEvent(event);
-}
-
-void ProblemList::setLeadsExpanded(bool isExpanded)
-{
-    m_areLeadsExpanded = isExpanded;
-    foldLeads();
-}
-
-void ProblemList::setShowsPast(bool showsPast)
-{
-    m_showsPast = showsPast;
-    if (showsPast)
-        clearSelection();
-    setVisible(shownHeight() > 0 && !showsPast);
-    if (showsPast)
-        Q_EMIT refreshed();
-}
-
-void ProblemList::forget()
-{
-    clear();
-    m_outline = {};
-    m_foldIsRecent = QDeadlineTimer();
-    setLeadsExpanded(false);
+    Q_EMIT refreshed();
 }
 
 ProblemLine* ProblemList::selectedLine() const
 {
-    auto* selected = static_cast<ProblemLine*>(selectedItems().value(0));
-    return selected && !selected->isFold() && !selected->isOutdated ? selected : nullptr;
-}
-
-QByteArrayList ProblemList::withheldProblems() const
-{
-    if (m_showsPast)
-        return {};
-
-    QSet<QByteArray> shown;
-    for (int i = 0; i < count(); ++i)
-        shown.insert(isRowHidden(i) ? QByteArray() : line(i)->row.id);
-    QByteArrayList withheld;
-    for (const OutlineRow& row : m_outline.rows()) {
-        if (row.isProblem() && !shown.contains(row.id))
-            withheld += row.id;
-    }
-    return withheld;
-}
-
-const Problem* ProblemList::currentProblem(const QByteArray& id) const
-{
-    const QList<OutlineRow>& rows = m_outline.rows();
-    const auto row = std::ranges::find(rows, id, &OutlineRow::id);
-    return m_showsPast || row == rows.end() || !row->isProblem() ? nullptr : row->problem.get();
-}
-
-int ProblemList::shownHeight() const
-{
-    int height = m_isFoldBlinking && !m_hasFold ? ProblemLine::heightFor(fontMetrics()) : 0;
-    for (int i = 0; i < count(); ++i)
-        height += isRowHidden(i) ? 0 : ProblemLine::heightFor(fontMetrics());
-    return height;
+    // selectedItems() omits the first line, which is hidden here.
+    ProblemLine* current = line(currentRow());
+    const bool isSelected = current && selectionModel()->isSelected(currentIndex());
+    return isSelected && !current->isNote() && !current->isOutdated ? current : nullptr;
 }
 
 QSize ProblemList::sizeHint() const
 {
-    return { 0, std::min(shownHeight(), mostLines() * ProblemLine::heightFor(fontMetrics())) };
+    constexpr int mostLines = 8; // further lines scroll
+    return { 0, std::clamp(count() - 1, 0, mostLines) * answerHeight(fontMetrics()) };
 }
 
-QSize ProblemList::minimumSizeHint() const { return { 0, ProblemLine::heightFor(fontMetrics()) }; }
-
-void ProblemList::open(const ProblemLine& line)
+QRect ProblemList::buttonRect(int index, bool isShow) const
 {
-    if (line.isFold())
-        setLeadsExpanded(!m_areLeadsExpanded);
-    else
-        sendLockRequest(*this, LockRequest::Action::History, line.subject());
-}
-
-// The list and the details must not show another lock behind the dialog.
-void ProblemList::release(const ProblemLine& line)
-{
-    const LockSubject subject = line.subject();
-    const int chosen = row(&line);
-
-    clearSelection();
-    setCurrentRow(chosen, QItemSelectionModel::ClearAndSelect);
-    sendLockRequest(*this, LockRequest::Action::Release, subject);
-}
-
-void ProblemList::press(const ProblemLine& line, ProblemButton button)
-{
-    if (button == ProblemButton::ForceRelease)
-        release(line);
-    else if (button == ProblemButton::TestLock)
-        sendLockRequest(*this, LockRequest::Action::Test, line.subject());
-    else if (button == ProblemButton::Diagnose)
-        Q_EMIT diagnoseRequested();
-    else
-        open(line);
-}
-
-std::optional<ProblemButton> ProblemList::buttonAt(const QPoint& point) const
-{
-    const auto* at = static_cast<const ProblemLine*>(itemAt(point));
-    if (!at || (!at->isFold() && at->cells().button == ProblemButton::None))
+    constexpr int padding = 13;
+    const ProblemLine* at = line(index);
+    if (!at || !at->canShow() || (!isShow && at->cells().button == ProblemButton::None))
         return {};
 
-    const bool isOnButton = at->isFold() || columns().buttonRect(visualItemRect(at)).contains(point);
-    return isOnButton ? std::optional(at->cells().button) : std::nullopt;
+    const auto widthOf = [this](const QString& text) { return fontMetrics().horizontalAdvance(text) + 2 * padding; };
+    QRect rect = visualItemRect(at).adjusted(0, 5, -answerMargin, -6);
+    if (!isShow)
+        rect.setRight(rect.right() - widthOf(tr("Show")) - answerGap);
+    rect.setLeft(rect.right() + 1 - widthOf(isShow ? tr("Show") : at->cells().buttonText));
+    return rect;
 }
 
-void ProblemList::choose(const QByteArray& id)
+void ProblemList::choose(int index)
 {
-    if (m_showsPast)
+    clearSelection(); // so that the selected line shows its locks again
+    setCurrentRow(index, QItemSelectionModel::ClearAndSelect);
+}
+
+void ProblemList::showLine(int index)
+{
+    if (!line(index) || !line(index)->canShow())
         return;
 
-    const QList<OutlineRow> rows = wantedRows();
-    clearSelection();
-    placeLines(rows);
-    foldLeads();
-    if (!rows.isEmpty()) {
-        const auto chosen = std::ranges::find(rows, id, &OutlineRow::id);
-        window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the focus would not be marked
-        setFocus(Qt::ShortcutFocusReason);
-        clearSelection();
-        setCurrentRow(chosen == rows.end() ? 0 : int(chosen - rows.begin()), QItemSelectionModel::ClearAndSelect);
-    }
-    Q_EMIT refreshed();
+    // Closing the list rearranges its lines.
+    const AnswerEntry entry = *line(index);
+    const LockSubject subject = line(index)->subject();
+    choose(index);
+    Q_EMIT finished();
+
+    if (entry.note.target == AnswerNote::Target::Group)
+        sendLockRequest(*this, LockRequest::Action::History, subject);
+    else if (entry.note.target == AnswerNote::Target::Server)
+        sendLockRequest(*this, LockRequest::Action::CheckServer, {});
+    else if (entry.note.target == AnswerNote::Target::Hint)
+        Q_EMIT hintRequested(entry.row.id);
 }
 
-void ProblemList::leaveEvent(QEvent*)
+void ProblemList::openHistory(int index)
 {
-    m_pointer = { -1, -1 };
-    m_freeze->pointerLeft();
+    if (!line(index) || line(index)->isNote())
+        return showLine(index);
+
+    const LockSubject subject = line(index)->subject();
+    Q_EMIT finished();
+    sendLockRequest(*this, LockRequest::Action::History, subject);
+}
+
+void ProblemList::pressButton(int index)
+{
+    const ProblemButton button = line(index)->cells().button;
+    if (button == ProblemButton::History)
+        return openHistory(index);
+
+    const LockSubject subject = line(index)->subject();
+    Q_EMIT finished();
+    if (button == ProblemButton::TestLock)
+        sendLockRequest(*this, LockRequest::Action::Test, subject);
+    else
+        Q_EMIT diagnoseRequested();
+}
+
+void ProblemList::requestMenu(int index, const QPoint& globalPosition)
+{
+    choose(index);
+    if (selectedLine())
+        Q_EMIT menuRequested(globalPosition);
+}
+
+bool ProblemList::event(QEvent* event)
+{
+    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) {
+        event->accept();
+        return true;
+    }
+    if (event->type() == QEvent::HideToParent)
+        QMetaObject::invokeMethod(this, &ProblemList::arrange, Qt::QueuedConnection);
+    return QListWidget::event(event);
+}
+
+void ProblemList::focusOutEvent(QFocusEvent* event)
+{
+    QListWidget::focusOutEvent(event);
+    if (event->reason() != Qt::PopupFocusReason && event->reason() != Qt::ActiveWindowFocusReason)
+        hide();
 }
 
 void ProblemList::mousePressEvent(QMouseEvent* event)
 {
-    const QPoint point = event->position().toPoint();
-    m_freeze->hold();
-    if (const std::optional<ProblemButton> action = buttonAt(point); action && event->button() == Qt::LeftButton) {
-        m_pressedButton = { static_cast<const ProblemLine*>(itemAt(point))->row.id, *action };
-        return;
-    }
-    clearSelection(); // so that a click on the selected line shows its locks again
-    QListWidget::mousePressEvent(event);
+    const ProblemLine* at = line(indexAt(event->position().toPoint()).row());
+    m_pressedId = at && event->button() == Qt::LeftButton ? at->row.id : QByteArray();
 }
 
-void ProblemList::mouseMoveEvent(QMouseEvent* event)
-{
-    m_pointer = event->position().toPoint();
-    m_freeze->pointerMoved();
-    viewport()->setCursor(buttonAt(m_pointer) ? Qt::PointingHandCursor : Qt::ArrowCursor);
-}
+// Dragging would select the locks of each line that the pointer passes.
+void ProblemList::mouseMoveEvent(QMouseEvent* /*event*/) { }
 
 void ProblemList::mouseReleaseEvent(QMouseEvent* event)
 {
     const QPoint point = event->position().toPoint();
-    const auto pressed = std::exchange(m_pressedButton, {});
-    const auto* at = static_cast<const ProblemLine*>(itemAt(point));
-    if (!pressed)
-        return QListWidget::mouseReleaseEvent(event);
-    if (!at || at->row.id != pressed->first || buttonAt(point) != pressed->second)
+    const int index = indexAt(point).row();
+    if (index < 0 || line(index)->row.id != std::exchange(m_pressedId, {}))
         return;
 
-    press(*at, pressed->second);
-}
-
-void ProblemList::mouseDoubleClickEvent(QMouseEvent* event)
-{
-    const QPoint point = event->position().toPoint();
-    if (const auto* at = static_cast<const ProblemLine*>(itemAt(point));
-        at && event->button() == Qt::LeftButton && !buttonAt(point))
-        open(*at);
+    if (buttonRect(index, false).contains(point))
+        pressButton(index);
+    else
+        showLine(index);
 }
 
 void ProblemList::keyPressEvent(QKeyEvent* event)
 {
-    const ProblemLine* current = line(currentRow());
     const int key = event->key();
-    m_freeze->keyPressed(key);
     if (key == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier) {
-        QContextMenuEvent menu(QContextMenuEvent::Keyboard, {}, {});
-        contextMenuEvent(&menu);
-    } else if (current && (key == Qt::Key_Return || key == Qt::Key_Enter)) {
-        open(*current);
-    } else if (current && current->isFold() && (key == Qt::Key_Right || key == Qt::Key_Left)) {
-        setLeadsExpanded(key == Qt::Key_Right);
+        requestMenu(currentRow(), viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft()));
+    } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        openHistory(currentRow());
+    } else if (key == Qt::Key_Space) {
+        showLine(currentRow());
+    } else if (key == Qt::Key_Escape) {
+        Q_EMIT finished();
+    } else if (key == Qt::Key_Up && currentRow() <= 1) {
+        choose(0);
+        Q_EMIT finished();
     } else {
         QListWidget::keyPressEvent(event);
     }
@@ -421,11 +352,8 @@ void ProblemList::keyPressEvent(QKeyEvent* event)
 
 void ProblemList::contextMenuEvent(QContextMenuEvent* event)
 {
-    if (!selectedLine())
-        return;
-    m_freeze->hold();
-    const QPoint below = viewport()->mapToGlobal(visualItemRect(selectedLine()).bottomLeft());
-    Q_EMIT menuRequested(event->reason() == QContextMenuEvent::Mouse ? event->globalPos() : below);
+    const bool isByMouse = event->reason() == QContextMenuEvent::Mouse;
+    requestMenu(isByMouse ? indexAt(event->pos()).row() : currentRow(), event->globalPos());
 }
 
 } // namespace lockscope

@@ -32,6 +32,8 @@ ActivityControl::ActivityControl(
     , m_summing(this, &ActivityControl::sum, [this](const Summing& job) {
         matchHeldLocks();
         m_pane->setTable(job.table, m_search);
+        if (job.isOfPresent)
+            Q_EMIT summed(job.table);
     })
 {
     connect(&sampler, &TrendSampler::sampled, this, &ActivityControl::followSample);
@@ -116,6 +118,7 @@ void ActivityControl::refresh()
     }
 
     Summing job { m_sampler.trends().log(m_pane->period()) };
+    job.isOfPresent = true;
     if (hasRecording)
         job.earlier = m_recorded.activity.log;
     if (const ProblemWatch& problems = m_session.trace().problems(); problems.traceOfAllLocks()) {

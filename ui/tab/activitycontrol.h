@@ -27,6 +27,9 @@ public:
 
     [[nodiscard]] ActivityPane* pane() const { return m_pane; } ///< for the tab to place
 
+Q_SIGNALS:
+    void summed(const lockscope::ActivityTable& table); ///< only for the present
+
 private:
     struct RecordedPart {
         QString file {}; ///< empty: none is needed
@@ -45,6 +48,7 @@ private:
         LockAccount account {};
         std::optional<TraceReport> trace {};
         ActivityTable table {};
+        bool isOfPresent = false;
     };
 
     static void read(Reading& job);

@@ -2,10 +2,13 @@
 #include "tab/bannerarea.h"
 
 #include "common/presentation.h"
+#include "common/widgets/announce.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/messagestrip.h"
 
+#include <QCursor>
 #include <QEvent>
+#include <QPainter>
 #include <QToolButton>
 
 #include <algorithm>
@@ -14,10 +17,19 @@ namespace lockscope {
 
 namespace {
 
+constexpr int bannerShadow = 6; // pixels around the card
+constexpr int widestBannerLines = 48; // in heights of a line
+
 bool isAlarmingBanner(const QWidget* banner)
 {
     const auto* strip = qobject_cast<const MessageStrip*>(banner);
-    return strip && (strip->tone() == Tone::Warning || strip->tone() == Tone::Danger);
+    return strip && strip->isAlarming();
+}
+
+bool isSuccessBanner(const QWidget* banner)
+{
+    const auto* strip = qobject_cast<const MessageStrip*>(banner);
+    return strip && strip->tone() == Tone::Positive;
 }
 
 bool isPrivateBanner(BannerArea::Kind kind)
@@ -35,9 +47,9 @@ bool staysInFrontOfBanner(BannerArea::Kind shown, BannerArea::Kind added)
 
 } // namespace
 
-BannerArea::BannerArea(QVBoxLayout& column, QWidget* parent)
+BannerArea::BannerArea(const QLayout& page, QWidget* parent)
     : QWidget(parent)
-    , m_outerColumn(column)
+    , m_page(&page)
     , m_column(new QVBoxLayout)
     , m_next(new QToolButton(this))
 {
@@ -48,8 +60,10 @@ BannerArea::BannerArea(QVBoxLayout& column, QWidget* parent)
     m_next->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_next->hide();
     connect(m_next, &QToolButton::clicked, this, [this] {
-        if (const auto shown = std::ranges::find(m_queue, false, &Entry::isWithheld); shown != m_queue.end())
+        if (const auto shown = std::ranges::find(m_queue, false, &Entry::isWithheld); shown != m_queue.end()) {
+            shown->isRead = true;
             std::rotate(shown, shown + 1, m_queue.end());
+        }
         showFirst();
     });
     connect(&Presentation::instance(), &Presentation::changed, this, [this] {
@@ -57,8 +71,12 @@ BannerArea::BannerArea(QVBoxLayout& column, QWidget* parent)
             entry.isWithheld = Presentation::isOn() && isMessageBanner(entry.kind);
         showFirst();
     });
-    addParts(flushLayout<QHBoxLayout>(this, 0), { { m_column, 1 }, m_next });
-    column.insertWidget(0, this);
+
+    const QMargins shadow = QMargins() + bannerShadow;
+    addParts(paddedLayout<QHBoxLayout>(this, shadow, 0), { { m_column, 1 }, m_next })
+        ->setSizeConstraint(QLayout::SetNoConstraint);
+    parent->installEventFilter(this);
+    hide();
 }
 
 void BannerArea::add(QWidget* banner, Kind kind)
@@ -73,40 +91,60 @@ void BannerArea::add(QWidget* banner, Kind kind)
     m_column->addWidget(holder);
     m_all.append({ banner, kind });
     banner->installEventFilter(this);
-    if (const auto* strip = qobject_cast<MessageStrip*>(banner); strip && isMessageBanner(kind))
+    for (const QList<MessageStrip*> strips = holder->findChildren<MessageStrip*>(); MessageStrip * strip : strips)
+        strip->setFloating();
+
+    const auto* strip = qobject_cast<MessageStrip*>(banner);
+    if (strip && kind == Kind::Listed)
+        connect(strip, &MessageStrip::messageShown, this, &BannerArea::listedChanged);
+    else if (strip && isMessageBanner(kind))
         connect(strip, &MessageStrip::messageShown, this, [this, banner] { enqueue(banner); });
-    if (hasMessage)
+    if (hasMessage && kind != Kind::Listed)
         enqueue(banner);
 }
 
-void BannerArea::moveAwayFrom(Qt::Edge edge)
+QList<MessageStrip*> BannerArea::listed() const
 {
-    const bool isEmpty = std::ranges::all_of(std::as_const(m_queue), &Entry::isWithheld);
-    if (edge != m_edge || isEmpty)
-        return;
-
-    moveTo(edge == Qt::TopEdge ? Qt::BottomEdge : Qt::TopEdge);
-    parentWidget()->layout()->activate();
+    QList<MessageStrip*> strips;
+    for (const Entry& entry : m_all) {
+        if (entry.kind == Kind::Listed && !entry.banner->isHidden())
+            strips += qobject_cast<MessageStrip*>(entry.banner);
+    }
+    return strips;
 }
 
-void BannerArea::moveTo(Qt::Edge edge)
-{
-    if (std::exchange(m_edge, edge) == edge)
-        return;
+void BannerArea::reveal(const MessageStrip* banner) { enqueue(banner); }
 
-    m_outerColumn.removeWidget(this);
-    m_outerColumn.insertWidget(edge == Qt::TopEdge ? 0 : m_outerColumn.count(), this);
+bool BannerArea::event(QEvent* event)
+{
+    const bool isHandled = QWidget::event(event);
+    if (event->type() == QEvent::LayoutRequest)
+        place();
+    return isHandled;
 }
 
 bool BannerArea::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::ShowToParent) {
-        enqueue(watched);
-    } else if (event->type() == QEvent::HideToParent) {
-        m_queue.removeIf([watched](const Entry& entry) { return entry.banner == watched; });
-        showFirst();
+    const QEvent::Type type = event->type();
+    if (watched == parent()) {
+        if (type == QEvent::Resize || type == QEvent::LayoutRequest || type == QEvent::Show)
+            place();
+        return false;
     }
-    return QWidget::eventFilter(watched, event);
+    if (type != QEvent::ShowToParent && type != QEvent::HideToParent)
+        return false;
+
+    const auto isIt = [watched](const Entry& entry) { return entry.banner == watched; };
+    const bool isListed = std::ranges::find_if(m_all, isIt)->kind == Kind::Listed;
+    if (type == QEvent::HideToParent) {
+        m_queue.removeIf(isIt);
+        showFirst();
+    } else if (!isListed) {
+        enqueue(watched);
+    }
+    if (isListed)
+        Q_EMIT listedChanged();
+    return false;
 }
 
 void BannerArea::enqueue(const QObject* banner)
@@ -119,10 +157,18 @@ void BannerArea::enqueue(const QObject* banner)
     while (place > 0 && m_queue.at(place - 1).kind == Kind::Hint && isAlarmingBanner(added.banner)
         && !isAlarmingBanner(m_queue.at(place - 1).banner))
         --place;
-    while (place < m_queue.size() && staysInFrontOfBanner(m_queue.at(place).kind, added.kind))
+
+    const auto staysInFront = [&added](const Entry& shown) {
+        const bool isUnreadWarning = isMessageBanner(shown.kind) && !shown.isRead && isAlarmingBanner(shown.banner);
+        return staysInFrontOfBanner(shown.kind, added.kind) || (isUnreadWarning && isSuccessBanner(added.banner));
+    };
+    while (place < m_queue.size() && staysInFront(m_queue.at(place)))
         ++place;
     m_queue.insert(place, added);
     showFirst();
+
+    if (added.banner->isVisible())
+        announce(*added.banner, added.banner->accessibleName());
 }
 
 void BannerArea::showFirst()
@@ -133,8 +179,59 @@ void BannerArea::showFirst()
         entry.banner->parentWidget()->setVisible(!offered.isEmpty() && entry.banner == offered.constFirst().banner);
     m_next->setText(tr("%Ln more", "messages", int(offered.size()) - 1));
     m_next->setVisible(offered.size() > 1);
-    if (offered.isEmpty())
-        moveTo(Qt::TopEdge);
+
+    if (offered.isEmpty()) {
+        m_lift = 0;
+        m_isPlaced = false;
+    }
+    setVisible(!offered.isEmpty());
+    place();
+}
+
+void BannerArea::place()
+{
+    if (isHidden() || !m_page)
+        return;
+
+    const QRect page = m_page->geometry();
+    const int line = fontMetrics().height();
+    const int width = std::min(page.width(), widestBannerLines * line);
+    const int wanted = layout()->hasHeightForWidth() ? layout()->totalHeightForWidth(width) : sizeHint().height();
+    QRect card(0, 0, width, std::min(wanted, page.height()));
+    card.moveCenter(page.center());
+    card.moveBottom(page.bottom() - m_lift);
+
+    // The next click is meant for what was under the pointer, so the card never comes to it. It does not return
+    // afterwards, because the user may be reaching for one of its buttons.
+    const QPoint pointer = parentWidget()->mapFromGlobal(QCursor::pos());
+    const bool isAimedAt = m_isPlaced && geometry().contains(pointer);
+    if (card.contains(pointer) && !isAimedAt) {
+        const bool fitsAbove = pointer.y() - line - card.height() >= page.top();
+        m_lift = fitsAbove ? page.bottom() - pointer.y() + line : 0;
+        card.moveBottom(page.bottom() - m_lift);
+    }
+
+    card.moveTop(std::max(card.top(), page.top()));
+    m_isPlaced = true;
+    setGeometry(card);
+    raise();
+}
+
+void BannerArea::paintEvent(QPaintEvent* /*event*/)
+{
+    constexpr int radius = 8;
+    const QRectF card = QRectF(rect()).marginsRemoved(QMarginsF() + (bannerShadow - 0.5));
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(QColor(0, 0, 0, 9));
+    for (int spread = 1; spread < bannerShadow; ++spread)
+        painter.drawRoundedRect(card.adjusted(-spread, 2 - spread, spread, spread), radius + spread, radius + spread);
+
+    painter.setPen(currentColors().buttonOutline);
+    painter.setBrush(currentColors().base);
+    painter.drawRoundedRect(card, radius, radius);
 }
 
 } // namespace lockscope

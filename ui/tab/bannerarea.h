@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QLayout>
+#include <QPointer>
 #include <QWidget>
 
 class QToolButton;
@@ -8,7 +10,10 @@ class QVBoxLayout;
 
 namespace lockscope {
 
-/// Shows at most one of a tab's banners. Each banner shows and hides itself as usual; the area decides which one the
+class MessageStrip;
+
+/// Shows at most one of a tab's banners, on a card over the bottom of the page, so that the page never moves.
+/// Each banner shows and hides itself as usual; the area decides which one the
 /// user sees, and offers the others through a button. Presentation mode withholds earlier results, which may name
 /// hosts, until the mode ends. GUI thread.
 class BannerArea final : public QWidget {
@@ -21,16 +26,21 @@ public:
         News, ///< like Private, but not caused by the user, so it does not replace a Private banner
         State, ///< comes to the front when it appears
         Hint, ///< waits behind the others, but a warning passes hints that are none
+        Listed, ///< a MessageStrip that is an entry of the answer line, and appears only through reveal()
     };
-    /// Starts at the top of `column`, which lays out children of `parent`.
-    BannerArea(QVBoxLayout& column, QWidget* parent);
+    /// Floats over the area of `page`, a layout of `parent`.
+    BannerArea(const QLayout& page, QWidget* parent);
 
     void add(QWidget* banner, Kind kind); ///< takes ownership
-    /// Moves the area from that end of its column to the other, and lays the parent out. An empty area is always at the
-    /// top. The area does not return earlier by itself, because the user may be reaching for one of its buttons.
-    void moveAwayFrom(Qt::Edge edge);
+    [[nodiscard]] QList<MessageStrip*> listed() const; ///< the Listed banners that have a message
+    void reveal(const MessageStrip* banner);
+
+Q_SIGNALS:
+    void listedChanged();
 
 protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -38,13 +48,15 @@ private:
         QWidget* banner;
         Kind kind;
         bool isWithheld = false;
+        bool isRead = false; // the user has asked for the next one
     };
     void enqueue(const QObject* banner);
     void showFirst();
-    void moveTo(Qt::Edge edge);
+    void place();
 
-    QVBoxLayout& m_outerColumn;
-    Qt::Edge m_edge = Qt::TopEdge;
+    QPointer<const QLayout> m_page; // the parent deletes its layouts before its children
+    bool m_isPlaced = false; // since it was last empty
+    int m_lift = 0; // pixels by which the card avoids the pointer, until it is empty again
     QVBoxLayout* m_column;
     QToolButton* m_next;
     QList<Entry> m_all;

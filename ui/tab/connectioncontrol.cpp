@@ -60,7 +60,7 @@ void ConnectionControl::addBanners(BannerArea& area) const
 {
     area.add(m_question, BannerArea::Kind::Question);
     area.add(m_trouble, BannerArea::Kind::State);
-    area.add(m_rights, BannerArea::Kind::Hint);
+    area.add(m_rights, BannerArea::Kind::Listed);
 }
 
 void ConnectionControl::setRecording(const QString& file)

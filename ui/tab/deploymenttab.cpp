@@ -23,18 +23,16 @@
 #include "locktable/filterbar.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
-#include "locktable/pointerguard.h"
 #include "locktable/trendsampler.h"
 #include "locktable/viewsmenu.h"
 #include "operations/heldlocks.h"
 #include "operations/heldlocksquestion.h"
 #include "past/recordingkeeper.h"
 #include "past/recordingsign.h"
-#include "problemlines/rowfacts.h"
+#include "problems/answerline.h"
+#include "problems/diagnosequestion.h"
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
-#include "problems/problempanel.h"
-#include "problems/withheldproblems.h"
 #include "story/searchresults.h"
 #include "tab/activitycontrol.h"
 #include "tab/announcementstrip.h"
@@ -212,15 +210,13 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     m_monitor = new MonitorControl(context, *m_table);
     m_problems = new ProblemControl(context, connector(), *m_table);
     ProblemList* problems = m_monitor->problems();
-    connect(problems, &ProblemList::refreshed, m_problems->panel(), [this, problems] {
-        m_problems->panel()->setBesideRows(problems->count() > 0, quietGroupsText(m_monitor->sampler().trends()));
-    });
     auto* rows = new RowControl(context,
         { *problems, *m_table, *details(), *m_details->copyMenu(), m_monitor->declarer(), connector(),
             m_operations->ownLocks() });
     const auto* activity = new ActivityControl(context, *m_table, m_monitor->sampler(), *m_past);
+    connect(activity, &ActivityControl::summed, m_monitor, &MonitorControl::setActivity);
     auto* page = new LocksPage(context,
-        { m_problems->panel(), filterBar(), m_monitor->strip(), problems, view(), details(), m_story->results(),
+        { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), m_story->results(),
             rows->menu(), rows->normalAction(), activity->pane() });
 
     model()->setGrouping(page->grouping());
@@ -228,7 +224,6 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     connect(page, &LocksPage::groupingChanged, model(), &LockTableModel::setGrouping);
     connect(details(), &LockDetailsPanel::lockChanged, page,
         [this, page] { page->setHasLock(details()->lock() || details()->hasFinding()); });
-    page->setNewProblemsBanner(new WithheldProblems(*problems, page));
     connect(page, &LocksPage::detailsClosed, this, [this, rows] {
         view()->setFocus(Qt::OtherFocusReason);
         rows->clear();
@@ -244,16 +239,19 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
 void DeploymentTab::buildCentre()
 {
     m_notice->setClosable(true);
+    m_notice->setKeepsWarnings();
     m_linkQuestion->hide();
     // Outside the pages, because they concern the whole deployment.
     auto* content = new QVBoxLayout;
     auto* banners = new BannerArea(*content, this);
-    connect(view()->findChild<PointerGuard*>(), &PointerGuard::roomNeeded, banners, &BannerArea::moveAwayFrom);
     banners->add(m_linkQuestion, BannerArea::Kind::Question);
-    banners->add(m_past->strip(), BannerArea::Kind::State);
+    banners->add(m_problems->question(), BannerArea::Kind::Question);
     m_connection->addBanners(*banners);
     banners->add(m_monitor->declarer().strip(), BannerArea::Kind::Result);
-    banners->add(m_families, BannerArea::Kind::Hint);
+    m_families->setObjectName(QStringLiteral("familyFaults"));
+    m_families->setClosable(true);
+    banners->add(m_families, BannerArea::Kind::Listed);
+    m_monitor->listHintsOf(*banners);
     m_announcements = makeAnnouncementStrip(this);
     banners->add(m_announcements, BannerArea::Kind::News);
     banners->add(m_notice, BannerArea::Kind::Result);
@@ -265,6 +263,7 @@ void DeploymentTab::buildCentre()
         if (page == ActionId::FocusTable)
             findChild<LocksPage*>()->showList();
     });
+    content->addWidget(m_past->strip());
     content->addWidget(m_pageBar->viewBar());
     content->addWidget(m_pages->stack(), 1);
     content->addWidget(m_connection->passwordForm(), 1);
@@ -299,6 +298,14 @@ void DeploymentTab::orderFocus()
     QList<QWidget*> stops = tabStops(layout());
     stops.removeAll(filterBar()->searchBox());
     stops.insert(stops.indexOf(view()), filterBar()->searchBox());
+
+    // The messages float, so no layout has them. They come before every page.
+    const auto isOnPage = [this](const QWidget* stop) { return m_pages->stack()->isAncestorOf(stop); };
+    qsizetype place = std::ranges::find_if(stops, isOnPage) - stops.begin();
+    for (const QList<QWidget*> messages = tabStops(findChild<BannerArea*>()->layout()); QWidget * stop : messages)
+        stops.insert(place++, stop);
+    stops.insert(stops.indexOf(filterBar()->searchBox()), m_monitor->problems());
+
     for (qsizetype i = 1; i < stops.size(); ++i)
         setTabOrder(stops.at(i - 1), stops.at(i));
     // A page that is created later joins the end of the chain, behind the status bar.
@@ -315,8 +322,10 @@ void DeploymentTab::orderFocus()
 
 void DeploymentTab::buildMenus()
 {
-    m_menus = makeMainMenus(
-        *m_registry, { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), m_table->viewsMenu() }, this);
+    m_menus = makeMainMenus(*m_registry,
+        { m_details->copyMenu(), view()->columnMenu(), view()->sortMenu(), findChild<LocksPage*>()->groupingMenu(),
+            m_table->viewsMenu() },
+        this);
 }
 
 void DeploymentTab::wireActions()
@@ -326,10 +335,8 @@ void DeploymentTab::wireActions()
     m_registry->action(ActionId::LockFamilies)->setEnabled(false); // until there is a file
     on(ActionId::WallBoard, &DeploymentTab::toggleBoard);
     on(ActionId::CloseTab, &QWidget::close);
-    // These need the top of the page, which may have shifted out of view to keep the rows still.
-    for (const ActionId id : { ActionId::Filter, ActionId::Diagnose })
-        on(id, [this] { view()->releasePointer(); });
     on(ActionId::Filter, [this] {
+        view()->releasePointer(); // the user is about to ask for other rows
         m_pages->open(ActionId::FocusTable);
         filterBar()->focusSearch();
     });
@@ -592,8 +599,8 @@ bool DeploymentTab::event(QEvent* event)
     }
     // The shortcut of a disabled action does nothing, so the user would not learn why.
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Delete
-        && (view()->hasFocus() || m_monitor->problems()->hasFocus()) && m_details->subject().summary().canRelease
-        && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
+        && (view()->hasFocus() || m_monitor->answer()->hasFocus() || m_monitor->problems()->hasFocus())
+        && m_details->subject().summary().canRelease && !m_registry->action(ActionId::ForceRelease)->isEnabled()) {
         sendLockRequest(*m_table, LockRequest::Action::Release, m_details->subject().all());
         event->accept();
         return true;

@@ -3,6 +3,7 @@
 
 #include "common/session.h"
 #include "common/settings.h"
+#include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/separatorline.h"
@@ -11,12 +12,13 @@
 #include "trends/activitypane.h"
 #include "trends/activitysplitter.h"
 
+#include <QActionGroup>
 #include <QBoxLayout>
-#include <QComboBox>
 #include <QFocusEvent>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
+#include <QMenu>
 #include <QScrollArea>
 #include <QSplitter>
 #include <QTableView>
@@ -79,8 +81,9 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     layout->setSpacing(0);
     layout->addLayout(buildToolBar());
     layout->addWidget(separatorLine(this));
-    layout->addWidget(parts.problems);
     layout->addWidget(parts.answer);
+    parts.problems->setParent(this);
+    buildGrouping();
     buildSplitters();
     parts.table->installEventFilter(this);
     context.pages.setLocksPage(this);
@@ -90,35 +93,42 @@ LocksPage::LocksPage(const WindowContext& context, const Parts& parts)
     connect(context.registry.action(ActionId::ShowMonitor), &QAction::toggled, this, &LocksPage::showGrouping);
     showGrouping();
     showPanels();
-    colorReleaseButton();
 }
 
-QWidget* LocksPage::buildGrouping()
+void LocksPage::buildGrouping()
 {
-    m_grouping = new QComboBox(this);
-    m_grouping->setObjectName(QStringLiteral("grouping"));
-    m_grouping->setAccessibleName(tr("Grouping"));
-    m_grouping->addItems({ tr("No grouping"), tr("By lock group"), tr("By holder") }); // in the order of ListGrouping
-    QAction* action = m_context.registry.action(ActionId::ShowMonitor);
-    m_grouping->setToolTip(action->toolTip());
+    m_groupingMenu = new QMenu(tr("Grou&ping"), this);
+    m_groupingMenu->setObjectName(QStringLiteral("grouping"));
+    auto* choices = new QActionGroup(m_groupingMenu);
 
-    connect(m_grouping, &QComboBox::currentIndexChanged, this, [this, action] {
-        const ListGrouping chosen = grouping();
-        if (chosen != ListGrouping::None)
-            m_lastGrouping = chosen;
-        action->setChecked(chosen != ListGrouping::None);
-        savePanels();
-        Q_EMIT groupingChanged(chosen);
-    });
-    return m_grouping;
+    // In the order of ListGrouping.
+    for (const QString& title : { tr("No grouping"), tr("By lock group"), tr("By holder") }) {
+        const auto grouping = ListGrouping(choices->actions().size());
+        QAction* choice = m_groupingMenu->addAction(title, this, [this, grouping] { setGrouping(grouping); });
+        choice->setCheckable(true);
+        choice->setChecked(grouping == m_grouping);
+        choices->addAction(choice);
+    }
+    m_parts.filter->addMenu(m_groupingMenu);
 }
 
-ListGrouping LocksPage::grouping() const { return ListGrouping(m_grouping->currentIndex()); }
+void LocksPage::setGrouping(ListGrouping grouping)
+{
+    if (std::exchange(m_grouping, grouping) == grouping)
+        return;
+
+    if (grouping != ListGrouping::None)
+        m_lastGrouping = grouping;
+    m_groupingMenu->actions().at(int(grouping))->setChecked(true);
+    m_context.registry.action(ActionId::ShowMonitor)->setChecked(grouping != ListGrouping::None);
+    savePanels();
+    Q_EMIT groupingChanged(grouping);
+}
 
 void LocksPage::showGrouping()
 {
     const bool isGrouped = m_context.registry.action(ActionId::ShowMonitor)->isChecked();
-    m_grouping->setCurrentIndex(int(isGrouped ? m_lastGrouping : ListGrouping::None));
+    setGrouping(isGrouped ? m_lastGrouping : ListGrouping::None);
 }
 
 QLayout* LocksPage::buildToolBar()
@@ -128,27 +138,21 @@ QLayout* LocksPage::buildToolBar()
     m_toolButtons->setSpacing(6);
     m_toolButtons->addWidget(m_parts.trends);
     m_toolButtons->addStretch();
-    m_toolButtons->addWidget(buildGrouping());
     for (const ActionId id : { ActionId::Diagnose, ActionId::Acquire, ActionId::ForceRelease }) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(m_context.registry.action(id));
         button->setObjectName(button->defaultAction()->objectName() + QStringLiteral("Tool"));
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
         m_toolButtons->addWidget(button);
-        m_releaseButton = button; // the last one
+        if (id == ActionId::ForceRelease)
+            markDestructive(button);
     }
     m_toolBar = new QBoxLayout(QBoxLayout::LeftToRight);
-    m_toolBar->setContentsMargins(8, 5, 8, 5);
+    m_toolBar->setContentsMargins(12, 7, 12, 7);
     m_toolBar->setSpacing(8);
     m_toolBar->addWidget(m_parts.filter, 1);
     m_toolBar->addLayout(m_toolButtons);
     return m_toolBar;
-}
-
-void LocksPage::setNewProblemsBanner(QWidget* banner)
-{
-    m_newProblems = banner;
-    m_toolButtons->insertWidget(0, banner);
 }
 
 void LocksPage::buildAlertButton(FilterBar& filter)
@@ -175,8 +179,8 @@ void LocksPage::buildSplitters()
     auto* column = new QVBoxLayout(locks);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_parts.filter->remarks());
     column->addWidget(m_parts.table, 1);
+    column->addWidget(m_parts.filter->remarks()); // below the rows, so that it does not move them
     column->addWidget(m_parts.matches);
     m_parts.table->setMinimumHeight(6 * fontMetrics().height()); // the header and about three rows
 
@@ -309,14 +313,6 @@ void LocksPage::showPanels()
     m_details->setVisible(m_hasLock && isChecked(ActionId::ShowDetails));
 }
 
-void LocksPage::colorReleaseButton()
-{
-    QPalette colors;
-    for (const QPalette::ColorGroup group : { QPalette::Active, QPalette::Inactive })
-        colors.setColor(group, QPalette::ButtonText, currentColors().danger);
-    m_releaseButton->setPalette(colors);
-}
-
 // The parts must not widen the window when bad news adds badges to the toolbar.
 QSize LocksPage::minimumSizeHint() const { return smallestLocksPage; }
 
@@ -327,8 +323,6 @@ bool LocksPage::event(QEvent* event)
     // The layout ran before the toolbar was adapted, and its next run would come a frame later.
     if (event->type() == QEvent::LayoutRequest)
         layout()->activate();
-    if (event->type() == QEvent::PaletteChange && m_tableAndSide)
-        colorReleaseButton();
     return QWidget::event(event);
 }
 
@@ -348,11 +342,11 @@ void LocksPage::adaptToolBar(bool isNarrow)
     // The decision must not depend on the parts that it shows or hides.
     const int spacing = m_toolBar->spacing();
     const bool hasText = !m_alertButton->isHidden() && m_alertButton->toolButtonStyle() != Qt::ToolButtonIconOnly;
-    const int filterRow = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 2 * spacing;
+    const int filterRow = m_toolBar->itemAt(0)->minimumSize().width() - (hasText ? m_alertTextWidth : 0) + 3 * spacing;
     int buttons = 0;
     for (int i = 0; i < m_toolButtons->count(); ++i) {
         const QWidget* part = m_toolButtons->itemAt(i)->widget();
-        if (part && part != m_parts.trends && part != m_newProblems)
+        if (part && part != m_parts.trends)
             buttons += part->sizeHint().width() + spacing;
     }
 
@@ -360,9 +354,8 @@ void LocksPage::adaptToolBar(bool isNarrow)
     m_toolBar->setDirection(wraps ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 
     const int trends = m_parts.trends->minimumSizeHint().width() + spacing;
-    const bool hasNewProblems = m_newProblems && !m_newProblems->isHidden();
-    const bool trendsFit = (wraps ? 2 * spacing : filterRow) + buttons + trends <= width();
-    m_parts.trends->setVisible(trendsFit && !hasNewProblems);
+    const bool trendsFit = (wraps ? 3 * spacing : filterRow) + buttons + trends <= width();
+    m_parts.trends->setVisible(trendsFit);
 
     const int used = filterRow + (wraps ? 0 : buttons + (trendsFit ? m_parts.trends->sizeHint().width() + spacing : 0));
     const bool textFits = used + m_alertTextWidth <= width();
@@ -380,7 +373,7 @@ void LocksPage::adaptToWidth()
     if (orientation == m_tableAndSide->orientation())
         return;
     m_tableAndSide->setOrientation(orientation);
-    // Stacked details share the height with the table, so that both shrink when problems or banners appear.
+    // Stacked details share the height with the table, so that both shrink with the window.
     m_tableAndSide->setStretchFactor(1, isNarrow ? 1 : 0);
     m_tableAndSide->setSizes({ sidePanelWidth, sidePanelWidth });
 }

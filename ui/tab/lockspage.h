@@ -7,7 +7,6 @@
 #include <QWidget>
 
 class QBoxLayout;
-class QComboBox;
 class QMenu;
 class QSplitter;
 class QTableView;
@@ -19,17 +18,17 @@ class ActivityPane;
 class ActivitySplitter;
 class FilterBar;
 
-/// Lays out the Locks page: the toolbar, the problems, the list, and the panels beside them. In a narrow window, the
+/// Lays out the Locks page: the toolbar, the answer line, the list, and the panels beside them. In a narrow window, the
 /// toolbar omits the trends and then wraps, and the details move down, so that the locks keep their main columns.
 class LocksPage final : public QWidget {
     Q_OBJECT
 public:
     /// The page takes ownership of these widgets.
     struct Parts {
-        QWidget* answer; ///< below the problems, so that it never moves their buttons
+        QWidget* answer;
         FilterBar* filter;
         QWidget* trends;
-        QWidget* problems;
+        QWidget* problems; ///< opens over the list
         QTableView* table;
         QWidget* details;
         QWidget* matches; ///< where the search has looked
@@ -39,14 +38,13 @@ public:
     };
     LocksPage(const WindowContext& context, const Parts& parts);
 
-    /// While `banner` is not hidden, it takes the place of the trends, so that it moves no row. Takes ownership.
-    void setNewProblemsBanner(QWidget* banner);
     /// The details are visible only while there is a lock to show.
     void setHasLock(bool hasLock);
     /// Opens this page, with the Activity pane in the place of the list.
     void expandActivity();
     void showList(); ///< ends expandActivity()
-    [[nodiscard]] ListGrouping grouping() const;
+    [[nodiscard]] ListGrouping grouping() const { return m_grouping; }
+    [[nodiscard]] QMenu* groupingMenu() const { return m_groupingMenu; } ///< owned by the page
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
@@ -60,7 +58,8 @@ protected:
 
 private:
     [[nodiscard]] QLayout* buildToolBar();
-    [[nodiscard]] QWidget* buildGrouping();
+    void buildGrouping();
+    void setGrouping(ListGrouping grouping);
     [[nodiscard]] QLayout* buildRowActions(QWidget* panel);
     [[nodiscard]] QWidget* buildPanel(ActionId id, QWidget* content);
     void buildAlertButton(FilterBar& filter);
@@ -72,21 +71,19 @@ private:
     void adaptToWidth();
     void adaptToolBar(bool isNarrow);
     void showGrouping();
-    void colorReleaseButton();
 
     const WindowContext m_context;
     const Parts m_parts;
     QBoxLayout* m_toolBar = nullptr;
     QBoxLayout* m_toolButtons = nullptr;
-    QWidget* m_newProblems = nullptr;
     QToolButton* m_alertButton = nullptr;
     int m_alertTextWidth = 0; // what its text adds to its width
     QSplitter* m_tableAndSide = nullptr;
     ActivitySplitter* m_listAndActivity = nullptr;
-    QComboBox* m_grouping = nullptr;
+    QMenu* m_groupingMenu = nullptr;
+    ListGrouping m_grouping = ListGrouping::None;
     ListGrouping m_lastGrouping = ListGrouping::LockGroup; // what the shortcut turns on
     QWidget* m_details = nullptr;
-    QToolButton* m_releaseButton = nullptr;
     bool m_hasLock = false;
 };
 

@@ -32,7 +32,7 @@ QMenu* makeViewMenu(const ActionRegistry& registry, const SharedMenus& shared, Q
         view->addSeparator();
         shared.columns->setTitle(DeploymentTab::tr("&Columns"));
         shared.order->setTitle(DeploymentTab::tr("&Sort by"));
-        for (QMenu* menu : { shared.columns, shared.order, shared.views })
+        for (QMenu* menu : { shared.columns, shared.order, shared.grouping, shared.views })
             view->addMenu(menu);
     }
     return withActions(view, registry, { { Id::Presentation, Id::WallBoard } });

@@ -15,6 +15,7 @@ struct SharedMenus {
     QMenu* copy = nullptr;
     QMenu* columns = nullptr;
     QMenu* order = nullptr;
+    QMenu* grouping = nullptr;
     QMenu* views = nullptr;
 };
 /// The menus that the menu bar shows while `owner` is the current tab. `owner` owns them. They have only the common

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tab/monitorcontrol.h"
 
+#include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/traceadvice.h"
+#include "common/widgets/messagestrip.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/trendsampler.h"
+#include "problems/answerline.h"
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
+#include "tab/bannerarea.h"
+#include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 #include "trends/trendstrip.h"
 
@@ -20,8 +25,8 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
     , m_table(table)
     , m_sampler(new TrendSampler(context.session, *table.model(), this))
     , m_strip(new TrendStrip(m_sampler->trends(), context.window))
-    , m_problems(new ProblemList(
-          context.session.trace().problems().diagnosis(), *table.model(), m_sampler->trends(), context.window))
+    , m_problems(new ProblemList(context.session.trace().problems().diagnosis(), m_sampler->trends(), context.window))
+    , m_answer(new AnswerLine(*m_problems, context.session.trace().flow(), context.window))
     , m_declarer(new GroupDeclarer(context.session, context.window))
 {
     connect(m_sampler, &TrendSampler::sampled, this, &MonitorControl::refreshRows);
@@ -38,23 +43,78 @@ MonitorControl::MonitorControl(const WindowContext& context, TableControl& table
         m_problems, &ProblemList::diagnoseRequested, context.registry.action(ActionId::Diagnose), &QAction::trigger);
     connect(&context.session, &Session::momentChanged, this, &MonitorControl::refreshRows);
     connect(&context.session, &Session::deploymentChanged, this, [this] {
-        m_problems->forget();
+        m_outline = {};
+        m_activity = {};
+        m_problems->setEntries({});
         refreshRows();
     });
+
+    connect(&context.session.trace(), &SessionTrace::tallyChanged, this, &MonitorControl::refreshAnswer);
+    connect(&Presentation::instance(), &Presentation::changed, this, &MonitorControl::refreshAnswer);
+    connect(context.registry.action(ActionId::FocusProblems), &QAction::triggered, this, [this] {
+        m_context.pages.open(ActionId::FocusTable);
+        if (!m_answer->isHidden())
+            m_answer->chooseFirst();
+    });
+}
+
+void MonitorControl::setActivity(const ActivityTable& activity)
+{
+    m_activity = activity;
+    refreshAnswer();
+}
+
+void MonitorControl::listHintsOf(BannerArea& banners)
+{
+    m_banners = &banners;
+    connect(&banners, &BannerArea::listedChanged, this, &MonitorControl::refreshAnswer);
+    connect(m_problems, &ProblemList::hintRequested, &banners, [&banners](const QByteArray& id) {
+        for (const QList<MessageStrip*> strips = banners.listed(); const MessageStrip* strip : strips) {
+            if (strip->objectName().toUtf8() == id)
+                banners.reveal(strip);
+        }
+    });
+}
+
+QList<AnswerEntry> MonitorControl::hints() const
+{
+    QList<AnswerEntry> entries;
+    for (const auto strips = m_banners ? m_banners->listed() : QList<MessageStrip*>();
+         const MessageStrip* strip : strips) {
+        const bool isWarning = strip->isAlarming();
+        entries.append({ isWarning ? AnswerRank::WarningHint : AnswerRank::Hint, { .id = strip->objectName().toUtf8() },
+            { isWarning ? tr("Warning") : tr("Note"), strip->text(), AnswerNote::Target::Hint } });
+    }
+    return entries;
 }
 
 void MonitorControl::refreshRows()
 {
     // Problems and trends are those of the present.
     const bool showsPast = m_context.session.past().has_value();
-    m_problems->setShowsPast(showsPast);
-    const bool isPaused = m_table.view()->isPaused();
-    m_problems->setPaused(isPaused);
+    if (showsPast || !m_table.view()->isPaused())
+        m_table.model()->setTrends(showsPast ? nullptr : &m_sampler->trends(), m_outline.standbys());
+    refreshAnswer();
+}
 
-    if (showsPast || !isPaused)
-        m_table.model()->setTrends(showsPast ? nullptr : &m_sampler->trends(), m_problems->outline().standbys());
-    if (!showsPast)
-        m_problems->refresh();
+void MonitorControl::refreshAnswer()
+{
+    const Session& session = m_context.session;
+    m_answer->setHidden(session.past().has_value());
+    if (session.past())
+        return m_problems->setEntries({});
+
+    const SessionTrace& trace = session.trace();
+    const ProblemReport& report = trace.problems().diagnosis();
+    m_outline.update({ report, m_sampler->trends().groups(), *m_table.model()->census().rows });
+    m_problems->setEntries(answerEntries({ .outline = m_outline,
+        .report = report,
+        .activity = m_activity,
+        .tally = trace.tally(),
+        .listCoverage = coverageOf(session.status()),
+        .hints = hints(),
+        .isTracing = trace.flow().step() == TraceFlow::Step::Running,
+        .hidesNames = Presentation::isOn() }));
 }
 
 void MonitorControl::followCircumstances()

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "problemlines/answerentries.h"
 #include "tab/windowcontext.h"
+
+#include <QPointer>
 
 namespace lockscope {
 
+class AnswerLine;
+class BannerArea;
 class GroupDeclarer;
-
 class ProblemList;
 class TableControl;
 class TrendSampler;
 class TrendStrip;
 
-/// Connects the trend strip, the problem lines and the group rows to the session. GUI thread.
+/// Connects the trend strip, the answer line and the group rows to the session. GUI thread.
 class MonitorControl final : public QObject {
     Q_OBJECT
 public:
@@ -21,12 +25,18 @@ public:
 
     // Widgets for the tab to place.
     [[nodiscard]] TrendStrip* strip() const { return m_strip; }
+    [[nodiscard]] AnswerLine* answer() const { return m_answer; }
     [[nodiscard]] ProblemList* problems() const { return m_problems; }
 
     [[nodiscard]] TrendSampler& sampler() const { return *m_sampler; }
     [[nodiscard]] GroupDeclarer& declarer() const { return *m_declarer; }
 
+    void setActivity(const ActivityTable& activity); ///< of the present
+    void listHintsOf(BannerArea& banners); ///< `banners` is in the same tab
+
 private:
+    [[nodiscard]] QList<AnswerEntry> hints() const;
+    void refreshAnswer();
     void refreshStrip();
     void refreshRows();
     void followCircumstances();
@@ -36,7 +46,11 @@ private:
     TrendSampler* m_sampler;
     TrendStrip* m_strip;
     ProblemList* m_problems;
+    AnswerLine* m_answer;
     GroupDeclarer* m_declarer;
+    QPointer<BannerArea> m_banners;
+    LockOutline m_outline;
+    ActivityTable m_activity;
 };
 
 } // namespace lockscope

@@ -5,6 +5,7 @@
 #include "audit/restoredialog.h"
 #include "audit/undooffer.h"
 #include "base/errortext.h"
+#include "base/text/bytetext.h"
 #include "common/nextholders.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
@@ -17,6 +18,8 @@
 #include "operations/armdialog.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
+#include "operations/heldlocks.h"
+#include "operations/releasemessage.h"
 #include "operations/releasetext.h"
 #include "recording/recordedlock.h"
 #include "tab/ownlockcontrol.h"
@@ -28,6 +31,12 @@
 #include <QTimer>
 
 namespace lockscope {
+
+namespace {
+
+constexpr int longestActionKey = 80;
+
+} // namespace
 
 OperationControl::OperationControl(const WindowContext& context, const PageSubject& subject, HeldLocks& held,
     const TableControl& table, LockDetailsPanel& details)
@@ -118,10 +127,16 @@ void OperationControl::noteForced(const QList<ForceReleaseResult>& results, qsiz
 
 void OperationControl::wireUndo()
 {
-    auto* offer = new UndoOffer(*m_undo, m_context.session, m_context.window, this);
+    auto* offer = new UndoOffer(m_context.session, m_context.window, this);
+    auto* message = new ReleaseMessage(*m_undo, m_context.notice, *offer, m_context.session, this);
+    connect(m_forceRelease, &ForceReleaseController::closedAfterRelease, message, &ReleaseMessage::follow);
+    connect(m_forceRelease, &ForceReleaseController::followed, message, &ReleaseMessage::update);
+    connect(message, &ReleaseMessage::reportRequested, m_forceRelease, &ForceReleaseController::showReport);
+
     connect(m_forceRelease, &ForceReleaseController::finished, this,
-        [this, offer](const QList<ForceReleaseResult>& results, quint64 selection) {
+        [this, offer, message](const QList<ForceReleaseResult>& results, quint64 selection) {
             noteForced(results, 0);
+            message->startRelease();
             offer->offer(results, selection);
             if (auto* audit = m_context.window->findChild<AuditWindow*>())
                 audit->reload();
@@ -159,6 +174,15 @@ void OperationControl::openRestore(qint64 auditId)
         auto* dialog = new RestoreDialog(m_context.session, entries->constFirst(), m_context.window);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         connect(&m_context.session, &Session::deploymentChanged, dialog, &QDialog::reject);
+        connect(
+            dialog->message(), &MessageStrip::messageShown, dialog, [this, dialog, key = entries->constFirst().key] {
+                if (dialog->message()->tone() != Tone::Positive)
+                    return;
+                dialog->accept();
+                if (m_undo->isHidden())
+                    m_context.notice.showMessage(
+                        Tone::Positive, tr("Restored %1.").arg(displayText(key, longestActionKey)));
+            });
         dialog->open();
     });
 }
@@ -204,6 +228,11 @@ QWidget* OperationControl::makeAcquireDialog()
         // During a long wait, the user may have returned to the window and selected something else.
         if (dialog->isVisible() && QApplication::activeWindow() != m_context.window->window())
             m_ownLocks->select(id);
+
+        // With a caution, the dialog stays open and says so.
+        if (const HeldLock* held = m_held.find(id); held && held->grant.caution.isEmpty())
+            m_context.notice.showMessage(
+                Tone::Positive, tr("Acquired %1.").arg(displayText(held->grant.key, longestActionKey)));
     });
     return dialog;
 }

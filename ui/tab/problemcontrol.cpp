@@ -15,7 +15,7 @@
 #include "locktable/locktableview.h"
 #include "memory/incidenthistory.h"
 #include "operations/model/safetysettings.h"
-#include "problems/problempanel.h"
+#include "problems/diagnosequestion.h"
 #include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 
@@ -97,14 +97,17 @@ ProblemControl::ProblemControl(const WindowContext& context, const Connector& co
     , m_context(context)
     , m_connector(connector)
     , m_table(table)
-    , m_panel(new ProblemPanel(context.session, context.window))
+    , m_question(new DiagnoseQuestion(context.session, context.window))
 {
     const auto on
         = [this](ActionId id, auto slot) { connect(m_context.registry.action(id), &QAction::triggered, this, slot); };
     on(ActionId::Diagnose, [this] {
         m_context.pages.open(ActionId::FocusTable);
-        m_panel->askToDiagnose();
+        m_question->askToDiagnose();
     });
+    connect(m_question, &DiagnoseQuestion::failed, &context.notice, &MessageStrip::showError);
+    connect(&context.pages, &PageList::currentChanged, this,
+        [this] { m_question->setAskedByPage(m_context.pages.current() == ActionId::ShowHistory); });
     on(ActionId::ExportIncident, &ProblemControl::exportPresent);
     connect(&context.session, &Session::deploymentChanged, this, &ProblemControl::followDeployment);
     connect(&context.session, &Session::statusChanged, this, &ProblemControl::followStatus);
@@ -120,8 +123,7 @@ void ProblemControl::followDeployment()
     m_isDemoPending = choice.spec.topology == Topology::Sandbox && choice.spec.sandbox.demoWorkload;
     if (m_isDemoPending && m_context.session.deployment())
         m_context.notice.showMessage(Tone::Info,
-            tr("This is a demo with simulated clients: click Force-release beside the deadlock, or search for "
-               "monthly-report."));
+            tr("This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report."));
 }
 
 void ProblemControl::followStatus()
@@ -132,7 +134,7 @@ void ProblemControl::followStatus()
     m_context.registry.action(ActionId::ExportIncident)->setEnabled(session.deployment() && !session.past());
     if (canTrace && session.status().completeness.complete && std::exchange(m_isDemoPending, false)
         && session.trace().flow().step() == TraceFlow::Step::Idle)
-        m_panel->diagnoseNow();
+        m_question->diagnoseNow();
 }
 
 // The column stays once it has appeared, so that the table does not shift with every waiter.

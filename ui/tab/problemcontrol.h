@@ -6,18 +6,18 @@
 namespace lockscope {
 
 class Connector;
-class ProblemPanel;
+class DiagnoseQuestion;
 class TableControl;
 struct RecordedIncident;
 
-/// Connects the problem panel to the Diagnose and Export incident actions, and to the table. GUI thread.
+/// Connects the question of a diagnosis to the Diagnose and Export incident actions, and to the table. GUI thread.
 class ProblemControl final : public QObject {
     Q_OBJECT
 public:
     /// `connector` and `table` outlive it.
     ProblemControl(const WindowContext& context, const Connector& connector, TableControl& table);
 
-    [[nodiscard]] ProblemPanel* panel() const { return m_panel; } ///< for the tab to place
+    [[nodiscard]] DiagnoseQuestion* question() const { return m_question; } ///< for the tab to place
     /// Asks for a file, and saves this incident of `recording` with the recorded holds of its locks.
     void exportRecorded(const RecordedIncident& incident, const QString& recording);
 
@@ -30,7 +30,7 @@ private:
     const WindowContext m_context;
     const Connector& m_connector;
     TableControl& m_table;
-    ProblemPanel* m_panel;
+    DiagnoseQuestion* m_question;
     bool m_isDemoPending = false; // the demo is diagnosed once, as soon as its locks are listed
 };
 

@@ -18,7 +18,6 @@
 #include "problems/groupdeclarer.h"
 #include "problems/problemlist.h"
 #include "tab/ownlockcontrol.h"
-#include "tab/pagelist.h"
 #include "tab/tablecontrol.h"
 
 #include <QMenu>
@@ -55,10 +54,6 @@ RowControl::RowControl(const WindowContext& context, const Parts& parts)
     connect(&parts.details, &LockDetailsPanel::lockChanged, this, [this] {
         if (!m_parts.details.lock())
             m_parts.table.view()->selectedHolds().setRowless({});
-    });
-    connect(context.registry.action(ActionId::FocusProblems), &QAction::triggered, this, [this] {
-        m_context.pages.open(ActionId::FocusTable);
-        m_parts.problems.choose();
     });
 }
 
@@ -168,8 +163,8 @@ void RowControl::addFindingActions(const ProblemLine& line)
 {
     const LockSubject subject = line.subject();
     const std::shared_ptr<const Problem> problem = line.row.problem;
-    if (problem && subject.mostReleased > 0)
-        addRequest(tr("Force-release…"), LockRequest::Action::Release, subject);
+    if (problem && subject.mostReleased > 0 && m_parts.table.hasLiveSelection())
+        addRequest(tr("Force-release…"), LockRequest::Action::Release, m_parts.table.selection());
     addRequest(tr("History"), LockRequest::Action::History, subject);
     if (problem && line.row.locks.isEmpty() && !subject.locks.isEmpty())
         addRequest(tr("Look up the key"), LockRequest::Action::Show, subject);

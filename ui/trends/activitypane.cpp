@@ -59,6 +59,7 @@ void ActivityPane::buildHeader()
     connect(m_period, &QComboBox::currentIndexChanged, this, &ActivityPane::periodChanged);
 
     m_expand->setObjectName(QStringLiteral("activityExpand"));
+    m_expand->setAutoRaise(true);
     connect(m_expand, &QToolButton::clicked, this, &ActivityPane::expandClicked);
 
     m_header->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -122,6 +123,11 @@ int ActivityPane::leastOpenHeight() const
 {
     return headerHeight() + m_view->horizontalHeader()->sizeHint().height()
         + m_view->verticalHeader()->defaultSectionSize();
+}
+
+int ActivityPane::fullHeight() const
+{
+    return leastOpenHeight() + std::max(m_groups->rowCount() - 1, 0) * m_view->verticalHeader()->defaultSectionSize();
 }
 
 void ActivityPane::focusRows() { m_view->setFocus(Qt::OtherFocusReason); }

@@ -35,6 +35,7 @@ public:
     [[nodiscard]] Form form() const { return m_form; }
     [[nodiscard]] int headerHeight() const; ///< in pixels
     [[nodiscard]] int leastOpenHeight() const; ///< in pixels, with one row
+    [[nodiscard]] int fullHeight() const; ///< in pixels, with all rows
     void focusRows();
 
 Q_SIGNALS:

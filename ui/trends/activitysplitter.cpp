@@ -19,7 +19,7 @@ namespace {
 constexpr int leastActivityPercent = 10;
 constexpr int mostActivityPercent = 90;
 constexpr int activityPercentStep = 5;
-constexpr int activityPercentBelowLongList = 37;
+constexpr int activityPercentBelowLongList = 32;
 /// The room of the list changes in steps, so that locks that come and go do not move the pane.
 constexpr int listRoomStep = 4;
 constexpr int leastListRoom = 8;
@@ -81,8 +81,8 @@ int ActivitySplitter::openHeight() const
 {
     const int listHeight = m_rows.horizontalHeader()->sizeHint().height()
         + m_listRoom * m_rows.verticalHeader()->defaultSectionSize() + 2 * m_rows.frameWidth();
-    const int automatic
-        = std::max(height() - handleWidth() - listHeight, height() * activityPercentBelowLongList / 100);
+    const int room = std::max(height() - handleWidth() - listHeight, height() * activityPercentBelowLongList / 100);
+    const int automatic = std::min(room, m_pane->fullHeight());
     return std::max(m_percent > 0 ? height() * m_percent / 100 : automatic, m_pane->leastOpenHeight());
 }
 
@@ -125,8 +125,10 @@ void ActivitySplitter::arrange(bool isUsersChoice)
     m_list->setHidden(m_isExpanded);
     handle(1)->setEnabled(isOpen);
 
-    // A problem that appears above the list must not move the row under the pointer.
-    const bool staysStill = m_pane->underMouse() && !isUsersChoice && wasOpen && height() > m_pane->height() * 5 / 4;
+    // Groups that come and go must not move or cover the row under the pointer.
+    const bool isListAimedAt = openHeight() > m_pane->height() ? wouldCoverPointedRow() : m_list->underMouse();
+    const bool isAimedAt = m_pane->underMouse() || (isListAimedAt && m_percent == 0);
+    const bool staysStill = isAimedAt && !isUsersChoice && wasOpen && height() > m_pane->height() * 5 / 4;
     const int wanted = !isOpen ? m_pane->headerHeight() : staysStill ? m_pane->height() : openHeight();
     if (!m_isExpanded && wanted != m_pane->height())
         setSizes({ height() - handleWidth() - wanted, wanted });

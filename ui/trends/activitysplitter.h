@@ -11,7 +11,7 @@ namespace lockscope {
 class ActivityPane;
 
 /// Divides the height between the lock list and the Activity pane below it. Until the user sets the split, the pane
-/// takes what a short list leaves. If both do not fit, the pane shows only its header. GUI thread.
+/// takes what its rows need of what the list leaves. If both do not fit, the pane shows only its header. GUI thread.
 class ActivitySplitter final : public QSplitter {
     Q_OBJECT
 public:

@@ -85,11 +85,8 @@ public:
         painter->save();
         painter->setFont(option.font);
 
-        QColor line = colors.border;
-        line.setAlphaF(0.45F);
         if (index.row() == m_view.hoveredRow())
             painter->fillRect(cell, colors.alternate);
-        painter->fillRect(cell.left(), cell.bottom(), cell.width(), 1, line);
         paintContent(*painter, cell, index);
 
         if (option.state.testFlag(QStyle::State_HasFocus)) {

@@ -21,24 +21,27 @@ namespace lockscope {
 namespace {
 
 /// In pixels, by MetricColumn; 0 for an omitted column. Every bar of a chart gets the same whole number of pixels.
-std::array<int, metricColumnCount> metricColumnWidths(int room, int digit)
+/// `names` is the width of the longest name.
+std::array<int, metricColumnCount> metricColumnWidths(int room, int digit, int names, bool hasNotes)
 {
     using enum MetricColumn;
     constexpr int narrowestChart = 2 * activityBarCount + 2 * metricCellMargin;
-    std::array<int, metricColumnCount> widths { 20 * digit, 35 * digit, 9 * digit, narrowestChart, 10 * digit,
-        narrowestChart, 14 * digit, 8 * digit };
+    const int group = std::max(std::min(names, room * 2 / 5), 12 * digit);
+    std::array<int, metricColumnCount> widths { group, (hasNotes ? 35 : 8) * digit, 9 * digit, narrowestChart,
+        10 * digit, narrowestChart, 14 * digit, 8 * digit };
     const auto spare = [&] { return room - std::accumulate(widths.begin(), widths.end(), 0); };
 
     for (const MetricColumn column : { RateChart, Waiting, Busy, Median, HoldChart }) {
-        if (spare() < -12 * digit) // names and notes can be elided a little
+        if (spare() < (hasNotes ? -12 * digit : 0)) // notes can be elided a little
             widths[size_t(column)] = 0;
     }
 
-    // The charts get most of the remaining room, and long names and notes get the rest.
+    // Long names come first. The charts get most of the remaining room, and the notes get the rest.
+    widths[size_t(Group)] += std::clamp(names - group, 0, std::max(spare(), 0));
     const int perChart = std::max(spare(), 0) * 3 / 7 / activityBarCount * activityBarCount;
     for (const MetricColumn column : { RateChart, HoldChart })
         widths[size_t(column)] += widths[size_t(column)] > 0 ? perChart : 0;
-    widths[size_t(Note)] = std::max(widths[size_t(Note)] + spare() * 3 / 5, 8 * digit);
+    widths[size_t(Note)] = std::max(widths[size_t(Note)] + spare(), 8 * digit);
     widths[size_t(Group)] = std::max(widths[size_t(Group)] + spare(), 8 * digit);
     return widths;
 }
@@ -69,6 +72,11 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     header->setSectionsClickable(true);
     header->setSortIndicator(-1, Qt::AscendingOrder);
     connect(header, &QHeaderView::sectionClicked, this, &GroupMetricsView::cycleSort);
+    connect(&groups, &QAbstractItemModel::dataChanged, this, &GroupMetricsView::followContents);
+    connect(&groups, &QAbstractItemModel::rowsRemoved, this, [this] {
+        if (m_groups.rowCount() == 0)
+            followContents();
+    });
 
     QMenu* sorting = m_menu->addMenu(tr("Sort by"));
     for (int column = 0; column < metricColumnCount; ++column) {
@@ -77,9 +85,29 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     }
 }
 
+// The columns only grow while there are rows, so that groups that come and go do not shift them back and forth.
+void GroupMetricsView::followContents()
+{
+    constexpr int mostMeasuredRows = 100;
+    int names = m_groups.rowCount() > 0 ? m_namesWidth : 0;
+    bool hasNotes = m_groups.rowCount() > 0 && m_hasNotes;
+    for (int row = 0; row < std::min(m_groups.rowCount(), mostMeasuredRows); ++row) {
+        const QString name = m_groups.index(row, int(MetricColumn::Group)).data().toString();
+        names = std::max(names, fontMetrics().horizontalAdvance(name) + 2 * metricCellMargin + 1);
+        hasNotes = hasNotes || m_groups.rows().at(row).newsRank() > 0;
+    }
+
+    const bool hasChanged = names != m_namesWidth || hasNotes != m_hasNotes;
+    m_namesWidth = names;
+    m_hasNotes = hasNotes;
+    if (hasChanged)
+        fitColumns();
+}
+
 void GroupMetricsView::fitColumns()
 {
-    const auto widths = metricColumnWidths(viewport()->width(), fontMetrics().horizontalAdvance(u'0'));
+    const auto widths
+        = metricColumnWidths(viewport()->width(), fontMetrics().horizontalAdvance(u'0'), m_namesWidth, m_hasNotes);
     for (int column = 0; column < metricColumnCount; ++column) {
         setColumnHidden(column, widths[size_t(column)] == 0);
         if (widths[size_t(column)] > 0)

@@ -28,6 +28,7 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
+    void followContents();
     void fitColumns();
     void cycleSort(int column);
     void hover(int row);
@@ -37,6 +38,8 @@ private:
     GroupMetricsModel& m_groups;
     QMenu* m_menu;
     QPersistentModelIndex m_pressed;
+    int m_namesWidth = 0; // in pixels
+    bool m_hasNotes = false;
     int m_hoveredRow = -1;
     int m_sortColumn = -1;
     bool m_isSortReversed = false;

@@ -123,7 +123,8 @@ void TrendStrip::refresh(const ProblemTally& tally, bool isRateExact)
 {
     const std::optional<double> rate = m_trends.currentRate();
     const bool hasStopped = m_trends.quietSinceMs() != 0;
-    m_rate->setValue((rate && !isRateExact ? u"\u2265 " : u"") + acquisitionRateText(rate),
+    const bool isKnown = isRateExact || rate.value_or(0) > 0; // "at least none" says nothing
+    m_rate->setValue((isKnown && !isRateExact ? u"\u2265 " : u"") + acquisitionRateText(isKnown ? rate : std::nullopt),
         hasStopped ? Tone::Warning : Tone::Neutral);
     m_waiting->setValue(
         waitingClientsText(m_trends.waitingClients(tally)), tally.blocked > 0 ? Tone::Danger : Tone::Neutral);

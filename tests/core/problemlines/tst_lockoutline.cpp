@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/card/lockcard.h"
 #include "assessment/problemtext.h"
+#include "problemlines/answerentries.h"
 #include "problemlines/outlinetext.h"
 #include "problemlines/problemcells.h"
-#include "problemlines/rowfacts.h"
+#include "problemlines/releaseoutcome.h"
 #include "support/steppedclock.h"
 
 #include <QTest>
@@ -52,6 +53,12 @@ struct OutlinedWatch {
     {
         return problemCells(row, nullptr, { .now = clock.now(), .report = &report }, false);
     }
+    [[nodiscard]] QList<AnswerEntry> answers(
+        const ProblemTally& tally, const Coverage& list = Coverage::complete()) const
+    {
+        const ActivityTable activity = activityTableOf(trends.log(ActivityPeriod::TwoMinutes));
+        return answerEntries({ outline, report, activity, tally, list });
+    }
 
     SteppedClock clock;
     LockAccount account;
@@ -82,7 +89,9 @@ private Q_SLOTS:
     void anIdFollowsTheLocksOfItsProblem();
     void onlyAStuckLockSuggestsARelease();
     void aRepeatedStepHasItsAgeInTheWindow();
-    void theAnswerDoesNotRepeatTheCount();
+    void theAnswerIsGoodOnlyAfterACompleteAssessment();
+    void theWorstAnswerComesFirstAndNamesItsLock();
+    void onlyAWholeReleaseIsPlain();
     void aBlockedGroupIsNotAlsoQuiet();
     void anOldCountIsMarkedAndTheRowsMatchTheTotal();
 };
@@ -129,7 +138,8 @@ void LockOutlineTest::onlyCountedProblemsHaveAColor()
     const ProblemTally tally = ProblemCounter().count(watch.report, Health::Live, false, {});
     QCOMPARE(tally.problems, 1);
     QCOMPARE(std::ranges::count_if(rows, &OutlineRow::isProblem), tally.problems);
-    QVERIFY(foldedProblemCells(rows.mid(1)).count.endsWith(u"2 ended problems"));
+    QCOMPARE(std::ranges::count(watch.answers(tally), AnswerRank::Past, &AnswerEntry::rank), 2);
+    QVERIFY(watch.cellsOf(rows.at(0)).sentence.startsWith(u"lock:billing is still held: "));
 }
 
 void LockOutlineTest::aLeaderIsAGroup()
@@ -183,25 +193,74 @@ void LockOutlineTest::aRepeatedStepHasItsAgeInTheWindow()
     QVERIFY2(step.text.endsWith(u"is 4 s old, and the lock may have changed hands since."), qPrintable(step.text));
 }
 
-void LockOutlineTest::theAnswerDoesNotRepeatTheCount()
+void LockOutlineTest::theAnswerIsGoodOnlyAfterACompleteAssessment()
 {
-    ProblemTally tally { .state = ProblemTally::State::Complete, .groups = { .working = 1 } };
-    QCOMPARE(answerLine(tally, {}), u"No problems found."_s);
-    tally.problems = 2;
-    QCOMPARE(answerLine(tally, { .hasRows = true }), QString());
-    QCOMPARE(answerLine(tally, {}), u"2 problems found."_s);
-    QCOMPARE(
-        answerLine(tally, { .quietGroups = u"lock:mail:* is quiet"_s, .hasRows = true }), u"lock:mail:* is quiet."_s);
+    using State = ProblemTally::State;
+    OutlinedWatch watch;
+    ProblemTally tally { .groups = { .working = 1 } };
+    const auto answer
+        = [&](const Coverage& list = Coverage::complete()) { return watch.answers(tally, list).at(0).note; };
+    for (const State state : { State::Unknown, State::Checking, State::Incomplete, State::Complete }) {
+        tally.state = state;
+        QCOMPARE(answer().isAllClear, state == State::Complete);
+    }
 
-    // The status item names the gaps of the list, and "so far" stands for the missing trace.
-    Coverage diagnosis(BlindSpot { BlindSpot::Kind::TraceNotRun, u"no trace"_s });
-    diagnosis.add(unreadableKeysSpot(3));
+    // A leader with standbys is counted, but has no entry that the count could lead to.
+    tally.worthChecking = 1;
+    tally.state = State::Incomplete;
+    QVERIFY2(!answer().sentence.contains(u"worth checking"), qPrintable(answer().sentence));
+
+    tally.state = State::Complete;
     const Coverage list(unreadableKeysSpot(3));
-    QCOMPARE(diagnosisLimitText(diagnosis, list), QString());
-    diagnosis.add({ BlindSpot::Kind::WaitersUnseen, u"waiters cannot be seen"_s });
-    tally = { .state = ProblemTally::State::Incomplete };
-    QCOMPARE(answerLine(tally, { .limit = diagnosisLimitText(diagnosis, list), .hasRows = true }),
-        u"Problems may be missed: waiters cannot be seen."_s);
+    QVERIFY(!answer(list).isAllClear && answer(list).sentence.contains(unreadableKeysSpot(3).message));
+
+    // Beside a problem, only a gap is said.
+    watch.addProblem(watch.hold("lock:billing"));
+    watch.pass();
+    watch.report.coverage = Coverage(BlindSpot { BlindSpot::Kind::TraceNotRun, u"no trace"_s });
+    QCOMPARE(watch.answers(tally).size(), 1);
+    watch.report.coverage.add({ BlindSpot::Kind::WaitersUnseen, u"waiters cannot be seen"_s });
+    QCOMPARE(watch.answers(tally).value(1).note.sentence, u"Problems may be missed: waiters cannot be seen."_s);
+}
+
+void LockOutlineTest::theWorstAnswerComesFirstAndNamesItsLock()
+{
+    OutlinedWatch watch;
+    watch.report.groups.append({ .pattern = "lock:cron", .glob = "lock:cron", .result = GroupResult::Unverified });
+    watch.addProblem(watch.hold("lock:billing"));
+    watch.pass();
+
+    ActivityTable activity;
+    for (const char* key : { "lock:checkout", "lock:wallet", "lock:billing" })
+        activity.rows.append({ .group = { { 0, key }, key, false }, .waiting = 3, .hadWaiters = true });
+    activity.rows[1].slowdown = Slowdown { .usualMs = 8, .slowMs = 320, .oneIn = 5, .isOngoing = true };
+    const ProblemTally tally { .state = ProblemTally::State::Complete, .problems = 1 };
+    const QList<AnswerEntry> entries = answerEntries({ watch.outline, watch.report, activity, tally });
+
+    QCOMPARE(entries.size(), 4); // the problem explains the waiters of its lock
+    QVERIFY(entries.at(0).row.isProblem());
+    QVERIFY(entries.at(1).rank == AnswerRank::Slowdown && entries.at(1).note.sentence.contains(u"lock:wallet"));
+    QCOMPARE(entries.at(2).note.sentence, u"At least 3 clients are waiting for lock:checkout."_s);
+    QVERIFY(entries.at(3).row.lead && watch.cellsOf(entries.at(3).row).sentence.startsWith(u"lock:cron"));
+}
+
+void LockOutlineTest::onlyAWholeReleaseIsPlain()
+{
+    ForceReleaseResult released;
+    released.outcome = ReleaseOutcome::Released;
+    QVERIFY(isPlainRelease(released, false));
+
+    ForceReleaseResult other = released;
+    other.nodes.append({ u"a:1"_s, ReleaseOutcome::OutcomeUnknown, {}, {} });
+    QVERIFY(!isPlainRelease(other, false));
+
+    other = released;
+    other.noWayBack = u"too large"_s;
+    QVERIFY(!isPlainRelease(other, false) && isPlainRelease(other, true));
+
+    other = released;
+    other.next.emplace().kind = NextHolder::Kind::SameAgain;
+    QVERIFY(isReleaseInDoubt(other) && !isPlainRelease(other, true));
 }
 
 void LockOutlineTest::aBlockedGroupIsNotAlsoQuiet()
@@ -218,11 +277,12 @@ void LockOutlineTest::aBlockedGroupIsNotAlsoQuiet()
     const SharedLock lock = watch.hold("lock:seatmap");
     for (int second = 0; second < 20; ++second)
         watch.pass();
-    QCOMPARE(quietGroupsText(watch.trends), u"lock:seatmap is quiet"_s);
+    const ProblemTally tally { .state = ProblemTally::State::Incomplete };
+    QVERIFY(watch.answers(tally).constFirst().note.sentence.startsWith(u"lock:seatmap has not been acquired since "));
 
     watch.addProblem(lock);
     QVERIFY(watch.pass().constFirst().isProblem());
-    QCOMPARE(quietGroupsText(watch.trends), QString());
+    QCOMPARE(watch.answers(tally).size(), 1);
 }
 
 void LockOutlineTest::anOldCountIsMarkedAndTheRowsMatchTheTotal()

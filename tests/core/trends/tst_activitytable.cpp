@@ -543,6 +543,10 @@ void ActivityTableTest::groupsFollowTheSearch()
     for (const QString& text : { u"order"_s, u"-cart"_s, u"ttl>1s"_s, u"web-1"_s })
         QVERIFY2(!ActivitySearch(text).accepts(carts), qPrintable(text));
 
+    const ActivityGroup job { { 0, "lock:cron:monthlyReport" }, "lock:cron:monthlyReport", false };
+    QVERIFY(ActivitySearch(u"monthly-report"_s).accepts(job));
+    QVERIFY(!ActivitySearch(u"monthly -report"_s).accepts(job) && !ActivitySearch(u"monthly-report"_s).accepts(carts));
+
     LockRecord lock;
     lock.key = "lock:cart:7";
     lock.token = "web-1:201:0badcafe";

@@ -141,7 +141,6 @@ void LockTrendsTest::stoppedWorkersAreQuietSinceTheirLastAcquisition()
         QCOMPARE(watch.trends.quietSinceMs(), stoppedMs);
         QCOMPARE(watch.trends.quietGroupCount(), 1);
     }
-    QCOMPARE(quietGroupsText(watch.trends), u"lock:order:* is quiet");
     // The last locks of the stopped workers have expired, so the group is a lead.
     const OutlineRow lead { .lead = std::make_shared<const GroupSummary>() };
     const QString facts = QStringLiteral("4 holds expired.");

@@ -109,7 +109,8 @@ void WindowUndoTest::historyCallsItARestore()
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && restoreButton()->isEnabled(), releasePatience);
     restoreButton()->click();
     QTRY_COMPARE_WITH_TIMEOUT(m_live->cli.ask({ "DBSIZE" }), "1", releasePatience);
-    dialog()->close();
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog(), releasePatience);
+    QVERIFY(visibleText(*m_live->window).contains(u"Restored lock:a."));
     QVERIFY(m_live->settle());
     QCOMPARE(m_live->window->pages().current(), ActionId::FocusTable);
 

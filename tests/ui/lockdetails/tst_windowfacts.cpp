@@ -88,7 +88,7 @@ void WindowFactsTest::everyScreenHasTheLineThatTheCliPrints()
     client.run({ "SET", key, ContendedLock::token });
     client.run({ "RESTORE", key, "0", client.run({ "DUMP", key }).text, "REPLACE", "IDLETIME", "7200" });
     m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
-    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && problemsOf(*m_tab)->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && answerOf(*m_tab)->isVisible(), patience);
     clickLine(problemRowOf(*m_tab, key));
 
     const QString shown = QString::fromUtf8(m_server->cli.run({ u"show"_s, QString::fromLatin1(key) }).out);
@@ -184,7 +184,7 @@ void WindowFactsTest::aRefusedTraceIsNotAdvisedAgain()
     waiter.run({ "SUBSCRIBE", "redisson_lock__channel:{lock:export}" });
 
     m_tab = m_window->shell->openAddress({ m_server->server->tcpSpec() });
-    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && problemsOf(*m_tab)->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, key) && answerOf(*m_tab)->isVisible(), patience);
     clickLine(problemRowOf(*m_tab, key));
     const auto advice = [this] { return visibleText(*m_tab->details()); };
     QTRY_VERIFY2_WITH_TIMEOUT(advice().contains(u"Trace the lock"), qPrintable(advice()), patience);

@@ -2,6 +2,7 @@
 #include "base/text/translations.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/messagestrip.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "locktable/filterbar.h"
@@ -18,8 +19,10 @@
 #include "ui/windowfixture.h"
 
 #include <QApplication>
+#include <QCursor>
 #include <QHeaderView>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QScrollBar>
 #include <QUuid>
 
@@ -59,16 +62,19 @@ struct ListWindow : WindowFixture {
     [[nodiscard]] bool waitForRows() const
     {
         const bool hasRows = QTest::qWaitFor(
-            [this] { return model->rowCount() == listedLocks && problemsOf(window)->count() == 3; }, listPatience);
+            [this] {
+                return model->rowCount() == listedLocks && window.summary().tally.problems == 3
+                    && problemsOf(window)->count() >= 3;
+            },
+            listPatience);
         QCoreApplication::processEvents(); // lays the page out
         return hasRows;
     }
 
     /// The keys in the release dialog that Del opens, which this closes.
-    [[nodiscard]] QByteArrayList releasedKeys(bool pressesDelete = true) const
+    [[nodiscard]] QByteArrayList releasedKeys() const
     {
-        if (pressesDelete)
-            action(ActionId::ForceRelease)->trigger();
+        action(ActionId::ForceRelease)->trigger();
         ForceReleaseDialog* dialog = window.forceRelease()->dialog();
         QByteArrayList keys;
         for (qsizetype i = 0; dialog && dialog->isVisible() && i < dialog->review().count(); ++i)
@@ -123,17 +129,6 @@ struct ListWindow : WindowFixture {
     LockTableView* view = window.view();
 };
 
-Problem blockingProblemOf(const QByteArray& key)
-{
-    LockRecord lock;
-    lock.key = key;
-
-    Problem problem = Problem::of(Rule::NoHandover, TraceSeverity::Warning, TraceCertainty::Observed);
-    problem.keys = { key };
-    problem.locks = { lock };
-    return problem;
-}
-
 bool isWhollyVisible(const QWidget& widget)
 {
     for (const QWidget* outer = widget.parentWidget(); outer; outer = outer->parentWidget()) {
@@ -158,24 +153,16 @@ private Q_SLOTS:
     void groupRowsFollowTheColumns();
     void aProblemSelectsItsLocks();
     void detailsWrapALongKey();
-    void leadsFoldIntoOneLine();
     void allLocksAreTwoKeysAway();
     void groupsFoldHeldLocksAndOpenOnlyOnRequest();
     void aProcessIsOneHolder();
     void rowsStayUnderARestingPointer();
-    void bannersMoveNoRowUnderThePointer_data();
-    void bannersMoveNoRowUnderThePointer();
     void bannersHideNothing_data();
     void bannersHideNothing();
     void theCountOfNewLocksAvoidsThePointer();
     void anAnnouncementWaitsBehindTheRestoreOffer();
     void anUnattendedListShowsNewLocks();
-    void linesHoldStillAndTheSelectionFollows();
-    void newProblemsAreInSightUnderARestingPointer_data();
-    void newProblemsAreInSightUnderARestingPointer();
-    void theNewProblemsBannerIsWholeInItsFirstFrame();
     void tooManyLocksAreRefusedWithAReason();
-    void aNewLineLeavesNoBlankFrame();
     void aLongHolderIsNotCutBesideAWideToken();
     void holdersAreReadableBesideTheDetails();
     void enterInAnEmptySearchFocusesTheList();
@@ -199,7 +186,6 @@ void LockListTest::threeProblemsLeaveRoomForFifteenLocks()
             clickLine(problemsOf(ui.window)->line(0));
         QCoreApplication::processEvents();
         QCOMPARE(ui.window.details()->isVisible(), hasDetails);
-        QCOMPARE(problemsOf(ui.window)->height(), 3 * ProblemLine::heightFor(ui.shell.fontMetrics()));
 
         const QRect shown = ui.view->viewport()->visibleRegion().boundingRect();
         const auto shows = [&](int row, LockColumn column) {
@@ -224,11 +210,7 @@ void LockListTest::threeProblemsLeaveRoomForFifteenLocks()
     QVERIFY2(spoken.contains(u"lock:order:10") && spoken.contains(QLatin1StringView(lock->token))
             && spoken.contains(u" left"),
         qPrintable(spoken));
-
-    applyTheme(ThemeMode::Dark);
-    QTRY_COMPARE(ui.window.findChild<QWidget*>(u"forceReleaseTool"_s)->palette().color(QPalette::ButtonText),
-        themeColors(true).danger);
-    applyTheme(ThemeMode::Light);
+    QVERIFY(isMarkedDestructive(ui.window.findChild<QWidget*>(u"forceReleaseTool"_s)));
 }
 
 void LockListTest::aUuidIsWholeOnALargeScreen()
@@ -270,17 +252,17 @@ void LockListTest::aProblemSelectsItsLocks()
     QVERIFY(ui.waitForRows());
     QVERIFY(!ui.action(ActionId::ForceRelease)->isEnabled());
     ui.action(ActionId::FocusProblems)->trigger();
-    QCOMPARE(ui.shell.focusWidget(), problemsOf(ui.window));
+    QCOMPARE(ui.shell.focusWidget(), answerOf(ui.window));
     const QByteArrayList worst = problemsOf(ui.window)->line(0)->row.problem->keys;
     QCOMPARE(ui.window.details()->lock().value_or(LockRecord()).key, worst.first());
     QCOMPARE(ui.releasedKeys(), worst);
 
-    clickMainAction(ui.window, problemRowOf(ui.window, "import:lock"));
+    clickLine(problemRowOf(ui.window, "import:lock"));
     QCOMPARE(ui.view->currentLock(), ui.fake->lock("import:lock")->id);
-    QCOMPARE(ui.releasedKeys(false), QByteArrayList { "import:lock" });
-    clickMainAction(ui.window, problemRowOf(ui.window, "billing:lock"));
+    QCOMPARE(ui.releasedKeys(), QByteArrayList { "import:lock" });
+    clickLine(problemRowOf(ui.window, "billing:lock"));
     QCOMPARE(ui.view->currentLock(), ui.fake->lock("billing:lock")->id);
-    QCOMPARE(ui.releasedKeys(false), QByteArrayList { "billing:lock" });
+    QCOMPARE(ui.releasedKeys(), QByteArrayList { "billing:lock" });
 
     // Neither a filter nor a collapsed group keeps the lock out of sight.
     groupList(ui.window, ListGrouping::LockGroup);
@@ -294,10 +276,9 @@ void LockListTest::aProblemSelectsItsLocks()
     QVERIFY(!problemsOf(ui.window)->selectedLine());
     QCOMPARE(ui.releasedKeys(), QByteArrayList { "lock:order:10" });
 
-    QTest::mouseDClick(problemsOf(ui.window)->viewport(), Qt::LeftButton, {},
-        lineRect(problemRowOf(ui.window, "import:lock")).center());
+    QTest::mouseDClick(answerOf(ui.window), Qt::LeftButton);
     QCOMPARE(ui.window.pages().current(), ActionId::ShowHistory);
-    QVERIFY(allText(ui.window).contains(u"import:lock"));
+    QVERIFY(allText(ui.window).contains(QLatin1StringView(worst.first())));
 }
 
 void LockListTest::detailsWrapALongKey()
@@ -315,38 +296,6 @@ void LockListTest::detailsWrapALongKey()
     const QFontMetrics metrics = (*label)->fontMetrics();
     QVERIFY((*label)->heightForWidth(width) >= metrics.horizontalAdvance(text) / width * metrics.height());
     ui.keepPictures(u"details-long-key"_s);
-}
-
-void LockListTest::leadsFoldIntoOneLine()
-{
-    ProblemReport report;
-    for (char name = 'a'; name < 'q'; ++name) {
-        const QByteArray key = QByteArray("lock:") + name;
-        report.groups.append({ .pattern = key, .glob = key, .result = GroupResult::Unverified });
-    }
-    const LockTableModel table;
-    const LockTrends trends;
-    ProblemList list(report, table, trends, nullptr);
-    const int line = ProblemLine::heightFor(list.fontMetrics());
-    list.refresh();
-    QCOMPARE(list.sizeHint().height(), line);
-    QVERIFY2(spokenText(list.line(0)).contains(u"16 groups"), qPrintable(spokenText(list.line(0))));
-
-    list.choose();
-    QTest::keyClick(&list, Qt::Key_Return);
-    QVERIFY(list.sizeHint().height() > 5 * line && !list.line(16)->isHidden());
-    QTest::keyClick(&list, Qt::Key_Left);
-    list.refresh();
-    QCOMPARE(list.sizeHint().height(), line);
-
-    // Once the line has gone and returned, it no longer moves the locks below.
-    ProblemList blinking(report, table, trends, nullptr);
-    decltype(report.groups) absent;
-    for (const int height : { line, 0, line, line, line }) {
-        blinking.refresh();
-        QCOMPARE(blinking.sizeHint().height(), height);
-        report.groups.swap(absent);
-    }
 }
 
 void LockListTest::allLocksAreTwoKeysAway()
@@ -454,7 +403,7 @@ void LockListTest::rowsStayUnderARestingPointer()
     stuck.firstSeen = stuck.acquiredAt = steadyNow() - 100h;
     ui.fake->putRecord(stuck);
     ui.fake->remove("lock:cart:1");
-    QTRY_VERIFY_WITH_TIMEOUT(allText(ui.window).contains(u": archive:lock"), listPatience);
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "archive:lock"), listPatience);
     QTRY_VERIFY_WITH_TIMEOUT(ui.rowOf(u"a:lock:first"_s) >= 0 && ui.rowOf(u"archive:lock"_s) >= 0, listPatience);
     QTest::qWait(5500); // longer than any other reason holds the rows
     QMap<QByteArray, int> after = ui.places();
@@ -464,54 +413,6 @@ void LockListTest::rowsStayUnderARestingPointer()
 
     pointAway(*ui.view);
     QTRY_COMPARE_WITH_TIMEOUT(ui.rowOf(u"a:lock:first"_s), 0, listPatience);
-    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "archive:lock"), listPatience);
-}
-
-void LockListTest::bannersMoveNoRowUnderThePointer_data()
-{
-    QTest::addColumn<QSize>("size");
-    QTest::addColumn<QString>("filter");
-    QTest::addColumn<int>("row");
-    QTest::newRow("long list") << QSize(1280, 720) << QString() << 8;
-    QTest::newRow("short list") << QSize(1920, 1080) << u"lock:order:1"_s << 6;
-}
-
-void LockListTest::bannersMoveNoRowUnderThePointer()
-{
-    QFETCH(QSize, size);
-    QFETCH(QString, filter);
-    QFETCH(int, row);
-    ListWindow ui;
-    ui.shell.resize(size);
-    QVERIFY(ui.waitForRows());
-    ui.window.filterBar()->setText(filter);
-    QTRY_VERIFY_WITH_TIMEOUT(filter.isEmpty() || ui.model->liveRowCount() == 10, listPatience);
-    QCoreApplication::processEvents(); // lays the page out
-
-    const QWidget* rows = ui.view->viewport();
-    const auto placeOfRow = [&] { return rows->mapToGlobal(cellCenter(*ui.view, row)).y(); };
-
-    for (const bool appears : { true, false }) {
-        pointAt(*ui.view, cellCenter(*ui.view, row));
-        const int place = placeOfRow();
-        ui.setBanner(appears ? 1 : 0);
-        QCOMPARE(ui.banner->isVisible(), appears);
-        QCOMPARE(placeOfRow(), place);
-        QVERIFY(rows->visibleRegion().contains(cellCenter(*ui.view, row)));
-        ui.keepPictures(u"list-banner-%1-%2"_s.arg(row).arg(int(appears)));
-
-        pointAway(*ui.view);
-        QTRY_VERIFY_WITH_TIMEOUT(appears ? placeOfRow() > place : placeOfRow() < place, listPatience);
-        ui.setBanner(appears ? 1 : 0);
-        QCOMPARE(ui.view->rowViewportPosition(0), 0);
-    }
-
-    // A pointer below the last row is no reason to hide rows.
-    if (!filter.isEmpty()) {
-        pointAt(*ui.view, QPoint(10, rows->height() - 10));
-        ui.setBanner(1);
-        QCOMPARE(ui.view->rowViewportPosition(0), 0);
-    }
 }
 
 void LockListTest::bannersHideNothing_data()
@@ -532,43 +433,35 @@ void LockListTest::bannersHideNothing()
     QVERIFY(ui.waitForRows());
     ui.setBanner(linesBefore);
 
+    const auto leave = qScopeGuard([before = QCursor::pos()] { QCursor::setPos(before); });
     const QWidget* rows = ui.view->viewport();
     const auto keepsAllInSight = [&](int pointed, int lines) {
         const auto placeOfRow = [&] { return rows->mapToGlobal(cellCenter(*ui.view, pointed)); };
-        pointAt(*ui.view, cellCenter(*ui.view, pointed));
-        const int place = placeOfRow().y();
+        const QPoint place = placeOfRow();
+        QCursor::setPos(place);
         ui.setBanner(lines);
         ui.keepPictures(
             u"list-banner-%1-row%2-lines%3"_s.arg(QLatin1StringView(QTest::currentDataTag())).arg(pointed).arg(lines));
-        return placeOfRow().y() == place && ui.shell.childAt(ui.shell.mapFromGlobal(placeOfRow())) == rows
+        return placeOfRow() == place && ui.shell.childAt(ui.shell.mapFromGlobal(place)) == rows
             && (lines == 0 || isWhollyVisible(*ui.banner)) && isWhollyVisible(*ui.window.filterBar()->searchBox())
             && isWhollyVisible(*ui.window.findChild<QWidget*>(u"forceReleaseTool"_s))
-            && isWhollyVisible(*problemsOf(ui.window));
+            && isWhollyVisible(*answerOf(ui.window));
     };
     QVERIFY(keepsAllInSight(0, linesBefore + 1));
 
-    LockRecord stuck;
-    stuck.key = "archive:lock";
-    stuck.token = "7f9c2ba4e88f827d-archive";
-    stuck.firstSeen = stuck.acquiredAt = steadyNow() - 100h;
-    ui.fake->putRecord(stuck);
-    const auto* newProblems = ui.window.findChild<QWidget*>(u"withheldProblems"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(newProblems->isVisible(), listPatience);
-    QVERIFY(keepsAllInSight(0, 4) && isWhollyVisible(*newProblems));
-
-    // The banner stays while the pointer travels to it.
-    const QPoint bannerPlace = ui.banner->mapToGlobal(QPoint());
-    pointAway(*ui.view);
-    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(ui.window)->count(), 4, listPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(ui.model->rowCount(), listedLocks + 1, listPatience);
-    ui.setBanner(4);
-    QCOMPARE(ui.banner->mapToGlobal(QPoint()), bannerPlace);
-
-    // At the end of the list, the banner shrinks, grows over the pointer, and disappears.
+    // At the end of the list, the banner would appear under the pointer, and grow over it.
+    ui.setBanner(0);
     ui.view->scrollToBottom();
     const int last = ui.model->rowCount() - 1;
-    for (const int lines : { 1, 6, 0 })
+    for (const int lines : { 1, 4, 0 })
         QVERIFY2(keepsAllInSight(last, lines), QByteArray::number(lines).constData());
+
+    // The banner stays while the pointer travels to it.
+    QVERIFY(keepsAllInSight(last, 4));
+    const QPoint bannerPlace = ui.banner->mapToGlobal(QPoint());
+    QCursor::setPos(ui.banner->mapToGlobal(ui.banner->rect().center()));
+    ui.setBanner(4);
+    QCOMPARE(ui.banner->mapToGlobal(QPoint()), bannerPlace);
 }
 
 void LockListTest::theCountOfNewLocksAvoidsThePointer()
@@ -634,110 +527,6 @@ void LockListTest::anUnattendedListShowsNewLocks()
     QVERIFY(ui.view->selectedLocks().value(0).token.startsWith("render-3:"));
 }
 
-// No timer runs here, so the lines hold still however slow the machine is.
-void LockListTest::linesHoldStillAndTheSelectionFollows()
-{
-    ProblemReport report;
-    const auto addFirst
-        = [&report](const QByteArray& key) { report.problems.insert(report.problems.begin(), blockingProblemOf(key)); };
-    const LockTableModel table;
-    const LockTrends trends;
-    ProblemList list(report, table, trends, nullptr);
-    addFirst("lock:a");
-    addFirst("lock:b");
-    list.refresh();
-    list.resize(1000, 400);
-    list.setCurrentRow(1);
-
-    addFirst("lock:c");
-    list.refresh();
-    QVERIFY(list.selectedLine() == list.line(2) && spokenText(list.line(2)).contains(u"lock:a"));
-    report.problems.pop_back();
-    list.refresh();
-    QVERIFY(!list.selectedLine() && list.withheldProblems().isEmpty());
-
-    pointAt(list, lineRect(list.line(0)).center());
-    report.problems.erase(report.problems.begin());
-    addFirst("lock:d");
-    list.refresh();
-    QCOMPARE(list.count(), 3);
-    QVERIFY(spokenText(list.line(0)).contains(u"lock:c") && list.line(0)->cells().button == ProblemButton::None);
-    QVERIFY(spokenText(list.line(2)).contains(u"lock:d") && list.withheldProblems().isEmpty());
-
-    pointAway(list);
-    const auto isShown = [&list] {
-        list.refresh();
-        return spokenText(list.line(0)).contains(u"lock:d");
-    };
-    QTRY_VERIFY_WITH_TIMEOUT(isShown(), listPatience);
-}
-
-void LockListTest::newProblemsAreInSightUnderARestingPointer_data()
-{
-    QTest::addColumn<bool>("isClicked");
-    QTest::newRow("click") << true;
-    QTest::newRow("shortcut") << false;
-}
-
-void LockListTest::newProblemsAreInSightUnderARestingPointer()
-{
-    QFETCH(bool, isClicked);
-    const ListWindow ui;
-    QVERIFY(ui.waitForRows());
-    pointAt(*ui.view, cellCenter(*ui.view, 4));
-    const QMap<QByteArray, int> before = ui.places();
-    for (const char* key : { "mail:lock", "report:lock", "backup:lock" }) {
-        LockRecord lock;
-        lock.key = key;
-        lock.token = "7f9c2ba4e88f827d-" + lock.key;
-        lock.firstSeen = lock.acquiredAt = steadyNow() - 1h * (ui.fake->lockCount() + 3);
-        ui.fake->putRecord(lock);
-    }
-
-    auto* banner = ui.window.findChild<QAbstractButton*>(u"withheldProblems"_s);
-    QTRY_VERIFY2_WITH_TIMEOUT(banner->text().contains(u"New problems: 3"), qPrintable(banner->text()), listPatience);
-    QCoreApplication::processEvents(); // lays the page out
-    for (const auto* key : { u"mail:lock", u"report:lock", u"backup:lock" })
-        QVERIFY2(banner->toolTip().contains(QStringView(key)), qPrintable(banner->toolTip()));
-    const ProblemList* problems = problemsOf(ui.window);
-    QVERIFY(banner->isVisible() && banner->width() == banner->sizeHint().width());
-    QVERIFY(banner->mapToGlobal(banner->rect().bottomLeft()).y() < problems->mapToGlobal(QPoint()).y());
-    for (auto place = before.cbegin(); place != before.cend(); ++place)
-        QCOMPARE(ui.places().value(place.key()), place.value());
-    ui.keepPictures(u"list-new-problems"_s);
-
-    if (isClicked) {
-        // The banner waits for the click, although the problems have their lines by then.
-        banner->setAttribute(Qt::WA_UnderMouse);
-        pointAway(*ui.view);
-        QTRY_COMPARE_WITH_TIMEOUT(problems->count(), 6, listPatience);
-        QVERIFY(banner->isVisible());
-        const QString named = banner->text();
-        QTest::mouseClick(banner, Qt::LeftButton);
-        QVERIFY(banner->isHidden() && problems->selectedLine());
-        const QByteArrayList released = ui.releasedKeys();
-        QVERIFY(released.size() == 1 && named.contains(QString::fromLatin1(released.first())));
-    } else {
-        ui.action(ActionId::FocusProblems)->trigger();
-        QCOMPARE(problems->count(), 6);
-        QCOMPARE(problems->selectedLine(), problems->line(0));
-    }
-}
-
-void LockListTest::theNewProblemsBannerIsWholeInItsFirstFrame()
-{
-    const ListWindow ui;
-    QVERIFY(ui.waitForRows());
-    auto* banner = ui.window.findChild<QAbstractButton*>(u"withheldProblems"_s);
-
-    // The text fits only after the trends have made room.
-    banner->setText(u"New problems: 3 \u00b7 Abandoned: backup:lock"_s);
-    banner->show();
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-
-    QCOMPARE(banner->width(), banner->sizeHint().width());
-}
-
 void LockListTest::tooManyLocksAreRefusedWithAReason()
 {
     const WindowFixture ui({ .locks = 10'001 });
@@ -752,24 +541,6 @@ void LockListTest::tooManyLocksAreRefusedWithAReason()
     for (const QString& part : { u"The locks were not selected"_s, u"at most %L1"_s.arg(10'000),
              u"The list has %L1 locks. Use the filter"_s.arg(model->liveRowCount()) })
         QVERIFY2(shown.contains(part), qPrintable(shown));
-}
-
-void LockListTest::aNewLineLeavesNoBlankFrame()
-{
-    ProblemReport report;
-    const LockTableModel table;
-    const LockTrends trends;
-    ProblemList list(report, table, trends, nullptr);
-    list.resize(1000, 400);
-    for (const char* key : { "lock:a", "lock:b" }) {
-        report.problems.push_back(blockingProblemOf(key));
-        QCoreApplication::processEvents();
-        list.refresh();
-    }
-
-    const QImage first = list.viewport()->grab().toImage();
-    list.doItemsLayout();
-    QCOMPARE(first, list.viewport()->grab().toImage());
 }
 
 void LockListTest::aLongHolderIsNotCutBesideAWideToken()

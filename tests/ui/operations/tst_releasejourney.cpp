@@ -181,7 +181,8 @@ void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
     QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*restore, QStringLiteral("Restore"))->isEnabled(), patience);
     buttonIn(*restore, QStringLiteral("Restore"))->click();
     restore->close(); // before the reply
-    QTRY_VERIFY_WITH_TIMEOUT(offer()->isHidden(), patience);
+    QTRY_COMPARE_WITH_TIMEOUT(offer()->text(), u"Restored lock:import:0.", patience);
+    QVERIFY(!buttonIn(*offer(), QStringLiteral("Restore")));
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("1"));
 }
 

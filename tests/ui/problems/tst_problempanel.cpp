@@ -18,7 +18,7 @@
 #include "operations/releaselist.h"
 #include "operations/typedconfirmation.h"
 #include "past/holdspanel.h"
-#include "problems/problempanel.h"
+#include "problems/diagnosequestion.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
 #include "support/buildpaths.h"
@@ -148,14 +148,7 @@ private:
     [[nodiscard]] ProblemLine* row(ProblemKind kind) const { return problemRowOf(*m_tab, kind); }
     [[nodiscard]] Problem problem(ProblemKind kind) const { return row(kind) ? *row(kind)->row.problem : Problem(); }
     void select(ProblemKind kind) const { clickLine(row(kind)); }
-    /// Only the menu offers to release the lock of a live holder.
-    void release(ProblemKind kind) const
-    {
-        if (kind == ProblemKind::Blocking)
-            QVERIFY(triggerRowAction(*m_tab, row(kind), u"Force-release…"_s));
-        else
-            clickMainAction(*m_tab, row(kind));
-    }
+    void release(ProblemKind kind) const { QVERIFY(triggerRowAction(*m_tab, row(kind), u"Force-release…"_s)); }
     [[nodiscard]] TraceFlow& flow() const { return *m_tab->findChild<TraceFlow*>(); }
     [[nodiscard]] ForceReleaseDialog* dialog() const
     {
@@ -224,13 +217,13 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 {
     QTRY_VERIFY_WITH_TIMEOUT(row(ProblemKind::Abandoned), incidentPatience);
     QVERIFY(QTest::qWaitForWindowActive(m_fixture->shell.get()));
-    QTest::keyClick(problemsOf(*m_tab), Qt::Key_F7);
+    QTest::keyClick(answerOf(*m_tab), Qt::Key_F7);
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QCOMPARE(QApplication::focusWidget(), m_fixture->visible("startTrace"));
     keepPicture(*m_fixture->shell, u"problems-consent"_s);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
     QCOMPARE(flow().step(), TraceFlow::Step::Idle);
-    QTest::keyClick(problemsOf(*m_tab), Qt::Key_F7);
+    QTest::keyClick(answerOf(*m_tab), Qt::Key_F7);
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return); // Cancel
@@ -240,7 +233,9 @@ void ProblemPanelTest::diagnoseAsksBeforeItTraces()
 
 void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
 {
-    const auto offersDiagnose = [](const ProblemLine& line) { return line.cells().button == ProblemButton::Diagnose; };
+    const auto offersDiagnose = [this](const ProblemLine& line) {
+        return line.cells().button == ProblemButton::Diagnose && problemsOf(*m_tab)->row(&line) > 0;
+    };
     QTRY_VERIFY_WITH_TIMEOUT(findLine(*m_tab, offersDiagnose), incidentPatience);
     keepPicture(*m_fixture->shell, u"problems-offer"_s);
     QCOMPARE(m_server->monitorCalls(), 0);
@@ -248,7 +243,7 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
     const QObject observer;
     connect(&flow(), &TraceFlow::changed, &observer, [this, whileTracing] {
         if (flow().step() == TraceFlow::Step::Running)
-            *whileTracing += namesIn(*m_tab->findChild<ProblemPanel*>());
+            *whileTracing += namesIn(*answerOf(*m_tab)) + spokenProblems(*m_tab);
     });
     clickMainAction(*m_tab, findLine(*m_tab, offersDiagnose));
     QTRY_COMPARE_WITH_TIMEOUT(flow().step(), TraceFlow::Step::AwaitingConsent, incidentPatience);
@@ -269,7 +264,8 @@ void ProblemPanelTest::diagnoseExplainsAllThreeProblems()
     QCOMPARE(row(ProblemKind::Blocking)->cells().buttonText, u"History"_s);
     QCOMPARE(problem(ProblemKind::Abandoned).keys.size(), stagedChunks);
     QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->line(2), row(ProblemKind::Abandoned), incidentPatience);
-    QTRY_COMPARE_WITH_TIMEOUT(problemsOf(*m_tab)->count(), 3, incidentPatience); // no lead repeats a problem
+    const auto isLead = [](const ProblemLine& line) { return line.rank == AnswerRank::Lead; };
+    QTRY_VERIFY_WITH_TIMEOUT(!findLine(*m_tab, isLead), incidentPatience); // no lead repeats a problem
 }
 
 void ProblemPanelTest::rowsAndDetailsHaveTheSameVerdict()
@@ -420,7 +416,7 @@ void ProblemPanelTest::aProblemOpensItsEvidence()
         QVERIFY(std::ranges::any_of(shown.story,
             [&key](const StoryEvent& event) { return event.key == key && event.step == StoryStep::Refused; }));
         keepPicture(*m_fixture->shell, u"story-"_s + problemKindName(kind));
-        QVERIFY(m_fixture->click("leaveStory") && problemsOf(*m_tab)->isVisible());
+        QVERIFY(m_fixture->click("leaveStory") && answerOf(*m_tab)->isVisible());
     }
     const QString page = visibleText(*openTrace(*m_tab));
     QVERIFY2(page.contains(u"transfer-a (127.0.0.1:"), qPrintable(page));
@@ -524,7 +520,6 @@ void ProblemPanelTest::nothingOverlaps()
 
 void ProblemPanelTest::aBatchNeedsItsConfirmation()
 {
-    QCOMPARE(row(ProblemKind::Abandoned)->cells().buttonText, u"Force-release 30…"_s);
     release(ProblemKind::Abandoned);
     QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->review().allLooked(), incidentPatience);
     QCOMPARE(dialog()->review().count(), stagedChunks);
@@ -600,21 +595,22 @@ void ProblemPanelTest::aHealthyServerIsOneLine()
     const ShellFixture other;
     const DeploymentTab* tab = other.shell->openAddress({ m_server->cli.server().spec() });
     QTRY_COMPARE_WITH_TIMEOUT(tab->model()->rowCount(), 1, incidentPatience);
-    const auto* panel = tab->findChild<ProblemPanel*>();
+    const AnswerLine* panel = answerOf(*tab);
     QTRY_VERIFY2_WITH_TIMEOUT(namesIn(*panel).contains(u"Checking…"), qPrintable(namesIn(*panel)), incidentPatience);
     QVERIFY(panel->height() < 3 * panel->fontMetrics().height());
     keepPicture(*other.shell, u"problems-none"_s);
 
     // Without a trace, the Overview cannot know that there is no deadlock.
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, incidentPatience);
-    QVERIFY(tab->summary().tally.state != ProblemTally::State::Complete);
-    tab->findChild<ProblemPanel*>()->diagnoseNow();
+    QVERIFY(tab->summary().tally.state != ProblemTally::State::Complete && panel->tone() == Tone::Neutral);
+    tab->findChild<DiagnoseQuestion*>()->diagnoseNow();
     auto* trace = tab->findChild<TraceFlow*>();
     QTRY_VERIFY_WITH_TIMEOUT(trace->report() && trace->report()->durationMs > 2000, incidentPatience);
     QVERIFY(trace->request().duration == std::chrono::seconds(70));
     trace->finishEarly();
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().tally.state, ProblemTally::State::Complete, incidentPatience);
-    QVERIFY2(namesIn(*panel).contains(u"No problems found."), qPrintable(namesIn(*panel)));
+    QVERIFY2(panel->accessibleName().startsWith(u"No problems found"), qPrintable(panel->accessibleName()));
+    QCOMPARE(panel->tone(), Tone::Positive);
 }
 
 void ProblemPanelTest::anOldSilentHoldIsALead()

@@ -2,8 +2,8 @@
 #include "deployment/traceflow.h"
 #include "lockdetails/lockdetailspanel.h"
 #include "past/recordingkeeper.h"
+#include "problems/diagnosequestion.h"
 #include "problems/incidentfile.h"
-#include "problems/problempanel.h"
 #include "support/buildpaths.h"
 #include "support/tracefixture.h"
 #include "trace/tracefindingcard.h"
@@ -32,7 +32,7 @@ void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
     const ShellFixture window;
     DeploymentTab* tab = window.shell->openAddress({ server.server->tcpSpec() });
     QTRY_COMPARE_WITH_TIMEOUT(tab->summary().health, TabHealth::Live, patience);
-    tab->findChild<ProblemPanel*>()->diagnoseNow();
+    tab->findChild<DiagnoseQuestion*>()->diagnoseNow();
     const auto row = [tab] { return problemRowOf(*tab, "uploads"); };
     QTRY_VERIFY_WITH_TIMEOUT(row() && row()->row.problem->rule == Rule::NoFreePermit, patience);
     tab->findChild<TraceFlow*>()->finishEarly();
@@ -49,7 +49,7 @@ void TracedProblemsTest::anExhaustedSemaphoreIsInEveryView()
     QTRY_VERIFY_WITH_TIMEOUT(tab->details()->lock().value_or(LockRecord()).firstSeen > firstSeen, patience);
     keepPicture(*window.shell, u"semaphore-row"_s);
 
-    clickMainAction(*tab, row());
+    QVERIFY(triggerRowAction(*tab, row(), u"History"_s));
     QTRY_VERIFY(tab->findChild<TraceFindingCard*>());
     QCOMPARE(tab->findChild<TraceFindingCard*>()->accessibleName(), u"Blocking"_s);
     keepPicture(*window.shell, u"semaphore-evidence"_s);

@@ -23,13 +23,16 @@ inline QStringList overlapsIn(const QWidget& root)
     });
     const auto* area = qobject_cast<QAbstractScrollArea*>(root.parentWidget());
     const bool scrolls = area && area->viewport() == &root;
+    const auto floats = [](const QWidget* child) {
+        return child->inherits("lockscope::BannerArea") || child->inherits("lockscope::ProblemList");
+    };
     QStringList found;
     for (qsizetype i = 0; i < children.size(); ++i) {
         const QWidget* child = children.at(i);
         if (!scrolls && !root.rect().contains(child->geometry()))
             found += nameOf(child) + QStringLiteral(" exceeds ") + nameOf(&root);
-        for (qsizetype j = 0; j < i; ++j) {
-            if (child->geometry().intersects(children.at(j)->geometry()))
+        for (qsizetype j = 0; j < i && !floats(child); ++j) {
+            if (!floats(children.at(j)) && child->geometry().intersects(children.at(j)->geometry()))
                 found += nameOf(child) + QStringLiteral(" covers ") + nameOf(children.at(j));
         }
         found += overlapsIn(*child);

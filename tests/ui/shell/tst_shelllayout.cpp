@@ -93,7 +93,7 @@ void ShellLayoutTest::tabFollowsTheLayout()
     QTRY_VERIFY(ShellFixture::select(tab, "migrations:lock"));
     fixture.action(ActionId::CopyLink)->trigger();
     QVERIFY(QTest::qWaitForWindowActive(fixture.shell.get()));
-    QTRY_VERIFY(fixture.visible("problemList"));
+    QTRY_VERIFY(fixture.visible("showAnswer"));
     QWidget* first = fixture.visible("newTabButton");
     first->setFocus();
     QList<QWidget*> stops;
@@ -109,7 +109,7 @@ void ShellLayoutTest::tabFollowsTheLayout()
     QCOMPARE(stops.first()->property("text").toString(), u"Enable writes"_s);
     const QList<qsizetype> places { placeOf(fixture.visible("focusTableButton")),
         placeOf(tab->findChild<BannerArea*>()), placeOf(fixture.visible("diagnoseTool")),
-        placeOf(fixture.visible("problemList")), placeOf(tab->filterBar()->searchBox()), placeOf(tab->view()),
+        placeOf(fixture.visible("showAnswer")), placeOf(tab->filterBar()->searchBox()), placeOf(tab->view()),
         placeOf(tab->details()), placeOf(tab->statusBar()), stops.size() - 1 };
     QVERIFY2(std::ranges::is_sorted(places), qPrintable(QDebug::toString(places) + QDebug::toString(stops)));
 }

@@ -12,7 +12,7 @@
 #include "locktable/locktableview.h"
 #include "operations/forcereleasedialog.h"
 #include "past/holdspanel.h"
-#include "problems/problempanel.h"
+#include "problems/diagnosequestion.h"
 #include "story/searchresults.h"
 #include "story/storypage.h"
 #include "story/storyview.h"
@@ -209,7 +209,7 @@ void StoryPageTest::aNameLeadsToAnExpiryWithoutATrace()
 
 void StoryPageTest::aTracedDoubleRunSurvivesInTheRecording()
 {
-    m_tab->findChild<ProblemPanel*>()->diagnoseNow();
+    m_tab->findChild<DiagnoseQuestion*>()->diagnoseNow();
     QVERIFY(m_server->waitUntilMonitored());
     runTwice();
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(*m_tab, QByteArray(key)), patience);
@@ -425,7 +425,7 @@ void StoryPageTest::detailsExplainAProblemWithoutALock()
     const auto row = [this] {
         return findLine(*m_tab, [](const ProblemLine& line) { return line.row.problem && line.row.locks.isEmpty(); });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(row() && problemsOf(*m_tab)->isVisible(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(row() && answerOf(*m_tab)->isVisible(), patience);
     clickLine(row());
     QVERIFY(m_tab->details()->isVisible());
     QVERIFY2(allText(*m_tab->details()).contains(u"Lost: "_s + QLatin1StringView(key)),

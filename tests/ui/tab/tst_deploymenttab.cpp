@@ -13,7 +13,6 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "operations/heldlocksquestion.h"
-#include "problems/problempanel.h"
 #include "server/serverpage.h"
 #include "support/testsupport.h"
 #include "tab/statusitem.h"
@@ -578,9 +577,7 @@ void DeploymentTabTest::theTableBeginsNearTheTop()
     QTRY_VERIFY(fixture.window.model()->rowCount() > 0);
     const LockTableView* view = fixture.window.view();
     const QPoint top = view->viewport()->mapTo(&fixture.window, QPoint(0, view->rowViewportPosition(0)));
-    const int lines = problemsOf(fixture.window)->isVisible() ? problemsOf(fixture.window)->height() : 0;
-    QVERIFY2(top.y() - lines - fixture.window.findChild<ProblemPanel*>()->height() <= 130,
-        qPrintable(QString::number(top.y())));
+    QVERIFY2(top.y() - answerOf(fixture.window)->height() <= 130, qPrintable(QString::number(top.y())));
 }
 
 void DeploymentTabTest::stuckLocksAreOneClickAway()

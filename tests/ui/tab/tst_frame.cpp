@@ -5,7 +5,6 @@
 #include "families/familyregistry.h"
 #include "locktable/familydelegate.h"
 #include "locktable/filterbar.h"
-#include "problems/problempanel.h"
 #include "support/buildpaths.h"
 #include "tab/pagelist.h"
 #include "tab/statusitem.h"
@@ -37,27 +36,15 @@ qsizetype coloredRowsOf(const QWidget& tab)
 {
     qsizetype colored = 0;
     for (int i = 0; const ProblemLine* line = problemsOf(tab)->line(i); ++i)
-        colored += line->tone() != Tone::Neutral ? 1 : 0;
+        colored += line->tone() >= Tone::Warning ? 1 : 0;
     return colored;
 }
 
-/// The texts of the problem rows that are wider than their place, or that cover another text.
-QStringList cutLabelsOf(const ProblemList& list)
+/// Gives the list the entries of the report.
+void showReportIn(ProblemList& list, LockOutline& outline, const ProblemReport& report)
 {
-    QStringList cut;
-    for (int i = 0; const ProblemLine* line = list.line(i); ++i) {
-        int right = 0;
-        const QRect rect = list.visualItemRect(line);
-        for (const auto labels = line->isHidden() ? QList<ProblemColumns::Label>() : list.labelsOf(*line, rect);
-             const ProblemColumns::Label& label : labels) {
-            const QFontMetrics metrics(list.columns().fontOf(label.style));
-            const bool isWhole = metrics.elidedText(label.text, Qt::ElideMiddle, label.rect.width()) == label.text;
-            if (!isWhole || label.rect.left() <= right || label.rect.right() > rect.right())
-                cut += label.text;
-            right = label.rect.right();
-        }
-    }
-    return cut;
+    outline.update({ report, {}, {} });
+    list.setEntries(answerEntries({ outline, report, {}, { .state = ProblemTally::State::Incomplete } }));
 }
 
 /// A lock without a TTL, which has been held for so long that it is abandoned.
@@ -129,15 +116,14 @@ private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
     void theCountEqualsTheColoredRows();
     void anEndedProblemTurnsGrayUnderThePointer();
-    void noProblemLabelIsCut_data();
-    void noProblemLabelIsCut();
-    void theToolbarIsOneRow_data() { noProblemLabelIsCut_data(); }
+    void everyEntryNamesItsLockInOneLine_data();
+    void everyEntryNamesItsLockInOneLine();
+    void theToolbarIsOneRow_data() { everyEntryNamesItsLockInOneLine_data(); }
     void theToolbarIsOneRow();
     void columnsFitTheirContents();
     void theStatusItemNamesEachGap_data();
     void theStatusItemNamesEachGap();
     void anEmptyServerPointsToNoTooltip();
-    void aBlinkingNoticeDoesNotMoveTheList();
     void aWrongPasswordIsSaid();
     void everyShortcutWorksWithoutAMenu();
 };
@@ -180,38 +166,39 @@ void FrameTest::theCountEqualsTheColoredRows()
         qPrintable(spokenProblems(*live.window)), framePatience);
     QVERIFY(live.settle());
     QCOMPARE(coloredRowsOf(*live.window), live.window->summary().tally.problems);
-    QVERIFY2(spokenProblems(*live.window).contains(u"ended problem"), qPrintable(spokenProblems(*live.window)));
+    QVERIFY2(findLine(*live.window, [](const ProblemLine& line) { return line.rank == AnswerRank::Past; }),
+        qPrintable(spokenProblems(*live.window)));
     keepLaidOutPicture(live.host->shell, u"frame-restarted"_s);
 }
 
 void FrameTest::anEndedProblemTurnsGrayUnderThePointer()
 {
     ProblemReport report = reportOfAllKinds();
-    const LockTableModel table;
     const LockTrends trends;
-    ProblemList list(report, table, trends, nullptr);
-    list.resize(1200, 400);
-    list.refresh();
-    const QByteArray id = list.line(1)->row.id;
-    QVERIFY(list.line(1)->tone() != Tone::Neutral);
+    LockOutline outline;
+    ProblemList list(report, trends, nullptr);
+    showReportIn(list, outline, report);
+    const OutlineRow first = list.line(0)->row;
+    QVERIFY(list.line(0)->tone() != Tone::Neutral);
 
-    pointAt(list, lineRect(list.line(1)).center());
-    report.problems.at(1).resolve(Resolution::HoldEnded, 1'700'000'060'000);
-    list.refresh();
-    QCOMPARE(list.line(1)->row.id, id);
-    QCOMPARE(list.line(1)->tone(), Tone::Neutral);
-    QCOMPARE(list.line(1)->cells().verdict, u"Ended"_s);
-    QCOMPARE(list.line(1)->cells().button, ProblemButton::History);
+    list.setAimedAt(true);
+    std::ranges::find(report.problems, first.problem->keys, &Problem::keys)
+        ->resolve(Resolution::HoldEnded, 1'700'000'060'000);
+    showReportIn(list, outline, report);
+    QCOMPARE(list.line(0)->row.id, first.id);
+    QCOMPARE(list.line(0)->tone(), Tone::Neutral);
+    QCOMPARE(list.line(0)->cells().verdict, u"Ended"_s);
+    QCOMPARE(list.line(0)->cells().button, ProblemButton::History);
 }
 
-void FrameTest::noProblemLabelIsCut_data()
+void FrameTest::everyEntryNamesItsLockInOneLine_data()
 {
     QTest::addColumn<QLocale>("language");
     QTest::newRow("English") << QLocale(QLocale::English);
     QTest::newRow("Chinese") << QLocale(u"zh_CN"_s);
 }
 
-void FrameTest::noProblemLabelIsCut()
+void FrameTest::everyEntryNamesItsLockInOneLine()
 {
     QFETCH(const QLocale, language);
     const auto spoken = speak(language);
@@ -220,24 +207,20 @@ void FrameTest::noProblemLabelIsCut()
     QTRY_COMPARE(ui.window.width(), 1280);
 
     const ProblemReport report = reportOfAllKinds();
-    const LockTableModel table;
     const LockTrends trends;
-    ProblemList list(report, table, trends, nullptr);
+    LockOutline outline;
+    ProblemList list(report, trends, nullptr);
     list.resize(ui.window.pages().stack()->width(), 400);
-    list.refresh();
-    list.setLeadsExpanded(true);
+    showReportIn(list, outline, report);
     keepPicture(list, u"frame-rows-"_s + language.name());
-    QCOMPARE(list.count(), 8);
-    QVERIFY2(cutLabelsOf(list).isEmpty(), qPrintable(cutLabelsOf(list).join(u'\n')));
+    QCOMPARE(list.count(), 7);
 
-    // No cell is left out either: the verdict, the pattern, the count, who, how long, and the button.
-    QCOMPARE(list.labelsOf(*list.line(2), list.visualItemRect(list.line(2))).size(), 6);
-
-    // A narrow list leaves out columns, and shortens only keys.
-    list.resize(640, 400);
-    keepPicture(list, u"frame-rows-narrow-"_s + language.name());
-    const QStringList cut = cutLabelsOf(list);
-    QCOMPARE(cut.filter(u"lock:"_s), cut);
+    for (int i = 0; const ProblemLine* line = list.line(i); ++i) {
+        const QString text = line->cells().verdict + u"      "_s + line->cells().sentence;
+        QVERIFY2(text.contains(u"lock:"), qPrintable(text));
+        QVERIFY2(
+            list.fontMetrics().horizontalAdvance(text) < list.width() - 200, qPrintable(text)); // beside its buttons
+    }
 }
 
 void FrameTest::theToolbarIsOneRow()
@@ -251,8 +234,7 @@ void FrameTest::theToolbarIsOneRow()
     QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(ui.window, "billing:lock") && ui.select("billing:lock"), framePatience);
 
     QList<QWidget*> parts { ui.window.filterBar() };
-    for (const auto* name :
-        { "trendRate", "trendBlocked", "grouping", "diagnoseTool", "acquireTool", "forceReleaseTool" })
+    for (const auto* name : { "trendRate", "trendBlocked", "diagnoseTool", "acquireTool", "forceReleaseTool" })
         parts += ui.window.findChild<QWidget*>(QString::fromLatin1(name));
     const auto middleOf = [&ui](const QWidget* part) { return part->mapTo(&ui.shell, part->rect().center()).y(); };
     for (const QWidget* part : std::as_const(parts)) {
@@ -264,8 +246,6 @@ void FrameTest::theToolbarIsOneRow()
     const auto* search = ui.window.filterBar()->findChild<QLineEdit*>();
     QVERIFY(search->fontMetrics().horizontalAdvance(search->placeholderText()) + 12 <= search->width());
     QTRY_VERIFY2(overlapsIn(ui.shell).isEmpty(), qPrintable(overlapsIn(ui.shell).join(u'\n')));
-    QVERIFY2(
-        cutLabelsOf(*problemsOf(ui.window)).isEmpty(), qPrintable(cutLabelsOf(*problemsOf(ui.window)).join(u'\n')));
     QCOMPARE(ui.shell.size(), QSize(1280, 720));
     keepLaidOutPicture(ui.shell, u"frame-toolbar-"_s + language.name());
 }
@@ -389,31 +369,9 @@ void FrameTest::anEmptyServerPointsToNoTooltip()
     live.host->shell.resize(1280, 720);
     QVERIFY(live.settle());
     QTRY_COMPARE_WITH_TIMEOUT(
-        live.part<QLabel>("problemSummary")->text(), u"No lock activity has been seen."_s, framePatience);
+        answerOf(*live.window)->accessibleName(), u"No activity: No lock activity has been seen."_s, framePatience);
     QCOMPARE(live.part<StatusItem>()->text(), u"Live"_s);
     keepLaidOutPicture(live.host->shell, u"frame-empty"_s);
-}
-
-void FrameTest::aBlinkingNoticeDoesNotMoveTheList()
-{
-    WindowFixture ui;
-    ui.shell.resize(900, 600);
-    QVERIFY(ui.settle());
-    auto* panel = ui.window.findChild<ProblemPanel*>();
-    const auto listTopWith = [&](const QString& notice) {
-        panel->setBesideRows(true, notice);
-        for (int level = 0; level < 5; ++level) // each layout asks its parent's
-            QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-        return ui.window.view()->mapTo(&ui.shell, QPoint()).y();
-    };
-
-    int top = listTopWith({});
-    for (const QString& notice : { u"lock:mail is quiet"_s, u"a notice that wraps, "_s.repeated(12) }) {
-        QVERIFY(listTopWith(notice) > top);
-        top = listTopWith(notice);
-        QCOMPARE(listTopWith({}), top);
-        QCOMPARE(listTopWith(notice), top);
-    }
 }
 
 void FrameTest::aWrongPasswordIsSaid()

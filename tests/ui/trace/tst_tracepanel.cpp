@@ -8,7 +8,7 @@
 #include "lockdetails/lockdetailspanel.h"
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
-#include "problems/problempanel.h"
+#include "problems/answerline.h"
 #include "story/storyview.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
@@ -523,7 +523,7 @@ void TracePanelTest::hidesResultsInPresentationModeAndHistory()
     QTRY_VERIFY_WITH_TIMEOUT(showsHolder(), tracePatience);
     auto* session = ui.window.findChild<Session*>();
     session->showMoment(PastMoment { QDateTime::currentMSecsSinceEpoch() - 1, ui.window.status(), {} });
-    QVERIFY(ui.window.findChild<ProblemPanel*>()->isHidden() && !action->isEnabled());
+    QVERIFY(ui.window.findChild<AnswerLine*>()->isHidden() && !action->isEnabled());
     session->showMoment({});
     QVERIFY(showsHolder());
 

@@ -8,7 +8,6 @@
 #include "operations/forcereleasecontroller.h"
 #include "problems/groupdeclarer.h"
 #include "problems/normalgroupdialog.h"
-#include "problems/problempanel.h"
 #include "shell/deploymenttabbar.h"
 #include "support/buildpaths.h"
 #include "support/contendedlock.h"
@@ -69,7 +68,7 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
     void groupsShowTheirActivity();
-    void aProblemWithoutALineIsNamed();
+    void aProblemIsNamedWhileTheRowsHoldStill();
     void aLeaderIsDeclaredAndTheDeclarationIsUndone();
     void everyViewHasTheSameCount();
     void stoppedWorkersAreObvious();
@@ -131,15 +130,14 @@ void MonitorTest::groupsShowTheirActivity()
     QTRY_VERIFY_WITH_TIMEOUT(status(u"lock:poller"_s).endsWith(u"1 held"), patience);
 }
 
-void MonitorTest::aProblemWithoutALineIsNamed()
+void MonitorTest::aProblemIsNamedWhileTheRowsHoldStill()
 {
     pointAt(*m_tab->view(), cellCenter(*m_tab->view(), 0));
     m_poller->startWaiter();
     m_importer->startWaiter();
-    const auto* banner = m_tab->findChild<QAbstractButton*>(u"withheldProblems"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(banner->isVisible() && banner->text().contains(u"lock:"), patience);
+    const AnswerLine* answer = answerOf(*m_tab);
+    QTRY_VERIFY_WITH_TIMEOUT(answer->tone() == Tone::Warning && answer->accessibleName().contains(u"lock:"), patience);
     pointAway(*m_tab->view());
-    QTRY_VERIFY_WITH_TIMEOUT(banner->isHidden(), patience);
 }
 
 void MonitorTest::aLeaderIsDeclaredAndTheDeclarationIsUndone()
@@ -199,8 +197,7 @@ void MonitorTest::stoppedWorkersAreObvious()
         return text.name() == u"lock:order:*" && text.note().startsWith(u"Quiet since ");
     };
     QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(pane->rows(), isQuiet), patience);
-    QTRY_VERIFY_WITH_TIMEOUT(
-        allText(*m_tab->findChild<ProblemPanel*>()).contains(u"No lock has been acquired since "), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(spokenProblems(*m_tab).contains(u"No lock has been acquired since "), patience);
     ProblemTally calm = m_tab->summary().tally;
     calm.problems = 0;
     QVERIFY(!tallySentence(calm).contains(u"No problems"));

@@ -21,7 +21,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int messageIconSize = 18;
+constexpr int messageIconSize = 16;
 constexpr int narrowStrip = 200;
 
 } // namespace
@@ -60,6 +60,7 @@ QString toneIcon(Tone tone)
 
 MessageStrip::MessageStrip(QWidget* parent)
     : QFrame(parent)
+    , m_texts(new QVBoxLayout)
     , m_icon(new QLabel(this))
     , m_text(textLabel({}, this))
     , m_detail(textLabel({}, this))
@@ -76,22 +77,33 @@ MessageStrip::MessageStrip(QWidget* parent)
         Q_EMIT closed();
     });
 
-    auto* texts = new QVBoxLayout;
-    texts->setSpacing(2);
-    addParts(texts, { m_text, m_detail });
-    addParts(paddedLayout<QHBoxLayout>(this, { 14, 8, 10, 8 }, 10),
-        { { m_icon, 0, Qt::AlignTop }, { new AsideLayout(texts, m_buttons), 1 }, { m_close, 0, Qt::AlignTop } });
+    m_texts->setSpacing(2);
+    addParts(m_texts, { m_text, m_detail });
+    addParts(paddedLayout<QHBoxLayout>(this, { 12, 8, 10, 8 }, 10),
+        { { m_icon, 0, Qt::AlignTop }, { new AsideLayout(m_texts, m_buttons), 1 }, { m_close, 0, Qt::AlignTop } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     hide();
 }
 
 void MessageStrip::showMessage(Tone tone, const QString& text, const QString& detail)
 {
-    m_tone = tone;
-    m_text->setText(text);
-    m_detail->setText(detail);
-    m_detail->setVisible(!detail.isEmpty());
-    setAccessibleName(detail.isEmpty() ? text : text + QStringLiteral(" ") + detail);
+    const bool joinsWarning = m_keepsWarnings && tone == Tone::Positive && isAlarming();
+    if (!joinsWarning) {
+        m_tone = tone;
+        m_text->setText(text);
+        m_ownDetail = detail;
+    }
+
+    const QString shownDetail = joinsWarning ? QString(m_ownDetail + u'\n' + text).trimmed() : detail;
+    m_detail->setText(shownDetail);
+    m_detail->setVisible(!shownDetail.isEmpty());
+    setAccessibleName(shownDetail.isEmpty() ? m_text->text() : QString(m_text->text() + u' ' + shownDetail));
+    if (m_isFloating) {
+        QFont weight;
+        weight.setBold(!shownDetail.isEmpty());
+        m_text->setFont(weight);
+    }
+
     updateIcon();
     update();
     show();
@@ -136,6 +148,10 @@ QPushButton* MessageStrip::addButton(const QString& text)
 
 void MessageStrip::setClosable(bool closable) { m_close->setVisible(closable); }
 
+void MessageStrip::addHeading(QWidget* heading) { m_texts->insertWidget(0, heading); }
+
+void MessageStrip::setFloating() { m_isFloating = true; }
+
 QSize MessageStrip::sizeHint() const
 {
     // Layouts never make it higher than this: it must do for a text that wraps more often than in the usual width.
@@ -146,10 +162,15 @@ QSize MessageStrip::sizeHint() const
 
 void MessageStrip::paintEvent(QPaintEvent*)
 {
-    const ThemeColors& colors = currentColors();
+    if (m_isFloating)
+        return;
+
+    constexpr int radius = 6;
     QPainter painter(this);
-    painter.fillRect(rect(), colors.ground(m_tone));
-    painter.fillRect(QRect(0, 0, 4, height()), colors.tone(m_tone));
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(currentColors().ground(m_tone));
+    painter.drawRoundedRect(rect(), radius, radius);
 }
 
 void MessageStrip::changeEvent(QEvent* event)

@@ -10,6 +10,7 @@ class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QToolButton;
+class QVBoxLayout;
 
 namespace lockscope {
 
@@ -33,6 +34,12 @@ public:
     /// A button at the end; owned by the strip.
     QPushButton* addButton(const QString& text);
     void setClosable(bool closable);
+    void addHeading(QWidget* heading); ///< above the text; takes ownership
+    /// For a strip on a card of its own: it has no background, and its text is bold above a detail.
+    void setFloating();
+    /// A success then does not replace a warning that the user has not closed, but becomes its last line.
+    void setKeepsWarnings() { m_keepsWarnings = true; }
+    [[nodiscard]] bool isAlarming() const { return !isHidden() && (m_tone == Tone::Warning || m_tone == Tone::Danger); }
     [[nodiscard]] QSize sizeHint() const override;
 
 Q_SIGNALS:
@@ -47,6 +54,10 @@ private:
     void updateIcon();
 
     Tone m_tone = Tone::Info;
+    bool m_isFloating = false;
+    bool m_keepsWarnings = false;
+    QString m_ownDetail; // without the line of a later success
+    QVBoxLayout* m_texts = nullptr;
     QLabel* m_icon = nullptr;
     QLabel* m_text = nullptr;
     QLabel* m_detail = nullptr;

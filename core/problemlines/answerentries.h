@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "problemlines/lockoutline.h"
+#include "trends/activitytable.h"
+
+// What the window's answer line says, and in which order. Pure functions and values, for any thread.
+namespace lockscope {
+
+/// How much an entry matters, in ascending order.
+enum class AnswerRank : quint8 {
+    Past, ///< a problem that is over
+    Hint,
+    Status, ///< how far the assessment has come
+    WarningHint,
+    Quiet,
+    Lead, ///< also a remark
+    Waiting,
+    Slowdown,
+    Cause, ///< a trace has explained why clients wait
+    Standstill, ///< no lock at all is acquired
+    Warning,
+    Blocking,
+    Unknown, ///< the server cannot be seen, so no other entry is known to be current
+};
+
+/// What an entry says if it is neither a problem nor a lead. Texts are translated plain text.
+struct AnswerNote {
+    enum class Target : quint8 { None, Group, Server, Hint };
+
+    QString title {};
+    QString sentence {};
+    Target target = Target::None; ///< what Show opens
+    QByteArray firstKey {}; ///< of the group
+    bool hasOtherKeys = false;
+    bool isAllClear = false; ///< the assessment is complete, and has found nothing
+};
+
+struct AnswerEntry {
+    AnswerRank rank = AnswerRank::Status;
+    OutlineRow row {}; ///< of a note, only the id and the place are set
+    AnswerNote note {};
+
+    [[nodiscard]] bool isNote() const { return !row.problem && !row.lead; }
+};
+
+/// The references are used only during answerEntries().
+struct AnswerReading {
+    const LockOutline& outline;
+    const ProblemReport& report;
+    const ActivityTable& activity;
+    ProblemTally tally {};
+    Coverage listCoverage = Coverage::complete();
+    QList<AnswerEntry> hints {};
+    bool isTracing = false;
+    bool hidesNames = false; ///< of clients and servers
+};
+
+/// The worst entry comes first, and there is always one.
+[[nodiscard]] QList<AnswerEntry> answerEntries(const AnswerReading& reading);
+
+} // namespace lockscope

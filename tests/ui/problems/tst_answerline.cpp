@@ -1,0 +1,410 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "audit/restoredialog.h"
+#include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
+#include "locktable/filterbar.h"
+#include "operations/forcereleasecontroller.h"
+#include "problems/diagnosequestion.h"
+#include "support/buildpaths.h"
+#include "tab/bannerarea.h"
+#include "tab/pagelist.h"
+#include "trends/activitypane.h"
+#include "trends/groupmetricsmodel.h"
+#include "trends/groupmetricsview.h"
+#include "ui/listrows.h"
+#include "ui/livewindow.h"
+#include "ui/onscreen.h"
+#include "ui/windowfixture.h"
+
+#include <QAccessible>
+#include <QApplication>
+#include <QLineEdit>
+#include <QScopeGuard>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace lockscope {
+
+namespace {
+
+constexpr int answerPatience = 60'000;
+
+/// Notes where the list's rows begin, whenever they are painted.
+class ListEdgeWatch final : public QObject {
+public:
+    explicit ListEdgeWatch(QWidget& rows) { rows.installEventFilter(this); }
+    QSet<int> tops;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        const auto* rows = qobject_cast<QWidget*>(watched);
+        if (event->type() == QEvent::Paint)
+            tops += rows->mapTo(rows->window(), QPoint()).y();
+        return false;
+    }
+};
+
+/// A ProblemList of problems that the test makes up.
+struct MadeUpAnswers {
+    void add(const QByteArray& key, TraceSeverity severity = TraceSeverity::Warning)
+    {
+        LockRecord lock;
+        lock.key = key;
+        Problem problem = Problem::of(Rule::NoHandover, severity, TraceCertainty::Observed);
+        problem.keys = { key };
+        problem.locks = { lock };
+        report.problems.insert(report.problems.begin(), problem);
+        refresh();
+    }
+    void refresh()
+    {
+        outline.update({ report, {}, {} });
+        list.setEntries(answerEntries({ outline, report, {}, { .state = ProblemTally::State::Incomplete } }));
+    }
+    [[nodiscard]] bool says(int index, QStringView key) const { return spokenText(list.line(index)).contains(key); }
+
+    ProblemReport report;
+    LockTrends trends;
+    LockOutline outline;
+    ProblemList list { report, trends, nullptr };
+};
+
+void abandonLock(FakeDeployment& server, const QByteArray& key)
+{
+    LockRecord lock;
+    lock.key = key;
+    lock.token = "7f9c2ba4e88f827d-" + key;
+    lock.firstSeen = lock.acquiredAt = steadyNow() - 1h * (server.lockCount() + 3);
+    server.putRecord(lock);
+}
+
+QStringList& spokenNews()
+{
+    static QStringList news;
+    return news;
+}
+
+void noteSpokenNews(QAccessibleEvent* event)
+{
+#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
+    const bool isNews = event->type() == QAccessible::Announcement;
+#else
+    const bool isNews = event->type() == QAccessible::Alert;
+#endif
+    if (isNews)
+        spokenNews() += event->accessibleInterface()->text(QAccessible::Name);
+}
+
+/// Releases the selected lock with the keyboard.
+bool releaseByKeyboard(DeploymentTab& tab)
+{
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
+    const QPointer<ForceReleaseDialog> dialog = tab.forceRelease()->dialog();
+    if (!dialog || !QTest::qWaitForWindowActive(dialog))
+        return false;
+
+    QTest::keyClicks(QApplication::focusWidget(), u"worker-3 was killed"_s);
+    if (!QTest::qWaitFor([&] { return buttonIn(*dialog, u"Force-release"_s)->isEnabled(); }, answerPatience))
+        return false;
+    keepPicture(*dialog, u"answer-dialog"_s);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
+
+    const bool hasClosed = QTest::qWaitFor([&] { return !dialog->isVisible(); }, answerPatience);
+    tab.activateWindow(); // there is no window manager
+    return hasClosed && QTest::qWaitForWindowActive(tab.window());
+}
+
+} // namespace
+
+/// The answer line, and the messages that float over the page.
+class AnswerLineTest final : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { applyTheme(ThemeMode::Light); }
+    void theListStaysWithinTheTopQuarter();
+    void aLockIsReleasedAndRestoredByKeyboard();
+    void theMessageFollowsTheLock_data();
+    void theMessageFollowsTheLock();
+    void aScreenReaderIsToldTheAnswer();
+    void theOtherEntriesOpenOverTheList();
+    void underThePointerOnlyAWorseEntryComesFirst();
+    void anOpenListHoldsStillAndTheSelectionFollows();
+    void aHintIsAnEntry();
+    void noSuccessReplacesAnUnreadWarning();
+    void theSearchFieldHasTheGroupingAndTheViews();
+    void activityFitsItsRowsAndNames();
+};
+
+void AnswerLineTest::theListStaysWithinTheTopQuarter()
+{
+    LiveWindow live(cliPath());
+    DeploymentTab& tab = *live.window;
+    live.host->shell.resize(1280, 720);
+    live.hold("lock:export", "7f9c2ba4e88f827d616045507605853e");
+    QVERIFY(live.settle() && QTest::qWaitForWindowActive(tab.window()));
+    QTRY_COMPARE(tab.width(), 1280);
+    const ListEdgeWatch edge(*tab.view()->viewport());
+    const auto paint = [&tab](const QString& name) {
+        for (int level = 0; level < 10; ++level)
+            QCoreApplication::processEvents(); // each nested layout posts its own request
+        keepPicture(*tab.window(), u"answer-"_s + name);
+    };
+    paint(u"start"_s);
+
+    live.action(ActionId::Diagnose)->trigger();
+    auto* flow = live.part<TraceFlow>();
+    QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::AwaitingConsent, answerPatience);
+    paint(u"question"_s);
+    live.part<DiagnoseQuestion>()->findChild<QPushButton*>(u"startTrace"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(visibleText(*answerOf(tab)).contains(u"Tracing, "), answerPatience);
+    paint(u"trace"_s);
+    live.part<QPushButton>("stopTrace")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(flow->step(), TraceFlow::Step::Idle, answerPatience);
+
+    tab.view()->selectLock(tab.model()->recordAt(0)->id);
+    tab.view()->setFocus();
+    live.action(ActionId::CopyLink)->trigger();
+    paint(u"notice"_s);
+    QVERIFY(releaseByKeyboard(tab));
+    paint(u"released"_s);
+
+    live.cli.ask({ "CONFIG", "SET", "min-replicas-to-write", "1" });
+    QTRY_VERIFY_WITH_TIMEOUT(problemRowOf(tab, ProblemKind::Failing), answerPatience);
+    paint(u"problem"_s);
+    live.cli.server().kill();
+    QTRY_VERIFY_WITH_TIMEOUT(answerOf(tab)->accessibleName().startsWith(u"Unknown"), answerPatience);
+    paint(u"outage"_s);
+
+    QVERIFY2(edge.tops.size() == 1, qPrintable(QDebug::toString(edge.tops)));
+    QVERIFY2(*edge.tops.begin() <= 720 / 4, qPrintable(QDebug::toString(edge.tops)));
+}
+
+void AnswerLineTest::aLockIsReleasedAndRestoredByKeyboard()
+{
+    LiveWindow live(cliPath());
+    DeploymentTab& tab = *live.window;
+    live.hold("lock:nightly-report", "7f9c2ba4e88f827d616045507605853e");
+    live.hold("lock:other", "102cab08058211f28a596a5aa19bf6b0");
+    QVERIFY(live.settle() && QTest::qWaitForWindowActive(tab.window()));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+    const QByteArray key = tab.view()->selectedLocks().value(0).key;
+    const QByteArray token = live.cli.ask({ "GET", key });
+
+    QVERIFY(releaseByKeyboard(tab));
+    QCOMPARE(live.cli.ask({ "EXISTS", key }), "0");
+    const auto* message = live.part<MessageStrip>("undoOffer");
+    QVERIFY(message->isVisible());
+    QCOMPARE(message->text(), u"Released %1."_s.arg(QLatin1StringView(key)));
+    QTRY_COMPARE_WITH_TIMEOUT(tab.model()->rowCount(), 1, answerPatience);
+    QVERIFY(tab.view()->selectedLocks().isEmpty() && !live.action(ActionId::ForceRelease)->isEnabled());
+
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_R, Qt::AltModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(live.part<RestoreDialog>(), answerPatience);
+    QVERIFY(QTest::qWaitForWindowActive(live.part<RestoreDialog>()));
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*live.part<RestoreDialog>(), u"Restore"_s)->isEnabled(), answerPatience);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
+    QTRY_VERIFY_WITH_TIMEOUT(!live.part<RestoreDialog>(), answerPatience);
+
+    QCOMPARE(live.cli.ask({ "GET", key }), token);
+    QCOMPARE(message->text(), u"Restored %1."_s.arg(QLatin1StringView(key)));
+    QVERIFY(!buttonIn(*message, u"Restore"_s));
+}
+
+void AnswerLineTest::theMessageFollowsTheLock_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<bool>("isWarning");
+    QTest::newRow("next holder") << QByteArray("worker-5:102cab08058211f28a596a5aa19bf6b0") << u"acquired by worker-5"_s
+                                 << false;
+    QTest::newRow("old holder") << QByteArray("worker-3:7f9c2ba4e88f827d616045507605853e")
+                                << u"The old holder of lock:export is back."_s << true;
+}
+
+void AnswerLineTest::theMessageFollowsTheLock()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const QString, text);
+    QFETCH(const bool, isWarning);
+    LiveWindow live(cliPath());
+    live.hold("lock:export", "worker-3:7f9c2ba4e88f827d616045507605853e");
+    QVERIFY(live.settle() && QTest::qWaitForWindowActive(live.window->window()));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+    QVERIFY(releaseByKeyboard(*live.window));
+    const auto* message = live.part<MessageStrip>("undoOffer");
+    QVERIFY(buttonIn(*message, u"Restore"_s));
+
+    live.hold("lock:export", token);
+    QTRY_VERIFY2_WITH_TIMEOUT(
+        message->accessibleName().contains(text), qPrintable(message->accessibleName()), answerPatience);
+    QCOMPARE(message->isAlarming(), isWarning);
+    QVERIFY(!buttonIn(*message, u"Restore"_s));
+
+    buttonIn(*message, u"Report"_s)->click();
+    const ForceReleaseDialog* report = live.window->forceRelease()->dialog();
+    QVERIFY(report->isVisible() && buttonIn(*report, u"Copy report"_s));
+}
+
+void AnswerLineTest::aScreenReaderIsToldTheAnswer()
+{
+    const QAccessible::UpdateHandler before = QAccessible::installUpdateHandler(noteSpokenNews);
+    const auto restore = qScopeGuard([before] { QAccessible::installUpdateHandler(before); });
+    const WindowFixture ui({ .locks = 0 });
+    abandonLock(*ui.fake, "billing:lock");
+    QTRY_COMPARE_WITH_TIMEOUT(answerOf(ui.window)->tone(), Tone::Warning, answerPatience);
+    const auto told = [] { return spokenNews().filter(u"Abandoned: billing:lock"_s).size(); };
+    QCOMPARE(told(), 1);
+
+    // The same problem is no news.
+    abandonLock(*ui.fake, "export:lock");
+    QTRY_COMPARE_WITH_TIMEOUT(ui.window.summary().tally.problems, 2, answerPatience);
+    QCOMPARE(told(), 1);
+    QVERIFY(answerOf(ui.window)->focusPolicy() & Qt::TabFocus);
+}
+
+void AnswerLineTest::theOtherEntriesOpenOverTheList()
+{
+    const WindowFixture ui({ .locks = 0 });
+    ui.shell.resize(1280, 720);
+    for (const char* key : { "billing:lock", "export:lock", "import:lock" })
+        abandonLock(*ui.fake, key);
+    QTRY_COMPARE_WITH_TIMEOUT(ui.window.summary().tally.problems, 3, answerPatience);
+    QVERIFY(ui.settle() && QTest::qWaitForWindowActive(&ui.shell));
+    const ProblemList* list = problemsOf(ui.window);
+    const auto* more = ui.window.findChild<QAbstractButton*>(u"moreAnswers"_s);
+    QCOMPARE(more->accessibleName(), u"%1 more"_s.arg(list->count() - 1));
+    QCOMPARE(more->palette().color(QPalette::ButtonText), currentColors().warning);
+
+    const QPoint top = ui.window.view()->mapToGlobal(QPoint());
+    ui.action(ActionId::FocusProblems)->trigger();
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+    QCoreApplication::processEvents();
+    QVERIFY(list->isVisible() && list->hasFocus());
+    QCOMPARE(ui.window.view()->mapToGlobal(QPoint()), top);
+    QCOMPARE(ui.window.view()->selectedLocks().value(0).key, list->line(1)->row.problem->keys.value(0));
+    keepPicture(ui.shell, u"answer-open"_s);
+
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
+    QVERIFY(!list->isVisible() && answerOf(ui.window)->hasFocus());
+}
+
+void AnswerLineTest::underThePointerOnlyAWorseEntryComesFirst()
+{
+    MadeUpAnswers answers;
+    answers.add("lock:remark", TraceSeverity::Info);
+    answers.list.setAimedAt(true);
+    answers.add("lock:a");
+    QVERIFY(answers.says(0, u"lock:a"));
+    answers.add("lock:b");
+    QVERIFY(answers.says(0, u"lock:a") && answers.list.count() == 3);
+
+    answers.report.problems.erase(answers.report.problems.begin() + 1);
+    answers.refresh();
+    QVERIFY(answers.says(0, u"Ended\nlock:a") && !answers.list.line(0)->canShow());
+    answers.list.setAimedAt(false);
+    QVERIFY(answers.says(0, u"lock:b") && answers.list.count() == 2);
+}
+
+void AnswerLineTest::anOpenListHoldsStillAndTheSelectionFollows()
+{
+    MadeUpAnswers answers;
+    ProblemList& list = answers.list;
+    answers.add("lock:a");
+    answers.add("lock:b");
+    list.choose(1);
+    answers.add("lock:c");
+    QVERIFY(list.selectedLine() == list.line(2) && answers.says(2, u"lock:a"));
+    answers.report.problems.pop_back();
+    answers.refresh();
+    QVERIFY(!list.selectedLine());
+
+    list.resize(1000, 400);
+    list.show();
+    answers.report.problems.pop_back();
+    answers.add("lock:d");
+    QVERIFY(answers.says(0, u"lock:c") && answers.says(1, u"Ended\nlock:b") && answers.says(2, u"lock:d"));
+
+    // A new line leaves no blank frame.
+    const QImage first = list.viewport()->grab().toImage();
+    list.doItemsLayout();
+    QCOMPARE(first, list.viewport()->grab().toImage());
+
+    list.hide();
+    QTRY_VERIFY(answers.says(0, u"lock:d") && list.count() == 2);
+}
+
+void AnswerLineTest::aHintIsAnEntry()
+{
+    const WindowFixture ui({ .locks = 0 });
+    QVERIFY(ui.settle());
+    auto* hint = ui.window.findChild<MessageStrip*>(u"familyFaults"_s);
+    hint->showMessage(Tone::Warning, u"Your families file has errors."_s, u"line 3: unknown key"_s);
+    QVERIFY(!hint->isVisible());
+    QCOMPARE(answerOf(ui.window)->accessibleName(), u"Warning: Your families file has errors."_s);
+
+    clickLine(problemsOf(ui.window)->line(0));
+    QVERIFY(hint->isVisible());
+    hint->clear();
+    QVERIFY(!spokenProblems(ui.window).contains(u"families"));
+}
+
+void AnswerLineTest::noSuccessReplacesAnUnreadWarning()
+{
+    WindowFixture ui({ .locks = 0 });
+    ui.fake->put("lock:a", "7f9c2ba4e88f827d616045507605853e", 1h);
+    QTRY_VERIFY(ui.select("lock:a"));
+    const auto* banners = ui.window.findChild<BannerArea*>();
+    Q_EMIT ui.window.forceRelease()->failedUnattended(makeError(ErrorKind::Timeout), u"lock:b"_s);
+
+    ui.action(ActionId::CopyLink)->trigger();
+    QVERIFY2(visibleText(*banners).contains(u"lock:b") && visibleText(*banners).contains(u"Link copied."),
+        qPrintable(visibleText(*banners)));
+    auto* success = ui.window.findChild<MessageStrip*>(u"undoOffer"_s);
+    success->showMessage(Tone::Positive, u"Released lock:c."_s);
+    QVERIFY(visibleText(*banners).contains(u"lock:b") && !success->isVisible());
+
+    banners->findChild<QAbstractButton*>(u"nextBanner"_s)->click();
+    QVERIFY(success->isVisible());
+}
+
+void AnswerLineTest::theSearchFieldHasTheGroupingAndTheViews()
+{
+    const WindowFixture ui({ .locks = 0 });
+    ui.window.filterBar()->findChild<QAction*>(u"openSearchMenu"_s)->trigger();
+    auto* menu = ui.window.findChild<QMenu*>(u"searchMenu"_s);
+    QVERIFY(menu->isVisible());
+    menu->close();
+
+    QCOMPARE(menu->actions().size(), 2);
+    for (const QList<QAction*> submenus = menu->actions(); QAction * submenu : submenus)
+        QVERIFY(std::ranges::any_of(
+            ui.window.menus(), [submenu](const QMenu* main) { return main->actions().contains(submenu); }));
+}
+
+void AnswerLineTest::activityFitsItsRowsAndNames()
+{
+    LiveWindow live(cliPath());
+    live.host->shell.resize(1280, 720);
+    QVERIFY(live.settle());
+    const QByteArray key = "lock:shop.imports.tasks.synchronize_catalog_of_supplier";
+    const auto* pane = live.part<ActivityPane>();
+    const auto hasRow = [&] {
+        live.hold(key, "7f9c2ba4e88f827d616045507605853e");
+        live.cli.ask({ "DEL", key });
+        return pane->form() == ActivityPane::Form::BelowList;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(hasRow(), answerPatience);
+
+    const auto* view = live.part<GroupMetricsView>();
+    QTRY_COMPARE(view->viewport()->height(), view->rowHeight(0));
+    QVERIFY(
+        view->columnWidth(int(MetricColumn::Group)) > view->fontMetrics().horizontalAdvance(QString::fromLatin1(key)));
+}
+
+} // namespace lockscope
+
+QTEST_MAIN(lockscope::AnswerLineTest)
+#include "tst_answerline.moc"

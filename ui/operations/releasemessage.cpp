@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operations/releasemessage.h"
+
+#include "audit/undooffer.h"
+#include "base/text/bytetext.h"
+#include "common/nextholders.h"
+#include "common/presentation.h"
+#include "common/sentacts.h"
+#include "common/session.h"
+#include "common/sessiontrace.h"
+#include "common/widgets/messagestrip.h"
+#include "operations/release/acttext.h"
+#include "operations/releasetext.h"
+#include "problemlines/releaseoutcome.h"
+
+#include <QPushButton>
+
+namespace lockscope {
+
+namespace {
+
+constexpr int longestReleasedKey = 80;
+
+/// Each message comes to the front of the others, so an unchanged one is not shown again.
+void showChangedMessage(MessageStrip& strip, Tone tone, const QString& text, const QString& detail = {})
+{
+    if (strip.isHidden() || strip.text() != text || strip.detail() != detail)
+        strip.showMessage(tone, text, detail);
+}
+
+bool isSameRelease(const ForceReleaseResult& one, const ForceReleaseResult& other)
+{
+    return one.auditId == other.auditId && one.target.key == other.target.key && one.target.place == other.target.place;
+}
+
+} // namespace
+
+ReleaseMessage::ReleaseMessage(
+    MessageStrip& strip, MessageStrip& warnings, UndoOffer& offer, const Session& session, QObject* parent)
+    : QObject(parent)
+    , m_strip(strip)
+    , m_warnings(warnings)
+    , m_offer(offer)
+    , m_session(session)
+    , m_report(strip.addButton(tr("Report")))
+    , m_restore(strip.addButton(tr("&Restore…")))
+{
+    strip.setObjectName(QStringLiteral("undoOffer"));
+    strip.setClosable(true);
+    m_report->setFlat(true);
+    m_report->hide();
+
+    connect(m_report, &QPushButton::clicked, this, &ReleaseMessage::reportRequested);
+    connect(m_restore, &QPushButton::clicked, &offer, &UndoOffer::take);
+    connect(&strip, &MessageStrip::closed, &offer, [this, &offer] {
+        m_isClosed = true;
+        offer.withdraw();
+    });
+
+    connect(&offer, &UndoOffer::changed, this, &ReleaseMessage::refresh);
+    connect(&session.trace().nextHolders(), &NextHolders::changed, this, &ReleaseMessage::refresh);
+    connect(&session.sentActs(), &SentActs::restored, this, &ReleaseMessage::noteRestored);
+    connect(&session, &Session::deploymentChanged, this, [this] {
+        m_followed.reset();
+        refresh();
+    });
+}
+
+void ReleaseMessage::startRelease()
+{
+    const std::optional<ForceReleaseResult> earlier = std::exchange(m_followed, {});
+    if (earlier && m_strip.isAlarming() && !Presentation::isOn())
+        showResult(m_warnings, *earlier);
+
+    m_isRestored = false;
+    m_isClosed = false;
+    refresh();
+}
+
+void ReleaseMessage::follow(const ForceReleaseResult& result)
+{
+    m_followed = result;
+    refresh();
+}
+
+void ReleaseMessage::update(const ForceReleaseResult& result)
+{
+    if (!m_followed || !isSameRelease(*m_followed, result)) {
+        if (isReleaseInDoubt(result) && !Presentation::isOn())
+            showResult(m_warnings, result);
+        return;
+    }
+
+    if (isReleaseInDoubt(result) && !isReleaseInDoubt(*m_followed))
+        m_isClosed = false;
+    follow(result);
+}
+
+void ReleaseMessage::noteRestored(const QList<qint64>& auditIds)
+{
+    m_isRestored = m_isRestored || (m_followed && auditIds.contains(m_followed->auditId));
+    refresh();
+}
+
+void ReleaseMessage::refresh()
+{
+    const auto isFollowed = [this](const RestorableLock& lock) { return lock.auditId == m_followed->auditId; };
+    m_restore->setVisible(m_followed ? std::ranges::any_of(m_offer.locks(), isFollowed) : m_offer.hasLocks());
+    m_report->setVisible(m_followed.has_value());
+
+    if (!m_followed)
+        return showOffer();
+    if (m_isClosed)
+        return;
+
+    const QString key = displayText(m_followed->target.key, longestReleasedKey);
+    if (m_isRestored && m_followed->outcome == ReleaseOutcome::Released)
+        showChangedMessage(m_strip, Tone::Positive, tr("Restored %1.").arg(key));
+    else
+        showResult(m_strip, *m_followed);
+}
+
+void ReleaseMessage::showResult(MessageStrip& strip, const ForceReleaseResult& result) const
+{
+    const QString key = displayText(result.target.key, longestReleasedKey);
+    const ForceReleaseResult named = m_session.trace().nextHolders().named(result);
+    const QString next = named.next ? nextHolderText(*named.next) : tr("No next holder has been seen yet.");
+
+    if (result.outcome == ReleaseOutcome::OutcomeUnknown)
+        showChangedMessage(strip, Tone::Warning, tr("%1 may still be held.").arg(key), releaseResultText(named));
+    else if (isReleaseInDoubt(result))
+        showChangedMessage(strip, Tone::Warning, tr("The old holder of %1 is back.").arg(key), next);
+    else
+        showChangedMessage(strip, Tone::Positive, tr("Released %1.").arg(key), next);
+}
+
+void ReleaseMessage::showOffer()
+{
+    const QList<RestorableLock>& locks = m_offer.locks();
+    if (locks.isEmpty())
+        return m_strip.clear();
+
+    const QString what = locks.size() == 1 ? displayText(locks.constFirst().key, longestReleasedKey)
+                                           : tr("%Ln locks", nullptr, int(locks.size()));
+    if (m_offer.restoredCount() > 0) {
+        showChangedMessage(m_strip, Tone::Warning,
+            tr("Restored %Ln locks. Not restored: %1.", nullptr, int(m_offer.restoredCount())).arg(what));
+    } else if (locks.constFirst().isTtlChange) {
+        showChangedMessage(m_strip, Tone::Positive, tr("TTL changed: %1.").arg(what),
+            tr("You can restore the previous TTL as long as the lock has not been renewed or released."));
+    } else {
+        showChangedMessage(m_strip, Tone::Positive, tr("Force-released: %1.").arg(what),
+            tr("You can restore a lock as long as it has not been acquired again and its TTL has not elapsed."));
+    }
+}
+
+} // namespace lockscope

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "operations/model/lockoperation.h"
+
+#include <QObject>
+
+#include <optional>
+
+class QPushButton;
+
+namespace lockscope {
+
+class MessageStrip;
+class Session;
+class UndoOffer;
+
+/// The message after a force-release. It offers Restore while that is possible. If the dialog has closed by itself, the
+/// message also follows the lock, and offers the report. GUI thread.
+class ReleaseMessage final : public QObject {
+    Q_OBJECT
+public:
+    /// All arguments outlive it. `warnings` gets the warnings about a release that `strip` is no longer about.
+    ReleaseMessage(
+        MessageStrip& strip, MessageStrip& warnings, UndoOffer& offer, const Session& session, QObject* parent);
+
+    void startRelease(); ///< another action has a result, so the message stops following its lock
+    void follow(const ForceReleaseResult& result);
+    void update(const ForceReleaseResult& result); ///< of a lock that is followed, or was
+
+Q_SIGNALS:
+    void reportRequested();
+
+private:
+    void noteRestored(const QList<qint64>& auditIds);
+    void refresh();
+    void showOffer();
+    void showResult(MessageStrip& strip, const ForceReleaseResult& result) const;
+
+    MessageStrip& m_strip;
+    MessageStrip& m_warnings;
+    const UndoOffer& m_offer;
+    const Session& m_session;
+    QPushButton* m_report;
+    QPushButton* m_restore;
+    std::optional<ForceReleaseResult> m_followed;
+    bool m_isRestored = false; // the followed lock
+    bool m_isClosed = false; // by the user, so only a new warning shows the message again
+};
+
+} // namespace lockscope

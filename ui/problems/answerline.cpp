@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "problems/answerline.h"
+
+#include "common/widgets/announce.h"
+#include "common/widgets/boxlayouts.h"
+#include "common/widgets/elidedlabel.h"
+#include "common/widgets/labels.h"
+#include "common/widgets/plaintip.h"
+#include "deployment/traceflow.h"
+#include "problems/answerpaint.h"
+#include "problems/problemlist.h"
+
+#include <QKeyEvent>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace lockscope {
+
+namespace {
+
+void setAnswerColor(QWidget& widget, QPalette::ColorRole role, const QColor& color)
+{
+    if (widget.palette().color(role) == color)
+        return;
+
+    QPalette colors;
+    colors.setColor(role, color);
+    widget.setPalette(colors);
+}
+
+} // namespace
+
+AnswerLine::AnswerLine(ProblemList& entries, TraceFlow& flow, QWidget* parent)
+    : QWidget(parent)
+    , m_entries(entries)
+    , m_flow(flow)
+    , m_title(new QLabel(this))
+    , m_sentence(new ElidedLabel(this))
+    , m_more(new QToolButton(this))
+    , m_show(new QPushButton(tr("Show"), this))
+    , m_progress(mutedLabel({}, this))
+    , m_stop(new QPushButton(tr("Stop"), this))
+{
+    build();
+
+    connect(&entries, &ProblemList::refreshed, this, &AnswerLine::refresh);
+    connect(&entries, &ProblemList::finished, this, &AnswerLine::closeEntries);
+    connect(m_show, &QPushButton::clicked, this, [this] { m_entries.showLine(0); });
+    connect(m_more, &QToolButton::clicked, this, [this] { m_entries.isVisible() ? closeEntries() : openEntries(); });
+
+    connect(&flow, &TraceFlow::changed, this, &AnswerLine::refreshTrace);
+    connect(&flow, &TraceFlow::reportChanged, this, &AnswerLine::refreshTrace);
+    connect(m_stop, &QPushButton::clicked, &flow, &TraceFlow::cancel);
+    refresh();
+    refreshTrace();
+}
+
+void AnswerLine::build()
+{
+    setObjectName(QStringLiteral("answerLine"));
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setFocusPolicy(Qt::TabFocus);
+
+    m_title->setObjectName(QStringLiteral("answerTitle"));
+    m_title->setTextFormat(Qt::PlainText);
+    makeBold(m_title);
+    m_sentence->setObjectName(QStringLiteral("answerSentence"));
+    m_more->setObjectName(QStringLiteral("moreAnswers"));
+    m_more->setAutoRaise(true);
+    m_more->setFocusPolicy(Qt::TabFocus); // a click must not take the focus from the open list
+    m_show->setObjectName(QStringLiteral("showAnswer"));
+    m_progress->setObjectName(QStringLiteral("traceProgress"));
+    m_stop->setObjectName(QStringLiteral("stopTrace"));
+    m_stop->setAccessibleName(tr("Stop the trace"));
+
+    addParts(paddedLayout<QHBoxLayout>(this, { answerTextLeft, 0, answerMargin, 1 }, answerGap),
+        { m_title, { m_sentence, 1 }, m_more, m_show, m_progress, m_stop });
+}
+
+QSize AnswerLine::sizeHint() const { return { 0, answerHeight(fontMetrics()) }; }
+
+void AnswerLine::refresh()
+{
+    const ProblemLine* first = m_entries.line(0);
+    const ProblemCells cells = first ? first->cells() : ProblemCells();
+    if (const Tone tone = first ? first->tone() : Tone::Neutral; std::exchange(m_tone, tone) != tone)
+        update();
+
+    m_title->setText(cells.verdict);
+    setAnswerColor(*m_title, QPalette::WindowText, answerTitleColor(m_tone));
+    m_sentence->setText(cells.sentence);
+    m_sentence->setToolTip(
+        plainTip(first && !first->isNote() ? QString(cells.sentence + u"\n\n" + cells.explanation) : cells.sentence));
+
+    const bool canShow = first && first->canShow();
+    if (!canShow && m_show->hasFocus())
+        setFocus(Qt::OtherFocusReason); // Qt would pass it on to the list, which selects a lock
+    m_show->setVisible(canShow);
+    refreshMore();
+
+    // Times and counts change every second, and are no news.
+    const QString spoken = cells.sentence.isEmpty() ? cells.verdict : tr("%1: %2").arg(cells.verdict, cells.sentence);
+    if (spoken != accessibleName())
+        setAccessibleName(spoken);
+    const std::pair statement(first ? first->row.id : QByteArray(), cells.verdict);
+    if (isVisible() && first && std::exchange(m_announced, statement) != statement)
+        announce(*this, spoken);
+}
+
+void AnswerLine::refreshMore()
+{
+    const int others = m_entries.count() - 1;
+    Tone worst = Tone::Neutral;
+    for (int i = 1; i <= others; ++i) {
+        if (const Tone tone = m_entries.line(i)->tone(); tone >= Tone::Warning)
+            worst = std::max(worst, tone);
+    }
+
+    if (others <= 0 && (m_more->hasFocus() || m_entries.isVisible()))
+        closeEntries();
+    const QString count = tr("%Ln more", "findings", std::max(others, 0));
+    m_more->setText(count + u" \u25be");
+    m_more->setAccessibleName(count);
+    m_more->setVisible(others > 0);
+    setAnswerColor(*m_more, QPalette::ButtonText, currentColors().tone(worst));
+    if (m_entries.isVisible())
+        placeEntries();
+}
+
+void AnswerLine::refreshTrace()
+{
+    const bool isRunning = m_flow.step() == TraceFlow::Step::Running;
+    const qint64 totalMs = std::max<qint64>(m_flow.request().duration.count(), 1);
+    const qint64 doneMs = isRunning && m_flow.report() ? std::min(m_flow.report()->durationMs, totalMs) : 0;
+
+    if (!isRunning && m_stop->hasFocus())
+        setFocus(Qt::OtherFocusReason);
+    m_progress->setText(tr("Tracing, %1 of %2 s").arg(doneMs / 1000).arg(totalMs / 1000));
+    // The Show button stays in place while the seconds get more digits.
+    m_progress->setMinimumWidth(
+        fontMetrics().horizontalAdvance(tr("Tracing, %1 of %2 s").arg(totalMs / 1000).arg(totalMs / 1000)) + 2);
+    m_progress->setVisible(isRunning);
+    m_stop->setVisible(isRunning);
+    m_tracedShare = double(doneMs) / double(totalMs);
+    update();
+}
+
+void AnswerLine::chooseFirst()
+{
+    window()->setAttribute(Qt::WA_KeyboardFocusChange); // or the focus would not be marked
+    m_entries.setAimedAt(false); // the user asks for the worst entry
+    setFocus(Qt::ShortcutFocusReason);
+    m_entries.choose(0);
+}
+
+void AnswerLine::openEntries()
+{
+    placeEntries();
+    m_entries.show();
+    m_entries.raise();
+    m_entries.setFocus(Qt::MouseFocusReason); // any other reason would make a line current
+}
+
+void AnswerLine::closeEntries()
+{
+    if (m_entries.hasFocus() || m_more->hasFocus())
+        setFocus(Qt::OtherFocusReason);
+    m_entries.hide();
+}
+
+void AnswerLine::placeEntries()
+{
+    const int top = geometry().bottom() + 1;
+    m_entries.setGeometry(x(), top, width(), std::min(m_entries.sizeHint().height(), parentWidget()->height() - top));
+}
+
+bool AnswerLine::event(QEvent* event)
+{
+    switch (event->type()) {
+    case QEvent::Enter:
+    case QEvent::Leave:
+        m_entries.setAimedAt(event->type() == QEvent::Enter);
+        break;
+    case QEvent::Move:
+    case QEvent::Resize:
+        if (m_entries.isVisible())
+            placeEntries();
+        break;
+    case QEvent::Show:
+    case QEvent::PaletteChange:
+        QMetaObject::invokeMethod(this, &AnswerLine::refresh, Qt::QueuedConnection);
+        break;
+    case QEvent::HideToParent:
+        m_entries.hide();
+        break;
+    default:
+        break;
+    }
+    return QWidget::event(event);
+}
+
+void AnswerLine::paintEvent(QPaintEvent* /*event*/)
+{
+    constexpr int progressHeight = 2;
+    QPainter painter(this);
+    paintAnswerGround(painter, rect(), m_tone);
+    painter.fillRect(
+        0, height() - progressHeight, qRound(width() * m_tracedShare), progressHeight, currentColors().link);
+
+    if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+        painter.setPen(currentColors().link);
+        painter.drawRect(rect().adjusted(0, 0, -1, -1));
+    }
+}
+
+void AnswerLine::keyPressEvent(QKeyEvent* event)
+{
+    const int key = event->key();
+    if (key == Qt::Key_Down && m_entries.count() > 1) {
+        openEntries();
+        m_entries.choose(1);
+    } else if (key == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier) {
+        m_entries.requestMenu(0, mapToGlobal(rect().bottomLeft()));
+    } else if (hasFocus() && (key == Qt::Key_Return || key == Qt::Key_Enter)) {
+        m_entries.openHistory(0);
+    } else if (hasFocus() && key == Qt::Key_Space) {
+        m_entries.showLine(0);
+    } else {
+        QWidget::keyPressEvent(event);
+    }
+}
+
+void AnswerLine::mouseDoubleClickEvent(QMouseEvent* event)
+{
+    if (event->button() == Qt::LeftButton)
+        m_entries.openHistory(0);
+}
+
+void AnswerLine::contextMenuEvent(QContextMenuEvent* event) { m_entries.requestMenu(0, event->globalPos()); }
+
+} // namespace lockscope
