@@ -57,12 +57,6 @@ frame() {
 # picture NAME: saves the last frame for the guide.
 picture() { convert "${frames[-1]}" -strip +dither -colors 256 "$(dirname "$output")/$1.png"; }
 
-close_dialog() {
-    frame 2
-    xdotool key Escape
-    wait_until has_focus "– Lockscope"
-}
-
 export HOME=$folder XDG_RUNTIME_DIR=$folder QT_QPA_PLATFORM=xcb LOCKSCOPE_LANGUAGE=en LC_ALL=C.UTF-8
 unset XDG_{CONFIG,DATA,STATE,CACHE}_HOME DBUS_SESSION_BUS_ADDRESS WAYLAND_DISPLAY LOCKSCOPE_URI LOCKSCOPE_ENVIRONMENT
 
@@ -91,7 +85,7 @@ frame 3
 picture force-release
 xdotool key ctrl+Return
 wait_until is_audited released
-close_dialog
+wait_until has_focus "– Lockscope"
 frame 3
 
 xdotool key alt+r
@@ -100,7 +94,7 @@ xdotool type "Wrong tenant"
 frame 3
 xdotool key ctrl+Return
 wait_until is_audited restored
-close_dialog
+wait_until has_focus "– Lockscope"
 xdotool key ctrl+t
 frame 3
 

@@ -2,6 +2,7 @@
 #include "locktable/lockcelldelegate.h"
 
 #include "common/locktext.h"
+#include "common/style/shapepaint.h"
 #include "locktable/lockcolumns.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/recentchangepaint.h"
@@ -22,13 +23,6 @@ QPalette::ColorGroup colorGroup(const QStyleOptionViewItem& option)
     return option.state & QStyle::State_Active ? QPalette::Normal : QPalette::Inactive;
 }
 
-QColor hairLine(const QPalette& palette)
-{
-    QColor color = palette.color(QPalette::Text);
-    color.setAlphaF(0.08F);
-    return color;
-}
-
 Tone toneOfListRow(const ListRows& rows, int row)
 {
     const LockRecord* lock = rows.recordAt(row);
@@ -40,14 +34,16 @@ Tone toneOfListRow(const ListRows& rows, int row)
     return lock ? lockTone(*lock) : Tone::Neutral;
 }
 
-// The row of the keyboard's cursor is framed above and below, selected or not.
+// The row of the keyboard's cursor is framed above and below, unless a click has just selected it.
 void paintCurrentRow(QPainter& painter, const QStyleOptionViewItem& option, const QModelIndex& index)
 {
     const auto* view = qobject_cast<const QTableView*>(option.widget);
     if (!view || !view->hasFocus() || view->currentIndex().row() != index.row())
         return;
-    const bool isSelected = option.state & QStyle::State_Selected;
-    painter.setPen(option.palette.color(isSelected ? QPalette::HighlightedText : QPalette::Highlight));
+    if (option.state & QStyle::State_Selected && !view->window()->testAttribute(Qt::WA_KeyboardFocusChange))
+        return;
+
+    painter.setPen(currentColors().link);
     painter.drawLine(option.rect.topLeft(), option.rect.topRight());
     painter.drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
 }
@@ -89,9 +85,8 @@ void LockCellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
         painter->fillRect(option.rect, option.palette.brush(group, QPalette::Highlight));
     else if (model->rows().groupAt(index.row()))
         painter->fillRect(option.rect, currentColors().alternate);
-    else if (tone == Tone::Danger)
-        painter->fillRect(option.rect, currentColors().dangerGround);
-    painter->fillRect(option.rect.x(), option.rect.bottom(), option.rect.width(), 1, hairLine(option.palette));
+    if (isSelected && option.rect.left() == 0)
+        paintSelectionBar(*painter, option.rect);
     paintCurrentRow(*painter, option, index);
     painter->setFont(option.font);
     if (!lock) {
@@ -120,7 +115,7 @@ void LockCellDelegate::paintCell(
     const auto column = LockColumn(index.column());
     const bool isHolder = column == LockColumn::Owner;
     const bool isToken = column == LockColumn::Token;
-    if (isToken && !cell.isSelected && !cell.ending) // muted text that also fades would be unreadable
+    if (isToken && !cell.ending) // muted text that also fades would be unreadable
         painter.setPen(currentColors().muted);
     const auto* model = static_cast<const LockTableModel*>(index.model());
     const QString node = column == LockColumn::Node ? model->nodeName(cell.lock) : QString();

@@ -44,7 +44,7 @@ protected:
         bool isOwn; ///< the row is pinned, because this window holds or held the lock
 
         /// The tone's colour, or the text's where the row is selected.
-        [[nodiscard]] QColor toned() const { return isSelected ? text : currentColors().tone(tone); }
+        [[nodiscard]] QColor toned() const { return currentColors().tone(tone); }
     };
     struct CellText {
         QString text;

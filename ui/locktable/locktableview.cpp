@@ -4,6 +4,7 @@
 #include "base/logging.h"
 #include "common/clipboard.h"
 #include "common/style/motion.h"
+#include "common/style/stylemetrics.h"
 #include "locktable/countdowndelegate.h"
 #include "locktable/evenrowheader.h"
 #include "locktable/familydelegate.h"
@@ -226,7 +227,7 @@ void LockTableView::Private::paintWideRows()
 
 void LockTableView::Private::setRowHeight()
 {
-    const int height = q->fontMetrics().height() + LockCellDelegate::margin;
+    const int height = rowHeightFor(q->fontMetrics());
     q->verticalHeader()->setMinimumSectionSize(height);
     q->verticalHeader()->setDefaultSectionSize(height);
 }

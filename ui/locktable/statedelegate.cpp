@@ -11,7 +11,6 @@ namespace lockscope {
 namespace {
 
 constexpr int glyphSide = 12;
-constexpr int discSide = 6;
 
 void paintGlyph(QPainter& painter, const QRectF& square, Tone tone, const QColor& color)
 {
@@ -28,8 +27,6 @@ void paintGlyph(QPainter& painter, const QRectF& square, Tone tone, const QColor
         painter.setPen(QPen(color, 1.6, Qt::DotLine));
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(square.adjusted(1, 1, -1, -1));
-    } else {
-        painter.drawEllipse(square.center(), discSide / 2.0, discSide / 2.0);
     }
     painter.restore();
 }
@@ -65,7 +62,11 @@ void StateDelegate::paintCell(
     paintGlyph(painter, glyph, cell.tone, cell.toned());
     if (cell.tone == Tone::Danger || cell.tone == Tone::Warning)
         painter.setPen(cell.toned());
-    const QRect word = cell.rect.adjusted(glyphSpace, 0, 0, 0);
+
+    const bool isHealthy = cell.tone == Tone::Info || cell.tone == Tone::Positive;
+    if (isHealthy)
+        painter.setPen(currentColors().muted);
+    const QRect word = cell.rect.adjusted(isHealthy ? 0 : glyphSpace, 0, 0, 0);
     drawCellText(painter, option,
         { cell.ending ? lockEndText(*cell.ending) : lockStanding(cell.lock).word, word,
             Qt::AlignLeading | Qt::AlignVCenter });

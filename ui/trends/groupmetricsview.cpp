@@ -60,8 +60,7 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     setItemDelegate(makeMetricsDelegate(groups, *this));
     setModel(&groups);
 
-    setUpTable(this, 10);
-    setAlternatingRowColors(false);
+    setUpTable(this);
     setSelectionMode(NoSelection);
     setFrameShape(NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
