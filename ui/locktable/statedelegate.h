@@ -5,8 +5,8 @@
 
 namespace lockscope {
 
-/// How a lock stands, as a drawn shape, a colour and a word: a disc where all is well, a triangle for a fault, a dashed
-/// ring for what is not known.
+/// How a lock stands, as a drawn shape, a colour and a word: a disc for a warning, a triangle for a problem that blocks
+/// clients, and a dashed ring for what is not known. A healthy lock has only the word.
 class StateDelegate final : public LockCellDelegate {
     Q_OBJECT
 public:
