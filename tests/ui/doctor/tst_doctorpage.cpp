@@ -6,6 +6,7 @@
 #include "doctor/findingcard.h"
 #include "support/savetrials.h"
 #include "support/testsupport.h"
+#include "ui/listrows.h"
 #include "ui/windowfixture.h"
 
 #include <QClipboard>
@@ -318,7 +319,10 @@ void DoctorPageTest::whatIsLostIsSaidOnceConnected()
     QVERIFY(!fixture.window.findChild<MessageStrip*>(QStringLiteral("missingRights"))->isVisible());
     fixture.fake->becomeComplete();
     MessageStrip* strip = fixture.window.findChild<MessageStrip*>(QStringLiteral("missingRights"));
-    QTRY_VERIFY(strip->isVisible());
+    const auto isHint = [](const ProblemLine& line) { return line.rank == AnswerRank::Hint; };
+    QTRY_VERIFY(findLine(fixture.window, isHint));
+    clickLine(findLine(fixture.window, isHint));
+    QVERIFY(strip->isVisible());
     QVERIFY2(strip->text().contains(QStringLiteral("CONFIG GET")), qPrintable(strip->text()));
     QVERIFY(!strip->text().contains(QStringLiteral("EVAL"))); // nobody knows, and it is not needed
     QCOMPARE(fixture.fake->examinations(), 0);
@@ -346,7 +350,7 @@ void DoctorPageTest::whatIsLostIsLookedAtAgain()
     fixture.fake->setDoctorReport(report());
     fixture.fake->becomeComplete();
     QTRY_VERIFY_WITH_TIMEOUT(
-        (fixture.fake->changeStatus([](WatchStatus& status) { ++status.eventsTotal; }), strip->isVisible()), 30000);
+        (fixture.fake->changeStatus([](WatchStatus& status) { ++status.eventsTotal; }), !strip->isHidden()), 30000);
     DoctorReport armed = report();
     for (Capability& capability : armed.nodes.first().capabilities)
         capability.state = CapabilityState::Available;

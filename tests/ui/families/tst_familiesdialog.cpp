@@ -5,6 +5,7 @@
 #include "families/familyfilewatcher.h"
 #include "families/familyregistry.h"
 #include "ui/exporting.h"
+#include "ui/listrows.h"
 #include "ui/onscreen.h"
 #include "ui/windowfixture.h"
 
@@ -293,7 +294,8 @@ void FamiliesDialogTest::faultsInTheFileAreToldInTheWindow()
     write("[family x]\nkey = a:*\ntokn = uuid\n");
     const auto told = [this] {
         for (const MessageStrip* strip : m_fixture->window.findChildren<MessageStrip*>()) {
-            if (strip->isVisible() && strip->detail().contains(QLatin1String("families.conf:3: unknown key 'tokn'")))
+            if (spokenProblems(m_fixture->window).contains(strip->text())
+                && strip->detail().contains(QLatin1String("families.conf:3: unknown key 'tokn'")))
                 return true;
         }
         return false;

@@ -494,9 +494,9 @@ void FrontEndsTest::restoreOfferEndsWithTheNextHolder()
     ForceReleaseDialog* dialog = window.open({});
     QVERIFY(dialog && LiveWindow::confirm(*dialog));
     const auto* offer = window.tab.findChild<MessageStrip*>(QStringLiteral("undoOffer"));
-    QTRY_VERIFY(offer->isVisible());
+    QTRY_VERIFY(offer->isVisible() && buttonIn(*offer, QStringLiteral("Restore")));
     cli.ask({ "SET", "lock:a", "web-2:815" });
-    QTRY_VERIFY_WITH_TIMEOUT(!offer->isVisible(), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!buttonIn(*offer, QStringLiteral("Restore")), patienceMs);
 }
 
 void FrontEndsTest::windowNamesCountersAndBriefHolders_data()

@@ -336,7 +336,7 @@ void ProductionTest::aForceReleaseIsPutBackFromTheNotice()
     QTRY_VERIFY_WITH_TIMEOUT(restore->message()->text().contains(QStringLiteral("key is free")), 10000);
     QTest::keyClicks(restore->findChild<QLineEdit*>(), QStringLiteral("it was alive"));
     QTest::mouseClick(buttonIn(*restore, QStringLiteral("Restore")), Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(restore->message()->tone() == Tone::Positive, 10000);
+    QTRY_VERIFY_WITH_TIMEOUT(!window.findChild<RestoreDialog*>(), 10000);
     const auto look = window.deployment()->inspect({ "lock:orders:1" });
     QTRY_VERIFY_WITH_TIMEOUT(look.isFinished(), 10000);
     VERIFY_RESULT(look.result());

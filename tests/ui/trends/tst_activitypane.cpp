@@ -188,8 +188,12 @@ void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
         }
         return host.ui.pane->height();
     };
+    QCOMPARE(heightAfter(4, 10), host.ui.pane->fullHeight());
+
+    // In a low window, its rows need more than the list leaves.
+    host.splitter->resize(host.width(), 350);
     const int belowShortList = heightAfter(4, 10);
-    QVERIFY(host.ui.percent() > 60);
+    QVERIFY(host.ui.percent() > 35);
     for (const int locks : { 0, 8, 1, 7 })
         QCOMPARE(heightAfter(locks, 10), belowShortList);
     QVERIFY(host.locks->viewport()->height() >= 8 * host.locks->rowHeight(0));
@@ -199,19 +203,19 @@ void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
     QCOMPARE(heightAfter(40, 10), belowShortList);
     host.ui.pane->setAttribute(Qt::WA_UnderMouse, false);
     const int belowLongList = heightAfter(40, 10);
-    QCOMPARE(host.ui.percent(), 37);
+    QCOMPARE(host.ui.percent(), 32);
     QCOMPARE(heightAfter(2, 60), belowLongList);
     QCOMPARE(heightAfter(2, 70), belowShortList);
     QVERIFY(host.splitter->choices().isEmpty());
 
-    // The split of the user wins, even if it was the default of an earlier version.
-    host.splitter->setChoices({ { u"percent"_s, 37 } });
+    // The split of the user wins, even if it equals the default.
+    host.splitter->setChoices({ { u"percent"_s, 32 } });
     QCOMPARE(heightAfter(2, 10), belowLongList);
-    QCOMPARE(host.splitter->choices().value(u"percent").toInt(), 37);
+    QCOMPARE(host.splitter->choices().value(u"percent").toInt(), 32);
 
-    // A problem appears above the list while the user points at a row of the pane.
+    // The window shrinks while the user points at a row of the pane.
     host.ui.pane->setAttribute(Qt::WA_UnderMouse);
-    host.splitter->resize(host.width(), host.height() - 30);
+    host.splitter->resize(host.width(), host.splitter->height() - 30);
     QCOMPARE(heightAfter(2, 10), belowLongList);
     Q_EMIT host.ui.pane->resizeRequested(1);
     QVERIFY(host.ui.pane->height() > belowLongList);
@@ -311,14 +315,15 @@ void ActivityPaneTest::theSizeIsRemembered()
     ShellFixture fixture;
     QVERIFY(openActiveTab(fixture, u"first"_s));
     PaneParts ui(*fixture.shell->currentTab());
-    QTRY_COMPARE(ui.percent(), 37);
+    QTRY_COMPARE(ui.pane->height(), ui.pane->fullHeight());
+    const int automatic = ui.percent();
 
     QSplitterHandle* handle = fixture.shell->currentTab()->findChild<ActivitySplitter*>()->handle(1);
     QTest::mousePress(handle, Qt::LeftButton, {}, { 5, 1 });
     QTest::mouseMove(handle, { 5, -80 });
     QTest::mouseRelease(handle, Qt::LeftButton, {}, { 5, 1 });
     const int dragged = ui.percent();
-    QVERIFY(dragged > 45);
+    QVERIFY(dragged > automatic + 8);
 
     QVERIFY(QTest::qWaitForWindowActive(fixture.shell.get()));
     ui.pane->focusRows();
@@ -378,7 +383,7 @@ void ActivityPaneTest::historyExpandsThePaneWhichFollowsTheSearch()
     QCOMPARE(ui.names(), u"lock:basket:*"_s);
     tab->filterBar()->setText({});
     QTest::keyClick(ui.view, Qt::Key_Escape);
-    QTRY_VERIFY(tab->view()->isVisible() && ui.percent() == 37);
+    QTRY_VERIFY(tab->view()->isVisible() && ui.pane->height() == ui.pane->fullHeight());
 
     // No command may act on a selection that the pane hides.
     const LockId shelf = static_cast<FakeDeployment*>(tab->deployment())->lock("lock:shelf")->id;
