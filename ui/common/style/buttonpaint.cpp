@@ -196,6 +196,8 @@ void paintToolButton(
     const int padding = toolButtonPadding(button);
     const QColor ink = button.palette.color(QPalette::ButtonText);
     QStyleOptionToolButton label(button);
+    if (button.state.testFlag(QStyle::State_Enabled) && isMarkedDestructive(widget))
+        label.palette.setColor(QPalette::ButtonText, currentColors().danger);
     label.rect.adjust(padding, 0, -padding, 0);
     if (button.features.testFlag(QStyleOptionToolButton::MenuButtonPopup)) {
         const QRect menu = style.subControlRect(QStyle::CC_ToolButton, &button, QStyle::SC_ToolButtonMenu, widget);

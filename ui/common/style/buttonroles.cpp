@@ -25,7 +25,7 @@ void unmarkPrimary(QPushButton* button)
     button->update();
 }
 
-void markDestructive(QPushButton* button)
+void markDestructive(QAbstractButton* button)
 {
     button->setProperty(destructiveRoleProperty, true);
     button->update();

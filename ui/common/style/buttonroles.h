@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+class QAbstractButton;
 class QPushButton;
 class QWidget;
 
@@ -11,7 +12,7 @@ namespace lockscope {
 void markPrimary(QPushButton* button);
 void unmarkPrimary(QPushButton* button);
 /// Gives the button red text. A button that is also primary is filled with red instead.
-void markDestructive(QPushButton* button);
+void markDestructive(QAbstractButton* button);
 
 /// `widget` may be null.
 [[nodiscard]] bool isMarkedPrimary(const QWidget* widget);
