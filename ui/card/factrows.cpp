@@ -151,7 +151,9 @@ void FactRows::showLine(const Line& line, const Row& row)
         line.text->setAccessibleName(row.title);
     }
 
-    line.text->remark = row.value.remark();
+    // Alone, "2 s ago" does not say what happened then.
+    const bool isBareAge = row.value.note.isEmpty() && row.value.observedAgo.count() > 0;
+    line.text->remark = isBareAge ? tr("as of %1").arg(row.value.remark()) : row.value.remark();
     setLiveText(line.text, row.value.text);
     setTextTone(*line.remark, row.value.noteTone);
 
