@@ -151,7 +151,7 @@ void ForceReleaseDialog::build(const Options& options)
     orderTabs(layout);
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 27 + 2 * int(options.deadlockExits.size()) + (options.isProduction() ? 4 : 0);
+    const int lines = 24 + 3 * int(options.deadlockExits.size()) + (options.isProduction() ? 7 : 0);
     resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(38, lines) * fontMetrics().height()));
 }
 

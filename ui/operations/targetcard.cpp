@@ -166,6 +166,10 @@ void TargetCard::build()
     m_owner->setObjectName(QStringLiteral("holder"));
     m_waiters->setObjectName(QStringLiteral("waiters"));
     m_held->setObjectName(QStringLiteral("heldFor"));
+    for (BytesView* value : { m_key, m_token }) { // selectable text, and no input field
+        value->setFrameShape(NoFrame);
+        value->document()->setDocumentMargin(0);
+    }
     m_key->setMaximumLines(4);
     m_key->setAccessibleName(tr("Key"));
     m_token->setMaximumLines(3);

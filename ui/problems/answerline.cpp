@@ -67,6 +67,7 @@ void AnswerLine::build()
     m_title->setTextFormat(Qt::PlainText);
     makeBold(m_title);
     m_sentence->setObjectName(QStringLiteral("answerSentence"));
+    m_sentence->setSizePolicy(m_title->sizePolicy()); // so that both have one baseline
     m_more->setObjectName(QStringLiteral("moreAnswers"));
     m_more->setAutoRaise(true);
     m_more->setFocusPolicy(Qt::TabFocus); // a click must not take the focus from the open list

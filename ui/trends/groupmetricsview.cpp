@@ -60,6 +60,7 @@ GroupMetricsView::GroupMetricsView(GroupMetricsModel& groups, QWidget* parent)
     setItemDelegate(makeMetricsDelegate(groups, *this));
     setModel(&groups);
 
+    verticalHeader()->setMinimumSectionSize(fontMetrics().height());
     setUpTable(this);
     setSelectionMode(NoSelection);
     setFrameShape(NoFrame);

@@ -150,7 +150,12 @@ void MessageStrip::setClosable(bool closable) { m_close->setVisible(closable); }
 
 void MessageStrip::addHeading(QWidget* heading) { m_texts->insertWidget(0, heading); }
 
-void MessageStrip::setFloating() { m_isFloating = true; }
+void MessageStrip::setFloating()
+{
+    m_isFloating = true;
+    layout()->setAlignment(m_icon, Qt::AlignVCenter);
+    layout()->setAlignment(m_close, Qt::AlignVCenter);
+}
 
 QSize MessageStrip::sizeHint() const
 {
