@@ -49,6 +49,24 @@
     </message>
 </context>
 <context>
+    <name>lockscope::AnswerLine</name>
+    <message numerus="yes">
+        <source>At least %Ln clients are waiting for %1.</source>
+        <translation>
+            <numerusform>At least %Ln client is waiting for %1.</numerusform>
+            <numerusform>At least %Ln clients are waiting for %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>findings</comment>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ArmDialog</name>
     <message numerus="yes">
         <source>%Ln minutes</source>
@@ -1259,30 +1277,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::ProblemCells</name>
-    <message numerus="yes">
-        <source>%Ln remarks</source>
-        <translation>
-            <numerusform>%Ln remark</numerusform>
-            <numerusform>%Ln remarks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln ended problems</source>
-        <translation>
-            <numerusform>%Ln ended problem</numerusform>
-            <numerusform>%Ln ended problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln groups</source>
-        <translation>
-            <numerusform>%Ln group</numerusform>
-            <numerusform>%Ln groups</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::ReleaseHeading</name>
     <message numerus="yes">
         <source>%Ln locks are unchecked</source>
@@ -1306,6 +1300,23 @@
         <translation>
             <numerusform>%1 (%Ln lock)</numerusform>
             <numerusform>%1 (%Ln locks)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseMessage</name>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln lock</numerusform>
+            <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
+            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -1642,23 +1653,6 @@
         <translation>
             <numerusform>The Locks page lists %n more problem that this trace does not show.</numerusform>
             <numerusform>The Locks page lists %n more problems that this trace does not show.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::UndoOffer</name>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln lock</numerusform>
-            <numerusform>%Ln locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %Ln locks. Not restored: %1.</source>
-        <translation>
-            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
-            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -2650,6 +2650,106 @@
     </message>
 </context>
 <context>
+    <name>lockscope::AnswerLine</name>
+    <message>
+        <source>Slower than usual</source>
+        <translation>比平时慢</translation>
+    </message>
+    <message>
+        <source>Clients wait</source>
+        <translation>客户端在等待</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln clients are waiting for %1.</source>
+        <translation>
+            <numerusform>至少有 %Ln 个客户端在等待 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Quiet</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>%1 has not been acquired since %2.</source>
+        <translation>%1 自 %2 起未被获取过。</translation>
+    </message>
+    <message>
+        <source>On %1, %2</source>
+        <translation>在 %1 上，%2</translation>
+    </message>
+    <message>
+        <source>The trace has found why clients waited for %1.</source>
+        <translation>跟踪已找到客户端等待 %1 的原因。</translation>
+    </message>
+    <message>
+        <source>Clients waited</source>
+        <translation>曾有客户端等待</translation>
+    </message>
+    <message>
+        <source>Problems may be missed.</source>
+        <translation>可能遗漏问题。</translation>
+    </message>
+    <message>
+        <source>Problems may be missed: %1.</source>
+        <translation>可能遗漏问题：%1。</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>No activity</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>Diagnose also looks for deadlocks and waiting clients.</source>
+        <translation>诊断还会查找死锁和等待中的客户端。</translation>
+    </message>
+    <message>
+        <source>No current problems</source>
+        <translation>当前没有问题</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Stop the trace</source>
+        <translation>停止跟踪</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>findings</comment>
+        <translation>
+            <numerusform>还有 %Ln 条</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Tracing, %1 of %2 s</source>
+        <translation>正在跟踪，%1/%2 秒</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ArmDialog</name>
     <message>
         <source>&amp;Cancel</source>
@@ -11603,6 +11703,13 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::DiagnoseQuestion</name>
+    <message>
+        <source>Diagnose</source>
+        <translation>诊断</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Diagnosis</name>
     <message>
         <source>connect to its master, %2</source>
@@ -13912,6 +14019,13 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::FactRows</name>
+    <message>
+        <source>as of %1</source>
+        <translation>%1的数据</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::Facts</name>
     <message>
         <source>, </source>
@@ -14791,14 +14905,6 @@ To declare what is normal for some keys, add lines like these to
         <comment>a number of locks</comment>
         <translation>%1，正在排序…</translation>
     </message>
-    <message>
-        <source>Views</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Saved views</source>
-        <translation>已保存的视图</translation>
-    </message>
     <message numerus="yes">
         <source>%1 of %Ln rows</source>
         <translation>
@@ -14834,12 +14940,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>&lt;p&gt;必须匹配所有条件。普通文字与键、令牌和持有者匹配；含 &lt;b&gt;*&lt;/b&gt; 或 &lt;b&gt;?&lt;/b&gt; 的模式必须匹配整个键。&lt;/p&gt;&lt;p&gt;state:held, no_ttl, due, stale, quorum, minority · family:plain · mode:read · type:hash · key:orders · holder:worker-7 · holder:=worker-7（精确匹配） · ttl&amp;lt;5s · ttl&amp;gt;1m · held&amp;gt;1m · renewals&amp;gt;10 · waiters&amp;gt;0 · missed&amp;gt;0 · stuck:（所有可能卡住的锁） · stuck:no_ttl&lt;/p&gt;</translation>
     </message>
     <message>
-        <source>Saved views: save and reuse a filter, sort order and columns (Ctrl+Shift+V)</source>
-        <translation>已保存的视图：保存并复用筛选条件、排序方式和列设置（Ctrl+Shift+V）</translation>
-    </message>
-    <message>
         <source>Find a job, key or holder</source>
         <translation>查找任务、键或持有者</translation>
+    </message>
+    <message>
+        <source>Saved views and grouping</source>
+        <translation>已保存的视图和分组</translation>
     </message>
 </context>
 <context>
@@ -18450,10 +18556,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>操作</translation>
     </message>
     <message>
-        <source>Grouping</source>
-        <translation>分组方式</translation>
-    </message>
-    <message>
         <source>No grouping</source>
         <translation>不分组</translation>
     </message>
@@ -18464,6 +18566,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>By holder</source>
         <translation>按持有者</translation>
+    </message>
+    <message>
+        <source>Grou&amp;ping</source>
+        <translation>分组(&amp;P)</translation>
     </message>
 </context>
 <context>
@@ -18722,14 +18828,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1（数据库 %2）</translation>
     </message>
     <message>
-        <source>%1 is quiet</source>
-        <translation>%1 无活动</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more are quiet</source>
-        <translation>%1 及另外 %2 个锁组无活动</translation>
-    </message>
-    <message>
         <source>Recommendation: uncheck the keys that contain data.</source>
         <translation>建议：取消勾选包含数据的键。</translation>
     </message>
@@ -18754,15 +18852,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>建议：只释放持有者已停止的锁。</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <comment>a sentence</comment>
-        <translation>%1。</translation>
-    </message>
-    <message>
-        <source>Problems may be missed: %1.</source>
-        <translation>可能遗漏问题：%1。</translation>
-    </message>
-    <message>
         <source>A leader renews its lock, but this lock is not being renewed. The group would still be worth checking.</source>
         <translation>领导者会为锁续期，但此锁没有被续期。该锁组仍会标为“值得检查”。</translation>
     </message>
@@ -18773,6 +18862,17 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recommendation: choose a TTL that lets a running holder finish.</source>
         <translation>建议：选择足以让仍在运行的持有者完成工作的 TTL。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::MonitorControl</name>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>提示</translation>
     </message>
 </context>
 <context>
@@ -18976,6 +19076,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Select the entry whose lock you want to restore.</source>
         <translation>请选择要恢复其锁的条目。</translation>
+    </message>
+    <message>
+        <source>Restored %1.</source>
+        <translation>已恢复 %1。</translation>
+    </message>
+    <message>
+        <source>Acquired %1.</source>
+        <translation>已获取 %1。</translation>
     </message>
 </context>
 <context>
@@ -19988,14 +20096,6 @@ To declare what is normal for some keys, add lines like these to
 <context>
     <name>lockscope::ProblemCells</name>
     <message>
-        <source>Force-release…</source>
-        <translation>强制释放…</translation>
-    </message>
-    <message>
-        <source>Force-release %1…</source>
-        <translation>强制释放 %1 个…</translation>
-    </message>
-    <message>
         <source>Test this lock</source>
         <translation>测试此锁</translation>
     </message>
@@ -20019,23 +20119,27 @@ To declare what is normal for some keys, add lines like these to
         <source>Not seen again</source>
         <translation>未再出现</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln remarks</source>
-        <translation>
-            <numerusform>%Ln 条提示</numerusform>
-        </translation>
+    <message>
+        <source>The holders of %1 and %2 wait for each other.</source>
+        <translation>%1 和 %2 的持有者在互相等待。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln ended problems</source>
-        <translation>
-            <numerusform>%Ln 个已结束的问题</numerusform>
-        </translation>
+    <message>
+        <source>%1 – %2.</source>
+        <comment>locks and their problem</comment>
+        <translation>%1：%2。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln groups</source>
-        <translation>
-            <numerusform>%Ln 个锁组</numerusform>
-        </translation>
+    <message>
+        <source>%1 is still held: %2.</source>
+        <translation>%1 仍被持有：%2。</translation>
+    </message>
+    <message>
+        <source>%1 are still held: %2.</source>
+        <translation>%1 仍被持有：%2。</translation>
+    </message>
+    <message>
+        <source>%1 – %2</source>
+        <comment>a lock and sentences about it</comment>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -20057,30 +20161,19 @@ To declare what is normal for some keys, add lines like these to
         <translation>保存的文件不包含人工操作记录：%1</translation>
     </message>
     <message>
-        <source>This is a demo with simulated clients: click Force-release beside the deadlock, or search for monthly-report.</source>
-        <translation>这是使用模拟客户端的演示：可点击死锁旁的“强制释放”，或搜索 monthly-report。</translation>
+        <source>This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report.</source>
+        <translation>这是带有模拟客户端的演示：请点击死锁旁的“显示”，或搜索 monthly-report。</translation>
     </message>
 </context>
 <context>
     <name>lockscope::ProblemList</name>
     <message>
-        <source>Problems</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Hide</source>
-        <translation>隐藏</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>显示</translation>
     </message>
-</context>
-<context>
-    <name>lockscope::ProblemPanel</name>
     <message>
-        <source>Problems</source>
-        <translation>问题</translation>
+        <source>Other findings</source>
+        <translation>其他发现</translation>
     </message>
 </context>
 <context>
@@ -21162,10 +21255,6 @@ To declare what is normal for some keys, add lines like these to
         </translation>
     </message>
     <message>
-        <source>Server: %1</source>
-        <translation>服务器：%1</translation>
-    </message>
-    <message>
         <source>To release the skipped locks anyway, remove the age condition from the filter.</source>
         <translation>如仍要释放被跳过的锁，请从筛选条件中移除持有时长条件。</translation>
     </message>
@@ -21192,6 +21281,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>PRODUCTION – %1</source>
         <translation>生产环境 – %1</translation>
+    </message>
+    <message>
+        <source>Force-release %1?</source>
+        <translation>要强制释放 %1 吗？</translation>
     </message>
 </context>
 <context>
@@ -21312,6 +21405,65 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>skipped: may be connected</source>
         <translation>已跳过：可能仍在连接</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseMessage</name>
+    <message>
+        <source>Report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <translation>恢复(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Restored %1.</source>
+        <translation>已恢复 %1。</translation>
+    </message>
+    <message>
+        <source>No next holder has been seen yet.</source>
+        <translation>尚未发现下一个持有者。</translation>
+    </message>
+    <message>
+        <source>%1 may still be held.</source>
+        <translation>%1 可能仍被持有。</translation>
+    </message>
+    <message>
+        <source>The old holder of %1 is back.</source>
+        <translation>%1 的原持有者已重新获取该锁。</translation>
+    </message>
+    <message>
+        <source>Released %1.</source>
+        <translation>已释放 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln 个锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TTL changed: %1.</source>
+        <translation>TTL 已更改：%1。</translation>
+    </message>
+    <message>
+        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
+        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
+    </message>
+    <message>
+        <source>Force-released: %1.</source>
+        <translation>已强制释放：%1。</translation>
+    </message>
+    <message>
+        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
+        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
 </context>
 <context>
@@ -29031,41 +29183,6 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
-    <name>lockscope::UndoOffer</name>
-    <message>
-        <source>&amp;Restore…</source>
-        <translation>恢复(&amp;R)…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln 个锁</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Force-released: %1.</source>
-        <translation>已强制释放：%1。</translation>
-    </message>
-    <message>
-        <source>TTL changed: %1.</source>
-        <translation>TTL 已更改：%1。</translation>
-    </message>
-    <message>
-        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
-        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
-    </message>
-    <message>
-        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
-        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %Ln locks. Not restored: %1.</source>
-        <translation>
-            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::UnknownAge</name>
     <message numerus="yes">
         <source>%n more locks have an unknown age and may also match.</source>
@@ -29564,21 +29681,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>masters in the same cluster do not form a Redlock quorum</source>
         <translation>同一集群的主节点不构成 Redlock</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::WithheldProblems</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>and %L1 more</source>
-        <translation>另有 %L1 个</translation>
-    </message>
-    <message>
-        <source>New problems: %L1</source>
-        <translation>新问题：%L1</translation>
     </message>
 </context>
 </TS>

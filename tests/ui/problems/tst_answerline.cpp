@@ -28,7 +28,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr int answerPatience = 60'000;
+constexpr int answerPatience = 30'000;
 
 /// Notes where the list's rows begin, whenever they are painted.
 class ListEdgeWatch final : public QObject {
@@ -97,12 +97,19 @@ void noteSpokenNews(QAccessibleEvent* event)
         spokenNews() += event->accessibleInterface()->text(QAccessible::Name);
 }
 
+/// A dialog already counts as active while its parent has the focus.
+bool waitForKeyboardIn(const QWidget* window)
+{
+    return QTest::qWaitFor(
+        [window] { return QApplication::focusWidget() && QApplication::focusWidget()->window() == window; }, 10'000);
+}
+
 /// Releases the selected lock with the keyboard.
 bool releaseByKeyboard(DeploymentTab& tab)
 {
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Delete);
     const QPointer<ForceReleaseDialog> dialog = tab.forceRelease()->dialog();
-    if (!dialog || !QTest::qWaitForWindowActive(dialog))
+    if (!dialog || !waitForKeyboardIn(dialog))
         return false;
 
     QTest::keyClicks(QApplication::focusWidget(), u"worker-3 was killed"_s);
@@ -113,7 +120,7 @@ bool releaseByKeyboard(DeploymentTab& tab)
 
     const bool hasClosed = QTest::qWaitFor([&] { return !dialog->isVisible(); }, answerPatience);
     tab.activateWindow(); // there is no window manager
-    return hasClosed && QTest::qWaitForWindowActive(tab.window());
+    return hasClosed && waitForKeyboardIn(tab.window());
 }
 
 } // namespace
@@ -203,7 +210,7 @@ void AnswerLineTest::aLockIsReleasedAndRestoredByKeyboard()
 
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_R, Qt::AltModifier);
     QTRY_VERIFY_WITH_TIMEOUT(live.part<RestoreDialog>(), answerPatience);
-    QVERIFY(QTest::qWaitForWindowActive(live.part<RestoreDialog>()));
+    QVERIFY(waitForKeyboardIn(live.part<RestoreDialog>()));
     QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*live.part<RestoreDialog>(), u"Restore"_s)->isEnabled(), answerPatience);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
     QTRY_VERIFY_WITH_TIMEOUT(!live.part<RestoreDialog>(), answerPatience);
