@@ -57,8 +57,8 @@ QString problemRowSentence(const Problem& problem)
     const QString subject = problemSubject(problem);
     if (!problem.isAboutCurrentHolds() || problem.verdict.holdsData || problem.locks.empty())
         return ProblemCellText::tr("%1 – %2.", "locks and their problem").arg(subject, problemPhraseOf(problem));
-    const QString sentence = problem.keys.size() == 1 ? ProblemCellText::tr("%1 is still held: %2.")
-                                                      : ProblemCellText::tr("%1 are still held: %2.");
+    const QString sentence = problem.keys.size() == 1 ? ProblemCellText::tr("%1 looks stuck: %2.")
+                                                      : ProblemCellText::tr("%1 look stuck: %2.");
     return sentence.arg(subject, problemPhraseOf(problem));
 }
 

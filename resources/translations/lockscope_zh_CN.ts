@@ -2679,7 +2679,7 @@
     </message>
     <message>
         <source>The trace has found why clients waited for %1.</source>
-        <translation>跟踪已找到客户端等待 %1 的原因。</translation>
+        <translation>追踪已找到客户端等待 %1 的原因。</translation>
     </message>
     <message>
         <source>Clients waited</source>
@@ -2731,7 +2731,7 @@
     </message>
     <message>
         <source>Stop the trace</source>
-        <translation>停止跟踪</translation>
+        <translation>停止追踪</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -2746,7 +2746,7 @@
     </message>
     <message>
         <source>Tracing, %1 of %2 s</source>
-        <translation>正在跟踪，%1/%2 秒</translation>
+        <translation>正在追踪，%1/%2 秒</translation>
     </message>
 </context>
 <context>
@@ -20129,12 +20129,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1：%2。</translation>
     </message>
     <message>
-        <source>%1 is still held: %2.</source>
-        <translation>%1 仍被持有：%2。</translation>
+        <source>%1 looks stuck: %2.</source>
+        <translation>%1 可能卡住：%2。</translation>
     </message>
     <message>
-        <source>%1 are still held: %2.</source>
-        <translation>%1 仍被持有：%2。</translation>
+        <source>%1 look stuck: %2.</source>
+        <translation>%1 可能卡住：%2。</translation>
     </message>
     <message>
         <source>%1 – %2</source>

@@ -15,7 +15,7 @@ DiagnoseQuestion::DiagnoseQuestion(const Session& session, QWidget* parent)
     , m_consent(new TraceConsent(session.trace().flow(), this))
 {
     setAccessibleName(tr("Diagnose"));
-    orderTabs(addParts(paddedLayout<QVBoxLayout>(this, { 4, 4, 12, 12 }), { m_consent }));
+    orderTabs(addParts(paddedLayout<QVBoxLayout>(this, { 12, 4, 12, 12 }), { m_consent }));
 
     const SessionTrace& trace = session.trace();
     connect(&trace.flow(), &TraceFlow::changed, this, &DiagnoseQuestion::refresh);

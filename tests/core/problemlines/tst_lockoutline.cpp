@@ -139,7 +139,7 @@ void LockOutlineTest::onlyCountedProblemsHaveAColor()
     QCOMPARE(tally.problems, 1);
     QCOMPARE(std::ranges::count_if(rows, &OutlineRow::isProblem), tally.problems);
     QCOMPARE(std::ranges::count(watch.answers(tally), AnswerRank::Past, &AnswerEntry::rank), 2);
-    QVERIFY(watch.cellsOf(rows.at(0)).sentence.startsWith(u"lock:billing is still held: "));
+    QVERIFY(watch.cellsOf(rows.at(0)).sentence.startsWith(u"lock:billing looks stuck: "));
 }
 
 void LockOutlineTest::aLeaderIsAGroup()

@@ -19,6 +19,7 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QLineEdit>
+#include <QLoggingCategory>
 #include <QScopeGuard>
 
 using namespace Qt::StringLiterals;
@@ -86,15 +87,16 @@ QStringList& spokenNews()
     return news;
 }
 
-void noteSpokenNews(QAccessibleEvent* event)
+/// Notes what a screen reader gets from the answer line when it is announced.
+void noteSpokenNews(QtMsgType /*type*/, const QMessageLogContext& /*context*/, const QString& message)
 {
-#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
-    const bool isNews = event->type() == QAccessible::Announcement;
-#else
-    const bool isNews = event->type() == QAccessible::Alert;
-#endif
-    if (isNews)
-        spokenNews() += event->accessibleInterface()->text(QAccessible::Name);
+    if (message != u"announced answerLine")
+        return;
+
+    for (const QWidgetList widgets = QApplication::allWidgets(); QWidget * widget : widgets) {
+        if (qobject_cast<AnswerLine*>(widget))
+            spokenNews() += QAccessible::queryAccessibleInterface(widget)->text(QAccessible::Name);
+    }
 }
 
 /// A dialog already counts as active while its parent has the focus.
@@ -257,8 +259,11 @@ void AnswerLineTest::theMessageFollowsTheLock()
 
 void AnswerLineTest::aScreenReaderIsToldTheAnswer()
 {
-    const QAccessible::UpdateHandler before = QAccessible::installUpdateHandler(noteSpokenNews);
-    const auto restore = qScopeGuard([before] { QAccessible::installUpdateHandler(before); });
+    QLoggingCategory::setFilterRules(u"lockscope-screen-reader.debug=true"_s);
+    const auto restore = qScopeGuard([before = qInstallMessageHandler(noteSpokenNews)] {
+        qInstallMessageHandler(before);
+        QLoggingCategory::setFilterRules({});
+    });
     const WindowFixture ui({ .locks = 0 });
     abandonLock(*ui.fake, "billing:lock");
     QTRY_COMPARE_WITH_TIMEOUT(answerOf(ui.window)->tone(), Tone::Warning, answerPatience);
