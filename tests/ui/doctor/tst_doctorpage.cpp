@@ -391,7 +391,7 @@ void DoctorPageTest::screens()
         page->resize(1000, 1150);
         QCoreApplication::processEvents();
         const QImage picture = page->grab().toImage();
-        QCOMPARE(picture.pixelColor(3, picture.height() - 3), themeColors(mode == ThemeMode::Dark).window);
+        QCOMPARE(picture.pixelColor(3, picture.height() - 3), themeColors(mode == ThemeMode::Dark).base);
         if (!folder.isEmpty())
             picture.save(folder + QStringLiteral("/doctor-") + themeModeName(mode) + QStringLiteral(".png"));
         page->resize(560, 700);

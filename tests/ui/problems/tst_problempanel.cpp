@@ -553,8 +553,9 @@ void ProblemPanelTest::theExportedTimelineHasReleasedLocks()
     dialog()->findChild<QLineEdit*>()->setText(u"importer crashed"_s);
     dialog()->findChild<TypedConfirmation*>()->setText(distinctiveKeyPart(dialog()->review().at(0).seen.key));
     buttonIn(*dialog(), u"Force-release"_s)->click();
-    QTRY_VERIFY_WITH_TIMEOUT(dialog()->review().finished(), incidentPatience);
-    QCOMPARE(takeDialogKey(), "lock:import:chunk:7");
+    QTRY_VERIFY_WITH_TIMEOUT(m_tab->forceRelease()->dialog()->review().finished(), incidentPatience);
+    QCOMPARE(m_tab->forceRelease()->dialog()->review().at(0).seen.key, "lock:import:chunk:7");
+    (void)takeDialogKey(); // a note about counters keeps it open
     QTRY_COMPARE_WITH_TIMEOUT(problem(ProblemKind::Abandoned).keys.size(), stagedChunks - 1, incidentPatience);
     const QString text = QString::fromUtf8(exportedIncident());
     QVERIFY2(text.section(u"## Timeline"_s, 1).section(u"## Actions"_s, 0, 0).contains(u"lock:import:chunk:7"),
