@@ -152,7 +152,7 @@ void ForceReleaseDialog::build(const Options& options)
     m_form->focusReason();
     // There is room for what the server's reply adds, so that the buttons stay where they are.
     const int lines = 24 + 3 * int(options.deadlockExits.size()) + (options.isProduction() ? 7 : 0);
-    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(38, lines) * fontMetrics().height()));
+    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(700, lines * fontMetrics().height())));
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)

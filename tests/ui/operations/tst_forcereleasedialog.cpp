@@ -482,7 +482,7 @@ void ForceReleaseDialogTest::saysEachThingOnceAndLooksDangerous()
     for (const ThemeMode mode : { ThemeMode::Dark, ThemeMode::Light }) {
         applyTheme(mode);
         const QImage face = button(QStringLiteral("Force-release"))->grab().toImage();
-        QCOMPARE(face.pixelColor(4, face.height() / 2), currentColors().danger);
+        QCOMPARE(face.pixelColor(4, face.height() / 2), currentColors().dangerFill);
     }
     confirm();
     QTRY_VERIFY(visibleText().contains(u"1 released"));
