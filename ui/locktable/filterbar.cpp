@@ -175,10 +175,10 @@ void FilterBar::buildMenu()
     m_menu->setObjectName(QStringLiteral("searchMenu"));
     QAction* open = m_edit->addAction(themedIcon(QStringLiteral("search")), QLineEdit::LeadingPosition);
     open->setObjectName(QStringLiteral("openSearchMenu"));
-    open->setText(tr("Saved views and grouping"));
+    open->setToolTip(tr("Saved views and grouping"));
     connect(
         open, &QAction::triggered, this, [this] { m_menu->popup(m_edit->mapToGlobal(m_edit->rect().bottomLeft())); });
-    m_edit->findChildren<QToolButton*>().constLast()->setAccessibleName(open->text());
+    m_edit->findChildren<QToolButton*>().constLast()->setAccessibleName(open->toolTip());
 }
 
 void FilterBar::addMenu(QMenu* menu) { m_menu->addMenu(menu); }
