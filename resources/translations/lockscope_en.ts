@@ -1266,30 +1266,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::ProblemCells</name>
-    <message numerus="yes">
-        <source>%Ln remarks</source>
-        <translation>
-            <numerusform>%Ln remark</numerusform>
-            <numerusform>%Ln remarks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln ended problems</source>
-        <translation>
-            <numerusform>%Ln ended problem</numerusform>
-            <numerusform>%Ln ended problems</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln groups</source>
-        <translation>
-            <numerusform>%Ln group</numerusform>
-            <numerusform>%Ln groups</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::ReleaseHeading</name>
     <message numerus="yes">
         <source>%Ln locks are unchecked</source>
@@ -1653,23 +1629,6 @@
     </message>
 </context>
 <context>
-    <name>lockscope::UndoOffer</name>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln lock</numerusform>
-            <numerusform>%Ln locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %Ln locks. Not restored: %1.</source>
-        <translation>
-            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
-            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lockscope::UnknownAge</name>
     <message numerus="yes">
         <source>%n more locks have an unknown age and may also match.</source>
@@ -1730,6 +1689,41 @@
         <translation>
             <numerusform>%Ln thing to fix</numerusform>
             <numerusform>%Ln things to fix</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::AnswerLine</name>
+    <message numerus="yes">
+        <source>At least %Ln clients are waiting for %1.</source>
+        <translation>
+            <numerusform>At least %Ln client is waiting for %1.</numerusform>
+            <numerusform>At least %Ln clients are waiting for %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>findings</comment>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseMessage</name>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln lock</numerusform>
+            <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
+            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
         </translation>
     </message>
 </context>
