@@ -635,7 +635,10 @@ void TracePanelTest::drawsTheSandboxDeadlock()
     keepTracePictures(
         ui.page(), QStringLiteral("trace-deadlock"), { { 640, 640 }, { 1024, 640 }, { 1100, 440 }, { 1600, 900 } });
 
-    // Once the deadlock is over, its finding has a date and offers no release.
+    // Once the deadlock is over, the finding of the finished trace has a date and offers no release.
+    if (ui.flow().step() == TraceFlow::Step::Running)
+        ui.flow().cancel();
+    QVERIFY(ui.reaches(TraceFlow::Step::Idle));
     QVERIFY(!allText(ui.page()).contains(u"Deadlock, "));
     BlockingClient client(ui.window.status().nodeName(0));
     client.run({ "DEL", "lock:account:alice" });
