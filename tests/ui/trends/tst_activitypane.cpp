@@ -180,20 +180,21 @@ void ActivityPaneTest::chartsHaveATextAlternative()
 void ActivityPaneTest::thePaneTakesWhatAShortListLeaves()
 {
     PaneHost host;
+    QCOMPARE(host.ui.pane->height(), host.ui.pane->fullHeight());
+
+    // From here on, its rows need more than the list leaves.
     const auto heightAfter = [&host](int locks, int seconds) {
         host.held.setStringList(QStringList(locks));
         for (int passed = 0; passed < seconds; passed += 10) {
+            for (char name = 'g'; name <= 'z'; ++name)
+                host.shop.use(QByteArray("lock:job") + name, 1, 10);
             host.shop.work(10);
             host.refresh();
         }
         return host.ui.pane->height();
     };
-    QCOMPARE(heightAfter(4, 10), host.ui.pane->fullHeight());
-
-    // In a low window, its rows need more than the list leaves.
-    host.splitter->resize(host.width(), 350);
     const int belowShortList = heightAfter(4, 10);
-    QVERIFY(host.ui.percent() > 35);
+    QVERIFY(host.ui.percent() > 60);
     for (const int locks : { 0, 8, 1, 7 })
         QCOMPARE(heightAfter(locks, 10), belowShortList);
     QVERIFY(host.locks->viewport()->height() >= 8 * host.locks->rowHeight(0));
@@ -261,6 +262,8 @@ void ActivityPaneTest::newsComesFirstUnlessPointedAtOrSorted()
 void ActivityPaneTest::rowsAreLinks()
 {
     PaneHost host;
+    host.splitter->setChoices({ { u"percent"_s, 50 } }); // leaves room below the rows
+    host.refresh();
     const PaneParts& ui = host.ui;
     const ActivityChart chart(ui.model->table(), ui.cell(0, MetricColumn::HoldChart));
     QTest::mouseClick(ui.view->viewport(), Qt::LeftButton, {}, ui.cell(1, MetricColumn::Group).center());
