@@ -13,7 +13,8 @@ namespace {
 NameQuery nameInActivitySearch(const QString& text)
 {
     const auto isWord = [](const FilterClause& clause) {
-        return clause.field == FilterField::Text && !clause.isNegated && clause.error.isEmpty();
+        const bool isPlain = !clause.isNegated && !clause.value.startsWith(u'-') && clause.error.isEmpty();
+        return clause.field == FilterField::Text && isPlain;
     };
     const bool isPattern = text.contains(u'*') || text.contains(u'?');
     return !isPattern && std::ranges::all_of(parseFilterClauses(text), isWord) ? NameQuery(text.toUtf8()) : NameQuery();

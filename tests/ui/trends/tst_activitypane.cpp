@@ -69,6 +69,7 @@ public:
     PaneHost()
     {
         locks->setModel(&held);
+        locks->verticalHeader()->setMinimumSectionSize(22);
         locks->verticalHeader()->setDefaultSectionSize(22);
         resize(1200, 600);
         splitter->setParent(this);
