@@ -94,8 +94,11 @@ void tellDoubts(Session& session, const QList<QByteArray>& globs)
     const Invocation& invocation = session.invocation();
     for (const QString& remark : invocation.remarks)
         session.complain(remark);
-    for (const QString& note : invocation.notes)
-        session.note(note);
+    // With --json, a program may parse standard error as one JSON error.
+    if (!invocation.json) {
+        for (const QString& note : invocation.notes)
+            session.note(note);
+    }
     if (invocation.needsGoodFamilies) {
         for (const QString& fault : invocation.families->faultTexts() + invocation.families->doubtTexts())
             session.complain(fault);

@@ -61,6 +61,7 @@ void CliTypedTest::aBareNumberNamesItsUnit()
 
     QCOMPARE(run(line).err.count(remark), isNamed ? 1 : 0);
     QCOMPARE(run(line + " --quiet").err.count(remark), isNamedIfQuiet ? 1 : 0);
+    QCOMPARE(run(line + " --json").err.count(remark), isNamedIfQuiet ? 1 : 0);
 }
 
 void CliTypedTest::theTextOfASerializedTokenWorks_data()
