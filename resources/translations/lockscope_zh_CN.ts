@@ -7459,12 +7459,8 @@ are recorded here before any command is sent to the server.</source>
         <translation>实时（客户端跟踪）：释放和过期事件为推断结果</translation>
     </message>
     <message>
-        <source>select or deselect this lock</source>
-        <translation>选中或取消选中此锁</translation>
-    </message>
-    <message>
-        <source>select or deselect all locks that match the filter</source>
-        <translation>全选或全不选符合筛选条件的锁</translation>
+        <source>select or deselect this lock (x), or all that match the filter (a)</source>
+        <translation>选中或取消选中此锁（x），或符合筛选条件的所有锁（a）</translation>
     </message>
     <message>
         <source>release the next batch, using the same reason</source>
@@ -9957,20 +9953,12 @@ To declare what is normal for some keys, add lines like these to
         <translation>未释放：令牌不匹配</translation>
     </message>
     <message>
-        <source>the lock&apos;s age is at least this value</source>
-        <translation>锁的持有时长至少为此值</translation>
+        <source>the lock&apos;s age is at least, or at most, this value</source>
+        <translation>锁的持有时长至少或至多为此值</translation>
     </message>
     <message>
-        <source>the lock&apos;s age is at most this value</source>
-        <translation>锁的持有时长至多为此值</translation>
-    </message>
-    <message>
-        <source>the holder has acquired the lock twice</source>
-        <translation>持有者已获取该锁两次</translation>
-    </message>
-    <message>
-        <source>the lock has three more holders</source>
-        <translation>该锁还有三个持有者</translation>
+        <source>after a token: acquired twice, or three more holders</source>
+        <translation>位于令牌之后：已获取两次，或还有三个持有者</translation>
     </message>
 </context>
 <context>

@@ -64,8 +64,8 @@ constexpr std::array keyHelps {
     KeyHelp { "j k",
         QT_TRANSLATE_NOOP("lockscope::Cli", "move down or up (or use the arrows, PgUp, PgDn, Home, End or mouse)") },
     KeyHelp { "Enter", QT_TRANSLATE_NOOP("lockscope::Cli", "show the lock's details and the effect of releasing it") },
-    KeyHelp { "x", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect this lock"), KeyHelp::Where::Present },
-    KeyHelp { "a", QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect all locks that match the filter"),
+    KeyHelp { "x a",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "select or deselect this lock (x), or all that match the filter (a)"),
         KeyHelp::Where::Present },
     KeyHelp { "r", QT_TRANSLATE_NOOP("lockscope::Cli", "preview and force-release this lock or the selected locks"),
         KeyHelp::Where::Present },
@@ -93,13 +93,13 @@ constexpr std::array keyHelps {
     KeyHelp { "Esc", QT_TRANSLATE_NOOP("lockscope::Cli", "go back, clear the selection, or clear the filter") },
     KeyHelp { "Ctrl+L", QT_TRANSLATE_NOOP("lockscope::Cli", "redraw the screen") },
     KeyHelp { "q", QT_TRANSLATE_NOOP("lockscope::Cli", "quit") },
-    KeyHelp { "\u2265 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least this value") },
-    KeyHelp { "\u2264 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at most this value") },
+    KeyHelp { "\u2265 \u2264 20 m",
+        QT_TRANSLATE_NOOP("lockscope::Cli", "the lock's age is at least, or at most, this value") },
     KeyHelp { "~ 20 m+", QT_TRANSLATE_NOOP("lockscope::Cli", "an unproven age; with +, the hold may be much longer") },
     KeyHelp {
         "idle 20 m", QT_TRANSLATE_NOOP("lockscope::Cli", "the age is unknown; the key was last used this long ago") },
-    KeyHelp { "TOKEN \u00d72", QT_TRANSLATE_NOOP("lockscope::Cli", "the holder has acquired the lock twice") },
-    KeyHelp { "TOKEN +3", QT_TRANSLATE_NOOP("lockscope::Cli", "the lock has three more holders") },
+    KeyHelp {
+        "\u00d72 +3", QT_TRANSLATE_NOOP("lockscope::Cli", "after a token: acquired twice, or three more holders") },
     KeyHelp { "stuck?", QT_TRANSLATE_NOOP("lockscope::Cli", "possibly stuck; press Enter to see why") },
     KeyHelp {
         "released?", QT_TRANSLATE_NOOP("lockscope::Cli", "inferred: the server did not report how the hold ended") },

@@ -255,9 +255,13 @@ void CliFaultsTest::anInterruptedWriteIsOutcomeUnknown()
 {
     ScriptedServer server;
     ScriptedServer::Script script = ScriptedServer::handshake();
-    for (const char* look : { "HELLO", "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "OBJECT REFCOUNT", "MEMORY USAGE",
-             "TYPE", "STRLEN", "GETRANGE", "PTTL" })
-        script.expect(look).send("-NOPERM\r\n");
+    script.expect("HELLO").send("-NOPERM\r\n");
+    // The first inspection resolves the typed token, and the second one belongs to the release.
+    for (int inspection = 0; inspection < 2; ++inspection) {
+        for (const char* look : { "TIME", "SCRIPT EXISTS", "OBJECT IDLETIME", "OBJECT REFCOUNT", "MEMORY USAGE", "TYPE",
+                 "STRLEN", "GETRANGE", "PTTL" })
+            script.expect(look).send("-NOPERM\r\n");
+    }
     server.addConnection(script.expect("EVALSHA"));
     const auto process = m_cli->start({ QStringLiteral("release"), QStringLiteral("lock:a"), QStringLiteral("--token"),
         QStringLiteral("t"), QStringLiteral("--json"), QStringLiteral("--uri"), server.spec().redactedUri(),

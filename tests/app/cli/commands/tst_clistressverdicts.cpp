@@ -153,7 +153,7 @@ void CliStressVerdictsTest::addSpellings()
         "4 refused_attempt late_release", "");
     addRow("first TTL", work,
         "now=$(date +%s); r SETNX $key $((now + 900)); [[ $reply == :1 ]] ||"
-        "{ r GET $key; ((reply < now)) || exit; r GETSET $key $((now + 900)); };"
+        "{ r GET $key; [[ $reply == [0-9]* ]] && ((reply < now)) || exit; r GETSET $key $((now + 900)); };"
         "echo done; r GETSET $key $((now + 30)); r EXPIREAT $key $((now + 30))",
         "4 late_release", "deadline in the");
     addRow("shorter TTL in two steps", work, "acquire && { echo done; r SET $key over; r EXPIRE $key 5; }",
