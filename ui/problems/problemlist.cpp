@@ -155,7 +155,9 @@ QList<AnswerEntry> ProblemList::entriesInPlace(QSet<QByteArray>& gone) const
     // A closed list has no place to keep.
     if (!isVisible()) {
         const auto isGone = [&gone](const AnswerEntry& entry) { return gone.contains(entry.row.id); };
-        entries.erase(std::remove_if(entries.begin() + 1, entries.end(), isGone), entries.end());
+        const AnswerEntry first = entries.takeFirst();
+        entries.removeIf(isGone);
+        entries.prepend(first);
     }
     return entries;
 }

@@ -107,7 +107,7 @@ void ReleaseCycles::forget(QByteArrayView key)
         return;
 
     setExists(*known, false);
-    m_keys.erase(known);
+    m_keys.remove(qHash(key));
 }
 
 bool ReleaseCycles::isFollowed(QByteArrayView key) const { return !m_keys.isEmpty() && m_keys.contains(qHash(key)); }

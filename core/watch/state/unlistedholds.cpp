@@ -71,7 +71,7 @@ void UnlistedHolds::noteChange(QByteArrayView key, KeyVerb verb, SteadyTime now)
         return;
 
     if (isFinal(verb) || !known->isGenerated)
-        m_entries.erase(known);
+        m_entries.remove(qHash(key));
     else
         known->hold.writtenAt = now;
 }
@@ -95,7 +95,7 @@ std::optional<UnlistedHolds::Hold> UnlistedHolds::take(const KeyReading& reading
         return {};
 
     Entry entry = *known;
-    m_entries.erase(known);
+    m_entries.remove(qHash(QByteArrayView(reading.sample.key)));
     return continueHold(entry, reading) ? std::optional(entry.hold) : std::nullopt;
 }
 
