@@ -332,7 +332,9 @@ void TestPlainFamily::releases()
     VERIFY_RESULT(server);
     BlockingClient client((*server)->socketPath());
     client.run(setUp);
-    const auto reply = client.run({ "EVAL", PlainFamily().releaseRecipe().luaSource, "1", "k", expected, any });
+    const PlainFamily plain;
+    const QList<QByteArray> call { "EVAL", plain.releaseRecipe().luaSource, "1", "k", expected, any };
+    const auto reply = client.run(call + plain.releaseArguments("k"));
     QCOMPARE(reply.type, '*');
     QByteArrayList got;
     for (const auto& item : reply.items)
