@@ -18,7 +18,7 @@ namespace {
 
 bool isPlain(const QByteArray& bytes)
 {
-    return std::all_of(bytes.begin(), bytes.end(), [](char c) { return c > ' ' && c < 0x7f && c != '\\'; });
+    return std::all_of(bytes.begin(), bytes.end(), [](char c) { return c >= ' ' && c < 0x7f && c != '\\'; });
 }
 
 // As Endpoint::text() writes it: behind ssh the address is the far machine's.

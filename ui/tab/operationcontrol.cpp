@@ -19,12 +19,12 @@
 #include "operations/forcereleasecontroller.h"
 #include "operations/forcereleasedialog.h"
 #include "operations/heldlocks.h"
-#include "operations/releasemessage.h"
 #include "operations/releasetext.h"
 #include "recording/recordedlock.h"
 #include "tab/ownlockcontrol.h"
 #include "tab/pagelist.h"
 #include "tab/pagesubject.h"
+#include "tab/releasemessage.h"
 #include "tab/tablecontrol.h"
 
 #include <QApplication>

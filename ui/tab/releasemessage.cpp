@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "operations/releasemessage.h"
+#include "tab/releasemessage.h"
 
 #include "audit/undooffer.h"
 #include "base/text/bytetext.h"
