@@ -4,6 +4,7 @@
 #include "alerts/alertrulesdialog.h"
 #include "connections/connectionopener.h"
 #include "deployment/alertwatch.h"
+#include "locktable/filterbar.h"
 #include "memory/recordingplace.h"
 #include "support/secretservicefixture.h"
 #include "support/testprograms.h"
