@@ -7,6 +7,7 @@
 #include "lab/report/stressprogramtext.h"
 #include "stresslab/resultparts.h"
 
+#include <QLabel>
 #include <QPushButton>
 #include <QToolButton>
 
