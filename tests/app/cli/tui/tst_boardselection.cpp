@@ -152,7 +152,7 @@ void BoardSelectionTest::usesTheTermsOfTheWindow()
     m_cli->ask({ "DEL", "lock:job:10" });
     QVERIFY(m_terminal->waitFor("ased?")); // the row soon disappears, and ncurses sends only the changed cells
     QVERIFY(press("?", "undo"));
-    for (const char* key : { "\nj k ", "\nx ", "\na ", "\nn ", "\nu " })
+    for (const char* key : { "\nj k ", "\nx a ", "\nn ", "\nu " })
         QVERIFY2(m_terminal->picture().text().contains(QLatin1StringView(key)), key);
 }
 
