@@ -3,8 +3,8 @@
 
 #include "families/familyregistry.h"
 #include "families/nonlockfilter.h"
-#include "trace/capturefilter.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
+#include "trace/node/capturefilter.h"
 
 #include <QCoreApplication>
 #include <QFile>

@@ -4,8 +4,8 @@
 #include "audit/auditwriter.h"
 #include "base/platform/sleepwatcher.h"
 #include "redis/topology/topologymap.h"
-#include "trace/nodetracer.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
+#include "trace/node/nodetracer.h"
 
 namespace lockscope {
 

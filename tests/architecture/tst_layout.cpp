@@ -39,6 +39,7 @@ QStringList partsOf(const QString& module)
         { u"core/base"_s, u"text platform . platform/desktop files config async"_s },
         { u"core/locks"_s, u"names . status changes evidence"_s },
         { u"core/families"_s, u"model heuristics declared libraries jobs ."_s },
+        { u"core/trace"_s, u"effects sums waits keys commands guards node analysis"_s },
         { u"core/operations"_s, u"model inspect execute restore release lease ."_s },
         { u"core/lab"_s, u"model strategies faults servers adapters checks programs referee clients like report ."_s },
         { u"ui/common"_s, u"style widgets ."_s },

@@ -4,7 +4,7 @@
 // workload (default 3,000,000).
 #include "bench/benchreport.h"
 #include "support/monitorcapture.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>

@@ -4,8 +4,8 @@
 #include "reports/tracehtml.h"
 #include "reports/tracejson.h"
 #include "reports/tracetext.h"
-#include "trace/capturefilter.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
+#include "trace/node/capturefilter.h"
 
 #include <QJsonDocument>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "support/monitorcapture.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
 
 #include <QCryptographicHash>
 #include <QUuid>

@@ -3,7 +3,7 @@
 
 #include "lab/model/stressreport.h"
 #include "redis/link/monitorstream.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
 
 namespace lockscope {
 

@@ -5,7 +5,7 @@
 #include "base/text/jsonwriter.h"
 #include "operations/model/operationtext.h"
 #include "redis/serverfacts.h"
-#include "trace/tracepeer.h"
+#include "trace/effects/tracepeer.h"
 
 #include <QDateTime>
 #include <QSysInfo>

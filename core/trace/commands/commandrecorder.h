@@ -3,7 +3,7 @@
 
 #include "trace/commands/activitysnapshot.h"
 #include "trace/commands/scriptlines.h"
-#include "trace/retryloops.h"
+#include "trace/effects/retryloops.h"
 
 #include <unordered_set>
 

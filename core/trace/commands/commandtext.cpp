@@ -3,7 +3,7 @@
 
 #include "base/text/bytetext.h"
 #include "base/text/letters.h"
-#include "trace/commandeffects.h"
+#include "trace/effects/commandeffects.h"
 
 #include <algorithm>
 

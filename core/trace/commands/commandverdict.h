@@ -2,7 +2,7 @@
 #pragma once
 
 #include "locks/evidence/keyactivity.h"
-#include "trace/tracedkeys.h"
+#include "trace/keys/tracedkeys.h"
 
 namespace lockscope {
 

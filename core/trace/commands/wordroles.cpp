@@ -2,7 +2,7 @@
 #include "trace/commands/wordroles.h"
 
 #include "base/text/letters.h"
-#include "trace/commandeffects.h"
+#include "trace/effects/commandeffects.h"
 
 #include <algorithm>
 #include <unordered_map>

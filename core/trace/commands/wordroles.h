@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "trace/monitorparser.h"
+#include "trace/effects/monitorparser.h"
 
 namespace lockscope {
 

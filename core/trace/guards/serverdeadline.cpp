@@ -5,7 +5,7 @@
 #include "redis/link/linkoptions.h"
 #include "redis/link/monitorstream.h"
 #include "redis/link/retire.h"
-#include "trace/tracepeer.h"
+#include "trace/effects/tracepeer.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "trace/guards/traceplan.h"
 
 #include "base/text/bytetext.h"
-#include "trace/tracesafety.h"
+#include "trace/guards/tracesafety.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/monitorcapture.h"
 #include "support/testseed.h"
-#include "trace/monitorparser.h"
+#include "trace/effects/monitorparser.h"
 
 #include <QTest>
 

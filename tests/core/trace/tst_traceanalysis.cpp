@@ -5,7 +5,7 @@
 #include "support/buildpaths.h"
 #include "support/monitorcapture.h"
 #include "support/testseed.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
 
 #include <QCryptographicHash>
 #include <QFile>

@@ -5,7 +5,7 @@
 #include "reports/tracetext.h"
 #include "support/testseed.h"
 #include "support/tracedcapture.h"
-#include "trace/tracesafety.h"
+#include "trace/guards/tracesafety.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -7,8 +7,8 @@
 #include "support/sentinelfixture.h"
 #include "support/testseed.h"
 #include "support/tracefixture.h"
-#include "trace/capturefilter.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
+#include "trace/node/capturefilter.h"
 
 #include <QRegularExpression>
 

@@ -6,7 +6,7 @@
 #include "trace/guards/outputrate.h"
 #include "trace/guards/serverdeadline.h"
 #include "trace/guards/traceplan.h"
-#include "trace/tracesafety.h"
+#include "trace/guards/tracesafety.h"
 
 #include <QLocale>
 #include <QRandomGenerator>

@@ -3,7 +3,7 @@
 #include "support/buildpaths.h"
 #include "support/monitorcapture.h"
 #include "support/tracefixture.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
 
 #include <QCryptographicHash>
 

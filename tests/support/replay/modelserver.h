@@ -5,7 +5,7 @@
 #include "families/model/lockfamily.h"
 #include "locks/status/watchstatus.h"
 #include "support/replay/modelkeyspace.h"
-#include "trace/tracepeer.h"
+#include "trace/effects/tracepeer.h"
 
 #include <QSet>
 

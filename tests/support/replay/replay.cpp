@@ -7,7 +7,7 @@
 #include "problems/incidentproblems.h"
 #include "reports/facts/reportfacts.h"
 #include "support/storedevidence.h"
-#include "trace/tracekeyreader.h"
+#include "trace/node/tracekeyreader.h"
 
 namespace lockscope::replay {
 

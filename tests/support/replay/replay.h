@@ -10,7 +10,7 @@
 #include "reports/lockmeter.h"
 #include "support/replay/modelrecording.h"
 #include "support/replay/modelworkload.h"
-#include "trace/traceanalysis.h"
+#include "trace/analysis/traceanalysis.h"
 #include "watch/holds/holdhistory.h"
 
 namespace lockscope::replay {

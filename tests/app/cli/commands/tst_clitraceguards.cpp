@@ -2,7 +2,7 @@
 #include "base/files/savefile.h"
 #include "support/buildpaths.h"
 #include "support/tracefixture.h"
-#include "trace/tracesafety.h"
+#include "trace/guards/tracesafety.h"
 
 #include <QFile>
 #include <QTcpServer>

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "trace/analysis/locksummary.h"
+
+namespace lockscope {
+
+/// Expresses the verdicts on the selected locks as trace findings, without their `fix`. `isExplained` is parallel to
+/// `locks` and marks those that a deadlock finding already covers.
+[[nodiscard]] QList<TraceFinding> verdictFindings(const std::vector<TracedLockSummary>& locks,
+    const std::vector<bool>& isExplained, const QList<TracedGroup>& totals);
+
+} // namespace lockscope
