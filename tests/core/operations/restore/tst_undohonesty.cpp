@@ -14,6 +14,8 @@
 #include <QSqlDatabase>
 #include <QSqlQuery>
 
+#include <algorithm>
+
 using namespace lockscope;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
@@ -35,6 +37,16 @@ public:
     ~AuditBlock() { QSqlDatabase::removeDatabase(u"block"_s); }
     Q_DISABLE_COPY_MOVE(AuditBlock)
 };
+
+/// Whether the slow log of that master contains exactly this command.
+bool hasLogged(GroupFixture& masters, int master, const QByteArrayList& command)
+{
+    constexpr qsizetype argumentsField = 3;
+    const BlockingClient::Answer log = masters.run(master, { "SLOWLOG", "GET", "100000" });
+    return std::ranges::any_of(log.items, [&command](const BlockingClient::Answer& entry) {
+        return std::ranges::equal(entry.items.at(argumentsField).items, command, {}, &BlockingClient::Answer::text);
+    });
+}
 
 } // namespace
 
@@ -197,13 +209,14 @@ void UndoHonestyTest::aRestoreWithoutQuorumIsRolledBack()
     for (const QList<ConnectionSpec> specs = masters.specs(); const ConnectionSpec& master : specs)
         VERIFY_RESULT(await(m_deployment->inspect({ "lock:a", { -1, master.endpoint().text() } })));
     const qint64 entry = release();
-    masters.runAll({ "CONFIG", "RESETSTAT" });
+    masters.runAll({ "CONFIG", "SET", "slowlog-log-slower-than", "0" });
+    masters.runAll({ "CONFIG", "SET", "slowlog-max-len", "100000" });
 
+    // The search for later holders comes first, and sends EXISTS for another key.
     auto block = std::make_unique<AuditBlock>(m_auditFile);
     const auto future = m_deployment->restore({ entry, {} });
     for (const int master : { 1, 2 }) {
-        QTRY_VERIFY_WITH_TIMEOUT(
-            masters.run(master, { "INFO", "commandstats" }).text.contains("cmdstat_exists"), patienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(hasLogged(masters, master, { "EXISTS", "lock:a" }), patienceMs);
         masters.run(master, { "SET", "lock:a", "web-2:22" });
     }
     block.reset();
