@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "past/timetravel.h"
 
+#include "problems/incidentfile.h"
+#include "problems/pastdeadlocks.h"
+
 namespace lockscope {
 
 TimeTravel::TimeTravel(QObject* parent)
@@ -36,6 +39,9 @@ void TimeTravel::read(Job& job)
         recording = std::move(*opened);
     }
     job.past = recording->at(job.atMs);
+    if (job.past) // the Incidents page reports a file that cannot be read
+        addPastDeadlocks(
+            job.past->snapshot, readIncidents(incidentFileOf(job.file)).value_or(QList<RecordedIncident>()));
 }
 
 } // namespace lockscope

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/assessment.h"
 #include "common/widgets/messagestrip.h"
 #include "families/familyregistry.h"
 #include "lockdetails/lockdetailspanel.h"
+#include "past/timetravel.h"
+#include "problems/incidentfile.h"
 #include "recording/wholerecording.h"
 #include "support/testsupport.h"
 #include "ui/past/recordedwindow.h"
@@ -10,6 +13,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QPushButton>
+#include <QTemporaryDir>
 #include <QToolButton>
 
 #include <map>
@@ -24,6 +28,7 @@ class TimeTravelTest final : public QObject {
 private Q_SLOTS:
     void theWindowShowsThePastAndFindsBack();
     void aRecordedLockHasNoTimesInTheLiveView();
+    void aPastDeadlockKeepsItsName();
     void nothingCanBeDoneToThePast();
     void whatNobodyRecordedIsNotKnown();
     void stepsFromChangeToChange();
@@ -134,6 +139,41 @@ void TimeTravelTest::aRecordedLockHasNoTimesInTheLiveView()
     QTRY_VERIFY(fixture.row("lock:later"));
     QVERIFY(fixture.window.details()->isGone());
     QVERIFY(!showsFacts());
+}
+
+void TimeTravelTest::aPastDeadlockKeepsItsName()
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("server.lockrec"));
+    const qint64 startMs = wallClockMs() - 60'000;
+    VERIFY_RESULT(record(file, { { "lock:a", 100, 4000 }, { "lock:other", 100, 4000 } }, startMs));
+
+    RecordedIncident deadlock;
+    deadlock.kind = ProblemKind::Deadlock;
+    deadlock.rule = QStringLiteral("wait_cycle");
+    deadlock.severity = TraceSeverity::Critical;
+    deadlock.keys = { "lock:a" };
+    deadlock.keyCount = 1;
+    deadlock.startedMs = startMs + 1000;
+    deadlock.lastSeenMs = deadlock.endedMs = startMs + 3000;
+    VERIFY_RESULT(saveIncidents(incidentFileOf(file), { deadlock }, mostIncidentFileBytes));
+
+    TimeTravel travel;
+    travel.setFile(file);
+    std::optional<QByteArrayList> deadlocked;
+    connect(&travel, &TimeTravel::arrived, this, [&deadlocked](const PastLocks& past) {
+        deadlocked.emplace();
+        for (const SharedLock& lock : past.snapshot.locks) {
+            if (assess(*lock).problem == ProblemKind::Deadlock)
+                deadlocked->append(lock->key);
+        }
+    });
+    for (const qint64 ms : { 500, 2000, 3500 }) {
+        deadlocked.reset();
+        travel.go(startMs + ms);
+        QTRY_VERIFY_WITH_TIMEOUT(deadlocked, 30'000);
+        QCOMPARE(*deadlocked, ms == 2000 ? deadlock.keys : QByteArrayList());
+    }
 }
 
 void TimeTravelTest::nothingCanBeDoneToThePast()
