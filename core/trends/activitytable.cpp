@@ -117,10 +117,14 @@ QList<ActivityNote> ActivityRow::notes() const
         found += ActivityNote { Kind::Expiries, true };
 
     // The standbys of a leader are meant to wait.
-    if (hadWaiters && group.role != LockRole::Leader)
-        found += ActivityNote { Kind::Waiters, waiting > 0 };
-    if (waitTotalMs > 0 && group.role != LockRole::Leader)
-        found += ActivityNote { Kind::TracedWaits, false };
+    if (group.role != LockRole::Leader) {
+        // One note says that clients wait now, or else how long they have waited, or else when.
+        const bool isWaitedFor = hadWaiters && waiting > 0;
+        if (waitTotalMs > 0 && !isWaitedFor)
+            found += ActivityNote { Kind::TracedWaits, false };
+        else if (hadWaiters)
+            found += ActivityNote { Kind::Waiters, isWaitedFor };
+    }
 
     std::stable_partition(found.begin(), found.end(), [](const ActivityNote& note) { return note.isCurrent; });
     return found;

@@ -197,6 +197,10 @@ void LockTrends::sample(const TrendReading& reading)
         acquisitions += now.sums.acquisitions;
     }
     addSeconds(m_rhythm, acquisitions);
+
+    // The first sample can come less than a second after the watch began, and only a recording knows the rest.
+    if (m_countedSinceMs == 0 && countedSeconds > 0)
+        m_countedSinceMs = std::max(m_endMs - countedSeconds * 1000, std::min(reading.watchedSinceMs, m_endMs));
     logSample(current, countedSeconds, m_isCounting && !reading.isPolling);
 
     const qint64 waiting = waitingClients(reading.tally);
@@ -208,8 +212,6 @@ void LockTrends::sample(const TrendReading& reading)
 
 void LockTrends::logSample(const QHash<LockPlace, Current>& current, qint64 countedSeconds, bool areHoldsTimed)
 {
-    if (m_countedSinceMs == 0 && countedSeconds > 0)
-        m_countedSinceMs = m_endMs - countedSeconds * 1000;
     for (ActivityLog& log : m_logs) {
         log.moveTo(m_endMs);
         log.observe(log.lastBar(), { countedSeconds * 1000, m_missesHolds });

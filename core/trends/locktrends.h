@@ -52,6 +52,7 @@ struct TrendReading {
     bool missesHolds = false; ///< the watch polls, or has dropped events
     GroupActivities activities {}; ///< since the previous reading
     bool isPolling = false; ///< so that hold times show the interval of the scans
+    qint64 watchedSinceMs = 0; ///< wall clock; `activities` has nothing earlier. 0: unknown
 };
 
 /// The recent past of a deployment and of its lock groups. It gets sums, and handles no lock or event itself.

@@ -22,8 +22,11 @@ TrendSampler::TrendSampler(const Session& session, const LockTableModel& table, 
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &TrendSampler::tick);
     connect(&session, &Session::deploymentChanged, this, &TrendSampler::restart);
-    // The first locks must not wait for the timer.
     connect(&session, &Session::statusChanged, this, [this] {
+        if (m_watchedSinceMs == 0 && m_session.status().link == LinkState::Ready)
+            m_watchedSinceMs = QDateTime::currentMSecsSinceEpoch();
+
+        // The first locks must not wait for the timer.
         if (m_timer.isActive() && m_trends.totals().empty() && m_session.status().locks > 0) {
             m_timer.start();
             tick();
@@ -43,6 +46,7 @@ void TrendSampler::restart()
     m_trends = {};
     m_holds.clear();
     m_nextCensus = {};
+    m_watchedSinceMs = 0;
     if (m_session.deployment())
         m_timer.start(std::chrono::seconds(1));
     else
@@ -98,7 +102,7 @@ void TrendSampler::sample()
         return;
     m_trends.sample({ trace.problems().account(), m_holds, trace.problems().diagnosis(), trace.tally(), health,
         steadyNow(), QDateTime::currentMSecsSinceEpoch(), !isRateExact(), trace.problems().takeActivities(),
-        status.listening == ListenMode::Polling });
+        status.listening == ListenMode::Polling, m_watchedSinceMs });
     Q_EMIT sampled();
 }
 

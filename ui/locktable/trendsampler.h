@@ -42,6 +42,7 @@ private:
     QTimer m_timer;
     SteadyTime m_nextCensus {};
     std::optional<SteadyTime> m_droppedAt;
+    qint64 m_watchedSinceMs = 0; // wall clock; 0 until the server has replied
     quint64 m_generation = 0; // counts deployments, so that a late census is dropped
     bool m_isCounting = false;
 };

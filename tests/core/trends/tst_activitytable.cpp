@@ -44,6 +44,7 @@ private Q_SLOTS:
     void theClockMayBeSetBack();
     void aTraceAddsItsWaits();
     void aRecordingSuppliesTheEarlierTime();
+    void aRecordingSuppliesAllTimeBeforeTheWatch();
     void recordedHoldsAreTimedEvenIfUnread();
     void lateReadsDoNotLowerARecordedBusy();
     void groupsFollowTheSearch();
@@ -472,6 +473,13 @@ void ActivityTableTest::aTraceAddsItsWaits()
     QCOMPARE(ActivityRowText(table, table.rows.at(0)).waited(), u"2.5 s"_s);
     QCOMPARE(ActivityRowText(table, table.rows.at(0)).note(), u"Clients waited 2.5 s during the trace"_s);
 
+    ActivityRow watched = table.rows.at(0);
+    watched.hadWaiters = true;
+    QCOMPARE(ActivityRowText(table, watched).note(), u"Clients waited 2.5 s during the trace"_s);
+    watched.waiting = 2;
+    QCOMPARE(ActivityRowText(table, watched).note().count(u"Clients"_s), 1);
+    QVERIFY(ActivityRowText(table, watched).note().startsWith(u"Clients waiting"));
+
     shop.tick(130);
     table = shop.table();
     addTracedWaits(table, shop.account, trace);
@@ -497,6 +505,24 @@ void ActivityTableTest::aRecordingSuppliesTheEarlierTime()
     QCOMPARE(table.rows.at(0).total.acquisitions, 600);
     QCOMPARE(table.rows.at(0).use, 0.4);
     QCOMPARE(table.rows.at(0).busy, 0.4);
+}
+
+void ActivityTableTest::aRecordingSuppliesAllTimeBeforeTheWatch()
+{
+    const LockAccount account;
+    const QHash<LockPlace, GroupHolds> holds;
+    const ProblemReport report;
+    for (const qint64 watchedMs : { 50, 3000 }) {
+        LockTrends trends;
+        trends.sample({ .account = account,
+            .holds = holds,
+            .report = report,
+            .health = Health::Live,
+            .now = SteadyTime(std::chrono::hours(1)),
+            .wallMs = BusyShop::startMs,
+            .watchedSinceMs = BusyShop::startMs - watchedMs });
+        QCOMPARE(trends.countedSinceMs(), BusyShop::startMs - std::min<qint64>(watchedMs, 1000));
+    }
 }
 
 void ActivityTableTest::recordedHoldsAreTimedEvenIfUnread()

@@ -16,7 +16,6 @@
 #include "ui/onscreen.h"
 #include "ui/tabinshell.h"
 
-#include <QDeadlineTimer>
 #include <QLabel>
 #include <QTest>
 #include <QTreeWidget>
@@ -54,12 +53,7 @@ void SharedHistoryTest::theWindowFollowsTheRecorderUntilItStops()
     const auto recorder = cli.start({ u"record"_s, u"--alerts"_s, u"--share"_s, choice.recorder });
     TRY_VERIFY_PATIENTLY(cli.run({ u"history"_s, u"--recorder"_s, choice.recorder }).out.contains("lock:before"));
     cli.ask({ "DEL", "lock:before" });
-
-    // The pane joins the recording to the window's first sample, which covers a whole second. The release has to be
-    // recorded, and older than that second.
     TRY_VERIFY_PATIENTLY(cli.run({ u"history"_s, u"--recorder"_s, choice.recorder }).out.contains("released"));
-    const QDeadlineTimer firstSample(std::chrono::seconds(2));
-    TRY_VERIFY_PATIENTLY(firstSample.hasExpired());
 
     Settings settings = Settings::inMemory();
     TabInShell host(&connectLive, settings);
