@@ -3,6 +3,10 @@
 
 #include <algorithm>
 
+#include "families/familyregistry.h"
+#include "locks/lockevent.h"
+#include "operations/model/actanswer.h"
+
 namespace lockscope {
 
 bool isReleaseInDoubt(const ForceReleaseResult& result)
@@ -20,6 +24,28 @@ bool isPlainRelease(const ForceReleaseResult& result, bool isLossAccepted)
     const bool hasWarning
         = result.error || isReleaseInDoubt(result) || (!result.noWayBack.isEmpty() && !isLossAccepted);
     return result.outcome == ReleaseOutcome::Released && isWhole && !hasWarning;
+}
+
+std::optional<NextHolder> lateNextHolder(const ForceReleaseResult& result, qint64 releasedAtMs, const LockEvent& event)
+{
+    const qint32 database = result.target.place.database;
+    const bool isOfLock = event.key == result.target.key && (database < 0 || event.database == database);
+    const bool isAcquisition = event.kind == LockEventKind::Acquired || event.kind == LockEventKind::Found;
+    const bool isUnanswered = result.next && !result.next->isAcquired() && !result.target.isOneOfSeveral;
+    if (!isOfLock || !isAcquisition || !isUnanswered)
+        return {};
+
+    NextHolder next;
+    next.key = event.key;
+    next.token = event.token;
+    next.afterMs = next.watchedMs = std::max<qint64>(event.atMs - releasedAtMs, 0);
+
+    const LockFamily& family = actingFamily(FamilyRegistry::instance(), event.family);
+    if (!event.hasToken || family.isSharedToken(event.token))
+        next.kind = NextHolder::Kind::Unidentified;
+    else
+        next.kind = event.token == result.token ? NextHolder::Kind::SameAgain : NextHolder::Kind::Other;
+    return next;
 }
 
 } // namespace lockscope

@@ -4,7 +4,7 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "common/sentacts.h"
-#include "common/style/icons.h"
+#include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/messagestrip.h"
@@ -52,7 +52,7 @@ AcquireDialog::AcquireDialog(Deployment* deployment, HeldLocks* locks, const Sta
     , m_waited(new QLabel(m_waiting))
     , m_stop(new QPushButton(tr("&Stop waiting"), m_waiting))
     , m_message(new MessageStrip(this))
-    , m_acquire(new QPushButton(themedIcon(QStringLiteral("acquire")), tr("&Acquire"), this))
+    , m_acquire(new QPushButton(tr("&Acquire"), this))
     , m_close(new QPushButton(tr("&Close"), this))
     , m_tick(new QTimer(this))
 {
@@ -85,6 +85,7 @@ void AcquireDialog::build(const Start& start)
     buttons->addButton(m_acquire, QDialogButtonBox::AcceptRole);
     buttons->addButton(m_close, QDialogButtonBox::RejectRole);
     m_acquire->setDefault(true);
+    markPrimary(m_acquire);
     m_close->setAutoDefault(false);
     auto* box = static_cast<QVBoxLayout*>(layout());
     for (QWidget* widget : std::initializer_list<QWidget*> { m_waiting, m_message })

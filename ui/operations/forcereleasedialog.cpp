@@ -45,6 +45,7 @@ namespace lockscope {
 namespace {
 
 constexpr QSize wideReleaseDialog { 900, 640 };
+constexpr int narrowReleaseDialogLines = 30; // the width for one lock, in heights of a line
 
 /// The warnings that the card of the lock at `shown` does not contain.
 QStringList hiddenWarnings(const ReleaseReview& review, qsizetype shown)
@@ -109,6 +110,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     m_act->select(options.entries.act);
     wire();
     refresh();
+    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : sizeForOneLock(options)));
 }
 
 ForceReleaseDialog::~ForceReleaseDialog() = default;
@@ -147,12 +149,27 @@ void ForceReleaseDialog::build(const Options& options)
     for (CautionBox* box : std::as_const(m_cautions))
         layout->addWidget(box);
     m_counters->setObjectName(QStringLiteral("counters"));
-    addParts(layout, { m_counters, m_anyWarning, m_form, m_progress, buildButtons() });
+    QBoxLayout* buttons = buildButtons();
+    addParts(layout, { m_counters, m_anyWarning, m_missing, m_form, m_progress, buttons });
     orderTabs(layout);
+
+    // The button keeps its place in the tab order, directly before the options that it opens.
+    buttons->insertWidget(0, m_more);
     m_form->focusReason();
-    // There is room for what the server's reply adds, so that the buttons stay where they are.
-    const int lines = 24 + 3 * int(options.deadlockExits.size()) + (options.isProduction() ? 7 : 0);
-    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : QSize(700, lines * fontMetrics().height())));
+}
+
+/// The rows that say that the lock is being read leave room for what the reply adds, so the buttons stay in place.
+QSize ForceReleaseDialog::sizeForOneLock(const Options& options) const
+{
+    const int line = fontMetrics().height();
+    const int width = std::max(narrowReleaseDialogLines * line, layout()->totalMinimumSize().width());
+    const int lateLines = options.isProduction() ? 3 : 0; // the row for the typed confirmation
+
+    const QMargins margins = layout()->contentsMargins();
+    const int facts = m_area->widget()->layout()->totalHeightForWidth(width - margins.left() - margins.right());
+    const int others
+        = layout()->totalHeightForWidth(width) - std::max(m_area->sizeHint().height(), m_area->minimumHeight());
+    return { width, others + std::max(facts, m_area->minimumHeight()) + lateLines * line };
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)
@@ -194,7 +211,7 @@ void ForceReleaseDialog::fillArea()
     addParts(layout, { m_more, m_act, m_commandBox, m_anyToken, boxStretch(1) });
 }
 
-QLayout* ForceReleaseDialog::buildButtons()
+QBoxLayout* ForceReleaseDialog::buildButtons()
 {
     // Enter presses none of them, not even with the focus on it.
     for (QPushButton* button : { m_releaseButton, m_stop, m_handBack, m_tryAgain })
@@ -206,7 +223,7 @@ QLayout* ForceReleaseDialog::buildButtons()
     m_handBack->setToolTip(tr("Restores the previous token if you still hold the lock"));
     m_missing->setWordWrap(true);
     return addParts(
-        new QHBoxLayout, { { m_missing, 1 }, m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel });
+        new QHBoxLayout, { boxStretch(1), m_report, m_tryAgain, m_handBack, m_stop, m_releaseButton, m_cancel });
 }
 
 void ForceReleaseDialog::wire()
@@ -518,6 +535,7 @@ void ForceReleaseDialog::refreshButtons()
     m_tryAgain->setVisible(m_release.mayTryAgain());
     m_handBack->setVisible(review().act().act == LockAct::TakeOver && !review().handBackTargets().isEmpty());
     m_missing->setText(open ? missing() : progressText());
+    m_missing->setHidden(m_missing->text().isEmpty());
     // What was sent cannot be called back: closing only looks away, and the result is told in the window.
     m_cancel->setText(open ? tr("&Cancel") : tr("&Close"));
 }

@@ -9,6 +9,7 @@
 #include "problemlines/releaseadvice.h"
 #include "redis/environment.h"
 
+class QBoxLayout;
 class QCheckBox;
 class QLabel;
 class QProgressBar;
@@ -80,7 +81,8 @@ private:
     void buildLimit(const Options& options);
     void refreshOptions();
     void fillArea();
-    QLayout* buildButtons();
+    QBoxLayout* buildButtons();
+    [[nodiscard]] QSize sizeForOneLock(const Options& options) const;
     void wire();
     void wireCard();
     void parkFocus();

@@ -72,6 +72,8 @@ void ReleaseForm::follow(const ReleaseReview& review, const ReleaseTally& tally)
 
 void ReleaseForm::setExpanded(bool isExpanded)
 {
+    // With all options, or a list of locks, a low screen has no room for labels above their fields.
+    m_form->setRowWrapPolicy(isExpanded || m_rate ? QFormLayout::DontWrapRows : QFormLayout::WrapAllRows);
     showFormRow(m_form, m_ticket, isExpanded || !m_ticket->text().isEmpty());
     if (m_rate)
         showFormRow(m_form, m_rate, isExpanded);

@@ -5,9 +5,11 @@
 #include "base/durationtext.h"
 #include "base/errortext.h"
 #include "base/text/bytetext.h"
+#include "card/factrows.h"
 #include "common/keyfacts.h"
 #include "common/locktext.h"
 #include "common/sessiontrace.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
@@ -63,11 +65,6 @@ QList<bool> shownFormRows(const QFormLayout& form)
     for (int row = 0; row < form.rowCount(); ++row)
         rows += !form.itemAt(row, QFormLayout::FieldRole)->widget()->isHidden();
     return rows;
-}
-
-QString withColon(const QString& subject)
-{
-    return subject.endsWith(u'?') || subject.endsWith(u'\uff1f') ? subject : TargetCard::tr("%1:").arg(subject);
 }
 
 /// What each master of a quorum has, a line each.
@@ -178,16 +175,17 @@ void TargetCard::build()
         button->setAutoDefault(false);
         button->hide();
     }
-    m_form->addRow(tr("Key:"), m_key);
-    m_form->addRow(tr("Database:"), m_database);
-    m_form->addRow(tr("Verdict:"), m_verdict);
-    m_form->addRow(tr("Holders:"), m_holders);
-    m_form->addRow(withColon(cardFactLabel(CardFact::Holder)), m_owner);
-    m_form->addRow(withColon(cardFactLabel(CardFact::Token)), m_token);
+    m_form->setHorizontalSpacing(widePaneMargin);
+    m_form->addRow(tr("Key"), m_key);
+    m_form->addRow(tr("Database"), m_database);
+    m_form->addRow(tr("Verdict"), m_verdict);
+    m_form->addRow(tr("Holders"), m_holders);
+    m_form->addRow(cardFactLabel(CardFact::Holder), m_owner);
+    m_form->addRow(cardFactLabel(CardFact::Token), m_token);
     addBareRow(m_form, m_fingerprint);
-    m_form->addRow(withColon(cardFactLabel(CardFact::Waiters)), m_waiters);
-    m_form->addRow(withColon(cardFactLabel(CardFact::HeldFor)), m_held);
-    m_form->addRow(withColon(cardFactLabel(CardFact::Ttl)), m_remaining);
+    m_form->addRow(cardFactLabel(CardFact::Waiters), m_waiters);
+    m_form->addRow(cardFactLabel(CardFact::HeldFor), m_held);
+    m_form->addRow(cardFactLabel(CardFact::Ttl), m_remaining);
     for (int row = 0; row < m_form->rowCount(); ++row)
         m_form->itemAt(row, QFormLayout::LabelRole)->widget()->setForegroundRole(QPalette::PlaceholderText);
     m_difference->setAccessibleName(tr("Changes"));
@@ -291,7 +289,8 @@ void TargetCard::showFacts(const ImpactCard& described)
     showRow(m_verdict, givesReason ? cardVerdictText(card) : card.verdict, !m_isBrief || isNotable);
     showRow(m_owner, omitsStatus ? holder.text : holder.line(),
         concernsOneHolder(m_candidate) && (!m_isBrief || isHolderKnown));
-    showRow(m_waiters, waiters.line(), !m_isBrief || described.isContended);
+    showRow(m_waiters, CardValue { .text = waiters.text, .note = datedRemark(waiters) }.line(),
+        !m_isBrief || described.isContended);
     showRow(m_held, card.fact(CardFact::HeldFor).line());
     showRow(m_remaining, omitsLease ? ttl.text : ttl.line());
 }
@@ -312,7 +311,7 @@ void TargetCard::showLines(const QList<ImpactLine>& lines)
         m_impact.at(i)->setVisible(isUsed);
         if (!isUsed)
             continue;
-        subject->setText(withColon(lines.at(i).subject));
+        subject->setText(lines.at(i).subject);
         m_impact.at(i)->setText(lines.at(i).text);
         m_impact.at(i)->setAccessibleName(lines.at(i).subject);
         QFont font = this->font();

@@ -128,15 +128,15 @@ void OperationControl::noteForced(const QList<ForceReleaseResult>& results, qsiz
 void OperationControl::wireUndo()
 {
     auto* offer = new UndoOffer(m_context.session, m_context.window, this);
-    auto* message = new ReleaseMessage(*m_undo, m_context.notice, *offer, m_context.session, this);
-    connect(m_forceRelease, &ForceReleaseController::closedAfterRelease, message, &ReleaseMessage::follow);
-    connect(m_forceRelease, &ForceReleaseController::followed, message, &ReleaseMessage::update);
-    connect(message, &ReleaseMessage::reportRequested, m_forceRelease, &ForceReleaseController::showReport);
+    m_message = new ReleaseMessage(*m_undo, m_context.notice, *offer, m_context.session, this);
+    connect(m_forceRelease, &ForceReleaseController::closedAfterRelease, m_message, &ReleaseMessage::follow);
+    connect(m_forceRelease, &ForceReleaseController::followed, m_message, &ReleaseMessage::update);
+    connect(m_message, &ReleaseMessage::reportRequested, m_forceRelease, &ForceReleaseController::showReport);
 
     connect(m_forceRelease, &ForceReleaseController::finished, this,
-        [this, offer, message](const QList<ForceReleaseResult>& results, quint64 selection) {
+        [this, offer](const QList<ForceReleaseResult>& results, quint64 selection) {
             noteForced(results, 0);
-            message->startRelease();
+            m_message->startRelease();
             offer->offer(results, selection);
             if (auto* audit = m_context.window->findChild<AuditWindow*>())
                 audit->reload();

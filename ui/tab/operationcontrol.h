@@ -12,6 +12,7 @@ class HeldLocks;
 class LockDetailsPanel;
 class OwnLockControl;
 class PageSubject;
+class ReleaseMessage;
 class TableControl;
 class UndoOffer;
 
@@ -28,6 +29,7 @@ public:
     [[nodiscard]] MessageStrip* undoStrip() const { return m_undo; } ///< offers to put back what was force-released
 
     [[nodiscard]] ForceReleaseController* forceRelease() const { return m_forceRelease; }
+    [[nodiscard]] ReleaseMessage& releaseMessage() const { return *m_message; }
     [[nodiscard]] const OwnLockControl& ownLocks() const { return *m_ownLocks; }
     /// Opens the force-release dialog. On production, asks to enable writes first; any other refusal is explained.
     void release(const LockSubject& subject);
@@ -50,6 +52,7 @@ private:
     ForceReleaseController* m_forceRelease;
     OwnLockControl* m_ownLocks;
     MessageStrip* m_undo;
+    ReleaseMessage* m_message = nullptr;
     QMetaObject::Connection m_afterArming;
     std::optional<LockSubject> m_toAcquire; ///< during acquire(); otherwise the dialog starts from m_subject
 };

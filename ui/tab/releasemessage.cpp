@@ -2,6 +2,7 @@
 #include "tab/releasemessage.h"
 
 #include "audit/undooffer.h"
+#include "base/clock.h"
 #include "base/text/bytetext.h"
 #include "common/nextholders.h"
 #include "common/presentation.h"
@@ -9,10 +10,12 @@
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/widgets/messagestrip.h"
+#include "locks/lockevent.h"
 #include "operations/release/acttext.h"
 #include "operations/releasetext.h"
 #include "problemlines/releaseoutcome.h"
 
+#include <QDateTime>
 #include <QPushButton>
 
 namespace lockscope {
@@ -72,6 +75,8 @@ void ReleaseMessage::startRelease()
     if (earlier && m_strip.isAlarming() && !Presentation::isOn())
         showResult(m_warnings, *earlier);
 
+    m_releasedAtMs = SystemClock::instance().wallNow().toMSecsSinceEpoch();
+    m_isSeenByWatch = false;
     m_isRestored = false;
     m_isClosed = false;
     refresh();
@@ -91,9 +96,31 @@ void ReleaseMessage::update(const ForceReleaseResult& result)
         return;
     }
 
+    if (m_isSeenByWatch)
+        return; // `result` is older
     if (isReleaseInDoubt(result) && !isReleaseInDoubt(*m_followed))
         m_isClosed = false;
     follow(result);
+}
+
+void ReleaseMessage::noteEvents(const std::vector<LockEvent>& events)
+{
+    // A restore from this window also looks like an acquisition.
+    if (!m_followed || m_isRestored || m_session.sentActs().keys().contains(m_followed->target.key))
+        return;
+
+    for (const LockEvent& event : events) {
+        const std::optional<NextHolder> next = lateNextHolder(*m_followed, m_releasedAtMs, event);
+        if (!next)
+            continue;
+
+        m_followed->next = next;
+        m_isSeenByWatch = true;
+        m_isClosed = m_isClosed && !isReleaseInDoubt(*m_followed);
+        m_session.trace().nextHolders().note(*m_followed);
+        Q_EMIT m_session.sentActs().acquiredAgain(m_followed->auditId);
+        return refresh();
+    }
 }
 
 void ReleaseMessage::noteRestored(const QList<qint64>& auditIds)
@@ -128,6 +155,9 @@ void ReleaseMessage::showResult(MessageStrip& strip, const ForceReleaseResult& r
 
     if (result.outcome == ReleaseOutcome::OutcomeUnknown)
         showChangedMessage(strip, Tone::Warning, tr("%1 may still be held.").arg(key), releaseResultText(named));
+    else if (isReleaseInDoubt(result) && m_isSeenByWatch && m_followed && isSameRelease(result, *m_followed))
+        showChangedMessage(strip, Tone::Warning, tr("%1 has the released token again.").arg(key),
+            tr("The old holder is back, or another operator has restored the lock."));
     else if (isReleaseInDoubt(result))
         showChangedMessage(strip, Tone::Warning, tr("The old holder of %1 is back.").arg(key), next);
     else

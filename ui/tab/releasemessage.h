@@ -6,11 +6,13 @@
 #include <QObject>
 
 #include <optional>
+#include <vector>
 
 class QPushButton;
 
 namespace lockscope {
 
+struct LockEvent;
 class MessageStrip;
 class Session;
 class UndoOffer;
@@ -27,6 +29,7 @@ public:
     void startRelease(); ///< another action has a result, so the message stops following its lock
     void follow(const ForceReleaseResult& result);
     void update(const ForceReleaseResult& result); ///< of a lock that is followed, or was
+    void noteEvents(const std::vector<LockEvent>& events); ///< of the watch, which outlasts the search for a holder
 
 Q_SIGNALS:
     void reportRequested();
@@ -44,6 +47,8 @@ private:
     QPushButton* m_report;
     QPushButton* m_restore;
     std::optional<ForceReleaseResult> m_followed;
+    qint64 m_releasedAtMs = 0; // wall clock
+    bool m_isSeenByWatch = false; // the next holder of the followed lock
     bool m_isRestored = false; // the followed lock
     bool m_isClosed = false; // by the user, so only a new warning shows the message again
 };

@@ -376,7 +376,7 @@ void ForceReleaseDialogTest::anUnknownOutcomeIsNoKnowledge()
     QTest::mouseClick(button(QStringLiteral("Force-release")), Qt::LeftButton);
     QTRY_VERIFY(m_dialog->review().finished());
     QVERIFY2(visibleText().contains(QStringLiteral("as soon as the server responds")), qPrintable(visibleText()));
-    QVERIFY(!visibleText().contains(QStringLiteral("TTL:")));
+    QVERIFY(!visibleText().contains(QStringLiteral("\nTTL\n")));
     QVERIFY(button(QStringLiteral("Check now")));
     m_fake->setInspectError(std::nullopt);
     QTRY_VERIFY(visibleText().contains(QStringLiteral("still held with the same token")));

@@ -274,7 +274,7 @@ void ReleaseActsTest::locksOfTheSameNameAreToldApart()
     QTRY_VERIFY(m_dialog->review().allLooked());
     auto* list = m_dialog->findChild<ReleaseList*>();
     QVERIFY(!list->isColumnHidden(1));
-    QVERIFY(visibleText().contains(QStringLiteral("Database:")));
+    QVERIFY(visibleText().contains(QStringLiteral("Database\n")));
     QCOMPARE(list->locks().indexOfLock(0, ReleaseListModel::Database).data().toString(), QStringLiteral("0"));
     QCOMPARE(list->locks().indexOfLock(1, ReleaseListModel::Database).data().toString(), QStringLiteral("3"));
     QString commands;

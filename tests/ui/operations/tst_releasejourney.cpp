@@ -35,6 +35,8 @@ private Q_SLOTS:
     void cleanup();
     void releasesInBatchesAndRestoresInOneStep();
     void reportsWhoReleasedAndClearsTheOffer();
+    void theMessageNamesALateHolder_data();
+    void theMessageNamesALateHolder();
     void batchesAreNumberedAndKeepTheirSize();
     void restoredLocksAreAsOldAsTheRestore();
     void nothingIsConfirmedWithoutTheServer();
@@ -184,6 +186,30 @@ void ReleaseJourneyTest::reportsWhoReleasedAndClearsTheOffer()
     QTRY_COMPARE_WITH_TIMEOUT(offer()->text(), u"Restored lock:import:0.", patience);
     QVERIFY(!buttonIn(*offer(), QStringLiteral("Restore")));
     QCOMPARE(m_cli->ask({ "DBSIZE" }), QByteArray("1"));
+}
+
+void ReleaseJourneyTest::theMessageNamesALateHolder_data()
+{
+    QTest::addColumn<QByteArray>("token");
+    QTest::addColumn<QString>("expected");
+    QTest::newRow("another holder") << QByteArray("importer-3:17") << QStringLiteral("acquired by importer-3:17");
+    QTest::newRow("the old holder") << tokenOf(0) << QStringLiteral("The old holder is back");
+}
+
+void ReleaseJourneyTest::theMessageNamesALateHolder()
+{
+    QFETCH(const QByteArray, token);
+    QFETCH(const QString, expected);
+    putLocks(1);
+    openDialogForAll();
+    confirmBatch();
+    QTRY_VERIFY2_WITH_TIMEOUT(offer()->detail().contains(u" within "), qPrintable(offer()->detail()), patience);
+    QVERIFY(buttonIn(*offer(), QStringLiteral("Restore")));
+
+    m_cli->ask({ "SET", "lock:import:0", token });
+    QTRY_VERIFY2_WITH_TIMEOUT(offer()->detail().contains(expected), qPrintable(offer()->detail()), patience);
+    QCOMPARE(offer()->isAlarming(), token == tokenOf(0));
+    QVERIFY(!buttonIn(*offer(), QStringLiteral("Restore")));
 }
 
 void ReleaseJourneyTest::batchesAreNumberedAndKeepTheirSize()

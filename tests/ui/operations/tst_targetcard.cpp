@@ -89,13 +89,13 @@ void TargetCardTest::factsStandInColumns()
 void TargetCardTest::waitersOfAnUnknownFamilyAreSaid()
 {
     const TargetCard card(candidate({}));
-    QCOMPARE(valueOf(card, QStringLiteral("Waiters:")), QStringLiteral("unknown"));
+    QCOMPARE(valueOf(card, QStringLiteral("Waiters")), QStringLiteral("unknown"));
 }
 
 void TargetCardTest::theHolderLivesAsTheTableSays()
 {
     const auto lifeOf
-        = [](const ReleaseCandidate& seen) { return valueOf(TargetCard(seen), QStringLiteral("Holder:")); };
+        = [](const ReleaseCandidate& seen) { return valueOf(TargetCard(seen), QStringLiteral("Holder")); };
     ReleaseCandidate seen = candidate("plain");
     QCOMPARE(lifeOf(seen), QStringLiteral("unknown"));
     RenewalRhythm rhythm;
@@ -114,14 +114,14 @@ void TargetCardTest::theHolderLivesAsTheTableSays()
 void TargetCardTest::whatWasShownBeforeIsGone()
 {
     TargetCard card(candidate("plain"));
-    QVERIFY(visibleText(card).contains(QStringLiteral("Fencing:")));
+    QVERIFY(visibleText(card).contains(QStringLiteral("Fencing\n")));
     ReleaseCandidate pending = candidate("plain");
     pending.impact.reset();
     pending.look = ReleaseCandidate::Look::Pending;
     card.show(pending, false);
-    QVERIFY(!visibleText(card).contains(QStringLiteral("Fencing:")));
+    QVERIFY(!visibleText(card).contains(QStringLiteral("Fencing\n")));
     card.show(candidate("plain"), false);
-    QVERIFY(visibleText(card).contains(QStringLiteral("Fencing:")));
+    QVERIFY(visibleText(card).contains(QStringLiteral("Fencing\n")));
 }
 
 void TargetCardTest::dangerAndTheWayRoundItAreSaid()
@@ -160,9 +160,9 @@ void TargetCardTest::everyMasterIsTold()
 void TargetCardTest::anotherLockIsShownWhole()
 {
     TargetCard card(candidate("plain"));
-    QVERIFY(visibleText(card).contains(u"Token:"));
-    QCOMPARE(valueOf(card, QStringLiteral("Holder:")), QStringLiteral("unknown"));
-    QVERIFY(!visibleText(card).contains(QStringLiteral("Database:")));
+    QVERIFY(visibleText(card).contains(u"Token\n"));
+    QCOMPARE(valueOf(card, QStringLiteral("Holder")), QStringLiteral("unknown"));
+    QVERIFY(!visibleText(card).contains(QStringLiteral("Database")));
     ReleaseCandidate other = candidate("plain");
     other.seen.key = "lock:b";
     other.seen.token = "token-b";
@@ -175,8 +175,8 @@ void TargetCardTest::anotherLockIsShownWhole()
         shown += view->toPlainText();
     QCOMPARE(shown, QStringList({ QStringLiteral("lock:b"), QStringLiteral("token-b") }));
     QVERIFY(visibleText(card).contains(tokenFingerprint("token-b")));
-    QCOMPARE(valueOf(card, QStringLiteral("Holder:")), QStringLiteral("worker-7:77"));
-    QCOMPARE(valueOf(card, QStringLiteral("Database:")), QStringLiteral("3"));
+    QCOMPARE(valueOf(card, QStringLiteral("Holder")), QStringLiteral("worker-7:77"));
+    QCOMPARE(valueOf(card, QStringLiteral("Database")), QStringLiteral("3"));
     card.show(candidate("plain"), false);
     QVERIFY(!visibleText(card).contains(QStringLiteral("worker-7:77")));
 }
@@ -185,21 +185,21 @@ void TargetCardTest::whatIsOverCountsNoMore()
 {
     ReleaseCandidate lock = candidate("plain");
     TargetCard card(lock);
-    QVERIFY(valueOf(card, QStringLiteral("TTL:")) != QStringLiteral("no longer held by this holder"));
+    QVERIFY(valueOf(card, QStringLiteral("TTL")) != QStringLiteral("no longer held by this holder"));
     for (const auto look : { ReleaseCandidate::Look::Gone, ReleaseCandidate::Look::HolderChanged }) {
         lock.look = look;
         card.show(lock, false);
-        QCOMPARE(valueOf(card, QStringLiteral("TTL:")), QStringLiteral("no longer held by this holder"));
+        QCOMPARE(valueOf(card, QStringLiteral("TTL")), QStringLiteral("no longer held by this holder"));
         lock.look = ReleaseCandidate::Look::Same; // taken again with the same token
         card.show(lock, false);
-        QVERIFY(valueOf(card, QStringLiteral("TTL:")) != QStringLiteral("no longer held by this holder"));
+        QVERIFY(valueOf(card, QStringLiteral("TTL")) != QStringLiteral("no longer held by this holder"));
     }
     // After the act nobody follows it.
     lock.result = ForceReleaseResult();
     for (const auto outcome : { ReleaseOutcome::Released, ReleaseOutcome::Refused, ReleaseOutcome::OutcomeUnknown }) {
         lock.result->outcome = outcome;
         card.show(lock, false);
-        QCOMPARE(valueOf(card, QStringLiteral("TTL:")), QString());
+        QCOMPARE(valueOf(card, QStringLiteral("TTL")), QString());
     }
 }
 
@@ -236,7 +236,7 @@ void TargetCardTest::unconfirmedWaitersAreOnlyPossiblyBlocked()
 
     TargetCard card(lock);
     card.setBrief(true);
-    QCOMPARE(valueOf(card, QStringLiteral("Verdict:")), QStringLiteral("Possibly blocking"));
+    QCOMPARE(valueOf(card, QStringLiteral("Verdict")), QStringLiteral("Possibly blocking"));
 }
 
 void TargetCardTest::nobodyIsToldToProceedUnderAWarning()
