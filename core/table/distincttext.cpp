@@ -116,6 +116,9 @@ QString shortenedHolder(
     if (fits(text))
         return text;
 
+    // Beside a client's name, the thread says more than the start of a UUID, which the token also shows.
+    static const QRegularExpression instance(QStringLiteral(" \u00b7 [0-9a-f]{8}(?= \u00b7 )"));
+    text.remove(instance);
     text.replace(QStringLiteral(" \u00b7 pid "), QStringLiteral(":"));
     QString ellipsis;
     while (!fits(text + ellipsis) && text.contains(u" \u00b7 ")) {

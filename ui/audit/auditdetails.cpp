@@ -87,13 +87,11 @@ QString relatedText(const AuditEntry& entry)
 
 AuditDetails::AuditDetails(QWidget* parent)
     : QScrollArea(parent)
-    , m_nothing(new QLabel(tr("Select an entry to see its details."), this))
     , m_facts(new QWidget(this))
 {
     setWidgetResizable(true);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Entry"));
-    makePlaceholder(m_nothing);
     // A grid: QFormLayout of Qt 6.4 writes beyond its arrays when rows with wrapped text are hidden.
     auto* grid = new QGridLayout(m_facts);
     grid->setContentsMargins({});
@@ -114,14 +112,13 @@ AuditDetails::AuditDetails(QWidget* parent)
         m_values.push_back(value);
     }
     auto* content = new QWidget(this);
-    addParts(new QVBoxLayout(content), { m_nothing, m_facts, boxStretch() });
+    addParts(new QVBoxLayout(content), { m_facts, boxStretch() });
     setWidget(content);
     m_facts->hide();
 }
 
 void AuditDetails::showEntry(const AuditEntry* entry, const NextHolders& names)
 {
-    m_nothing->setVisible(!entry);
     m_facts->setVisible(entry);
     if (!entry)
         return;

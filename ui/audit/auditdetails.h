@@ -20,7 +20,6 @@ public:
     void showEntry(const AuditEntry* entry, const NextHolders& names); ///< null: nothing is selected
 
 private:
-    QLabel* m_nothing;
     QWidget* m_facts;
     std::vector<QLabel*> m_titles;
     std::vector<QLabel*> m_values;

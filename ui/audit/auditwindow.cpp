@@ -105,6 +105,7 @@ void AuditWindow::build()
     m_message->setClosable(true);
     m_splitter->addWidget(m_view);
     m_splitter->addWidget(m_details);
+    m_details->hide();
     m_splitter->setChildrenCollapsible(false);
     addParts(new QVBoxLayout(this), { buildFilters(), m_message, { m_splitter, 1 }, buildButtons() });
 }
@@ -361,6 +362,7 @@ void AuditWindow::updateSelection()
 {
     const AuditEntry* entry = m_model->entryAt(m_view->currentIndex().row());
     m_details->showEntry(entry, m_session.trace().nextHolders());
+    m_details->setVisible(entry);
 
     const bool isBatch = entry && auditEntryCount(*entry) > 1;
     m_toggleBatch->setVisible(isBatch || m_batch != 0);

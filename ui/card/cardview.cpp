@@ -9,6 +9,7 @@
 #include "common/locktext.h"
 #include "common/presentation.h"
 #include "common/settings.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/bytesview.h"
@@ -129,7 +130,8 @@ CardView::CardView(Settings& settings, QWidget* parent)
     heading->setSpacing(2);
     auto* folds = addParts(new QVBoxLayout, { m_folds[0].section, m_folds[1].section });
     folds->setSpacing(2);
-    addParts(paddedLayout<QVBoxLayout>(content, { 10, 6, 10, 6 }, 8),
+    addParts(
+        paddedLayout<QVBoxLayout>(content, { paneMargin, controlSpacing, paneMargin, controlSpacing }, controlSpacing),
         { m_verdict, heading, m_facts, m_decisive, m_warnings, m_step, m_ownControls, folds, boxStretch(1) });
     setWidget(content);
     orderTabs(content->layout());

@@ -88,6 +88,12 @@ void setTextTone(QLabel& label, CardTone tone)
     label.setPalette(colors);
 }
 
+QString datedRemark(const CardValue& value)
+{
+    const bool isBareAge = value.note.isEmpty() && value.observedAgo.count() > 0;
+    return isBareAge ? FactRows::tr("as of %1").arg(value.remark()) : value.remark();
+}
+
 FactLabel::FactLabel(QWidget* parent)
     : QLabel(parent)
 {
@@ -151,9 +157,7 @@ void FactRows::showLine(const Line& line, const Row& row)
         line.text->setAccessibleName(row.title);
     }
 
-    // Alone, "2 s ago" does not say what happened then.
-    const bool isBareAge = row.value.note.isEmpty() && row.value.observedAgo.count() > 0;
-    line.text->remark = isBareAge ? tr("as of %1").arg(row.value.remark()) : row.value.remark();
+    line.text->remark = datedRemark(row.value);
     setLiveText(line.text, row.value.text);
     setTextTone(*line.remark, row.value.noteTone);
 

@@ -14,6 +14,8 @@ namespace lockscope {
 [[nodiscard]] QLabel* keyWrappingLabel(QWidget* parent);
 /// Colors the label's text as the theme does now.
 void setTextTone(QLabel& label, CardTone tone);
+/// The remark of a value, with "as of" before an age that would otherwise stand alone.
+[[nodiscard]] QString datedRemark(const CardValue& value);
 
 /// The text of a fact. A screen reader gets the fact's title as the name, and the text with its remark as the value.
 class FactLabel final : public QLabel {

@@ -101,6 +101,7 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
     , m_readOnly(new Badge(this))
     , m_sandbox(new Badge(this))
     , m_insecure(new Badge(this))
+    , m_demoHint(new ElidedLabel(this))
 {
     m_title->setElideMode(Qt::ElideMiddle);
     m_readOnly->setState(Tone::Warning, QStringLiteral("read-only"), tr("READ-ONLY"));
@@ -111,12 +112,19 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
     m_insecure->setToolTip(tr("The certificate is not verified, so traffic can be intercepted and modified."));
     m_insecure->setObjectName(QStringLiteral("insecureBadge"));
     m_insecure->hide();
-    addParts(flushLayout<QHBoxLayout>(this, 8), { m_link, m_nodes, m_sandbox, m_insecure, m_readOnly, m_title });
+    m_demoHint->setText(
+        tr("This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report."));
+    m_demoHint->setForegroundRole(QPalette::PlaceholderText);
+    m_demoHint->hide();
+    addParts(
+        flushLayout<QHBoxLayout>(this, 8), { m_link, m_nodes, m_sandbox, m_insecure, m_readOnly, m_title, m_demoHint });
     connect(&session, &Session::statusChanged, this, &ConnectionStrip::refresh);
     refresh();
 }
 
 void ConnectionStrip::setInsecure(bool insecure) { m_insecure->setVisible(insecure); }
+
+void ConnectionStrip::setDemo(bool isDemo) { m_demoHint->setVisible(isDemo); }
 
 void ConnectionStrip::setRecording(const QString& file)
 {

@@ -20,6 +20,7 @@ public:
 
     /// Whether any certificate is taken for good: a badge that stays.
     void setInsecure(bool insecure);
+    void setDemo(bool isDemo); ///< whether the strip says what to try in the demo
     /// The file that is shown while no server is watched; empty: none.
     void setRecording(const QString& file);
 
@@ -33,6 +34,7 @@ private:
     Badge* m_readOnly;
     Badge* m_sandbox;
     Badge* m_insecure;
+    ElidedLabel* m_demoHint;
     QString m_recording;
 };
 

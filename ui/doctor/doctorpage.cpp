@@ -4,6 +4,7 @@
 #include "base/files/savefile.h"
 #include "common/clipboard.h"
 #include "common/locktext.h"
+#include "common/selectedperiod.h"
 #include "common/style/icons.h"
 #include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
@@ -203,7 +204,7 @@ void DoctorPage::showReport()
     m_cards.clear();
     m_sections.fill(nullptr);
     auto* content = new QWidget;
-    auto* layout = paddedLayout<QVBoxLayout>(content, { 12, 0, 12, 12 }, 8);
+    auto* layout = paddedLayout<QVBoxLayout>(content, { paneMargin, 0, paneMargin, paneMargin }, 0);
     m_area->setWidget(content);
     if (m_report) {
         for (int severity = severityCount - 1; severity >= 0; --severity)
@@ -222,9 +223,7 @@ void DoctorPage::showReport()
 void DoctorPage::addSection(Severity severity)
 {
     auto* section = new QWidget;
-    auto* layout = flushLayout<QVBoxLayout>(section);
-    layout->setSpacing(severity == Severity::Ok ? 4 : 8);
-    layout->addWidget(headingLabel(severityTitle(severity)));
+    auto* layout = flushLayout<QVBoxLayout>(section, 0);
     bool any = false;
     for (const Finding& finding : std::as_const(m_report->findings)) {
         if (finding.severity != severity)
@@ -299,7 +298,7 @@ void DoctorPage::updateState()
         tintedPixmap(severityIcon(worst), tone == Tone::Neutral ? currentColors().muted : currentColors().tone(tone),
             verdictIconSize, devicePixelRatioF()));
     m_headline->setText(headline(worst));
-    const QString checkedAt = wallTimeText(m_report->takenAtMs);
+    const QString checkedAt = wallSecondText(m_report->takenAtMs);
     m_verdict->setText(m_isOutdated
             ? tr("Outdated: a server has been disconnected or replaced since the checks ran at %1.").arg(checkedAt)
             : tr("Checked at %1.").arg(checkedAt));

@@ -4,6 +4,7 @@
 #include "common/clipboard.h"
 #include "common/lockactionbar.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
@@ -20,7 +21,6 @@ namespace lockscope {
 namespace {
 
 constexpr int findingIconSize = 18;
-constexpr int cardRadius = 6;
 
 } // namespace
 
@@ -88,7 +88,7 @@ FindingCard::FindingCard(const Finding& finding, bool showNodes, QWidget* parent
         actions->takeKeysOf(this);
         texts->addWidget(actions, 0, Qt::AlignLeading);
     }
-    addParts(paddedLayout<QHBoxLayout>(this, { 12, isCompact() ? 7 : 12, 12, isCompact() ? 7 : 12 }, 12),
+    addParts(paddedLayout<QHBoxLayout>(this, { 4, isCompact() ? 7 : 12, 4, isCompact() ? 7 : 12 }, 12),
         { { m_icon, 0, Qt::AlignTop }, { texts, 1 } });
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     updateIcon();
@@ -181,11 +181,13 @@ void FindingCard::paintEvent(QPaintEvent* /*event*/)
 {
     const ThemeColors& colors = currentColors();
     QPainter painter(this);
+    painter.fillRect(0, 0, width(), 1, colors.border);
+    if (!hasFocus())
+        return;
+
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF frame = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
-    painter.setPen(QPen(hasFocus() ? colors.link : colors.border, hasFocus() ? 2 : 1));
-    painter.setBrush(colors.base);
-    painter.drawRoundedRect(frame, cardRadius, cardRadius);
+    painter.setPen(QPen(colors.link, 2));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), controlRadius, controlRadius);
 }
 
 void FindingCard::changeEvent(QEvent* event)

@@ -13,6 +13,7 @@
 #include "common/presentation.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -237,7 +238,7 @@ QWidget* IncidentsPage::buildListPane()
     m_incidentButtons = { visit, save };
 
     auto* buttons = new QWidget(pane);
-    auto* row = new WrapLayout(buttons, { 4, 4 });
+    auto* row = new WrapLayout(buttons, { controlSpacing, controlSpacing });
     for (QWidget* part : std::initializer_list<QWidget*> { m_actions, visit, save })
         row->addWidget(part);
     addParts(flushLayout<QVBoxLayout>(pane), { { m_list, 3 }, { m_timeline, 2 }, buttons });

@@ -6,6 +6,7 @@
 #include "common/nextholders.h"
 #include "common/presentation.h"
 #include "common/selectedperiod.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/viewsetup.h"
@@ -25,7 +26,7 @@ TimelineView::TimelineView(const NextHolders& names, QWidget* parent)
     setObjectName(QStringLiteral("incidentTimeline"));
     setUpScrolling(this, m_heading->text());
     auto* content = new QWidget;
-    addParts(paddedLayout<QVBoxLayout>(content, { 4, 0, 4, 0 }),
+    addParts(paddedLayout<QVBoxLayout>(content, { 4, 0, 4, 0 }, paneMargin),
         { m_heading, m_events, { m_cycle, 0, Qt::AlignLeading }, boxStretch(1) });
     setWidget(content);
 }

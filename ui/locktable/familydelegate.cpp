@@ -3,6 +3,7 @@
 
 #include "common/style/familyicon.h"
 #include "common/style/icons.h"
+#include "common/style/theme.h"
 #include "locktable/lockcolumns.h"
 
 #include <QPainter>
@@ -20,7 +21,7 @@ void FamilyDelegate::paintCell(
 {
     const qreal ratio = painter.device()->devicePixelRatioF();
     const QPoint at(cell.rect.left(), cell.rect.top() + (cell.rect.height() - familyIconSize) / 2);
-    painter.drawPixmap(at, tintedPixmap(familyIcon(cell.lock.family), cell.text, familyIconSize, ratio));
+    painter.drawPixmap(at, tintedPixmap(familyIcon(cell.lock.family), currentColors().muted, familyIconSize, ratio));
     drawCellText(painter, option,
         { lockFamilyText(cell.lock.family), cell.rect.adjusted(iconSpace, 0, 0, 0),
             Qt::AlignLeading | Qt::AlignVCenter });

@@ -96,6 +96,7 @@ PreferencesDialog::PreferencesDialog(Settings& settings, QWidget* parent)
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     addParts(new QVBoxLayout(this), { { area, 1 }, m_message, buttons });
     resize(fitToScreen(*this, preferencesSize));
+    area->makeRoom();
     m_applied = values();
     m_language->setFocus();
 }

@@ -164,6 +164,7 @@ StoryView::StoryView(QWidget* parent)
     setObjectName(QStringLiteral("storyLanes"));
     setAccessibleName(tr("Chart of the holds"));
     setFocusPolicy(Qt::StrongFocus);
+    viewport()->setAttribute(Qt::WA_Hover); // the legend has a hint for the pointer
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     wireAxis();
@@ -458,9 +459,11 @@ void StoryView::paintEvent(QPaintEvent*)
 
     if (showsStory())
         return paintStoryLegend(painter, frame);
+    const bool hasKeyboardFocus = hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
     const QString hint = m_isPeriodChosen ? tr("End returns to the whole period.")
-        : hasFocus()                      ? tr("Shift+Left and Shift+Right select a period; + and - zoom.")
-                                          : tr("Drag to list the holds of a period; scroll to zoom.");
+        : underMouse()                    ? tr("Drag to list the holds of a period; scroll to zoom.")
+        : hasKeyboardFocus                ? tr("Shift+Left and Shift+Right select a period; + and - zoom.")
+                                          : QString();
     paintPictureLegend(painter, frame, m_picture, hint);
 }
 

@@ -92,7 +92,9 @@ void ConnectionControl::wireSession()
         const QList<ConnectionSpec> masters = m_connector->choice().masters();
         m_server->setInsecure(
             std::any_of(masters.begin(), masters.end(), [](const ConnectionSpec& spec) { return spec.tls.insecure; }));
-        m_statusItem->setUser(m_connector->choice().spec.user);
+        const ConnectionSpec& spec = m_connector->choice().spec;
+        m_server->setDemo(spec.topology == Topology::Sandbox && spec.sandbox.demoWorkload);
+        m_statusItem->setUser(spec.user);
         m_needsPassword = false;
         showTrouble();
     });

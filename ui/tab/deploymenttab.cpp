@@ -7,6 +7,7 @@
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "common/settings.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/separatorline.h"
 #include "common/widgets/taborder.h"
@@ -50,6 +51,7 @@
 #include "tab/pastcontrol.h"
 #include "tab/presentationswitch.h"
 #include "tab/problemcontrol.h"
+#include "tab/releasemessage.h"
 #include "tab/requestcontrol.h"
 #include "tab/rowcontrol.h"
 #include "tab/serverwindows.h"
@@ -288,6 +290,7 @@ void DeploymentTab::buildStatusBar()
     statusBar()->addPermanentWidget(m_connection->statusItem());
     statusBar()->addPermanentWidget(m_past->sign());
     statusBar()->setSizeGripEnabled(false);
+    statusBar()->setContentsMargins(controlSpacing / 2, 0, controlSpacing, 0);
     connect(m_past->sign(), &RecordingSign::preferencesWanted, m_registry->action(ActionId::Preferences),
         &QAction::trigger);
 }
@@ -478,6 +481,7 @@ void DeploymentTab::showDelta(LockDelta&& delta)
         m_monitor->sampler().noteDroppedEvents();
     const auto events = std::make_shared<const std::vector<LockEvent>>(std::exchange(delta.events, {}));
     details()->appendEvents(events);
+    m_operations->releaseMessage().noteEvents(*events);
     m_story->take(delta, events);
     // The table only uses the events that end a hold, and copying all of them is slow under heavy traffic.
     std::ranges::copy_if(

@@ -5,6 +5,7 @@
 #include "common/settings.h"
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
+#include "common/style/stylemetrics.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/separatorline.h"
 #include "locktable/filterbar.h"
@@ -202,7 +203,7 @@ QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
     QAction* action = m_context.registry.action(id);
     auto* panel = new QWidget;
     QLabel* title = headingLabel(actionTitle(action), panel);
-    title->setContentsMargins(9, 0, 0, 0);
+    title->setContentsMargins(paneMargin, 0, 0, 0);
     auto* close = new QToolButton(panel);
     close->setObjectName(action->objectName() + QStringLiteral("Close"));
     close->setIcon(themedIcon(QStringLiteral("close")));
@@ -215,6 +216,7 @@ QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
     else
         connect(close, &QToolButton::clicked, action, [action] { action->setChecked(false); });
     auto* header = new QHBoxLayout;
+    header->setContentsMargins(0, controlSpacing / 2, controlSpacing / 2, 0);
     header->addWidget(title, 1);
     if (id == ActionId::ShowDetails)
         header->addLayout(buildRowActions(panel));

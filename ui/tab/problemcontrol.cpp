@@ -121,9 +121,6 @@ void ProblemControl::followDeployment()
     m_table.view()->setColumnWanted(LockColumn::Waiters, false);
     // The demo's server is private, so its trace needs nobody's consent.
     m_isDemoPending = choice.spec.topology == Topology::Sandbox && choice.spec.sandbox.demoWorkload;
-    if (m_isDemoPending && m_context.session.deployment())
-        m_context.notice.showMessage(Tone::Info,
-            tr("This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report."));
 }
 
 void ProblemControl::followStatus()

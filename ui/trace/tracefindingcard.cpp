@@ -5,6 +5,7 @@
 #include "assessment/problemtext.h"
 #include "base/durationtext.h"
 #include "common/lockactionbar.h"
+#include "common/style/stylemetrics.h"
 #include "common/urgencytone.h"
 #include "common/widgets/badge.h"
 #include "common/widgets/boxlayouts.h"
@@ -16,6 +17,8 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QPainter>
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -51,7 +54,7 @@ TraceFindingCard::TraceFindingCard(QWidget* parent)
     texts->setSpacing(8);
     m_actions->ignoreWindowShortcuts();
     addParts(texts, { { m_heading, 0, Qt::AlignLeading }, m_form, { m_actions, 0, Qt::AlignLeading } });
-    m_columns->setContentsMargins(16, 10, 14, 12);
+    m_columns->setContentsMargins(4, controlSpacing, 4, paneMargin);
     m_columns->setSpacing(18);
     m_columns->addLayout(texts, 1);
     m_columns->addWidget(m_graph, 0, Qt::AlignVCenter);
@@ -139,6 +142,12 @@ void TraceFindingCard::showProblem(const Problem& problem, SteadyTime now, const
     update();
 }
 
+void TraceFindingCard::setPageKey(const std::optional<QByteArray>& key)
+{
+    const auto isOfPage = [&key](const LockSubject::Lock& lock) { return lock.key == key; };
+    m_actions->setHidden(std::ranges::any_of(m_actions->subject().locks, isOfPage));
+}
+
 void TraceFindingCard::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
@@ -148,13 +157,7 @@ void TraceFindingCard::resizeEvent(QResizeEvent* event)
 
 void TraceFindingCard::paintEvent(QPaintEvent* /*event*/)
 {
-    const ThemeColors& colors = currentColors();
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF frame = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
-    painter.setPen(colors.border);
-    painter.setBrush(colors.base);
-    painter.drawRoundedRect(frame, 6, 6);
+    QPainter(this).fillRect(0, height() - 1, width(), 1, currentColors().border);
 }
 
 } // namespace lockscope

@@ -27,6 +27,8 @@ public:
     void showFinding(const TraceFinding& finding, const TraceReport& report, const Problem* ended = nullptr);
     /// For a problem without a finding or a hold. `now` is the time of its report.
     void showProblem(const Problem& problem, SteadyTime now, const CommandTarget& target);
+    /// A finding about the lock of the page has no buttons, because the page has them. Call it after each change.
+    void setPageKey(const std::optional<QByteArray>& key);
 
 protected:
     void paintEvent(QPaintEvent* event) override;

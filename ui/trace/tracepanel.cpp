@@ -8,6 +8,7 @@
 #include "base/files/savefile.h"
 #include "base/text/bytetext.h"
 #include "common/presentation.h"
+#include "common/selectedperiod.h"
 #include "common/session.h"
 #include "common/sessiontrace.h"
 #include "common/traceadvice.h"
@@ -31,6 +32,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QToolButton>
 
 namespace lockscope {
 
@@ -65,6 +67,7 @@ TracePanel::TracePanel(const Session& session, QWidget* parent)
     , m_message(new MessageStrip(this))
     , m_consent(new TraceConsent(m_trace.flow(), this))
     , m_origin(textLabel({}, this))
+    , m_summaryFold(new QToolButton(this))
     , m_summary(new MessageStrip(this))
     , m_findings(new QScrollArea(this))
     , m_resultColumn(new QVBoxLayout)
@@ -108,7 +111,11 @@ QWidget* TracePanel::buildResults()
 {
     auto* cards = new QWidget;
     addParts(m_resultColumn, { m_tableColumn, m_cardColumn });
-    addParts(flushLayout<QVBoxLayout>(cards), { m_resultColumn, m_moreFindings, m_summary, boxStretch(1) });
+    m_summaryFold->setObjectName(QStringLiteral("traceSummaryFold"));
+    setUpFold(m_summaryFold, tr("About this trace"), nullptr);
+    connect(m_summaryFold, &QToolButton::toggled, this, &TracePanel::refreshReport);
+    addParts(flushLayout<QVBoxLayout>(cards),
+        { m_resultColumn, m_moreFindings, { m_summaryFold, 0, Qt::AlignLeading }, m_summary, boxStretch(1) });
     m_findings->setWidget(cards);
     setUpScrolling(m_findings, tr("Clients and findings"));
     return m_findings;
@@ -212,10 +219,12 @@ QString TracePanel::originText() const
 
     if (report) {
         const std::optional<QByteArray>& key = m_trace.flow().reportKey();
-        const QString start = m_trace.flow().reportStart().toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss");
-        const QString origin = key
-            ? tr("Results for %1 and its wait chain, traced at %2.").arg(displayText(*key, longestTracePanelKey), start)
-            : tr("Results for all locks, traced at %1.").arg(start);
+        const qint64 startMs = m_trace.flow().reportStart().toMSecsSinceEpoch();
+        const QString from = wallSecondText(startMs);
+        const QString until = wallSecondText(startMs + report->durationMs);
+        const QString origin = key ? tr("%1 and its wait chain were traced from %2 to %3.")
+                                         .arg(displayText(*key, longestTracePanelKey), from, until)
+                                   : tr("Traced from %1 to %2.").arg(from, until);
         const bool isTableRecorded = m_clients.lists.isEmpty() && !m_tables.isEmpty();
         return isTableRecorded ? tr("%1 The table shows the recorded holds, and not this trace.").arg(origin) : origin;
     }
@@ -241,7 +250,7 @@ void TracePanel::refreshControls()
     m_header->setDirection(isInvitation ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_header->setContentsMargins(4, isInvitation ? 40 : 0, 0, 0);
     m_header->setSpacing(isInvitation ? 14 : 6);
-    m_origin->setAlignment(isInvitation ? Qt::AlignCenter : Qt::AlignLeft | Qt::AlignVCenter);
+    m_origin->setAlignment(isInvitation ? Qt::AlignCenter : Qt::AlignRight | Qt::AlignVCenter);
     m_find->setDefault(isInvitation);
     m_duration->setText(tr("Traces the server for %1.").arg(wholeSecondsText(m_trace.flow().request().duration)));
     m_duration->setVisible(isInvitation && mayTrace);
@@ -257,6 +266,7 @@ void TracePanel::refreshReport()
     if (report) {
         showSummary(*report);
     } else {
+        m_summaryFold->hide();
         m_summary->clear();
         m_marked.clear();
     }
@@ -284,6 +294,12 @@ void TracePanel::showSummary(const TraceReport& report)
         const bool isCancellation = spot.kind == BlindSpot::Kind::TraceStopped && report.stop == TraceStop::Cancelled;
         return spot.couldChangeAnswer && !isCancellation;
     });
+
+    // Below the results of one lock, the totals of the whole trace are detail.
+    const bool isDetail = !m_locks.isEverything() && !isCutShort && !(m_tables.isEmpty() && m_cards.isEmpty());
+    m_summaryFold->setVisible(isDetail);
+    if (isDetail && !m_summaryFold->isChecked())
+        return m_summary->clear();
 
     const QString tally = tallySentence(m_trace.tally());
     const QString verdict = m_locks.isEverything() ? tally : tr("All locks: %1").arg(tally);
@@ -363,6 +379,7 @@ void TracePanel::showFindings(const TraceReport& report)
                 *findings.at(i).finding, report, endedProblemOf(*findings.at(i).finding, diagnosis));
         else
             m_cards.at(i)->showProblem(*findings.at(i).problem, diagnosis.takenAt, adviceTarget(m_trace));
+        m_cards.at(i)->setPageKey(m_locks.key);
     }
     m_moreFindings->setText(
         tr("Findings not shown: %1. Export the trace to see all findings.").arg(findings.size() - count));

@@ -11,6 +11,7 @@ class QComboBox;
 class QLabel;
 class QPushButton;
 class QScrollArea;
+class QToolButton;
 class QVBoxLayout;
 
 namespace lockscope {
@@ -82,6 +83,7 @@ private:
     MessageStrip* m_message;
     TraceConsent* m_consent;
     QLabel* m_origin; // where the results come from, or why there are none
+    QToolButton* m_summaryFold;
     MessageStrip* m_summary;
     QScrollArea* m_findings;
     QVBoxLayout* m_resultColumn; // the tables and the cards

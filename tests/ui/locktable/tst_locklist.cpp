@@ -579,6 +579,9 @@ void LockListTest::holdersAreReadableBesideTheDetails()
     QCOMPARE(shortened(24), u"mailer · web-12:4123 …"_s);
     QCOMPARE(shortened(12), u"mailer …"_s);
     QCOMPARE(shortened(6), u"mailer"_s);
+    QCOMPARE(shortenedHolder(
+                 u"transfer-b · a69eae32 · thread 57"_s, { 9 }, [](const QString& text) { return text.size() <= 24; }),
+        u"transfer-b · thread 57"_s);
 
     const QString address = u"10.240.72.24:40331"_s;
     const auto fits = [](const QString& text) { return text.size() <= 14; };

@@ -43,6 +43,7 @@
 #include <QUuid>
 
 #include <QComboBox>
+#include <QStatusBar>
 #include <deque>
 
 using namespace Qt::StringLiterals;
@@ -685,7 +686,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         return spokenText(problemRowOf(host.window, ProblemKind::Deadlock)).contains(text);
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), incidentPatience);
-    QVERIFY(visibleText(host.window).contains(u"This is a demo"));
+    QVERIFY(allText(*host.window.statusBar()).contains(u"This is a demo"));
     // Besides the job that runs twice, everything else is healthy.
     const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
     const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };

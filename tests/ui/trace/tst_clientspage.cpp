@@ -24,6 +24,7 @@
 #include <QPushButton>
 #include <QTabWidget>
 #include <QTimer>
+#include <QToolButton>
 #include <QTreeWidget>
 #include <QUuid>
 
@@ -359,7 +360,9 @@ void ClientsPageTest::aKeyShowsItsPeriodAndNoOtherProblem()
     QTRY_COMPARE_WITH_TIMEOUT(lanes().axis().from(), lanes().picture().chart->known.fromMs, clientsPatience);
 
     QVERIFY(startTrace() && m_server->waitUntilMonitored() && finishTrace());
-    QVERIFY(hasOtherProblem() && tabText().contains(u"Results for lock:job"));
+    QVERIFY(hasOtherProblem() && tabText().contains(u"lock:job and its wait chain were traced"));
+    QVERIFY2(!tabText().contains(u"All locks: "), qPrintable(tabText()));
+    m_tab->findChild<QToolButton*>(u"traceSummaryFold"_s)->setChecked(true);
     QVERIFY2(tabText().contains(u"All locks: "), qPrintable(tabText()));
     QVERIFY2(!tabText().contains(u"lock:report") && !tabText().contains(u"not shown"), qPrintable(tabText()));
 }

@@ -426,7 +426,7 @@ void TracePanelTest::resultsStateTheirOwnScopeAndTime()
     QVERIFY(origin && origin->isVisible());
     QVERIFY(ui.flow().reportStart() >= before);
     const QString ofAll = origin->text();
-    QVERIFY(ofAll.contains(ui.flow().reportStart().toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss")));
+    QVERIFY(ofAll.contains(ui.flow().reportStart().toLocalTime().toString(u"HH:mm:ss")));
 
     QVERIFY(ui.select("lock:other"));
     ui.propose();
