@@ -175,9 +175,13 @@ class Lock:
             threading.Thread(target=self.watch, daemon=True).start()
         return True
 
+    def is_starved(self):
+        """Stands for a busy machine, which does not run the watchdog within the shortest TTL."""
+        return has("starves") and self.ttl <= 1000
+
     def watch(self):
         try:
-            while not self.done.wait(self.ttl / 3000) and majority(self.renew):
+            while not self.is_starved() and not self.done.wait(self.ttl / 3000) and majority(self.renew):
                 pass
         except OSError:
             pass
@@ -212,6 +216,8 @@ class Lock:
     def release(self):
         self.done.set()
         shared.releases += 1
+        if self.is_starved() and time.monotonic() > self.since + 2:
+            time.sleep(3)
         if has("clears-token"):
             self.token = shared.token or "cleared"
         try:

@@ -106,7 +106,8 @@ Task<> waiterGivesUp(Trial& trial)
 
     const size_t commandsBefore = proxy.log().size();
     co_await trial.perform(A, Release);
-    co_await trial.sleep(3 * shortWait);
+    const auto never = [] { return false; };
+    co_await trial.waitFor(never, 3 * shortWait);
     if (proxy.log().size() == commandsBefore)
         co_return;
 

@@ -17,8 +17,8 @@ void pauseHolder(Trial& trial)
     trial.noteFault(A, StressText::tr("%1 pauses."));
 }
 
-/// Waits up to `limit` for a watchdog, whose timer is overdue after the pause.
-Task<> resumeHolder(Trial& trial, Milliseconds limit)
+/// Waits up to `limit` for a watchdog, whose timer is overdue after the pause. Returns whether one ran.
+Task<bool> resumeHolder(Trial& trial, Milliseconds limit)
 {
     const StepProxy& proxy = trial.proxy(A);
     const size_t commandsBefore = proxy.log().size();
@@ -26,9 +26,31 @@ Task<> resumeHolder(Trial& trial, Milliseconds limit)
     trial.thaw(A);
 
     const bool hasWatchdog = co_await trial.waitFor(hasWatchdogRun, limit);
+    const auto never = [] { return false; };
     if (hasWatchdog) // it may send further commands
-        co_await trial.sleep(limit / 2);
+        co_await trial.waitFor(never, limit / 2);
     trial.noteFault(A, StressText::tr("%1 resumes."));
+    co_return hasWatchdog;
+}
+
+/// Silence shows that a client has no watchdog only if its process was running, so it has to react promptly.
+Task<> requireRunningHolder(Trial& trial)
+{
+    const LockCallPtr release = trial.begin(A, Release);
+    const auto hasReacted = [&] { return release->reply || trial.proxy(A).log().size() > release->firstCommand; };
+    const bool isPrompt = co_await trial.waitFor(hasReacted, awaitedTtl(trial, A) / 4);
+    if (!isPrompt)
+        co_await trial.undecided();
+    co_await trial.finish(release);
+}
+
+/// A lock that A has revived since that command of its log would have expired unseen after one TTL.
+Task<> requireLeaseSince(Trial& trial, size_t command)
+{
+    const ProxiedCommands log = trial.proxy(A).log();
+    const bool mayHaveExpired = command < log.size() && steadyNow() > log[command]->sentAt + trial.ttl(A) * 9 / 10;
+    if (mayHaveExpired)
+        co_await trial.undecided();
 }
 
 /// A stopped client looks dead to the server, so the process is only killed if its lock does not expire.
@@ -264,12 +286,18 @@ Task<> lostLock(Trial& trial)
 {
     co_await hold(trial, A);
     pauseHolder(trial);
-    co_await takeOver(trial, B);
+    const Tenure second = co_await takeOver(trial, B);
     trial.thaw(B);
     co_await trial.perform(B, Release);
 
+    // If B's own watchdog has overtaken its release, then A does not find the lock free.
     const KeySnapshot free = co_await trial.readKeys();
-    co_await resumeHolder(trial, awaitedTtl(trial, A));
+    const LockHarm fate = second.keys.harmIn(free);
+    if (fate == LockHarm::TtlChanged || fate == LockHarm::Unknown)
+        co_await trial.undecided();
+
+    const size_t commandsBefore = trial.proxy(A).log().size();
+    const bool hasWatchdog = co_await resumeHolder(trial, awaitedTtl(trial, A));
     KeySnapshot now = co_await trial.readKeys();
     Mistake mistake = Mistake::WatchdogRevivesLock;
     bool claimsLock = false;
@@ -289,6 +317,10 @@ Task<> lostLock(Trial& trial)
         co_await trial.convict(Mistake::RenewsLostLock);
     if (!rival->isYes())
         co_await trial.undecided();
+
+    co_await requireLeaseSince(trial, commandsBefore);
+    if (!hasWatchdog)
+        co_await requireRunningHolder(trial);
 }
 
 Task<> interruptedAcquisition(Trial& trial, StopPoint point)
