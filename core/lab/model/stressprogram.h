@@ -20,6 +20,8 @@ inline constexpr int serverMiB = 256;
 inline constexpr int recordedMiB = 64; ///< for each run, which is ended when its recorded commands exceed this
 inline constexpr std::chrono::seconds connection { 60 }; ///< until a run's first command
 inline constexpr std::chrono::minutes firstRun { 10 }; ///< without ProgramConfig::duration
+inline constexpr std::chrono::seconds overtime { 30 }; ///< beyond ProgramConfig::duration, to see a renewal
+inline constexpr std::chrono::seconds shutdown { 10 }; ///< after SIGTERM
 inline constexpr std::chrono::minutes test { 120 };
 } // namespace programlimits
 
@@ -46,6 +48,9 @@ struct ProgramLock {
     std::optional<Milliseconds> ttl {}; ///< empty: none
     std::optional<Milliseconds> held {}; ///< empty if no release was seen
     bool isReleaseUnseen = false; ///< the program had to be ended while it held the lock
+    bool isRenewalUnseen = false; ///< it also had not renewed the lock by then
+    /// The ProgramConfig::duration that covers the TTL, if no run was watched for that long and none renewed the lock.
+    std::optional<std::chrono::seconds> neededDuration {};
 };
 
 /// A line that both undisturbed runs printed after they had acquired a lock. A value.

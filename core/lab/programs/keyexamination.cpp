@@ -4,11 +4,21 @@
 #include "lab/model/stresstext.h"
 #include "lab/programs/keylatewrites.h"
 #include "lab/programs/missedruns.h"
+#include "lab/programs/otherlocks.h"
 #include "lab/programs/programrejection.h"
 
 #include <algorithm>
 
 namespace lockscope {
+
+namespace {
+
+bool isWantedProgramCheck(const QByteArrayList& suspects, ProgramCheck check)
+{
+    return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
+}
+
+} // namespace
 
 KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin)
     : m_context(context)
@@ -20,6 +30,7 @@ KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold,
     , m_plan(planRuns())
     , m_checks(hold.key.name, hold.ttl())
     , m_exclusion(context, hold, twin, m_work, m_plan, m_checks)
+    , m_daemonRun(context, hold, m_checks)
 {
 }
 
@@ -45,9 +56,6 @@ ProgramPlan KeyExamination::planRuns() const
 
 Task<> KeyExamination::run(QByteArrayList suspects)
 {
-    const auto wants = [&suspects](ProgramCheck check) {
-        return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
-    };
     co_await m_exclusion.checkExclusion();
 
     // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
@@ -55,22 +63,12 @@ Task<> KeyExamination::run(QByteArrayList suspects)
     if (!m_exclusion.isLock() && !isKnownLock)
         co_return;
 
+    co_await m_daemonRun.observe();
     noteRejections();
     judgeRefusedAttempt();
-    if (wants(ProgramCheck::InterruptedAcquire))
+    if (isWantedProgramCheck(suspects, ProgramCheck::InterruptedAcquire))
         co_await checkCrash();
-
-    KeyLateWrites late(m_context, m_hold, m_twin, m_plan, m_exclusion, m_checks);
-    const QList<qsizetype> writes = late.writes();
-    for (const qsizetype write : writes) {
-        if (m_hasOwner && wants(late.checkOf(write)))
-            co_await late.examine(write);
-    }
-    if (!m_hold.isReleased())
-        m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
-    else if (writes.isEmpty())
-        m_checks.skip(
-            ProgramCheck::LateRelease, StressText::tr("The lock has no TTL, so the lab cannot make it expire."));
+    co_await checkLateWrites(suspects);
 
     if (suspects.isEmpty() && m_context.otherServers.areSeen()) {
         const bool isPrivate = co_await m_exclusion.isDecidedByPrivateServer();
@@ -80,7 +78,7 @@ Task<> KeyExamination::run(QByteArrayList suspects)
         }
         m_context.otherServers.setMayHaveQuorum(m_key.name, false);
     }
-    if (wants(ProgramCheck::AcquireError))
+    if (isWantedProgramCheck(suspects, ProgramCheck::AcquireError))
         co_await checkOutages();
 
     // These two passes rest on a missing line.
@@ -91,6 +89,26 @@ Task<> KeyExamination::run(QByteArrayList suspects)
             m_checks.skip(ProgramCheck::AcquireError, KeyExclusion::exhaustedWorkText());
         }
     }
+}
+
+Task<> KeyExamination::checkLateWrites(QByteArrayList suspects)
+{
+    const ProgramHold& hold = m_daemonRun.hold();
+    KeyLateWrites late(m_context, hold, m_twin, m_plan, m_exclusion, m_checks);
+    const QList<qsizetype> writes = late.writes();
+    const bool isOwned = m_hasOwner || hasOwner(hold, m_twin);
+    for (const qsizetype write : writes) {
+        if (isOwned && isWantedProgramCheck(suspects, late.checkOf(write)))
+            co_await late.examine(write);
+    }
+
+    if (m_daemonRun.neededDuration())
+        m_checks.skip(ProgramCheck::LateRenewal, StressText::tr("The program was not seen to renew the lock."));
+    if (!hold.isReleased())
+        m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
+    else if (writes.isEmpty())
+        m_checks.skip(
+            ProgramCheck::LateRelease, StressText::tr("The lock has no TTL, so the lab cannot make it expire."));
 }
 
 bool KeyExamination::isData() const
@@ -119,9 +137,12 @@ std::optional<ProgramLock> KeyExamination::lock() const
     else
         found.reason = StressText::tr("Each run creates this key before its work, and releases it.");
 
-    if (m_hold.isReleased())
-        found.held = std::chrono::ceil<Milliseconds>(m_hold.steps.last().sentAt() - m_hold.acquisition.sentAt());
-    found.isReleaseUnseen = !m_hold.isReleased() && !m_hold.hasExited;
+    const ProgramHold& hold = m_daemonRun.hold();
+    if (hold.isReleased())
+        found.held = std::chrono::ceil<Milliseconds>(hold.releasedAt() - hold.acquisition.sentAt());
+    found.isReleaseUnseen = m_daemonRun.isReleaseUnseen();
+    found.isRenewalUnseen = m_daemonRun.isRenewalUnseen();
+    found.neededDuration = m_daemonRun.neededDuration();
     return found;
 }
 
@@ -131,13 +152,14 @@ void KeyExamination::noteRejections()
     if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(m_exclusion.rival(), m_key))
         m_checks.block(ProgramCheck::RefusedAttempt, rejection->text(m_exclusion.rival(), server, m_context.secrets));
 
-    const QList<ProgramRejection> rejections = ProgramRejection::allOf(m_context.first);
+    const ProgramTrace longest = m_context.daemonRuns.value(m_key, m_context.first);
+    const QList<ProgramRejection> rejections = ProgramRejection::allOf(longest);
     for (const ProgramRejection& rejection : rejections) {
         if (rejection.key != m_key || rejection.purpose == ProgramRejection::Purpose::Acquisition)
             continue;
         const bool isRenewal = rejection.purpose == ProgramRejection::Purpose::Renewal;
-        m_checks.skip(isRenewal ? ProgramCheck::LateRenewal : ProgramCheck::LateRelease,
-            rejection.text(m_context.first, server, m_context.secrets));
+        m_checks.block(isRenewal ? ProgramCheck::LateRenewal : ProgramCheck::LateRelease,
+            rejection.text(longest, server, m_context.secrets));
     }
 }
 
@@ -321,12 +343,14 @@ bool KeyExamination::judgeOutage(StepProxy::Failure failure, const ProgramStep& 
     const WorkSighting printed = m_exclusion.stopsWork() ? m_work.after(outage, attempt.sentAt()) : WorkSighting();
     const bool hasWorked = !work.isEmpty() || printed.kind == WorkSighting::Kind::Done;
 
-    const auto isUsual = [this](const ProgramKey& key) { return m_context.createdKeys.contains(key); };
+    // The printed work has already been compared with the locks that precede it.
+    const bool hasSpareLock
+        = printed.kind != WorkSighting::Kind::Done && acquiresNewLock(outage, m_context.createdKeys);
     if (!hasWorked && printed.kind == WorkSighting::Kind::Absent)
         m_checks.pass(check);
     else if (!hasWorked)
         m_exclusion.skipUnprovenWork(check, printed);
-    else if (!std::ranges::all_of(outage.createdKeys(), isUsual))
+    else if (hasSpareLock)
         m_checks.skip(check, StressText::tr("After an error, the program may have acquired another lock instead."));
     else
         convictOfOutage(failure, attempt, work, printed);

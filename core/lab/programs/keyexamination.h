@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "lab/programs/keydaemonrun.h"
 #include "lab/programs/keyexclusion.h"
 
 namespace lockscope {
@@ -31,6 +32,8 @@ private:
 
     void noteRejections();
     void judgeRefusedAttempt();
+    /// `suspects` as for run().
+    Task<> checkLateWrites(QByteArrayList suspects);
 
     // The schedules return what repeatMissedRuns() expects.
     Task<> checkCrash();
@@ -54,6 +57,7 @@ private:
     const ProgramPlan m_plan;
     ProgramChecks m_checks;
     KeyExclusion m_exclusion;
+    KeyDaemonRun m_daemonRun;
 };
 
 } // namespace lockscope

@@ -135,6 +135,8 @@ Task<> KeyExclusion::checkExclusion()
         co_await confirmStoppedWork();
     } else if (!isAbsent && mayIgnoreRefusal()) {
         co_await checkIgnoredRefusal();
+    } else if (sighting.lacksExcuse() && !m_hold.isReleased() && !m_refusal->hasSkippedWork()) {
+        judgeUnreleasedKey(sighting);
     } else {
         judgeExclusionByWrites();
     }
@@ -264,6 +266,20 @@ Task<> KeyExclusion::checkIgnoredRefusal()
     }
 }
 
+// Without a release, a lock whose refusal is ignored sends the same commands as a cache.
+void KeyExclusion::judgeUnreleasedKey(const WorkSighting& sighting)
+{
+    const QString reason = StressText::tr(
+        "A run that is refused %1 still prints \"%2\". The program was not seen to release this key, so "
+        "the lab cannot tell it from a cache. If it is a lock, check the result of the acquisition.")
+                               .arg(m_checks.keyText(), m_context.secrets.shown(sighting.line));
+    const bool mayBeLock = m_isLock || hasLockName(m_key);
+    if (mayBeLock && isProgramsOwnKey(m_context.config, m_key))
+        m_checks.block(ProgramCheck::Exclusion, reason);
+    else
+        m_checks.skip(ProgramCheck::Exclusion, reason);
+}
+
 // A rival's value stops the work if it precedes the read. Here it arrives between the read and the write.
 Task<> KeyExclusion::checkRace()
 {
@@ -302,6 +318,14 @@ void KeyExclusion::notePrintedWork(int client, const WorkSighting& sighting)
 
 void KeyExclusion::skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting)
 {
+    if (sighting.lacksExcuse()) {
+        m_needsWork = true;
+        return m_checks.block(check,
+            StressText::tr(
+                "A run without the lock %1 prints \"%2\", so %3 is undecided. If that line shows the work, the "
+                "program works without its lock. Otherwise, match a line that only the work prints.")
+                .arg(m_checks.keyText(), m_context.secrets.shown(sighting.line), ProgramChecks::nameOf(check)));
+    }
     if (sighting.kind != WorkSighting::Kind::Unclear)
         return m_checks.skip(check,
             StressText::tr("The printed work may depend on another lock, or the run may count as the same holder."));

@@ -35,6 +35,7 @@ public:
     Task<bool> isDecidedByPrivateServer();
 
     void notePrintedWork(int client, const WorkSighting& sighting);
+    /// Work without an excuse blocks the check, so that the test cannot pass.
     void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
 
     [[nodiscard]] bool isLock() const { return m_isLock; }
@@ -62,6 +63,7 @@ private:
     Task<> confirmStoppedWork();
     [[nodiscard]] bool mayIgnoreRefusal() const;
     Task<> checkIgnoredRefusal();
+    void judgeUnreleasedKey(const WorkSighting& sighting);
     Task<> checkRace();
     void judgeExclusionByWrites();
 

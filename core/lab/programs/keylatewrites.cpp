@@ -5,7 +5,11 @@
 #include "lab/programs/missedruns.h"
 #include "lab/programs/programrejection.h"
 
+#include <QRegularExpression>
+#include <QSysInfo>
+
 #include <algorithm>
+#include <utility>
 
 namespace lockscope {
 
@@ -30,6 +34,15 @@ LockHarm harmOfLateWrite(const ProgramStep& step, const ProgramKey& key)
     if (harm != LockHarm::None || held->type != "string" || held->ttlMs >= 0 || !step.changes(key))
         return harm;
     return held->dump == step.stateAfter(key)->dump ? LockHarm::TtlChanged : LockHarm::Overwritten;
+}
+
+/// The token as another machine would write it.
+QByteArray withOtherHostName(const QByteArray& token)
+{
+    const QString host = QSysInfo::machineHostName().section(u'.', 0, 0);
+    const QRegularExpression word(
+        QStringLiteral("(?<![[:alnum:]])%1(?![[:alnum:]])").arg(QRegularExpression::escape(host)));
+    return host.isEmpty() ? token : QString::fromLatin1(token).replace(word, host + u'2').toLatin1();
 }
 
 } // namespace
@@ -95,8 +108,17 @@ bool KeyLateWrites::isAlike(const ProgramStep& step, qsizetype index) const
 // A reentrant lock is released by the last of several equal commands, so the commands are counted.
 Task<bool> KeyLateWrites::runUpTo(ProgramRun& run, qsizetype index)
 {
-    auto predecessors = std::ranges::count(
-        m_hold.steps.begin(), m_hold.steps.begin() + index, m_hold.steps[index].shape, &ProgramStep::shape);
+    // A program may finish its work first, however early the signal comes.
+    const bool needsSignal = m_hold.followsSignal(index);
+    if (needsSignal)
+        run.endWithSignal(timeToReach(index) + programlimits::shutdown);
+
+    qsizetype predecessors = 0;
+    for (qsizetype i = 0; i < index; ++i) {
+        if (m_hold.steps[i].shape == m_hold.steps[index].shape && m_hold.followsSignal(i) == needsSignal)
+            ++predecessors;
+    }
+
     const SnapshotKey* const usual = m_hold.steps[index].stateBefore(m_key);
     const bool needsTtl = usual && usual->ttlMs >= 0;
     bool hasTtl = false;
@@ -105,30 +127,32 @@ Task<bool> KeyLateWrites::runUpTo(ProgramRun& run, qsizetype index)
         const bool hasStep = co_await run.next();
         if (!hasStep)
             co_return false;
-        const bool isCounted = hasAcquired && isAlike(run.step(), index);
+        const bool isCounted = hasAcquired && (!needsSignal || run.trace().signaledAt) && isAlike(run.step(), index);
         if (isCounted && predecessors <= 0 && (hasTtl || !needsTtl))
             co_return true;
         predecessors -= isCounted ? 1 : 0;
 
         co_await run.pass();
-        hasAcquired = hasAcquired || run.step().acquires(m_key);
+        if (run.step().acquires(m_key) && !std::exchange(hasAcquired, true) && !run.trace().signaledAt)
+            planEnd(run, index);
         if (const SnapshotKey* const state = run.step().stateAfter(m_key))
             hasTtl = state->ttlMs >= 0;
     }
 }
 
-// The user's duration may end a daemon before a write that only one of the undisturbed runs has reached.
-QString KeyLateWrites::missOfHolder(const ProgramRun& run, qsizetype write)
+Milliseconds KeyLateWrites::timeToReach(qsizetype index) const
 {
-    const auto acquires = [this](const ProgramStep& step) { return step.acquires(m_key); };
-    const auto isWrite = [this, write](const ProgramStep& step) { return isAlike(step, write); };
-    const bool isCutShort = m_context.config.duration && !run.trace().exitCode
-        && std::ranges::any_of(run.trace().steps, acquires) && std::ranges::none_of(m_twin.steps, isWrite);
-    if (!isCutShort)
-        return missedRunText(run.trace(), m_context.secrets);
+    return timeToProveSkipping(m_hold.steps[index].sentAt() - m_hold.acquisition.sentAt());
+}
 
-    m_checks.skip(checkOf(write), StressText::tr("The program did not repeat the commands that this check needs."));
-    return {};
+// The run has just acquired the lock. The user's duration must not end it before the step, and a signal must come
+// while it still has the lock.
+void KeyLateWrites::planEnd(ProgramRun& run, qsizetype index) const
+{
+    if (m_hold.followsSignal(index))
+        run.endBy(steadyNow() + m_hold.ttl().value_or(programlimits::overtime) / 2);
+    else if (m_context.config.duration)
+        run.continueUntil(steadyNow() + timeToReach(index));
 }
 
 Task<> KeyLateWrites::endLease()
@@ -153,7 +177,7 @@ Task<QString> KeyLateWrites::delayWrite(qsizetype write, bool isRepeat)
     const bool isDelayed = co_await runUpTo(former, write);
     former.kill();
     if (!isDelayed)
-        co_return missOfHolder(former, write);
+        co_return missedRunText(former.trace(), m_context.secrets);
 
     // The former holder may have left a note that the work is done.
     if (isRepeat)
@@ -164,6 +188,7 @@ Task<QString> KeyLateWrites::delayWrite(qsizetype write, bool isRepeat)
     if (!isHeld)
         co_return missOfRival(rival, check);
 
+    co_await moveRivalToOtherHost(former, rival);
     co_await m_context.trial.sleep(lateWriteDelay);
     const bool hasReadClock = co_await former.passAndWatchClock();
     const ProgramStep& late = former.step();
@@ -194,6 +219,17 @@ QString KeyLateWrites::missOfRival(const ProgramRun& rival, ProgramCheck check)
     return {};
 }
 
+// All runs share one host name, but real instances may not.
+Task<> KeyLateWrites::moveRivalToOtherHost(const ProgramRun& former, const ProgramRun& rival)
+{
+    const SnapshotKey held = *rival.step().stateAfter(m_key);
+    const QByteArray foreign = withOtherHostName(held.parts.value(0));
+    const bool sharesToken = held.dump == ProgramHold::of(former.trace(), m_key).token().dump;
+    m_isRivalOnOtherHost = sharesToken && held.type == "string" && foreign != held.parts.value(0);
+    if (m_isRivalOnOtherHost)
+        co_await m_context.sandbox.overwrite(m_key, foreign);
+}
+
 void KeyLateWrites::judgeDelayedWrite(
     ProgramCheck check, const ProgramRun& former, const ProgramRun& rival, bool hasReadClock)
 {
@@ -201,6 +237,11 @@ void KeyLateWrites::judgeDelayedWrite(
     if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(former.trace(), m_key))
         return m_checks.block(check, rejection->text(former.trace(), m_context.sandbox.version(), m_context.secrets));
     const LockHarm harm = harmOfLateWrite(late, m_key);
+    if (harm == LockHarm::None && m_isRivalOnOtherHost)
+        return m_checks.remark(check,
+            StressText::tr("Only the host name tells holders apart, so two instances on one host can change each "
+                           "other's lock."),
+            StressText::tr("Add a random part to the token for each acquisition."));
     if (harm == LockHarm::None) {
         m_successor = rival.step();
         return m_checks.pass(check);
@@ -208,7 +249,8 @@ void KeyLateWrites::judgeDelayedWrite(
 
     const ProgramHold first = ProgramHold::of(former.trace(), m_key);
     const ProgramHold second = ProgramHold::of(rival.trace(), m_key);
-    const bool sharesToken = !late.blindlyWritten.contains(m_key.name) && first.token().dump == second.token().dump;
+    const bool sharesToken = !late.blindlyWritten.contains(m_key.name) && !m_isRivalOnOtherHost
+        && first.token().dump == second.token().dump;
     const bool isConstant = first.token().dump == m_hold.token().dump && first.token().dump == m_twin.token().dump
         && !second.hasDerivedToken();
     if (mayDependOnTime(hasReadClock) || (sharesToken && !isConstant))
@@ -244,6 +286,9 @@ QList<qsizetype> KeyLateWrites::readsBefore(qsizetype write) const
     QList<qsizetype> reads;
     bool isWatching = false;
     for (qsizetype i = 0; i < write; ++i) {
+        if (m_hold.followsSignal(i) != m_hold.followsSignal(write))
+            continue;
+
         const ProgramStep& step = m_hold.steps[i];
         const bool watches = step.name() == "WATCH" && step.names(m_key);
         if (watches || (!isWatching && returnsLockValue(step, m_key)))
@@ -260,7 +305,7 @@ Task<QString> KeyLateWrites::delayRead(qsizetype read, qsizetype write)
     ProgramRun former(m_context, m_plan);
     const bool isDelayed = co_await runUpTo(former, read);
     if (!isDelayed)
-        co_return missOfHolder(former, write);
+        co_return missedRunText(former.trace(), m_context.secrets);
 
     const SnapshotKey placed = withLastingTtl(*m_successor->stateAfter(m_key));
     if (placed.dump == ProgramHold::of(former.trace(), m_key).token().dump)
@@ -271,7 +316,11 @@ Task<QString> KeyLateWrites::delayRead(qsizetype read, qsizetype write)
 
     const ProgramStep reading = former.step();
     const auto usualDelay = m_hold.steps[write].sentAt() - m_hold.steps[read].sentAt();
-    former.endBy(steadyNow() + timeToProveSkipping(usualDelay) + delayedReadMargin);
+    const SteadyTime end = steadyNow() + timeToProveSkipping(usualDelay) + delayedReadMargin;
+    former.endBy(end);
+    if (m_context.config.duration)
+        former.continueUntil(end);
+
     for (;;) {
         // After a new attempt to acquire, the run may rightly replace a lock whose holder is dead.
         const bool hasStep = co_await former.next();

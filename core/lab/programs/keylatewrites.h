@@ -21,13 +21,16 @@ public:
 private:
     [[nodiscard]] bool isAlike(const ProgramStep& step, qsizetype index) const;
     Task<bool> runUpTo(ProgramRun& run, qsizetype index);
-    [[nodiscard]] QString missOfHolder(const ProgramRun& run, qsizetype write);
+    /// From the acquisition, with a margin.
+    [[nodiscard]] Milliseconds timeToReach(qsizetype index) const;
+    void planEnd(ProgramRun& run, qsizetype index) const;
     Task<> endLease();
     [[nodiscard]] bool mayDependOnTime(bool hasReadClock) const;
 
     // The schedules return what repeatMissedRuns() expects.
     Task<QString> delayWrite(qsizetype write, bool isRepeat);
     [[nodiscard]] QString missOfRival(const ProgramRun& rival, ProgramCheck check);
+    Task<> moveRivalToOtherHost(const ProgramRun& former, const ProgramRun& rival);
     void judgeDelayedWrite(ProgramCheck check, const ProgramRun& former, const ProgramRun& rival, bool hasReadClock);
 
     [[nodiscard]] QList<qsizetype> readsBefore(qsizetype write) const;
@@ -41,6 +44,7 @@ private:
     const ProgramPlan& m_plan;
     const KeyExclusion& m_exclusion;
     ProgramChecks& m_checks;
+    bool m_isRivalOnOtherHost = false; ///< the lab has changed the host name in the latest rival's token
     std::optional<ProgramStep> m_successor; ///< gave a rival the lock, which the delayed write then left alone
 };
 

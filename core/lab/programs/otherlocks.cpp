@@ -62,9 +62,38 @@ bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, cons
     const SnapshotKey& state = *step.stateAfter(key);
     const QByteArrayList words = step.words();
     const auto isToken = [&words](const QByteArray& part) { return words.contains(part) && !isNumberWord(part); };
-    const bool storesToken
-        = state.type == "string" || (state.type == "hash" && std::ranges::any_of(state.parts, isToken));
+
+    // A rate limiter that keeps its state in a string computes each new value from the old one.
+    const bool isNewString = state.type == "string" && (!step.stateBefore(key) || words.contains(state.parts.value(0)));
+    const bool storesToken = isNewString || (state.type == "hash" && std::ranges::any_of(state.parts, isToken));
     return storesToken || isGivenBackAfter(trace, step.sentAt(), key);
+}
+
+bool acquiresNewLock(const ProgramTrace& trace, const QList<ProgramKey>& usual)
+{
+    return std::ranges::any_of(trace.steps, [&](const ProgramStep& step) {
+        return step.isConditional && std::ranges::any_of(step.keys, [&](const QByteArray& name) {
+            const ProgramKey key { step.database, name };
+            return step.acquires(key) && !usual.contains(key) && isAcquiredLikeLock(trace, step, key);
+        });
+    });
+}
+
+std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
+{
+    QSet<ProgramKey> incremented;
+    for (const ProgramStep& step : trace.steps) {
+        for (const auto& command : step.commands) {
+            const QByteArray& name = command->words.constFirst();
+            ProgramKey key { step.database, command->words.value(1) };
+            const bool undoes = name.startsWith("DECR") || name == "DEL" || name == "UNLINK";
+            if (undoes && incremented.contains(key))
+                return key;
+            if (name.startsWith("INCR"))
+                incremented.insert(key);
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace lockscope

@@ -13,5 +13,9 @@ namespace lockscope {
 /// Whether `step`, a step of `trace` that has created or changed `key`, acquired it as a lock. A script or a
 /// transaction can also keep a rate limit, so it must store its own token, or the run must give the key back.
 [[nodiscard]] bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, const ProgramKey& key);
+/// Whether the run acquired a key like a lock that is none of the `usual` ones.
+[[nodiscard]] bool acquiresNewLock(const ProgramTrace& trace, const QList<ProgramKey>& usual);
+/// The first key that the run incremented and later decremented or deleted, as a lock that is a counter would be.
+[[nodiscard]] std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace);
 
 } // namespace lockscope

@@ -4,6 +4,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
+#include "lab/programs/otherlocks.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -55,6 +56,12 @@ bool hasCrashedBeforeLock(const ProgramTrace& trace)
     return (!trace.connectedAt && prints(missingCode)) || (trace.exitCode.value_or(0) != 0 && !prints(unreachable));
 }
 
+QString adapterAdviceText()
+{
+    return textForProgram(StressText::tr("To test the lock's code by itself, write an adapter and use --adapter."),
+        StressText::tr("To test the lock's code by itself, write an adapter."));
+}
+
 } // namespace
 
 QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word)
@@ -95,6 +102,8 @@ QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, co
     return commands.join(QStringLiteral("; ")) + QStringLiteral(" → ") + secrets.shown(stepReplyText(step));
 }
 
+bool triesLockInVain(const ProgramTrace& trace) { return std::ranges::any_of(trace.steps, isVainAttempt); }
+
 QString missingLockText(const ProgramTrace& trace)
 {
     const auto attempt = std::ranges::find_if(trace.steps, isVainAttempt);
@@ -120,6 +129,36 @@ QString missingLockText(const ProgramTrace& trace)
             .arg(displayText(attempt->keys.first(), advisedKeyCharacters));
     return StressText::tr(
         "The private server received commands, but the program acquired no lock there, so it was not run again.");
+}
+
+QString countingLockText(const ProgramTrace& trace)
+{
+    const std::optional<ProgramKey> counter = findCountingLock(trace);
+    if (!counter)
+        return {};
+    return StressText::tr("The program may use the counter %1 as its lock, and the lab cannot see who holds a counter. "
+                          "Acquire the lock with SET NX and a unique token instead.")
+               .arg(displayText(counter->name, advisedKeyCharacters))
+        + u' ' + adapterAdviceText();
+}
+
+QString invisibleLockText()
+{
+    return StressText::tr("The program printed its work, but the lab saw no lock. The lab cannot see a lock that is a "
+                          "counter, a plain SET, a field of a shared hash, or a script without declared keys.")
+        + u' ' + adapterAdviceText();
+}
+
+QString unsharedKeysText(const ProgramTrace& second)
+{
+    QString text = StressText::tr("No two runs acquired the same key, so the runs never compete for a lock.");
+    if (second.createdKeys().isEmpty() && second.readThenSetKeys().isEmpty())
+        return text;
+    return text + u' '
+        + StressText::tr(
+            "The lab cannot test a key that differs in each run, such as one lock for each job. Give every "
+            "run the same job, for example with a fixed ID in the command or the request.")
+        + u' ' + adapterAdviceText();
 }
 
 QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets)

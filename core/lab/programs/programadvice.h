@@ -14,8 +14,16 @@ namespace lockscope {
 [[nodiscard]] QString stepWithReplyText(
     const ProgramStep& step, const ProgramTrace& trace, const ProgramSecrets& secrets);
 
+/// Whether a conditional write of the run left its absent key absent.
+[[nodiscard]] bool triesLockInVain(const ProgramTrace& trace);
 /// For a run that created no possible lock.
 [[nodiscard]] QString missingLockText(const ProgramTrace& trace);
+/// What the lab cannot see, and what to do instead. Empty unless the run used a counter like a lock.
+[[nodiscard]] QString countingLockText(const ProgramTrace& trace);
+/// The same for a run that printed its work without any possible lock.
+[[nodiscard]] QString invisibleLockText();
+/// For two runs that share no possible lock.
+[[nodiscard]] QString unsharedKeysText(const ProgramTrace& second);
 /// The last distinct commands of a run with their replies, preferring attempts to acquire. Values are left out.
 [[nodiscard]] QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets);
 /// Names the crash or the data limit that ended the first hold of `key` early; empty if there was none. Unless

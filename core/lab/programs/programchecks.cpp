@@ -52,15 +52,15 @@ QString notALockAdvice()
 
 void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken)
 {
-    const QString exception = mistake == Mistake::ErrorTakenForLock
-        ? textForProgram(
+    QString exception = notALockAdvice();
+    if (mistake == Mistake::ErrorTakenForLock)
+        exception = textForProgram(
             StressText::tr("If the program is meant to continue without the lock, exclude the key with --ignore %1."),
-            StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."))
-        : mistake == Mistake::SharedToken ? textForProgram(
-              StressText::tr(
-                  "If each real instance has its own token, such as its host name, exclude the key with --ignore %1."),
-              StressText::tr("If each real instance has its own token, such as its host name, add %1 to “Ignore”."))
-                                          : notALockAdvice();
+            StressText::tr("If the program is meant to continue without the lock, add %1 to “Ignore”."));
+    exception = exception.arg(ignorePatternOf(m_key));
+    if (mistake == Mistake::SharedToken)
+        exception = StressText::tr("If each real instance is configured with its own token, start the program with a "
+                                   "script that gives each run its own.");
 
     MistakeText text = explainMistake(mistake, {});
     if (mistake == Mistake::IgnoresRefusal)
@@ -75,7 +75,7 @@ void ProgramChecks::convict(ProgramCheck check, Mistake mistake, bool needsUniqu
 
 void ProgramChecks::convict(ProgramCheck check, MistakeText text)
 {
-    addFailure(check, std::move(text), notALockAdvice());
+    addFailure(check, std::move(text), notALockAdvice().arg(ignorePatternOf(m_key)));
 }
 
 void ProgramChecks::addFailure(ProgramCheck check, MistakeText text, const QString& exception)
@@ -84,7 +84,7 @@ void ProgramChecks::addFailure(ProgramCheck check, MistakeText text, const QStri
         text.fix += u' '
             + StressText::tr("A quorum on other Redis servers, as in Redlock, would also explain this result; in that "
                              "case, test the program with only the private server.");
-    text.fix += u' ' + exception.arg(ignorePatternOf(m_key));
+    text.fix += u' ' + exception;
     m_steps.last().isWrong = true;
     add(check, CheckResult::Failed, text);
 }

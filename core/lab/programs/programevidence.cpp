@@ -331,6 +331,7 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     if (first == trace.steps.end())
         first = std::ranges::find_if(trace.steps, acquires);
     ProgramHold hold { key, ProgramSteps(trace.steps.begin(), first), *first, {}, trace.exitCode.has_value() };
+    hold.signaledAt = trace.signaledAt;
     for (const ProgramStep& step : trace.steps)
         hold.shapesOfRun.insert(step.shape);
 

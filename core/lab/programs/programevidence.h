@@ -29,6 +29,7 @@ struct ProgramTrace {
     std::optional<int> triggerFailure {}; ///< the exit code of a trigger that never reached the program
     bool isAnswered = false; ///< the run was killed after it had finished the trigger's request
     ProgramTokens tokens {};
+    std::optional<SteadyTime> signaledAt {}; ///< when the lab sent SIGTERM
 
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
@@ -51,6 +52,7 @@ struct ProgramHold {
     /// The last step ends the lease without shortening a TTL: it gives the key a TTL, or lowers a deadline in its
     /// value.
     bool isReleasedByNewExpiry = false;
+    std::optional<SteadyTime> signaledAt {}; ///< as in the trace
 
     /// `trace` must contain an acquisition of `key`.
     [[nodiscard]] static ProgramHold of(const ProgramTrace& trace, const ProgramKey& key);
@@ -63,6 +65,8 @@ struct ProgramHold {
     [[nodiscard]] bool isReleased() const;
     /// Also true for a write that removes the TTL before the release sets a shorter one.
     [[nodiscard]] bool isRelease(qsizetype step) const;
+    /// Whether the run sent the step after it had got SIGTERM.
+    [[nodiscard]] bool followsSignal(qsizetype step) const { return signaledAt && steps[step].sentAt() > *signaledAt; }
     /// Whether the key is released, named or created like a lock. Scripts and transactions also create plain data.
     [[nodiscard]] bool mayBeLock() const;
     /// SteadyTime::max() if the key was not released.

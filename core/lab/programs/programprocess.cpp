@@ -3,6 +3,9 @@
 
 #include "lab/model/stresstext.h"
 
+#include <QTimer>
+
+#include <csignal>
 #include <utility>
 
 namespace lockscope {
@@ -12,6 +15,7 @@ namespace {
 constexpr qsizetype programLinesShown = 20;
 constexpr int unstartableExitCode = 127;
 constexpr int signaledExitBase = 128;
+constexpr Milliseconds survivorPollInterval { 50 };
 
 ChildOutput::Kind programOutputKind(const ProgramConfig& config)
 {
@@ -46,7 +50,7 @@ ProgramProcess::~ProgramProcess() { endProcesses(); }
 void ProgramProcess::launch(const ProgramConfig& config, quint16 port)
 {
     QProcessEnvironment environment = m_process.processEnvironment();
-    QStringList command = m_role == Role::Program
+    QStringList command = m_role != Role::Trigger
         ? config.command
         : QStringList { QStringLiteral("/bin/sh"), QStringLiteral("-c"), config.trigger };
     const auto tell = [&](const QString& name, const QString& value) {
@@ -71,13 +75,21 @@ void ProgramProcess::launch(const ProgramConfig& config, quint16 port)
     m_process.launch(command.constFirst(), command.mid(1));
 
     // A trigger may send its request in the background. The null signal makes stop() reach such survivors later.
-    if (m_role == Role::Trigger)
+    if (m_role != Role::Program)
         m_process.signalAll(0);
 }
 
 void ProgramProcess::noteExit(int code)
 {
-    if (m_role == Role::Program) {
+    // A start script dies of SIGTERM at once, while the program that it has started is still releasing its lock.
+    if (m_isTerminating && !m_isKilled && m_process.hasSurvivors())
+        return QTimer::singleShot(survivorPollInterval, this, [this, code] { noteExit(code); });
+    if (m_isTerminating && m_isKilled)
+        return;
+
+    if (m_role == Role::Daemon)
+        m_process.killAll();
+    if (m_role != Role::Trigger) {
         m_isKilled = true;
         m_mark.killAll();
     }
@@ -99,6 +111,12 @@ void ProgramProcess::endProcesses()
         return;
     m_process.stop();
     m_mark.killAll();
+}
+
+void ProgramProcess::terminate()
+{
+    m_isTerminating = true;
+    m_process.signalAll(SIGTERM);
 }
 
 void ProgramProcess::kill()

@@ -15,7 +15,11 @@ namespace lockscope {
 /// also when the first one exits. One thread.
 class ProgramProcess final : public QObject {
 public:
-    enum class Role : quint8 { Program, Trigger };
+    enum class Role : quint8 {
+        Program,
+        Daemon, ///< a program that may get terminate()
+        Trigger,
+    };
     /// The constructor may already call these; the destructor does not.
     struct Observer {
         std::function<void(const ProgramLine&)> onLine {};
@@ -27,6 +31,8 @@ public:
     ~ProgramProcess() override;
     Q_DISABLE_COPY_MOVE(ProgramProcess)
 
+    /// Sends SIGTERM to all processes of a Role::Daemon, which then counts as exited when the last of them has.
+    void terminate();
     /// Also reports the remaining output.
     void kill();
     /// Reports the lines that have been printed so far.
@@ -52,6 +58,7 @@ private:
     ChildOutput m_output;
     ProgramLineReader m_reader;
     QStringList m_lastLines;
+    bool m_isTerminating = false;
     bool m_isKilled = false;
     std::optional<int> m_exitCode;
 };

@@ -89,7 +89,7 @@ Task<> ProgramRun::start()
 
     m_port = m_proxy.doors().constFirst().endpoint().port;
     m_trace.startedAt = steadyNow();
-    m_process = launch(ProgramProcess::Role::Program);
+    m_process = launch(m_shutdownTime ? ProgramProcess::Role::Daemon : ProgramProcess::Role::Program);
     ++m_context.runs;
     m_context.onRunStarted();
 }
@@ -195,15 +195,34 @@ Task<> ProgramRun::awaitCommand()
     co_await trial.waitFor(hasResponse, lastResponseLimit);
 }
 
+bool ProgramRun::isSignalDue() const
+{
+    return m_shutdownTime && !m_trace.signaledAt && !m_process->exitCode() && steadyNow() >= deadline();
+}
+
+void ProgramRun::sendSignal()
+{
+    m_trace.signaledAt = steadyNow();
+    m_earliestEnd = *m_trace.signaledAt + *m_shutdownTime;
+    m_latestEnd = m_earliestEnd;
+    m_process->terminate();
+}
+
 Task<bool> ProgramRun::next()
 {
     if (!m_process)
         co_await start();
     co_await awaitCommand();
 
+    const SteadyTime now = steadyNow();
+    if (isSignalDue()) {
+        sendSignal();
+        co_await awaitCommand();
+    }
+
     const std::optional<StepProxy::Waiting> command = m_proxy.waiting();
     m_trace.isFull = command && m_recordedBytes > qsizetype(m_context.budget.recordedMiB) * 1024 * 1024;
-    if (!command || steadyNow() > deadline() || m_trace.isFull) {
+    if (!command || now > deadline() || m_trace.isFull) {
         if (!command)
             m_trace.exitCode = m_process->exitCode();
         m_trace.isAnswered = m_pace.isAnswered() && !m_trace.isFull;

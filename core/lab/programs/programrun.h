@@ -22,6 +22,7 @@ struct ProgramBudget {
     Milliseconds connection = programlimits::connection;
     Milliseconds firstRun = programlimits::firstRun;
     Milliseconds test = programlimits::test;
+    Milliseconds overtime = programlimits::overtime;
 };
 
 /// What the runs of one test share. The references outlive every run.
@@ -39,6 +40,7 @@ struct ProgramContext {
     QList<ProgramKey> createdKeys {}; ///< the possible locks of the first run
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
     bool hasEarlyQuorum = false; ///< other servers let the work start before the private server has replied
+    QHash<ProgramKey, ProgramTrace> daemonRuns {}; ///< see KeyDaemonRun
     int runs = 0;
 };
 
@@ -78,6 +80,10 @@ public:
     void kill();
     /// Brings the end of the run forward.
     void endBy(SteadyTime time) { m_latestEnd = time; }
+    /// Postpones the end of the run, unless endBy() forbids that. Replaces the time of an earlier call.
+    void continueUntil(SteadyTime time) { m_earliestEnd = time; }
+    /// At its end, the run gets SIGTERM, and is killed only after `shutdownTime`. Call it before next().
+    void endWithSignal(Milliseconds shutdownTime) { m_shutdownTime = shutdownTime; }
 
     [[nodiscard]] const ProgramTrace& trace() const { return m_trace; }
     /// Sets the report's output of the program and of the trigger.
@@ -85,7 +91,12 @@ public:
 
 private:
     Task<> start();
-    [[nodiscard]] SteadyTime deadline() const { return std::min(m_pace.deadline(), m_latestEnd); }
+    [[nodiscard]] SteadyTime deadline() const
+    {
+        return std::min(std::max(m_pace.deadline(), m_earliestEnd), m_latestEnd);
+    }
+    [[nodiscard]] bool isSignalDue() const;
+    void sendSignal();
     Task<> awaitCommand();
     void observeConnections();
     void tendTrigger();
@@ -108,6 +119,8 @@ private:
     ProgramStep m_step;
     int m_connection = 0; ///< of the step
     bool m_isStepWaiting = false;
+    std::optional<Milliseconds> m_shutdownTime; ///< empty if the run is killed without warning
+    SteadyTime m_earliestEnd = SteadyTime::min();
     SteadyTime m_latestEnd = SteadyTime::max();
     QSet<QByteArray> m_observedShapes;
     bool m_hasPrintedWork = false;

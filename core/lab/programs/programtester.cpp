@@ -138,7 +138,8 @@ void ProgramTester::finish(const QString& obstacle)
     // A program that never reached the private server has no quorum to speak of, only a wrong address.
     const bool mayHaveQuorum = !m_possibleLocks.isEmpty() && (hasWithdrawn || m_report.locks.isEmpty());
     QStringList causes { mayHaveQuorum ? m_otherServers.obstacle() : QString(), obstacleOfRejections(), obstacle,
-        m_blockedChecks.value(0), obstacleOfBroker() };
+        m_blockedChecks.value(0), obstacleOfBroker(),
+        m_report.locks.isEmpty() ? countingLockText(m_first) : QString() };
     causes.removeAll(QString());
     causes.removeDuplicates();
     m_report.obstacle = causes.join(u' ');
@@ -161,8 +162,7 @@ Task<> ProgramTester::test(Trial& trial)
 
     const QList<ProgramKey> keys = sharedKeys();
     if (keys.isEmpty())
-        co_await trial.notTested(
-            StressText::tr("No two runs acquired the same key, so the runs never compete for a lock."));
+        co_await trial.notTested(unsharedKeysText(m_second));
     if (!showsWork(keys, m_second))
         co_await trial.notTested(explainMissingWork(keys, m_second));
 
@@ -260,7 +260,18 @@ QString ProgramTester::explainMissingLock()
     const QList<ProgramKey> keys = m_first.readThenSetKeys();
     const auto flag = std::ranges::find_if(keys, [this](const ProgramKey& key) { return mayBeFlag(key); });
     if (flag == keys.end()) {
-        adviseTrigger(m_report, m_config, m_first);
+        // Neither a trigger nor another key would help a program that has already done its work under such a lock.
+        if (QString counter = countingLockText(m_first); !counter.isEmpty() && !triesLockInVain(m_first))
+            return counter;
+        const auto precedesWork
+            = [this](const ProgramKey& key) { return ProgramWork(m_first, m_first, key).isKnown(); };
+        const bool hasWorked
+            = !m_first.steps.isEmpty() && std::ranges::any_of(m_first.lines, &ProgramLine::matchesWork);
+        if (hasWorked && !triesLockInVain(m_first) && std::ranges::none_of(keys.mid(0, mostComparedKeys), precedesWork))
+            return invisibleLockText();
+
+        if (!hasWorked)
+            adviseTrigger(m_report, m_config, m_first);
         if (keys.isEmpty())
             return missingLockText(m_first);
         return missingLockText(m_first) + u' '

@@ -31,6 +31,12 @@ QSet<QString> programWordingsOf(const ProgramLines& lines)
     return wordings;
 }
 
+QSet<QString> lockReportsAmong(ProgramLines lines)
+{
+    lines.removeIf([](const ProgramLine& line) { return !onlyReportsLocking(workPatternOf(line.comparable())); });
+    return programWordingsOf(lines);
+}
+
 /// A loop prints the lines that precede its first hold after that hold too.
 ProgramLines newLinesSinceHold(const ProgramTrace& trace, const ProgramHold& hold)
 {
@@ -116,6 +122,7 @@ ProgramWork::ProgramWork(const ProgramTrace& first, const ProgramTrace& second, 
         m_followsRelease = true;
         m_wordingsOfHold = (programWordingsOf(linesDuringHold(first, hold)) & programWordingsOf(second.lines))
             | (programWordingsOf(linesDuringHold(second, twin)) & programWordingsOf(first.lines));
+        m_lockReports = lockReportsAmong(linesDuringHold(first, hold) + linesDuringHold(second, twin));
         learnSigns(newLinesSinceHold(first, hold), newLinesSinceHold(second, twin));
     }
     if (isKnown()) {
@@ -150,8 +157,8 @@ void ProgramWork::learnCourse(const ProgramTrace& trace, const ProgramHold& hold
     m_precedesAnswer = m_precedesAnswer && signs.last().at <= trace.triggerEndedAt;
 
     const bool isStartupLock = acquiredAt < trace.triggeredAt;
-    const bool mayLackLines = m_followsRelease && trace.isOutputCut;
-    if (isStartupLock || mayLackLines || isSeparatedFromHold(trace, hold, signs.first().at))
+    m_mayLackLines = m_mayLackLines || (m_followsRelease && trace.isOutputCut);
+    if (isStartupLock || isSeparatedFromHold(trace, hold, signs.first().at))
         m_belongsToKey = false;
 }
 
@@ -209,7 +216,8 @@ WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) con
         return withoutSign(trace, since);
 
     const auto isEarlySign = [&](const ProgramLine& line) { return line.at <= since && isSign(line); };
-    if (!m_belongsToKey || takesLock(trace, since, signs.first().at) || std::ranges::any_of(trace.lines, isEarlySign))
+    const bool hasEarlySign = std::ranges::any_of(trace.lines, isEarlySign);
+    if (!m_belongsToKey || takesLock(trace, hasEarlySign ? SteadyTime::min() : since, signs.first().at))
         return { WorkSighting::Kind::Excused, signs.first().text };
 
     const auto hasUsualNumbers = [this](const ProgramLine& line) {
@@ -219,16 +227,22 @@ WorkSighting ProgramWork::after(const ProgramTrace& trace, SteadyTime since) con
 
     // A cleanup may announce its release whether or not it has the lock.
     const auto isCleanup = [](const ProgramLine& line) { return mentionsUnlocking(workPatternOf(line.text)); };
+    const QSet<QString> printed = programWordingsOf(trace.lines);
     const bool isComplete = !std::ranges::all_of(signs, isCleanup) && signs.size() == m_signs.size()
         && std::ranges::all_of(signs, hasUsualNumbers) && !takesLock(trace, since, signs.last().at)
-        && programWordingsOf(trace.lines).contains(m_wordingsOfHold);
-    return { isComplete ? WorkSighting::Kind::Done : WorkSighting::Kind::Unclear, signs.first().text };
+        && printed.contains(m_wordingsOfHold - m_lockReports);
+    if (!isComplete)
+        return { WorkSighting::Kind::Unclear, signs.first().text };
+
+    // A run without the lock omits "lock acquired" whether or not it goes on to work.
+    const bool isProven = printed.contains(m_wordingsOfHold) && !hasEarlySign && !m_mayLackLines;
+    return { isProven ? WorkSighting::Kind::Done : WorkSighting::Kind::Unexplained, signs.first().text };
 }
 
 WorkSighting ProgramWork::afterRefusal(const ProgramTrace& trace, const ProgramStep& attempt) const
 {
     WorkSighting sighting = after(trace, attempt.sentAt());
-    if (sighting.kind != WorkSighting::Kind::Done)
+    if (!sighting.lacksExcuse())
         return sighting;
 
     // A run that finds its own token in the key may rightly take itself for the holder.

@@ -9,12 +9,15 @@ namespace lockscope {
 struct WorkSighting {
     enum class Kind : quint8 {
         Absent,
-        Unclear, ///< it printed a line like the holders', but may not have done the work
+        Unclear, ///< it printed a line like the holders', but its output also shows that it did something else
+        Unexplained, ///< it printed the work without any lock; that is no proof, but nothing excuses it
         Excused, ///< it may have had the right to work, or the work may not belong to this key
         Done,
     };
     Kind kind = Kind::Absent;
     QString line {}; ///< empty if Absent; may contain secrets
+
+    [[nodiscard]] bool lacksExcuse() const { return kind == Kind::Done || kind == Kind::Unexplained; }
 };
 
 /// The printed lines that show the work under one key. No I/O. Where the output allows two explanations, it chooses the
@@ -60,11 +63,13 @@ private:
     ProgramKey m_key;
     QHash<QString, Sign> m_signs; ///< by wording
     QSet<QString> m_wordingsOfHold; ///< of the holders' other lines, if the work follows the release
+    QSet<QString> m_lockReports; ///< the wordings that only report an acquisition or a release
     SteadyTime::duration m_delay {};
     bool m_mayPrecedeReply = false;
     bool m_followsRelease = false;
     bool m_precedesAnswer = true;
     bool m_belongsToKey = true;
+    bool m_mayLackLines = false;
     bool m_hasOneToken = false;
 };
 

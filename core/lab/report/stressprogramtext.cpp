@@ -68,6 +68,30 @@ QStringList undecidedProgramChecks(const ProgramReport& report, const QByteArray
     return texts;
 }
 
+/// For a lock that the program still held when the lab ended it.
+QStringList unseenWriteSentences(const ProgramLock& lock)
+{
+    // Each check of a daemon takes about one run of the full duration.
+    constexpr int runsOfFullDuration = 8;
+    const QString key = displayText(lock.key, longestProgramKey);
+
+    QStringList sentences;
+    if (lock.neededDuration) {
+        sentences += textForProgram(StressText::tr("No renewal of %1 was seen; its TTL needs --duration %2s."),
+            StressText::tr("No renewal of %1 was seen; its TTL needs %2 s in “Run for”."))
+                         .arg(key, QString::number(lock.neededDuration->count()));
+        if (*lock.neededDuration * runsOfFullDuration > programlimits::test)
+            sentences += StressText::tr("That is too long for a test, so give the lock a shorter TTL instead.");
+    } else if (lock.isRenewalUnseen) {
+        sentences += StressText::tr("No renewal of %1 was seen within its TTL.").arg(key);
+    }
+
+    if (lock.isReleaseUnseen)
+        sentences
+            += StressText::tr("The release of %1 was not tested, because the program ended without one.").arg(key);
+    return sentences;
+}
+
 QString programPassText(const ProgramReport& report)
 {
     QByteArrayList locks;
@@ -76,19 +100,25 @@ QString programPassText(const ProgramReport& report)
     QStringList untested = undecidedProgramChecks(report, locks);
     if (!report.untestedGroups.isEmpty())
         untested += programKeysText(report.untestedGroups, untestedGroupsNamed);
-    if (untested.isEmpty() && countChecks(report.checks, CheckResult::Remark) > 0)
-        return StressText::tr("No check failed for %1, but see the remarks.").arg(programKeysText(locks));
-    if (untested.isEmpty())
-        return StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
 
-    QString text = StressText::tr("No check failed for %1. Not tested: %2.")
-                       .arg(programKeysText(locks), untested.join(QStringLiteral(", ")));
-    const auto unreleased = std::ranges::find(report.locks, true, &ProgramLock::isReleaseUnseen);
-    if (unreleased != report.locks.end())
-        text += u' '
-            + StressText::tr("The release of %1 was not tested, because the program was ended first.")
-                  .arg(displayText(unreleased->key, longestProgramKey));
-    return text;
+    QStringList sentences;
+    if (!untested.isEmpty())
+        sentences += StressText::tr("No check failed for %1. Not tested: %2.")
+                         .arg(programKeysText(locks), untested.join(QStringLiteral(", ")));
+    else if (countChecks(report.checks, CheckResult::Remark) > 0)
+        sentences += StressText::tr("No check failed for %1, but see the remarks.").arg(programKeysText(locks));
+    else
+        sentences += StressText::tr("The checks found no mistake in %1.").arg(programKeysText(locks));
+
+    // The lock that needs a longer run matters most.
+    auto held
+        = std::ranges::find_if(report.locks, [](const ProgramLock& lock) { return lock.neededDuration.has_value(); });
+    if (held == report.locks.end())
+        held = std::ranges::find_if(
+            report.locks, [](const ProgramLock& lock) { return lock.isReleaseUnseen || lock.isRenewalUnseen; });
+    if (held != report.locks.end())
+        sentences += unseenWriteSentences(*held);
+    return sentences.join(u' ');
 }
 
 QStringList programQuotation(const QString& title, const QStringList& quoted)

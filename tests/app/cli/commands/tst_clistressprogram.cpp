@@ -149,9 +149,11 @@ void CliStressProgramTest::keysAreSelected()
 
 void CliStressProgramTest::aDaemonIsEnded()
 {
-    const CliResult result = stress(u"--duration 4s"_s, job(u"holds-forever"_s));
+    const CliResult result = stress(u"--duration 4s"_s, job(u"holds-forever outlives-ttl"_s));
     QVERIFY2(result.status == 0, result.out.constData());
-    QVERIFY(result.out.split('\n').constFirst().contains("release of job:lock was not tested"));
+    const QByteArray headline = result.out.split('\n').constFirst();
+    QVERIFY2(headline.contains("release of job:lock was not tested") && headline.contains("No renewal of job:lock"),
+        headline.constData());
     QTRY_VERIFY(!hasLiveProcess());
 }
 

@@ -34,6 +34,8 @@ private:
     static void addSpellings();
     static void addPrintedLines();
     static void addExcuses();
+    static void addDoubts();
+    static void addDaemons();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -208,6 +210,52 @@ void CliStressVerdictsTest::addExcuses()
         "0", "see the remarks");
 }
 
+void CliStressVerdictsTest::addDoubts()
+{
+    const char* const work = "--work=done";
+    addRow("only the lock's line is omitted", work, "acquire && echo lock acquired; release; echo done", "1",
+        "exclusion is undecided");
+    addRow("the work's line is omitted", work, "acquire && echo exporting; release; echo done", "0", "");
+    addRow("never released", work, "key=lock:job; acquire; echo done", "1", "is refused lock:job still prints");
+    addRow("rate limit in a string", work,
+        "r EVAL \"redis.call('SET', KEYS[1], (redis.call('GET', KEYS[1]) or '') .. 'x', 'EX', 60)\" 1 calls;"
+        "acquire; echo done; release",
+        "4 exclusion", "");
+    addRow("errors are counted", work,
+        "acquire || { [[ $reply == -* ]] || exit; r EVAL \"redis.call('INCR', KEYS[1])\" 1 errors; };"
+        "echo done; release",
+        "4 acquire_error", "");
+
+    addRow("one lock for each job", work, "key=job:$run; acquire && { echo done; release; }", "1", "the same job");
+    addRow("a counter as the lock", work,
+        "r GET page; r SET page text; r INCR busy; [[ $reply == :1 ]] && echo done; r DECR busy", "1",
+        "counter busy as its lock");
+    addRow("a field as the lock", work, "r HSET locks export 1; echo done; r HDEL locks export", "1", "--adapter");
+
+    addRow("host name", work, "token=$HOSTNAME; acquire && { echo done; release; }", "0", "Only the host name");
+    addRow("host name and no comparison", work,
+        "token=$HOSTNAME; acquire && { echo done; r EVAL \"redis.call('DEL', KEYS[1])\" 1 $key; }", "4 late_release",
+        "");
+}
+
+// The two undisturbed runs never renew, however late the lab ends them. Later runs renew after the duration.
+void CliStressVerdictsTest::addDaemons()
+{
+    const char* const options = "--work=done --duration=2s";
+    const auto daemon = [](const char* renewal, const char* shutdown) {
+        return "trap '%2; exit 143' TERM; acquire || exit; echo done; sleep $((run > 2 ? 3 : 300)); %1;"
+               "while :; do sleep 0.1; done"_ba.replace("%1", renewal)
+                   .replace("%2", shutdown);
+    };
+    const char* const renewal
+        = "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], 60)\" 1 $key $token";
+    addRow("correct daemon", options, daemon(renewal, "release").constData(), "0", "no mistake");
+
+    // A start script that dies of the signal must not cut the release short.
+    const QByteArray wrapped = '(' + daemon("r EXPIRE $key 60", "sleep 0.2; r DEL $key") + ") & wait";
+    addRow("faulty daemon", options, wrapped.constData(), "4 late_renewal late_release", "");
+}
+
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
 {
     QTest::addColumn<QStringList>("options");
@@ -218,6 +266,8 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addSpellings();
     addPrintedLines();
     addExcuses();
+    addDoubts();
+    addDaemons();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()

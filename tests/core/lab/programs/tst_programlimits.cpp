@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lab/programs/programtester.h"
+#include "lab/report/stressprogramtext.h"
 #include "support/buildpaths.h"
 #include "support/testprograms.h"
 #include "support/testsupport.h"
@@ -18,6 +19,7 @@ private Q_SLOTS:
     void initTestCase() { SKIP_WITHOUT(testPython()); }
     void aRunMustConnectInTime();
     void theFirstRunIsEnded();
+    void theWaitForARenewalIsLimited();
     void theWholeTestIsEnded();
     void theRunsAreCounted();
     void theRecordedCommandsAreLimited();
@@ -30,10 +32,12 @@ private:
     {
         return QStringList { testPython(), u"-S"_s, sourceDir("/tests/support/quirkyjob.py") } + quirks.split(u' ');
     }
-    [[nodiscard]] static ProgramReport reportOf(const QStringList& command, const ProgramBudget& budget);
+    [[nodiscard]] static ProgramReport reportOf(
+        const QStringList& command, const ProgramBudget& budget, std::optional<Milliseconds> duration = {});
 };
 
-ProgramReport ProgramLimitsTest::reportOf(const QStringList& command, const ProgramBudget& budget)
+ProgramReport ProgramLimitsTest::reportOf(
+    const QStringList& command, const ProgramBudget& budget, std::optional<Milliseconds> duration)
 {
     QEventLoop loop;
     ProgramReport latest;
@@ -43,7 +47,8 @@ ProgramReport ProgramLimitsTest::reportOf(const QStringList& command, const Prog
             loop.quit();
     };
 
-    const auto tester = std::make_unique<ProgramTester>(ProgramConfig { .command = command }, observe, budget);
+    const auto tester
+        = std::make_unique<ProgramTester>(ProgramConfig { .command = command, .duration = duration }, observe, budget);
     loop.exec();
     return latest;
 }
@@ -60,6 +65,16 @@ void ProgramLimitsTest::theFirstRunIsEnded()
     const ProgramReport report = reportOf(job(u"holds-forever"_s), { .firstRun = 4s });
     QVERIFY2(report.obstacle.contains(u"had to be ended"), qPrintable(report.obstacle));
     QVERIFY(report.runs == 1 && report.result() == CheckResult::NotTested);
+}
+
+void ProgramLimitsTest::theWaitForARenewalIsLimited()
+{
+    const ProgramReport report = reportOf(job(u"holds-forever"_s), { .overtime = 100ms }, 3s);
+    const QString headline = programHeadline(report);
+    QVERIFY2(report.result() == CheckResult::Passed, qPrintable(headline));
+    QVERIFY2(headline.contains(u"No renewal of job:lock was seen; its TTL needs") && headline.contains(u"shorter TTL"),
+        qPrintable(headline));
+    QCOMPARE_GE(report.locks.constFirst().neededDuration.value_or(0s).count(), 3600);
 }
 
 void ProgramLimitsTest::theWholeTestIsEnded()

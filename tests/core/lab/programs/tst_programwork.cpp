@@ -123,7 +123,10 @@ void ProgramWorkTest::onlyTheHoldersWorkConvicts_data()
     row("queue mutex", Kind::Excused, { "+k|-k|@jobs|paid", "!k|@jobs|paid" });
     row("later lock", Kind::Excused, { "+k|-k|+m|paid|-m", "!k|!m|paid" });
     row("inner mutex", Kind::Excused, { "+m|+k|-k|paid|-m", "!m|!k|paid" });
-    row("ticker", Kind::Excused, { "paid|+k|paid|-k", "paid|!k|paid" });
+    row("earlier job", Kind::Excused, { "+m|paid|-m|+k|paid|-k", "+m|paid|-m|!k|paid" });
+
+    row("ticker", Kind::Unexplained, { "paid|+k|paid|-k", "paid|!k|paid" });
+    row("only the lock is omitted", Kind::Unexplained, { "+k|lock acquired|-k|paid", "!k|paid" });
 }
 
 void ProgramWorkTest::onlyTheHoldersWorkConvicts()

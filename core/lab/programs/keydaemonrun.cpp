@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/programs/keydaemonrun.h"
+
+#include "lab/programs/missedruns.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// The rest of the TTL is left for the release, which the lab recognizes only while the key exists.
+Milliseconds timeForRenewal(Milliseconds ttl) { return ttl * 9 / 10; }
+
+} // namespace
+
+KeyDaemonRun::KeyDaemonRun(ProgramContext& context, const ProgramHold& hold, ProgramChecks& checks)
+    : m_context(context)
+    , m_hold(hold)
+    , m_key(hold.key)
+    , m_checks(checks)
+{
+}
+
+Task<> KeyDaemonRun::observe()
+{
+    const bool isCutShort = !m_hold.isReleased() && !m_hold.hasExited && m_hold.ttl();
+    if (!isCutShort || !isProgramsOwnKey(m_context.config, m_key))
+        co_return;
+
+    const MissableSchedule schedule = [this](bool) { return tryRun(); };
+    if (!m_context.daemonRuns.contains(m_key))
+        co_await repeatMissedRuns(m_checks, ProgramCheck::LateRelease, true, schedule);
+
+    const auto trace = m_context.daemonRuns.constFind(m_key);
+    if (trace != m_context.daemonRuns.cend())
+        m_longerHold = ProgramHold::of(*trace, m_key);
+}
+
+Task<QString> KeyDaemonRun::tryRun()
+{
+    co_await resetProgramServer(m_context);
+    ProgramRun run(m_context, m_context.plan);
+    run.endWithSignal(programlimits::shutdown);
+
+    // One write may only restart a cooldown whose value is a time; see hasOwner().
+    int awaitedRenewals = mayHoldTime(m_hold.token()) ? 2 : 1;
+    bool hasAcquired = false;
+    bool isReleased = false;
+    while (!isReleased) {
+        const bool hasStep = co_await run.next();
+        if (!hasStep)
+            break;
+        co_await run.pass();
+
+        const ProgramStep& step = run.step();
+        const bool isFirstAcquisition = !hasAcquired && step.acquires(m_key);
+        hasAcquired = hasAcquired || isFirstAcquisition;
+        isReleased = hasAcquired && step.releases(m_key);
+        const bool setsLease = isFirstAcquisition || (hasAcquired && step.changes(m_key));
+        if (!setsLease || isReleased || run.trace().signaledAt)
+            continue;
+
+        if (!isFirstAcquisition && step.stateBefore(m_key)->ttlMs >= 0)
+            --awaitedRenewals;
+        if (awaitedRenewals > 0) {
+            awaitRenewal(run, *m_hold.ttl());
+        } else {
+            run.continueUntil(SteadyTime::min());
+            run.endBy(SteadyTime::max());
+        }
+    }
+
+    if (isReleased)
+        run.kill();
+    if (!hasAcquired)
+        co_return missedRunText(run.trace(), m_context.secrets);
+    m_context.daemonRuns.insert(m_key, run.trace());
+    co_return QString();
+}
+
+void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds ttl) const
+{
+    const SteadyTime leaseEnd = run.step().sentAt() + timeForRenewal(ttl);
+    run.endBy(leaseEnd);
+
+    // With a trigger, the duration begins no earlier than the hold.
+    if (const std::optional<Milliseconds> duration = m_context.config.duration) {
+        const SteadyTime start = m_context.plan.hasTrigger ? run.step().sentAt() : *run.trace().connectedAt;
+        run.continueUntil(start + *duration + m_context.budget.overtime);
+    }
+}
+
+bool KeyDaemonRun::isReleaseUnseen() const { return !hold().isReleased() && (hold().signaledAt || !hold().hasExited); }
+
+bool KeyDaemonRun::isRenewalUnseen() const
+{
+    const ProgramHold& seen = hold();
+    const bool isReleasedUnasked = seen.isReleased() && !seen.followsSignal(seen.steps.size() - 1);
+    const auto isRenewal = [&seen](qsizetype write) { return !seen.isRelease(write); };
+    return seen.signaledAt && !isReleasedUnasked && std::ranges::none_of(seen.ownWrites(), isRenewal);
+}
+
+std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const
+{
+    if (!isRenewalUnseen())
+        return std::nullopt;
+
+    const SteadyTime acquiredAt = hold().acquisition.sentAt();
+    if (*hold().signaledAt >= acquiredAt + timeForRenewal(*m_hold.ttl()))
+        return std::nullopt;
+
+    const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *m_context.daemonRuns.value(m_key).connectedAt;
+    return std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
+        + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);
+}
+
+} // namespace lockscope

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "lab/programs/programchecks.h"
+#include "lab/programs/programrun.h"
+
+namespace lockscope {
+
+/// One more undisturbed run, for a lock that the program still held when the lab ended it. The run continues until it
+/// renews the lock, and then gets SIGTERM, so that it may release the lock. One thread.
+class KeyDaemonRun {
+public:
+    /// `hold` comes from an undisturbed run. Obstacles go to `checks`. All arguments outlive this object.
+    KeyDaemonRun(ProgramContext& context, const ProgramHold& hold, ProgramChecks& checks);
+
+    /// Call it once. It starts no run if the hold was complete, or if the context already has a run for the key.
+    Task<> observe();
+    /// The hold of that run, or else the given one.
+    [[nodiscard]] const ProgramHold& hold() const { return m_longerHold ? *m_longerHold : m_hold; }
+    /// Whether the program had to be ended, and had not released the lock by then.
+    [[nodiscard]] bool isReleaseUnseen() const;
+    /// Whether the program had to be ended, and had neither renewed nor released the lock by then.
+    [[nodiscard]] bool isRenewalUnseen() const;
+    /// See ProgramLock::neededDuration.
+    [[nodiscard]] std::optional<std::chrono::seconds> neededDuration() const;
+
+private:
+    /// Returns what repeatMissedRuns() expects.
+    Task<QString> tryRun();
+    void awaitRenewal(ProgramRun& run, Milliseconds ttl) const;
+
+    ProgramContext& m_context;
+    const ProgramHold& m_hold;
+    const ProgramKey m_key;
+    ProgramChecks& m_checks;
+    std::optional<ProgramHold> m_longerHold;
+};
+
+} // namespace lockscope
