@@ -4,8 +4,6 @@
 #include "lab/model/stresstext.h"
 
 #include <algorithm>
-#include <chrono>
-#include <optional>
 
 namespace lockscope {
 
@@ -38,7 +36,7 @@ void FaultTimeline::fire(const FaultSpec& fault)
     fired.at = Milliseconds(m_plan.now() / millisecond);
     fired.every = Milliseconds(0);
     m_fired.push_back(std::move(fired));
-    begin(int(m_plan.config.faults.size() + qsizetype(m_fired.size())) - 1, 0);
+    begin(faultCount() - 1, 0);
 }
 
 void FaultTimeline::endByName(const QByteArray& name)
@@ -176,40 +174,74 @@ void FaultTimeline::noteGrant(qint64 at)
     }
 }
 
-void FaultTimeline::reportMissed(std::vector<ClientHit> hits, StressReport& report) const
+QMap<int, qint64> FaultTimeline::firstHits(std::vector<ClientHit> hits) const
 {
-    std::sort(hits.begin(), hits.end(), [](const ClientHit& a, const ClientHit& b) { return a.at < b.at; });
-    const auto takeHit = [&](int fault, qint64 since) {
-        const auto found = std::find_if(hits.begin(), hits.end(), [&](const ClientHit& hit) {
-            return hit.fault == spec(fault).name && hit.length == lengthOf(fault) && hit.at >= since;
-        });
-        if (found == hits.end())
-            return std::optional<ClientHit>();
-        const std::optional<ClientHit> hit = *found;
-        hits.erase(found); // one hit is not evidence of two faults
-        return hit;
-    };
-    // A pause that should outlast the lock tests nothing until the lock has expired.
-    const qint64 ttlNs = std::chrono::nanoseconds(m_plan.config.ttl).count();
-    const auto isUnfinishedPause = [&](const ClientHit& hit) {
-        return hit.fault == "pause-client" && hit.length > ttlNs && hit.at + ttlNs > report.elapsed;
-    };
+    std::ranges::sort(hits, {}, &ClientHit::at);
 
-    for (int fault = 0; fault < m_plan.config.faults.size(); ++fault) {
+    QMap<int, qint64> times;
+    for (auto course = m_courses.cbegin(); course != m_courses.cend(); ++course) {
+        const int fault = course.key();
+        const auto found = std::ranges::find_if(hits, [&](const ClientHit& hit) {
+            return hit.fault == spec(fault).name && hit.length == lengthOf(fault) && hit.at >= course->firstBegan;
+        });
+        if (found != hits.end()) {
+            times.insert(fault, found->at);
+            hits.erase(found);
+        }
+    }
+    return times;
+}
+
+qint64 FaultTimeline::timeToTestPause(int fault) const
+{
+    return std::min<qint64>(lengthOf(fault), m_plan.ttlNs + m_plan.config.retry.most.count() * millisecond);
+}
+
+bool FaultTimeline::isPlayingOut(std::vector<ClientHit> hits, qint64 now, qint64 limit) const
+{
+    const QMap<int, qint64> hitTimes = firstHits(std::move(hits));
+    const qint64 recovery = second + m_plan.config.retry.most.count() * millisecond;
+
+    for (int fault = 0; fault < faultCount() && now < limit; ++fault) {
+        if (spec(fault).every.count() > 0)
+            continue;
+
+        // A fault that has yet to begin, or to reach its client, may do so at any moment.
+        const qint64 earliest = std::max<qint64>(now, spec(fault).at.count() * millisecond);
+        qint64 start = m_courses.contains(fault) ? m_courses.value(fault).firstBegan : earliest;
+        if (findFault(spec(fault).name)->facts().onset == FaultFacts::Onset::ClientHit)
+            start = hitTimes.value(fault, earliest);
+
+        // A crashed client leaves its lock behind.
+        const qint64 length = std::max(lengthOf(fault), spec(fault).name == "crash-client" ? m_plan.ttlNs : 0);
+        const qint64 needed = spec(fault).name == "pause-client" ? timeToTestPause(fault) : length;
+        if (start + needed < limit && now < start + length + recovery)
+            return true;
+    }
+    return false;
+}
+
+void FaultTimeline::reportMissed(std::vector<ClientHit> hits, bool hasViolation, StressReport& report) const
+{
+    const QMap<int, qint64> hitTimes = firstHits(std::move(hits));
+    for (int fault = 0; fault < faultCount(); ++fault) {
+        const bool isPause = spec(fault).name == "pause-client";
+        const bool isManual = fault >= m_plan.config.faults.size();
+        if (isManual && !isPause)
+            continue;
+
         const FaultFacts::Onset onset = findFault(spec(fault).name)->facts().onset;
         const auto course = m_courses.constFind(fault);
         QString note;
         if (course == m_courses.constEnd() || (onset == FaultFacts::Onset::End && !course->hasEnded))
             note = StressText::tr("The fault %1 was never injected, because the run ended first. Run the test for "
                                   "longer, or set 'at=' to an earlier time.");
-        else if (onset != FaultFacts::Onset::ClientHit)
-            continue;
-        else if (const std::optional<ClientHit> hit = takeHit(fault, course->firstBegan); !hit)
+        else if (onset == FaultFacts::Onset::ClientHit && !hitTimes.contains(fault))
             note = StressText::tr("The fault %1 was never injected, because its target client did not acquire a lock "
                                   "before the run ended. Use a longer run or fewer clients.");
-        else if (isUnfinishedPause(*hit))
-            note = StressText::tr("The fault %1 was not tested, because the run ended before the paused client's lock "
-                                  "expired. Use a longer run or a shorter TTL.");
+        else if (isPause && !hasViolation && hitTimes.value(fault) + timeToTestPause(fault) > report.elapsed)
+            note = StressText::tr("The fault %1 was not tested, because the run ended during the pause, before another "
+                                  "client could take the lock. Use a longer run or a shorter TTL.");
         else
             continue;
         report.faultsNotInjected.append(QString::fromUtf8(spec(fault).text()));

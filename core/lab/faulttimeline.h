@@ -30,8 +30,12 @@ public:
     void noteFailover(int node, qint64 from, const QByteArray& to);
     /// A client got a lock: what had ended before is over.
     void noteGrant(qint64 at);
-    /// After stop(): names each fault of the plan that never took effect, in `faultsNotInjected` and in a note.
-    void reportMissed(std::vector<ClientHit> hits, StressReport& report) const;
+    /// Whether a one-time fault needs more time, and can show its effect before `limit`. Both times are nanoseconds
+    /// since the start of the load.
+    [[nodiscard]] bool isPlayingOut(std::vector<ClientHit> hits, qint64 now, qint64 limit) const;
+    /// After stop(): names each fault of the plan that never took effect, and each pause that did not play out, in
+    /// `faultsNotInjected` and in a note.
+    void reportMissed(std::vector<ClientHit> hits, bool hasViolation, StressReport& report) const;
 
 private:
     struct Active {
@@ -52,7 +56,12 @@ private:
     [[nodiscard]] FaultOccurrence occurrence(const Active& active, bool isStopping = false);
     /// Those of the plan, then those that were fired by hand.
     [[nodiscard]] const FaultSpec& spec(int fault) const;
+    [[nodiscard]] int faultCount() const { return int(m_plan.config.faults.size() + qsizetype(m_fired.size())); }
     [[nodiscard]] qint64 lengthOf(int fault) const;
+    /// When each fault first reached a client, if it did. One hit is not evidence of two faults.
+    [[nodiscard]] QMap<int, qint64> firstHits(std::vector<ClientHit> hits) const;
+    /// From the hit until the pause has ended, or another client has had the chance to take the expired lock.
+    [[nodiscard]] qint64 timeToTestPause(int fault) const;
 
     const RunPlan& m_plan;
     FaultContext& m_context;

@@ -167,7 +167,9 @@ void ReportMaker::addStalls(StressReport& report) const
     qint64 longestPause = 0;
     for (const auto& thread : m_threads) {
         progress.merge(thread->stats().progress);
-        for (const ClientHit& hit : thread->stats().hits)
+        std::vector<ClientHit> hits;
+        thread->stats().copyHitsTo(hits);
+        for (const ClientHit& hit : hits)
             longestPause = std::max(longestPause, hit.length);
     }
     const bool mayHaveOrphans = !report.faults.empty() || report.counters.indeterminate > 0;

@@ -50,10 +50,7 @@ StressDirector::StressDirector(StressConfig config, RunProgress& box)
     m_end.setTimerType(Qt::PreciseTimer);
     m_end.setSingleShot(true);
     connect(&m_pace, &QTimer::timeout, this, &StressDirector::sample);
-    connect(&m_end, &QTimer::timeout, this, [this] {
-        if (!m_isStopping)
-            endThreads();
-    });
+    connect(&m_end, &QTimer::timeout, this, &StressDirector::endOrExtendLoad);
 }
 
 StressDirector::~StressDirector()
@@ -224,6 +221,26 @@ void StressDirector::beginLoad()
     m_pace.start(sampleInterval);
     // With a number of sections the duration is only a safeguard.
     m_end.start(m_plan.config.duration);
+}
+
+void StressDirector::endOrExtendLoad()
+{
+    if (m_isStopping)
+        return;
+
+    const qint64 limit = longestExtendedLoad.count() * millisecond;
+    if (!m_plan.config.waitsForFaults || !m_timeline->isPlayingOut(clientHits(), m_plan.now(), limit))
+        return endThreads();
+    m_isExtended = true;
+    m_end.start(sampleInterval);
+}
+
+std::vector<ClientHit> StressDirector::clientHits() const
+{
+    std::vector<ClientHit> hits;
+    for (const auto& thread : m_threads)
+        thread->stats().copyHitsTo(hits);
+    return hits;
 }
 
 template <typename Task> void StressDirector::postAll(Task task)
@@ -466,10 +483,9 @@ void StressDirector::report()
     m_report.servers = m_servers.facts();
     m_report.lanes.assign(m_lanes.spans().begin(), m_lanes.spans().end());
     m_report.scenes = m_lanes.scenes();
-    std::vector<ClientHit> hits;
-    for (const auto& thread : m_threads)
-        hits.insert(hits.end(), thread->stats().hits.begin(), thread->stats().hits.end());
-    m_timeline->reportMissed(std::move(hits), m_report);
+    m_timeline->reportMissed(clientHits(), m_referee->counts().violations() > 0, m_report);
+    if (m_isExtended)
+        m_report.notes.append(StressText::tr("The run was extended, so that its faults could play out."));
     if (m_timeline->wasFiredByHand())
         m_report.notes.append(
             StressText::tr("Faults were injected manually, so the seed alone does not reproduce this run."));

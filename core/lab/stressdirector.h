@@ -57,6 +57,8 @@ private:
     void onConnected();
     void onWorkerFailed(const Error& error);
     void beginLoad();
+    void endOrExtendLoad();
+    [[nodiscard]] std::vector<ClientHit> clientHits() const;
     void sample();
     void collectLanes(qint64 now);
     void addSample(qint64 now, const StressCounters& counts);
@@ -104,6 +106,7 @@ private:
     bool m_isOver = false;
     bool m_sawViolation = false;
     bool m_loadBegan = false;
+    bool m_isExtended = false;
 };
 
 } // namespace lockscope

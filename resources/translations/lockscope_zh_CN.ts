@@ -2654,6 +2654,106 @@
     </message>
 </context>
 <context>
+    <name>lockscope::AnswerLine</name>
+    <message>
+        <source>Slower than usual</source>
+        <translation>比平时慢</translation>
+    </message>
+    <message>
+        <source>Clients wait</source>
+        <translation>客户端在等待</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln clients are waiting for %1.</source>
+        <translation>
+            <numerusform>至少有 %Ln 个客户端在等待 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Quiet</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>%1 has not been acquired since %2.</source>
+        <translation>%1 自 %2 起未被获取过。</translation>
+    </message>
+    <message>
+        <source>On %1, %2</source>
+        <translation>在 %1 上，%2</translation>
+    </message>
+    <message>
+        <source>The trace has found why clients waited for %1.</source>
+        <translation>追踪已找到客户端等待 %1 的原因。</translation>
+    </message>
+    <message>
+        <source>Clients waited</source>
+        <translation>曾有客户端等待</translation>
+    </message>
+    <message>
+        <source>Problems may be missed.</source>
+        <translation>可能遗漏问题。</translation>
+    </message>
+    <message>
+        <source>Problems may be missed: %1.</source>
+        <translation>可能遗漏问题：%1。</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>No activity</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>Diagnose also looks for deadlocks and waiting clients.</source>
+        <translation>诊断还会查找死锁和等待中的客户端。</translation>
+    </message>
+    <message>
+        <source>No current problems</source>
+        <translation>当前没有问题</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Stop the trace</source>
+        <translation>停止追踪</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>findings</comment>
+        <translation>
+            <numerusform>还有 %Ln 条</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Tracing, %1 of %2 s</source>
+        <translation>正在追踪，%1/%2 秒</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ArmDialog</name>
     <message>
         <source>&amp;Cancel</source>
@@ -9797,10 +9897,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>--work 需要一个模式</translation>
     </message>
     <message>
-        <source>stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run this long after its first Redis command, or after its trigger</source>
-        <translation>在此时长后停止（未给出单位时按秒计；默认：10s）；与 --program 一起使用时，每次运行在其第一条 Redis 命令或触发命令之后经过此时长结束</translation>
-    </message>
-    <message>
         <source>--%1 requires --program</source>
         <translation>--%1 需要 --program</translation>
     </message>
@@ -9959,6 +10055,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>after a token: acquired twice, or three more holders</source>
         <translation>位于令牌之后：已获取两次，或还有三个持有者</translation>
+    </message>
+    <message>
+        <source>stop after this duration (in seconds if no unit is given; default: 10s, or up to 2m until each one-time fault has played out); with --program, end each run this long after its first Redis command, or after its trigger</source>
+        <translation>在此时长后停止（未给出单位时按秒计；默认：10s，或最长 2m，直到每个一次性故障都已完整生效）；与 --program 一起使用时，每次运行在其第一条 Redis 命令或触发命令之后经过此时长结束</translation>
     </message>
 </context>
 <context>
@@ -11616,6 +11716,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The selected hold was not found in the lock list.</source>
         <translation>锁列表中未找到所选的持有。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DiagnoseQuestion</name>
+    <message>
+        <source>Diagnose</source>
+        <translation>诊断</translation>
     </message>
 </context>
 <context>
@@ -13947,6 +14054,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>contact the holder</source>
         <translation>请联系持有者</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::FactRows</name>
+    <message>
+        <source>as of %1</source>
+        <translation>%1的数据</translation>
     </message>
 </context>
 <context>
@@ -17535,6 +17649,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Shipped adapters</source>
         <translation>自带的适配器</translation>
     </message>
+    <message>
+        <source>With the default of 10 seconds, the run continues for up to 2 minutes until each one-time fault has played out.</source>
+        <translation>使用默认的 10 秒时，运行最长持续 2 分钟，直到每个一次性故障都已完整生效。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Labels</name>
@@ -18786,6 +18904,17 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Recommendation: choose a TTL that lets a running holder finish.</source>
         <translation>建议：选择足以让仍在运行的持有者完成工作的 TTL。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::MonitorControl</name>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>提示</translation>
     </message>
 </context>
 <context>
@@ -21318,6 +21447,65 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>skipped: may be connected</source>
         <translation>已跳过：可能仍在连接</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseMessage</name>
+    <message>
+        <source>Report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <translation>恢复(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Restored %1.</source>
+        <translation>已恢复 %1。</translation>
+    </message>
+    <message>
+        <source>No next holder has been seen yet.</source>
+        <translation>尚未发现下一个持有者。</translation>
+    </message>
+    <message>
+        <source>%1 may still be held.</source>
+        <translation>%1 可能仍被持有。</translation>
+    </message>
+    <message>
+        <source>The old holder of %1 is back.</source>
+        <translation>%1 的原持有者已重新获取该锁。</translation>
+    </message>
+    <message>
+        <source>Released %1.</source>
+        <translation>已释放 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln 个锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TTL changed: %1.</source>
+        <translation>TTL 已更改：%1。</translation>
+    </message>
+    <message>
+        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
+        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
+    </message>
+    <message>
+        <source>Force-released: %1.</source>
+        <translation>已强制释放：%1。</translation>
+    </message>
+    <message>
+        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
+        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
 </context>
 <context>
@@ -25435,10 +25623,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>“%1”不是有效的时长（例如 250ms、2s 或 1m）</translation>
     </message>
     <message>
-        <source>No violations occurred, but some of the requested faults were not injected.</source>
-        <translation>未发生违规，但部分指定的故障未注入。</translation>
-    </message>
-    <message>
         <source>%1 (%2 refused, %3 timed out)</source>
         <translation>%1 次（%2 次被拒绝，%3 次超时）</translation>
     </message>
@@ -26789,10 +26973,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>如果程序本应在没有锁时继续运行，请用 --ignore %1 排除此键。</translation>
     </message>
     <message>
-        <source>If each real instance has its own token, such as its host name, exclude the key with --ignore %1.</source>
-        <translation>如果每个真实实例都有自己的令牌（例如主机名），请用 --ignore %1 排除此键。</translation>
-    </message>
-    <message>
         <source>If this key is not meant as a lock, exclude it with --ignore %1.</source>
         <translation>如果此键并非用作锁，请用 --ignore %1 将其排除。</translation>
     </message>
@@ -27045,10 +27225,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 没有未通过的检查。未测试：%2。</translation>
     </message>
     <message>
-        <source>The release of %1 was not tested, because the program was ended first.</source>
-        <translation>程序先被终止，因此未测试 %1 的释放。</translation>
-    </message>
-    <message>
         <source>If the program does not exit, set a duration or a trigger; otherwise its first run can take %1 minutes.</source>
         <translation>如果程序不会自行退出，请设置运行时长或触发命令；否则第一次运行可能需要 %1 分钟。</translation>
     </message>
@@ -27193,10 +27369,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>如果程序本就应在没有锁时继续运行，请将 %1 加入“忽略”。</translation>
     </message>
     <message>
-        <source>If each real instance has its own token, such as its host name, add %1 to “Ignore”.</source>
-        <translation>如果每个真实实例都有自己的令牌（例如主机名），请将 %1 加入“忽略”。</translation>
-    </message>
-    <message>
         <source>The pattern in “Work” backtracks too much on the program&apos;s output. Simplify the regular expression, and avoid nested repetitions such as (a+)+.</source>
         <translation>“工作”中的模式在程序输出上回溯过多。请简化该正则表达式，并避免 (a+)+ 这样的嵌套重复。</translation>
     </message>
@@ -27253,8 +27425,80 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 没有未通过的检查，但请查看备注。</translation>
     </message>
     <message>
-        <source>The fault %1 was not tested, because the run ended before the paused client&apos;s lock expired. Use a longer run or a shorter TTL.</source>
-        <translation>故障 %1 未得到测试，因为运行在被暂停客户端的锁过期之前就已结束。请延长运行时间或缩短 TTL。</translation>
+        <source>The fault %1 was not tested, because the run ended during the pause, before another client could take the lock. Use a longer run or a shorter TTL.</source>
+        <translation>故障 %1 未得到测试，因为运行在暂停期间就已结束，其他客户端还来不及获取该锁。请延长运行时间或缩短 TTL。</translation>
+    </message>
+    <message>
+        <source>The program was not seen to renew the lock.</source>
+        <translation>未观察到程序为该锁续期。</translation>
+    </message>
+    <message>
+        <source>A run that is refused %1 still prints &quot;%2&quot;. The program was not seen to release this key, so the lab cannot tell it from a cache. If it is a lock, check the result of the acquisition.</source>
+        <translation>被拒绝获取 %1 的运行仍然输出了“%2”。未观察到程序释放此键，因此实验室无法将其与缓存区分开。如果它是锁，请检查获取的结果。</translation>
+    </message>
+    <message>
+        <source>A run without the lock %1 prints &quot;%2&quot;, so %3 is undecided. If that line shows the work, the program works without its lock. Otherwise, match a line that only the work prints.</source>
+        <translation>未持有锁 %1 的运行输出了“%2”，因此 %3 无法判定。如果该行表示工作已执行，则程序在没有锁的情况下工作。否则，请匹配只有执行工作时才会输出的行。</translation>
+    </message>
+    <message>
+        <source>Only the host name tells holders apart, so two instances on one host can change each other&apos;s lock.</source>
+        <translation>持有者仅靠主机名区分，因此同一主机上的两个实例可以更改彼此的锁。</translation>
+    </message>
+    <message>
+        <source>Add a random part to the token for each acquisition.</source>
+        <translation>请在每次获取时为令牌添加随机部分。</translation>
+    </message>
+    <message>
+        <source>To test the lock&apos;s code by itself, write an adapter and use --adapter.</source>
+        <translation>要单独测试锁的代码，请编写适配器并使用 --adapter。</translation>
+    </message>
+    <message>
+        <source>To test the lock&apos;s code by itself, write an adapter.</source>
+        <translation>要单独测试锁的代码，请编写适配器。</translation>
+    </message>
+    <message>
+        <source>The program may use the counter %1 as its lock, and the lab cannot see who holds a counter. Acquire the lock with SET NX and a unique token instead.</source>
+        <translation>程序可能将计数器 %1 用作锁，而实验室无法得知计数器的持有者。请改用 SET NX 和唯一令牌来获取锁。</translation>
+    </message>
+    <message>
+        <source>The program printed its work, but the lab saw no lock. The lab cannot see a lock that is a counter, a plain SET, a field of a shared hash, or a script without declared keys.</source>
+        <translation>程序输出了其工作，但实验室未发现锁。实验室无法识别以计数器、普通 SET、共享哈希的字段或未声明键的脚本实现的锁。</translation>
+    </message>
+    <message>
+        <source>The lab cannot test a key that differs in each run, such as one lock for each job. Give every run the same job, for example with a fixed ID in the command or the request.</source>
+        <translation>实验室无法测试每次运行都不同的键，例如每个任务一个锁。请让每次运行处理同一个任务，例如在命令或请求中使用固定的 ID。</translation>
+    </message>
+    <message>
+        <source>If each real instance is configured with its own token, start the program with a script that gives each run its own.</source>
+        <translation>如果每个真实实例都配置了自己的令牌，请用脚本启动程序，为每次运行分配各自的令牌。</translation>
+    </message>
+    <message>
+        <source>No renewal of %1 was seen; its TTL needs --duration %2s.</source>
+        <translation>未观察到 %1 的续期；其 TTL 需要 --duration %2s。</translation>
+    </message>
+    <message>
+        <source>No renewal of %1 was seen; its TTL needs %2 s in “Run for”.</source>
+        <translation>未观察到 %1 的续期；其 TTL 需要将“运行时长”设为 %2 秒。</translation>
+    </message>
+    <message>
+        <source>That is too long for a test, so give the lock a shorter TTL instead.</source>
+        <translation>这对测试而言过长，请改为缩短该锁的 TTL。</translation>
+    </message>
+    <message>
+        <source>No renewal of %1 was seen within its TTL.</source>
+        <translation>在 %1 的 TTL 内未观察到续期。</translation>
+    </message>
+    <message>
+        <source>The release of %1 was not tested, because the program ended without one.</source>
+        <translation>程序结束时未释放 %1，因此未测试其释放。</translation>
+    </message>
+    <message>
+        <source>No violations occurred, but some of the requested faults were not tested.</source>
+        <translation>未发生违规，但部分指定的故障未得到测试。</translation>
+    </message>
+    <message>
+        <source>The run was extended, so that its faults could play out.</source>
+        <translation>运行已延长，以便其故障完整生效。</translation>
     </message>
 </context>
 <context>
@@ -29587,190 +29831,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>masters in the same cluster do not form a Redlock quorum</source>
         <translation>同一集群的主节点不构成 Redlock</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::AnswerLine</name>
-    <message>
-        <source>Slower than usual</source>
-        <translation>比平时慢</translation>
-    </message>
-    <message>
-        <source>Clients wait</source>
-        <translation>客户端在等待</translation>
-    </message>
-    <message numerus="yes">
-        <source>At least %Ln clients are waiting for %1.</source>
-        <translation>
-            <numerusform>至少有 %Ln 个客户端在等待 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Quiet</source>
-        <translation>无活动</translation>
-    </message>
-    <message>
-        <source>%1 has not been acquired since %2.</source>
-        <translation>%1 自 %2 起未被获取过。</translation>
-    </message>
-    <message>
-        <source>On %1, %2</source>
-        <translation>在 %1 上，%2</translation>
-    </message>
-    <message>
-        <source>The trace has found why clients waited for %1.</source>
-        <translation>追踪已找到客户端等待 %1 的原因。</translation>
-    </message>
-    <message>
-        <source>Clients waited</source>
-        <translation>曾有客户端等待</translation>
-    </message>
-    <message>
-        <source>Problems may be missed.</source>
-        <translation>可能遗漏问题。</translation>
-    </message>
-    <message>
-        <source>Problems may be missed: %1.</source>
-        <translation>可能遗漏问题：%1。</translation>
-    </message>
-    <message>
-        <source>Incomplete</source>
-        <translation>不完整</translation>
-    </message>
-    <message>
-        <source>Checking…</source>
-        <translation>正在检查…</translation>
-    </message>
-    <message>
-        <source>No activity</source>
-        <translation>无活动</translation>
-    </message>
-    <message>
-        <source>Diagnose also looks for deadlocks and waiting clients.</source>
-        <translation>诊断还会查找死锁和等待中的客户端。</translation>
-    </message>
-    <message>
-        <source>No current problems</source>
-        <translation>当前没有问题</translation>
-    </message>
-    <message>
-        <source>No problems found</source>
-        <translation>未发现问题</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Stop the trace</source>
-        <translation>停止追踪</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <comment>findings</comment>
-        <translation>
-            <numerusform>还有 %Ln 条</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Tracing, %1 of %2 s</source>
-        <translation>正在追踪，%1/%2 秒</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::DiagnoseQuestion</name>
-    <message>
-        <source>Diagnose</source>
-        <translation>诊断</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::FactRows</name>
-    <message>
-        <source>as of %1</source>
-        <translation>%1的数据</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::MonitorControl</name>
-    <message>
-        <source>Warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>提示</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ReleaseMessage</name>
-    <message>
-        <source>Report</source>
-        <translation>报告</translation>
-    </message>
-    <message>
-        <source>&amp;Restore…</source>
-        <translation>恢复(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Restored %1.</source>
-        <translation>已恢复 %1。</translation>
-    </message>
-    <message>
-        <source>No next holder has been seen yet.</source>
-        <translation>尚未发现下一个持有者。</translation>
-    </message>
-    <message>
-        <source>%1 may still be held.</source>
-        <translation>%1 可能仍被持有。</translation>
-    </message>
-    <message>
-        <source>The old holder of %1 is back.</source>
-        <translation>%1 的原持有者已重新获取该锁。</translation>
-    </message>
-    <message>
-        <source>Released %1.</source>
-        <translation>已释放 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln 个锁</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %Ln locks. Not restored: %1.</source>
-        <translation>
-            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>TTL changed: %1.</source>
-        <translation>TTL 已更改：%1。</translation>
-    </message>
-    <message>
-        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
-        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
-    </message>
-    <message>
-        <source>Force-released: %1.</source>
-        <translation>已强制释放：%1。</translation>
-    </message>
-    <message>
-        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
-        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
 </context>
 </TS>

@@ -179,6 +179,9 @@ void LabSetup::buildServer()
 QWidget* LabSetup::buildLoad()
 {
     m_ending->setAccessibleName(tr("Run length unit (seconds or sections)"));
+    m_amount->setToolTip(
+        tr("With the default of 10 seconds, the run continues for up to 2 minutes until each one-time fault has played "
+           "out."));
     m_ending->addItem(tr("seconds"), int(Ending::Time));
     m_ending->addItem(tr("sections"), int(Ending::Sections));
     auto* section = new QWidget;
@@ -392,6 +395,7 @@ StressConfig LabSetup::config() const
     const bool isTimed = m_ending->currentData().toInt() == int(Ending::Time);
     config.sections = isTimed ? 0 : m_amount->value();
     config.duration = isTimed ? Milliseconds(qint64(m_amount->value()) * 1000) : defaultStressDuration(config.sections);
+    config.waitsForFaults = isTimed && config.duration == defaultStressDuration(0);
     config.wait = Milliseconds(m_wait->value());
     config.retry = { Milliseconds(m_retryLeast->value()), Milliseconds(m_retryMost->value()) };
     config.rate = m_rate->value();

@@ -130,8 +130,9 @@ void StressCommand::addGeneral()
 {
     add({ "yes", "", Cli::tr("do not ask for confirmation"), flag(invocation().yes) });
     add({ "duration", "TIME",
-        Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s); with --program, end each run "
-                "this long after its first Redis command, or after its trigger"),
+        Cli::tr("stop after this duration (in seconds if no unit is given; default: 10s, or up to 2m until each "
+                "one-time fault has played out); with --program, end each run this long after its first Redis command, "
+                "or after its trigger"),
         duration(m_duration, { Milliseconds(1000) }) });
     add({ "out", "FILE", Cli::tr("write the report to FILE.json or FILE.html"), [this](const QString& file) -> Status {
              m_outputs.reportFile = file;
@@ -398,6 +399,7 @@ Status StressCommand::check()
     if (!m_strategy.isEmpty())
         m_config.strategy = m_strategy.toUtf8();
     m_config.duration = m_duration.value_or(defaultStressDuration(m_config.sections));
+    m_config.waitsForFaults = !m_duration && m_config.sections == 0;
     m_config.runsChecks = !m_skipsChecks;
     m_config.timeout = deployment.timeout;
     m_config.readOnly = deployment.readOnly && !m_like;

@@ -33,7 +33,7 @@ void SectionMeter::noteCrash(qint64 now, qint64 downNs)
     m_waitingSince = -1;
     m_stats.bump(WorkerStats::Crashes);
     m_stats.progress.noteGrant(m_key, now);
-    m_stats.hits.push_back({ "crash-client", now, downNs });
+    m_stats.noteHit({ "crash-client", now, downNs });
 }
 
 void SectionMeter::noteTimeout(qint64 now)

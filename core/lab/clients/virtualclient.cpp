@@ -539,7 +539,7 @@ void VirtualClient::pause(qint64 lengthNs)
     m_pausedAt = m_host.plan().now();
     const qint64 until = m_pausedAt + lengthNs;
     m_pausedUntil = until;
-    m_host.stats().hits.push_back({ "pause-client", m_pausedAt, lengthNs });
+    m_host.stats().noteHit({ "pause-client", m_pausedAt, lengthNs });
     if (m_host.plan().config.recording)
         m_host.referee().paused(m_choice.key, m_index, m_section);
     if (m_host.plan().usesAdapter) {

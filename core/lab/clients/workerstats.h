@@ -62,6 +62,10 @@ public:
     /// Appends what goes on to `goingOn`.
     [[nodiscard]] std::vector<LaneSpan> takeSpans(std::vector<LaneSpan>& goingOn);
 
+    void noteHit(ClientHit hit);
+    /// Appends the hits so far. Any thread.
+    void copyHitsTo(std::vector<ClientHit>& hits);
+
     LatencyRecorder acquire;
     LatencyRecorder acquireService;
     LatencyRecorder wait;
@@ -74,13 +78,14 @@ public:
     const size_t clientCount;
     QStringList adapterErrors; ///< written when the thread finishes, and read after it has been joined
     KeyProgress progress; ///< read after the thread has been joined
-    std::vector<ClientHit> hits; ///< read after the thread has been joined
 
 private:
     std::array<std::atomic<quint64>, CounterCount> m_counters {};
     std::mutex m_spanMutex;
     std::vector<LaneSpan> m_spans;
     std::vector<LaneSpan> m_goingOn;
+    std::mutex m_hitMutex;
+    std::vector<ClientHit> m_hits;
 };
 
 inline StressCounters WorkerStats::counters() const
@@ -105,6 +110,18 @@ inline StressCounters WorkerStats::counters() const
     counters.longestUnfinishedWait = qint64(read(LongestUnfinishedWait));
     counters.cutHolds = read(CutHolds);
     return counters;
+}
+
+inline void WorkerStats::noteHit(ClientHit hit)
+{
+    const std::lock_guard guard(m_hitMutex);
+    m_hits.push_back(std::move(hit));
+}
+
+inline void WorkerStats::copyHitsTo(std::vector<ClientHit>& hits)
+{
+    const std::lock_guard guard(m_hitMutex);
+    hits.insert(hits.end(), m_hits.begin(), m_hits.end());
 }
 
 inline void WorkerStats::putSpans(std::vector<LaneSpan>& spans, std::vector<LaneSpan> goingOn)

@@ -43,6 +43,9 @@ inline constexpr char adapterStrategyName[] = "adapter";
     return Milliseconds(sections > 0 ? 600'000 : 10'000);
 }
 
+/// The limit of a load with StressConfig::waitsForFaults.
+inline constexpr Milliseconds longestExtendedLoad { 120'000 };
+
 /// Everything that a stress run is told. A value; the same config and seed make the same schedule. The initial
 /// values are the defaults of both the CLI and the window.
 struct StressConfig {
@@ -56,6 +59,8 @@ struct StressConfig {
     /// How long the work under the lock takes. With 0, sections cannot overlap, however broken the lock is.
     DurationRange hold { Milliseconds(1), Milliseconds(5) };
     Milliseconds duration = defaultStressDuration(0); ///< the end of the load, if `sections` does not come first
+    /// The user has set no limit, so the load may outlast `duration` until its one-time faults have played out.
+    bool waitsForFaults = false;
     qint64 sections = 0; ///< 0: no limit
     double rate = 0; ///< sections planned a second, open loop; 0: closed loop
     Milliseconds wait { 10'000 }; ///< how long a client tries for a lock; 0: one attempt

@@ -49,7 +49,8 @@ void addStressLoadOptions(SuggestedCommand& command, const StressConfig& config)
 
     if (config.sections > 0)
         command.option("sections", QByteArray::number(config.sections));
-    if (config.duration != defaultStressDuration(config.sections))
+    const bool forbidsExtension = !config.waitsForFaults && config.sections == 0 && !config.faults.isEmpty();
+    if (config.duration != defaultStressDuration(config.sections) || forbidsExtension)
         command.option("duration", stressOptionValue(config.duration));
     if (config.rate > 0)
         command.option("rate", QByteArray::number(config.rate, 'f', QLocale::FloatingPointShortest));

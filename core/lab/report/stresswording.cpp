@@ -104,7 +104,7 @@ QString untestedLoadSentence(const StressReport& report)
 QString heldLoadSentence(const StressReport& report)
 {
     if (!report.faultsNotInjected.isEmpty())
-        return StressText::tr("No violations occurred, but some of the requested faults were not injected.");
+        return StressText::tr("No violations occurred, but some of the requested faults were not tested.");
 
     const quint64 checked = report.counters.sections - report.oracle.lateGrants;
     if (report.like || report.missingCheck() || countChecks(report.checks, CheckResult::Failed) > 0)

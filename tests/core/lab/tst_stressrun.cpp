@@ -51,6 +51,9 @@ private Q_SLOTS:
     void brokenStrategiesAreCaught();
     void aPauseShowsWhatALeaseCannotDo();
     void anUnfinishedPauseIsNoPass();
+    void aRunWaitsForItsFaults_data();
+    void aRunWaitsForItsFaults();
+    void anUnfinishedManualPauseIsNoPass();
     void fencingBlocksTheStaleWrites();
     void redlockSurvivesTheLossOfAMinority();
     void lostAnswersAreCarriedThrough();
@@ -203,14 +206,60 @@ void StressRunTest::anUnfinishedPauseIsNoPass()
     StressConfig config = with(baseConfig(), { "pause-client:at=100ms" });
     config.ttl = std::chrono::minutes(10);
     const auto isPaused = [](const StressProgress& progress) {
-        return std::ranges::count(progress.lanes, LaneSpan::Kind::Paused, &LaneSpan::kind) > 0;
+        return std::ranges::count(progress.lanes, LaneSpan::Kind::Paused, &LaneSpan::kind) > 0
+            || std::ranges::count(progress.goingOn, LaneSpan::Kind::Paused, &LaneSpan::kind) > 0;
     };
 
     const auto report = runUntil(config, isPaused);
     QVERIFY(report);
     QCOMPARE(report->faultsNotInjected.size(), 1);
-    QVERIFY(!report->notes.filter(QStringLiteral("before the paused client's lock expired")).isEmpty());
+    QVERIFY(!report->notes.filter(QStringLiteral("ended during the pause")).isEmpty());
     QVERIFY(testResultOf(StressOutcome::of(*report)) != TestResult::Passed);
+}
+
+void StressRunTest::aRunWaitsForItsFaults_data()
+{
+    QTest::addColumn<bool>("waits");
+    QTest::addColumn<bool>("isTested");
+    QTest::newRow("pause-client:at=500ms") << true << true;
+    QTest::newRow("failover:at=500ms") << true << true;
+    QTest::newRow("pause-client:at=1m") << false << false;
+    QTest::newRow("pause-client:at=1m,every=1m") << true << false;
+    QTest::newRow("pause-client:at=3m") << true << false;
+}
+
+void StressRunTest::aRunWaitsForItsFaults()
+{
+    QFETCH(const bool, waits);
+    QFETCH(const bool, isTested);
+    StressConfig config = with(baseConfig(), { QTest::currentDataTag() });
+    config.ttl = Milliseconds(500);
+    config.duration = Milliseconds(100);
+    config.waitsForFaults = waits;
+
+    const auto report = run(config);
+    QVERIFY(report);
+    QCOMPARE(report->faultsNotInjected.isEmpty(), isTested);
+    QCOMPARE(!report->notes.filter(QStringLiteral("was extended")).isEmpty(), isTested);
+}
+
+void StressRunTest::anUnfinishedManualPauseIsNoPass()
+{
+    StressConfig config = baseConfig();
+    config.ttl = std::chrono::minutes(10);
+    const auto made = StressRun::create(config);
+    VERIFY_RESULT(made);
+    StressRun& run = **made;
+
+    run.start();
+    QTRY_VERIFY_WITH_TIMEOUT(run.progress() && run.progress()->counters.sections > 0, patience);
+    VERIFY_RESULT(run.fireFault(parseFault("pause-client").value()));
+    QTRY_VERIFY_WITH_TIMEOUT(!run.progress()->faults.empty(), patience);
+    run.stop();
+    QTRY_VERIFY_WITH_TIMEOUT(run.result().has_value(), patience);
+
+    VERIFY_RESULT(*run.result());
+    QCOMPARE((**run.result())->faultsNotInjected.size(), 1);
 }
 
 void StressRunTest::fencingBlocksTheStaleWrites()

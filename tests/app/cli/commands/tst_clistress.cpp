@@ -34,6 +34,7 @@ private Q_SLOTS:
     void aFaultThatWasNotInjectedIsNamed_data();
     void aFaultThatWasNotInjectedIsNamed();
     void injectedFaultsPassTheExpectation();
+    void onlyARunWithoutALimitIsExtended();
     void ctrlCStopsAndStillReports();
     void ctrlCOnATerminalLeavesNothingBehind();
     void whatCannotRunIsRefused_data();
@@ -237,6 +238,16 @@ void CliStressTest::injectedFaultsPassTheExpectation()
                              "--fault pause-client:at=0,for=10ms --fault latency:at=0,add=1ms --expect held --json"));
     QVERIFY2(result.status == 0, QByteArray(result.err + result.out).constData());
     QCOMPARE(result.json().value(u"faults_not_injected"), QJsonValue(QJsonArray()));
+}
+
+void CliStressTest::onlyARunWithoutALimitIsExtended()
+{
+    const QString command = u"stress --no-checks --clients 1 --timeout 60000 --expect held --fault "_s;
+    const CliResult extended = run(command + u"pause-client:at=10500ms,for=10ms");
+    QVERIFY2(extended.status == 0 && extended.out.contains("was extended"), extended.out.constData());
+
+    const CliResult limited = run(command + u"pause-client:at=1m --duration 100ms");
+    QVERIFY2(limited.status == 1 && !limited.out.contains("was extended"), limited.out.constData());
 }
 
 void CliStressTest::ctrlCStopsAndStillReports()
