@@ -17,7 +17,7 @@ set(fast
     "trace/((effects|sums|waits|keys)/[a-z]+|node/(nodetrace|capturefilter))"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"
     "trends/(activitylog|activityorder|activitytable|groupcensus|keytimes|liveactivity|locktrends|slowdownfinder)"
-    "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
+    "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|advice/slowholds|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"
     "base/text/jsonwriter"
     "reports/(lockjson|diagnosis/hold(chart|period|plot))"
     "alerts/(alertcondition|alertjudge|alertsubject|lockincidents)"

@@ -144,6 +144,7 @@ void addTracedGroup(GroupSummary& group, const TracedGroup& traced)
     group.refusals = traced.refusals;
     group.waitTotalMs = traced.waitTotalMs;
     group.waitMaxMs = traced.waitMaxMs;
+    group.waitBound = traced.waitBound;
 }
 
 /// Every hold has a beginning, and has either ended or not. The side of which less was seen gets the difference.

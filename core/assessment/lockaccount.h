@@ -49,6 +49,7 @@ struct GroupSummary {
     bool isSemaphore = false; ///< its keys admit several holders; `role` still selects the rules
     qint64 longestUnprovenMs = -1; ///< the greatest unproven age among `oldestHoldMs` and `longestEndedMs`
     qint64 longestIdleMs = -1; ///< the greatest of those that is only the time since a key's last use
+    WaitBound waitBound = WaitBound::Exact; ///< of `waitTotalMs` and `waitMaxMs`
 
     [[nodiscard]] qint64 endings() const { return releases + expiries + overwritten + removed + unknownEndings; }
 };

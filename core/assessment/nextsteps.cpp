@@ -402,7 +402,7 @@ NextStep adviceStep(const Problem& problem, const CommandTarget& target)
     case Rule::WaitersOnFreeLock:
         if (problem.values.longestHoldMs > 0)
             return { StepText::tr("Check that notifications reach the waiters, especially through a proxy. If they "
-                                  "poll, shorten their retry interval."),
+                                  "poll, shorten their retry interval and allow more attempts."),
                 {} };
         if (problem.values.isSemaphoreMissing)
             return { StepText::tr(

@@ -2,6 +2,7 @@
 #include "problemlines/answerentries.h"
 
 #include "assessment/advice/contentioncause.h"
+#include "assessment/advice/contentiontext.h"
 #include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
@@ -72,10 +73,9 @@ AnswerEntry causeAnswer(const AnswerReading& reading, const ContentionGroup& tra
     group.hasOtherKeys = traced.keyCount > 1;
 
     const QString name = displayText(group.hasOtherKeys ? traced.pattern : traced.topKey.key, longestAnswerKey);
-    const bool namesLock = traced.explanation.contains(displayText(traced.topKey.key, longestAnswerKey));
-    QString sentence = namesLock ? traced.explanation : AnswerWords::tr("On %1, %2").arg(name, traced.explanation);
-    if (reading.hidesNames)
-        sentence = AnswerWords::tr("The trace has found why clients waited for %1.").arg(name);
+    const QString sentence = reading.hidesNames
+        ? AnswerWords::tr("The trace has found why clients waited for %1.").arg(name)
+        : contentionHeadline(traced);
 
     // After a trace, clients that poll leave no sign.
     const QString title = reading.isTracing ? AnswerWords::tr("Clients wait") : AnswerWords::tr("Clients waited");
@@ -94,7 +94,7 @@ void addGroupAnswers(QList<AnswerEntry>& entries, const AnswerReading& reading)
     const Contention contention = reading.report.contention ? explainedContention(reading.report) : Contention();
     for (const ContentionGroup& group : contention.groups) {
         const LockPlace place(group.database, group.pattern);
-        if (group.explanation.isEmpty() || explained.contains(place))
+        if (!isLeadingCause(group, contention) || explained.contains(place))
             continue;
         entries += causeAnswer(reading, group);
         explained.insert(place);

@@ -36,6 +36,7 @@ struct IncidentText {
 constexpr qsizetype mostBriefProblems = 4;
 constexpr qsizetype mostBriefHolds = 6;
 constexpr qsizetype mostBriefGroups = 5;
+constexpr qsizetype mostBriefSlowdowns = 2;
 constexpr qsizetype mostFullGroups = 100;
 constexpr int incidentLabelWidth = 9;
 
@@ -183,7 +184,7 @@ QString incidentHeadline(const Incident& incident, bool statesTotals)
     const ProblemReport& diagnosis = incident.diagnosis;
     if (QString noMatch = incident.answer ? noMatchText(*incident.answer, diagnosis) : QString(); !noMatch.isEmpty())
         return noMatch;
-    const QString summary = answerText(diagnosis);
+    const QString summary = answerText(diagnosis, incident.slowdowns.value(0));
     if (answerOf(diagnosis) == Answer::NothingSeen)
         return summary;
 
@@ -195,6 +196,16 @@ QString incidentHeadline(const Incident& incident, bool statesTotals)
     if (diagnosis.wasTraced || diagnosis.duration.count() > 0)
         sentences += observationLengthText(diagnosis);
     return sentences.join(u' ');
+}
+
+/// Those that the headline does not have.
+QStringList furtherSlowdownLines(const Incident& incident, bool isFull)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
+    const bool isFirstInHeadline = !incident.slowdowns.isEmpty() && diagnosis.counts().current == 0
+        && leadingCauseText(explainedContention(diagnosis)).isEmpty()
+        && (!incident.answer || noMatchText(*incident.answer, diagnosis).isEmpty());
+    return incident.slowdowns.mid(isFirstInHeadline ? 1 : 0, isFull ? mostFullGroups : mostBriefSlowdowns);
 }
 
 QString incidentTimeText(qint64 ms) { return rfc3339(QDateTime::fromMSecsSinceEpoch(ms)); }
@@ -247,8 +258,8 @@ QList<IncidentSection> incidentSections(const Incident& incident)
         { IncidentText::tr("Time"), incidentTimeText(diagnosis.takenAtMs) } };
     if (incident.target.environment == Environment::Production)
         summary.lines.append({ IncidentText::tr("Environment"), IncidentText::tr("Production") });
-    for (const QString& line : QStringList(incidentHeadline(incident, true)) + youngLockLines(diagnosis, {}, true)
-            + incidentClosingLines(diagnosis, true, true))
+    for (const QString& line : QStringList(incidentHeadline(incident, true)) + furtherSlowdownLines(incident, true)
+            + youngLockLines(diagnosis, {}, true) + incidentClosingLines(diagnosis, true, true))
         summary.lines.append({ {}, line });
     QList<IncidentSection> sections { summary };
     sections += incidentEntries(incident, true, TextReader::Person).sections;
@@ -356,7 +367,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
     }
     if (findings.omitsSteps && closing.isEmpty())
         closing += IncidentText::tr("Use --verbose for further steps.");
-    closing += incidentClosingLines(diagnosis, isFull, statesTotals);
+    closing += furtherSlowdownLines(incident, isFull) + incidentClosingLines(diagnosis, isFull, statesTotals);
     text += findings.sections.isEmpty() || closing.isEmpty() ? u"" : u"\n";
     for (const QString& line : std::as_const(closing))
         text += wrap.line({}, line);

@@ -27,6 +27,7 @@ struct Incident {
     std::shared_ptr<const QueryAnswer> answer {}; ///< null without an argument; else `diagnosis` is about its matches
     QString traceRefusal {}; ///< why the requested trace could not run; translated
     QList<FactSheet> facts {}; ///< from factSheetsOf()
+    QStringList slowdowns {}; ///< from recordedSlowdownSentences(); they are no problems
 };
 
 /// Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.

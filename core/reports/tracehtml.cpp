@@ -81,8 +81,8 @@ QByteArray traceToHtml(const TraceReport& report) { return traceToHtml(report, p
 QByteArray traceToHtml(const TraceReport& report, const ProblemReport& further)
 {
     const QStringList origin = QStringList(rfc3339(QDateTime::fromMSecsSinceEpoch(report.startedMs))) + report.nodes;
-    QString html = htmlElement("p", origin.join(QStringLiteral(", ")))
-        + htmlElement("p", traceSummaryText(report, std::ssize(further.problems)));
+    QString html
+        = htmlElement("p", origin.join(QStringLiteral(", "))) + htmlElement("p", traceHeadlineText(report, further));
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         html += u"<section class=\"warning\">" + htmlElement("p", coverage) + u"</section>\n";
     if (!report.findings.isEmpty() || !further.problems.empty())

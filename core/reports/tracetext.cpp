@@ -270,6 +270,14 @@ QString traceSummaryText(const TraceReport& report, qsizetype further)
         .arg(traceExtentText(report), QString::number(warnings + report.omittedWarnings + further));
 }
 
+QString traceHeadlineText(const TraceReport& report, const ProblemReport& further)
+{
+    const bool hasProblems = report.hasWarnings() || !further.problems.empty();
+    const QString cause = hasProblems ? QString() : leadingCauseText(explainedContention(report, further));
+    const QString summary = traceSummaryText(report, std::ssize(further.problems));
+    return cause.isEmpty() ? summary : QString(cause + u' ' + summary);
+}
+
 QString traceCoverageText(const TraceReport& report)
 {
     if (report.stop != TraceStop::None && report.coverage.blindSpots().size() < 2)
@@ -412,7 +420,8 @@ QString traceToText(
 {
     constexpr int mostContended = 3;
     constexpr size_t mostFurtherProblems = 10;
-    QString text = traceSummaryText(report, std::ssize(further.problems)) + u'\n';
+    // Scripts find the number of problems in the first line.
+    QString text = WordWrap(reader == TextReader::Script ? 0 : width).line({}, traceHeadlineText(report, further));
     if (const QString coverage = traceCoverageText(report); !coverage.isEmpty())
         text += WordWrap(width).line({}, coverage);
 

@@ -20,6 +20,8 @@ struct ProblemReport;
 [[nodiscard]] QString traceExtentText(const TraceReport& report);
 /// The same with the number of warnings among the findings, and among the `further` problems; see traceproblems.h.
 [[nodiscard]] QString traceSummaryText(const TraceReport& report, qsizetype further = 0);
+/// The first line of a report: the summary, which follows a leading cause of waits if there is no problem.
+[[nodiscard]] QString traceHeadlineText(const TraceReport& report, const ProblemReport& further);
 /// Why the trace stopped early, and what else it did not see, in one line. Empty if there is nothing to say.
 [[nodiscard]] QString traceCoverageText(const TraceReport& report);
 /// `Deadlock (critical, probable)`. As in a diagnosis, a person reads the verdict of the card, and a script the kind.

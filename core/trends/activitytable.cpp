@@ -180,6 +180,7 @@ void addTracedWaits(ActivityTable& table, const LockAccount& account, const Trac
         row.refusals = group.refusals;
         row.waitTotalMs = group.waitTotalMs;
         row.waitMaxMs = group.waitMaxMs;
+        row.waitBound = group.waitBound;
     }
 }
 

@@ -41,6 +41,7 @@ struct ActivityRow {
     qint64 refusals = -1;
     qint64 waitTotalMs = -1;
     qint64 waitMaxMs = -1;
+    WaitBound waitBound = WaitBound::Exact;
 
     [[nodiscard]] QList<ActivityNote> notes() const; ///< the most important first
     [[nodiscard]] int newsRank() const; ///< 2 with a current note, 1 with only notes about the past, else 0

@@ -136,7 +136,9 @@ QString ActivityRowText::expired() const
 
 QString ActivityRowText::waited() const
 {
-    return m_row.waitTotalMs == 0 ? QLocale().toString(0) : length(m_row.waitTotalMs);
+    if (m_row.waitTotalMs <= 0)
+        return m_row.waitTotalMs == 0 ? QLocale().toString(0) : unknownActivityFigure();
+    return waitFigureText(WaitFigure::Time, double(m_row.waitTotalMs), m_row.waitBound);
 }
 
 QString ActivityRowText::slowdownSubject() const
@@ -221,7 +223,7 @@ QString ActivityRowText::details() const
         tr("Expired: %1").arg(expired()) };
     if (m_row.waitTotalMs > 0)
         lines += tr("During the trace, clients waited for %1 in total. The longest wait was %2.")
-                     .arg(waited(), length(m_row.waitMaxMs));
+                     .arg(waited(), waitFigureText(WaitFigure::Time, double(m_row.waitMaxMs), m_row.waitBound));
     lines.removeAll(QString());
     return lines.join(u'\n');
 }

@@ -3,6 +3,7 @@
 
 #include "recording/holdsums.h"
 #include "recording/recording.h"
+#include "trends/activitytext.h"
 
 #include <algorithm>
 #include <array>
@@ -167,6 +168,62 @@ SlowdownFinder replayedSlowdownFinder(
     return finder;
 }
 
+/// A slowdown may have begun long before a period. The traffic in that period's `history` decides how much is read to
+/// find its beginning.
+qint64 slowdownLookBackMs(const LockHistory& history, qint64 periodFromMs)
+{
+    constexpr qint64 longestLookBackMs = 70 * 60'000LL;
+    constexpr qint64 mostHoldsToLookBack = 200'000;
+
+    const qint64 recordedMs = history.intervals.back().fromMs - std::max(history.firstMs, periodFromMs);
+    const qint64 affordableMs = std::max<qint64>(recordedMs, 1) * mostHoldsToLookBack / std::ssize(history.intervals);
+    return std::min(affordableMs, longestLookBackMs);
+}
+
+LockHistory recordedHistoryBetween(Result<Recording>& recording, qint64 sinceMs, qint64 untilMs)
+{
+    HistoryQuery query;
+    query.sinceMs = sinceMs;
+    query.untilMs = untilMs;
+    return recording ? historyOf(*recording, query) : LockHistory();
+}
+
+/// A row for each slowdown in the history.
+QList<ActivityRow> recordedSlowdownRows(const LockHistory& history, qint64 endMs)
+{
+    struct Holds {
+        ActivityGroup group {};
+        std::vector<const HeldInterval*> ended {};
+    };
+
+    std::map<LockPlace, Holds> byGroup;
+    std::vector<Holds*> byLock;
+    for (const RecordedName& name : history.locks) {
+        const LockPlace place(name.database, groupPatternOf(name.key));
+        Holds& holds = byGroup[place];
+        if (holds.group.firstKey.isEmpty())
+            holds.group = { place, name.key, false, knownRoleOf(name.key, FamilyId::None).role };
+        holds.group.hasOtherKeys = holds.group.hasOtherKeys || name.key != holds.group.firstKey;
+        byLock.push_back(&holds);
+    }
+    for (const HeldInterval& hold : history.intervals) {
+        if (hold.hasEnded() && hold.untilMs < endMs)
+            byLock[hold.lock]->ended.push_back(&hold);
+    }
+
+    QList<ActivityRow> rows;
+    const SummedPeriod observed { .endMs = endMs, .gaps = gapsOf(history, history.firstMs) };
+    for (auto& [place, holds] : byGroup) {
+        if (holds.ended.empty() || holds.group.role != LockRole::Mutex)
+            continue;
+
+        const QList<Slowdown> slowdowns = replayedSlowdownFinder(holds.ended, observed, history.wasPolled).slowdowns();
+        for (const Slowdown& slowdown : slowdowns)
+            rows.append({ .group = holds.group, .slowdown = slowdown });
+    }
+    return rows;
+}
+
 } // namespace
 
 ActivityLog recordedActivityLog(const LockHistory& history, ActivityPeriod period, qint64 endMs)
@@ -213,16 +270,8 @@ RecordedActivity withRecordedSlowdowns(ActivityLog log, const LockHistory& histo
 
 RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period, qint64 endMs)
 {
-    constexpr qint64 longestLookBackMs = 70 * 60'000LL;
-    constexpr qint64 mostHoldsToLookBack = 200'000;
-
     Result<Recording> recording = Recording::open(file);
-    const auto readSince = [&](qint64 spanMs) {
-        HistoryQuery query;
-        query.sinceMs = endMs - spanMs;
-        query.untilMs = endMs;
-        return recording ? historyOf(*recording, query) : LockHistory();
-    };
+    const auto readSince = [&](qint64 spanMs) { return recordedHistoryBetween(recording, endMs - spanMs, endMs); };
 
     const qint64 periodMs = activityBarMs(period) * activityBarCount;
     const LockHistory history = readSince(periodMs);
@@ -230,13 +279,37 @@ RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period
     if (history.intervals.empty())
         return { std::move(log) };
 
-    // A slowdown may have begun long before the period. The traffic decides how much is read to find its beginning.
-    const qint64 recordedMs = history.intervals.back().fromMs - std::max(history.firstMs, endMs - periodMs);
-    const qint64 affordableMs = std::max<qint64>(recordedMs, 1) * mostHoldsToLookBack / std::ssize(history.intervals);
-    const qint64 lookBackMs = std::min(affordableMs, longestLookBackMs);
+    const qint64 lookBackMs = slowdownLookBackMs(history, endMs - periodMs);
     if (lookBackMs <= periodMs)
         return withRecordedSlowdowns(std::move(log), history);
     return withRecordedSlowdowns(std::move(log), readSince(lookBackMs));
+}
+
+QStringList recordedSlowdownSentences(
+    const QString& file, qint64 sinceMs, qint64 endMs, const std::function<bool(const LockPlace&)>& isWanted)
+{
+    // Even the busiest recording must show the usual holds before a slowdown at the start of the period.
+    constexpr qint64 shortestLookBackMs = 60'000;
+    const qint64 fromMs = sinceMs - shortestLookBackMs;
+
+    Result<Recording> recording = Recording::open(file);
+    LockHistory history = recordedHistoryBetween(recording, fromMs, endMs);
+    if (history.intervals.empty())
+        return {};
+    if (const qint64 earlierMs = endMs - slowdownLookBackMs(history, fromMs); earlierMs < fromMs)
+        history = recordedHistoryBetween(recording, earlierMs, endMs);
+
+    QList<ActivityRow> rows = recordedSlowdownRows(history, endMs);
+    rows.removeIf(
+        [&](const ActivityRow& row) { return row.slowdown->untilMs < sinceMs || !isWanted(row.group.place); });
+    std::stable_sort(rows.begin(), rows.end(),
+        [](const ActivityRow& a, const ActivityRow& b) { return a.slowdown->untilMs > b.slowdown->untilMs; });
+
+    const ActivityTable table;
+    QStringList sentences;
+    for (const ActivityRow& row : std::as_const(rows))
+        sentences += ActivityRowText(table, row).slowdownSentence();
+    return sentences;
 }
 
 } // namespace lockscope

@@ -3,6 +3,8 @@
 
 #include "trends/activitylog.h"
 
+#include <functional>
+
 namespace lockscope {
 
 struct LockHistory;
@@ -20,5 +22,10 @@ struct RecordedActivity {
 [[nodiscard]] RecordedActivity withRecordedSlowdowns(ActivityLog log, const LockHistory& history);
 /// Both steps for a file. The time of a recording that cannot be read is unobserved. Blocks; for a worker.
 [[nodiscard]] RecordedActivity readRecordedActivity(const QString& file, ActivityPeriod period, qint64 endMs);
+
+/// One sentence for each slowdown of a mutex that lasted until `sinceMs` or later, the latest first. `isWanted` selects
+/// the groups. Empty if the recording cannot be read. Blocks.
+[[nodiscard]] QStringList recordedSlowdownSentences(
+    const QString& file, qint64 sinceMs, qint64 endMs, const std::function<bool(const LockPlace&)>& isWanted);
 
 } // namespace lockscope

@@ -49,6 +49,24 @@
     </message>
 </context>
 <context>
+    <name>lockscope::AnswerLine</name>
+    <message numerus="yes">
+        <source>At least %Ln clients are waiting for %1.</source>
+        <translation>
+            <numerusform>At least %Ln client is waiting for %1.</numerusform>
+            <numerusform>At least %Ln clients are waiting for %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>findings</comment>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ArmDialog</name>
     <message numerus="yes">
         <source>%Ln minutes</source>
@@ -330,6 +348,16 @@
         <translation>
             <numerusform>%n lock</numerusform>
             <numerusform>%n locks</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ChecksView</name>
+    <message numerus="yes">
+        <source>%Ln checks passed</source>
+        <translation>
+            <numerusform>%Ln check passed</numerusform>
+            <numerusform>%Ln checks passed</numerusform>
         </translation>
     </message>
 </context>
@@ -695,6 +723,27 @@
             <numerusform>The JSON output has %n more groups with waits.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more keys are also slow.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more clients are also slow.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more connections are also slow.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Coverage</name>
@@ -845,6 +894,16 @@
         <translation>
             <numerusform>%1 of %2 lock has no TTL (%3). Scope: %4</numerusform>
             <numerusform>%1 of %2 locks have no TTL (%3). Scope: %4</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DoctorPage</name>
+    <message numerus="yes">
+        <source>%Ln things to fix</source>
+        <translation>
+            <numerusform>%Ln thing to fix</numerusform>
+            <numerusform>%Ln things to fix</numerusform>
         </translation>
     </message>
 </context>
@@ -1293,6 +1352,23 @@
     </message>
 </context>
 <context>
+    <name>lockscope::ReleaseMessage</name>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln lock</numerusform>
+            <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
+            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ReleaseReview</name>
     <message numerus="yes">
         <source> (%Ln locks)</source>
@@ -1669,61 +1745,6 @@
         <translation>
             <numerusform>%n lock</numerusform>
             <numerusform>%n locks</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ChecksView</name>
-    <message numerus="yes">
-        <source>%Ln checks passed</source>
-        <translation>
-            <numerusform>%Ln check passed</numerusform>
-            <numerusform>%Ln checks passed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::DoctorPage</name>
-    <message numerus="yes">
-        <source>%Ln things to fix</source>
-        <translation>
-            <numerusform>%Ln thing to fix</numerusform>
-            <numerusform>%Ln things to fix</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::AnswerLine</name>
-    <message numerus="yes">
-        <source>At least %Ln clients are waiting for %1.</source>
-        <translation>
-            <numerusform>At least %Ln client is waiting for %1.</numerusform>
-            <numerusform>At least %Ln clients are waiting for %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <comment>findings</comment>
-        <translation>
-            <numerusform>%Ln more</numerusform>
-            <numerusform>%Ln more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ReleaseMessage</name>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln lock</numerusform>
-            <numerusform>%Ln locks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %Ln locks. Not restored: %1.</source>
-        <translation>
-            <numerusform>Restored %Ln lock. Not restored: %1.</numerusform>
-            <numerusform>Restored %Ln locks. Not restored: %1.</numerusform>
         </translation>
     </message>
 </context>

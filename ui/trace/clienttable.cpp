@@ -58,7 +58,8 @@ ClientTable::ClientTable(QWidget* parent)
     m_explanation->setObjectName(QStringLiteral("clientExplanation"));
     m_rows->setObjectName(QStringLiteral("clientRows"));
     setUpList(m_rows, tr("Clients"),
-        { tr("Client"), tr("Holds"), tr("Median"), tr("Time held"), tr("Waited"), tr("Longest wait"), tr("Refusals") });
+        { tr("Client"), tr("Holds"), tr("Median"), tr("Time held"), tr("Waited"), tr("Longest wait"), tr("Refusals"),
+            tr("Gave up") });
     m_rows->setItemDelegateForColumn(ClientRow::TimeHeld, new HeldShareDelegate(m_rows));
     m_rows->setAllColumnsShowFocus(true);
     m_rows->setTextElideMode(Qt::ElideMiddle);

@@ -8,6 +8,7 @@
 #include "problems/incidentstate.h"
 #include "problems/observationperiod.h"
 #include "reports/diagnosis/pastincidents.h"
+#include "trends/recordedactivity.h"
 
 #include <algorithm>
 
@@ -104,10 +105,14 @@ void MemoryBriefing::brief()
         m_period.remember(m_recall->memory, m_recall->problems);
 }
 
+qint64 MemoryBriefing::sinceMs() const
+{
+    return m_query.sinceMs.value_or(m_query.observedSinceMs - defaultRecallPeriod.count());
+}
+
 void MemoryBriefing::update()
 {
-    const qint64 sinceMs = m_query.sinceMs.value_or(m_query.observedSinceMs - defaultRecallPeriod.count());
-    m_recall = m_session.recall(m_query, Milliseconds(QDateTime::currentMSecsSinceEpoch() - sinceMs));
+    m_recall = m_session.recall(m_query, Milliseconds(QDateTime::currentMSecsSinceEpoch() - sinceMs()));
     m_period.remember(m_recall->memory, m_recall->problems);
 }
 
@@ -117,6 +122,12 @@ void MemoryBriefing::addTo(Incident& incident) const
     for (const Problem& problem : related.problems)
         incident.past.append(reportedIncident(problem, incident.diagnosis));
     incident.actions += related.takeOvers;
+
+    const auto isAsked = [matcher = m_period.matcher()](const LockPlace& group) {
+        return !matcher || matcher->concernsGroup(group.first, group.second);
+    };
+    incident.slowdowns
+        = recordedSlowdownSentences(m_recall->recording, sinceMs(), incident.diagnosis.takenAtMs, isAsked);
 }
 
 bool MemoryBriefing::hasFindings(const ProblemReport& report) const

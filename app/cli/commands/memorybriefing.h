@@ -22,7 +22,7 @@ public:
     void brief();
     /// Gives the period what memory knows now. Call it again before the last snapshot.
     void update();
-    /// Adds the recorded incidents, and who has taken locks over.
+    /// Adds the recorded incidents and slowdowns, and who has taken locks over.
     void addTo(Incident& incident) const;
     /// Whether a warning counts for the exit code. One that had ended before the diagnosis counts only with `--since`.
     [[nodiscard]] bool hasFindings(const ProblemReport& report) const;
@@ -32,6 +32,8 @@ public:
     [[nodiscard]] QString recording();
 
 private:
+    [[nodiscard]] qint64 sinceMs() const;
+
     Session& m_session;
     ObservationPeriod& m_period;
     const RecallQuery m_query;

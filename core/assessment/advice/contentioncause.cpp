@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/advice/contentioncause.h"
 
+#include "assessment/advice/chance.h"
+#include "assessment/advice/contentiontext.h"
+#include "assessment/advice/slowholds.h"
 #include "assessment/problemreport.h"
-#include "base/durationtext.h"
-#include "base/measuredtext.h"
 #include "families/lockrole.h"
 
-#include <QCoreApplication>
 #include <QSet>
 
 #include <algorithm>
@@ -15,43 +15,21 @@ namespace lockscope {
 
 namespace {
 
-struct ContentionCauseText {
-    Q_DECLARE_TR_FUNCTIONS(lockscope::Contention)
-};
-
 using ContentionPlaces = QSet<std::pair<qint32, QByteArray>>;
 
-/// Hold times of one kind of work often differ by a factor of two or three.
-constexpr qint64 slowClientFactor = 4;
-/// The median of fewer holds says little about a client.
-constexpr qint64 leastComparedHolds = 3;
-constexpr qint64 alwaysHeldPercent = 90;
-
+/// The fields are those of ContentionGroup.
 struct FoundCause {
     ContentionCause cause = ContentionCause::None;
-    QString explanation;
-    QString nextStep;
+    qsizetype culprit = -1;
+    qint64 othersHoldMs = -1;
 };
 
-qint64 contentionPercent(qint64 part, qint64 whole)
-{
-    return std::min<qint64>(qRound64(100 * double(part) / double(std::max<qint64>(whole, 1))), 100);
-}
-
-QString contentionPercentText(qint64 part, qint64 whole) { return QString::number(contentionPercent(part, whole)); }
-
-std::optional<FoundCause> spinningClientOf(const ContentionGroup& group, const Contention& all)
+std::optional<FoundCause> spinningClientOf(const ContentionGroup& group)
 {
     const auto client = std::ranges::max_element(group.clients, {}, &ContentionClient::fastRetries);
     if (client == group.clients.end() || client->fastRetries == 0)
         return {};
-
-    return FoundCause { ContentionCause::NoPause,
-        ContentionCauseText::tr("%1 retries without a pause, about %2 times per second, and its refused attempts were "
-                                "%3% of the server's commands.")
-            .arg(client->name(), QString::number(client->retriesPerSecond),
-                contentionPercentText(client->figures.refusals, all.commands)),
-        ContentionCauseText::tr("Add a pause to the retry loop of this client.") };
+    return FoundCause { ContentionCause::NoPause, client - group.clients.begin() };
 }
 
 /// A row without a process may be any process of its host.
@@ -76,94 +54,78 @@ ContentionFigures holdsOfOthers(const ContentionGroup& group, const ContentionCl
     return others;
 }
 
-std::optional<FoundCause> slowClientOf(const ContentionGroup& group)
+/// No test of chance can judge a single hold, so that hold must outweigh all others.
+std::optional<FoundCause> singleLongHoldOf(const ContentionGroup& group)
 {
-    const auto client = std::ranges::max_element(
-        group.clients, {}, [](const ContentionClient& one) { return one.figures.allHeldMs(); });
-    if (client == group.clients.end())
-        return {};
+    for (qsizetype row = 0; row < group.clients.size(); ++row) {
+        const ContentionClient& client = group.clients[row];
+        const qint64 longestMs = std::max(client.figures.holdMaxMs, client.figures.earlierMaxMs);
 
-    const ContentionFigures& own = client->figures;
-    const ContentionFigures others = holdsOfOthers(group, *client);
-    const qint64 allHeldMs = group.figures.allHeldMs();
-    if (others.holds < leastComparedHolds || others.waitedMs == 0 || 3 * own.allHeldMs() < allHeldMs)
-        return {};
+        // A hold on another key has kept nobody waiting.
+        if (3 * longestMs < group.figures.allHeldMs() || longestMs > group.topKey.heldMs)
+            continue;
 
-    // Its long holds may be on keys that nobody else wants.
-    if (4 * client->causedWaitMs < others.waitedMs)
-        return {};
-
-    const QString name = client->name();
-    const QString step = ContentionCauseText::tr("Check what that client does while it holds the lock.");
-    if (own.holds >= leastComparedHolds && own.holdP50Ms >= slowClientFactor * std::max<qint64>(others.holdP50Ms, 1)) {
-        return FoundCause { ContentionCause::SlowClient,
-            ContentionCauseText::tr("%1 holds the lock far longer than the other clients: usually %2 instead of %3, "
-                                    "which makes %4% of the time held.")
-                .arg(name, contentionSpanText(own.holdP50Ms), contentionSpanText(others.holdP50Ms),
-                    contentionPercentText(own.allHeldMs(), allHeldMs)),
-            step };
+        const ContentionFigures others = holdsOfOthers(group, client);
+        const bool isFarLonger
+            = others.holds >= leastComparedHolds && longestMs >= slowHoldFactor * std::max<qint64>(others.holdMaxMs, 1);
+        if (isFarLonger && others.waitedMs > 0 && 4 * client.causedWaitMs >= others.waitedMs)
+            return FoundCause { ContentionCause::SlowClient, row, others.holdP50Ms };
     }
-
-    // A few long holds leave the median alone. A hold on another key has kept nobody waiting.
-    const qint64 longestMs = std::max(own.holdMaxMs, own.earlierMaxMs);
-    if (3 * longestMs < allHeldMs || longestMs < slowClientFactor * std::max<qint64>(others.holdMaxMs, 1)
-        || longestMs > group.topKey.heldMs)
-        return {};
-
-    const QString sentence = own.earlierMaxMs > own.holdMaxMs
-        ? ContentionCauseText::tr("%1 held the lock far longer than the other clients: at least %2 in a hold that "
-                                  "began before the trace, instead of the usual %3.")
-        : ContentionCauseText::tr("%1 held the lock far longer than the other clients: %2 in one hold, instead of the "
-                                  "usual %3.");
-    return FoundCause { ContentionCause::SlowClient,
-        sentence.arg(name, contentionSpanText(longestMs), contentionSpanText(others.holdP50Ms)), step };
+    return {};
 }
 
-std::optional<FoundCause> hotKeyOf(const ContentionGroup& group)
+bool isStarved(const ContendedKey& key)
+{
+    // In a fair queue, a client waits for about one hold of each other client.
+    constexpr qint64 manyHolds = 4;
+    const FrequentHolder& holder = key.frequentHolder;
+    const qint64 othersWaitedMs = key.waitedMs - holder.waitedMs;
+    const qint64 othersWaits = key.waits - holder.waits;
+    if (!key.isExclusive || holder.client < 0 || othersWaits == 0 || 2 * holder.holds <= key.holds)
+        return false;
+
+    const bool returnsAtOnce = 2 * holder.repeats > holder.holds;
+    const bool hardlyWaits = 4 * holder.waitedMs <= holder.heldMs && 2 * holder.waitedMs <= othersWaitedMs;
+
+    // A waiter that sleeps through the pauses between short bursts is not passed over.
+    const bool leavesLittleTime = key.freeWhileWaitingMs < holder.heldMs / 2;
+    const bool othersWaitLong = othersWaitedMs / othersWaits >= manyHolds * holder.heldMs / holder.holds;
+    return returnsAtOnce && hardlyWaits && leavesLittleTime && othersWaitLong;
+}
+
+bool hasHotKey(const ContentionGroup& group)
 {
     // One of two keys always has most of the waits, so the key must also be far above an even share.
     const qint64 percent = contentionPercent(group.topKey.waitedMs, group.figures.waitedMs);
     if (percent <= 50 || percent * group.keyCount < 170)
-        return {};
+        return false;
 
-    return FoundCause { ContentionCause::HotKey,
-        ContentionCauseText::tr("One of %1 keys has most of the waits: %2 has %3% of the time waited.")
-            .arg(QString::number(group.keyCount), tracedKeyText(group.database, group.topKey.key),
-                QString::number(percent)),
-        ContentionCauseText::tr("Find out why so much work needs that key, and split or batch the work.") };
+    // In a long trace, even a slight difference is beyond chance.
+    const qint64 uses = group.topKey.holds + group.topKey.abandonedWaits;
+    const qint64 allUses = group.figures.holds + group.figures.abandonedWaits;
+    const bool isUsedFarMore = 2 * uses * (group.keyCount - 1) >= 3 * (allUses - uses);
+    return isUsedFarMore && isBeyondChance(chanceOfChoosing(uses, allUses, group.keyCount), group.keyCount);
 }
 
-std::optional<FoundCause> causeOfTopKey(const ContentionGroup& group, const Contention& all)
+ContentionCause causeOfTopKey(const ContendedKey& key, const Contention& all)
 {
-    const ContendedKey& key = group.topKey;
-    const QString name = tracedKeyText(group.database, key.key);
     if (!key.isExclusive)
-        return {};
+        return ContentionCause::None;
 
-    if (contentionPercent(key.heldMs, all.durationMs) >= alwaysHeldPercent) {
-        return FoundCause { ContentionCause::AlwaysHeld,
-            ContentionCauseText::tr(
-                "%1 is nearly always held: for %2% of the trace, while on average %3 clients waited.")
-                .arg(name, contentionPercentText(key.heldMs, all.durationMs),
-                    QString::number(double(key.waitedMs) / double(std::max<qint64>(all.durationMs, 1)), 'f', 1)),
-            ContentionCauseText::tr("Shorten the work under the lock, or use finer-grained locks. More workers would "
-                                    "only wait longer.") };
-    }
+    const qint64 heldPercent = contentionPercent(key.heldMs, all.durationMs);
+    if (heldPercent >= 90)
+        return ContentionCause::AlwaysHeld;
 
     // The lock stood free for at least a third of the time in which it was wanted.
-    if (key.retryMs == 0 || 2 * key.freeWhileWaitingMs < key.heldMs)
-        return {};
-    return FoundCause { ContentionCause::RareRetries,
-        ContentionCauseText::tr("%1 is often free while clients wait, for %2% of the trace, because they retry only "
-                                "every %3.")
-            .arg(name, contentionPercentText(key.freeWhileWaitingMs, all.durationMs), contentionSpanText(key.retryMs)),
-        ContentionCauseText::tr("Shorten the retry interval, or use a lock that notifies its waiters.") };
+    if (key.retryMs > 0 && 2 * key.freeWhileWaitingMs >= key.heldMs)
+        return ContentionCause::RareRetries;
+    return heldPercent >= 50 ? ContentionCause::OftenHeld : ContentionCause::None;
 }
 
-std::optional<FoundCause> contentionCauseOf(const ContentionGroup& group, const Contention& all)
+FoundCause contentionCauseOf(const ContentionGroup& group, const Contention& all)
 {
-    if (std::optional<FoundCause> spinning = spinningClientOf(group, all))
-        return spinning;
+    if (const std::optional<FoundCause> spinning = spinningClientOf(group))
+        return *spinning;
 
     // Standbys and throttled clients are meant to wait, and a few brief waits need no explanation.
     const bool isMutex = !group.isThrottle && knownRoleOf(group.topKey.key, FamilyId::None).role == LockRole::Mutex;
@@ -174,11 +136,20 @@ std::optional<FoundCause> contentionCauseOf(const ContentionGroup& group, const 
     if (group.figures.refusals == 0)
         return {};
 
-    if (std::optional<FoundCause> slow = slowClientOf(group))
-        return slow;
-    if (std::optional<FoundCause> hot = hotKeyOf(group))
-        return hot;
-    return causeOfTopKey(group, all);
+    const SlowHolds& slow = group.slowHolds;
+    if (slow.client >= 0)
+        return { ContentionCause::SlowClient, slow.client };
+    if (const std::optional<FoundCause> single = singleLongHoldOf(group))
+        return *single;
+    if (slow.owner == SlowHolds::Owner::Key)
+        return { ContentionCause::SlowKey };
+    if (isStarved(group.topKey))
+        return { ContentionCause::Starved, group.topKey.frequentHolder.client };
+    if (hasHotKey(group))
+        return { ContentionCause::HotKey };
+    if (slow.count > 0)
+        return { ContentionCause::SlowHolds };
+    return { causeOfTopKey(group.topKey, all) };
 }
 
 void addTroubledGroups(ContentionPlaces& places, qint32 database, const QList<QByteArray>& keys)
@@ -212,13 +183,14 @@ Contention withContentionCauses(Contention contention, const ContentionPlaces& t
 {
     for (ContentionGroup& group : contention.groups) {
         group.hasProblem = troubled.contains({ group.database, group.pattern });
-        const std::optional<FoundCause> found = group.hasProblem ? std::nullopt : contentionCauseOf(group, contention);
-        if (!found)
-            continue;
+        const FoundCause found = group.hasProblem ? FoundCause() : contentionCauseOf(group, contention);
+        group.cause = found.cause;
+        group.culprit = found.culprit;
+        group.othersHoldMs = found.othersHoldMs;
 
-        group.cause = found->cause;
-        group.explanation = found->explanation;
-        group.nextStep = found->nextStep;
+        const QString culprit = found.culprit < 0 ? QString() : group.clients.at(found.culprit).name();
+        group.explanation = contentionExplanation(group, contention, culprit);
+        group.nextStep = contentionNextStep(group);
     }
     return contention;
 }
@@ -244,6 +216,22 @@ Contention explainedContention(const ProblemReport& diagnosis)
                                 : Contention();
 }
 
-QString contentionSpanText(qint64 ms) { return measuredLengthText(ms); }
+bool isLeadingCause(const ContentionGroup& group, const Contention& all)
+{
+    using enum ContentionCause;
+    const ContentionCause cause = group.cause;
+    if (cause == SlowClient || cause == SlowKey || cause == SlowHolds || cause == Starved)
+        return true;
+    return cause != None && (group.figures.abandonedWaits > 0 || group.figures.waitedMs >= all.durationMs);
+}
+
+QString leadingCauseText(const Contention& explained)
+{
+    for (const ContentionGroup& group : explained.groups) {
+        if (isLeadingCause(group, explained))
+            return contentionHeadline(group);
+    }
+    return {};
+}
 
 } // namespace lockscope

@@ -17,7 +17,9 @@ struct TraceReport;
 /// The same for a diagnosis.
 [[nodiscard]] Contention explainedContention(const ProblemReport& diagnosis);
 
-/// `5 ms`, or from one second on as durationText() gives it.
-[[nodiscard]] QString contentionSpanText(qint64 ms);
+/// Whether the cause of an explained group matters enough to lead a report without problems.
+[[nodiscard]] bool isLeadingCause(const ContentionGroup& group, const Contention& all);
+/// The sentence of the first such cause, with the name of its lock; empty if there is none.
+[[nodiscard]] QString leadingCauseText(const Contention& explained);
 
 } // namespace lockscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "assessment/results/leadtext.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "assessment/advice/librarysetting.h"
 #include "assessment/assessmenttext.h"
 #include "assessment/problemtext.h"
@@ -273,7 +274,7 @@ LeadText commonStopText(const GroupSummary& group)
         LeadWords::tr("Check whether its workers are running, and whether they finished their last jobs.") };
 }
 
-QString presentAnswerText(const ProblemReport& report, const ProblemCounts& problems)
+QString presentAnswerText(const ProblemReport& report, const ProblemCounts& problems, bool followsNews)
 {
     const ResultCounts groups = countResults(report);
     if (problems.current > 0)
@@ -287,6 +288,8 @@ QString presentAnswerText(const ProblemReport& report, const ProblemCounts& prob
             ? LeadWords::tr("No lock activity was seen in %1.").arg(evidenceAgeText(report.duration))
             : LeadWords::tr("No lock activity was seen.");
     }
+    if (followsNews)
+        return report.coverage.isComplete() ? QString() : LeadWords::tr("The result is incomplete.");
     return report.coverage.isComplete() ? LeadWords::tr("No problems found.")
                                         : LeadWords::tr("No problems found so far, but the result is incomplete.");
 }
@@ -342,14 +345,21 @@ QString openHoldPhrase(const Lead& lead)
     }
 }
 
-QString answerText(const ProblemReport& report)
+QString answerText(const ProblemReport& report, const QString& slowdown)
 {
     const ProblemCounts problems = report.counts();
-    QStringList sentences { presentAnswerText(report, problems) };
+    QString news;
+    if (problems.current == 0) {
+        const QString cause = leadingCauseText(explainedContention(report));
+        news = cause.isEmpty() ? slowdown : cause;
+    }
+
+    QStringList sentences { news, presentAnswerText(report, problems, !news.isEmpty()) };
     if (problems.current == 0 && report.coverage.has(BlindSpot::Kind::WaitersUnseen))
         sentences += LeadWords::tr("Waiters cannot be detected on this server.");
     sentences += pastProblemsText(problems);
-    return sentences.join(u' ').trimmed();
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
 }
 
 QString unverifiedText(const ResultCounts& counts)

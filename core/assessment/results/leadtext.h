@@ -25,8 +25,9 @@ struct LeadText {
 [[nodiscard]] QString openHoldPhrase(const Lead& lead);
 
 /// The first sentence of every report. It says "No problems found." only if a group was seen, no group is a lead, and
-/// the coverage is complete.
-[[nodiscard]] QString answerText(const ProblemReport& report);
+/// the coverage is complete. Without a current problem, it begins with a leading cause of waits, or else with
+/// `slowdown`, which is a sentence or empty.
+[[nodiscard]] QString answerText(const ProblemReport& report, const QString& slowdown = {});
 /// `No problem was proven, but 2 of 21 lock groups could not be verified.`
 [[nodiscard]] QString unverifiedText(const ResultCounts& counts);
 /// `Lock groups: 17 seen working, 1 not verified.` Empty if all groups have problems.

@@ -17,15 +17,11 @@ std::shared_ptr<const Contention> withoutContentionGroups(
     return std::make_shared<const Contention>(std::move(rest));
 }
 
-QLatin1StringView waitBoundName(WaitBound bound)
-{
-    static constexpr std::array names { "exact", "about", "at_least" };
-    return QLatin1StringView(names[size_t(bound)]);
-}
-
 QLatin1StringView contentionCauseName(ContentionCause cause)
 {
-    static constexpr std::array names { "", "slow_client", "hot_key", "always_held", "rare_retries", "no_pause" };
+    static constexpr std::array names { "", "no_pause", "slow_client", "slow_key", "starved", "hot_key", "slow_holds",
+        "always_held", "rare_retries", "often_held" };
+    static_assert(names.size() == size_t(ContentionCause::OftenHeld) + 1);
     return QLatin1StringView(names[size_t(cause)]);
 }
 

@@ -10,13 +10,6 @@
 
 namespace lockscope {
 
-/// How far a waiting time can be trusted. A sum has the later of its parts' bounds.
-enum class WaitBound : quint8 {
-    Exact,
-    About, ///< the end of a wait is estimated
-    AtLeast, ///< some waiters cannot be told apart
-};
-
 /// The holds that began during the trace, and the waits. Both are cut off at the ends of the trace.
 struct ContentionFigures {
     qint64 holds = 0;
@@ -30,8 +23,11 @@ struct ContentionFigures {
     qint64 waitMaxMs = 0;
     WaitBound bound = WaitBound::Exact;
     qint64 refusals = 0;
+    qint64 abandonedWaits = 0; ///< that were seen to end without the lock; a minimum
 
     [[nodiscard]] qint64 allHeldMs() const { return heldMs + earlierHeldMs; }
+    /// Clients that cannot be told apart give up unseen.
+    [[nodiscard]] bool areAbandonedWaitsKnown() const { return abandonedWaits > 0 || bound != WaitBound::AtLeast; }
 };
 
 /// A host, or one process on it; never a single connection.
@@ -40,10 +36,20 @@ struct ContentionClient {
     ContentionFigures figures;
     qint64 fastRetries = 0; ///< attempts that followed a refusal without a pause; 0 unless the client spins
     qint64 retriesPerSecond = 0; ///< while it spins
-    qint64 causedWaitMs = 0; ///< the time that others waited for each key, times its share of that key's time held
+    qint64 causedWaitMs = 0; ///< the time waited for each key, times its share of that key's time held
 
     [[nodiscard]] bool isProcess() const { return !who.name.isEmpty() || !who.process.isEmpty(); }
     [[nodiscard]] QString name() const { return clientNameText(who, ClientDetail::Process); }
+};
+
+/// The client that acquired one key most often. The figures are those of that key.
+struct FrequentHolder {
+    qsizetype client = -1; ///< index into ContentionGroup::clients; -1 if unknown
+    qint64 holds = 0;
+    qint64 repeats = 0; ///< holds that began right after its previous one
+    qint64 heldMs = 0;
+    qint64 waitedMs = 0;
+    qint64 waits = 0;
 };
 
 /// The key of a group with the most time waited, or else held.
@@ -54,6 +60,10 @@ struct ContendedKey {
     qint64 freeWhileWaitingMs = 0; ///< for how long the lock was free although clients waited
     qint64 retryMs = 0; ///< the mean pause between attempts; 0 if most waiters sleep until a notification
     bool isExclusive = true; ///< false: it can have several holders at once
+    qint64 holds = 0;
+    qint64 waits = 0;
+    qint64 abandonedWaits = 0;
+    FrequentHolder frequentHolder {};
 };
 
 /// One hold whose client the trace saw.
@@ -72,7 +82,35 @@ struct ClientHolds {
     bool isComplete = true; ///< false: some holds that began during the trace are omitted to limit memory use
 };
 
-enum class ContentionCause : quint8 { None, SlowClient, HotKey, AlwaysHeld, RareRetries, NoPause };
+/// The holds of a group that are far longer than its others, and for which clients waited.
+struct SlowHolds {
+    enum class Owner : quint8 { Unknown, Client, Key, Connection };
+
+    qint64 count = 0; ///< 0: there are none
+    qint64 slowMs = 0; ///< their median; with an owner, that of the owner's
+    qint64 usualMs = 0; ///< the median of the other holds
+
+    // Who has them beyond chance. Of several, the one for which clients waited most.
+    Owner owner = Owner::Unknown;
+    qsizetype client = -1; ///< index into ContentionGroup::clients, for a client or a connection
+    QByteArray label {}; ///< the key, or the connection's address
+    qint64 ownCount = 0; ///< its slow holds
+    qint64 furtherOwners = 0;
+};
+
+/// In the order in which they are tried.
+enum class ContentionCause : quint8 {
+    None,
+    NoPause,
+    SlowClient,
+    SlowKey,
+    Starved,
+    HotKey,
+    SlowHolds,
+    AlwaysHeld,
+    RareRetries,
+    OftenHeld,
+};
 
 /// One lock group in one database.
 struct ContentionGroup {
@@ -86,10 +124,13 @@ struct ContentionGroup {
     QList<ContentionClient> clients; ///< the same by process where that is known, the most time held or waited first
     bool hasMoreHosts = false; ///< `hosts` and `clients` omit some
     ClientHolds timeline {};
+    SlowHolds slowHolds {};
 
     // Set by explainedContention().
     bool hasProblem = false;
     ContentionCause cause = ContentionCause::None;
+    qsizetype culprit = -1; ///< index into `clients` of the one that the explanation names; else -1
+    qint64 othersHoldMs = -1; ///< if the cause is a single long hold of the culprit, the usual hold of the others
     QString explanation; ///< one translated sentence with the figures; empty without a cause
     QString nextStep; ///< likewise
 };
@@ -107,8 +148,7 @@ struct Contention {
 [[nodiscard]] std::shared_ptr<const Contention> withoutContentionGroups(
     const std::shared_ptr<const Contention>& contention, const std::function<bool(const ContentionGroup&)>& isRemoved);
 
-// Stable names for JSON.
-[[nodiscard]] QLatin1StringView waitBoundName(WaitBound bound);
-[[nodiscard]] QLatin1StringView contentionCauseName(ContentionCause cause); ///< empty for None
+/// The stable name for JSON; empty for None.
+[[nodiscard]] QLatin1StringView contentionCauseName(ContentionCause cause);
 
 } // namespace lockscope

@@ -148,6 +148,7 @@ void TracedGroup::add(const TracedGroup& more, bool isSameTraffic)
             &TracedGroup::unlistedHolds, &TracedGroup::plainWrites, &TracedGroup::failedCommands })
         this->*total = isSameTraffic ? std::max(this->*total, more.*total) : this->*total + more.*total;
     waitMaxMs = std::max(waitMaxMs, more.waitMaxMs);
+    waitBound = std::max(waitBound, more.waitBound);
 }
 
 void TraceReport::setStop(TraceStop reason, const QString& detail)

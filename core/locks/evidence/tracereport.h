@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/error.h"
 #include "locks/evidence/lockstory.h"
+#include "locks/evidence/waitfigure.h"
 #include "locks/status/coverage.h"
 #include "locks/status/serveridentity.h"
 
@@ -163,6 +164,7 @@ struct TracedGroup {
     qint64 unlistedHolds = 0; ///< of `ongoing`, those without a row of their own in a scan
     qint64 plainWrites = 0; ///< writes that neither acquired nor renewed a lock
     qint64 failedCommands = 0; ///< commands that are known to have returned an error
+    WaitBound waitBound = WaitBound::Exact;
 
     /// `isSameTraffic`: both describe the same locks, as the masters of a Redlock do.
     void add(const TracedGroup& more, bool isSameTraffic = false);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/contentionreport.h"
 
-#include "assessment/advice/contentioncause.h"
+#include "assessment/advice/contentiontext.h"
+#include "base/measuredtext.h"
 #include "base/text/bytetext.h"
+#include "base/text/cellwidth.h"
 #include "base/text/plural.h"
 #include "families/lockrole.h"
 #include "locks/evidence/tracereport.h"
@@ -10,6 +12,8 @@
 #include "reports/diagnosis/wordwrap.h"
 
 #include <QCoreApplication>
+
+#include <limits>
 
 namespace lockscope {
 
@@ -36,6 +40,8 @@ void writeContentionFigures(JsonWriter& json, const ContentionFigures& figures)
     json.field("wait_max_ms", figures.waitMaxMs);
     json.field("waited_bound", waitBoundName(figures.bound));
     json.field("refusals", figures.refusals);
+    json.field(
+        "abandoned_waits", figures.areAbandonedWaitsKnown() ? std::optional(figures.abandonedWaits) : std::nullopt);
 }
 
 void writeContentionGroup(JsonWriter& json, const ContentionGroup& group)
@@ -68,25 +74,35 @@ QStringList contentionRow(const ContentionClient& client, const ContentionGroup&
 {
     const ContentionFigures& own = client.figures;
     const QString none = QStringLiteral("-");
-    const qint64 percent
-        = qRound64(100 * double(own.allHeldMs()) / double(std::max<qint64>(group.figures.allHeldMs(), 1)));
-    const QString held = QStringLiteral("%1 (%2%)").arg(contentionSpanText(own.allHeldMs()), QString::number(percent));
+    const qint64 percent = contentionPercent(own.allHeldMs(), group.figures.allHeldMs());
+    const QString held = QStringLiteral("%1 (%2%)").arg(measuredLengthText(own.allHeldMs()), QString::number(percent));
 
-    return { client.name(), QString::number(own.holds), own.holds > 0 ? contentionSpanText(own.holdP50Ms) : none,
+    return { client.name(), QString::number(own.holds), own.holds > 0 ? measuredLengthText(own.holdP50Ms) : none,
         own.holds + own.allHeldMs() > 0 ? held : none, QString::number(own.waits),
-        own.waits > 0 ? waitedTimeText(own) : none, QString::number(own.refusals) };
+        own.waits > 0 ? waitFigureText(WaitFigure::Time, double(own.waitedMs), own.bound) : none,
+        QString::number(own.refusals), abandonedWaitsText(own) };
+}
+
+QString contentionHeading(const ContentionGroup& group)
+{
+    const ContentionFigures& all = group.figures;
+    const QString total = waitFigureText(WaitFigure::Time, double(all.waitedMs), all.bound);
+
+    // A minimum of the longest wait limits nothing.
+    if (all.bound == WaitBound::AtLeast)
+        return ContentionText::tr("Waits for %1: %2 in total").arg(contentionGroupName(group), total);
+    return ContentionText::tr("Waits for %1: %2 in total, at most %3 at a time")
+        .arg(contentionGroupName(group), total, waitFigureText(WaitFigure::Time, double(all.waitMaxMs), all.bound));
 }
 
 ContentionTable contentionTableOf(const ContentionGroup& group, qsizetype mostClients)
 {
     ContentionTable table;
-    table.heading = ContentionText::tr("Waits for %1: %2 in total, at most %3 at a time")
-                        .arg(tracedKeyText(group.database, group.keyCount == 1 ? group.topKey.key : group.pattern),
-                            waitedTimeText(group.figures), contentionSpanText(group.figures.waitMaxMs));
+    table.heading = contentionHeading(group);
 
     table.rows.append({ ContentionText::tr("CLIENT"), ContentionText::tr("HOLDS"), ContentionText::tr("USUAL"),
         ContentionText::tr("TIME HELD"), ContentionText::tr("WAITS"), ContentionText::tr("WAITED"),
-        ContentionText::tr("REFUSED") });
+        ContentionText::tr("REFUSED"), ContentionText::tr("GAVE UP") });
     for (qsizetype i = 0; i < std::min(group.clients.size(), mostClients); ++i)
         table.rows.append(contentionRow(group.clients[i], group));
 
@@ -95,6 +111,12 @@ ContentionTable contentionTableOf(const ContentionGroup& group, qsizetype mostCl
         table.notes += ContentionText::tr("More clients are not shown.");
     else if (omitted > 0)
         table.notes += ContentionText::tr("%n more clients are not shown.", nullptr, pluralCount(omitted));
+
+    if (const ContentionFigures& all = group.figures; all.bound == WaitBound::AtLeast && all.refusals > 0) {
+        table.notes += ContentionText::tr("Some waiters cannot be told apart, so they may have waited far longer, or "
+                                          "given up. Of all attempts, %1% were refused.")
+                           .arg(contentionPercent(all.refusals, all.refusals + all.holds));
+    }
 
     if (group.cause != ContentionCause::None)
         table.notes += group.explanation + u' ' + group.nextStep;
@@ -136,19 +158,29 @@ QList<ContentionTable> contentionTables(const Contention& contention, bool isFul
     return tables;
 }
 
-QString waitedTimeText(const ContentionFigures& figures)
+QString abandonedWaitsText(const ContentionFigures& figures)
 {
-    QString span = contentionSpanText(figures.waitedMs);
-    if (figures.bound == WaitBound::Exact)
-        return span;
-    return (figures.bound == WaitBound::About ? QStringLiteral("\u2248 ") : QStringLiteral("\u2265 ")) + span;
+    if (!figures.areAbandonedWaitsKnown())
+        return QStringLiteral("?");
+
+    const WaitBound bound = figures.abandonedWaits > 0 ? WaitBound::AtLeast : WaitBound::Exact;
+    return waitFigureText(WaitFigure::Count, double(figures.abandonedWaits), bound);
 }
 
-QStringList contentionRowLines(const ContentionTable& table)
+QStringList contentionRowLines(const ContentionTable& table, int cells)
 {
-    // With the other columns, this fits 80 cells.
-    constexpr int widestClient = 22;
-    return alignedLines(table.rows, widestClient);
+    QStringList whole = alignedLines(table.rows, std::numeric_limits<int>::max());
+    if (cells == 0)
+        return whole;
+
+    int widestLine = 0;
+    int widestName = 0;
+    for (qsizetype i = 0; i < whole.size(); ++i) {
+        widestLine = std::max(widestLine, cellWidth(whole.at(i)));
+        widestName = std::max(widestName, cellWidth(table.rows[i].first()));
+    }
+    const int roomForNames = cells - (widestLine - widestName);
+    return alignedLines(table.rows, std::max(roomForNames, cellWidth(table.rows.first().first())));
 }
 
 QString contentionText(const QList<ContentionTable>& tables, int cells)
@@ -159,7 +191,9 @@ QString contentionText(const QList<ContentionTable>& tables, int cells)
     QString text;
     for (const ContentionTable& table : tables) {
         text += u'\n' + wrap.line({}, table.heading);
-        text += indent + contentionRowLines(table).join(u'\n' + indent) + u'\n';
+        text += indent
+            + contentionRowLines(table, cells == 0 ? 0 : std::max(cells - int(indent.size()), 1)).join(u'\n' + indent)
+            + u'\n';
         for (const QString& note : table.notes)
             text += wrap.line(indent, note);
     }

@@ -14,17 +14,17 @@ namespace lockscope {
 struct ContentionTable {
     QString heading;
     QList<QStringList> rows; ///< the header, and a row for each of the clients that held or waited most
-    QStringList notes; ///< the omitted clients, then the explanation with its next step
+    QStringList notes; ///< the omitted clients and waits, then the explanation with its next step
 };
 
 /// The fields `contention` and `omitted_contention`.
 void writeContention(JsonWriter& json, const Contention& contention);
 /// The groups in which clients waited most. Without `isFull`, only a few groups and clients.
 [[nodiscard]] QList<ContentionTable> contentionTables(const Contention& contention, bool isFull);
-/// `3.9 s`, with a sign for an estimate or a lower bound.
-[[nodiscard]] QString waitedTimeText(const ContentionFigures& figures);
-/// The rows with aligned columns.
-[[nodiscard]] QStringList contentionRowLines(const ContentionTable& table);
+/// `≥ 3`, `0`, or `?` if clients may have given up unseen.
+[[nodiscard]] QString abandonedWaitsText(const ContentionFigures& figures);
+/// The rows with aligned columns. A name that does not fit into `cells` has a line of its own; 0 breaks no line.
+[[nodiscard]] QStringList contentionRowLines(const ContentionTable& table, int cells = 0);
 /// The tables for a terminal that is `cells` wide, each after an empty line; 0 breaks no line.
 [[nodiscard]] QString contentionText(const QList<ContentionTable>& tables, int cells);
 

@@ -64,7 +64,8 @@ QStringList groupCells(const GroupSummary& group)
         name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
     return { name, groupRoleCell(group), count(group.held), count(group.acquisitions), groupSpanCell(group.holdP50Ms),
         longestHoldCell(group), count(group.refusals),
-        group.waitTotalMs > 0 ? groupSpanCell(group.waitTotalMs) : count(group.waitTotalMs) };
+        group.waitTotalMs > 0 ? waitFigureText(WaitFigure::Time, double(group.waitTotalMs), group.waitBound)
+                              : count(group.waitTotalMs) };
 }
 
 } // namespace

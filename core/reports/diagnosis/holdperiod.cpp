@@ -2,48 +2,16 @@
 #include "reports/diagnosis/holdperiod.h"
 
 #include <algorithm>
-#include <cmath>
+#include <vector>
 
 namespace lockscope {
-
-namespace {
-
-/// Counts the holds of one lane by their levels.
-class LaneTally {
-public:
-    void add(qint64 lengthMs, int level)
-    {
-        if (size_t(level) >= m_byLevel.size())
-            m_byLevel.resize(size_t(level) + 1);
-        ++m_byLevel[size_t(level)];
-        ++m_figures.holds;
-        m_figures.heldMs += lengthMs;
-    }
-
-    [[nodiscard]] LaneFigures figures() const
-    {
-        LaneFigures result = m_figures;
-        qint64 shorter = 0;
-        for (size_t level = 0; level < m_byLevel.size() && 2 * shorter < result.holds; ++level) {
-            shorter += m_byLevel[level];
-            result.medianMs = std::llround(std::pow(10, double(level) / holdLevelsPerDecade));
-        }
-        return result;
-    }
-
-private:
-    LaneFigures m_figures;
-    std::vector<quint32> m_byLevel;
-};
-
-} // namespace
 
 HoldPeriod holdPeriod(const HoldChart& chart, const ChartPeriod& period)
 {
     const SummedPeriod summed { period.fromMs, period.untilMs + 1, chart.gaps };
     HoldPeriod result;
     result.period = period;
-    std::vector<LaneTally> lanes(size_t(chart.lanes.size()));
+    std::vector lanes(size_t(chart.lanes.size()), HoldLengths(HoldLengths::Resolution::Fine));
     result.observedMs = summed.observedMs(period.fromMs, std::min(period.untilMs, chart.known.untilMs));
     result.isIncomplete = chart.history->wasPolled;
 
@@ -64,15 +32,15 @@ HoldPeriod holdPeriod(const HoldChart& chart, const ChartPeriod& period)
         result.add(held, summed);
         ++result.byMark[size_t(charted.mark)];
         if (!charted.isTraced)
-            lanes[charted.lane].add(charted.lengthMs, charted.level);
+            lanes[charted.lane].add(charted.lengthMs);
     }
 
     for (const LaneHold& hold : chart.traced) {
         if (period.overlaps(hold.fromMs, hold.fromMs + hold.lengthMs))
-            lanes[hold.lane].add(hold.lengthMs, holdLevelOf(hold.lengthMs));
+            lanes[hold.lane].add(hold.lengthMs);
     }
-    for (const LaneTally& lane : lanes)
-        result.byLane += lane.figures();
+    for (const HoldLengths& lane : lanes)
+        result.byLane += LaneFigures { lane.count(), lane.totalMs(), std::max<qint64>(lane.medianMs(), 0) };
 
     for (const ChartedTtl& ttl : chart.ttls) {
         if (ttl.period.fromMs <= period.untilMs && ttl.period.untilMs >= period.fromMs)

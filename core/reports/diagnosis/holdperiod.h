@@ -10,7 +10,7 @@ namespace lockscope {
 struct LaneFigures {
     qint64 holds = 0;
     qint64 heldMs = 0; ///< the whole lengths of these holds
-    qint64 medianMs = 0; ///< within 1%
+    qint64 medianMs = 0; ///< within 5%
 };
 
 /// The figures of one period of a chart. A value; times are in ms.

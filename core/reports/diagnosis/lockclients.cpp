@@ -2,6 +2,7 @@
 #include "reports/diagnosis/lockclients.h"
 
 #include "assessment/advice/contentioncause.h"
+#include "assessment/advice/contentiontext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
 #include "reports/diagnosis/contentionreport.h"
@@ -33,44 +34,33 @@ ClientRow holderRowOf(const QString& name, qint64 holds, qint64 medianMs, qint64
         share };
 }
 
-/// The name of the client that the explanation is about; empty if it is about a key.
-QString explainedClientOf(const ContentionGroup& group)
+QString waitTimeCell(qint64 ms, const ContentionFigures& figures)
 {
-    if (group.cause != ContentionCause::SlowClient && group.cause != ContentionCause::NoPause)
-        return {};
-
-    // One name can be a part of another, as 10.0.0.1 is of 10.0.0.12.
-    QString longest;
-    for (const ContentionClient& client : group.clients) {
-        if (const QString name = client.name(); name.size() > longest.size() && group.explanation.contains(name))
-            longest = name;
-    }
-    return longest;
+    return figures.waits > 0 ? waitFigureText(WaitFigure::Time, double(ms), figures.bound) : noClientFigure.toString();
 }
 
-ClientList tracedClientList(const ContentionGroup& group, qint64 durationMs, qsizetype mostRows, ClientNamer& namer)
+ClientList tracedClientList(const ContentionGroup& group, const Contention& all, qsizetype mostRows, ClientNamer& namer)
 {
     ClientList list;
-    const QString explained = explainedClientOf(group);
     for (const QList<ContentionClient> shown = group.clients.mid(0, mostRows); const ContentionClient& client : shown) {
         const ContentionFigures& own = client.figures;
         ClientRow row = holderRowOf(
             namer.nameOf(client.name()), own.holds, own.holdP50Ms, own.allHeldMs(), group.figures.allHeldMs());
-        row.cells += own.waits > 0 ? waitedTimeText(own) : noClientFigure.toString();
-        row.cells += own.waits > 0 ? measuredLengthText(own.waitMaxMs) : noClientFigure.toString();
+        row.cells << waitTimeCell(own.waitedMs, own) << waitTimeCell(own.waitMaxMs, own);
         row.cells += own.refusals > 0
-            ? measuredRateText(1000 * double(own.refusals) / double(std::max<qint64>(durationMs, 1)))
+            ? measuredRateText(1000 * double(own.refusals) / double(std::max<qint64>(all.durationMs, 1)))
             : noClientFigure.toString();
-        row.isSlow = group.cause == ContentionCause::SlowClient && client.name() == explained;
+        row.cells += abandonedWaitsText(own);
+        row.isSlow = group.cause == ContentionCause::SlowClient && list.rows.size() == group.culprit;
         list.rows += row;
     }
 
-    if (group.cause != ContentionCause::None)
-        list.explanation = group.explanation + u' ' + group.nextStep;
-    if (!explained.isEmpty())
-        list.explanation.replace(explained, namer.nameOf(explained));
+    if (group.cause != ContentionCause::None) {
+        const QString culprit = group.culprit < 0 ? QString() : namer.nameOf(group.clients[group.culprit].name());
+        list.explanation = contentionExplanation(group, all, culprit) + u' ' + group.nextStep;
+    }
 
-    const QString locks = tracedKeyText(group.database, group.keyCount == 1 ? group.topKey.key : group.pattern);
+    const QString locks = contentionGroupName(group);
     list.notes += group.keyCount == 1
         ? LockClientsText::tr("Clients of %1.").arg(locks)
         : LockClientsText::tr("Clients of %1 keys in %2.").arg(QLocale().toString(group.keyCount), locks);
@@ -194,9 +184,10 @@ LockClients tracedLockClients(
 {
     LockClients clients;
     clients.period = { trace.startedMs, trace.startedMs + trace.durationMs };
-    const QList<ContentionGroup> groups = contentionGroupsOf(explainedContention(trace, problems), locks);
+    const Contention contention = explainedContention(trace, problems);
+    const QList<ContentionGroup> groups = contentionGroupsOf(contention, locks);
     for (const ContentionGroup& group : groups)
-        clients.lists += tracedClientList(group, trace.durationMs, locks.isEverything() ? 5 : 20, namer);
+        clients.lists += tracedClientList(group, contention, locks.isEverything() ? 5 : 20, namer);
     if (locks.isEverything())
         return clients;
 
@@ -209,7 +200,8 @@ LockClients tracedLockClients(
                                                             : std::exchange(clients.lists.first().explanation, {});
 
     // Shorter work does not help a holder that waits for another lock.
-    const bool namesNobody = first.cause == ContentionCause::None || first.cause == ContentionCause::AlwaysHeld;
+    const bool namesNobody = first.cause == ContentionCause::None || first.cause == ContentionCause::AlwaysHeld
+        || first.cause == ContentionCause::OftenHeld || first.cause == ContentionCause::SlowHolds;
     if (namesNobody && !blockedHolder.isEmpty())
         clients.sentence = blockedHolder;
 
@@ -220,8 +212,10 @@ LockClients tracedLockClients(
         clients.waited = LockClientsText::tr("no wait seen in %1").arg(measuredLengthText(trace.durationMs));
     } else if (hasOnlyTheseLocks) {
         clients.waited
-            = LockClientsText::tr("%1 in %2").arg(waitedTimeText(first.figures), measuredLengthText(trace.durationMs));
-        clients.longestWait = LockClientsText::tr("longest %1").arg(measuredLengthText(first.figures.waitMaxMs));
+            = LockClientsText::tr("%1 in %2")
+                  .arg(waitTimeCell(first.figures.waitedMs, first.figures), measuredLengthText(trace.durationMs));
+        clients.longestWait
+            = LockClientsText::tr("longest %1").arg(waitTimeCell(first.figures.waitMaxMs, first.figures));
     }
     return clients;
 }

@@ -29,9 +29,9 @@ private:
 };
 
 struct ClientRow {
-    enum Column : quint8 { Name, Holds, Median, TimeHeld, Waited, LongestWait, Refusals, columnCount };
+    enum Column : quint8 { Name, Holds, Median, TimeHeld, Waited, LongestWait, Refusals, GaveUp, columnCount };
 
-    QStringList cells {}; ///< by Column; tokens say nothing about the last three
+    QStringList cells {}; ///< by Column; tokens say nothing about the last four
     double heldShare = 0; ///< of the time for which any client held the locks
     bool isSlow = false; ///< the explanation names this client as the slow one
 };

@@ -217,7 +217,8 @@ void KeyTrace::tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) 
 
     const quint64 id = hold.clientId ? *hold.clientId : tally.admit(hold.peers.latest());
     const qint64 sinceUs = std::max(hold.sinceUs, m_startUs);
-    tally.addHold(id, sinceUs, std::min(endUs, hold.expiresUs) - sinceUs, !hold.clientId);
+    const TracePeer* acquirer = hold.peers.all().empty() ? nullptr : hold.peers.all().front().get();
+    tally.addHold(id, sinceUs, std::min(endUs, hold.expiresUs) - sinceUs, !hold.clientId, acquirer);
 }
 
 /// A client releases a hold that the trace has not seen begin.

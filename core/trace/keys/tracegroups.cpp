@@ -54,6 +54,8 @@ TracedGroup& TraceGroups::addPast(qint32 database, const QByteArray& key, const 
 
     TracedGroup& group = groupOf(database, pattern);
     group.add(pastTotalsOf(trace, waits));
+    for (const auto& [id, client] : tally.clients())
+        group.waitBound = std::max(group.waitBound, client.sums.bound);
     return group;
 }
 

@@ -19,6 +19,7 @@ constexpr qsizetype mostListedContention = 100;
 constexpr qsizetype mostSummedGroups = 2000;
 constexpr qsizetype mostSummedClientsOfGroup = 1024;
 constexpr qint64 mostSummedClients = 16'384;
+constexpr qint64 mostSummedOwners = 8192;
 
 TracedClient withHostName(TracedClient client, const HostNames& names)
 {
@@ -32,6 +33,30 @@ ContentionClient contentionClientOf(const TracedClient& who, const ClientSums& s
         sums.fastRetries > 0 ? traceSecond / std::max<qint64>(sums.fastRetryUs, 1) : 0,
         sums.causedWaitUs / traceMillisecond };
 }
+
+/// `sums` are those of all clients of the key, and `holder` those of the client with the most holds.
+ContendedKey contendedKeyOf(
+    const ContentionSums::KeyTraits& traits, const KeyTally& tally, const ClientSums& sums, const ClientSums& holder)
+{
+    return { .key = traits.key,
+        .waitedMs = sums.waits.totalUs / traceMillisecond,
+        .heldMs = sums.allHeldUs() / traceMillisecond,
+        .freeWhileWaitingMs = tally.freeWhileWaitingUs() / traceMillisecond,
+        .retryMs = tally.retryPauseUs() / traceMillisecond,
+        .isExclusive = traits.isExclusive,
+        .holds = sums.holds.count(),
+        .waits = sums.waits.count,
+        .abandonedWaits = sums.abandonedWaits,
+        .frequentHolder = { .holds = holder.holds.count(),
+            .repeats = holder.repeats,
+            .heldMs = holder.holds.totalMs(),
+            .waitedMs = holder.waits.totalUs / traceMillisecond,
+            .waits = holder.waits.count } };
+}
+
+/// Clients with the same identity share a row.
+using ClientIdentity = std::tuple<QByteArray, QByteArray, QString>;
+ClientIdentity clientIdentityOf(const TracedClient& who) { return { who.ip(), who.name, who.process }; }
 
 /// Whether the address stands for clients elsewhere, whatever their commands.
 bool isRelayAddress(const TracedClient& client, const HostNames& names)
@@ -60,12 +85,13 @@ std::pair<qint64, qint64> ContentionSums::Group::weight() const
     return { all.waits.totalUs, all.refusals + all.holds.count() };
 }
 
-void ContentionSums::Group::offerTopKey(const ContendedKey& key, bool isThrottleKey)
+void ContentionSums::Group::offerTopKey(const ContendedKey& key, quint64 holderId, bool isThrottleKey)
 {
     const bool isAhead
         = std::tie(key.waitedMs, key.heldMs, topKey.key) > std::tie(topKey.waitedMs, topKey.heldMs, key.key);
     if (topKey.key.isEmpty() || isAhead) {
         topKey = key;
+        frequentHolderId = holderId;
         isThrottle = isThrottleKey;
     }
 }
@@ -115,39 +141,35 @@ void ContentionSums::add(const KeyTraits& traits, const KeyTally& tally)
         return;
 
     Group& group = m_groups[{ traits.database, traits.pattern }];
-    ContendedKey key { traits.key, 0, 0, tally.freeWhileWaitingUs() / traceMillisecond,
-        tally.retryPauseUs() / traceMillisecond, traits.isExclusive };
-    qint64 waitedUs = 0;
-    qint64 heldUs = 0;
+    ClientSums ofKey;
     for (const auto& [id, client] : tally.clients()) {
-        waitedUs += client.sums.waits.totalUs;
-        heldUs += client.sums.allHeldUs();
+        ofKey.bound = std::max(ofKey.bound, client.sums.bound);
+        if (!client.sums.isEmpty())
+            ofKey.add(client.sums);
     }
+    group.all.add(ofKey);
 
-    bool isUsed = false;
     QHash<quint64, quint64> summedIds;
     for (const auto& [id, client] : tally.clients()) {
         const ClientSums& sums = client.sums;
-        group.all.bound = std::max(group.all.bound, sums.bound);
-        if (sums.isEmpty())
-            continue;
-
-        const double share = double(sums.allHeldUs()) / double(std::max<qint64>(heldUs, 1));
-        if (client.peer)
-            summedIds[id] = addClient(group, id, client, qint64(share * double(waitedUs - sums.waits.totalUs)));
-        else
+        if (!client.peer)
             group.hasMoreClients = group.hasMoreClients || sums.holds.count() + sums.refusals > 0;
-
-        group.all.add(sums);
-        isUsed = isUsed || sums.holds.count() + sums.refusals + sums.waits.count > 0;
+        else if (!sums.isEmpty())
+            summedIds[id] = addClient(group, id, client, ofKey.waitedUsDuring(sums.allHeldUs()));
     }
 
-    key.waitedMs = waitedUs / traceMillisecond;
-    key.heldMs = heldUs / traceMillisecond;
-    if (isUsed) {
+    if (ofKey.holds.count() + ofKey.refusals + ofKey.waits.count > 0) {
         ++group.keyCount;
         group.holds.add(traits.key, tally.holdLog(), summedIds, m_holdRoom);
-        group.offerTopKey(key, traits.isThrottle);
+
+        m_ownerCount -= group.owners.ownerCount();
+        group.owners.addKey(traits.key, ofKey, tally.connections(), summedIds);
+        m_ownerCount += group.owners.ownerCount();
+
+        const auto holder = std::ranges::max_element(
+            tally.clients(), {}, [](const auto& client) { return client.second.sums.holds.count(); });
+        group.offerTopKey(contendedKeyOf(traits, tally, ofKey, holder->second.sums), summedIds.value(holder->first),
+            traits.isThrottle);
     }
     limitSize();
 }
@@ -166,10 +188,12 @@ void ContentionSums::merge(const ContentionSums& other, bool hasSameLocks, qint6
 
         group.all.add(entry->all);
         group.holds.merge(entry->holds, clockOffsetMs);
+        group.owners.merge(entry->owners);
+        m_ownerCount += entry->owners.ownerCount();
         group.keyCount += entry->keyCount;
         group.hasMoreClients = group.hasMoreClients || entry->hasMoreClients;
         if (entry->keyCount > 0)
-            group.offerTopKey(entry->topKey, entry->isThrottle);
+            group.offerTopKey(entry->topKey, entry->frequentHolderId, entry->isThrottle);
         for (auto more = entry->clients.cbegin(); more != entry->clients.cend(); ++more) {
             if (Client* client = clientOf(group, more.key())) {
                 client->who = more->who;
@@ -195,9 +219,23 @@ QList<ContentionSums::Place> ContentionSums::rankedPlaces() const
     return places;
 }
 
+/// Only the groups that matter most keep their keys and connections, in half of the room.
+void ContentionSums::limitOwners()
+{
+    m_ownerCount = 0;
+    for (const QList<Place> places = rankedPlaces(); const Place& place : places) {
+        OwnerHolds& owners = m_groups[place].owners;
+        if (m_ownerCount + owners.ownerCount() > mostSummedOwners / 2)
+            owners.omitOwners();
+        m_ownerCount += owners.ownerCount();
+    }
+}
+
 /// Drops the groups that matter least, until half of the room is free.
 void ContentionSums::limitSize()
 {
+    if (m_ownerCount > mostSummedOwners)
+        limitOwners();
     if (m_groups.size() <= mostSummedGroups && m_clientCount <= mostSummedClients)
         return;
 
@@ -237,6 +275,36 @@ QHash<quint64, TracedClient> ContentionSums::shownClients(const Group& group)
     return shown;
 }
 
+void ContentionSums::describeHolders(
+    ContentionGroup& described, const Group& group, const QHash<quint64, TracedClient>& shown)
+{
+    std::map<ClientIdentity, qsizetype> listed;
+    for (qsizetype row = 0; row < described.clients.size(); ++row)
+        listed[clientIdentityOf(described.clients.at(row).who)] = row;
+
+    QHash<quint64, qsizetype> rows;
+    HoldOwners clients { QList<HoldOwner>(described.clients.size()) };
+    for (auto client = group.clients.cbegin(); client != group.clients.cend(); ++client) {
+        const auto row = listed.find(clientIdentityOf(shown.value(client.key())));
+        if (row == listed.end()) {
+            ++clients.omitted;
+            continue;
+        }
+
+        HoldOwner& owner = clients.listed[row->second];
+        owner.client = rows[client.key()] = row->second;
+        owner.lengths.add(client->sums.holds);
+        owner.waitedUs += client->sums.causedWaitUs;
+    }
+
+    GroupHolds holds = group.owners.result(rows);
+    holds.lengths = group.all.holds;
+    holds.waitedUs = group.all.waits.totalUs;
+    holds.clients = clients;
+    described.slowHolds = slowHoldsOf(holds);
+    described.topKey.frequentHolder.client = rows.value(group.frequentHolderId, -1);
+}
+
 ContentionGroup ContentionSums::describe(const Place& place, const Group& group, const HostNames& names)
 {
     ContentionGroup described;
@@ -248,9 +316,9 @@ ContentionGroup ContentionSums::describe(const Place& place, const Group& group,
     described.figures = group.all.figures();
 
     QHash<quint64, TracedClient> holders = shownClients(group);
-    std::map<std::tuple<QByteArray, QByteArray, QString>, Client> rows;
+    std::map<ClientIdentity, Client> rows;
     for (auto holder = holders.begin(); holder != holders.end(); ++holder) {
-        Client& row = rows[{ holder->ip(), holder->name, holder->process }];
+        Client& row = rows[clientIdentityOf(*holder)];
         row.who = *holder = withHostName(*holder, names);
         row.sums.add(group.clients.constFind(holder.key())->sums);
     }
@@ -276,6 +344,9 @@ ContentionGroup ContentionSums::describe(const Place& place, const Group& group,
     }
     std::stable_sort(described.hosts.begin(), described.hosts.end(),
         [](const auto& a, const auto& b) { return a.figures.waitedMs > b.figures.waitedMs; });
+
+    if (group.all.waits.totalUs > 0)
+        describeHolders(described, group, holders);
     return described;
 }
 

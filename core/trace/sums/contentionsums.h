@@ -3,6 +3,7 @@
 
 #include "trace/sums/clientsums.h"
 #include "trace/sums/holdlog.h"
+#include "trace/sums/ownerholds.h"
 
 #include <QHash>
 
@@ -43,14 +44,16 @@ private:
         ClientSums all;
         QHash<quint64, Client> clients;
         HoldLog holds;
+        OwnerHolds owners;
         ContendedKey topKey;
+        quint64 frequentHolderId = 0; ///< of the top key
         qint64 keyCount = 0;
         bool isThrottle = false;
         bool hasMoreClients = false;
 
         /// Greater for a group that matters more.
         [[nodiscard]] std::pair<qint64, qint64> weight() const;
-        void offerTopKey(const ContendedKey& key, bool isThrottleKey);
+        void offerTopKey(const ContendedKey& key, quint64 holderId, bool isThrottleKey);
     };
 
     /// Null if the group has no room for another client.
@@ -58,14 +61,19 @@ private:
     /// Returns the id under which the group knows the client.
     quint64 addClient(Group& group, quint64 id, const TalliedClient& tallied, qint64 causedWaitUs);
     void limitSize();
+    void limitOwners();
     [[nodiscard]] QList<TracedClient> processes(const HostNames& names) const;
     [[nodiscard]] QList<Place> rankedPlaces() const;
     /// By id.
     [[nodiscard]] static QHash<quint64, TracedClient> shownClients(const Group& group);
+    /// Sets the slow holds and the frequent holder of a group whose clients are listed. `shown`: see shownClients().
+    static void describeHolders(
+        ContentionGroup& described, const Group& group, const QHash<quint64, TracedClient>& shown);
     [[nodiscard]] static ContentionGroup describe(const Place& place, const Group& group, const HostNames& names);
 
     QHash<Place, Group> m_groups;
     qint64 m_clientCount = 0; // of all groups
+    qint64 m_ownerCount = 0; // at least that of all groups
     qint64 m_droppedGroups = 0;
     qsizetype m_holdRoom = 200'000; // see HoldLog::add()
 };

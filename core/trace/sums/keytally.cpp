@@ -83,7 +83,7 @@ quint64 KeyTally::admit(const PeerRef& peer)
     return id;
 }
 
-void KeyTally::addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier)
+void KeyTally::addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier, const TracePeer* acquirer)
 {
     ClientSums& sums = client(id).sums;
     lengthUs = std::max<qint64>(lengthUs, 0);
@@ -94,7 +94,8 @@ void KeyTally::addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarli
 
     client(id).habit.noteHoldEnd(lengthUs);
     m_holdBytes -= std::min(m_holdBytes, sums.holds.approximateBytes());
-    sums.holds.add(lengthUs);
+    sums.holds.addUs(lengthUs);
+    sums.repeats += m_sequence.add(id, acquirer, sinceUs, lengthUs) ? 1 : 0;
     m_holdBytes += sums.holds.approximateBytes();
 }
 
@@ -237,7 +238,7 @@ size_t KeyTally::approximateBytes() const
 {
     // A client keeps one connection alive that the peer table would otherwise drop.
     return m_clients.size() * (sizeof(TalliedClient) + sizeof(TracePeer) / 2) + m_holdBytes
-        + m_holdLog.approximateBytes() + m_freePeriods.capacity() * sizeof(Period)
+        + m_holdLog.approximateBytes() + connections().approximateBytes() + m_freePeriods.capacity() * sizeof(Period)
         + m_abandonedWaits.capacity() * sizeof(AbandonedWait);
 }
 

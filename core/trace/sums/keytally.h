@@ -3,6 +3,7 @@
 
 #include "trace/sums/clientsums.h"
 #include "trace/sums/holdlog.h"
+#include "trace/sums/holdsequence.h"
 #include "trace/sums/retryhabit.h"
 
 #include <map>
@@ -65,7 +66,7 @@ public:
     [[nodiscard]] TalliedClient& client(quint64 id) { return m_clients[id]; }
 
     /// `isEarlier`: the hold began before the trace.
-    void addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier);
+    void addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier, const TracePeer* acquirer = nullptr);
     void addRefusals(quint64 id, qint64 count);
     /// Withdraws refusals of this client, or of others if it has too few. Without an id, of the latest to be refused.
     void retractRefusals(qint64 count, std::optional<quint64> id = {});
@@ -87,6 +88,7 @@ public:
     [[nodiscard]] bool hasAbandonedWaits() const { return m_hasAbandonedWaits; }
     [[nodiscard]] const std::map<quint64, TalliedClient>& clients() const { return m_clients; }
     [[nodiscard]] const HoldLog::OfKey& holdLog() const { return m_holdLog; }
+    [[nodiscard]] const HeaviestHolders& connections() const { return m_sequence.connections(); }
     [[nodiscard]] PeriodSum waits() const;
     [[nodiscard]] qint64 freeWhileWaitingUs() const { return m_freeWhileWaitingUs; }
     /// The mean pause of the waiters, once settled; 0 if most of them sleep until a notification.
@@ -110,6 +112,7 @@ private:
 
     std::map<quint64, TalliedClient> m_clients;
     HoldLog::OfKey m_holdLog;
+    HoldSequence m_sequence;
     std::vector<Period> m_freePeriods; // the latest, as far as no wait has covered them
     std::vector<AbandonedWait> m_abandonedWaits;
     std::vector<qint64> m_sleeps; // the latest

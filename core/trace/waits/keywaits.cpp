@@ -53,6 +53,12 @@ void KeyWaits::addRefusals(quint64 clientId, qint64 count)
     tally().addRefusals(clientId, count);
 }
 
+void KeyWaits::addDeparture(quint64 clientId, qint64 waitedUs)
+{
+    m_departures.add(waitedUs);
+    ++tally().client(clientId).sums.abandonedWaits;
+}
+
 void KeyWaits::retractFailure(std::optional<quint64> clientId)
 {
     m_failedAttempts = std::max<qint64>(m_failedAttempts - 1, 0);
@@ -113,7 +119,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
         wait.parkedUntilUs > nowUs };
     const bool wasAsleep = wait.attempts == 1 || wait.lastGapUs > slowestPromptRetryUs;
     if (!trail.token.isUnique && nowUs - trail.lastUs > slowestTracedRetryUs && hasDeparted(trail, nowUs))
-        m_departures.add(trail.lastUs - trail.sinceUs);
+        addDeparture(trail.clientId, trail.lastUs - trail.sinceUs);
     // A client that skips its turn stays a waiter of a hold that keeps refusing it.
     if (!retry.isSameHold && !wait.sleeps && retry.pauseUs >= longestPollingPauseUs && client.skipsTurns())
         wait.attempts = 0;
@@ -217,7 +223,7 @@ qint64 KeyWaits::endWait(const PeerRef& peer, const TokenFacts& offered, qint64 
     if (trail) {
         // A process that has one token for all its requests acquires the lock for a later one.
         if (!token.isUnique && timeUs - trail->lastUs > slowestTracedRetryUs && hasDeparted(*trail, timeUs))
-            m_departures.add(trail->lastUs - trail->sinceUs);
+            addDeparture(trail->clientId, trail->lastUs - trail->sinceUs);
         m_trails.erase(foundTrail);
     }
     if (!wait)
@@ -234,6 +240,11 @@ void KeyWaits::addOpenWaits(KeyTally& copy, qint64 nowUs, std::span<const Traced
     for (const auto& [id, wait] : m_waits)
         m_meter.addOpenWait(copy, wait, presentWaits.contains(&wait), nowUs);
     m_polls.addOpenWaits(copy, nowUs, presentWaits);
+
+    for (const auto& [id, trail] : m_trails) {
+        if (hasDeparted(trail, nowUs))
+            ++copy.client(trail.clientId).sums.abandonedWaits;
+    }
 }
 
 const TokenTrail* KeyWaits::trail(quint64 tokenId) const
@@ -395,7 +406,7 @@ bool KeyWaits::unpark(const PeerRef& peer, qint64 nowUs)
 
         // Redisson unsubscribes after it has acquired the lock. Other clients unsubscribe before they try again.
         if (wait->parkedOn == peer && isThread && nowUs - wait->sinceUs > sameTimestampUs)
-            m_departures.add(nowUs - wait->sinceUs);
+            addDeparture(wait->clientId, nowUs - wait->sinceUs);
         wait->end();
     }
     return m_departures.count > before;

@@ -106,6 +106,7 @@ private:
 
     TokenTrail& trailOf(const PeerRef& peer, const TokenFacts& token, qint64 nowUs);
     void addRefusals(quint64 clientId, qint64 count);
+    void addDeparture(quint64 clientId, qint64 waitedUs);
     void measureRetry(TracedWait& wait, TokenTrail& trail, const LockEffect& effect, Failure& failure);
     void measureRhythm(quint64 host, qint64 nowUs);
     [[nodiscard]] bool hasDeparted(const TokenTrail& trail, qint64 nowUs) const;

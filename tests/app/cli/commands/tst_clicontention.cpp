@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/buildpaths.h"
 #include "support/tracefixture.h"
+#include "support/writtenrecording.h"
 
+#include <QDateTime>
+#include <QDir>
 #include <QFile>
 #include <QJsonDocument>
 #include <QUuid>
@@ -59,6 +62,7 @@ class CliContentionTest : public QObject {
 private Q_SLOTS:
     void traceAndDiagnoseNameTheSlowClient_data();
     void traceAndDiagnoseNameTheSlowClient();
+    void aRecordedSlowdownLeadsTheDiagnosis();
 };
 
 void CliContentionTest::traceAndDiagnoseNameTheSlowClient_data()
@@ -82,6 +86,9 @@ void CliContentionTest::traceAndDiagnoseNameTheSlowClient()
     QVERIFY2(result.out.contains("Waits for lock:stock") && result.out.contains("quick (127.0.0.1)")
             && result.out.contains("slow (127.0.0.1) holds the lock far longer"),
         result.out.constData());
+    QVERIFY2(
+        result.out.startsWith("On lock:stock, slow (127.0.0.1) holds") && !result.out.contains("No problems found"),
+        result.out.constData());
 
     QFile report(file);
     QVERIFY(report.open(QIODevice::ReadOnly));
@@ -90,6 +97,35 @@ void CliContentionTest::traceAndDiagnoseNameTheSlowClient()
     QCOMPARE(group[u"cause"].toString(), u"slow_client");
     QCOMPARE(group[u"hosts"][0][u"host"].toString(), u"127.0.0.1");
     QVERIFY(group[u"waited_ms"].toInt() > 0 && group[u"hosts"][0][u"holds"] == group[u"holds"]);
+}
+
+void CliContentionTest::aRecordedSlowdownLeadsTheDiagnosis()
+{
+    TraceFixture fixture(cliPath());
+    const auto run = [&fixture](const QString& line) { return fixture.cli.run(line.split(u' ')); };
+
+    // A recorder chooses the place of the file.
+    QCOMPARE(run(QStringLiteral("record --duration 1s")).status, 0);
+    const QDir folder(fixture.cli.path(QStringLiteral("data/lockscope/recordings")));
+    const QString file = folder.filePath(folder.entryList({ QStringLiteral("*.lockrec") }).value(0));
+    QVERIFY(QFile::remove(file));
+    {
+        // The slowdown ended over three minutes ago.
+        WrittenRecording recording(file, QDateTime::currentMSecsSinceEpoch() - 300'000);
+        for (int hold = 0; hold < 600; ++hold) {
+            recording.hold("lock:stock", hold >= 300 && hold < 330 ? 700 : 10);
+            recording.wait(90);
+        }
+    }
+
+    const CliResult recent = run(QStringLiteral("diagnose --no-trace --duration 1s --since 10m --fail-on-findings"));
+    QVERIFY2(recent.out.startsWith("Holds of lock:stock took 700 ms instead of 10 ms from "), recent.out.constData());
+    QCOMPARE(recent.status, 0);
+
+    for (const char* options : { "--since 2m", "lock:other" }) {
+        const CliResult other = run(u"diagnose --no-trace --duration 1s " + QString::fromLatin1(options));
+        QVERIFY2(other.status == 0 && !other.out.contains("700 ms"), other.out.constData());
+    }
 }
 
 QTEST_GUILESS_MAIN(CliContentionTest)
