@@ -725,23 +725,23 @@
     </message>
     <message numerus="yes">
         <source>%n more keys are also slow.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n more key is also slow.</numerusform>
+            <numerusform>%n more keys are also slow.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n more clients are also slow.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n more client is also slow.</numerusform>
+            <numerusform>%n more clients are also slow.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n more connections are also slow.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n more connection is also slow.</numerusform>
+            <numerusform>%n more connections are also slow.</numerusform>
         </translation>
     </message>
 </context>

@@ -2654,6 +2654,102 @@
     </message>
 </context>
 <context>
+    <name>lockscope::AnswerLine</name>
+    <message>
+        <source>Slower than usual</source>
+        <translation>比平时慢</translation>
+    </message>
+    <message>
+        <source>Clients wait</source>
+        <translation>客户端在等待</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %Ln clients are waiting for %1.</source>
+        <translation>
+            <numerusform>至少有 %Ln 个客户端在等待 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Quiet</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>%1 has not been acquired since %2.</source>
+        <translation>%1 自 %2 起未被获取过。</translation>
+    </message>
+    <message>
+        <source>The trace has found why clients waited for %1.</source>
+        <translation>追踪已找到客户端等待 %1 的原因。</translation>
+    </message>
+    <message>
+        <source>Clients waited</source>
+        <translation>曾有客户端等待</translation>
+    </message>
+    <message>
+        <source>Problems may be missed.</source>
+        <translation>可能遗漏问题。</translation>
+    </message>
+    <message>
+        <source>Problems may be missed: %1.</source>
+        <translation>可能遗漏问题：%1。</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>No activity</source>
+        <translation>无活动</translation>
+    </message>
+    <message>
+        <source>Diagnose also looks for deadlocks and waiting clients.</source>
+        <translation>诊断还会查找死锁和等待中的客户端。</translation>
+    </message>
+    <message>
+        <source>No current problems</source>
+        <translation>当前没有问题</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Stop the trace</source>
+        <translation>停止追踪</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>findings</comment>
+        <translation>
+            <numerusform>还有 %Ln 条</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Tracing, %1 of %2 s</source>
+        <translation>正在追踪，%1/%2 秒</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::ArmDialog</name>
     <message>
         <source>&amp;Cancel</source>
@@ -4152,10 +4248,6 @@
         <translation>请检查持有者是否仍在运行。如果已不再运行，请释放该锁。</translation>
     </message>
     <message>
-        <source>Check that notifications reach the waiters, especially through a proxy. If they poll, shorten their retry interval.</source>
-        <translation>请检查通知能否到达等待者，尤其是经过代理时。如果等待者采用轮询，请缩短重试间隔。</translation>
-    </message>
-    <message>
         <source>Its value is probably at least %1 old (unproven).</source>
         <translation>该键保持此值可能已至少 %1（未经证实）。</translation>
     </message>
@@ -4325,6 +4417,14 @@
     <message>
         <source>The observation was too short to tell whether %1 is stuck. Clients seemed to wait for that lock, and it was not released</source>
         <translation>观察时间太短，无法判断 %1 是否卡住。似乎有客户端在等待该锁，且该锁未被释放</translation>
+    </message>
+    <message>
+        <source>Check that notifications reach the waiters, especially through a proxy. If they poll, shorten their retry interval and allow more attempts.</source>
+        <translation>请检查通知能否到达等待者，尤其是经过代理时。如果等待者采用轮询，请缩短重试间隔并增加尝试次数。</translation>
+    </message>
+    <message>
+        <source>The result is incomplete.</source>
+        <translation>结果不完整。</translation>
     </message>
 </context>
 <context>
@@ -9995,6 +10095,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Refusals</source>
         <translation>被拒次数</translation>
     </message>
+    <message>
+        <source>Gave up</source>
+        <translation>已放弃</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -11174,10 +11278,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 在客户端等待时经常处于空闲状态，占跟踪时间的 %2%，因为客户端每 %3 才重试一次。</translation>
     </message>
     <message>
-        <source>Shorten the retry interval, or use a lock that notifies its waiters.</source>
-        <translation>请缩短重试间隔，或使用会通知等待者的锁。</translation>
-    </message>
-    <message>
         <source>Waits for %1: %2 in total, at most %3 at a time</source>
         <translation>%1 的等待：共 %2，单次最长 %3</translation>
     </message>
@@ -11268,6 +11368,92 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Holds of other or unknown clients: %1.</source>
         <translation>其他或未知客户端的持有次数：%1。</translation>
+    </message>
+    <message>
+        <source>%1 has a slow connection (port %2): %3 of its holds took %4 instead of %5.</source>
+        <translation>%1 有一个较慢的连接（端口 %2）：其 %3 次持有耗时 %4，而通常为 %5。</translation>
+    </message>
+    <message>
+        <source>%1 has far more slow holds than the other clients: %2 of its %3 holds took %4 instead of %5.</source>
+        <translation>%1 的慢持有远多于其他客户端：其 %3 次持有中有 %2 次耗时 %4，而通常为 %5。</translation>
+    </message>
+    <message>
+        <source>%1 is held far longer than the other keys of its group: %2 of its holds took %3 instead of %4.</source>
+        <translation>%1 的持有时间远长于同组的其他键：其 %2 次持有耗时 %3，而通常为 %4。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more keys are also slow.</source>
+        <translation>
+            <numerusform>另有 %n 个键也很慢。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more clients are also slow.</source>
+        <translation>
+            <numerusform>另有 %n 个客户端也很慢。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more connections are also slow.</source>
+        <translation>
+            <numerusform>另有 %n 个连接也很慢。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 holds took %3 instead of %4, and the trace cannot attribute that to a key, client or connection.</source>
+        <translation>%2 次持有中有 %1 次耗时 %3，而通常为 %4；跟踪无法将其归因于某个键、客户端或连接。</translation>
+    </message>
+    <message>
+        <source>%1 passes the other clients over: it acquires %2 again right after each release, and had %3 of %4 holds, while the others waited for %5 in total.</source>
+        <translation>%1 使其他客户端得不到锁：它每次释放后立即再次获取 %2，占 %4 次持有中的 %3 次，而其他客户端共等待了 %5。</translation>
+    </message>
+    <message>
+        <source>%1 is nearly always held: for %2% of the trace, and %3% of the attempts were refused.</source>
+        <translation>%1 几乎一直被持有：占跟踪时间的 %2%，且 %3% 的尝试被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is often held: for %2% of the trace, and %3% of the attempts were refused.</source>
+        <translation>%1 经常被持有：占跟踪时间的 %2%，且 %3% 的尝试被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is often held: for %2% of the trace, while on average %3 clients waited.</source>
+        <translation>%1 经常被持有：占跟踪时间的 %2%，平均有 %3 个客户端在等待。</translation>
+    </message>
+    <message>
+        <source>Find the process that uses that port, and check what it does while it holds the lock.</source>
+        <translation>请找到使用该端口的进程，并检查它在持有锁期间做了什么。</translation>
+    </message>
+    <message>
+        <source>Check why the work under that key takes longer.</source>
+        <translation>请检查该键下的工作为何耗时更长。</translation>
+    </message>
+    <message>
+        <source>Make that client pause between its holds, or use a fair lock.</source>
+        <translation>请让该客户端在两次持有之间暂停，或使用公平锁。</translation>
+    </message>
+    <message>
+        <source>Look for a code path or a dependency that is sometimes slow under the lock. To rule out a single worker, give each process its own client name.</source>
+        <translation>请查找持有锁期间偶尔变慢的代码路径或依赖。若要排除单个工作进程，请为每个进程设置各自的客户端名称。</translation>
+    </message>
+    <message>
+        <source>Shorten the retry interval and allow more attempts, because some libraries give up after a fixed number. Or use a lock that notifies its waiters.</source>
+        <translation>请缩短重试间隔并增加尝试次数，因为有些锁组件在固定次数后会放弃。也可以使用会通知等待者的锁。</translation>
+    </message>
+    <message>
+        <source>On %1, %2</source>
+        <translation>在 %1 上，%2</translation>
+    </message>
+    <message>
+        <source>Waits for %1: %2 in total</source>
+        <translation>%1 的等待：共 %2</translation>
+    </message>
+    <message>
+        <source>GAVE UP</source>
+        <translation>已放弃</translation>
+    </message>
+    <message>
+        <source>Some waiters cannot be told apart, so they may have waited far longer, or given up. Of all attempts, %1% were refused.</source>
+        <translation>部分等待者无法区分，因此它们可能等待了更久，或已经放弃。所有尝试中有 %1% 被拒绝。</translation>
     </message>
 </context>
 <context>
@@ -11616,6 +11802,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The selected hold was not found in the lock list.</source>
         <translation>锁列表中未找到所选的持有。</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::DiagnoseQuestion</name>
+    <message>
+        <source>Diagnose</source>
+        <translation>诊断</translation>
     </message>
 </context>
 <context>
@@ -13947,6 +14140,13 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>contact the holder</source>
         <translation>请联系持有者</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::FactRows</name>
+    <message>
+        <source>as of %1</source>
+        <translation>%1的数据</translation>
     </message>
 </context>
 <context>
@@ -18789,6 +18989,17 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::MonitorControl</name>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>提示</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::NodeTracer</name>
     <message>
         <source>The latency of %1 rose to %2.</source>
@@ -21318,6 +21529,65 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>skipped: may be connected</source>
         <translation>已跳过：可能仍在连接</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::ReleaseMessage</name>
+    <message>
+        <source>Report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>&amp;Restore…</source>
+        <translation>恢复(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Restored %1.</source>
+        <translation>已恢复 %1。</translation>
+    </message>
+    <message>
+        <source>No next holder has been seen yet.</source>
+        <translation>尚未发现下一个持有者。</translation>
+    </message>
+    <message>
+        <source>%1 may still be held.</source>
+        <translation>%1 可能仍被持有。</translation>
+    </message>
+    <message>
+        <source>The old holder of %1 is back.</source>
+        <translation>%1 的原持有者已重新获取该锁。</translation>
+    </message>
+    <message>
+        <source>Released %1.</source>
+        <translation>已释放 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln 个锁</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln locks. Not restored: %1.</source>
+        <translation>
+            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TTL changed: %1.</source>
+        <translation>TTL 已更改：%1。</translation>
+    </message>
+    <message>
+        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
+        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
+    </message>
+    <message>
+        <source>Force-released: %1.</source>
+        <translation>已强制释放：%1。</translation>
+    </message>
+    <message>
+        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
+        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
 </context>
 <context>
@@ -29587,190 +29857,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>masters in the same cluster do not form a Redlock quorum</source>
         <translation>同一集群的主节点不构成 Redlock</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::AnswerLine</name>
-    <message>
-        <source>Slower than usual</source>
-        <translation>比平时慢</translation>
-    </message>
-    <message>
-        <source>Clients wait</source>
-        <translation>客户端在等待</translation>
-    </message>
-    <message numerus="yes">
-        <source>At least %Ln clients are waiting for %1.</source>
-        <translation>
-            <numerusform>至少有 %Ln 个客户端在等待 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Quiet</source>
-        <translation>无活动</translation>
-    </message>
-    <message>
-        <source>%1 has not been acquired since %2.</source>
-        <translation>%1 自 %2 起未被获取过。</translation>
-    </message>
-    <message>
-        <source>On %1, %2</source>
-        <translation>在 %1 上，%2</translation>
-    </message>
-    <message>
-        <source>The trace has found why clients waited for %1.</source>
-        <translation>追踪已找到客户端等待 %1 的原因。</translation>
-    </message>
-    <message>
-        <source>Clients waited</source>
-        <translation>曾有客户端等待</translation>
-    </message>
-    <message>
-        <source>Problems may be missed.</source>
-        <translation>可能遗漏问题。</translation>
-    </message>
-    <message>
-        <source>Problems may be missed: %1.</source>
-        <translation>可能遗漏问题：%1。</translation>
-    </message>
-    <message>
-        <source>Incomplete</source>
-        <translation>不完整</translation>
-    </message>
-    <message>
-        <source>Checking…</source>
-        <translation>正在检查…</translation>
-    </message>
-    <message>
-        <source>No activity</source>
-        <translation>无活动</translation>
-    </message>
-    <message>
-        <source>Diagnose also looks for deadlocks and waiting clients.</source>
-        <translation>诊断还会查找死锁和等待中的客户端。</translation>
-    </message>
-    <message>
-        <source>No current problems</source>
-        <translation>当前没有问题</translation>
-    </message>
-    <message>
-        <source>No problems found</source>
-        <translation>未发现问题</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Stop the trace</source>
-        <translation>停止追踪</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more</source>
-        <comment>findings</comment>
-        <translation>
-            <numerusform>还有 %Ln 条</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Tracing, %1 of %2 s</source>
-        <translation>正在追踪，%1/%2 秒</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::DiagnoseQuestion</name>
-    <message>
-        <source>Diagnose</source>
-        <translation>诊断</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::FactRows</name>
-    <message>
-        <source>as of %1</source>
-        <translation>%1的数据</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::MonitorControl</name>
-    <message>
-        <source>Warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>提示</translation>
-    </message>
-</context>
-<context>
-    <name>lockscope::ReleaseMessage</name>
-    <message>
-        <source>Report</source>
-        <translation>报告</translation>
-    </message>
-    <message>
-        <source>&amp;Restore…</source>
-        <translation>恢复(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Restored %1.</source>
-        <translation>已恢复 %1。</translation>
-    </message>
-    <message>
-        <source>No next holder has been seen yet.</source>
-        <translation>尚未发现下一个持有者。</translation>
-    </message>
-    <message>
-        <source>%1 may still be held.</source>
-        <translation>%1 可能仍被持有。</translation>
-    </message>
-    <message>
-        <source>The old holder of %1 is back.</source>
-        <translation>%1 的原持有者已重新获取该锁。</translation>
-    </message>
-    <message>
-        <source>Released %1.</source>
-        <translation>已释放 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln locks</source>
-        <translation>
-            <numerusform>%Ln 个锁</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restored %Ln locks. Not restored: %1.</source>
-        <translation>
-            <numerusform>已恢复 %Ln 个锁。未恢复：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>TTL changed: %1.</source>
-        <translation>TTL 已更改：%1。</translation>
-    </message>
-    <message>
-        <source>You can restore the previous TTL as long as the lock has not been renewed or released.</source>
-        <translation>在锁被续期或释放之前，可以恢复先前的 TTL。</translation>
-    </message>
-    <message>
-        <source>Force-released: %1.</source>
-        <translation>已强制释放：%1。</translation>
-    </message>
-    <message>
-        <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
-        <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
     </message>
 </context>
 </TS>

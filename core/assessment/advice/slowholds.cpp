@@ -70,7 +70,7 @@ std::optional<HoldDivision> holdDivisionAt(const HoldLengths& lengths, qint64 le
 }
 
 /// Otsu's method, among the cuts whose slow holds account for a third of the time waited.
-std::optional<HoldDivision> bestHoldDivision(const GroupHolds& group)
+std::optional<HoldDivision> bestHoldDivision(const HoldsByOwner& group)
 {
     LogLengths usual;
     LogLengths slow;
@@ -156,7 +156,7 @@ std::optional<SlowOwners> slowOwnersOf(
 
 } // namespace
 
-SlowHolds slowHoldsOf(const GroupHolds& group)
+SlowHolds slowHoldsOf(const HoldsByOwner& group)
 {
     using enum SlowHolds::Owner;
     const std::optional<HoldDivision> division = group.waitedUs > 0 ? bestHoldDivision(group) : std::nullopt;

@@ -32,7 +32,7 @@ struct HoldOwners {
 };
 
 /// All holds of one group.
-struct GroupHolds {
+struct HoldsByOwner {
     HoldLengths lengths { HoldLengths::Resolution::Fine };
     qint64 waitedUs = 0;
     /// `waitedUs`, shared out as in HoldOwner, by the index of the bucket in `lengths`.
@@ -43,6 +43,6 @@ struct GroupHolds {
 };
 
 /// Without an owner, it returns slow holds only if they clearly are a kind of their own.
-[[nodiscard]] SlowHolds slowHoldsOf(const GroupHolds& group);
+[[nodiscard]] SlowHolds slowHoldsOf(const HoldsByOwner& group);
 
 } // namespace lockscope

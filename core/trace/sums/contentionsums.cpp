@@ -297,7 +297,7 @@ void ContentionSums::describeHolders(
         owner.waitedUs += client->sums.causedWaitUs;
     }
 
-    GroupHolds holds = group.owners.result(rows);
+    HoldsByOwner holds = group.owners.result(rows);
     holds.lengths = group.all.holds;
     holds.waitedUs = group.all.waits.totalUs;
     holds.clients = clients;

@@ -44,9 +44,9 @@ void OwnerHolds::omitOwners()
 
 qint64 OwnerHolds::ownerCount() const { return std::ssize(m_keys.entries()) + std::ssize(m_connections.entries()); }
 
-GroupHolds OwnerHolds::result(const QHash<quint64, qsizetype>& clientRows) const
+HoldsByOwner OwnerHolds::result(const QHash<quint64, qsizetype>& clientRows) const
 {
-    GroupHolds holds;
+    HoldsByOwner holds;
     holds.waitedUsByBucket = m_waitedUsByBucket;
 
     holds.keys.omitted = m_keys.omitted();

@@ -22,7 +22,7 @@ public:
 
     [[nodiscard]] qint64 ownerCount() const;
     /// Without the clients and the totals. `clientRows` has the index of each listed client, by id.
-    [[nodiscard]] GroupHolds result(const QHash<quint64, qsizetype>& clientRows) const;
+    [[nodiscard]] HoldsByOwner result(const QHash<quint64, qsizetype>& clientRows) const;
 
 private:
     HeaviestHolders m_keys { 64 };

@@ -99,8 +99,11 @@ Contention polledContention()
     group.topKey
         = { .key = group.pattern, .waitedMs = 30'000, .heldMs = 8500, .freeWhileWaitingMs = 1500, .retryMs = 100 };
     group.figures = { .holds = 70, .heldMs = 8500, .waits = 60, .waitedMs = 30'000, .waitMaxMs = 669, .refusals = 280 };
-    group.clients = group.hosts = { { .who = { .address = "10.0.0.1:1" }, .figures = group.figures } };
-    return { .durationMs = 10'000, .groups = { group } };
+    ContentionClient client;
+    client.who.address = "10.0.0.1:1";
+    client.figures = group.figures;
+    group.clients = group.hosts = { client };
+    return { .durationMs = 10'000, .groups = { group }, .processes = {} };
 }
 
 TraceReport traceWith(const Contention& contention)
@@ -473,12 +476,12 @@ void CausesTest::aMinimumIsNoMaximumOrMean()
         qPrintable(least));
     QVERIFY(QJsonDocument::fromJson(traceToJson(trace))[u"contention"][0][u"abandoned_waits"].isNull());
 
-    const LockClients page = tracedLockClients(trace, {}, { .key = QByteArray("lock:stock") }, {});
+    const LockClients page = tracedLockClients(trace, {}, { QByteArray("lock:stock"), {}, {}, {} }, {});
     QCOMPARE(page.longestWait, u"longest \u2265 669 ms");
     QCOMPARE(page.lists.first().rows.first().cells.at(ClientRow::LongestWait), u"\u2265 669 ms");
     QCOMPARE(page.lists.first().rows.first().cells.at(ClientRow::GaveUp), u"?");
 
-    Incident incident { diagnosisWith({}) };
+    Incident incident { diagnosisWith({}), {}, {} };
     incident.diagnosis.groups.first().waitTotalMs = 669;
     incident.diagnosis.groups.first().waitBound = WaitBound::AtLeast;
     QVERIFY(incidentToText(incident, true).contains(u"\u2265 669 ms"));
@@ -503,7 +506,7 @@ void CausesTest::presentationHidesTheStoredCulprit()
     TurnStage stage;
     stage.play(60, [](int i) { return i % 3 == 0 ? Turn { 1, 300 } : Turn { 10 + i % 3 }; });
     const LockClients page = tracedLockClients(
-        stage.capture.report(), {}, { .key = QByteArray("lock:stock") }, ClientNamer(nullptr, true));
+        stage.capture.report(), {}, { QByteArray("lock:stock"), {}, {}, {} }, ClientNamer(nullptr, true));
 
     const QList<ClientRow>& rows = page.lists.first().rows;
     QCOMPARE(std::ranges::count(rows, true, &ClientRow::isSlow), 1);
@@ -548,7 +551,7 @@ void CausesTest::theFirstLineTellsTheTruth()
 {
     QFETCH(const Contention, contention);
     QFETCH(const QString, start);
-    const Incident incident { diagnosisWith(contention) };
+    const Incident incident { diagnosisWith(contention), {}, {} };
     const TraceReport trace = traceWith(contention);
 
     const QString diagnosed = incidentToText(incident, false).section(u'\n', 0, 0);
@@ -580,7 +583,7 @@ void CausesTest::aProblemAndAGapStayInTheFirstLine()
 
     // A slowdown that does not lead the report is still in it, once.
     for (const Contention& contention : { Contention(), polledContention() }) {
-        Incident incident { diagnosisWith(contention) };
+        Incident incident { diagnosisWith(contention), {}, {} };
         incident.slowdowns = { u"Holds were slow."_s };
         const QString text = incidentToText(incident, false);
         QCOMPARE(text.count(incident.slowdowns.constFirst()), 1);

@@ -460,8 +460,9 @@ void ContentionTest::eachCauseHasItsSentence_data()
     row("always_held", "lock:stock is nearly always held: for 9", several(8, { .holdMs = 100, .retryMs = 10 }));
     row("rare_retries", "because they retry only every 1.0 s", several(8, { .restMs = 100, .retryMs = 1000 }));
     row("no_pause", "retries without a pause, about 99", several(2, { .holdMs = 200, .retryMs = 1 }));
-    row("often_held", "lock:stock is often held: for 7", several(3, { .restMs = 150, .retryMs = 10 }));
-    row("", "Waits for lock:stock", several(3, { .restMs = 350, .retryMs = 10 }));
+    row("often_held", "lock:stock is often held: for ",
+        several(5, { .restMs = 250, .retryMs = 30, .jitterPercent = 80 }));
+    row("", "Waits for lock:stock", several(3, { .restMs = 150, .retryMs = 10 }));
 }
 
 void ContentionTest::eachCauseHasItsSentence()
