@@ -14,7 +14,7 @@ set(fast
     "watch/holds/(announcedholds|holdending|lossevidence)"
     "watch/state/(holdendings|holdreviewer|lockeventwriter|losscheck|nameforms|renewalhistories|routinereads)"
     "watch/state/(behaviourevidence|deadlinequeue|keyclassifier|lockdeadlines|lockstore|locktracker|lockverifier|verifyqueue|watchedlocks)"
-    "trace/((effects|sums|waits|keys)/[a-z]+|node/(nodetrace|capturefilter))"
+    "trace/((effects|sums|waits|keys)/[a-z]+|commands/(command|hold)[a-z]+|node/(nodetrace|capturefilter))"
     "table/(brief[a-z]+|distincttext|lock[a-z]+)"
     "trends/(activitylog|activityorder|activitytable|groupcensus|keytimes|liveactivity|locktrends|slowdownfinder)"
     "assessment/(assessment|carriedevidence|evidenceledger|expirytally|holdfacts|holdidentity|holdlengths|ledger/[a-z]+|lockaccount|problemfinder|results/heldgroups|suspicions|rules/[a-z]+)"

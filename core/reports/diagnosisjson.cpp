@@ -17,6 +17,8 @@
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/diagnosisreport.h"
 #include "reports/facts/factjson.h"
+#include "reports/facts/holdsteptext.h"
+#include "reports/facts/reportfacts.h"
 #include "reports/lockjson.h"
 #include "reports/serverjson.h"
 #include "reports/tracejson.h"
@@ -133,6 +135,8 @@ void writeProblem(JsonWriter& json, const Problem& problem, const Incident& inci
     writeProblemTime(json, "started_at", problem.startedAtMs);
     writeProblemTime(json, "ended_at", problem.endedAtMs);
     writeProblemState(json, problem.state(), problem.resolution);
+    if (const std::optional<LockPlace> place = factPlaceOf(problem))
+        writeHoldSteps(json, findFactSheet(incident.facts, place->first, place->second), shownHoldOf(problem));
     writeNextSteps(json, nextSteps(problem, incident.target, incident.batchSize));
     json.endObject();
 }
@@ -230,7 +234,7 @@ QByteArray incidentToJson(const Incident& incident)
     for (const FactSheet& sheet : incident.facts)
         writeFactSheet(json, sheet);
     json.endArray();
-    writeGroups(json, diagnosis.groups, unrelated.groups);
+    writeGroups(json, diagnosis.groups, unrelated.groups, incident.facts);
     if (diagnosis.wasTraced)
         writeContention(json, explainedContention(diagnosis));
     if (!incident.timeline.isEmpty() || !incident.actions.isEmpty() || !incident.past.isEmpty())

@@ -38,9 +38,11 @@ constexpr qsizetype mostBriefHolds = 6;
 constexpr qsizetype mostBriefGroups = 5;
 constexpr qsizetype mostFullGroups = 100;
 constexpr int incidentLabelWidth = 9;
+constexpr int incidentTextColumn = 3 + incidentLabelWidth + 1;
 
 /// The story of the matches, for a terminal.
-QString answerDetailsText(const Incident& incident, bool isFull, bool showsStory, const WordWrap& wrap)
+QString answerDetailsText(
+    const Incident& incident, bool isFull, bool showsStory, bool showsDoubleRun, const WordWrap& wrap)
 {
     if (!incident.answer)
         return {};
@@ -48,8 +50,27 @@ QString answerDetailsText(const Incident& incident, bool isFull, bool showsStory
     QString text;
     if (const QStringList story = answerStoryLines(answer, incident.diagnosis, isFull); showsStory && !story.isEmpty())
         text += u'\n' + IncidentText::tr("Latest holds:") + u"\n   " + story.join(u"\n   ") + u'\n';
-    if (const QString doubleRun = doubleRunText(answer.story); !doubleRun.isEmpty())
+    if (const QString doubleRun = doubleRunText(answer.story); showsDoubleRun && !doubleRun.isEmpty())
         text += wrap.line({}, doubleRun);
+    return text;
+}
+
+QString searchText(const Incident& incident, bool isFull, bool showsMatches, const WordWrap& wrap)
+{
+    if (!incident.answer)
+        return {};
+
+    const auto namesMatch = [&incident](const Problem& problem) {
+        return std::ranges::any_of(incident.answer->matches, [&problem](const LockMatch& match) {
+            return match.database == problem.database && problem.keys.contains(match.key);
+        });
+    };
+    const bool listsMatches = showsMatches || std::ranges::none_of(incident.diagnosis.problems, namesMatch);
+
+    QString text;
+    for (const QStringList lines = searchLines(*incident.answer, incident.diagnosis, isFull, listsMatches);
+         const QString& line : lines)
+        text += line.startsWith(u' ') ? QString(line + u'\n') : wrap.line({}, line);
     return text;
 }
 
@@ -236,7 +257,8 @@ QString diagnosedContentionText(const ProblemReport& diagnosis, bool isFull, boo
     Contention contention = explainedContention(diagnosis);
     if (!showsAll)
         contention.groups.removeIf([](const ContentionGroup& group) { return group.hasProblem; });
-    return contentionText(contentionTables(contention, isFull), cells);
+    const QList<ContentionTable> tables = contentionTables(contention, isFull);
+    return contentionText(showsAll ? tables : withoutSingleRows(tables), cells);
 }
 
 QList<IncidentSection> incidentSections(const Incident& incident)
@@ -287,6 +309,12 @@ QByteArray incidentToHtml(const Incident& incident)
         body += QStringLiteral("<section class=\"%1\">\n").arg(traceSeverityName(section.severity))
             + htmlElement("h3", section.title);
         for (const CardLine& line : section.lines) {
+            // A label in front of a table would shift its first row.
+            if (line.isVerbatim && !line.label.isEmpty() && line.text.contains(u'\n')) {
+                body += htmlElement("p", IncidentText::tr("%1: %2").arg(line.label, QString()).trimmed())
+                    + htmlElement("pre", line.text);
+                continue;
+            }
             body += htmlElement(line.isVerbatim ? "pre" : "p",
                 line.label.isEmpty() ? line.text : IncidentText::tr("%1: %2").arg(line.label, line.text));
         }
@@ -301,11 +329,12 @@ QByteArray incidentToMarkdown(const Incident& incident)
     for (const IncidentSection& section : incidentSections(incident)) {
         text += u"\n## " + markdownText(section.title) + u"\n\n";
         for (const CardLine& line : section.lines) {
+            const QString label = line.label.isEmpty() ? QString() : QStringLiteral("**%1:** ").arg(line.label);
             if (line.isVerbatim && line.text.contains(u'\n')) {
+                text += label.isEmpty() ? QString() : QString(u"- " + label.trimmed() + u'\n');
                 text += u"\n      " + QString(line.text).replace(u'\n', QStringLiteral("\n      ")) + u'\n';
                 continue;
             }
-            const QString label = line.label.isEmpty() ? QString() : QStringLiteral("**%1:** ").arg(line.label);
             text += (line.isVerbatim ? u"  - " : u"- ") + label + markdownText(line.text, line.isVerbatim) + u'\n';
         }
     }
@@ -323,8 +352,9 @@ QString sectionToText(const IncidentSection& section, int cells)
     QString text = wrap.line(section.title.first(numberEnd), section.title.sliced(numberEnd));
     for (const CardLine& line : section.lines) {
         const QString start = u"   " + line.label.leftJustified(incidentLabelWidth) + u' ';
-        text += line.isVerbatim ? QString(start + QString(line.text).replace(u'\n', u'\n' + start) + u'\n')
-                                : wrap.line(start, line.text);
+        text += line.isVerbatim
+            ? QString(start + QString(line.text).replace(u'\n', u'\n' + QString(incidentTextColumn, u' ')) + u'\n')
+            : wrap.line(start, line.text);
     }
     return text;
 }
@@ -334,14 +364,13 @@ QString sectionToText(const IncidentSection& section, int cells)
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    const IncidentEntries findings = incidentEntries(incident, isFull, reader);
+    const IncidentEntries findings
+        = incidentEntries(incident, isFull, reader, cells > 0 ? std::max(cells - incidentTextColumn, 1) : 0);
     const bool showsTables = isFull || reader == TextReader::Script;
     const WordWrap wrap(cells);
     const bool statesTotals = showsTables || findings.sections.isEmpty();
     QString text = wrap.line({}, incidentHeadline(incident, statesTotals));
-    for (const QStringList lines = incident.answer ? searchLines(*incident.answer, diagnosis, isFull) : QStringList();
-         const QString& line : lines)
-        text += line.startsWith(u' ') ? QString(line + u'\n') : wrap.line({}, line);
+    text += searchText(incident, isFull, showsTables, wrap);
     text += findings.sections.isEmpty() ? u"" : u"\n";
     for (const IncidentSection& section : findings.sections)
         text += sectionToText(section, cells);
@@ -354,13 +383,12 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
         closing += IncidentText::tr("%n more unverified groups are not shown. Use --verbose to show all.", nullptr,
             pluralCount(findings.omittedLeads));
     }
-    if (findings.omitsSteps && closing.isEmpty())
-        closing += IncidentText::tr("Use --verbose for further steps.");
     closing += incidentClosingLines(diagnosis, isFull, statesTotals);
     text += findings.sections.isEmpty() || closing.isEmpty() ? u"" : u"\n";
     for (const QString& line : std::as_const(closing))
         text += wrap.line({}, line);
-    text += answerDetailsText(incident, isFull, showsTables, wrap) + latestActionsText(incident, isFull);
+    text += answerDetailsText(incident, isFull, showsTables, showsTables || !findings.showsMistake, wrap)
+        + latestActionsText(incident, isFull);
     text += diagnosedContentionText(diagnosis, isFull, showsTables, cells);
     const QStringList groups = groupTable(diagnosis.groups, isFull ? mostFullGroups : mostBriefGroups);
     if (showsTables && !groups.isEmpty())

@@ -181,6 +181,21 @@ QString traceSectionText(const QString& heading, const QList<std::pair<QString, 
     return text;
 }
 
+bool blocksNobody(const TracedLock& lock)
+{
+    return lock.waiterTotal() == 0 && lock.queued <= 0 && lock.refusalsOnHold == 0 && !lock.onlyChecked
+        && lock.wrongTypeCalls == 0;
+}
+
+/// The report without the locks that the filter omits.
+TraceReport withTreeLocks(TraceReport report, const TreeFilter& filter)
+{
+    if (filter.isOnlyBlocking)
+        report.locks.removeIf(
+            [&filter](const TracedLock& lock) { return blocksNobody(lock) && lock.key != filter.namedKey; });
+    return report;
+}
+
 QString tracedTreeText(const TraceReport& report, int mostLocks)
 {
     constexpr qsizetype mostWaiters = 20;
@@ -407,8 +422,8 @@ QString traceToText(const TraceReport& report, int width, int mostLocks)
         width, mostLocks);
 }
 
-QString traceToText(
-    const TraceReport& report, const ProblemReport& further, TextReader reader, int width, int mostLocks)
+QString traceToText(const TraceReport& report, const ProblemReport& further, TextReader reader, int width,
+    int mostLocks, const TreeFilter& filter)
 {
     constexpr int mostContended = 3;
     constexpr size_t mostFurtherProblems = 10;
@@ -435,12 +450,18 @@ QString traceToText(
         text += traceSectionText(traceFindingHeading(finding, reader), traceFindingFields(finding), width);
     }
 
-    text += contentionText(contentionTables(explainedContention(report, further), false), width);
-    if (!report.locks.isEmpty())
-        text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(report, mostLocks);
-    else if (!report.coverage.isComplete())
+    const QList<ContentionTable> tables = contentionTables(explainedContention(report, further), false);
+    text += contentionText(filter.isOnlyBlocking ? withoutSingleRows(tables) : tables, width);
+
+    const TraceReport listed = withTreeLocks(report, filter);
+    if (!listed.locks.isEmpty())
+        text += u'\n' + TraceText::tr("Blocking tree") + u'\n' + tracedTreeText(listed, mostLocks);
+    if (const qsizetype omitted = report.locks.size() - listed.locks.size(); omitted > 0)
+        text += u'\n' + TraceText::tr("Locks that block nobody: %1. Use --verbose to show them.").arg(omitted) + u'\n';
+
+    if (report.locks.isEmpty() && !report.coverage.isComplete())
         text += u'\n' + TraceText::tr("The trace found no locks, but it may have missed some.") + u'\n';
-    else if (further.problems.empty())
+    else if (report.locks.isEmpty() && further.problems.empty())
         text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
     for (const QString& note : report.notes)
         text += u'\n' + WordWrap(width).line({}, note);

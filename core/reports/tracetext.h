@@ -38,10 +38,15 @@ struct ProblemReport;
 [[nodiscard]] QStringList traceRowText(const TraceReport& report, const BlockingRow& row);
 /// What a terminal shows of a running trace: one line for the warnings of each lock group, and the number of locks.
 [[nodiscard]] QStringList liveTraceLines(const TraceReport& report);
+/// Which locks the blocking tree lists.
+struct TreeFilter {
+    bool isOnlyBlocking = false; ///< it omits the locks that block nobody
+    std::optional<QByteArray> namedKey {}; ///< is listed in any case
+};
 /// The whole report, wrapped at `width` columns. `further` is the result of problemsBeyondFindings(). Lists at most
 /// `mostLocks` locks; the free locks of one group count as one.
-[[nodiscard]] QString traceToText(
-    const TraceReport& report, const ProblemReport& further, TextReader reader, int width = 100, int mostLocks = 30);
+[[nodiscard]] QString traceToText(const TraceReport& report, const ProblemReport& further, TextReader reader,
+    int width = 100, int mostLocks = 30, const TreeFilter& filter = {});
 /// The same for a trace without a scan.
 [[nodiscard]] QString traceToText(const TraceReport& report, int width = 100, int mostLocks = 30);
 

@@ -4,6 +4,7 @@
 #include "base/errortext.h"
 #include "base/text/cellwidth.h"
 #include "card/factrows.h"
+#include "card/holdstepview.h"
 #include "card/stepbox.h"
 #include "common/livetext.h"
 #include "common/locktext.h"
@@ -104,6 +105,7 @@ CardView::CardView(Settings& settings, QWidget* parent)
     , m_facts(new FactRows(this))
     , m_decisive(new FactRows(this))
     , m_warnings(keyWrappingLabel(this))
+    , m_holdSteps(new HoldStepView(this))
     , m_step(new StepBox(this))
     , m_ownControls(new QWidget(this))
 {
@@ -130,7 +132,8 @@ CardView::CardView(Settings& settings, QWidget* parent)
     auto* folds = addParts(new QVBoxLayout, { m_folds[0].section, m_folds[1].section });
     folds->setSpacing(2);
     addParts(paddedLayout<QVBoxLayout>(content, { 10, 6, 10, 6 }, 8),
-        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_step, m_ownControls, folds, boxStretch(1) });
+        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_ownControls, folds,
+            boxStretch(1) });
     setWidget(content);
     orderTabs(content->layout());
 
@@ -212,7 +215,7 @@ void CardView::addTokenButton(QWidget* button)
     orderTabs(widget()->layout());
 }
 
-void CardView::showCard(const LockCard& card, const LockSubject& target)
+void CardView::showCard(const LockCard& card, const LockSubject& target, const FactSheet* sheet)
 {
     if (!describesSameHold(card, m_card))
         forgetSelections();
@@ -223,6 +226,7 @@ void CardView::showCard(const LockCard& card, const LockSubject& target)
     m_facts->setRows(factRowsOf(card));
     showCardText(m_warnings, card.warnings.join(u'\n'));
     setTextTone(*m_warnings, CardTone::Warning);
+    m_holdSteps->showSteps(holdStepTable(sheet, card.shownHold));
     m_step->showStep(card, target);
     showEvidence();
     layOutCardNow(*this);
@@ -243,7 +247,8 @@ void CardView::showHeading()
 
 void CardView::showEvidence()
 {
-    const qsizetype mostUnfolded = unfoldedEvidenceCount(m_card);
+    // The steps explain the verdict in place of the sentence.
+    const qsizetype mostUnfolded = m_holdSteps->table().showsMistake ? 0 : unfoldedEvidenceCount(m_card);
     const QStringList valueLabels { factLabel(FactPart::Stored), factLabel(FactPart::Related) };
     QList<FactRows::Row> decisive;
     std::array<QList<FactRows::Row>, 2> folded;

@@ -14,8 +14,10 @@ namespace lockscope {
 
 class Badge;
 class FactRows;
+class HoldStepView;
 class Settings;
 class StepBox;
+struct FactSheet;
 
 /// Lays a card out: the verdict, the facts, the warnings and the next step, above two folds. It decides nothing. GUI
 /// thread.
@@ -27,8 +29,9 @@ public:
     /// `settings` remembers the open folds, and outlives the view.
     CardView(Settings& settings, QWidget* parent);
 
-    /// `target` are the locks that the card describes; the buttons act on nothing else.
-    void showCard(const LockCard& card, const LockSubject& target);
+    /// `target` are the locks that the card describes; the buttons act on nothing else. `sheet` supplies the steps
+    /// of the card's hold, and may be null.
+    void showCard(const LockCard& card, const LockSubject& target, const FactSheet* sheet = nullptr);
     [[nodiscard]] const LockCard& card() const { return m_card; }
     [[nodiscard]] const LockSubject& target() const { return m_target; }
     [[nodiscard]] StepBox* stepBox() const { return m_step; }
@@ -76,6 +79,7 @@ private:
     FactRows* m_facts;
     FactRows* m_decisive;
     QLabel* m_warnings;
+    HoldStepView* m_holdSteps;
     StepBox* m_step;
     QWidget* m_ownControls;
     std::array<FoldParts, 2> m_folds {};

@@ -29,7 +29,7 @@ LiveCard::LiveCard(const Session& session, CardView* view)
               job.context.report = &job.report;
               job.card = job.source.make(job.context);
           },
-          [this](const Job& job) { m_view.showCard(job.card, job.source.target); })
+          [this](const Job& job) { showCard(job.card, job.source.target); })
 {
     view->installEventFilter(this);
     m_tick.setSingleShot(true);
@@ -65,6 +65,12 @@ void LiveCard::follow(CardSource source)
 
 bool LiveCard::isLarge() const { return m_source.target.locks.size() > mostLocksOfSmallCard; }
 
+void LiveCard::showCard(const LockCard& card, const LockSubject& target)
+{
+    // The steps name clients.
+    m_view.showCard(card, target, Presentation::isOn() ? nullptr : m_facts.sheet());
+}
+
 void LiveCard::refresh()
 {
     if (!isLarge())
@@ -85,7 +91,7 @@ void LiveCard::refresh()
     if (isLarge())
         m_worker.start({ m_source, context, *context.report });
     else
-        m_view.showCard(m_source.make(context), m_source.target);
+        showCard(m_source.make(context), m_source.target);
 }
 
 } // namespace lockscope

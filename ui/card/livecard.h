@@ -45,6 +45,7 @@ private:
 
     [[nodiscard]] bool isLarge() const;
     void refresh();
+    void showCard(const LockCard& card, const LockSubject& target);
 
     const Session& m_session;
     CardView& m_view;

@@ -108,13 +108,17 @@ void KeyFacts::tick()
         read();
 }
 
+const FactSheet* KeyFacts::sheet()
+{
+    if (m_subject && !m_sheet)
+        m_sheet = factSheetOf(*m_subject, presentFactSources(m_trace));
+    return m_subject && m_sheet ? &*m_sheet : nullptr;
+}
+
 SuppliedFacts KeyFacts::supplied(Disclosure disclosure)
 {
-    if (!m_subject)
-        return {};
-    if (!m_sheet)
-        m_sheet = factSheetOf(*m_subject, presentFactSources(m_trace));
-    return suppliedFactsOf(*m_sheet, disclosure);
+    const FactSheet* current = sheet();
+    return current ? suppliedFactsOf(*current, disclosure) : SuppliedFacts();
 }
 
 } // namespace lockscope

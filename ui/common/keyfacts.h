@@ -34,6 +34,8 @@ public:
     void read();
     /// Empty without a subject. Cheap enough for every frame.
     [[nodiscard]] SuppliedFacts supplied(Disclosure disclosure);
+    /// Null without a subject. The pointer is valid until the event loop runs, or follow() is called.
+    [[nodiscard]] const FactSheet* sheet();
 
 Q_SIGNALS:
     void wasRead();

@@ -351,6 +351,7 @@ LockCard lockCard(const SharedLock& lock, const CardContext& context)
         const Problem problem = problemOfHolds({ &lock, 1 }, verdict);
         card.reason
             = isVerdictOfLock(verdict) ? holdReason(verdict.rule, verdict, verdict.finding) : remarkOfHold(problem);
+        card.shownHold = shownHoldOf(problem);
         addCardSteps(card, problem, context);
         withholdReleaseOfUnprovenAge(card, hold, context);
 
@@ -454,6 +455,7 @@ LockCard problemCard(const Problem& problem, const CardContext& context)
         card.next = { CardWords::tr("That hold has ended, and the lock is held again. If clients are kept out too "
                                     "often, check why the work takes so long.") };
     card.row = problemRowOf(problem, card, context);
+    card.shownHold = shownHoldOf(problem);
     return card;
 }
 
@@ -481,7 +483,24 @@ LockCard leadCard(const GroupSummary& lead, const SharedLock& hold, const CardCo
     card.next = { text.decision, text.needsDiagnosis ? StepAction::Diagnose : StepAction::None,
         context.disclosure == Disclosure::Nothing ? QString() : text.command };
     card.row = leadRowOf(lead.lead, card);
+    card.shownHold = shownHoldOf(lead);
     return card;
+}
+
+ShownHold shownHoldOf(const Problem& problem)
+{
+    if (problem.isAboutCurrentHolds())
+        return ShownHold::Current;
+    // The trace has not seen what only memory knows, and no hold explains a failing command.
+    return problem.remembered || problem.kind == ProblemKind::Failing ? ShownHold::None : ShownHold::Odd;
+}
+
+ShownHold shownHoldOf(const GroupSummary& lead)
+{
+    if (lead.result != GroupResult::Unverified || lead.lead.stoppedGroups > 0 || lead.lead.diagnosedMs != 0)
+        return ShownHold::None;
+    const bool isAboutHolds = isAboutOpenHolds(lead.lead.cause) || lead.lead.cause == LeadCause::JobMissing;
+    return isAboutHolds ? ShownHold::Current : ShownHold::Odd;
 }
 
 LockCard keyCard(qint32 database, const QByteArray& key, const CardContext& context)

@@ -7,6 +7,13 @@
 
 namespace lockscope {
 
+/// Which hold a card shows step by step, if a trace has seen it.
+enum class ShownHold : quint8 {
+    None,
+    Current,
+    Odd, ///< the hold that went wrong, or else the current one
+};
+
 /// A value. No part repeats a value of another, except for the steps and the row.
 struct LockCard {
     QString verdict {}; ///< `Blocking`, `Held`, `Unverified`
@@ -22,6 +29,7 @@ struct LockCard {
     QList<CardEvidence> evidence {};
     std::optional<Milliseconds> tracedAgo {}; ///< 0 while a trace runs; empty if none has seen the lock
     CardRow row {}; ///< set for problems and leads
+    ShownHold shownHold = ShownHold::None;
 
     [[nodiscard]] const CardValue& fact(CardFact which) const { return facts.at(size_t(which)); }
     [[nodiscard]] CardValue& fact(CardFact which) { return facts.at(size_t(which)); }
@@ -39,6 +47,8 @@ struct LockCard {
 /// `lead` is an unverified group of `context.report`, which must be set. `hold` is that of the lead's first key, and
 /// may be null.
 [[nodiscard]] LockCard leadCard(const GroupSummary& lead, const SharedLock& hold, const CardContext& context);
+[[nodiscard]] ShownHold shownHoldOf(const Problem& problem);
+[[nodiscard]] ShownHold shownHoldOf(const GroupSummary& lead);
 /// Of a key without a hold: it does not exist, is not a lock, or was not read. The supplied facts say which.
 [[nodiscard]] LockCard keyCard(qint32 database, const QByteArray& key, const CardContext& context);
 

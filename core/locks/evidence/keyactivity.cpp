@@ -14,7 +14,10 @@ std::optional<double> KeyAccess::perSecond() const
 
 std::optional<KeyActivity> keyActivityOf(const TraceReport& report, qint32 database, const QByteArray& key)
 {
-    return report.activity ? report.activity->find(database, key) : std::nullopt;
+    std::optional<KeyActivity> activity = report.activity ? report.activity->find(database, key) : std::nullopt;
+    if (activity)
+        activity->holds = report.activity->holdsOf(report, database, key);
+    return activity;
 }
 
 QLatin1StringView commandOutcomeName(CommandOutcome outcome)

@@ -10,6 +10,8 @@
 
 namespace lockscope {
 
+struct HoldExcerpts;
+
 /// What a command did to a lock. MONITOR shows no replies, so this follows from the key's state and a script's steps.
 enum class CommandOutcome : quint8 {
     Unknown, ///< also for reads, and for writes that are no lock operation
@@ -74,6 +76,7 @@ struct KeyActivity {
     bool isLeaseFromScript = false;
     /// Lockscope's connections cannot be told from others, as on a Unix socket, so its reads may be included.
     bool mayIncludeLockscope = false;
+    std::shared_ptr<const HoldExcerpts> holds {}; ///< may be null
 };
 
 /// The commands that one trace has kept so far. Immutable; any thread.
@@ -88,6 +91,9 @@ public:
 
     /// See keyActivityOf().
     [[nodiscard]] virtual std::optional<KeyActivity> find(qint32 database, const QByteArray& key) const = 0;
+    /// See KeyActivity::holds. `report` is the one that has this activity.
+    [[nodiscard]] virtual std::shared_ptr<const HoldExcerpts> holdsOf(
+        const TraceReport& report, qint32 database, const QByteArray& key) const = 0;
     /// The commands on TraceScope::key that come after `position`, oldest first; advances `position`. Repetitions are
     /// collapsed within each second. An entry never changes in a later report, so it can be printed at once.
     [[nodiscard]] virtual QList<KeyCommand> followedAfter(Position& position) const = 0;

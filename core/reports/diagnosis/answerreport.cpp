@@ -52,7 +52,7 @@ QString noMatchText(const QueryAnswer& answer, const ProblemReport& report)
         .arg(displayText(answer.query.text()), evidenceAgeText(report.duration));
 }
 
-QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, bool isFull)
+QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, bool isFull, bool listsMatches)
 {
     if (answer.matchedAs == MatchedAs::Nothing)
         return { searchedPlacesText(answer) };
@@ -64,6 +64,9 @@ QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, 
              answer.matches, report.databases, isFull ? QueryMatcher::mostMatches : mostBriefMatches, report.takenAtMs);
          const QString& line : matches)
         lines += u"   " + line;
+    if (!listsMatches)
+        lines.clear();
+
     const auto elsewhere = std::ranges::find_if(
         answer.matches, [&report](const LockMatch& match) { return !report.databases.contains(match.database); });
     if (elsewhere != answer.matches.end() && !report.databases.isEmpty())

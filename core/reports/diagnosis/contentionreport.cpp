@@ -151,6 +151,16 @@ QStringList contentionRowLines(const ContentionTable& table)
     return alignedLines(table.rows, widestClient);
 }
 
+QList<ContentionTable> withoutSingleRows(QList<ContentionTable> tables)
+{
+    constexpr qsizetype headerAndOneRow = 2;
+    for (ContentionTable& table : tables) {
+        if (table.rows.size() == headerAndOneRow)
+            table.rows.clear();
+    }
+    return tables;
+}
+
 QString contentionText(const QList<ContentionTable>& tables, int cells)
 {
     const WordWrap wrap(cells);
@@ -159,7 +169,8 @@ QString contentionText(const QList<ContentionTable>& tables, int cells)
     QString text;
     for (const ContentionTable& table : tables) {
         text += u'\n' + wrap.line({}, table.heading);
-        text += indent + contentionRowLines(table).join(u'\n' + indent) + u'\n';
+        if (!table.rows.isEmpty())
+            text += indent + contentionRowLines(table).join(u'\n' + indent) + u'\n';
         for (const QString& note : table.notes)
             text += wrap.line(indent, note);
     }

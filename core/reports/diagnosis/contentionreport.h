@@ -25,6 +25,8 @@ void writeContention(JsonWriter& json, const Contention& contention);
 [[nodiscard]] QString waitedTimeText(const ContentionFigures& figures);
 /// The rows with aligned columns.
 [[nodiscard]] QStringList contentionRowLines(const ContentionTable& table);
+/// A table of one client compares nothing, so it keeps only its heading and its notes.
+[[nodiscard]] QList<ContentionTable> withoutSingleRows(QList<ContentionTable> tables);
 /// The tables for a terminal that is `cells` wide, each after an empty line; 0 breaks no line.
 [[nodiscard]] QString contentionText(const QList<ContentionTable>& tables, int cells);
 

@@ -8,6 +8,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/cellwidth.h"
 #include "base/text/plural.h"
+#include "reports/facts/holdsteptext.h"
 
 #include <QCoreApplication>
 
@@ -69,7 +70,8 @@ QStringList groupCells(const GroupSummary& group)
 
 } // namespace
 
-void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QList<GroupSummary>& unrelated)
+void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QList<GroupSummary>& unrelated,
+    const QList<FactSheet>& sheets)
 {
     struct Listed : GroupSummary {
         bool isRelated = true;
@@ -124,6 +126,7 @@ void writeGroups(JsonWriter& json, const QList<GroupSummary>& related, const QLi
         write("hold_max_ms", group.holdMaxMs);
         write("wait_total_ms", group.waitTotalMs);
         write("wait_max_ms", group.waitMaxMs);
+        writeHoldSteps(json, findFactSheet(sheets, group.database, group.keys.value(0)), shownHoldOf(group));
         json.endObject();
     }
     json.endArray();

@@ -9,6 +9,7 @@
 #include "reports/diagnosis/pastincidents.h"
 #include "reports/facts/cardfacts.h"
 #include "reports/facts/facttext.h"
+#include "reports/facts/holdsteptext.h"
 #include "reports/facts/reportfacts.h"
 
 #include <QCoreApplication>
@@ -43,14 +44,23 @@ void omitAnsweredUnknowns(LockCard& card, const QList<CardLine>& lines)
     }
 }
 
+/// Whether the evidence of the problem says only which commands came in which order.
+bool isToldBySteps(const Problem& problem)
+{
+    return problem.finding
+        && (problem.finding->kind == TraceFinding::Kind::WorkOutlastsTtl
+            || problem.finding->kind == TraceFinding::Kind::ForeignRelease);
+}
+
 /// Lays out the entries of one report, which shows each sheet only once.
 class DiagnosisEntryWriter {
 public:
     /// `incident` outlives this object.
-    DiagnosisEntryWriter(const Incident& incident, bool isFull, TextReader reader)
+    DiagnosisEntryWriter(const Incident& incident, bool isFull, TextReader reader, int cells)
         : m_incident(incident)
         , m_isFull(isFull)
         , m_isForScript(reader == TextReader::Script)
+        , m_cells(cells)
     {
     }
 
@@ -68,7 +78,11 @@ private:
     [[nodiscard]] CardContext contextOf(const FactSheet* sheet, FactDetail detail, bool namesKey) const;
     [[nodiscard]] FactDetail entryDetail() const { return m_isFull ? FactDetail::Full : FactDetail::Brief; }
     [[nodiscard]] QList<CardLine> descriptionOf(const LockCard& card) const;
-    [[nodiscard]] QList<CardLine> stepsOf(LockCard card);
+    [[nodiscard]] bool isShort() const { return !m_isFull && !m_isForScript; }
+    /// The facts, the evidence and the steps of the hold. `problem` is null for a lead.
+    [[nodiscard]] QList<CardLine> bodyOf(LockCard card, const std::optional<LockPlace>& place, const Problem* problem);
+    [[nodiscard]] QList<CardLine> stepsOf(LockCard card) const;
+    void joinEntry(IncidentSection& section, const LockCard& card) const;
     [[nodiscard]] QString titleOf(const Problem& problem, const LockCard& card) const;
     void addNumbered(
         const QString& title, TraceSeverity severity, QList<CardLine> lines, const QList<QByteArray>& keys);
@@ -76,6 +90,9 @@ private:
     const Incident& m_incident;
     const bool m_isFull;
     const bool m_isForScript;
+    const int m_cells;
+    QHash<LockPlace, qsizetype> m_sectionOfLock; // of the problems with one key
+    QSet<std::pair<const FactSheet*, int>> m_shownHolds; // each with its ShownHold
     QSet<const FactSheet*> m_shown;
     IncidentEntries m_entries;
 };
@@ -131,7 +148,61 @@ QList<CardLine> DiagnosisEntryWriter::descriptionOf(const LockCard& card) const
     return lines + cardEvidenceLines(shown, m_isFull ? CardDetail::Full : CardDetail::Brief);
 }
 
-QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card)
+QList<CardLine> DiagnosisEntryWriter::bodyOf(
+    LockCard card, const std::optional<LockPlace>& place, const Problem* problem)
+{
+    // The suggested command has the fingerprint.
+    if (const QString token = card.fact(CardFact::Token).text;
+        isShort() && token.size() > 1 && card.next.command.contains(token.sliced(1)))
+        card.fact(CardFact::Token) = {};
+
+    const FactSheet* sheet = place ? findFactSheet(m_incident.facts, place->first, place->second) : nullptr;
+    const HoldStepTable table = holdStepTable(sheet, card.shownHold);
+    if (table.rows.isEmpty() || m_shownHolds.contains({ sheet, int(card.shownHold) }))
+        return descriptionOf(card);
+    m_shownHolds.insert({ sheet, int(card.shownHold) });
+    m_entries.showsMistake = m_entries.showsMistake || table.showsMistake;
+
+    const bool hasCommands
+        = std::ranges::any_of(table.rows, [](const HoldStepRow& row) { return !row.command.isEmpty(); });
+    const bool retellsSentence = table.showsMistake && problem && isToldBySteps(*problem);
+    for (CardEvidence& line : card.evidence) {
+        const bool isRetold = (line.topic == EvidenceTopic::ClientCommands && hasCommands)
+            || (line.topic == EvidenceTopic::Sentence && retellsSentence);
+        line.isDecisive = line.isDecisive && !(isRetold && isShort());
+    }
+
+    QList<CardLine> lines = descriptionOf(card);
+    QString label = EntryText::tr("Hold");
+    if (!card.subject.startsWith(displayText(sheet->key)))
+        lines.append({ std::exchange(label, {}), displayText(sheet->key), true });
+    lines.append({ label, holdStepText(table, m_cells), true });
+    if (!table.usual.isEmpty())
+        lines.append({ EntryText::tr("Usual"), table.usual });
+    return lines;
+}
+
+/// Adds a further problem of the same lock to its entry.
+void DiagnosisEntryWriter::joinEntry(IncidentSection& section, const LockCard& card) const
+{
+    QList<CardLine>& lines = section.lines;
+    QList<CardLine> facts = cardFactLines(card);
+    facts.removeIf([&lines](const CardLine& fact) {
+        return std::ranges::any_of(std::as_const(lines),
+            [&fact](const CardLine& line) { return fact.fact ? line.fact == fact.fact : line.text == fact.text; });
+    });
+    lines = facts + lines;
+
+    const QString also = card.reason.isEmpty() ? card.verdict : EntryText::tr("%1: %2").arg(card.verdict, card.reason);
+    lines.append({ EntryText::tr("Also"), also });
+    QList<CardLine> steps = stepsOf(card);
+    if (!steps.isEmpty() && std::ranges::count(std::as_const(lines), steps.constFirst().text, &CardLine::text) == 0) {
+        steps.first().label.clear();
+        lines += steps;
+    }
+}
+
+QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card) const
 {
     if (m_isFull)
         return cardStepLines(card, CardDetail::Full);
@@ -140,7 +211,7 @@ QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card)
     QList<CardStep>& further = card.furtherSteps;
     qsizetype releases = card.next.action == StepAction::ForceRelease ? 1 : 0;
     const bool hasRoomForDeclaration = m_entries.sections.size() < 2;
-    const qsizetype omitted = further.removeIf([&](const CardStep& step) {
+    further.removeIf([&](const CardStep& step) {
         releases += step.action == StepAction::ForceRelease ? 1 : 0;
         if (!m_isForScript)
             return !step.namesCause;
@@ -152,8 +223,6 @@ QList<CardLine> DiagnosisEntryWriter::stepsOf(LockCard card)
     if (releases > 1 && showsRelease) {
         lines.append({ {},
             EntryText::tr("This command releases only the first batch of locks. Use --verbose to show all batches.") });
-    } else if (omitted > 0 && !m_isForScript) {
-        m_entries.omitsSteps = true;
     }
     return lines;
 }
@@ -199,6 +268,13 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
     }
     LockCard card = problemCard(problem, context);
 
+    if (isShort() && problem.keys.size() == 1 && !problem.remembered) {
+        const LockPlace place(problem.database, problem.keys.first());
+        if (const qsizetype section = m_sectionOfLock.value(place, -1); section >= 0)
+            return joinEntry(m_entries.sections[section], card);
+        m_sectionOfLock.insert(place, m_entries.sections.size());
+    }
+
     // The commands of the clients would show that they share an address.
     const LockRecord* lock = problem.representative();
     const QString sharedAddress = lock && !(sheet && sheet->activity) ? sharedAddressText(*lock) : QString();
@@ -224,7 +300,8 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
     if (const QString holder = ended ? holderName(*ended) : QString(); !holder.isEmpty() && !problem.remembered)
         lines.append({ describesHolds ? EntryText::tr("Earlier") : cardFactLabel(CardFact::Holder), holder });
 
-    addNumbered(titleOf(problem, card), problem.severity, lines + descriptionOf(card) + stepsOf(card), problem.keys);
+    lines += bodyOf(card, factPlaceOf(problem), &problem);
+    addNumbered(titleOf(problem, card), problem.severity, lines + stepsOf(card), problem.keys);
 }
 
 void DiagnosisEntryWriter::addLead(const GroupSummary& lead)
@@ -253,7 +330,8 @@ void DiagnosisEntryWriter::addLead(const GroupSummary& lead)
 
     QList<CardLine> steps = stepsOf(card);
     steps.first().label = EntryText::tr("To decide");
-    addNumbered(cardHeadline(card), TraceSeverity::Info, lines + descriptionOf(card) + steps, lead.keys);
+    lines += bodyOf(card, LockPlace(lead.database, lead.keys.value(0)), nullptr);
+    addNumbered(cardHeadline(card), TraceSeverity::Info, lines + steps, lead.keys);
 }
 
 /// The key that the operator has asked about, unless a problem or a lead shows it.
@@ -283,10 +361,10 @@ void DiagnosisEntryWriter::addNamedKey()
 
 } // namespace
 
-IncidentEntries incidentEntries(const Incident& incident, bool isFull, TextReader reader)
+IncidentEntries incidentEntries(const Incident& incident, bool isFull, TextReader reader, int cells)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
-    DiagnosisEntryWriter writer(incident, isFull, reader);
+    DiagnosisEntryWriter writer(incident, isFull, reader, cells);
     QSet<const Problem*> shown;
     const auto addProblem = [&](const Problem& problem) {
         if (shown.contains(&problem) || !writer.hasRoom())

@@ -21,9 +21,10 @@ struct IncidentEntries {
     QList<IncidentSection> sections {};
     qsizetype omittedProblems = 0;
     qsizetype omittedLeads = 0;
-    bool omitsSteps = false; ///< an entry has more steps than it shows
+    bool showsMistake = false; ///< the steps of a hold show a mistake
 };
 
-[[nodiscard]] IncidentEntries incidentEntries(const Incident& incident, bool isFull, TextReader reader);
+/// `cells`: the room for a line's text, for which the steps of a hold are laid out; 0 if it is unlimited.
+[[nodiscard]] IncidentEntries incidentEntries(const Incident& incident, bool isFull, TextReader reader, int cells = 0);
 
 } // namespace lockscope

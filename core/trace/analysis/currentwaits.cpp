@@ -51,7 +51,7 @@ bool isStillAttempting(const NodeTrace& node, const KeyTrace& trace, const Trace
 /// Whether the lock keeps changing hands: the current hold is not much longer than one that was released.
 bool isChangingHands(const KeyTrace& trace, qint64 nowUs)
 {
-    return nowUs - trace.changedUs() <= threshold::unusualHoldFactor * trace.longestReleasedHoldUs();
+    return nowUs - trace.changedUs() <= threshold::unusualHoldFactor * trace.counts().longestReleasedUs;
 }
 
 /// Whether the connection keeps reading the held key, and is not known to do so for another purpose than to wait.

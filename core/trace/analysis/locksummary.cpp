@@ -59,14 +59,14 @@ void addUsage(TracedLockSummary& summary)
     lock.holdsData = lock.state != TracedLock::State::Free && key.member.isEmpty() && key.collision.isEvident();
     lock.hasHolderValue = key.storesDeadline || looksLikeLockToken(traceView(key.token));
     if (!key.trace.isShared())
-        lock.heldTotalMs = key.trace.counts().heldUs / traceMillisecond + lock.observedMs;
+        lock.heldTotalMs = key.trace.waits().tally().heldUs() / traceMillisecond + lock.observedMs;
     if (lock.state == TracedLock::State::Free && key.queued > 0 && key.queueCountedUs >= key.trace.changedUs())
         lock.queuedWhileFreeMs = (key.queueCountedUs - key.trace.changedUs()) / traceMillisecond;
     const TracedBurst burst = key.trace.mistakes().isolatedBurst(summary.node->nowUs());
     const KeyWaits::Departures departures = key.trace.waits().departures(summary.node->nowUs());
     lock.departures = departures.count;
     lock.longestDepartureMs = departures.longestUs / traceMillisecond;
-    lock.sleptWhileFreeMs = key.trace.counts().sleptWhileFreeUs / traceMillisecond;
+    lock.sleptWhileFreeMs = key.trace.usage().misses().sleptWhileFreeUs / traceMillisecond;
     lock.refusalsWhileFree = key.countsFreePermits ? 0 : key.trace.usage().misses().refusalsWhileFree;
     lock.strayReleases = key.trace.usage().misses().strayReleases;
     lock.burstHosts = burst.hosts;
@@ -483,7 +483,7 @@ TracedLockSummary NodeSummarizer::summarize(quint64 id, const TracedKey& key) co
     lock.checkedExpiries = counts.checkedExpiries;
     lock.lateReads = key.trace.mistakes().lateReads();
     lock.contendedExpiries = counts.contendedExpiries;
-    lock.longestReleasedHoldMs = key.trace.longestReleasedHoldUs() / traceMillisecond;
+    lock.longestReleasedHoldMs = key.trace.counts().longestReleasedUs / traceMillisecond;
     lock.failedAttempts = key.trace.waits().failedAttempts();
     lock.refusedRenewals = key.trace.mistakes().refusedRenewals();
     // The count is that of the latest survey that found the lock held.

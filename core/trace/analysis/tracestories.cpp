@@ -18,7 +18,7 @@ LockStory storyOfTracedKey(const NodeTrace& node, const TracedKey& key, const Ho
         return peer ? clientNameText(describeTracedPeer(node, *peer, names)) : QString();
     };
     LockStory story;
-    for (const KeyStory::Entry& entry : KeyStory(key.story).finish(key.trace, node.nowUs())) {
+    for (const KeyStory::Entry& entry : KeyStory(key.trace.story()).finish()) {
         const bool isOverlap = entry.step == StoryStep::Deleted || entry.step == StoryStep::UsedLate;
         // The idle time can date a hold before the trace, but nothing was observed then.
         const qint64 atUs = std::max(entry.atUs, node.firstUs());

@@ -168,7 +168,7 @@ bool isSuspectStall(const TracedLockSummary& summary, size_t waiter)
     const TracedWait& wait = *summary.waits[waiter];
     const qint64 stallUs = summary.node->nowUs() - std::max(summary.soleHold()->sinceUs, wait.sinceUs);
     return !wait.onlyReads && (summary.lock.waiters[qsizetype(waiter)].isWaiting || wait.isPrompt())
-        && stallUs >= leastSuspectStallUs && stallUs > 2 * summary.key->trace.longestReleasedHoldUs();
+        && stallUs >= leastSuspectStallUs && stallUs > 2 * summary.key->trace.counts().longestReleasedUs;
 }
 
 /// A thread that holds a read lock and requests the write lock. Only a token that names the thread can show this.
@@ -256,7 +256,7 @@ private:
             return false;
         // A wait is unremarkable while it is not much longer than the holds that ended normally.
         return (wait.attempts > 1 || wait.parkedUntilUs > 0) && edge.stallUs >= leastStallUs
-            && edge.stallUs > 2 * m_locks[edge.held].key->trace.longestReleasedHoldUs();
+            && edge.stallUs > 2 * m_locks[edge.held].key->trace.counts().longestReleasedUs;
     }
 
     /// Two steps that share a connection, or whose only identity is a common host, may be threads of one process.

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "trace/commands/holdexcerpts.h"
+
 namespace lockscope {
 
 namespace {
@@ -40,8 +42,8 @@ public:
 
 private:
     [[nodiscard]] qint64 reportedMs(qint64 timeUs) const { return timeUs / traceMillisecond + m_node.clockOffsetMs; }
-    [[nodiscard]] const ListedClient* listed(const QByteArray& address) const;
-    [[nodiscard]] TracedClient client(const QByteArray& address) const;
+    [[nodiscard]] const ListedClient* listed(const QByteArray& address) const { return m_node.listed(address); }
+    [[nodiscard]] TracedClient client(const QByteArray& address) const { return m_node.client(address, m_names); }
     [[nodiscard]] std::optional<bool> isConnected(const CountedAccess& row) const;
     [[nodiscard]] KeyAccess access(const CountedAccess& row) const;
     [[nodiscard]] QList<KeyAccess> accesses(const AccessCounts& counts) const;
@@ -49,22 +51,6 @@ private:
     const NodeActivity& m_node;
     const HostNames& m_names;
 };
-
-const ListedClient* NodeActivityReader::listed(const QByteArray& address) const
-{
-    // The clients of a Unix socket have no address of their own.
-    if (!m_node.clients || address.startsWith("unix:"))
-        return nullptr;
-    const auto found = std::ranges::lower_bound(*m_node.clients, address, {}, &ListedClient::address);
-    return found != m_node.clients->end() && found->address == address ? &*found : nullptr;
-}
-
-TracedClient NodeActivityReader::client(const QByteArray& address) const
-{
-    const ListedClient* known = listed(address);
-    return { address, known ? known->name : m_node.names.value(address), known ? known->library : QByteArray(),
-        m_names.nameOf(address), {} };
-}
 
 std::optional<bool> NodeActivityReader::isConnected(const CountedAccess& row) const
 {
@@ -166,6 +152,8 @@ public:
     }
 
     [[nodiscard]] std::optional<KeyActivity> find(qint32 database, const QByteArray& key) const override;
+    [[nodiscard]] std::shared_ptr<const HoldExcerpts> holdsOf(
+        const TraceReport& report, qint32 database, const QByteArray& key) const override;
     [[nodiscard]] QList<KeyCommand> followedAfter(Position& position) const override;
     [[nodiscard]] bool isConnectedSince(const QByteArray& address, qint64 sinceMs) const override
     {
@@ -175,13 +163,18 @@ public:
     }
 
 private:
+    /// The node is null if the key is unknown, and the commands are null if no client has used it.
+    [[nodiscard]] std::pair<const NodeActivity*, const KeyCommands*> commandsOf(
+        qint32 database, const QByteArray& key) const;
+
     const std::vector<NodeActivity> m_nodes;
     const std::optional<QByteArray> m_namedKey;
     const HostNames m_names;
 };
 
 /// The masters of a Redlock receive the same commands, so the one that has seen the most speaks for all.
-std::optional<KeyActivity> ActivitySnapshot::find(qint32 database, const QByteArray& key) const
+std::pair<const NodeActivity*, const KeyCommands*> ActivitySnapshot::commandsOf(
+    qint32 database, const QByteArray& key) const
 {
     const quint64 id = traceKeyId(database, traceView(key));
     const NodeActivity* bestNode
@@ -196,7 +189,22 @@ std::optional<KeyActivity> ActivitySnapshot::find(qint32 database, const QByteAr
             best = found->second.get();
         }
     }
-    return bestNode ? std::optional(NodeActivityReader(*bestNode, m_names).activity(best, key)) : std::nullopt;
+    return { bestNode, best };
+}
+
+std::optional<KeyActivity> ActivitySnapshot::find(qint32 database, const QByteArray& key) const
+{
+    const auto [node, commands] = commandsOf(database, key);
+    return node ? std::optional(NodeActivityReader(*node, m_names).activity(commands, key)) : std::nullopt;
+}
+
+std::shared_ptr<const HoldExcerpts> ActivitySnapshot::holdsOf(
+    const TraceReport& report, qint32 database, const QByteArray& key) const
+{
+    const auto [node, commands] = commandsOf(database, key);
+    if (!node)
+        return nullptr;
+    return std::make_shared<const HoldExcerpts>(holdExcerptsOf({ report, *node, m_names, database, key, commands }));
 }
 
 QList<KeyCommand> ActivitySnapshot::followedAfter(Position& position) const
@@ -219,6 +227,22 @@ QList<KeyCommand> ActivitySnapshot::followedAfter(Position& position) const
 }
 
 } // namespace
+
+const ListedClient* NodeActivity::listed(const QByteArray& address) const
+{
+    // The clients of a Unix socket have no address of their own.
+    if (!clients || address.startsWith("unix:"))
+        return nullptr;
+    const auto found = std::ranges::lower_bound(*clients, address, {}, &ListedClient::address);
+    return found != clients->end() && found->address == address ? &*found : nullptr;
+}
+
+TracedClient NodeActivity::client(const QByteArray& address, const HostNames& hosts) const
+{
+    const ListedClient* known = listed(address);
+    return { address, known ? known->name : names.value(address), known ? known->library : QByteArray(),
+        hosts.nameOf(address), {} };
+}
 
 std::shared_ptr<const TraceActivity> makeTraceActivity(std::vector<NodeActivity> nodes, const TraceScope& scope)
 {

@@ -3,6 +3,7 @@
 
 #include "trace/commands/accesscounts.h"
 #include "trace/commands/commandlog.h"
+#include "trace/commands/holdrecorder.h"
 
 #include <QHash>
 #include <QSet>
@@ -13,6 +14,7 @@ namespace lockscope {
 struct KeyCommands {
     CommandLog log {};
     AccessCounts accesses {};
+    HoldRecorder holds {};
     qint64 sinceUs = 0;
     qint64 lastUs = 0;
     qint64 expiries = 0; ///< see CommandVerdict
@@ -43,6 +45,9 @@ struct NodeActivity {
     bool mayIncludeLockscope = false;
 
     [[nodiscard]] bool wasMonitored() const { return firstUs != 0; }
+    /// Null if CLIENT LIST is unavailable or does not contain the address.
+    [[nodiscard]] const ListedClient* listed(const QByteArray& address) const;
+    [[nodiscard]] TracedClient client(const QByteArray& address, const HostNames& hosts) const;
 };
 
 /// Null if MONITOR has shown no command on any node.

@@ -204,6 +204,28 @@ QByteArray CommandRecorder::interned(std::string_view text)
     return entry->second;
 }
 
+/// The name and the options of the command that `m_text` has read, without those that only introduce a duration.
+const QByteArray& CommandRecorder::stepCommand(const MonitorLine& line)
+{
+    if (m_stepCommands.size() > mostInternedNames)
+        m_stepCommands.clear();
+    const auto [entry, isNew] = m_stepCommands.try_emplace(m_text.signature().shape);
+    if (!isNew)
+        return entry->second;
+
+    constexpr size_t mostWords = 8;
+    std::string text = m_name;
+    readWordRoles(line, m_roles);
+    for (size_t i = 0; i < std::min(m_roles.size(), mostWords); ++i) {
+        if (m_roles[i] == WordRole::Option && (i + 1 == m_roles.size() || m_roles[i + 1] != WordRole::Duration)) {
+            text += ' ';
+            appendCommandName(text, line.words[i]);
+        }
+    }
+    entry->second = traceBytes(text).toByteArray();
+    return entry->second;
+}
+
 void CommandRecorder::addTo(CommandLog& log, const LoggedCommand& command)
 {
     if (log.repeat(command))
@@ -238,6 +260,13 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
         addTo(m_slice, command);
     }
 
+    commands.holds.take({ .atUs = nowUs,
+                            .untilUs = nowUs,
+                            .address = m_peer->address,
+                            .command = stepCommand(lines.front()),
+                            .shape = m_text.signature().shape },
+        verdict.step);
+
     settleOpenAttempts(commands.accesses, verdict);
     CountedAccess access { m_peer->address, interned(m_name), nowUs, nowUs };
     access.outcomes[size_t(verdict.outcome)] = 1;
@@ -250,7 +279,8 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
     }
 
     m_bytes -= slot.bytes;
-    slot.bytes = bytesPerCommandSlot + commands.log.approximateBytes() + commands.accesses.approximateBytes();
+    slot.bytes = bytesPerCommandSlot + commands.log.approximateBytes() + commands.accesses.approximateBytes()
+        + commands.holds.approximateBytes();
     m_bytes += slot.bytes;
 }
 

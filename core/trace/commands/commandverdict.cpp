@@ -11,17 +11,6 @@ namespace lockscope {
 
 namespace {
 
-/// Grows by an amount that depends on the kind of each new mistake. Fast retries are evident from their count.
-quint64 weighedMistakes(const KeyMistakes& mistakes)
-{
-    quint64 sum = 0;
-    for (const TracedIncident& incident : mistakes.incidents()) {
-        if (incident.severity != TraceSeverity::Info && incident.kind != TraceFinding::Kind::BusyRetry)
-            sum += quint64(incident.count) << (4 * int(incident.kind) + int(incident.severity));
-    }
-    return sum;
-}
-
 /// Unlike for TracedKey::isLock(), it is not enough that the operator has named the key.
 bool isProvenLock(const TracedKey& key)
 {
@@ -62,11 +51,6 @@ quint64 shownTokenId(std::string_view value) { return value.empty() ? 0 : traceT
 CommandJudge::CommandJudge(const TracedKey& key, const LockEffect& effect)
     : m_key(key)
     , m_effect(effect)
-    , m_counts(key.trace.counts())
-    , m_failures(key.trace.waits().failedAttempts())
-    , m_errors(key.trace.usage().errors())
-    , m_strayReleases(key.trace.usage().misses().strayReleases)
-    , m_mistakes(weighedMistakes(key.trace.mistakes()))
     , m_wasKnown(!key.trace.needsReading())
     , m_tokenId(shownTokenId(effect.token))
     , m_wasRefused(key.trace.waits().trail(m_tokenId) != nullptr)
@@ -79,26 +63,25 @@ CommandJudge::CommandJudge(const TracedKey& key, const LockEffect& effect)
     }
 }
 
-CommandOutcome CommandJudge::outcomeOfWrite() const
+CommandOutcome CommandJudge::outcomeOfWrite(const KeyChange& change) const
 {
     const KeyTrace& trace = m_key.trace;
     const bool hasCertainHold = !trace.holds().empty() && trace.holds().back().isCertain;
-    if (trace.counts().renewals > m_counts.renewals && hasCertainHold)
+    if (change.has(TracedEvent::Kind::Renewed) && hasCertainHold)
         return CommandOutcome::Renewed;
-    if (trace.counts().acquisitions > m_counts.acquisitions && hasCertainHold)
+    if (change.has(TracedEvent::Kind::Acquired) && hasCertainHold)
         return CommandOutcome::Acquired;
-    if (m_wasKnown && trace.counts().releases > m_counts.releases)
+    if (m_wasKnown && change.isRelease())
         return CommandOutcome::Released;
-    if (m_wasKnown && hasCertainHold && trace.waits().failedAttempts() > m_failures)
+    if (m_wasKnown && hasCertainHold && change.has(TracedEvent::Kind::Refused))
         return CommandOutcome::Refused;
     return CommandOutcome::Unknown;
 }
 
-CommandOutcome CommandJudge::outcome(bool isLock) const
+CommandOutcome CommandJudge::outcome(const KeyChange& change, bool isLock) const
 {
     using enum LockEffect::Kind;
-    const KeyTrace& trace = m_key.trace;
-    if (trace.usage().errors() > m_errors || m_effect.expiresUs == traceInvalidTtl)
+    if (change.hasFailed)
         return CommandOutcome::Failed;
     if (!isLock || m_effect.isRead() || m_effect.kind >= Doubt || m_effect.servesOtherWork)
         return CommandOutcome::Unknown;
@@ -109,16 +92,15 @@ CommandOutcome CommandJudge::outcome(bool isLock) const
     if (m_effect.kind == Renew)
         return CommandOutcome::Renewed;
     if (m_effect.kind == Check) {
-        const bool isRefusal = m_effect.asksToAcquire && trace.waits().failedAttempts() > m_failures;
+        const bool isRefusal = m_effect.asksToAcquire && change.has(TracedEvent::Kind::Refused);
         return isRefusal ? CommandOutcome::Refused : CommandOutcome::NoEffect;
     }
 
-    const CommandOutcome written = outcomeOfWrite();
+    const CommandOutcome written = outcomeOfWrite(change);
     if (written != CommandOutcome::Unknown || !m_wasKnown)
         return written;
     const bool isMismatch = (m_effect.kind == ReleaseIf || m_effect.kind == RenewIf) && !m_effect.isByDigest;
-    return isMismatch || trace.usage().misses().strayReleases > m_strayReleases ? CommandOutcome::NoEffect
-                                                                                : CommandOutcome::Unknown;
+    return isMismatch || change.isStrayRelease ? CommandOutcome::NoEffect : CommandOutcome::Unknown;
 }
 
 /// A fingerprint of a short value could be reversed by trying all values, so data must not get one.
@@ -150,15 +132,77 @@ bool CommandJudge::hasSetTtl(CommandOutcome outcome) const
     return std::ranges::any_of(m_key.trace.holds(), hasThatExpiry);
 }
 
-CommandVerdict CommandJudge::verdict() const
+/// Unlike outcome(), this also names what has only probably happened.
+StepOutcome CommandJudge::stepOutcome(const KeyChange& change) const
+{
+    using enum StepOutcome;
+    using Kind = LockEffect::Kind;
+    const Kind kind = m_effect.kind;
+    const std::vector<TracedHold>& holds = m_key.trace.holds();
+    const bool isNewHold = !holds.empty() && holds.back().sinceUs == m_effect.timeUs;
+    if (change.hasFailed || m_effect.isRead())
+        return change.hasFailed ? Failed : Read;
+    if (change.ending == TracedEnding::Deleted || change.ending == TracedEnding::Overwritten)
+        return change.ending == TracedEnding::Deleted ? Deleted : Overwrote;
+    if (change.isRelease() || kind == Kind::Release)
+        return Released;
+    if (change.has(TracedEvent::Kind::Renewed) || kind == Kind::Renew)
+        return Renewed;
+    if (change.has(TracedEvent::Kind::Acquired) && isNewHold && kind != Kind::Check)
+        return Acquired;
+
+    // A retraction reports the refusal of an earlier attempt.
+    const bool asks = kind == Kind::Attempt || m_effect.asksToAcquire || !change.has(TracedEvent::Kind::Retracted);
+    if (change.has(TracedEvent::Kind::Refused) && asks)
+        return Refused;
+    if (kind == Kind::Check || kind == Kind::ReleaseIf || kind == Kind::RenewIf || change.isStrayRelease)
+        return NoEffect;
+    if (kind == Kind::Expire)
+        return m_key.trace.state() == TracedLock::State::Free ? NoEffect : SetTtl;
+    if (kind == Kind::Delete)
+        return Released;
+    return kind == Kind::Overwrite ? Written : Unknown;
+}
+
+StepVerdict CommandJudge::step(const KeyChange& change, const CommandVerdict& verdict) const
+{
+    using enum StepOutcome;
+    const KeyTrace& trace = m_key.trace;
+    StepVerdict step { .tokenId = m_effect.hasNoToken ? 0 : (m_holderId != 0 ? m_holderId : m_tokenId),
+        .ttlUs = verdict.grantedUs,
+        .outcome = stepOutcome(change),
+        .isStep = m_key.member.isEmpty() && !m_effect.servesOtherWork
+            && (m_effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
+        .isShared = trace.isShared(),
+        .isMistake = verdict.mistake != 0,
+        .endsHold = change.has(TracedEvent::Kind::Ended),
+        .retractsHold = change.has(TracedEvent::Kind::Retracted) };
+    if (!trace.holds().empty()) {
+        const TracedHold& hold = trace.holds().front();
+        step.held = { hold.token.id, hold.sinceUs, hold.expiresUs, true, hold.isExact, hold.isCertain };
+    }
+
+    if (step.outcome == Acquired)
+        step.ttlUs = m_effect.leaseUs();
+    if (step.outcome == Acquired || step.outcome == Refused) {
+        const bool isAmbiguous = m_effect.kind == LockEffect::Kind::Check && !m_effect.asksToAcquire;
+        step.isCertain = !isAmbiguous && (step.held.isCertain || verdict.outcome == CommandOutcome::Refused);
+    } else if (step.outcome != Read && step.outcome != Written && step.outcome != Unknown) {
+        // The steps of a script prove its outcome, whatever is known about the key.
+        step.isCertain = m_wasKnown || verdict.outcome != CommandOutcome::Unknown;
+    }
+    return step;
+}
+
+CommandVerdict CommandJudge::verdict(const KeyChange& change) const
 {
     using enum LockEffect::Kind;
     const KeyTrace& trace = m_key.trace;
     const bool checksToken = m_effect.kind <= Check && m_effect.wasChecked;
     const bool isLock = isEvidentLock(m_key) || (checksToken && looksLikeLockToken(m_effect.token));
     CommandVerdict verdict;
-    verdict.outcome = outcome(isLock);
-    verdict.mistake = weighedMistakes(trace.mistakes()) - m_mistakes;
+    verdict.outcome = outcome(change, isLock);
+    verdict.mistake = change.mistakes.bits;
     verdict.expiries = trace.counts().expiries;
     verdict.grantedUs = hasSetTtl(verdict.outcome) ? std::max<qint64>(m_effect.leaseUs(), 0) : 0;
     verdict.knownLeaseUs = trace.leaseUs();
@@ -177,14 +221,15 @@ CommandVerdict CommandJudge::verdict() const
     // Some clients send their release script after every refusal.
     const bool hasNoEffect = verdict.outcome == CommandOutcome::NoEffect;
     const bool hasWrongToken = hasNoEffect && verdict.tokenIds[0] != 0 && m_holderId == 0 && !m_wasRefused
-        && trace.waits().failedAttempts() == m_failures;
+        && !change.has(TracedEvent::Kind::Refused);
     verdict.isAnomaly = verdict.outcome == CommandOutcome::Failed || verdict.mistake != 0 || hasWrongToken;
     verdict.isNotable = verdict.isAnomaly || (hasNoEffect && m_effect.kind == Delete);
 
     const LockEffect::Kind kind = m_effect.kind;
     const bool isPlainChange = kind == Delete || kind == Overwrite || kind == Replace || kind >= Doubt;
-    verdict.isTurn = trace.counts().acquisitions > m_counts.acquisitions || trace.counts().releases > m_counts.releases
+    verdict.isTurn = change.has(TracedEvent::Kind::Acquired) || change.isRelease()
         || (isPlainChange && verdict.outcome == CommandOutcome::Unknown);
+    verdict.step = step(change, verdict);
     return verdict;
 }
 

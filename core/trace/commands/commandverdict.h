@@ -1,10 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/evidence/holdsteps.h"
 #include "locks/evidence/keyactivity.h"
 #include "trace/keys/tracedkeys.h"
 
 namespace lockscope {
+
+/// Who holds a key that has at most one holder. See TracedHold.
+struct HeldState {
+    quint64 tokenId = 0;
+    qint64 sinceUs = 0;
+    qint64 expiresUs = traceNever;
+    bool isHeld = false;
+    bool isExact = false;
+    bool isCertain = false;
+};
+
+/// What one command means for the hold of its key.
+struct StepVerdict {
+    HeldState held {}; ///< after the command
+    quint64 tokenId = 0; ///< that the command passed; else 0
+    qint64 ttlUs = 0; ///< that it set; else 0
+    StepOutcome outcome = StepOutcome::Unknown;
+    bool isCertain = true;
+    bool isStep = false; ///< false for an inspection, and for a lock that is only one member of its key
+    bool isShared = false; ///< the key has had several holders at once
+    bool isMistake = false;
+    bool endsHold = false;
+    bool retractsHold = false;
+};
 
 /// What the analysis has learned about one command on one key.
 struct CommandVerdict {
@@ -19,30 +44,28 @@ struct CommandVerdict {
     qint64 grantedUs = 0; ///< the TTL that it is known to have set; else 0
     qint64 knownLeaseUs = 0; ///< see KeyTrace::leaseUs()
     std::array<quint64, 3> tokenIds {}; ///< traceTokenId() of the arguments that are tokens of a lock; else 0
+    StepVerdict step {};
 };
 
-/// Compares a key's trace before and after one effect. It has no influence on findings. No I/O.
+/// Describes one effect for the command log. It has no influence on findings. No I/O.
 class CommandJudge {
 public:
     /// Call this just before `key` applies `effect`. Both outlive this object.
     CommandJudge(const TracedKey& key, const LockEffect& effect);
 
     /// Call this after `key` has applied the effect.
-    [[nodiscard]] CommandVerdict verdict() const;
+    [[nodiscard]] CommandVerdict verdict(const KeyChange& change) const;
 
 private:
-    [[nodiscard]] CommandOutcome outcome(bool isLock) const;
-    [[nodiscard]] CommandOutcome outcomeOfWrite() const;
+    [[nodiscard]] CommandOutcome outcome(const KeyChange& change, bool isLock) const;
+    [[nodiscard]] CommandOutcome outcomeOfWrite(const KeyChange& change) const;
+    [[nodiscard]] StepOutcome stepOutcome(const KeyChange& change) const;
+    [[nodiscard]] StepVerdict step(const KeyChange& change, const CommandVerdict& verdict) const;
     [[nodiscard]] bool isToken(std::string_view value, bool isLock) const;
     [[nodiscard]] bool hasSetTtl(CommandOutcome outcome) const;
 
     const TracedKey& m_key;
     const LockEffect& m_effect;
-    const KeyCounts m_counts;
-    const qint64 m_failures;
-    const qint64 m_errors;
-    const qint64 m_strayReleases;
-    const quint64 m_mistakes;
     const bool m_wasKnown;
     const quint64 m_tokenId;
     const bool m_wasRefused; // the effect's token, earlier

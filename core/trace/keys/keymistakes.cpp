@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "assessment/thresholds.h"
+
 namespace lockscope {
 
 namespace {
@@ -50,6 +52,7 @@ TracedIncident& KeyMistakes::report(TraceFinding::Kind kind, TraceSeverity sever
     const PeerRef& culprit, const PeerRef& victim, qint64 measureUs)
 {
     TracedIncident& incident = addIncident(kind, severity, certainty, culprit);
+    m_reported.bits |= quint32(severity) << (2 * int(kind));
     ++incident.count;
     incident.victims.add(victim);
     incident.measureUs = std::max(incident.measureUs, measureUs);
@@ -113,6 +116,47 @@ void KeyMistakes::judgeExtension(TracedHold& hold, const PeerRef& peer)
     if (!previous || isSameHost(previous, peer) || ++hold.extenderChanges != leastExtenderChanges)
         return;
     report(TraceFinding::Kind::SeveralHolders, TraceSeverity::Warning, TraceCertainty::Probable, peer, previous);
+}
+
+void KeyMistakes::judgeRetry(const KeyWaits::Failure& failure, const PeerRef& peer)
+{
+    if (const TracedWait* wait = failure.busyWait) {
+        TracedIncident& incident = addIncident(
+            TraceFinding::Kind::BusyRetry, TraceSeverity::Warning, certaintyIf(failure.isBusyByToken), peer);
+        incident.count = std::max(incident.count, wait->fastRetries);
+        incident.measureUs = wait->fastUs / wait->fastRetries;
+    }
+}
+
+void KeyMistakes::judgeWakeup(
+    const LockEffect& effect, const TokenFacts& token, const KeyWaits& waits, qint64 freeUs, bool wasReleased)
+{
+    const TokenTrail* trail = waits.trail(token.id);
+    const auto wait = trail ? waits.attempts().find(trail->waitId) : waits.attempts().end();
+    // Nobody sends a notification for an expiry.
+    const qint64 patienceUs = wasReleased ? threshold::lateWakeup.count() * traceMillisecond : slowestTracedRetryUs;
+    if (wait == waits.attempts().end() || !wait->second.hasMissedWakeup(freeUs, effect.timeUs, patienceUs))
+        return;
+
+    const bool isLong = effect.timeUs - freeUs > slowestTracedRetryUs;
+    report(TraceFinding::Kind::MissedWakeup, isLong ? TraceSeverity::Warning : TraceSeverity::Info,
+        TraceCertainty::Probable, effect.peer(), {}, effect.timeUs - freeUs);
+}
+
+/// The mark counts only if the hold then fails to end.
+bool KeyMistakes::judgeForeignToken(TracedHold& hold, const LockEffect& effect, const TokenFacts& token)
+{
+    // A client that has lost its token sends an empty one, or a word such as `null`.
+    if (!token.isDistinct && (!hold.token.isGenerated || effect.argumentIds.size() != 1 || !effect.isSoleKey))
+        return false;
+    const bool isOwnClient = hold.token.instance != 0
+        ? hold.token.instance == token.instance && !effect.isSoleKey
+        : hold.peers.contains(effect.peer()) && !effect.peer()->isAnonymous && !effect.hasTtlArgument;
+    if (!isOwnClient || !hold.isExact || !hold.isCertain || hold.isPlainWrite || hold.failedReleaseUs != 0)
+        return false;
+
+    hold.failedReleaseUs = effect.timeUs;
+    return true;
 }
 
 KeyMistakes::Renewer& KeyMistakes::addRenewer(const TokenFacts& token, qint64 timeUs)

@@ -4,6 +4,7 @@
 #include "locks/evidence/tracereport.h"
 #include "trace/effects/lockeffect.h"
 #include "trace/effects/tokenfacts.h"
+#include "trace/waits/keywaits.h"
 
 #include <array>
 #include <functional>
@@ -12,9 +13,9 @@ namespace lockscope {
 
 /// One token's possession of a key.
 struct TracedHold {
-    TokenFacts token;
-    PeerSet peers; ///< empty if the holder is unknown
-    std::optional<quint64> clientId; ///< in the key's tally, if the trace saw the hold begin
+    TokenFacts token {};
+    PeerSet peers {}; ///< empty if the holder is unknown
+    std::optional<quint64> clientId {}; ///< in the key's tally, if the trace saw the hold begin
     qint64 sinceUs = 0; ///< held at least since then
     qint64 expiresUs = traceNever;
     qint64 leaseUs = 0; ///< the last TTL that the holder set; 0 if unknown
@@ -24,8 +25,9 @@ struct TracedHold {
     qint64 renewalIntervalUs = 0; ///< the longest time between two writes of the TTL; 0 if unknown
     qint64 retryIntervalUs = 0; ///< of the holder's attempts before it acquired the key; 0 if it did not wait
     qint64 failedReleaseUs = 0; ///< when the holder probably tried to release it with another token or key; else 0
-    PeerRef lastExtender; ///< the latest client that set the TTL without a token check, and had not been refused
+    PeerRef lastExtender {}; ///< the latest client that set the TTL without a token check, and had not been refused
     qint64 extenderChanges = 0; ///< how often that client's host has changed
+    qint64 talliedUs = 0; ///< when it seemed to end, so that the tally has it up to then; else 0
     qint64 beats = 0; ///< consecutive renewals that checked the token and extended the lease
     bool isExact = false; ///< the acquisition was observed at `sinceUs`
     /// False: the hold is an assumption about an attempt on a key whose state was unknown.
@@ -35,7 +37,8 @@ struct TracedHold {
     bool hasRefusedHolder = false; ///< the holder's connection tried to acquire the key again
     /// A plain write stored the value, and no client has used it as a token. It keeps others out, but is not counted.
     bool isPlainWrite = false;
-    bool isTallied = false; ///< it seemed to have ended, so the tally already has it
+    bool wasChecked = false; ///< a script of its holder has changed nothing, and the holder has not renewed since
+    bool hadWaiter = false; ///< when it expired
     bool mayBeLost = false; ///< its latest script call looked like a refused renewal
 
     /// An attempt that may have been refused does not show that the lock stayed held.
@@ -89,6 +92,13 @@ struct TracedBurst {
     qint64 untilUs = 0;
     qint64 hosts = 0; ///< the first holder's host, and each change to another that had not waited
     quint64 lastHost = 0;
+};
+
+/// Kinds of mistake, each as a warning or as critical. A value.
+struct MistakeSet {
+    quint32 bits = 0;
+
+    [[nodiscard]] bool has(TraceFinding::Kind kind) const { return (bits >> (2 * int(kind)) & 3U) != 0; }
 };
 
 /// Finds the mistakes that clients make on one key. It accuses a client only if the evidence rules out the innocent
@@ -148,6 +158,14 @@ public:
     /// Judges a DEL that no ownership check protects. `hold` is the only hold of the key, or null. `wasRefused`: the
     /// connection has just failed to acquire the key.
     void judgeDelete(const LockEffect& effect, const TracedHold* hold, bool wasRefused, bool isShared);
+    /// Reports a waiter that retries too fast.
+    void judgeRetry(const KeyWaits::Failure& failure, const PeerRef& peer);
+    /// Judges an attempt on a lock that has been free since `freeUs`. It reports a client that slept for too long.
+    void judgeWakeup(
+        const LockEffect& effect, const TokenFacts& token, const KeyWaits& waits, qint64 freeUs, bool wasReleased);
+    /// Judges a script that compared the key's only hold with a token that has never requested the lock. Returns
+    /// whether it has marked the hold as one whose release has failed.
+    [[nodiscard]] static bool judgeForeignToken(TracedHold& hold, const LockEffect& effect, const TokenFacts& token);
     /// Counts one mistake. `victim` may be null. The incident keeps the largest `measureUs`.
     TracedIncident& report(TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty,
         const PeerRef& culprit, const PeerRef& victim = {}, qint64 measureUs = 0);
@@ -155,6 +173,8 @@ public:
     TracedIncident& addIncident(
         TraceFinding::Kind kind, TraceSeverity severity, TraceCertainty certainty, const PeerRef& culprit);
 
+    /// What report() has counted since the caller last cleared this set.
+    [[nodiscard]] MistakeSet& reported() { return m_reported; }
     [[nodiscard]] const std::vector<TracedIncident>& incidents() const { return m_incidents; }
     /// Null unless the lease keeps expiring in a way that a throttle or a crash does not explain.
     [[nodiscard]] const TracedOverruns* overruns() const;
@@ -216,6 +236,7 @@ private:
     std::vector<Read> m_reads; // recent GETs outside scripts, one for each connection
     std::vector<Renewer> m_renewers;
     std::array<quint64, 4> m_endedTokens {}; // the latest first
+    MistakeSet m_reported;
     qint64 m_refusedRenewals = 0;
     qint64 m_lateReads = 0;
     bool m_isComplete = true;

@@ -9,8 +9,6 @@ namespace {
 
 /// Every followed key has a log, so it covers only a few holds.
 constexpr size_t briefStoryEntries = 12;
-/// KeyTrace ends a hold slightly before its modelled expiry.
-constexpr qint64 storyExpirySlackUs = 5 * traceMillisecond;
 /// A client that deletes a key as a precaution requests the lock within this.
 constexpr qint64 longestPrecautionUs = traceSecond;
 
@@ -25,24 +23,11 @@ bool isWriteWithoutCondition(const LockEffect* effect)
     return effect && (effect->kind == LockEffect::Kind::Overwrite || effect->kind == LockEffect::Kind::Replace);
 }
 
-/// A script that only compares a token may be a late renewal or release. Only a holder makes it a refusal.
-bool mayHaveBeenRefused(const KeyTrace& trace, const LockEffect& effect)
+/// Some libraries acquire and renew with one script, which reads the key and then writes the token.
+bool isFirstWriteOfHold(const TracedEvent& event)
 {
-    return effect.kind != LockEffect::Kind::Check || effect.asksToAcquire || trace.state() == TracedLock::State::Held;
-}
-
-/// The late uses and the foreign deletions that the trace has reported as warnings.
-std::pair<qint64, qint64> storyMistakeCounts(const KeyMistakes& mistakes)
-{
-    using enum TraceFinding::Kind;
-    std::pair<qint64, qint64> counts;
-    for (const TracedIncident& incident : mistakes.incidents()) {
-        if (incident.severity == TraceSeverity::Info)
-            continue;
-        counts.first += incident.kind == WorkOutlastsTtl || incident.kind == LostLock ? incident.count : 0;
-        counts.second += incident.kind == ForeignRelease ? incident.count : 0;
-    }
-    return counts;
+    return event.effect && event.effect->kind == LockEffect::Kind::Grant && event.effect->type == KeyType::String
+        && !event.hold->isExact && event.hold->sinceUs == event.effect->timeUs;
 }
 
 } // namespace
@@ -101,30 +86,66 @@ void KeyStory::addMistake(Entry entry, bool isShared)
     m_lastMistake.assign(m_log.end() - qsizetype(std::min(m_log.size(), briefStoryEntries)), m_log.end());
 }
 
-void KeyStory::tellStart(OpenHold& hold, bool isCertain)
+void KeyStory::tellStart(const TracedHold& hold, bool isCertain)
 {
-    if (std::exchange(hold.isTold, true))
-        return;
+    const bool isAcquired = hold.isExact && hold.clientId && hold.talliedUs == 0;
     // The hold that a reading finds has caused the refusals before it.
-    const bool explainsLog = !hold.isExact && !m_log.empty()
+    const bool explainsLog = !isAcquired && !m_log.empty()
         && std::ranges::all_of(m_log, [](const Entry& known) { return known.step == StoryStep::Refused; });
-    add({ .step = hold.isExact ? StoryStep::Acquired : StoryStep::Found,
+    add({ .step = isAcquired ? StoryStep::Acquired : StoryStep::Found,
         .isCertain = isCertain,
-        .atUs = explainsLog ? std::min(hold.sinceUs, m_log.front().atUs - 1) : hold.sinceUs,
-        .measureUs = hold.isExact ? hold.leaseUs : 0,
-        .tokenId = hold.tokenId,
-        .peer = hold.peer });
+        .atUs = explainsLog ? std::min(hold.sinceUs, m_log.front().atUs - 1) : std::max(hold.sinceUs, hold.talliedUs),
+        .measureUs = isAcquired ? hold.leaseUs : 0,
+        .tokenId = hold.token.id,
+        .peer = hold.peers.latest() });
 }
 
-/// Some libraries acquire and renew with one script, which reads the key and then writes the token. If the state was
-/// unknown, the write is certainly an acquisition only if no earlier lease can have lasted until then.
-void KeyStory::tellFirstWrite(OpenHold& hold, const Change& change)
+/// An assumed hold is told only when it is confirmed, or has ended.
+void KeyStory::tellBeginning(const TracedEvent& event, qint64 quietUs)
 {
-    const bool isCertain = hold.leaseUs > 0 && change.quietUs > hold.leaseUs;
-    hold.isExact = true;
-    hold.renewedUs = change.nowUs;
-    hold.quietUs = isCertain ? traceNever : change.quietUs;
-    tellStart(hold, isCertain);
+    const TracedHold& hold = *event.hold;
+    m_quietUs = traceNever;
+    if (event.kind == TracedEvent::Kind::Acquired && !event.effect) {
+        // While the state was unknown, the successful attempt was counted as a refusal.
+        const auto refusal = std::ranges::find_if(m_log, [&hold](const Entry& known) {
+            return known.step == StoryStep::Refused && known.atUs <= hold.sinceUs && known.untilUs >= hold.sinceUs;
+        });
+        if (refusal != m_log.end() && --refusal->count == 0)
+            m_log.erase(refusal);
+    }
+
+    if (isWriteWithoutCondition(event.effect)) {
+        if (m_log.empty() || m_log.back().step != StoryStep::Overwrote || m_log.back().atUs != event.atUs)
+            add({ .step = StoryStep::Overwrote, .atUs = event.atUs, .peer = hold.peers.latest() });
+    } else if (isFirstWriteOfHold(event)) {
+        // The write is certainly an acquisition only if no earlier lease can have lasted until then.
+        const qint64 leaseUs = event.effect->leaseUs();
+        m_quietUs = leaseUs > 0 && quietUs > leaseUs ? traceNever : quietUs;
+        add({ .step = StoryStep::Acquired,
+            .isCertain = m_quietUs == traceNever,
+            .atUs = event.atUs,
+            .measureUs = leaseUs,
+            .tokenId = hold.token.id,
+            .peer = hold.peers.latest() });
+    } else if (hold.isCertain) {
+        tellStart(hold, true);
+    }
+}
+
+void KeyStory::tellRenewal(const TracedHold& hold)
+{
+    // At this rhythm, the write before the first one may have preceded the trace.
+    if (hold.lastRenewedUs - hold.sinceUs > std::exchange(m_quietUs, traceNever)) {
+        const auto first = std::ranges::find_if(m_log,
+            [&hold](const Entry& known) { return known.step == StoryStep::Acquired && known.atUs == hold.sinceUs; });
+        if (first != m_log.end())
+            *first = { .atUs = first->atUs, .tokenId = first->tokenId, .peer = first->peer };
+    }
+    add({ .step = StoryStep::Renewed,
+        .atUs = hold.lastRenewedUs,
+        .measureUs = hold.leaseUs,
+        .tokenId = hold.token.id,
+        .peer = hold.peers.latest() });
 }
 
 /// A DEL of a free key waits in m_freeDeletes, because it is only a precaution if its host goes on to request the lock.
@@ -141,135 +162,77 @@ void KeyStory::settleFreeDeletes(const LockEffect* effect, qint64 nowUs)
         std::erase_if(m_freeDeletes, [effect](const Entry& known) { return isSameHost(known.peer, effect->peer()); });
 }
 
-void KeyStory::endHold(OpenHold hold, Change& change)
+void KeyStory::tellEnding(const TracedEvent& event, bool isShared)
 {
-    Entry entry { .step = StoryStep::Ended, .atUs = change.nowUs, .tokenId = hold.tokenId, .peer = hold.peer };
-    if (hold.expiresUs - storyExpirySlackUs <= change.nowUs) {
+    const TracedHold& hold = *event.hold;
+    Entry entry { .step = StoryStep::Ended, .atUs = event.atUs, .tokenId = hold.token.id, .peer = hold.peers.latest() };
+    if (event.ending == TracedEnding::Expired || (hold.expiresUs <= event.atUs && !event.isRelease())) {
         entry.step = StoryStep::Expired;
-        entry.atUs = std::min(hold.expiresUs, change.nowUs);
-        entry.isCertain = hold.isTold;
-    } else if (change.effect
-        && (std::exchange(change.isRelease, false) || change.effect->kind == LockEffect::Kind::Delete)) {
-        const bool isForeign = change.effect->kind == LockEffect::Kind::Delete && change.isForeignDelete;
-        entry.step = isForeign ? StoryStep::Deleted : StoryStep::Released;
-        entry.peer = change.effect->peer();
-        entry.other = isForeign ? hold.peer : nullptr;
-    } else if (!hold.isTold) {
-        // The attempt that was assumed to succeed has failed.
-        if (change.refusals > 0) {
-            --change.refusals;
-            add({ .step = StoryStep::Refused, .atUs = hold.sinceUs, .peer = hold.peer });
-        }
-        return;
-    } else if (isWriteWithoutCondition(change.effect)) {
-        entry.step = StoryStep::Overwrote;
-        entry.peer = change.effect->peer();
-        entry.other = hold.peer;
-    } else if (hold.tokenId == 0) {
-        return; // a reading has identified the holder
+        entry.atUs = std::min(hold.expiresUs, event.atUs);
+        entry.isCertain = hold.isCertain;
+    } else if (event.ending == TracedEnding::Deleted
+        || (hold.isCertain && isWriteWithoutCondition(event.effect) && !event.isRelease())) {
+        entry.step = event.isRelease() ? StoryStep::Deleted : StoryStep::Overwrote;
+        entry.other = std::exchange(entry.peer, event.effect->peer());
+    } else if (event.isRelease()) {
+        entry.step = StoryStep::Released;
+        entry.peer = event.effect->peer();
+    } else if (!hold.isCertain || hold.token.id == 0) {
+        return; // the hold was only assumed, or a reading has identified its holder
     }
-    tellStart(hold, entry.isCertain);
-    if (entry.step != StoryStep::Deleted)
-        return add(std::move(entry));
-    change.isMistake = false;
-    addMistake(std::move(entry), change.isShared);
-}
 
-void KeyStory::updateHold(OpenHold& open, const TracedHold& hold, Change& change)
-{
-    open.sinceUs = hold.sinceUs;
-    open.expiresUs = hold.expiresUs;
-    open.leaseUs = hold.leaseUs;
-    open.isExact = hold.isExact;
-    if (open.peer != hold.peers.latest())
-        open.peer = hold.peers.latest();
-    if (hold.isCertain && !open.isTold && hold.sinceUs == change.nowUs && isWriteWithoutCondition(change.effect)) {
-        open.isTold = true;
-        if (m_log.empty() || m_log.back().step != StoryStep::Overwrote || m_log.back().atUs != change.nowUs)
-            add({ .step = StoryStep::Overwrote, .atUs = change.nowUs, .peer = open.peer });
-    }
-    if (!open.isTold && !hold.isExact && hold.sinceUs == change.nowUs && change.effect
-        && change.effect->kind == LockEffect::Kind::Grant && change.effect->type == KeyType::String)
-        tellFirstWrite(open, change);
-    if (hold.isCertain && !open.isTold) {
-        // While the state was unknown, the successful attempt was counted as a refusal.
-        const auto refusal = std::ranges::find_if(m_log, [&](const Entry& known) {
-            return known.step == StoryStep::Refused && known.atUs <= hold.sinceUs && known.untilUs >= hold.sinceUs;
-        });
-        if (change.refusals < 0 && refusal != m_log.end() && --refusal->count == 0)
-            m_log.erase(refusal);
-        tellStart(open, true);
-    }
-    if (hold.lastRenewedUs > std::exchange(open.renewedUs, hold.lastRenewedUs) && open.isTold) {
-        // At this rhythm, the write before the first one may have preceded the trace.
-        if (hold.lastRenewedUs - open.sinceUs > std::exchange(open.quietUs, traceNever)) {
-            const auto first = std::ranges::find_if(m_log, [&open](const Entry& known) {
-                return known.step == StoryStep::Acquired && known.atUs == open.sinceUs;
-            });
-            if (first != m_log.end())
-                *first = { .atUs = first->atUs, .tokenId = first->tokenId, .peer = first->peer };
-        }
-        add({ .step = StoryStep::Renewed,
-            .atUs = hold.lastRenewedUs,
-            .measureUs = hold.leaseUs,
-            .tokenId = open.tokenId,
-            .peer = open.peer });
-    }
-}
-
-void KeyStory::follow(const KeyTrace& trace, const LockEffect* effect, qint64 nowUs)
-{
-    const auto growth = [](qint64& known, qint64 current) { return current - std::exchange(known, current); };
-    const auto [lateUses, foreignDeletes] = storyMistakeCounts(trace.mistakes());
-    Change change {
-        .effect = effect, .nowUs = nowUs, .quietUs = nowUs - trace.changedUs(), .isShared = trace.mayBeShared()
-    };
-    change.refusals = growth(m_refusals, trace.waits().failedAttempts());
-    change.isRelease = growth(m_releases, trace.counts().releases) > 0;
-    change.isForeignDelete = growth(m_foreignDeletes, foreignDeletes) > 0;
-    change.isMistake = growth(m_lateUses, lateUses) > 0 || change.isForeignDelete;
-    const bool isRejected = growth(m_rejections, trace.usage().errors()) > 0;
-    const bool isStray = growth(m_strayReleases, trace.usage().misses().strayReleases) > 0;
-    settleFreeDeletes(effect, nowUs);
-
-    // The trace appends new holds and keeps the order of the others.
-    const std::vector<TracedHold>& holds = trace.holds();
-    size_t kept = 0;
-    while (kept < m_holds.size()) {
-        const OpenHold& open = m_holds[kept];
-        if (kept < holds.size() && holds[kept].token.id == open.tokenId && holds[kept].sinceUs <= open.sinceUs) {
-            ++kept;
-            continue;
-        }
-        endHold(open, change);
-        m_holds.erase(m_holds.begin() + qsizetype(kept));
-    }
-    for (size_t i = 0; i < holds.size(); ++i)
-        updateHold(i < kept ? m_holds[i] : m_holds.emplace_back(OpenHold { holds[i].token.id }), holds[i], change);
-    if (!effect)
-        return;
-    Entry entry { .atUs = nowUs, .peer = effect->peer() };
-    if (change.isMistake && change.refusals <= 0 && effect->kind != LockEffect::Kind::Attempt) {
-        entry.step = StoryStep::UsedLate;
-        entry.tokenId = effect->token.empty() ? 0 : traceTokenId(traceBytes(effect->token));
-        addMistake(std::move(entry), change.isShared);
-    } else if (change.isRelease || isRejected || (change.refusals > 0 && mayHaveBeenRefused(trace, *effect))) {
-        entry.step = change.isRelease ? StoryStep::Released : isRejected ? StoryStep::Failed : StoryStep::Refused;
+    if (!hold.isCertain)
+        tellStart(hold, entry.isCertain);
+    if (entry.step == StoryStep::Deleted)
+        addMistake(std::move(entry), isShared);
+    else
         add(std::move(entry));
-    } else if (isStray) {
-        entry.step = StoryStep::ReleasedFree;
+}
+
+void KeyStory::take(const TracedEvent& event, qint64 changedUs, bool isShared)
+{
+    using enum TracedEvent::Kind;
+    if (event.kind == Acquired || event.kind == Found || event.kind == Confirmed)
+        tellBeginning(event, event.atUs - changedUs);
+    else if (event.kind == Renewed && event.hold->isCertain && !isFirstWriteOfHold(event))
+        tellRenewal(*event.hold);
+    else if (event.kind == Ended)
+        tellEnding(event, isShared);
+    else if (event.kind == ReleasedUnseen && event.effect->kind != LockEffect::Kind::Delete)
+        add({ .step = StoryStep::Released, .atUs = event.atUs, .peer = event.effect->peer() });
+    else if (event.kind == Refused && event.effect)
+        add({ .step = StoryStep::Refused, .atUs = event.atUs, .peer = event.effect->peer() });
+}
+
+void KeyStory::take(const LockEffect& effect, const KeyChange& change, bool isShared)
+{
+    using enum TraceFinding::Kind;
+    settleFreeDeletes(&effect, effect.timeUs);
+
+    const bool isMistake
+        = change.mistakes.has(WorkOutlastsTtl) || change.mistakes.has(LostLock) || change.mistakes.has(ForeignRelease);
+    if (isMistake && change.ending != TracedEnding::Deleted && !change.has(TracedEvent::Kind::Refused)
+        && effect.kind != LockEffect::Kind::Attempt) {
+        const quint64 tokenId = effect.token.empty() ? 0 : traceTokenId(traceBytes(effect.token));
+        addMistake({ .step = StoryStep::UsedLate, .atUs = effect.timeUs, .tokenId = tokenId, .peer = effect.peer() },
+            isShared);
+    } else if (change.hasFailed) {
+        add({ .step = StoryStep::Failed, .atUs = effect.timeUs, .peer = effect.peer() });
+    } else if (change.isStrayRelease) {
         // A script that only reads the key may also be a query.
-        entry.isCertain = effect->kind != LockEffect::Kind::Check;
-        if (effect->kind == LockEffect::Kind::Delete)
+        Entry entry { .step = StoryStep::ReleasedFree,
+            .isCertain = effect.kind != LockEffect::Kind::Check,
+            .atUs = effect.timeUs,
+            .peer = effect.peer() };
+        if (effect.kind == LockEffect::Kind::Delete)
             m_freeDeletes.push_back(std::move(entry));
         else
             add(std::move(entry));
     }
 }
 
-std::vector<KeyStory::Entry> KeyStory::finish(const KeyTrace& trace, qint64 nowUs)
+std::vector<KeyStory::Entry> KeyStory::finish()
 {
-    follow(trace, nullptr, nowUs);
     settleFreeDeletes(nullptr, traceNever);
     std::vector<Entry> all;
     for (const Entry& entry : m_lastMistake) {
@@ -285,8 +248,7 @@ std::vector<KeyStory::Entry> KeyStory::finish(const KeyTrace& trace, qint64 nowU
 size_t KeyStory::approximateBytes() const
 {
     // An entry can keep a connection alive that the peer table would otherwise drop.
-    return (m_log.size() + m_lastMistake.size() + m_freeDeletes.size()) * 2 * sizeof(Entry)
-        + m_holds.size() * sizeof(OpenHold);
+    return (m_log.size() + m_lastMistake.size() + m_freeDeletes.size()) * 2 * sizeof(Entry);
 }
 
 } // namespace lockscope

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "locks/evidence/lockstory.h"
-#include "trace/keys/keytrace.h"
+#include "trace/keys/tracedevent.h"
 
 namespace lockscope {
 
-/// Logs what clients do to one key. It compares the key's trace before and after each input, and has no effect on
-/// findings. Memory use is bounded. No I/O. Not thread-safe.
+/// Logs what clients do to one key. It has no effect on findings.
+/// Memory use is bounded. No I/O. Not thread-safe.
 class KeyStory {
 public:
     /// A StoryEvent whose clients are still connections, because their names may be learned later.
@@ -26,42 +26,21 @@ public:
 
     /// From now on, keeps mostStoryEvents entries instead of a few.
     void keepLongLog() { m_isLong = true; }
-    /// Call this after each input to `trace`. `effect` is null for a reading, or if only time has passed.
-    void follow(const KeyTrace& trace, const LockEffect* effect, qint64 nowUs);
+    /// `changedUs`: see KeyTrace. `isShared`: the key may have several holders.
+    void take(const TracedEvent& event, qint64 changedUs, bool isShared);
+    /// Call this after the events of an effect.
+    void take(const LockEffect& effect, const KeyChange& change, bool isShared);
 
     /// The latest entries, oldest first, and before them those that led to the latest mistake. Decides what is
     /// still open, so call it on a copy if the trace continues.
-    [[nodiscard]] std::vector<Entry> finish(const KeyTrace& trace, qint64 nowUs);
+    [[nodiscard]] std::vector<Entry> finish();
     [[nodiscard]] size_t approximateBytes() const;
 
 private:
-    struct OpenHold {
-        quint64 tokenId = 0;
-        qint64 sinceUs = 0;
-        qint64 expiresUs = traceNever;
-        qint64 leaseUs = 0;
-        qint64 renewedUs = 0;
-        qint64 quietUs = traceNever; ///< Change::quietUs of an inferred acquisition, until the first renewal
-        PeerRef peer {};
-        bool isExact = false;
-        bool isTold = false; ///< false while the hold is only assumed
-    };
-    /// What the latest input has changed.
-    struct Change {
-        const LockEffect* effect = nullptr;
-        qint64 nowUs = 0;
-        qint64 quietUs = 0; ///< since the last change of holder, or the start of observation
-        qint64 refusals = 0;
-        bool isRelease = false;
-        bool isMistake = false;
-        bool isForeignDelete = false;
-        bool isShared = false;
-    };
-
-    void endHold(OpenHold hold, Change& change);
-    void updateHold(OpenHold& open, const TracedHold& hold, Change& change);
-    void tellStart(OpenHold& hold, bool isCertain);
-    void tellFirstWrite(OpenHold& hold, const Change& change);
+    void tellStart(const TracedHold& hold, bool isCertain);
+    void tellBeginning(const TracedEvent& event, qint64 quietUs);
+    void tellRenewal(const TracedHold& hold);
+    void tellEnding(const TracedEvent& event, bool isShared);
     void settleFreeDeletes(const LockEffect* effect, qint64 nowUs);
     void addMistake(Entry entry, bool isShared);
     void add(Entry entry);
@@ -69,13 +48,7 @@ private:
     std::vector<Entry> m_log;
     std::vector<Entry> m_lastMistake; // the end of the log at that time
     std::vector<Entry> m_freeDeletes; // not yet in the log
-    std::vector<OpenHold> m_holds;
-    qint64 m_refusals = 0;
-    qint64 m_releases = 0;
-    qint64 m_rejections = 0;
-    qint64 m_strayReleases = 0;
-    qint64 m_lateUses = 0;
-    qint64 m_foreignDeletes = 0;
+    qint64 m_quietUs = traceNever; // before an inferred acquisition, until its first renewal
     bool m_isLong = false;
 };
 

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/keys/keytrace.h"
 
-#include "assessment/thresholds.h"
-
 #include <algorithm>
-#include <functional>
 
 namespace lockscope {
 
@@ -26,11 +23,6 @@ bool isSameExpiry(qint64 a, qint64 b) { return a == b || std::abs(a - b) < sameE
 qint64 readExpiryOf(const KeyState::Holder& holder, qint64 readUs)
 {
     return holder.ttlMs < 0 ? traceNever : readUs + holder.ttlMs * traceMillisecond;
-}
-
-qint64 countedHolds(const std::vector<TracedHold>& holds)
-{
-    return std::ranges::count(holds, false, &TracedHold::isPlainWrite);
 }
 
 /// Some leaders renew in three steps: their own token refuses them, they read it, and then they extend it. Withdraws
@@ -101,17 +93,29 @@ void KeyTrace::noteWrongType()
     m_usage.noteError(true, true);
 }
 
-bool KeyTrace::apply(LockEffect effect)
+KeyChange KeyTrace::apply(LockEffect effect)
 {
-    using enum LockEffect::Kind;
     advance(effect.timeUs);
     if (!m_isKnown)
         m_unknownUs = effect.timeUs;
     if (effect.hasWrongType)
         retractFailedScripts();
-    if (!m_usage.acceptCommand(effect) || !applyTtlRule(effect))
-        return true;
 
+    m_mistakes.reported() = {};
+    m_change = { .hasFailed = !m_usage.acceptCommand(effect) };
+    if (!m_change.hasFailed && applyTtlRule(effect))
+        m_change.isWaiting = dispatch(effect, readRequest(effect));
+    m_change.mistakes = m_mistakes.reported();
+    m_story.take(effect, m_change, mayBeShared());
+
+    Q_ASSERT(m_counts.openHolds == std::ssize(m_holds));
+    return m_change;
+}
+
+/// Notes what the effect shows about its client, whatever its result. Returns its token.
+TokenFacts KeyTrace::readRequest(const LockEffect& effect)
+{
+    using enum LockEffect::Kind;
     TokenFacts token = tokenFactsOfEffect(effect);
     token.isDistinct = token.isDistinct && !m_waits.hasConstantToken();
     const bool writes = effect.kind == Attempt || effect.kind == Grant || effect.kind == Overwrite;
@@ -126,9 +130,10 @@ bool KeyTrace::apply(LockEffect effect)
     if (writes)
         m_waits.noteWrite(effect);
 
-    judgeWakeup(effect, token);
-    m_usage.countUseOfFreeKey(*this, effect, token);
-    return dispatch(effect, token);
+    if ((effect.kind == Attempt || effect.kind == Grant) && state() == TracedLock::State::Free)
+        m_mistakes.judgeWakeup(effect, token, m_waits, m_changedUs, m_changedUs > m_expiredUs);
+    m_change.isStrayRelease = m_usage.countUseOfFreeKey(*this, effect, token);
+    return token;
 }
 
 bool KeyTrace::dispatch(const LockEffect& effect, const TokenFacts& token)
@@ -189,60 +194,74 @@ void KeyTrace::advance(qint64 nowUs)
             continue;
         // A client that had been retrying, and then stayed away for a whole lease, did acquire the key.
         if (!hold.isCertain && hold.isAtExpiry) {
-            confirm(hold);
+            endWaitOf(hold);
             hold.isCertain = hold.retryIntervalUs > 0 && hold.retryIntervalUs * 3 < hold.leaseUs;
+            if (hold.isCertain)
+                report({ TracedEvent::Kind::Confirmed, nowUs, &hold });
         }
         m_expiredUs = hold.expiresUs;
         m_changedUs = std::max(m_changedUs, std::min(hold.expiresUs, nowUs));
         const PeerRef waiter = m_waits.waiterAt(hold.expiresUs, hold.peers);
-        m_counts.heldUs += hold.isCertain ? hold.expiresUs - std::max(hold.sinceUs, m_startUs) : 0;
-        m_counts.expiries += hold.isCertain && !hold.isPlainWrite ? 1 : 0;
-        m_counts.checkedExpiries += hold.isCertain && hold.token.isUnique && hold.token.id == m_checkedToken ? 1 : 0;
-        m_counts.ignoredHolds += hold.hasRefusedHolder ? 1 : 0;
-        m_counts.contendedExpiries += hold.isCertain && !hold.isPlainWrite && waiter ? 1 : 0;
+        hold.hadWaiter = waiter != nullptr;
         m_mistakes.noteExpiry(hold, waiter, m_counts.releases > 0);
-        tallyHold(m_waits.tally(), hold, std::min(hold.expiresUs, nowUs));
-        m_waits.noteHandover();
         m_mayAssume = true;
         m_isKnown = m_isKnown && hold.isCertain;
-        m_holds.erase(m_holds.begin() + qsizetype(i));
+        endHold(hold, TracedEnding::Expired, std::min(hold.expiresUs, nowUs));
+        m_waits.noteHandover();
     }
 }
 
-/// Every hold that leaves `m_holds` passes through here, unless it has turned out never to have existed.
+void KeyTrace::report(const TracedEvent& event)
+{
+    m_counts.take(event);
+    m_change.take(event);
+    m_story.take(event, m_changedUs, mayBeShared());
+}
+
+TracedHold& KeyTrace::beginHold(TracedHold hold, const LockEffect* effect)
+{
+    if (m_holds.size() == mostTracedHolds) {
+        endHold(m_holds.front(), TracedEnding::Unseen, std::max(hold.sinceUs, m_changedUs));
+        m_hasDroppedHolds = true;
+    }
+
+    const bool isAcquired = hold.clientId && hold.talliedUs == 0;
+    report({ isAcquired ? TracedEvent::Kind::Acquired : TracedEvent::Kind::Found, hold.sinceUs, &hold, effect });
+    return m_holds.emplace_back(std::move(hold));
+}
+
+/// `by`: the command that has ended the hold, if any.
+void KeyTrace::endHold(const TracedHold& hold, TracedEnding how, qint64 atUs, const LockEffect* by)
+{
+    tallyHold(m_waits.tally(), hold, atUs);
+    report({ TracedEvent::Kind::Ended, atUs, &hold, by, how });
+    m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
+}
+
+/// An assumed hold has turned out never to have existed.
+TracedHold KeyTrace::retractHold(const TracedHold& hold)
+{
+    report({ TracedEvent::Kind::Retracted, hold.sinceUs, &hold });
+    TracedHold retracted = hold;
+    m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
+    return retracted;
+}
+
+void KeyTrace::endAllHolds(TracedEnding how, qint64 atUs, const LockEffect* by)
+{
+    while (!m_holds.empty())
+        endHold(m_holds.front(), how, atUs, by);
+}
+
 void KeyTrace::tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const
 {
-    if (hold.isPlainWrite || hold.isTallied)
-        return;
-
-    const quint64 id = hold.clientId ? *hold.clientId : tally.admit(hold.peers.latest());
-    const qint64 sinceUs = std::max(hold.sinceUs, m_startUs);
-    tally.addHold(id, sinceUs, std::min(endUs, hold.expiresUs) - sinceUs, !hold.clientId);
-}
-
-/// A client releases a hold that the trace has not seen begin.
-void KeyTrace::tallyEarlierHold(const LockEffect& release)
-{
-    // Without a refusal, the key may also have been acquired just now, in a way that looks like data.
-    if (m_waits.entryCount() == 0)
-        return;
-
-    KeyTally& tally = m_waits.tally();
-    tally.addHold(tally.admit(release.peer()), m_changedUs, release.timeUs - m_changedUs, true);
-}
-
-template <typename Predicate> size_t KeyTrace::removeHolds(const Predicate& hasEnded, qint64 nowUs)
-{
-    for (const TracedHold& hold : m_holds) {
-        if (hasEnded(hold))
-            tallyHold(m_waits.tally(), hold, nowUs);
-    }
-    return std::erase_if(m_holds, hasEnded);
-}
-
-void KeyTrace::clearHolds(qint64 nowUs)
-{
-    removeHolds([](const TracedHold&) { return true; }, nowUs);
+    const qint64 sinceUs = std::max({ hold.sinceUs, hold.talliedUs, m_startUs });
+    const qint64 lengthUs = std::min(endUs, hold.expiresUs) - sinceUs;
+    if (hold.isPlainWrite || hold.talliedUs != 0)
+        tally.addHeldTime(lengthUs);
+    else
+        tally.addHold(
+            hold.clientId ? *hold.clientId : tally.admit(hold.peers.latest()), sinceUs, lengthUs, !hold.clientId);
 }
 
 KeyTally KeyTrace::settled(KeyTally tally, qint64 nowUs, std::span<const TracedWait* const> present) const
@@ -262,25 +281,18 @@ KeyTally KeyTrace::tally(qint64 nowUs, std::span<const TracedWait* const> presen
 
 KeyTally KeyTrace::takeTally(qint64 nowUs) { return settled(std::move(m_waits.tally()), nowUs, {}); }
 
-void KeyTrace::forget(qint64 nowUs)
+void KeyTrace::forget(qint64 nowUs, bool isFlushed)
 {
-    clearHolds(nowUs);
     m_mistakes.forgetLostHolds();
-    m_waits.dropPossibleAcquisitions();
-    m_isKnown = false;
-    m_mayAssume = false;
-    noteChange(nowUs);
-}
-
-void KeyTrace::flush(qint64 nowUs)
-{
-    const std::vector<TracedHold> flushed = m_holds;
-    forget(nowUs);
-    for (const TracedHold& hold : flushed) {
-        m_counts.removed += hold.isCertain && !hold.isPlainWrite && hold.expiresUs > nowUs ? 1 : 0;
-        if (hold.isCertain && hold.token.isDistinct && hold.expiresUs > nowUs)
+    for (const TracedHold& hold : m_holds) {
+        if (isFlushed && hold.isCertain && hold.token.isDistinct && hold.expiresUs > nowUs)
             m_mistakes.noteRemoved(hold, LockLoss::Flush);
     }
+    endAllHolds(isFlushed ? TracedEnding::Removed : TracedEnding::Unseen, nowUs);
+
+    m_waits.dropPossibleAcquisitions();
+    m_isKnown = m_mayAssume = false;
+    noteChange(nowUs);
 }
 
 bool KeyTrace::park(const PeerRef& peer, bool isSubscription, qint64 untilUs)
@@ -298,10 +310,10 @@ void KeyTrace::unpark(const PeerRef& peer, qint64 nowUs)
 {
     advance(nowUs);
     if (m_waits.unpark(peer, nowUs) && state() == TracedLock::State::Free)
-        m_counts.sleptWhileFreeUs = std::max(m_counts.sleptWhileFreeUs, nowUs - m_changedUs);
+        m_usage.noteSleep(nowUs - m_changedUs);
 }
 
-void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous)
+KeyWaits::Failure KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous)
 {
     for (TracedHold& hold : m_holds)
         hold.hasRefusedHolder = hold.hasRefusedHolder || hold.peers.contains(effect.peer());
@@ -310,17 +322,16 @@ void KeyTrace::noteFailure(const LockEffect& effect, const TokenFacts& token, bo
     if (m_holds.size() == 1 && m_holds.front().isExact && effect.timeUs - m_holds.front().sinceUs < longestRaceUs)
         m_waits.excuseRefusal();
     m_usage.noteProtocol(failure.repeatsUniqueToken && !m_usage.isReadAsCache());
-    reportBusyRetry(failure, effect.peer());
+    return failure;
 }
 
-void KeyTrace::reportBusyRetry(const KeyWaits::Failure& failure, const PeerRef& peer)
+void KeyTrace::noteRefusal(const LockEffect& effect, const KeyWaits::Failure& failure)
 {
-    if (const TracedWait* wait = failure.busyWait) {
-        TracedIncident& incident = m_mistakes.addIncident(TraceFinding::Kind::BusyRetry, TraceSeverity::Warning,
-            failure.isBusyByToken ? TraceCertainty::Observed : TraceCertainty::Probable, peer);
-        incident.count = std::max(incident.count, wait->fastRetries);
-        incident.measureUs = wait->fastUs / wait->fastRetries;
-    }
+    m_mistakes.judgeRetry(failure, effect.peer());
+    // A script that only compares a token may be a late renewal or release. Only a holder makes it a refusal.
+    const bool isCertain = effect.kind != LockEffect::Kind::Check || effect.asksToAcquire || !m_holds.empty();
+    if (failure.isRefusal)
+        report({ TracedEvent::Kind::Refused, effect.timeUs, nullptr, isCertain ? &effect : nullptr });
 }
 
 /// Whether a refused renewal or release came from an earlier holder.
@@ -341,44 +352,47 @@ void KeyTrace::noteChange(qint64 nowUs)
     m_presumedRefusals = 0;
 }
 
-TracedHold& KeyTrace::addHold(const TokenFacts& token, qint64 sinceUs, const PeerRef& peer)
+/// Adds a hold that the trace has not seen begin. `effect`: a command of its holder, if that has shown the hold.
+TracedHold& KeyTrace::findHold(const TokenFacts& token, qint64 sinceUs, const LockEffect* effect)
 {
-    if (m_holds.size() == mostTracedHolds) {
-        tallyHold(m_waits.tally(), m_holds.front(), std::max(sinceUs, m_changedUs));
-        m_holds.erase(m_holds.begin());
-        m_hasDroppedHolds = true;
-    }
-    TracedHold& hold = m_holds.emplace_back();
-    hold.token = token;
-    hold.sinceUs = sinceUs;
-    hold.peers.add(peer);
-    return hold;
+    TracedHold hold { .token = token, .sinceUs = sinceUs };
+    if (effect)
+        hold.peers.add(effect->peer());
+    return beginHold(std::move(hold), effect);
 }
 
-TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token, bool isPlainWrite)
+TracedHold& KeyTrace::acquire(const LockEffect& effect, const TokenFacts& token, bool isCertain, bool isPlainWrite)
 {
     m_mistakes.noteAcquisition(effect.peer(), token);
-    TracedHold& hold = addHold(token, effect.timeUs, effect.peer());
-    hold.clientId = m_waits.tally().admit(effect.peer());
-    hold.expiresUs = effect.expiresUs;
-    hold.isExact = true;
-    hold.isPlainWrite = isPlainWrite;
-    ++(isPlainWrite ? m_counts.plainWrites : m_counts.acquisitions);
+    TracedHold hold { .token = token,
+        .clientId = m_waits.tally().admit(effect.peer()),
+        .sinceUs = effect.timeUs,
+        .expiresUs = effect.expiresUs,
+        .isExact = true,
+        .isCertain = isCertain,
+        .isPlainWrite = isPlainWrite };
+    hold.peers.add(effect.peer());
     if (!isPlainWrite) {
         hold.leaseUs = m_leaseUs = effect.leaseUs();
         hold.lastActiveUs = effect.timeUs;
     }
-    return hold;
+    return beginHold(std::move(hold), &effect);
+}
+
+void KeyTrace::endWaitOf(TracedHold& hold)
+{
+    const PeerRef& peer = hold.peers.latest();
+    hold.retryIntervalUs = m_waits.endWait(peer, hold.token, hold.isExact ? hold.sinceUs : 0);
+    if (peer)
+        peer->lastHandoverUs = std::max(peer->lastHandoverUs, hold.sinceUs);
 }
 
 /// The hold is certain, so its holder no longer waits.
 void KeyTrace::confirm(TracedHold& hold)
 {
-    const PeerRef& peer = hold.peers.latest();
-    hold.isCertain = true;
-    hold.retryIntervalUs = m_waits.endWait(peer, hold.token, hold.isExact ? hold.sinceUs : 0);
-    if (peer)
-        peer->lastHandoverUs = std::max(peer->lastHandoverUs, hold.sinceUs);
+    endWaitOf(hold);
+    if (!std::exchange(hold.isCertain, true))
+        report({ TracedEvent::Kind::Confirmed, hold.sinceUs, &hold });
 }
 
 void KeyTrace::prove(TracedHold& hold)
@@ -393,8 +407,7 @@ void KeyTrace::prove(TracedHold& hold)
 void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
 {
     hold.lastActiveUs = effect.timeUs;
-    hold.mayBeLost = hold.isPlainWrite = false;
-    m_checkedToken = 0;
+    hold.mayBeLost = hold.isPlainWrite = hold.wasChecked = false;
     if (effect.ttlRule == LockEffect::TtlRule::Never)
         return;
     const qint64 leaseUs = effect.leaseUs();
@@ -423,36 +436,57 @@ void KeyTrace::renew(TracedHold& hold, const LockEffect& effect)
     hold.expiresUs = effect.expiresUs;
     hold.leaseUs = m_leaseUs = leaseUs;
     hold.lastRenewedUs = m_writtenUs = effect.timeUs;
-    ++m_counts.renewals;
+    report({ TracedEvent::Kind::Renewed, effect.timeUs, &hold, &effect });
 }
 
-void KeyTrace::endHold(const TracedHold& hold, const LockEffect& effect)
+/// Call this after the command has been judged.
+TracedEnding KeyTrace::endingBy(const LockEffect& release)
 {
-    m_longestReleasedUs = std::max(m_longestReleasedUs, effect.timeUs - hold.sinceUs);
-    m_counts.heldUs += effect.timeUs - std::max(hold.sinceUs, m_startUs);
+    if (isLockscopeClientName(release.peer()->knownName))
+        return TracedEnding::Forced;
+    return m_mistakes.reported().has(TraceFinding::Kind::ForeignRelease) ? TracedEnding::Deleted
+                                                                         : TracedEnding::Released;
+}
+
+/// The holder's token or host has released the hold.
+void KeyTrace::release(const TracedHold& hold, const LockEffect& effect)
+{
     m_mistakes.noteRelease(hold, effect.timeUs);
-    m_counts.releases += hold.isPlainWrite ? 0 : 1;
-    tallyHold(m_waits.tally(), hold, effect.timeUs);
+    endHold(hold, endingBy(effect), effect.timeUs, &effect);
     m_waits.noteRelease(effect.timeUs);
-    m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
     effect.peer()->lastHandoverUs = effect.timeUs;
     noteChange(effect.timeUs);
 }
 
-/// The hold that results if the last attempt of a token succeeded. Takes a copy, because it ends the token's trail.
-TracedHold KeyTrace::holdFromTrail(TokenTrail trail)
+/// A client releases a hold that the trace has not seen begin.
+void KeyTrace::releaseUnseenHold(const LockEffect& effect)
 {
-    TracedHold hold;
-    hold.token = trail.token;
-    hold.peers = std::move(trail.peers);
-    hold.sinceUs = hold.lastActiveUs = trail.lastUs;
-    hold.expiresUs = trail.expiresUs;
-    hold.leaseUs = m_leaseUs = trail.expiresUs == traceNever ? 0 : trail.expiresUs - trail.lastUs;
-    hold.isExact = true;
-    hold.clientId = trail.clientId;
-    ++m_counts.acquisitions;
+    TracedHold hold { .sinceUs = m_holds.empty() ? m_changedUs : effect.timeUs };
+    hold.peers.add(effect.peer());
+
+    // Without a refusal, the key may also have been acquired just now, in a way that looks like data.
+    const bool wasHeld = state() == TracedLock::State::Unknown && m_waits.entryCount() > 0;
+    if (wasHeld)
+        tallyHold(m_waits.tally(), hold, effect.timeUs);
+    if (wasHeld || effect.kind != LockEffect::Kind::Delete)
+        report({ TracedEvent::Kind::ReleasedUnseen, effect.timeUs, &hold, &effect, endingBy(effect) });
+}
+
+/// The hold that results if the last attempt of a token succeeded. Takes a copy, because it ends the token's trail.
+TracedHold KeyTrace::holdFromTrail(TokenTrail trail, bool isCertain)
+{
+    m_leaseUs = trail.expiresUs == traceNever ? 0 : trail.expiresUs - trail.lastUs;
+    TracedHold hold { .token = trail.token,
+        .peers = std::move(trail.peers),
+        .clientId = trail.clientId,
+        .sinceUs = trail.lastUs,
+        .expiresUs = trail.expiresUs,
+        .leaseUs = m_leaseUs,
+        .lastActiveUs = trail.lastUs,
+        .isExact = true,
+        .isCertain = isCertain };
     m_waits.retractFailure(trail.clientId);
-    confirm(hold);
+    endWaitOf(hold);
     return hold;
 }
 
@@ -463,9 +497,8 @@ void KeyTrace::inferExpiredHold(const LockEffect& effect, const TokenFacts& toke
     if (!m_waits.takePossibleAcquisition(token.id)
         || m_waits.trail(token.id)->expiresUs > std::min(m_unknownUs, effect.timeUs - lateExpiryUs))
         return;
-    TracedHold expired = holdFromTrail(*m_waits.trail(token.id));
-    expired.isCertain = false;
-    tallyHold(m_waits.tally(), expired, expired.expiresUs);
+    const TracedHold expired = holdFromTrail(*m_waits.trail(token.id), false);
+    endHold(beginHold(expired), TracedEnding::Expired, expired.expiresUs);
     m_mistakes.noteExpiry(expired, nullptr, false);
     if (m_isKnown || !m_holds.empty())
         return;
@@ -473,8 +506,7 @@ void KeyTrace::inferExpiredHold(const LockEffect& effect, const TokenFacts& toke
     m_waits.noteHandover();
     // The first attempt after the expiry succeeded, so it was the last attempt with its token.
     if (const TokenTrail* next = m_waits.firstPossibleAcquisition(expired.expiresUs - earlyExpiryUs)) {
-        TracedHold& hold = m_holds.emplace_back(holdFromTrail(*next));
-        hold.isCertain = false;
+        const TracedHold& hold = beginHold(holdFromTrail(*next, false));
         m_mistakes.noteAcquisition(hold.peers.latest(), hold.token);
         advance(effect.timeUs);
     }
@@ -483,17 +515,15 @@ void KeyTrace::inferExpiredHold(const LockEffect& effect, const TokenFacts& toke
 /// The assumed holder has shown that its attempt failed.
 void KeyTrace::revokeAssumption()
 {
-    const TracedHold hold = m_holds.front();
-    m_holds.clear();
-    m_isKnown = false;
-    m_mayAssume = false;
-    --m_counts.acquisitions;
+    const TracedHold hold = retractHold(m_holds.front());
+    endAllHolds(TracedEnding::Unseen, m_changedUs);
+    m_isKnown = m_mayAssume = false;
     m_mistakes.revokeSuccessor(hold.peers.latest());
     LockEffect attempt;
     attempt.timeUs = hold.sinceUs;
     attempt.expiresUs = hold.expiresUs;
     attempt.client = &hold.peers.latest();
-    noteFailure(attempt, hold.token);
+    noteRefusal(attempt, noteFailure(attempt, hold.token));
 }
 
 bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
@@ -528,15 +558,14 @@ bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
         else if (effect.setsTtlAnyway && hold.isCertain)
             hold.expiresUs = effect.expiresUs;
         if (!isAtExpiry) {
-            noteFailure(effect, token);
+            noteRefusal(effect, noteFailure(effect, token));
             return true;
         }
     } else if (!m_isKnown && !m_mayAssume) {
-        noteFailure(effect, token);
+        noteRefusal(effect, noteFailure(effect, token));
         return true;
     }
-    TracedHold& hold = acquire(effect, token);
-    hold.isCertain = m_isKnown && !isAtExpiry;
+    TracedHold& hold = acquire(effect, token, m_isKnown && !isAtExpiry);
     hold.isAtExpiry = isAtExpiry;
     if (hold.isCertain) {
         noteChange(effect.timeUs);
@@ -554,7 +583,7 @@ bool KeyTrace::releaseFlag(const LockEffect& effect)
     if (hold.token.isDistinct || !hold.isExact || !hold.isCertain || hold.isPlainWrite || !isUnlockedValue(effect.token)
         || !isSameHost(hold.peers.latest(), effect.peer()))
         return false;
-    endHold(hold, effect);
+    release(hold, effect);
     m_isKnown = true;
     return true;
 }
@@ -582,15 +611,17 @@ bool KeyTrace::onGrant(const LockEffect& effect, const TokenFacts& token)
         && (!isString || m_holds.empty())) {
         m_isShared = m_isShared || !m_holds.empty();
         m_isKnown = isString;
-        renew(addHold(token, effect.timeUs, effect.peer()), effect);
+        renew(findHold(token, effect.timeUs, &effect), effect);
         return true;
     }
-    m_counts.overwritten += isString ? countedHolds(m_holds) : 0;
-    removeHolds([isString](const TracedHold& hold) { return isString || hold.token.id == 0; }, effect.timeUs);
+    for (size_t i = m_holds.size(); i-- > 0;) {
+        if (isString || m_holds[i].token.id == 0)
+            endHold(m_holds[i], isString ? TracedEnding::Overwritten : TracedEnding::Unseen, effect.timeUs, &effect);
+    }
     m_isShared = m_isShared || !m_holds.empty();
     m_isKnown = m_isKnown || isString;
     m_acquiringVerb = effect.verb;
-    confirm(acquire(effect, token));
+    confirm(acquire(effect, token, true));
     noteChange(effect.timeUs);
     return false;
 }
@@ -613,10 +644,10 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
     if (!hold && isWatched && m_holds.size() == 1 && m_holds.front().isCertain)
         hold = &m_holds.front();
     if (const TokenTrail* trail = m_waits.trail(token.id); !hold && trail && token.isDistinct)
-        hold = &(addHold(token, 0) = holdFromTrail(*trail));
-    if (const std::optional<TracedHold> lost = m_mistakes.recoverHold(token); lost && !hold) {
-        hold = &(addHold(token, 0) = *lost);
-        hold->isTallied = true;
+        hold = &beginHold(holdFromTrail(*trail));
+    if (std::optional<TracedHold> lost = m_mistakes.recoverHold(token); lost && !hold) {
+        lost->talliedUs = std::min(lost->expiresUs, effect.timeUs);
+        hold = &beginHold(std::move(*lost));
     }
     if (!hold)
         return nullptr;
@@ -628,13 +659,13 @@ TracedHold* KeyTrace::provenHold(const LockEffect& effect, const TokenFacts& tok
     if (effect.type != KeyType::String)
         return hold;
     // A string has one holder, so evidence for one hold refutes the others.
-    if (m_holds.size() > 1) {
-        m_counts.acquisitions -= std::ranges::count(m_holds, false, &TracedHold::isCertain);
-        for (const TracedHold& other : m_holds) {
-            if (&other != hold && other.isCertain)
-                tallyHold(m_waits.tally(), other, std::max(hold->sinceUs, other.sinceUs));
-        }
-        m_holds = { TracedHold(*hold) };
+    if (hold != m_holds.data())
+        std::swap(m_holds.front(), *hold);
+    while (m_holds.size() > 1) {
+        if (const TracedHold& other = m_holds.back(); other.isCertain)
+            endHold(other, TracedEnding::Unseen, std::max(m_holds.front().sinceUs, other.sinceUs));
+        else
+            retractHold(other);
     }
     m_isKnown = true;
     return &m_holds.front();
@@ -653,10 +684,10 @@ void KeyTrace::onRenew(const LockEffect& effect, const TokenFacts& token)
         if (!m_holds.empty() && !m_holds.front().isCertain)
             revokeAssumption();
         if (effect.type == KeyType::String) {
-            clearHolds(m_changedUs);
+            endAllHolds(TracedEnding::Unseen, m_changedUs);
             m_isKnown = true;
         }
-        hold = &addHold(token, m_changedUs, effect.peer());
+        hold = &findHold(token, m_changedUs, &effect);
     }
     if (effect.kind != LockEffect::Kind::Attempt || effect.expiresUs != traceNever)
         renew(*hold, effect);
@@ -665,28 +696,26 @@ void KeyTrace::onRenew(const LockEffect& effect, const TokenFacts& token)
 void KeyTrace::onRelease(const LockEffect& effect, const TokenFacts& token)
 {
     if (const TracedHold* hold = provenHold(effect, token)) {
-        endHold(*hold, effect);
-        for (const TracedHold& other : effect.deletesKey ? std::exchange(m_holds, {}) : std::vector<TracedHold>()) {
-            ++m_counts.removed;
-            tallyHold(m_waits.tally(), other, effect.timeUs);
+        release(*hold, effect);
+        while (effect.deletesKey && !m_holds.empty()) {
+            const TracedHold& other = m_holds.front();
             if (other.isCertain && other.token.isGenerated
                 && (other.token.owner == 0 || other.token.owner != token.owner))
                 m_mistakes.noteRemoved(other, LockLoss::SharedRelease);
+            endHold(other, TracedEnding::Removed, effect.timeUs, &effect);
         }
     } else {
-        ++m_counts.releases;
         m_mistakes.noteEnding(token);
         if (!m_holds.empty() && !m_holds.front().isCertain)
             revokeAssumption();
-        // The hold began before the trace.
-        if (m_holds.empty())
-            m_longestReleasedUs = std::max(m_longestReleasedUs, effect.timeUs - m_changedUs);
-        if (m_holds.empty() && !m_isKnown)
-            tallyEarlierHold(effect);
-        if (m_holds.size() == 1 && m_holds.front().peers.all().empty())
-            m_holds.front().peers.add(m_isShared ? PeerRef() : effect.peer());
-        if (!m_isShared)
-            clearHolds(effect.timeUs);
+        if (m_holds.empty() || m_isShared) {
+            releaseUnseenHold(effect);
+        } else {
+            // The script derives the stored token from its arguments in a way that is not visible.
+            m_holds.front().peers.add(effect.peer());
+            m_holds.front().isPlainWrite = false;
+            endAllHolds(endingBy(effect), effect.timeUs, &effect);
+        }
         m_waits.noteRelease(effect.timeUs);
         noteChange(effect.timeUs);
     }
@@ -699,7 +728,7 @@ bool KeyTrace::onConditional(const LockEffect& effect, const TokenFacts& token)
     if (hold && !hold->isCertain && effect.kind == LockEffect::Kind::ReleaseIf) {
         // Either the assumed holder released the key, or it never held it.
         m_usage.noteProtocol();
-        endHold(*hold, effect);
+        release(*hold, effect);
         m_isKnown = false;
         m_mayAssume = true;
         return false;
@@ -729,7 +758,7 @@ void KeyTrace::onCheck(const LockEffect& effect, const TokenFacts& token)
     if (!hold && !effect.asksToAcquire)
         inferExpiredHold(effect, token);
     if (hold && effect.isSoleKey && !effect.asksToAcquire && !effect.hasTtlArgument)
-        m_checkedToken = hold->token.id;
+        hold->wasChecked = true;
     if (hold && !hold->isCertain) {
         // A release after a failed attempt, as Redlock clients send it. A successful one would have deleted the key.
         revokeAssumption();
@@ -766,28 +795,18 @@ void KeyTrace::onAskingScript(const LockEffect& effect, const TokenFacts& token)
     m_attemptedUs = effect.timeUs;
     m_mayAssume = false;
     m_acquiringVerb = effect.verb;
-    noteFailure(effect, token);
+    KeyWaits::Failure failure = noteFailure(effect, token);
+    failure.isRefusal = !wasFree;
+    noteRefusal(effect, failure);
     if (wasFree)
         m_waits.retractFailure();
 }
 
-/// Marks the hold if its own client compares the key with a token that has never requested the lock. A client that
-/// cleans up after a refusal has requested it. The mark counts only if the hold then fails to end.
+/// A client that cleans up after a refusal has requested the lock with its token.
 void KeyTrace::judgeForeignToken(const LockEffect& effect, const TokenFacts& token)
 {
-    if (m_holds.size() != 1 || m_isShared || m_waits.trail(token.id) || effect.servesOtherWork)
-        return;
-    TracedHold& hold = m_holds.front();
-    // A client that has lost its token sends an empty one, or a word such as `null`.
-    if (!token.isDistinct && (!hold.token.isGenerated || effect.argumentIds.size() != 1 || !effect.isSoleKey))
-        return;
-    const bool isOwnClient = hold.token.instance != 0
-        ? hold.token.instance == token.instance && !effect.isSoleKey
-        : hold.peers.contains(effect.peer()) && !effect.peer()->isAnonymous && !effect.hasTtlArgument;
-    if (isOwnClient && hold.isExact && hold.isCertain && !hold.isPlainWrite && hold.failedReleaseUs == 0) {
-        hold.failedReleaseUs = effect.timeUs;
-        m_usage.noteProtocol();
-    }
+    if (m_holds.size() == 1 && !m_isShared && !m_waits.trail(token.id) && !effect.servesOtherWork)
+        m_usage.noteProtocol(KeyMistakes::judgeForeignToken(m_holds.front(), effect, token));
 }
 
 void KeyTrace::noteReleaseOfOtherKey(const LockEffect& effect)
@@ -795,22 +814,6 @@ void KeyTrace::noteReleaseOfOtherKey(const LockEffect& effect)
     TracedHold* hold = holdOf(effect, {});
     if (hold && hold->token.isUnique && hold->isExact && !hold->isPlainWrite && hold->failedReleaseUs == 0)
         hold->failedReleaseUs = effect.timeUs;
-}
-
-/// Reports a sleeping client that finally returns to a lock that has long been free.
-void KeyTrace::judgeWakeup(const LockEffect& effect, const TokenFacts& token)
-{
-    const bool acquires = effect.kind == LockEffect::Kind::Attempt || effect.kind == LockEffect::Kind::Grant;
-    const TokenTrail* trail = acquires && state() == TracedLock::State::Free ? m_waits.trail(token.id) : nullptr;
-    const auto wait = trail ? m_waits.attempts().find(trail->waitId) : m_waits.attempts().end();
-    // Nobody sends a notification for an expiry.
-    const qint64 patienceUs
-        = m_changedUs > m_expiredUs ? threshold::lateWakeup.count() * traceMillisecond : slowestTracedRetryUs;
-    if (wait == m_waits.attempts().end() || !wait->second.hasMissedWakeup(m_changedUs, effect.timeUs, patienceUs))
-        return;
-    const bool isLong = effect.timeUs - m_changedUs > slowestTracedRetryUs;
-    m_mistakes.report(TraceFinding::Kind::MissedWakeup, isLong ? TraceSeverity::Warning : TraceSeverity::Info,
-        TraceCertainty::Probable, effect.peer(), {}, effect.timeUs - m_changedUs);
 }
 
 /// The script may have tried to acquire, renew or release the lock.
@@ -829,10 +832,9 @@ void KeyTrace::onRefusedScript(const LockEffect& effect, const TokenFacts& token
     if (isFree || effect.type != KeyType::String || effect.servesOtherWork)
         return;
 
-    const qint64 earlierRefusals = m_waits.failedAttempts();
-    noteFailure(effect, token, !effect.isAcquiringScript);
-    if (state() == TracedLock::State::Unknown)
-        m_presumedRefusals += m_waits.failedAttempts() - earlierRefusals;
+    const KeyWaits::Failure failure = noteFailure(effect, token, !effect.isAcquiringScript);
+    noteRefusal(effect, failure);
+    m_presumedRefusals += failure.isRefusal && state() == TracedLock::State::Unknown ? 1 : 0;
 }
 
 /// A reading shows whether the scripts since the last change of holder have met a holder at all.
@@ -898,14 +900,13 @@ void KeyTrace::onDelete(const LockEffect& effect)
         const TracedHold& hold = m_holds.front();
         m_usage.noteDelete(&hold);
         m_waits.endWait(hold.peers.latest(), hold.token);
-        endHold(hold, effect);
+        release(hold, effect);
     } else if (!m_holds.empty()) {
-        m_counts.releases += countedHolds(m_holds);
         m_usage.noteDelete(nullptr);
+        endAllHolds(endingBy(effect), effect.timeUs, &effect);
     } else if (!m_isKnown) {
-        tallyEarlierHold(effect);
+        releaseUnseenHold(effect);
     }
-    clearHolds(effect.timeUs);
     m_waits.noteRelease(effect.timeUs);
     m_isKnown = true;
     noteChange(effect.timeUs);
@@ -945,7 +946,7 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
             if (effect.ttlRule != LockEffect::TtlRule::Never)
                 hold->expiresUs = effect.expiresUs;
             m_writtenUs = effect.timeUs;
-            ++m_counts.plainWrites;
+            report({ TracedEvent::Kind::Rewritten, effect.timeUs });
             return false;
         }
         recognizeReturningHolder(*hold, m_waits, effect);
@@ -963,10 +964,9 @@ bool KeyTrace::onOverwrite(const LockEffect& effect, const TokenFacts& token)
         && m_holds.front().token.isUnique && m_holds.front().expiresUs > effect.timeUs + lateExpiryUs)
         m_mistakes.noteOverwritten(m_holds.front(), peer);
     const bool acquires = fitsLock(effect, token) && isCheckedWrite(effect);
-    m_counts.overwritten += countedHolds(m_holds);
-    clearHolds(effect.timeUs);
+    endAllHolds(TracedEnding::Overwritten, effect.timeUs, &effect);
     m_isKnown = true;
-    confirm(acquire(effect, token, !acquires));
+    confirm(acquire(effect, token, true, !acquires));
     m_holds.front().isPeerCertain = false;
     noteChange(effect.timeUs);
     return false;
@@ -1001,7 +1001,7 @@ bool KeyTrace::refusesLook(const LockEffect& effect)
     const KeyWaits::Failure failure = m_waits.noteFailure(effect, {}, m_isKnown, false);
     if (hold.isExact && effect.timeUs - hold.sinceUs < longestRaceUs)
         m_waits.excuseRefusal();
-    reportBusyRetry(failure, effect.peer());
+    noteRefusal(effect, failure);
     return true;
 }
 
@@ -1035,17 +1035,20 @@ void KeyTrace::applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64
     const qint64 expiresUs = readExpiryOf(holder, readUs);
     const auto found
         = std::ranges::find_if(m_holds, [&](const TracedHold& hold) { return hold.token.id == holder.token.id; });
-    const bool isNew = found == m_holds.end();
-    TracedHold* hold = !isNew ? &*found : &addHold(holder.token, std::min(m_changedUs, readUs));
+    TracedHold* hold = found != m_holds.end() ? &*found : nullptr;
     if (const TokenTrail* trail = m_waits.trail(holder.token.id);
-        isNew && trail && holder.token.isDistinct && isSameExpiry(trail->expiresUs, expiresUs))
-        *hold = holdFromTrail(*trail);
+        !hold && trail && holder.token.isDistinct && isSameExpiry(trail->expiresUs, expiresUs))
+        hold = &beginHold(holdFromTrail(*trail));
+    else if (!hold)
+        hold = &findHold(holder.token, std::min(m_changedUs, readUs));
+
     // Without a distinct token or a TTL, nothing links the value to the attempt.
     if (!hold->isCertain && !hold->token.isGenerated && holder.ttlMs < 0) {
-        hold->peers = {};
-        hold->lastActiveUs = 0;
-        hold->clientId.reset();
-        --m_counts.acquisitions;
+        TracedHold unlinked = retractHold(*hold);
+        unlinked.peers = {};
+        unlinked.lastActiveUs = 0;
+        unlinked.clientId.reset();
+        hold = &beginHold(std::move(unlinked));
     }
     prove(*hold);
     hold->isExact = hold->isExact && !hold->peers.all().empty()
@@ -1075,14 +1078,18 @@ bool KeyTrace::apply(const KeyState& state, qint64 readUs)
     };
     if (!m_holds.empty() && !m_holds.front().isCertain && !isListed(m_holds.front()))
         revokeAssumption();
-    for (const TracedHold& hold : m_holds) {
+    for (size_t i = m_holds.size(); i-- > 0;) {
+        const TracedHold& hold = m_holds[i];
+        if (isListed(hold))
+            continue;
         // The reading can have run later than `readUs`, and a library can keep expired holders in the key.
-        const bool isGone = state.holders.empty() || (hold.isExact && hold.token.isUnique && !isListed(hold));
+        const bool isGone = state.holders.empty() || (hold.isExact && hold.token.isUnique);
         if (hold.mayBeLost && isGone && !m_isShared && hold.expiresUs > readUs + traceSecond)
             m_mistakes.reportLoss(hold, LockLoss::Unknown, nullptr);
+        endHold(hold, TracedEnding::Unseen, readUs);
+        if (m_holds.empty())
+            m_waits.noteHandover();
     }
-    if (removeHolds(std::not_fn(isListed), readUs) > 0 && m_holds.empty())
-        m_waits.noteHandover();
     for (const KeyState::Holder& holder : state.holders)
         applyHolder(holder, readUs, state.holders.size() == 1 ? state.idleSeconds : -1);
     m_isShared = m_isShared || m_holds.size() > 1;
@@ -1107,7 +1114,7 @@ size_t KeyTrace::approximateBytes() const
     // An entry can keep connections alive that the peer table would otherwise drop.
     constexpr size_t perEntry = 700;
     return perEntry * (m_holds.size() + m_waits.entryCount() + m_mistakes.entryCount())
-        + m_waits.tally().approximateBytes();
+        + m_waits.tally().approximateBytes() + m_story.approximateBytes();
 }
 
 } // namespace lockscope

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "trace/keys/keycounts.h"
+#include "trace/keys/keystory.h"
 #include "trace/keys/keyusage.h"
 #include "trace/waits/keywaits.h"
 
@@ -16,38 +18,20 @@ struct KeyState {
     qint64 idleSeconds = -1;
 };
 
-/// What happened to a key during the trace.
-struct KeyCounts {
-    qint64 acquisitions = 0;
-    qint64 renewals = 0;
-    qint64 releases = 0;
-    qint64 expiries = 0;
-    qint64 overwritten = 0; ///< holds that ended because a write replaced their token
-    qint64 removed = 0; ///< holds that a flush or another holder's release removed
-    qint64 plainWrites = 0; ///< writes that neither acquired nor renewed the lock
-    qint64 checkedExpiries = 0; ///< see TracedLock
-    qint64 contendedExpiries = 0;
-    qint64 sleptWhileFreeUs = 0; ///< see TracedLock
-    qint64 ignoredHolds = 0; ///< expired holds during which the holder asked for the key again
-    qint64 heldUs = 0; ///< the sum of the holds that have ended, without their time before the trace
-};
-
-/// Replays the effects on one key and tracks its holders. Memory use is bounded. No I/O. Not thread-safe.
+/// Replays the effects on one key and tracks its holders. Each change is a TracedEvent, which its counts, its tally and
+/// its story consume. Memory use is bounded. No I/O. Not thread-safe.
 class KeyTrace {
 public:
     /// `nowUs`: the start of the period in which the key's changes are all visible.
     explicit KeyTrace(qint64 nowUs);
 
-    /// Returns true unless the effect is progress of the client: an acquisition, a release or an unrelated write.
-    bool apply(LockEffect effect);
+    KeyChange apply(LockEffect effect);
     /// Applies a reading taken at or after `readUs`. Returns false if the key changed since, so that it was ignored.
     bool apply(const KeyState& state, qint64 readUs);
     /// Ends the holds that have expired by then.
     void advance(qint64 nowUs);
-    /// Discards the holds, because commands may have been missed.
-    void forget(qint64 nowUs);
-    /// Like forget(), after a client has flushed the key's database.
-    void flush(qint64 nowUs);
+    /// Discards the holds, because commands may have been missed, or a client has flushed the key's database.
+    void forget(qint64 nowUs, bool isFlushed = false);
     /// A script that looks like a release found nothing to delete at another key.
     void noteReleaseOfOtherKey(const LockEffect& effect);
 
@@ -63,6 +47,8 @@ public:
     [[nodiscard]] const KeyMistakes& mistakes() const { return m_mistakes; }
     [[nodiscard]] const KeyUsage& usage() const { return m_usage; }
     [[nodiscard]] const KeyCounts& counts() const { return m_counts; }
+    [[nodiscard]] const KeyStory& story() const { return m_story; }
+    [[nodiscard]] KeyStory& story() { return m_story; }
     /// The sums by client, with the current holds and waits cut off at that time. See KeyWaits for `present`.
     [[nodiscard]] KeyTally tally(qint64 nowUs, std::span<const TracedWait* const> present = {}) const;
     /// The same without a copy, for a trace that is about to be dropped.
@@ -76,7 +62,6 @@ public:
     [[nodiscard]] bool mayBeShared() const { return m_isShared || (m_hasPermits && m_waits.failedAttempts() == 0); }
     [[nodiscard]] bool hasDroppedHolds() const { return m_hasDroppedHolds; } ///< it had too many holders
     [[nodiscard]] qint64 changedUs() const { return m_changedUs; }
-    [[nodiscard]] qint64 longestReleasedHoldUs() const { return m_longestReleasedUs; }
     /// The TTL of the latest acquisition or renewal; 0 if there was none, or it set no TTL.
     [[nodiscard]] qint64 leaseUs() const { return m_leaseUs; }
     /// The command with which clients try to acquire the key; Other if none has tried.
@@ -86,6 +71,7 @@ public:
 private:
     void retractFailedScripts();
     [[nodiscard]] bool applyTtlRule(LockEffect& effect) const;
+    [[nodiscard]] TokenFacts readRequest(const LockEffect& effect);
     [[nodiscard]] bool dispatch(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onAttempt(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] bool onGrant(const LockEffect& effect, const TokenFacts& token);
@@ -95,7 +81,6 @@ private:
     void onRelease(const LockEffect& effect, const TokenFacts& token);
     void onCheck(const LockEffect& effect, const TokenFacts& token);
     void judgeForeignToken(const LockEffect& effect, const TokenFacts& token);
-    void judgeWakeup(const LockEffect& effect, const TokenFacts& token);
     void onAskingScript(const LockEffect& effect, const TokenFacts& token);
     void onRefusedScript(const LockEffect& effect, const TokenFacts& token);
     void onOwnershipCheck(const LockEffect& effect, const TokenFacts& token);
@@ -107,24 +92,33 @@ private:
     [[nodiscard]] bool onReplace(const LockEffect& effect, const TokenFacts& token);
     void onLook(const LockEffect& effect);
     [[nodiscard]] bool refusesLook(const LockEffect& effect);
-    void reportBusyRetry(const KeyWaits::Failure& failure, const PeerRef& peer);
-    void noteFailure(const LockEffect& effect, const TokenFacts& token, bool isAmbiguous = false);
+    void noteRefusal(const LockEffect& effect, const KeyWaits::Failure& failure);
+    [[nodiscard]] KeyWaits::Failure noteFailure(
+        const LockEffect& effect, const TokenFacts& token, bool isAmbiguous = false);
     [[nodiscard]] bool isLateUse(const LockEffect& effect, const TokenFacts& token);
 
     [[nodiscard]] TracedHold* holdOf(const LockEffect& effect, const TokenFacts& token);
     [[nodiscard]] TracedHold* provenHold(const LockEffect& effect, const TokenFacts& token);
-    [[nodiscard]] TracedHold holdFromTrail(TokenTrail trail);
-    TracedHold& addHold(const TokenFacts& token, qint64 sinceUs, const PeerRef& peer = {});
-    TracedHold& acquire(const LockEffect& effect, const TokenFacts& token, bool isPlainWrite = false);
+    [[nodiscard]] TracedHold holdFromTrail(TokenTrail trail, bool isCertain = true);
+    TracedHold& findHold(const TokenFacts& token, qint64 sinceUs, const LockEffect* effect = nullptr);
+    TracedHold& acquire(const LockEffect& effect, const TokenFacts& token, bool isCertain, bool isPlainWrite = false);
+    void endWaitOf(TracedHold& hold);
     void confirm(TracedHold& hold);
     void prove(TracedHold& hold);
     void renew(TracedHold& hold, const LockEffect& effect);
-    void endHold(const TracedHold& hold, const LockEffect& effect);
+    void release(const TracedHold& hold, const LockEffect& effect);
+    void releaseUnseenHold(const LockEffect& effect);
+    [[nodiscard]] TracedEnding endingBy(const LockEffect& release);
+
+    // Only these three change which holds are open.
+    TracedHold& beginHold(TracedHold hold, const LockEffect* effect = nullptr);
+    void endHold(const TracedHold& hold, TracedEnding how, qint64 atUs, const LockEffect* by = nullptr);
+    TracedHold retractHold(const TracedHold& hold);
+
+    void endAllHolds(TracedEnding how, qint64 atUs, const LockEffect* by = nullptr);
+    void report(const TracedEvent& event);
     void tallyHold(KeyTally& tally, const TracedHold& hold, qint64 endUs) const;
     [[nodiscard]] KeyTally settled(KeyTally tally, qint64 nowUs, std::span<const TracedWait* const> present) const;
-    void tallyEarlierHold(const LockEffect& release);
-    template <typename Predicate> size_t removeHolds(const Predicate& hasEnded, qint64 nowUs);
-    void clearHolds(qint64 nowUs);
     void applyHolder(const KeyState::Holder& holder, qint64 readUs, qint64 idleSeconds);
     void inferExpiredHold(const LockEffect& effect, const TokenFacts& token);
     void revokeAssumption();
@@ -136,6 +130,8 @@ private:
     KeyMistakes m_mistakes;
     KeyUsage m_usage;
     KeyCounts m_counts;
+    KeyStory m_story;
+    KeyChange m_change; // by the current effect
 
     bool m_isKnown = false; // m_holds lists every holder
     bool m_mayAssume = true; // nothing suggests that an unknown client holds the key
@@ -144,7 +140,6 @@ private:
     bool m_hasDroppedHolds = false;
     MonitorVerb m_acquiringVerb = MonitorVerb::Other;
     TokenFacts m_offered; // in the latest attempt
-    quint64 m_checkedToken = 0; // a script of its holder has changed nothing, and the holder has not renewed since
     qint64 m_startUs;
     qint64 m_changedUs; // the last certain change of holder, or the start of observation
     qint64 m_writtenUs = 0; // the last certain change of holder or TTL
@@ -152,7 +147,6 @@ private:
     qint64 m_attemptedUs = 0;
     qint64 m_attemptWithoutTtlUs = 0;
     qint64 m_expiredUs = 0;
-    qint64 m_longestReleasedUs = 0;
     qint64 m_leaseUs = 0;
     qint64 m_presumedRefusals = 0; // of scripts that compared a token while the state was unknown
 };

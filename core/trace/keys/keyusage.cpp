@@ -23,11 +23,11 @@ void KeyUsage::noteError(bool isWrongType, bool offeredToken)
     noteProtocol(offeredToken);
 }
 
-void KeyUsage::countUseOfFreeKey(const KeyTrace& trace, const LockEffect& effect, const TokenFacts& token)
+bool KeyUsage::countUseOfFreeKey(const KeyTrace& trace, const LockEffect& effect, const TokenFacts& token)
 {
     using enum LockEffect::Kind;
     if (trace.state() != TracedLock::State::Free || effect.servesOtherWork)
-        return;
+        return false;
     if (effect.kind == Attempt || effect.kind == Grant) {
         // That script was the first step of this acquisition.
         if (effect.timeUs - std::exchange(m_refusedWhileFreeUs, 0) < longestAcquisitionUs)
@@ -38,12 +38,15 @@ void KeyUsage::countUseOfFreeKey(const KeyTrace& trace, const LockEffect& effect
             ++m_misses.refusalsWhileFree;
             m_refusedWhileFreeUs = effect.timeUs;
         }
-    } else if (effect.kind == Delete) {
-        m_misses.strayReleases += effect.verb == MonitorVerb::Script ? 0 : 1;
-    } else if (effect.kind == ReleaseIf || (effect.kind == Check && !effect.hasTtlArgument && effect.isSoleKey)) {
-        // Some clients send their release script after every refusal.
-        m_misses.strayReleases += token.isGenerated && !effect.isRenewal && !trace.waits().trail(token.id) ? 1 : 0;
     }
+
+    // Some clients send their release script after every refusal.
+    const bool comparesToken = effect.kind == ReleaseIf
+        || (effect.kind == Check && !effect.asksToAcquire && !effect.hasTtlArgument && effect.isSoleKey);
+    const bool isStray = (effect.kind == Delete && effect.verb != MonitorVerb::Script)
+        || (comparesToken && token.isGenerated && !effect.isRenewal && !trace.waits().trail(token.id));
+    m_misses.strayReleases += isStray ? 1 : 0;
+    return isStray;
 }
 
 void KeyUsage::noteDelete(const TracedHold* own)

@@ -3,6 +3,8 @@
 
 #include "trace/keys/keymistakes.h"
 
+#include <algorithm>
+
 namespace lockscope {
 
 class KeyTrace;
@@ -20,20 +22,23 @@ public:
         qint64 rejectedAttempts = 0;
         qint64 strayReleases = 0;
         qint64 refusalsWhileFree = 0;
+        qint64 sleptWhileFreeUs = 0;
     };
 
     /// Call this before `trace` applies an effect. Returns false if the server has rejected the command.
     [[nodiscard]] bool acceptCommand(const LockEffect& effect);
     /// A command has failed on the key's type, or else on its TTL.
     void noteError(bool isWrongType, bool offeredToken);
-    /// A free lock can neither be released nor refuse a client.
-    void countUseOfFreeKey(const KeyTrace& trace, const LockEffect& effect, const TokenFacts& token);
+    /// A free lock can neither be released nor refuse a client. Returns whether the effect is a stray release.
+    [[nodiscard]] bool countUseOfFreeKey(const KeyTrace& trace, const LockEffect& effect, const TokenFacts& token);
     /// `isShown`: a client has done something that only the client of a lock does.
     void noteProtocol(bool isShown = true) { m_hasProtocol = m_hasProtocol || isShown; }
     /// `followsRead`: the client read the key just before, as it does to fill a cache.
     void noteAttempt(bool followsRead) { m_isReadAsCache = m_isReadAsCache || followsRead; }
     /// A held key was deleted without a token check. `own`: the hold, if its own host deleted it; else null.
     void noteDelete(const TracedHold* own);
+    /// A subscriber has given up although the lock had been free for this long.
+    void noteSleep(qint64 freeUs) { m_misses.sleptWhileFreeUs = std::max(m_misses.sleptWhileFreeUs, freeUs); }
     void noteOverwrite() { ++m_overwrites; }
 
     [[nodiscard]] const Misses& misses() const { return m_misses; }

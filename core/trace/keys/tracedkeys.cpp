@@ -59,8 +59,8 @@ QString tracedFamilyName(const FamilyRegistry& registry, FamilyId family, KeyTyp
 
 qint64 TracedKey::approximateBytes() const
 {
-    return qint64(sizeof(TracedKey) + trace.approximateBytes() + story.approximateBytes()) + key.size() + member.size()
-        + token.size() + companion.name.size() + companion.value.size();
+    return qint64(sizeof(TracedKey) + trace.approximateBytes()) + key.size() + member.size() + token.size()
+        + companion.name.size() + companion.value.size();
 }
 
 TracedKeys::TracedKeys(const TraceScope& scope, const FamilyRegistry& registry)
@@ -72,13 +72,8 @@ TracedKeys::TracedKeys(const TraceScope& scope, const FamilyRegistry& registry)
 
 void TracedKeys::catchUp(TracedKey& key) const
 {
-    const quint64 epoch = std::exchange(key.epoch, m_epoch);
-    if (epoch == m_epoch)
-        return;
-    if (key.database == m_flushedDatabase && epoch >= m_flushedEpoch)
-        key.trace.flush(m_epochUs);
-    else
-        key.trace.forget(m_epochUs);
+    if (const quint64 epoch = std::exchange(key.epoch, m_epoch); epoch != m_epoch)
+        key.trace.forget(m_epochUs, key.database == m_flushedDatabase && epoch >= m_flushedEpoch);
 }
 
 TracedKey* TracedKeys::find(quint64 id)
@@ -114,7 +109,7 @@ void TracedKeys::noteIfSought(TracedKey& key, QByteArrayView name)
     key.isSought = true;
     if (key.isPinned || m_longStories < mostLongStories) {
         ++m_longStories;
-        key.story.keepLongLog();
+        key.trace.story().keepLongLog();
     }
 }
 

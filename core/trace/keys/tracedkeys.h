@@ -4,7 +4,7 @@
 #include "families/familyregistry.h"
 #include "locks/evidence/tracerequest.h"
 #include "trace/keys/datacollision.h"
-#include "trace/keys/keystory.h"
+#include "trace/keys/keytrace.h"
 #include "trace/keys/tracegroups.h"
 #include "trace/keys/tracelimits.h"
 #include "trace/keys/unexplainedreads.h"
@@ -50,7 +50,6 @@ struct TracedKey {
     qint64 leaseMs = -1; ///< of that token
     DataCollision collision {};
     UnexplainedReads unexplainedReads {};
-    KeyStory story {};
     mutable bool wasExamined = false; ///< `guess` is up to date
     mutable FamilyMatch guess {}; ///< from the commands, for a key that was not read
 

@@ -410,7 +410,7 @@ void NodeTrace::updateName(TracePeer& peer) const
 }
 
 /// A script that only reads a held lock looks like a query. Its calls on a free lock show whether it was refused.
-bool NodeTrace::applyToTrace(TracedKey& key, const LockEffect& effect)
+KeyChange NodeTrace::applyToTrace(TracedKey& key, const LockEffect& effect)
 {
     using enum LockEffect::Kind;
     if (effect.peer())
@@ -420,18 +420,16 @@ bool NodeTrace::applyToTrace(TracedKey& key, const LockEffect& effect)
     known.isAcquiringScript = isAcquiringScript(effect);
     known.isOnKnownLock = known.isAcquiringScript || (effect.isRead() && key.isLock());
 
-    const KeyCounts before = key.trace.counts();
     const bool wasUnknown = key.trace.state() == TracedLock::State::Unknown;
-    const bool isWaiting = key.trace.apply(known);
+    const KeyChange change = key.trace.apply(known);
     if (effect.scriptId == 0 || m_acquiringScripts.size() >= mostLearnedScripts)
-        return isWaiting;
+        return change;
 
-    const KeyCounts& after = key.trace.counts();
-    if (after.releases > before.releases || (after.renewals > before.renewals && !wasUnknown))
+    if (change.isRelease() || (change.has(TracedEvent::Kind::Renewed) && !wasUnknown))
         m_acquiringScripts[effect.scriptId] = false;
-    else if (effect.kind == Grant && effect.wasChecked && after.acquisitions > before.acquisitions && key.isLock())
+    else if (effect.kind == Grant && effect.wasChecked && change.has(TracedEvent::Kind::Acquired) && key.isLock())
         m_acquiringScripts.try_emplace(effect.scriptId, true);
-    return isWaiting;
+    return change;
 }
 
 /// `value`: what the client wrote or compared, which can differ from the effect's token.
@@ -439,23 +437,21 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
 {
     using enum LockEffect::Kind;
     const qint64 bytesBefore = key.approximateBytes();
-    const qint64 failuresBefore = key.trace.waits().failedAttempts();
     const CommandJudge judge(key, effect);
-    const bool isWaiting = applyToTrace(key, effect);
-    m_commands->note(effect.keyId, judge.verdict());
-    key.story.follow(key.trace, &effect, effect.timeUs);
-    const qint64 failures = key.trace.waits().failedAttempts();
+    const KeyChange change = applyToTrace(key, effect);
+    m_commands->note(effect.keyId, judge.verdict(change));
     key.touchedUs = effect.kind == Inspect ? key.touchedUs : effect.timeUs;
-    key.wasWritten = key.wasWritten || effect.kind <= Release || failures > 0 || effect.hasWrongType
+    key.wasWritten = key.wasWritten || effect.kind <= Release || key.trace.waits().failedAttempts() > 0
+        || effect.hasWrongType
         || (key.isNamedLock
             && (key.trace.mistakes().refusedRenewals() > 0
                 || key.trace.mistakes().has(TraceFinding::Kind::NonAtomicAcquire)));
     rememberTracedValue(key, effect, value);
-    key.collision.noteEffect(effect, !isWaiting);
+    key.collision.noteEffect(effect, !change.isWaiting);
     key.refusesWithData = key.refusesWithData || isRetryAgainstData(key, effect);
     if (effect.isRead() && !isOfLockscope(*effect.peer()))
         key.unexplainedReads.take(effect, key.trace);
-    const bool wasRefused = failures > failuresBefore || (effect.kind == Attempt && isWaiting);
+    const bool wasRefused = change.has(TracedEvent::Kind::Refused) || (effect.kind == Attempt && change.isWaiting);
     if (wasRefused && m_recentlyRefused[m_refusals % m_recentlyRefused.size()] != key.id)
         m_recentlyRefused[++m_refusals % m_recentlyRefused.size()] = key.id;
     if (wasRefused)
@@ -469,7 +465,7 @@ bool NodeTrace::apply(TracedKey& key, const LockEffect& effect, std::string_view
         && (key.isLock() || key.isNamedLock || key.isCounter || looksLikeLockToken(value)
             || key.trace.waits().refusalsOnHold() > 1))
         requestReading(key);
-    return isWaiting;
+    return change.isWaiting;
 }
 
 bool NodeTrace::onPark(const PeerRef& peer, std::string_view name, std::optional<qint32> listDatabase, qint64 untilUs)
@@ -674,7 +670,6 @@ void NodeTrace::applyReading(const TraceReading& reading, qint64 readUs)
     else if (std::exchange(key.wasAskedAsCollection, false) && reading.exists
         && (key.type == KeyType::String || (key.type == KeyType::List && key.collision.isEvident())))
         key.trace.noteWrongType();
-    key.story.follow(key.trace, nullptr, std::max(readUs, m_nowUs));
 }
 
 void NodeTrace::setClients(std::vector<ListedClient> clients, qint64 listedUs)

@@ -136,7 +136,7 @@ private:
     void adoptMember(TracedKey& member, const LockEffect& effect);
     bool applyToMember(TracedKey& member, const LockEffect& effect);
     bool apply(TracedKey& key, const LockEffect& effect, std::string_view value);
-    [[nodiscard]] bool applyToTrace(TracedKey& key, const LockEffect& effect);
+    [[nodiscard]] KeyChange applyToTrace(TracedKey& key, const LockEffect& effect);
     void updateName(TracePeer& peer) const;
     void requestReading(TracedKey& key);
     [[nodiscard]] KeyState stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const;

@@ -87,6 +87,7 @@ void KeyTally::addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarli
 {
     ClientSums& sums = client(id).sums;
     lengthUs = std::max<qint64>(lengthUs, 0);
+    m_heldUs += lengthUs;
     if (id != 0 || !isEarlier)
         m_holdLog.add({ sinceUs, lengthUs, id });
     if (isEarlier)

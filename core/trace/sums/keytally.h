@@ -5,6 +5,7 @@
 #include "trace/sums/holdlog.h"
 #include "trace/sums/retryhabit.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <utility>
@@ -66,6 +67,8 @@ public:
 
     /// `isEarlier`: the hold began before the trace.
     void addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier);
+    /// Time for which the key was held, but that is no hold of a client.
+    void addHeldTime(qint64 lengthUs) { m_heldUs += std::max<qint64>(lengthUs, 0); }
     void addRefusals(quint64 id, qint64 count);
     /// Withdraws refusals of this client, or of others if it has too few. Without an id, of the latest to be refused.
     void retractRefusals(qint64 count, std::optional<quint64> id = {});
@@ -88,6 +91,7 @@ public:
     [[nodiscard]] const std::map<quint64, TalliedClient>& clients() const { return m_clients; }
     [[nodiscard]] const HoldLog::OfKey& holdLog() const { return m_holdLog; }
     [[nodiscard]] PeriodSum waits() const;
+    [[nodiscard]] qint64 heldUs() const { return m_heldUs; }
     [[nodiscard]] qint64 freeWhileWaitingUs() const { return m_freeWhileWaitingUs; }
     /// The mean pause of the waiters, once settled; 0 if most of them sleep until a notification.
     [[nodiscard]] qint64 retryPauseUs() const { return m_retryPauseUs; }
@@ -114,6 +118,7 @@ private:
     std::vector<AbandonedWait> m_abandonedWaits;
     std::vector<qint64> m_sleeps; // the latest
     quint64 m_lastRefused = 0;
+    qint64 m_heldUs = 0;
     qint64 m_freeWhileWaitingUs = 0;
     qint64 m_retryPauseUs = 0;
     size_t m_holdBytes = 0;

@@ -135,9 +135,9 @@ KeyWaits::Failure KeyWaits::noteFailure(
 
     trail.isAmbiguous = isAmbiguous && (trail.count == 1 || trail.isAmbiguous);
     trail.mayHaveAcquired = !isStateKnown && token.isDistinct && effect.kind == LockEffect::Kind::Attempt;
-    const qint64 refusals = isAmbiguous && wait.attempts == 1 ? 0 : 1;
-    addRefusals(wait.clientId, refusals);
-    m_refusalsOnHold += refusals;
+    failure.isRefusal = !isAmbiguous || wait.attempts != 1;
+    addRefusals(wait.clientId, failure.isRefusal ? 1 : 0);
+    m_refusalsOnHold += failure.isRefusal ? 1 : 0;
     failure.repeatsUniqueToken = token.isGenerated && trail.count >= 3 && !isAmbiguous;
     return failure;
 }

@@ -13,6 +13,7 @@ public:
         bool repeatsUniqueToken = false; ///< as a waiter does; a rate limiter or deduplication key sees new values
         const TracedWait* busyWait = nullptr; ///< set if the client retries too fast; valid until the next call
         bool isBusyByToken = false;
+        bool isRefusal = false; ///< false for the first of several ambiguous attempts
     };
 
     /// The clients that kept trying, and then left without the lock.

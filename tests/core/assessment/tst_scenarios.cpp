@@ -335,6 +335,8 @@ private Q_SLOTS:
     void initTestCase();
     void everyViewIsAsExpected_data() { addRows(); }
     void everyViewIsAsExpected();
+    void theTracedHoldsBalance_data() { addRows(); }
+    void theTracedHoldsBalance();
     void moreObservationLosesNoFinding_data() { addRows(); }
     void moreObservationLosesNoFinding();
     void aSecondDiagnosisAgrees_data() { addRows(true); }
@@ -433,6 +435,15 @@ void ScenariosTest::everyViewIsAsExpected()
     checkThatTheAccountBalances(passive);
     checkThatViewsAgree(scenario, traced);
     checkThatViewsAgree(scenario, passive);
+}
+
+void ScenariosTest::theTracedHoldsBalance()
+{
+    QFETCH(const qsizetype, index);
+    Stage stage(m_scenarios.at(index), QRandomGenerator(m_seed + quint32(index)).bounded(1000));
+    Replay replay(stage.workload, true);
+    QVERIFY(replay.diagnose().wasTraced);
+    QCOMPARE(replay.unbalancedKeys(), QByteArrayList());
 }
 
 void ScenariosTest::moreObservationLosesNoFinding()

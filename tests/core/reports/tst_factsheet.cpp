@@ -331,7 +331,7 @@ void FactSheetTest::aShortLeaseHasItsFactsOnlyInTheEvidence()
     const QByteArray late = "worker key=lock:export ttl=8s work=12s start=1s\n";
     const Incident incident = diagnosedWithFacts(late + "worker key=lock:export ttl=8s start=10s\n", true);
     const QString brief = sheetTerminalText(incident);
-    QVERIFY2(brief.contains(u"but the TTL was 8.0 s."), qPrintable(brief));
+    QVERIFY2(brief.contains(u"acquired, TTL 8.0 s") && brief.contains(u"expired"), qPrintable(brief));
     QVERIFY2(!brief.contains(u"   Lease") && !brief.contains(u"   Endings"), qPrintable(brief));
 
     const QString full = incidentToText(incident, true);

@@ -148,6 +148,8 @@ void Replay::reportTrace(bool isFinal)
 {
     m_trace->setClients(m_server.clients());
     for (const auto& [id, key] : m_trace->settledKeys()) {
+        if (key.trace.counts().openHolds != std::ssize(key.trace.holds()))
+            m_unbalancedKeys += key.key;
         if (key.family == FamilyId::None || (key.trace.state() != TracedLock::State::Held && key.queued <= 0))
             continue;
         if (const WaiterSource source = m_trace->registry().family(key.family).waiters(key.key);

@@ -42,6 +42,8 @@ public:
     void followDiagnosis(std::function<void(const ObservationPeriod&)> observer) { m_observer = std::move(observer); }
     /// The final report of the latest trace; null without one.
     [[nodiscard]] const TraceReport* trace() const { return m_latestTrace ? &*m_latestTrace : nullptr; }
+    /// The keys whose found and acquired holds have differed from their ended, retracted and open ones.
+    [[nodiscard]] const QByteArrayList& unbalancedKeys() const { return m_unbalancedKeys; }
     /// Continues without a trace, as a recorder does.
     void watchFor(Milliseconds time);
     /// Continues with a trace, as the window's Diagnose button does.
@@ -89,6 +91,7 @@ private:
     std::optional<ModelRecording> m_recording;
     ProblemReport m_windowReport;
     std::optional<TraceReport> m_latestTrace;
+    QByteArrayList m_unbalancedKeys;
     Replay* m_recorder = nullptr;
     EvidenceLedger m_ledger;
     std::optional<ObservationPeriod> m_period;

@@ -3,6 +3,7 @@
 #include "base/text/translations.h"
 #include "card/cardview.h"
 #include "card/factrows.h"
+#include "card/holdstepview.h"
 #include "common/presentation.h"
 #include "common/sessiontrace.h"
 #include "incidents/incidentspage.h"
@@ -119,6 +120,7 @@ private Q_SLOTS:
     void aScreenReaderReadsWarningsAndAStepWithoutAButton();
     void theButtonTargetsWhatTheCardDescribes();
     void eachStepButtonOpensItsPage();
+    void aTracedProblemShowsItsSteps();
     void aWarningIsNeverFolded();
     void valuesHaveRoomWhicheverFactsAreShown();
     void evidenceLeavesRoomForTheNextStep();
@@ -336,6 +338,50 @@ void WindowCardTest::eachStepButtonOpensItsPage()
 
     QVERIFY(click(StepAction::TestLock, u"Test this lock"_s));
     QTRY_COMPARE_WITH_TIMEOUT(tab.pages().current(), ActionId::ShowStressLab, patience);
+}
+
+void WindowCardTest::aTracedProblemShowsItsSteps()
+{
+    LiveWindow live(cliPath());
+    DeploymentTab& tab = *live.window;
+    live.host->shell.resize(1280, 720);
+    QVERIFY(live.waitForScan());
+
+    TraceFlow& flow = tab.findChild<SessionTrace*>()->flow();
+    live.action(ActionId::Diagnose)->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(flow.step(), TraceFlow::Step::AwaitingConsent, patience);
+    flow.start(true);
+    QTRY_VERIFY_WITH_TIMEOUT(flow.report() && flow.report()->commands > 0, patience);
+
+    // The second client acquires the lock when it expires, and the first one releases it too late.
+    BlockingClient client(live.cli.server().socketPath());
+    const QByteArray key = "lock:chat:7";
+    const QByteArray release = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end";
+    const auto acquires = [&](int number, const char* ttlMs) {
+        return client.run({ "SET", key, stuckToken(number), "NX", "PX", ttlMs }).text == "OK";
+    };
+    QVERIFY(acquires(0, "60000"));
+    client.run({ "EVAL", release, "1", key, stuckToken(0) });
+    QVERIFY(acquires(1, "1000"));
+    bool isTaken = false;
+    QVERIFY(QTest::qWaitFor([&] { return isTaken = isTaken || acquires(2, "600000"); }, patience));
+    QTRY_VERIFY_WITH_TIMEOUT(client.run({ "PTTL", key }).number < 599'800, patience);
+    client.run({ "EVAL", release, "1", key, stuckToken(1) });
+
+    const auto steps = [&tab] {
+        const CardView* card = visibleCard(tab);
+        const auto* view = card ? card->findChild<HoldStepView*>() : nullptr;
+        return view && view->isVisible() ? visibleText(*view).simplified() : QString();
+    };
+    live.action(ActionId::ShowIncidents)->trigger();
+    QTRY_VERIFY2_WITH_TIMEOUT(steps().contains(u"had no effect"), qPrintable(visibleText(tab)), patience);
+    for (const QString& cell : { u"SET NX A"_s, u"SET NX B"_s, u"expired"_s, u"EVAL A"_s, u"Usual: "_s })
+        QVERIFY2(steps().contains(cell), qPrintable(steps()));
+    QVERIFY(!steps().contains(u"zebra"));
+    keepCardPictures(live.host->shell, u"card-steps"_s);
+
+    Presentation::instance().setOn(true);
+    QTRY_VERIFY_WITH_TIMEOUT(steps().isEmpty(), patience);
 }
 
 void WindowCardTest::aWarningIsNeverFolded()

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "reports/facts/holdsteptext.h"
+
+#include "base/durationtext.h"
+#include "base/measuredtext.h"
+#include "base/text/cellwidth.h"
+#include "locks/evidence/holdsteps.h"
+#include "reports/diagnosis/wordwrap.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace lockscope {
+
+namespace {
+
+struct HoldStepWords {
+    Q_DECLARE_TR_FUNCTIONS(lockscope::HoldSteps)
+};
+
+struct StepOutcomeRow {
+    const char* name;
+    const char* text;
+};
+
+constexpr std::array<StepOutcomeRow, size_t(StepOutcome::Disappeared) + 1> stepOutcomeRows { {
+    { "unknown", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "outcome unknown") },
+    { "already_held", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "already held") },
+    { "read", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "read") },
+    { "refused", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "refused") },
+    { "renewed", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "renewed") },
+    { "set_ttl", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "set the TTL") },
+    { "no_effect", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "had no effect") },
+    { "failed", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "failed") },
+    { "acquired", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "acquired") },
+    { "written", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "wrote the key") },
+    { "released", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "released") },
+    { "deleted", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "released another's hold") },
+    { "overwrote", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "overwrote the token") },
+    { "expired", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "expired") },
+    { "disappeared", QT_TRANSLATE_NOOP("lockscope::HoldSteps", "disappeared by then") },
+} };
+
+/// Null if there is none. It belongs to `sheet`.
+const HoldExcerpt* shownExcerpt(const FactSheet* sheet, ShownHold shown)
+{
+    if (shown == ShownHold::None || !sheet || !sheet->activity || !sheet->activity->holds)
+        return nullptr;
+
+    // The hold that a finished trace saw last need not be the current one. A running trace lags by less than 1 s.
+    const qint64 ageMs = sheet->takenAtMs - sheet->activity->untilMs;
+    const bool predatesHold = ageMs >= 1000 && sheet->holder && sheet->holder->heldMs < ageMs;
+
+    const HoldExcerpts& holds = *sheet->activity->holds;
+    if (shown == ShownHold::Odd && !holds.odd.steps.isEmpty())
+        return &holds.odd;
+    return holds.current.steps.isEmpty() || predatesHold ? nullptr : &holds.current;
+}
+
+QString stepTimeText(qint64 ms) { return u'+' + measuredLengthText(ms); }
+
+/// Two connections of one name differ in their ports.
+QString stepClientText(const HoldStep& step, const HoldExcerpt& excerpt)
+{
+    if (step.client.address.isEmpty())
+        return {};
+
+    const QString name = clientNameText(step.client, ClientDetail::Short);
+    const bool isAmbiguous = std::ranges::any_of(excerpt.steps, [&](const HoldStep& other) {
+        return other.client.address != step.client.address && !other.client.address.isEmpty()
+            && clientNameText(other.client, ClientDetail::Short) == name;
+    });
+    const QByteArray& address = step.client.address;
+    return isAmbiguous ? QString(name + u':' + QString::fromLatin1(address.mid(address.lastIndexOf(':') + 1))) : name;
+}
+
+/// `SET NX A`
+QString stepCommandText(const HoldStep& step)
+{
+    return step.token == 0 ? step.command : QString(step.command + u' ' + QLatin1Char(step.token));
+}
+
+QString stepOutcomeText(const HoldStep& step)
+{
+    QString text = HoldStepWords::tr(stepOutcomeRows[size_t(step.outcome)].text);
+    if (!step.isCertain)
+        text = HoldStepWords::tr("probably %1").arg(text);
+    if (step.count > 1)
+        text = HoldStepWords::tr("%1 %2 times").arg(text, QString::number(step.count));
+    if (step.ttlMs > 0)
+        text = HoldStepWords::tr("%1, TTL %2").arg(text, measuredLengthText(step.ttlMs));
+    if (step.count > 1 && stepTimeText(step.untilMs) != stepTimeText(step.atMs))
+        text = HoldStepWords::tr("%1, until %2").arg(text, stepTimeText(step.untilMs));
+    return text;
+}
+
+QString alreadyHeldText(const HoldExcerpt& excerpt)
+{
+    if (!excerpt.possibleAcquirers)
+        return HoldStepWords::tr("already held");
+    if (*excerpt.possibleAcquirers > 0) {
+        return HoldStepWords::tr("already held; open connections that can have acquired it: %1")
+            .arg(*excerpt.possibleAcquirers + excerpt.askingAcquirers);
+    }
+    return excerpt.askingAcquirers == 0
+        ? HoldStepWords::tr("already held; no open connection can have acquired it")
+        : HoldStepWords::tr("already held; apart from its waiters, no open connection can have acquired it");
+}
+
+HoldStepRow holdStepRow(const HoldStep& step, const HoldExcerpt& excerpt)
+{
+    if (step.outcome == StepOutcome::AlreadyHeld)
+        return { .time = HoldStepWords::tr("before"), .outcome = alreadyHeldText(excerpt), .isBeforeTrace = true };
+
+    HoldStepRow row { stepTimeText(step.atMs), stepClientText(step, excerpt), stepCommandText(step),
+        stepOutcomeText(step) };
+    if (step.hasOtherClients)
+        row.client += QStringLiteral(", \u2026");
+    if (step.hasSeveralTokens)
+        row.command += QStringLiteral(" \u2026");
+    if (step.isMistake || step.outcome == StepOutcome::Deleted)
+        row.tone = CardTone::Critical;
+    else if (step.outcome > StepOutcome::Released || step.outcome == StepOutcome::Failed)
+        row.tone = CardTone::Warning;
+    return row;
+}
+
+QString usualHoldText(const UsualHold& usual)
+{
+    if (usual.count == 0)
+        return {};
+    const QString course = usual.isRenewed ? HoldStepWords::tr("%1, renewal, then %2 after %3 (%4 of %5 ended holds)")
+                                           : HoldStepWords::tr("%1, then %2 after %3 (%4 of %5 ended holds)");
+    return course.arg(usual.acquisition, usual.release, measuredLengthText(usual.lengthMs),
+        QString::number(usual.count), QString::number(usual.endedHolds));
+}
+
+} // namespace
+
+HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown)
+{
+    const HoldExcerpt* excerpt = shownExcerpt(sheet, shown);
+    if (!excerpt)
+        return {};
+
+    const bool isFound = excerpt->steps.constFirst().outcome == StepOutcome::AlreadyHeld;
+    HoldStepTable table { .title
+        = (isFound ? HoldStepWords::tr("The hold, as traced from %1") : HoldStepWords::tr("The hold at %1"))
+              .arg(wallTimeText(excerpt->sinceMs)),
+        .usual = usualHoldText(sheet->activity->holds->usual),
+        .showsMistake = std::ranges::any_of(excerpt->steps, &HoldStep::isMistake) };
+    for (const HoldStep& step : excerpt->steps)
+        table.rows += holdStepRow(step, *excerpt);
+
+    // Beside a holder that is known to be connected, the number of connections decides nothing.
+    if (isFound && sheet->holder && sheet->holder->isConnected.value_or(false) && !sheet->holder->isConnectionProbable)
+        table.rows.first().outcome = alreadyHeldText({});
+    if (excerpt->omittedCommands > 0)
+        table.notes += HoldStepWords::tr("Commands not shown: %1.").arg(excerpt->omittedCommands);
+    return table;
+}
+
+QString holdStepText(const HoldStepTable& table, int cells)
+{
+    constexpr int gap = 2;
+    constexpr int narrowestOutcome = 16;
+    std::array<int, 3> widths {};
+    for (const HoldStepRow& row : table.rows) {
+        widths = { std::max(widths[0], cellWidth(row.time) + gap), std::max(widths[1], cellWidth(row.client) + gap),
+            std::max(widths[2], cellWidth(row.command) + gap) };
+    }
+    const auto padded
+        = [](const QString& cell, int width) -> QString { return cell + QString(width - cellWidth(cell), u' '); };
+    const bool hasColumns = cells == 0 || widths[0] + widths[1] + widths[2] + narrowestOutcome <= cells;
+
+    const WordWrap wrap(cells);
+    QString text;
+    for (const HoldStepRow& row : table.rows) {
+        const QString time = padded(row.time, widths[0]);
+        if (row.isBeforeTrace || (!hasColumns && row.command.isEmpty()))
+            text += wrap.line(time, row.outcome);
+        else if (hasColumns)
+            text += wrap.line(time + padded(row.client, widths[1]) + padded(row.command, widths[2]), row.outcome);
+        else
+            text += wrap.line(time, QStringLiteral("%1 %2: %3").arg(row.client, row.command, row.outcome));
+    }
+    for (const QString& note : table.notes)
+        text += wrap.line({}, note);
+    return text.isEmpty() ? text : text.chopped(1);
+}
+
+void writeHoldSteps(JsonWriter& json, const FactSheet* sheet, ShownHold shown)
+{
+    const HoldExcerpt* excerpt = shownExcerpt(sheet, shown);
+    if (!excerpt)
+        return;
+
+    json.beginArray("hold_steps");
+    for (const HoldStep& step : excerpt->steps) {
+        json.beginObject();
+        json.field("at_ms", step.atMs);
+        json.field("until_ms", step.untilMs);
+        json.fieldOrNull("client", step.client.address.isEmpty() ? QString() : clientNameText(step.client));
+        json.field("other_clients", step.hasOtherClients);
+        json.fieldOrNull("command", stepCommandText(step));
+        json.field("ttl_ms", step.ttlMs > 0 ? std::optional(step.ttlMs) : std::nullopt);
+        json.field("outcome", QLatin1StringView(stepOutcomeRows[size_t(step.outcome)].name));
+        json.field("certain", step.isCertain);
+        json.field("count", step.count);
+        if (step.outcome == StepOutcome::AlreadyHeld) {
+            json.field("possible_acquirers", excerpt->possibleAcquirers);
+            json.field("waiting_acquirers",
+                excerpt->possibleAcquirers ? std::optional(excerpt->askingAcquirers) : std::nullopt);
+        }
+        json.endObject();
+    }
+    json.endArray();
+}
+
+} // namespace lockscope

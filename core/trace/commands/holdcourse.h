@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "trace/commands/commandverdict.h"
+
+namespace lockscope {
+
+/// A HoldStep in compact form. Times are microseconds of the server's clock.
+struct CourseStep {
+    /// Whose token a command passes.
+    enum class Token : quint8 { None, Holder, Successor, Other };
+
+    qint64 atUs = 0;
+    qint64 untilUs = 0;
+    qint64 ttlUs = 0;
+    qint64 count = 1;
+    quint64 tokenId = 0;
+    QByteArray address {};
+    QByteArray command {};
+    quint32 shape = 0; ///< see CommandSignature
+    StepOutcome outcome = StepOutcome::Unknown;
+    bool isCertain = true;
+    bool isMistake = false;
+
+    // HoldCourse sets the rest.
+    Token token = Token::None;
+    quint8 phase = 0; ///< the number of turns up to this step
+    bool isTurn = false;
+    bool isOfAcquirer = false; ///< it came on the connection that acquired the lock
+    bool hasOtherClients = false;
+    bool hasSeveralTokens = false;
+};
+
+/// The commands from the beginning of one hold to the beginning of the next. If the hold was lost, they continue until
+/// its holder returns. Commands share a step only if they have the same relation to the hold. A value of bounded size.
+class HoldCourse {
+public:
+    enum class Beginning : quint8 { None, Found, Acquired };
+
+    /// Forgets all steps, but keeps their memory.
+    void restart();
+    /// `holderId` is 0 if the token is unknown.
+    void begin(Beginning beginning, quint64 holderId, qint64 sinceUs);
+    /// `heldId`: the token that holds the key after the command.
+    void add(const CourseStep& step, quint64 heldId);
+    /// The assumed acquisition has succeeded, or has been refused.
+    void settleAssumption(bool hasSucceeded);
+    /// Drops the steps that tell least. Of a lost hold whose holder has not returned, it drops all after the successor.
+    void shorten(size_t most);
+
+    [[nodiscard]] const std::vector<CourseStep>& steps() const { return m_steps; }
+    [[nodiscard]] Beginning beginning() const { return m_beginning; }
+    [[nodiscard]] qint64 sinceUs() const { return m_sinceUs; }
+    [[nodiscard]] qint64 lengthUs() const { return hasEnded() ? m_endedUs - m_sinceUs : 0; }
+    [[nodiscard]] qint64 omittedCommands() const { return m_omitted; }
+    [[nodiscard]] bool hasEnded() const { return m_ending != StepOutcome::Unknown; }
+    [[nodiscard]] bool isLost() const { return m_ending > StepOutcome::Released; }
+    [[nodiscard]] bool awaitsHolder() const { return isLost() && !m_hasHolderReturned; }
+    /// Equal for holds whose commands are alike, apart from reads, refusals and repetitions.
+    [[nodiscard]] quint32 pattern() const { return m_pattern; }
+    /// The higher, the more the hold has gone wrong; 0 for a hold without any sign of that.
+    [[nodiscard]] int oddity() const;
+    [[nodiscard]] size_t approximateBytes() const { return m_steps.capacity() * sizeof(CourseStep); }
+
+private:
+    [[nodiscard]] bool merge(const CourseStep& step, CourseStep::Token token, bool isOfAcquirer);
+    void dropOne();
+
+    std::vector<CourseStep> m_steps;
+    quint64 m_holderId = 0;
+    qint64 m_sinceUs = 0;
+    qint64 m_endedUs = 0;
+    qint64 m_omitted = 0;
+    quint32 m_pattern = 0;
+    quint8 m_phase = 0;
+    Beginning m_beginning = Beginning::None;
+    StepOutcome m_ending = StepOutcome::Unknown;
+    bool m_hasMistake = false;
+    bool m_hasHolderReturned = false;
+};
+
+} // namespace lockscope

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "support/tracedcapture.h"
+
+#include <QTest>
+
+using namespace lockscope;
+
+/// What each way of ending a hold adds to the time held and to the usual length.
+class TracedEndingsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void everyEndingCountsButOnlyAReleaseTeaches_data();
+    void everyEndingCountsButOnlyAReleaseTeaches();
+    void aHoldThatAWorkerWillReleaseIsNotSilent();
+};
+
+void TracedEndingsTest::everyEndingCountsButOnlyAReleaseTeaches_data()
+{
+    QTest::addColumn<bool>("teaches");
+    for (const char* ending : { "script", "own DEL", "DEL of another host", "script with another token" })
+        QTest::newRow(ending) << true;
+    for (const char* ending : { "expiry", "flush", "overwrite", "force-release", "forced DEL", "reading" })
+        QTest::newRow(ending) << false;
+}
+
+void TracedEndingsTest::everyEndingCountsButOnlyAReleaseTeaches()
+{
+    QFETCH(const bool, teaches);
+    const QByteArray ending = QTest::currentDataTag();
+    const QByteArray key = "lock:import";
+    const QByteArray holder = TracedCapture::client(1);
+    const QByteArray other = TracedCapture::client(2);
+    TracedCapture capture(QStringLiteral("node"));
+    if (ending.startsWith("force"))
+        capture.command(other, { "CLIENT", "SETNAME", "lockscope-cli" });
+    capture.acquire(holder, key, TracedCapture::token(1), ending == "expiry" ? 5000 : 60'000);
+    capture.wait(5000);
+
+    if (ending == "script" || ending == "force-release")
+        capture.release(ending == "script" ? holder : other, key, TracedCapture::token(1));
+    else if (ending == "script with another token")
+        capture.release(other, key, TracedCapture::token(2));
+    else if (ending.contains("DEL"))
+        capture.command(ending == "own DEL" ? holder : other, { "DEL", key });
+    else if (ending == "flush")
+        capture.command(other, { "FLUSHDB" });
+    else if (ending == "overwrite")
+        capture.command(other, { "SET", key, TracedCapture::token(2), "PX", "1" });
+    else if (ending == "reading")
+        capture.read(key, {});
+    capture.wait(1000);
+
+    const TracedLock lock = capture.lock(key);
+    QCOMPARE(qRound(double(lock.heldTotalMs) / 100), 50);
+    QCOMPARE(qRound(double(lock.longestReleasedHoldMs) / 100), teaches ? 50 : 0);
+    for (const auto& [id, traced] : capture.node().settledKeys())
+        QCOMPARE(traced.trace.counts().openHolds, 0);
+}
+
+void TracedEndingsTest::aHoldThatAWorkerWillReleaseIsNotSilent()
+{
+    const QByteArray key = "lock:import";
+    TracedCapture capture;
+    capture.free(key);
+    for (int hold = 0; hold < 5; ++hold) {
+        capture.setNx(TracedCapture::client(hold), key, TracedCapture::token(hold), 600'000);
+        for (int attempt = 0; attempt < (hold < 4 ? 200 : 190); ++attempt) {
+            capture.wait(100);
+            capture.setNx(TracedCapture::client(hold + 1), key, TracedCapture::token(hold + 1), 600'000);
+        }
+        if (hold < 4)
+            capture.command(TracedCapture::client(99), { "DEL", key });
+    }
+    QVERIFY(!capture.report().hasWarnings());
+}
+
+QTEST_GUILESS_MAIN(TracedEndingsTest)
+#include "tst_tracedendings.moc"
