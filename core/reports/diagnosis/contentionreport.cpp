@@ -183,6 +183,16 @@ QStringList contentionRowLines(const ContentionTable& table, int cells)
     return alignedLines(table.rows, std::max(roomForNames, cellWidth(table.rows.first().first())));
 }
 
+QList<ContentionTable> withoutSingleRows(QList<ContentionTable> tables)
+{
+    constexpr qsizetype headerAndOneRow = 2;
+    for (ContentionTable& table : tables) {
+        if (table.rows.size() == headerAndOneRow)
+            table.rows.clear();
+    }
+    return tables;
+}
+
 QString contentionText(const QList<ContentionTable>& tables, int cells)
 {
     const WordWrap wrap(cells);
@@ -191,9 +201,9 @@ QString contentionText(const QList<ContentionTable>& tables, int cells)
     QString text;
     for (const ContentionTable& table : tables) {
         text += u'\n' + wrap.line({}, table.heading);
-        text += indent
-            + contentionRowLines(table, cells == 0 ? 0 : std::max(cells - int(indent.size()), 1)).join(u'\n' + indent)
-            + u'\n';
+        const int rowCells = cells == 0 ? 0 : std::max(cells - int(indent.size()), 1);
+        if (!table.rows.isEmpty())
+            text += indent + contentionRowLines(table, rowCells).join(u'\n' + indent) + u'\n';
         for (const QString& note : table.notes)
             text += wrap.line(indent, note);
     }

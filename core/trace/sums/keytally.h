@@ -6,6 +6,7 @@
 #include "trace/sums/holdsequence.h"
 #include "trace/sums/retryhabit.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <utility>
@@ -67,6 +68,8 @@ public:
 
     /// `isEarlier`: the hold began before the trace.
     void addHold(quint64 id, qint64 sinceUs, qint64 lengthUs, bool isEarlier, const TracePeer* acquirer = nullptr);
+    /// Time for which the key was held, but that is no hold of a client.
+    void addHeldTime(qint64 lengthUs) { m_heldUs += std::max<qint64>(lengthUs, 0); }
     void addRefusals(quint64 id, qint64 count);
     /// Withdraws refusals of this client, or of others if it has too few. Without an id, of the latest to be refused.
     void retractRefusals(qint64 count, std::optional<quint64> id = {});
@@ -90,6 +93,7 @@ public:
     [[nodiscard]] const HoldLog::OfKey& holdLog() const { return m_holdLog; }
     [[nodiscard]] const HeaviestHolders& connections() const { return m_sequence.connections(); }
     [[nodiscard]] PeriodSum waits() const;
+    [[nodiscard]] qint64 heldUs() const { return m_heldUs; }
     [[nodiscard]] qint64 freeWhileWaitingUs() const { return m_freeWhileWaitingUs; }
     /// The mean pause of the waiters, once settled; 0 if most of them sleep until a notification.
     [[nodiscard]] qint64 retryPauseUs() const { return m_retryPauseUs; }
@@ -117,6 +121,7 @@ private:
     std::vector<AbandonedWait> m_abandonedWaits;
     std::vector<qint64> m_sleeps; // the latest
     quint64 m_lastRefused = 0;
+    qint64 m_heldUs = 0;
     qint64 m_freeWhileWaitingUs = 0;
     qint64 m_retryPauseUs = 0;
     size_t m_holdBytes = 0;
