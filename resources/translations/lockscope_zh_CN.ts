@@ -2678,10 +2678,6 @@
         <translation>%1 自 %2 起未被获取过。</translation>
     </message>
     <message>
-        <source>On %1, %2</source>
-        <translation>在 %1 上，%2</translation>
-    </message>
-    <message>
         <source>The trace has found why clients waited for %1.</source>
         <translation>追踪已找到客户端等待 %1 的原因。</translation>
     </message>
@@ -4252,10 +4248,6 @@
         <translation>请检查持有者是否仍在运行。如果已不再运行，请释放该锁。</translation>
     </message>
     <message>
-        <source>Check that notifications reach the waiters, especially through a proxy. If they poll, shorten their retry interval.</source>
-        <translation>请检查通知能否到达等待者，尤其是经过代理时。如果等待者采用轮询，请缩短重试间隔。</translation>
-    </message>
-    <message>
         <source>Its value is probably at least %1 old (unproven).</source>
         <translation>该键保持此值可能已至少 %1（未经证实）。</translation>
     </message>
@@ -4379,10 +4371,6 @@
         <translation>%1（由录制器报告）</translation>
     </message>
     <message>
-        <source>Use --verbose for further steps.</source>
-        <translation>使用 --verbose 查看后续步骤。</translation>
-    </message>
-    <message>
         <source>no holder</source>
         <translation>无持有者</translation>
     </message>
@@ -4425,6 +4413,26 @@
     <message>
         <source>The observation was too short to tell whether %1 is stuck. Clients seemed to wait for that lock, and it was not released</source>
         <translation>观察时间太短，无法判断 %1 是否卡住。似乎有客户端在等待该锁，且该锁未被释放</translation>
+    </message>
+    <message>
+        <source>Check that notifications reach the waiters, especially through a proxy. If they poll, shorten their retry interval and allow more attempts.</source>
+        <translation>请检查通知能否到达等待者，尤其是经过代理时。如果等待者采用轮询，请缩短重试间隔并增加尝试次数。</translation>
+    </message>
+    <message>
+        <source>The result is incomplete.</source>
+        <translation>结果不完整。</translation>
+    </message>
+    <message>
+        <source>Hold</source>
+        <translation>持有</translation>
+    </message>
+    <message>
+        <source>Usual</source>
+        <translation>通常</translation>
+    </message>
+    <message>
+        <source>Also</source>
+        <translation>另外</translation>
     </message>
 </context>
 <context>
@@ -4719,10 +4727,6 @@
     <message>
         <source>restored by entry %1</source>
         <translation>已恢复（见条目 %1）</translation>
-    </message>
-    <message>
-        <source>Select an entry to see its details.</source>
-        <translation>选择一个条目以查看详情。</translation>
     </message>
     <message>
         <source>Action:</source>
@@ -10095,6 +10099,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Refusals</source>
         <translation>被拒次数</translation>
     </message>
+    <message>
+        <source>Gave up</source>
+        <translation>已放弃</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::CommandBox</name>
@@ -10960,6 +10968,10 @@ To declare what is normal for some keys, add lines like these to
         <source>DEMO</source>
         <translation>演示</translation>
     </message>
+    <message>
+        <source>This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report.</source>
+        <translation>这是带有模拟客户端的演示：请点击死锁旁的“显示”，或搜索 monthly-report。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ConnectionTest</name>
@@ -11274,10 +11286,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>%1 在客户端等待时经常处于空闲状态，占跟踪时间的 %2%，因为客户端每 %3 才重试一次。</translation>
     </message>
     <message>
-        <source>Shorten the retry interval, or use a lock that notifies its waiters.</source>
-        <translation>请缩短重试间隔，或使用会通知等待者的锁。</translation>
-    </message>
-    <message>
         <source>Waits for %1: %2 in total, at most %3 at a time</source>
         <translation>%1 的等待：共 %2，单次最长 %3</translation>
     </message>
@@ -11368,6 +11376,92 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Holds of other or unknown clients: %1.</source>
         <translation>其他或未知客户端的持有次数：%1。</translation>
+    </message>
+    <message>
+        <source>%1 has a slow connection (port %2): %3 of its holds took %4 instead of %5.</source>
+        <translation>%1 有一个较慢的连接（端口 %2）：其 %3 次持有耗时 %4，而通常为 %5。</translation>
+    </message>
+    <message>
+        <source>%1 has far more slow holds than the other clients: %2 of its %3 holds took %4 instead of %5.</source>
+        <translation>%1 的慢持有远多于其他客户端：其 %3 次持有中有 %2 次耗时 %4，而通常为 %5。</translation>
+    </message>
+    <message>
+        <source>%1 is held far longer than the other keys of its group: %2 of its holds took %3 instead of %4.</source>
+        <translation>%1 的持有时间远长于同组的其他键：其 %2 次持有耗时 %3，而通常为 %4。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more keys are also slow.</source>
+        <translation>
+            <numerusform>另有 %n 个键也很慢。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more clients are also slow.</source>
+        <translation>
+            <numerusform>另有 %n 个客户端也很慢。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more connections are also slow.</source>
+        <translation>
+            <numerusform>另有 %n 个连接也很慢。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 holds took %3 instead of %4, and the trace cannot attribute that to a key, client or connection.</source>
+        <translation>%2 次持有中有 %1 次耗时 %3，而通常为 %4；跟踪无法将其归因于某个键、客户端或连接。</translation>
+    </message>
+    <message>
+        <source>%1 passes the other clients over: it acquires %2 again right after each release, and had %3 of %4 holds, while the others waited for %5 in total.</source>
+        <translation>%1 使其他客户端得不到锁：它每次释放后立即再次获取 %2，占 %4 次持有中的 %3 次，而其他客户端共等待了 %5。</translation>
+    </message>
+    <message>
+        <source>%1 is nearly always held: for %2% of the trace, and %3% of the attempts were refused.</source>
+        <translation>%1 几乎一直被持有：占跟踪时间的 %2%，且 %3% 的尝试被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is often held: for %2% of the trace, and %3% of the attempts were refused.</source>
+        <translation>%1 经常被持有：占跟踪时间的 %2%，且 %3% 的尝试被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is often held: for %2% of the trace, while on average %3 clients waited.</source>
+        <translation>%1 经常被持有：占跟踪时间的 %2%，平均有 %3 个客户端在等待。</translation>
+    </message>
+    <message>
+        <source>Find the process that uses that port, and check what it does while it holds the lock.</source>
+        <translation>请找到使用该端口的进程，并检查它在持有锁期间做了什么。</translation>
+    </message>
+    <message>
+        <source>Check why the work under that key takes longer.</source>
+        <translation>请检查该键下的工作为何耗时更长。</translation>
+    </message>
+    <message>
+        <source>Make that client pause between its holds, or use a fair lock.</source>
+        <translation>请让该客户端在两次持有之间暂停，或使用公平锁。</translation>
+    </message>
+    <message>
+        <source>Look for a code path or a dependency that is sometimes slow under the lock. To rule out a single worker, give each process its own client name.</source>
+        <translation>请查找持有锁期间偶尔变慢的代码路径或依赖。若要排除单个工作进程，请为每个进程设置各自的客户端名称。</translation>
+    </message>
+    <message>
+        <source>Shorten the retry interval and allow more attempts, because some libraries give up after a fixed number. Or use a lock that notifies its waiters.</source>
+        <translation>请缩短重试间隔并增加尝试次数，因为有些锁组件在固定次数后会放弃。也可以使用会通知等待者的锁。</translation>
+    </message>
+    <message>
+        <source>On %1, %2</source>
+        <translation>在 %1 上，%2</translation>
+    </message>
+    <message>
+        <source>Waits for %1: %2 in total</source>
+        <translation>%1 的等待：共 %2</translation>
+    </message>
+    <message>
+        <source>GAVE UP</source>
+        <translation>已放弃</translation>
+    </message>
+    <message>
+        <source>Some waiters cannot be told apart, so they may have waited far longer, or given up. Of all attempts, %1% were refused.</source>
+        <translation>部分等待者无法区分，因此它们可能等待了更久，或已经放弃。所有尝试中有 %1% 被拒绝。</translation>
     </message>
 </context>
 <context>
@@ -16106,6 +16200,128 @@ To declare what is normal for some keys, add lines like these to
     </message>
 </context>
 <context>
+    <name>lockscope::HoldStepView</name>
+    <message>
+        <source>Usual: %1</source>
+        <translation>通常：%1</translation>
+    </message>
+</context>
+<context>
+    <name>lockscope::HoldSteps</name>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>already held</source>
+        <translation>已被持有</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>renewed</source>
+        <translation>已续期</translation>
+    </message>
+    <message>
+        <source>set the TTL</source>
+        <translation>设置了 TTL</translation>
+    </message>
+    <message>
+        <source>had no effect</source>
+        <translation>没有效果</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>acquired</source>
+        <translation>已获取</translation>
+    </message>
+    <message>
+        <source>wrote the key</source>
+        <translation>写入了该键</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已释放</translation>
+    </message>
+    <message>
+        <source>released another&apos;s hold</source>
+        <translation>释放了他人持有的锁</translation>
+    </message>
+    <message>
+        <source>overwrote the token</source>
+        <translation>覆盖了令牌</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>disappeared by then</source>
+        <translation>此时已消失</translation>
+    </message>
+    <message>
+        <source>probably %1</source>
+        <translation>可能是 %1</translation>
+    </message>
+    <message>
+        <source>%1 %2 times</source>
+        <translation>%1 %2 次</translation>
+    </message>
+    <message>
+        <source>%1, TTL %2</source>
+        <translation>%1，TTL %2</translation>
+    </message>
+    <message>
+        <source>%1, until %2</source>
+        <translation>%1，直到 %2</translation>
+    </message>
+    <message>
+        <source>already held; open connections that can have acquired it: %1</source>
+        <translation>已被持有；可能获取了该锁的现有连接：%1</translation>
+    </message>
+    <message>
+        <source>already held; no open connection can have acquired it</source>
+        <translation>已被持有；现有连接都不可能是获取者</translation>
+    </message>
+    <message>
+        <source>already held; apart from its waiters, no open connection can have acquired it</source>
+        <translation>已被持有；除等待者外，现有连接都不可能是获取者</translation>
+    </message>
+    <message>
+        <source>before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>%1, renewal, then %2 after %3 (%4 of %5 ended holds)</source>
+        <translation>%1，续期，%3 后 %2（已结束的 %5 次持有中有 %4 次）</translation>
+    </message>
+    <message>
+        <source>%1, then %2 after %3 (%4 of %5 ended holds)</source>
+        <translation>%1，%3 后 %2（已结束的 %5 次持有中有 %4 次）</translation>
+    </message>
+    <message>
+        <source>The hold, as traced from %1</source>
+        <translation>从 %1 起追踪到的持有</translation>
+    </message>
+    <message>
+        <source>The hold at %1</source>
+        <translation>%1 的持有</translation>
+    </message>
+    <message>
+        <source>Commands not shown: %1.</source>
+        <translation>未显示的命令：%1。</translation>
+    </message>
+</context>
+<context>
     <name>lockscope::HolderPicker</name>
     <message>
         <source>Select all holders</source>
@@ -20202,10 +20418,6 @@ To declare what is normal for some keys, add lines like these to
         <source>The saved file does not include the history of manual actions: %1</source>
         <translation>保存的文件不包含人工操作记录：%1</translation>
     </message>
-    <message>
-        <source>This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report.</source>
-        <translation>这是带有模拟客户端的演示：请点击死锁旁的“显示”，或搜索 monthly-report。</translation>
-    </message>
 </context>
 <context>
     <name>lockscope::ProblemList</name>
@@ -21506,6 +21718,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>You can restore a lock as long as it has not been acquired again and its TTL has not elapsed.</source>
         <translation>只要锁未被再次获取且 TTL 尚未到期，就可以恢复该锁。</translation>
+    </message>
+    <message>
+        <source>%1 has the released token again.</source>
+        <translation>%1 再次出现了已释放的令牌。</translation>
+    </message>
+    <message>
+        <source>The old holder is back, or another operator has restored the lock.</source>
+        <translation>原持有者已回来，或其他操作员恢复了该锁。</translation>
     </message>
 </context>
 <context>
@@ -28003,10 +28223,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>指纹 %1</translation>
     </message>
     <message>
-        <source>Key:</source>
-        <translation>键：</translation>
-    </message>
-    <message>
         <source>Still held with this token.</source>
         <translation>该锁仍以此令牌持有。</translation>
     </message>
@@ -28031,16 +28247,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>未发送</translation>
     </message>
     <message>
-        <source>%1:</source>
-        <translation>%1：</translation>
-    </message>
-    <message>
         <source>Masters</source>
         <translation>主节点</translation>
-    </message>
-    <message>
-        <source>Database:</source>
-        <translation>数据库：</translation>
     </message>
     <message>
         <source>Not confirmed</source>
@@ -28053,10 +28261,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Check now</source>
         <translation>立即检查</translation>
-    </message>
-    <message>
-        <source>Holders:</source>
-        <translation>持有者：</translation>
     </message>
     <message>
         <source>Changes</source>
@@ -28127,16 +28331,24 @@ To declare what is normal for some keys, add lines like these to
         <translation>警告</translation>
     </message>
     <message>
-        <source>Verdict:</source>
-        <translation>结论：</translation>
-    </message>
-    <message>
         <source>Select the new holder</source>
         <translation>选择新持有者</translation>
     </message>
     <message>
         <source>serialized; fingerprint %1</source>
         <translation>已序列化；指纹 %1</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Verdict</source>
+        <translation>结论</translation>
+    </message>
+    <message>
+        <source>Holders</source>
+        <translation>持有者</translation>
     </message>
 </context>
 <context>
@@ -29031,6 +29243,10 @@ To declare what is normal for some keys, add lines like these to
         <source>waiter %1 has been kept out for at least %2 (%3)</source>
         <translation>等待者 %1 至少已有 %2 无法获取该锁（%3）</translation>
     </message>
+    <message>
+        <source>Locks that block nobody: %1. Use --verbose to show them.</source>
+        <translation>未阻塞任何客户端的锁：%1。使用 --verbose 可显示这些锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -29132,14 +29348,6 @@ To declare what is normal for some keys, add lines like these to
         <source>Clients use these keys as locks, but scans do not recognize them:</source>
         <translation>客户端将这些键用作锁，但扫描无法识别它们：</translation>
     </message>
-    <message>
-        <source>Results for %1 and its wait chain, traced at %2.</source>
-        <translation>%1 及其等待链的结果，追踪时间：%2。</translation>
-    </message>
-    <message>
-        <source>Results for all locks, traced at %1.</source>
-        <translation>所有锁的结果，追踪时间：%1。</translation>
-    </message>
     <message numerus="yes">
         <source>The Locks page lists %n more problems that this trace does not show.</source>
         <translation>
@@ -29225,6 +29433,18 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Traces the server for %1.</source>
         <translation>对服务器追踪 %1。</translation>
+    </message>
+    <message>
+        <source>About this trace</source>
+        <translation>关于此次追踪</translation>
+    </message>
+    <message>
+        <source>%1 and its wait chain were traced from %2 to %3.</source>
+        <translation>%1 及其等待链的追踪时间为 %2 至 %3。</translation>
+    </message>
+    <message>
+        <source>Traced from %1 to %2.</source>
+        <translation>追踪时间为 %1 至 %2。</translation>
     </message>
 </context>
 <context>
