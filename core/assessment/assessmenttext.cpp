@@ -11,6 +11,7 @@
 #include "families/familyregistry.h"
 #include "families/model/ownerhints.h"
 #include "families/publictoken.h"
+#include "locks/evidence/processname.h"
 #include "locks/holdend.h"
 #include "locks/jobstate.h"
 #include "locks/lockage.h"
@@ -220,7 +221,7 @@ QString tracedOwnerText(const TracedHolder& holder, const QString& ownerByToken,
 
     // A narrow column shows only the beginning, and a Unix socket address identifies nobody.
     const bool isAnonymous = holder.client.address.startsWith("unix:") && holder.client.name.isEmpty();
-    return isAnonymous ? placedName(ownerByToken, text) : placedName(text, ownerByToken);
+    return isAnonymous ? placedProcessName(ownerByToken, text) : placedProcessName(text, ownerByToken);
 }
 
 QString holderName(const LockRecord& record)

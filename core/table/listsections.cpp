@@ -3,6 +3,7 @@
 
 #include "assessment/assessmenttext.h"
 #include "families/model/ownerhints.h"
+#include "locks/evidence/processname.h"
 
 #include <QSet>
 
@@ -23,7 +24,7 @@ QString tracedProcessName(const ListGroup& group, const LockRecord& lock)
     if (!group.name.startsWith(processKeyPrefix) || namesHost)
         return {};
     if (!lock.extras->tracedHost.isEmpty())
-        return placedName(lock.extras->tracedHost, id.left(shownIdLength));
+        return placedProcessName(lock.extras->tracedHost, id.left(shownIdLength));
 
     const HoldEvidence* evidence = lock.extras->evidence.get();
     const bool isTraced = evidence && !evidence->holders.isEmpty();

@@ -134,7 +134,8 @@ CardView::CardView(Settings& settings, QWidget* parent)
     folds->setSpacing(2);
     addParts(
         paddedLayout<QVBoxLayout>(content, { paneMargin, controlSpacing, paneMargin, controlSpacing }, controlSpacing),
-        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_ownControls, folds, boxStretch(1) });
+        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_ownControls, folds,
+            boxStretch(1) });
     setWidget(content);
     orderTabs(content->layout());
 
@@ -189,6 +190,8 @@ void CardView::showEvent(QShowEvent* event)
 }
 
 QSize CardView::sizeHint() const { return { 320, 320 }; }
+
+QWidget* CardView::verdictBadge() const { return m_verdict; }
 
 void CardView::setPlace(const QString& text) { showCardText(m_place, text); }
 

@@ -35,6 +35,8 @@ public:
     [[nodiscard]] const LockCard& card() const { return m_card; }
     [[nodiscard]] const LockSubject& target() const { return m_target; }
     [[nodiscard]] StepBox* stepBox() const { return m_step; }
+    /// The badge above the card. A caller may move it into a header that lives as long as the view.
+    [[nodiscard]] QWidget* verdictBadge() const;
 
     /// A muted line below the subject, such as its database; empty: none.
     void setPlace(const QString& text);

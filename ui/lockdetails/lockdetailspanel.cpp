@@ -91,6 +91,18 @@ LockDetailsPanel::LockDetailsPanel(const Session& session, Settings& settings, c
     connect(m_lookDelay, &QTimer::timeout, this, &LockDetailsPanel::look);
 }
 
+QWidget* LockDetailsPanel::takeHeading()
+{
+    auto* heading = new QWidget;
+    QWidget* badge = m_card->verdictBadge();
+    flushLayout<QHBoxLayout>(heading)->addWidget(badge);
+
+    const auto followPage = [this, badge] { badge->setVisible(m_pages->currentWidget() == m_card); };
+    connect(m_pages, &QStackedWidget::currentChanged, badge, followPage);
+    followPage();
+    return heading;
+}
+
 void LockDetailsPanel::buildCard(const Actions& actions)
 {
     QToolButton* copy = makeButton(actions.copyToken, Qt::ToolButtonIconOnly, m_card);

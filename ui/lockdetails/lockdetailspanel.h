@@ -43,6 +43,9 @@ public:
     /// `session` and `settings` outlive it.
     LockDetailsPanel(const Session& session, Settings& settings, const Actions& actions, QWidget* parent = nullptr);
 
+    /// The verdict of the card, for the header of the pane, which takes ownership. It is hidden without a card.
+    [[nodiscard]] QWidget* takeHeading();
+
     void appendEvents(const EventBatch& events);
     void showEventsUntil(qint64 ms); ///< by the wall clock; 0: all
     /// Another lock was selected; asks the server for the rest after a moment.

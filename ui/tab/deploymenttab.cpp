@@ -218,8 +218,8 @@ void DeploymentTab::buildLocksPage(const WindowContext& context)
     const auto* activity = new ActivityControl(context, *m_table, m_monitor->sampler(), *m_past);
     connect(activity, &ActivityControl::summed, m_monitor, &MonitorControl::setActivity);
     auto* page = new LocksPage(context,
-        { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), m_story->results(),
-            rows->menu(), rows->normalAction(), activity->pane() });
+        { m_monitor->answer(), filterBar(), m_monitor->strip(), problems, view(), details(), details()->takeHeading(),
+            m_story->results(), rows->menu(), rows->normalAction(), activity->pane() });
 
     model()->setGrouping(page->grouping());
     connect(page, &LocksPage::groupingChanged, view(), &LockTableView::releasePointer);

@@ -6,6 +6,7 @@
 #include "common/style/buttonroles.h"
 #include "common/style/icons.h"
 #include "common/style/stylemetrics.h"
+#include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/separatorline.h"
 #include "locktable/filterbar.h"
@@ -174,7 +175,7 @@ void LocksPage::buildAlertButton(FilterBar& filter)
 
 void LocksPage::buildSplitters()
 {
-    m_details = buildPanel(ActionId::ShowDetails, m_parts.details);
+    m_details = buildDetails();
 
     auto* locks = new QWidget;
     auto* column = new QVBoxLayout(locks);
@@ -198,56 +199,43 @@ void LocksPage::buildSplitters()
     static_cast<QVBoxLayout*>(layout())->addWidget(area, 1);
 }
 
-QWidget* LocksPage::buildPanel(ActionId id, QWidget* content)
+QWidget* LocksPage::buildDetails()
 {
-    QAction* action = m_context.registry.action(id);
     auto* panel = new QWidget;
-    QLabel* title = headingLabel(actionTitle(action), panel);
-    title->setContentsMargins(paneMargin, 0, 0, 0);
-    auto* close = new QToolButton(panel);
-    close->setObjectName(action->objectName() + QStringLiteral("Close"));
-    close->setIcon(themedIcon(QStringLiteral("close")));
-    close->setAutoRaise(true);
-    close->setToolTip(tr("Close this panel"));
-    close->setAccessibleName(close->toolTip());
-    // Closed details come back with the next selection.
-    if (id == ActionId::ShowDetails)
-        connect(close, &QToolButton::clicked, this, &LocksPage::detailsClosed);
-    else
-        connect(close, &QToolButton::clicked, action, [action] { action->setChecked(false); });
-    auto* header = new QHBoxLayout;
-    header->setContentsMargins(0, controlSpacing / 2, controlSpacing / 2, 0);
-    header->addWidget(title, 1);
-    if (id == ActionId::ShowDetails)
-        header->addLayout(buildRowActions(panel));
-    header->addWidget(close);
-    auto* layout = new QVBoxLayout(panel);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
-    layout->addLayout(header);
-    layout->addWidget(content, 1);
-    m_context.pages.addPanel(id, content);
-    return panel;
-}
-
-QLayout* LocksPage::buildRowActions(QWidget* panel)
-{
-    auto* normal = new QToolButton(panel);
-    normal->setObjectName(QStringLiteral("normalButton"));
-    normal->setDefaultAction(m_parts.normalAction);
-    normal->setVisible(m_parts.normalAction->isVisible());
-    connect(m_parts.normalAction, &QAction::changed, normal,
-        [normal] { normal->setVisible(normal->defaultAction()->isVisible()); });
-
     auto* actions = new QToolButton(panel);
     actions->setText(tr("Actions"));
     actions->setAutoRaise(true);
     actions->setPopupMode(QToolButton::InstantPopup);
     actions->setMenu(m_parts.rowMenu);
 
-    auto* row = new QHBoxLayout;
-    row->addWidget(normal);
-    row->addWidget(actions);
+    // Closed details come back with the next selection.
+    auto* close = new QToolButton(panel);
+    close->setObjectName(QStringLiteral("showDetailsClose"));
+    close->setIcon(themedIcon(QStringLiteral("close")));
+    close->setAutoRaise(true);
+    close->setToolTip(tr("Close this panel"));
+    close->setAccessibleName(close->toolTip());
+    connect(close, &QToolButton::clicked, this, &LocksPage::detailsClosed);
+
+    auto* header = addParts(new QHBoxLayout, { m_parts.verdict, boxStretch(1), actions, close });
+    header->setContentsMargins(paneMargin, controlSpacing, controlSpacing / 2, 0);
+    addParts(flushLayout<QVBoxLayout>(panel, 0), { header, { m_parts.details, 1 }, buildNormalButton(panel) });
+    m_context.pages.addPanel(ActionId::ShowDetails, m_parts.details);
+    return panel;
+}
+
+QWidget* LocksPage::buildNormalButton(QWidget* panel)
+{
+    auto* row = new QWidget(panel);
+    auto* normal = new QToolButton(row);
+    normal->setObjectName(QStringLiteral("normalButton"));
+    normal->setDefaultAction(m_parts.normalAction);
+    addParts(paddedLayout<QHBoxLayout>(row, { paneMargin, controlSpacing, paneMargin, controlSpacing }),
+        { normal, boxStretch(1) });
+
+    row->setVisible(m_parts.normalAction->isVisible());
+    connect(m_parts.normalAction, &QAction::changed, row,
+        [row, normal] { row->setVisible(normal->defaultAction()->isVisible()); });
     return row;
 }
 

@@ -31,6 +31,7 @@ public:
         QWidget* problems; ///< opens over the list
         QTableView* table;
         QWidget* details;
+        QWidget* verdict; ///< the heading of the details
         QWidget* matches; ///< where the search has looked
         QMenu* rowMenu; ///< of the selected row; not owned
         QAction* normalAction; ///< not owned
@@ -60,8 +61,8 @@ private:
     [[nodiscard]] QLayout* buildToolBar();
     void buildGrouping();
     void setGrouping(ListGrouping grouping);
-    [[nodiscard]] QLayout* buildRowActions(QWidget* panel);
-    [[nodiscard]] QWidget* buildPanel(ActionId id, QWidget* content);
+    [[nodiscard]] QWidget* buildDetails();
+    [[nodiscard]] QWidget* buildNormalButton(QWidget* panel);
     void buildAlertButton(FilterBar& filter);
     void buildSplitters();
     void wireActivity();

@@ -55,6 +55,7 @@ void ActivityPane::buildHeader()
     m_period->setAccessibleName(tr("Activity period"));
     // In the order of ActivityPeriod.
     m_period->addItems({ tr("Last 2 minutes"), tr("Last 15 minutes"), tr("Last 2 hours"), tr("Last 24 hours") });
+    m_period->setFrame(false);
     keepFromWheel(m_period);
     connect(m_period, &QComboBox::currentIndexChanged, this, &ActivityPane::periodChanged);
 
@@ -64,7 +65,7 @@ void ActivityPane::buildHeader()
 
     m_header->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     addParts(
-        paddedLayout<QHBoxLayout>(m_header, { 4, 0, 8, 4 }, 8), { m_fold, m_count, { m_note, 1 }, m_period, m_expand });
+        paddedLayout<QHBoxLayout>(m_header, { 4, 2, 8, 2 }, 8), { m_fold, m_count, { m_note, 1 }, m_period, m_expand });
 }
 
 void ActivityPane::addResizeAction(const QString& text, const QKeySequence& key, int steps)

@@ -3,6 +3,7 @@
 
 #include "families/model/tokenshape.h"
 #include "locks/evidence/holdevidence.h"
+#include "locks/evidence/processname.h"
 #include "locks/evidence/tracerequest.h"
 
 #include <algorithm>
@@ -84,7 +85,7 @@ SharedLock ProcessLabels::labelled(const SharedLock& lock) const
 QString labelledHolder(const LockRecord& lock, const QString& name)
 {
     const bool isTraced = lock.extras->evidence && !lock.extras->evidence->holders.isEmpty();
-    return isTraced || name.isEmpty() ? name : placedName(lock.extras->tracedHost, name);
+    return isTraced || name.isEmpty() ? name : placedProcessName(lock.extras->tracedHost, name);
 }
 
 } // namespace lockscope

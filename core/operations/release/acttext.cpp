@@ -290,7 +290,7 @@ QString nextHolderText(const NextHolder& next)
         who += QStringLiteral(" (") + hints.join(QStringLiteral(", ")) + QLatin1Char(')');
     switch (next.kind) {
     case NextHolder::Kind::Other:
-        return ImpactText::tr("The lock was acquired by %2 after %1").arg(after, who);
+        return ImpactText::tr("The lock was acquired by %2 after %1.").arg(after, who);
     case NextHolder::Kind::SameAgain:
         return ImpactText::tr("The old holder reacquired the lock after %1, so it is still running.").arg(after);
     case NextHolder::Kind::Unidentified:
