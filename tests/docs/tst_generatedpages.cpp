@@ -261,6 +261,8 @@ QString GeneratedPagesTest::sandboxOutput(QString command, const QString& shown)
 void GeneratedPagesTest::examples_data()
 {
     QTest::addColumn<QString>("page");
+    for (const QString& readme : { u"README.md"_s, u"README.zh-CN.md"_s })
+        QTest::newRow(qPrintable(readme)) << readme;
     for (QDirIterator files(sourcePath(u"docs"_s), { u"*.md"_s }, QDir::Files, QDirIterator::Subdirectories);
          files.hasNext();) {
         const QString page = QDir(sourcePath({})).relativeFilePath(files.next());
