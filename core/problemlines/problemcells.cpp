@@ -109,7 +109,8 @@ ProblemCells problemCells(const OutlineRow& row, const GroupTrend* group, const 
 ProblemCells outdatedProblemCells(const ProblemCells& last)
 {
     ProblemCells cells { .verdict = ProblemCellText::tr("Ended"), .subject = last.subject, .count = last.count };
-    cells.sentence = joinedProblemCells({ cells.subject, cells.count }, u" \u00b7 ");
+    if (!cells.subject.isEmpty())
+        cells.sentence = ProblemCellText::tr("The finding about %1 no longer applies.").arg(cells.subject);
     cells.explanation = joinedProblemCells({ cells.verdict, cells.subject, cells.count }, u"\n");
     return cells;
 }

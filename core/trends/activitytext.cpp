@@ -73,7 +73,9 @@ QString ActivityRowText::name() const
 
 QString ActivityRowText::rate() const
 {
-    return m_row.rate < 0 ? unknownActivityFigure() : atLeast(acquisitionRateText(m_row.rate));
+    // A minimum of zero says nothing.
+    const bool isUnknown = m_row.rate < 0 || (m_row.rate == 0 && m_table.isIncomplete);
+    return isUnknown ? unknownActivityFigure() : atLeast(acquisitionRateText(m_row.rate));
 }
 
 QString ActivityRowText::acquisitions() const

@@ -194,8 +194,8 @@ void addAlertEvents(IncidentEvents& events, const Notice& alert, bool namesClien
         events.append({ alert.sinceMs, matched });
         events.append({ alert.changedMs, TimelineWords::tr("The alert “%1” was resolved.").arg(rule) });
     } else if (alert.state == NoticeState::CannotTell) {
+        // `changedMs` belongs to the last state that was known.
         events.append({ alert.sinceMs, matched });
-        events.append({ alert.changedMs, TimelineWords::tr("The alert “%1” could no longer be evaluated.").arg(rule) });
     } else if (alert.keyCount > 1) {
         const int locks = pluralCount(qint64(alert.keyCount));
         events.append(

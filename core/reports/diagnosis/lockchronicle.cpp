@@ -298,6 +298,39 @@ void ChronicleWriter::addRecordedHolds(const LockHistory& history)
     }
 }
 
+/// A history that begins after a trace lacks the end of the trace's last holds, which would then last forever.
+/// `tracedUntilMs`: the end of the trace, if it is later than the story's last event.
+LockStory withEndsBefore(const LockHistory* history, LockStory traced, qint64 tracedUntilMs = 0)
+{
+    if (!history || history->intervals.empty() || traced.isEmpty())
+        return traced;
+
+    const qint64 endMs = std::max({ tracedUntilMs, traced.constLast().atMs, traced.constLast().untilMs });
+    const auto beginsLater = [endMs](const HeldInterval& held) {
+        return held.isFromKnown && held.fromMs > endMs + threshold::slack.count();
+    };
+    if (!std::ranges::all_of(history->intervals, beginsLater))
+        return traced;
+
+    QMap<std::pair<qint32, QByteArray>, StoryEvent> open;
+    for (const StoryEvent& event : std::as_const(traced)) {
+        if (event.step <= StoryStep::Acquired)
+            open.insert({ event.database, event.key }, event);
+        else if (event.step >= StoryStep::Released && event.step != StoryStep::UsedLate
+            && event.step != StoryStep::Failed)
+            open.remove({ event.database, event.key });
+    }
+    for (const StoryEvent& start : std::as_const(open)) {
+        traced.append({ .step = StoryStep::Gap,
+            .atMs = endMs,
+            .untilMs = endMs,
+            .database = start.database,
+            .key = start.key,
+            .client = start.client });
+    }
+    return traced;
+}
+
 void ChronicleWriter::addTraces()
 {
     const qint64 firstMs = m_result.story.value(0).atMs;
@@ -318,7 +351,7 @@ void ChronicleWriter::addTraces()
         LockStory fields;
         for (const StoryEvent& event : story)
             (m_keysOfSeveralLocks.contains({ event.database, event.key }) ? fields : whole) += event;
-        m_result.story = mergedStory(m_result.story, whole);
+        m_result.story = mergedStory(m_result.story, withEndsBefore(m_sources.history, whole));
         ofFields = mergedStory(ofFields, fields);
     }
 
@@ -397,7 +430,7 @@ void ChronicleWriter::addTracedHolders(const TraceReport& trace)
         // The recording has each holder of a shared lock, and a trace does not say which is which.
         const auto isOfLock = [&lock](const StoryEvent& event) { return event.key == lock.key; };
         if (holds.size() == 1 || std::ranges::none_of(std::as_const(m_result.story), isOfLock)) {
-            m_result.story = mergedStory(m_result.story, holds);
+            m_result.story = mergedStory(m_result.story, withEndsBefore(m_sources.history, holds, endMs));
             m_endMs = std::max(m_endMs, endMs);
         }
     }
@@ -556,8 +589,10 @@ bool ChronicleWriter::tellIncidentOrLead()
     for (const RecordedIncident& incident : m_sources.incidents) {
         if (m_focusMs < incident.startedMs || m_focusMs > std::max(incident.lastSeenMs, incident.endedMs))
             continue;
-        m_result.sentence = pastIncidentTitle(incident);
         m_toldUntilMs = std::max(incident.lastSeenMs, incident.endedMs);
+        m_result.sentence = ChronicleText::tr("%1, from %2 to %3.")
+                                .arg(pastIncidentTitle(incident), wallTimeText(incident.startedMs).section(u'.', 0, -2),
+                                    wallTimeText(m_toldUntilMs).section(u'.', 0, -2));
         m_result.urgency = Urgency::Warning;
         return true;
     }

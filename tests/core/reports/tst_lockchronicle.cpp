@@ -14,6 +14,7 @@ class LockChronicleTest final : public QObject {
 private Q_SLOTS:
     void anOldExpiryIsFoundAmongManyHolds();
     void aStoredTraceShowsTheWorkWithoutTheLock();
+    void aTracedHoldEndsBeforeALaterHistory();
     void aHealthyLockHasNoFix();
     void theFactsOfAGroupAreNotThoseOfOneKey();
     void anExportKeepsNamesAsText();
@@ -114,6 +115,24 @@ void LockChronicleTest::aStoredTraceShowsTheWorkWithoutTheLock()
     const StorySpan late = spansOf(chronicle, StorySpan::Kind::Unprotected).value(0);
     QCOMPARE(late.fromMs, startMs + 8000);
     QCOMPARE(late.untilMs, startMs + 12'010);
+}
+
+void LockChronicleTest::aTracedHoldEndsBeforeALaterHistory()
+{
+    const LockHistory history = historyOfJob(3);
+    RecordedIncident incident;
+    incident.story = { { .step = StoryStep::Acquired,
+        .atMs = startMs - 5 * minuteMs,
+        .key = "lock:job",
+        .client = u"a"_s,
+        .isTraced = true } };
+    ChronicleSources sources = sourcesOf(history);
+    sources.incidents = { incident };
+
+    const QList<StorySpan> holds = spansOf(lockChronicle(sources), StorySpan::Kind::Holding);
+    QCOMPARE(holds.size(), 4);
+    for (const StorySpan& hold : holds)
+        QVERIFY(hold.untilMs - hold.fromMs <= 4000);
 }
 
 void LockChronicleTest::aHealthyLockHasNoFix()
