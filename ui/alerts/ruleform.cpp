@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/ruleform.h"
 
+#include "common/style/stylemetrics.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
 #include "common/widgets/labels.h"
@@ -88,6 +89,7 @@ RuleForm::RuleForm(QWidget* parent)
     m_severity->addItems({ tr("Info"), tr("Warning"), tr("Critical") });
     auto* name = addParts(new QHBoxLayout, { { m_name, 1 }, m_enabled });
     auto* timing = new QHBoxLayout;
+    timing->setSpacing(controlSpacing);
     addParts(timing, { { m_wait, 1 }, new QLabel(tr("Severity:"), this), { m_severity, 1 } });
     auto* form = new QFormLayout(this);
     form->addRow(tr("Rule:"), buildChoice());

@@ -2,6 +2,7 @@
 #include "alerts/silencesdialog.h"
 
 #include "common/locktext.h"
+#include "common/style/stylemetrics.h"
 #include "common/style/theme.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
@@ -132,10 +133,11 @@ void SilencesDialog::build()
     m_preview->setObjectName(QStringLiteral("silencePreview"));
     m_preview->setAlignment(Qt::AlignTop);
     m_preview->setFixedHeight(3 * m_preview->fontMetrics().lineSpacing());
-    form->addRow(QString(), m_preview);
     form->addRow(tr("&For:"), m_time);
     form->addRow(tr("&Reason (required):"), m_reason);
-    form->addRow(QString(), m_add);
+    auto* action = addParts(new QHBoxLayout, { { m_add, 0, Qt::AlignTop }, { m_preview, 1 } });
+    action->setSpacing(paneMargin);
+    form->addRow(QString(), action);
     auto* buttons = addParts(new QHBoxLayout, { m_end, boxStretch(), m_close });
     auto* layout = addParts(new QVBoxLayout(this), { form, m_message });
     layout->addSpacing(layout->spacing());

@@ -16,6 +16,7 @@
 #include "common/widgets/messagestrip.h"
 #include "common/widgets/plaindialog.h"
 #include "common/widgets/savedialog.h"
+#include "common/widgets/taborder.h"
 #include "common/widgets/viewsetup.h"
 #include "deployment/deployment.h"
 
@@ -107,7 +108,8 @@ void AuditWindow::build()
     m_splitter->addWidget(m_details);
     m_details->hide();
     m_splitter->setChildrenCollapsible(false);
-    addParts(new QVBoxLayout(this), { buildFilters(), m_message, { m_splitter, 1 }, buildButtons() });
+    // The buttons are above the list, because messages cover the bottom of the page.
+    orderTabs(addParts(new QVBoxLayout(this), { buildFilters(), buildButtons(), m_message, { m_splitter, 1 } }));
 }
 
 // Other programs write to the log while the page is hidden.

@@ -117,9 +117,8 @@ void BatchRestoreDialog::build()
     form->addRow(tr("&Reason (required):"), m_reason);
     auto* buttons = addParts(new QHBoxLayout, { { m_obstacle, 1 }, m_stop, m_restore, m_close });
     QLabel* server = textLabel(tr("Server: %1").arg(m_session.serverTitle()), this);
-    makeBold(server);
-    auto* layout = new QVBoxLayout(this);
-    layout->addWidget(server);
+    makeNote(server);
+    auto* layout = addParts(new QVBoxLayout(this), { dialogHeading(windowTitle(), this), server });
     layout->addWidget(
         textLabel(tr("Restores each lock with its previous value and remaining TTL, unless another client has acquired "
                      "the lock. The original holders are not notified and may no longer be running."),

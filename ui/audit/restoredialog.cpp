@@ -12,6 +12,7 @@
 #include "common/widgets/environmentstrip.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
+#include "common/widgets/taborder.h"
 #include "operations/typedconfirmation.h"
 #include "reports/audittext.h"
 
@@ -36,6 +37,24 @@ QString withoutOptions(QString reason)
     static const QRegularExpression option(QStringLiteral(" \\(--[a-z-]+\\)"));
     reason.remove(option);
     return capitalized(reason);
+}
+
+QLayout* restoredLockFacts(const AuditEntry& entry, QWidget* dialog)
+{
+    auto* facts = new QFormLayout;
+    const auto add = [&](const QString& title, const QString& value) {
+        facts->addRow(mutedLabel(title, dialog), textLabel(value, dialog));
+    };
+
+    add(RestoreDialog::tr("Key"), displayText(entry.key));
+    add(RestoreDialog::tr("Fingerprint"),
+        entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint);
+    add(RestoreDialog::tr("Released"),
+        RestoreDialog::tr("%1 by %2, reason: %3")
+            .arg(wallTimeText(entry.atMs), displayText(entry.osUser.toUtf8()), displayText(entry.reason.toUtf8())));
+    add(RestoreDialog::tr("Server"),
+        QStringLiteral("%1, db %2").arg(displayText(entry.server.toUtf8()), QString::number(entry.database)));
+    return facts;
 }
 
 } // namespace
@@ -84,22 +103,16 @@ void RestoreDialog::build(const AuditEntry& entry)
     m_restore->setAutoDefault(false);
     m_close->setDefault(true);
     markPrimary(m_restore);
+    makeNote(explanation);
+
     auto* form = new QFormLayout;
-    form->addRow(tr("Key:"), textLabel(displayText(entry.key), this));
-    form->addRow(tr("Fingerprint:"),
-        textLabel(entry.outcomeFingerprint.isEmpty() ? entry.tokenFingerprint : entry.outcomeFingerprint, this));
-    form->addRow(tr("Released:"),
-        textLabel(
-            tr("%1 by %2, reason: %3")
-                .arg(wallTimeText(entry.atMs), displayText(entry.osUser.toUtf8()), displayText(entry.reason.toUtf8())),
-            this));
-    form->addRow(tr("Server:"),
-        textLabel(QStringLiteral("%1, db %2").arg(displayText(entry.server.toUtf8()), QString::number(entry.database)),
-            this));
+    form->setRowWrapPolicy(QFormLayout::WrapAllRows);
     form->addRow(tr("&Reason (required):"), m_reason);
     auto* buttons = addParts(new QHBoxLayout, { { m_missing, 1 }, m_restore, m_close });
     addParts(new QVBoxLayout(this),
-        { m_strip, explanation, form, m_message, m_elsewhere, m_despiteLaterHolder, boxStretch(), buttons });
+        { m_strip, dialogHeading(tr("Restore a lock"), this), explanation, restoredLockFacts(entry, this), m_message,
+            m_elsewhere, m_despiteLaterHolder, boxStretch(), form, buttons });
+    orderTabs(layout());
     m_reason->setFocus();
 }
 

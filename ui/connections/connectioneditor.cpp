@@ -38,7 +38,7 @@ namespace lockscope {
 
 namespace {
 
-constexpr QSize editorSize { 720, 340 };
+constexpr QSize editorSize { 720, 300 };
 
 QString quotedCommand(const QStringList& command)
 {

@@ -113,7 +113,7 @@ ConnectionStrip::ConnectionStrip(const Session& session, QWidget* parent)
     m_insecure->setObjectName(QStringLiteral("insecureBadge"));
     m_insecure->hide();
     m_demoHint->setText(
-        tr("This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report."));
+        tr("This demo has simulated clients. Click Show beside a problem, or search for monthly-report."));
     m_demoHint->setForegroundRole(QPalette::PlaceholderText);
     m_demoHint->hide();
     addParts(

@@ -211,7 +211,7 @@ void DoctorPage::showReport()
             addSection(Severity(severity));
         addCapabilities();
     }
-    layout->addStretch();
+    layout->addStretch(1);
     for (int i = 0; m_report && i < severityCount; ++i) {
         m_toggles[size_t(i)]->setText(tr("%1: %2").arg(severityTitle(Severity(i))).arg(m_report->counts()[size_t(i)]));
         m_toggles[size_t(i)]->setVisible(m_report->counts()[size_t(i)] > 0);

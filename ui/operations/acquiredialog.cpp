@@ -7,6 +7,7 @@
 #include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/formrow.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "families/ownlockplan.h"
 #include "operations/durationedit.h"
@@ -104,7 +105,7 @@ void AcquireDialog::buildForm(const Start& start)
             : tr("Acquires the lock with a new random token if it is free. A plain lock is written with "
                  "SET key token NX PX ttl. The lock expires after the TTL."),
         this);
-    explanation->setWordWrap(true);
+    makeNote(explanation);
     m_fence->setToolTip(tr("A fencing token is a number that increases each time the lock is acquired. The protected "
                            "resource can use it to reject writes from a previous holder."));
     m_renew->setToolTip(tr("Renews the lock at intervals of one third of its TTL while this window is open. Without "
@@ -137,7 +138,7 @@ void AcquireDialog::buildForm(const Start& start)
     form->addRow(QString(), m_renew);
     showFormRow(form, m_family, masters <= 1);
     showFormRow(form, m_database, databases.size() > 1 || databases.value(0) != 0);
-    addParts(new QVBoxLayout(this), { explanation, form });
+    addParts(new QVBoxLayout(this), { dialogHeading(tr("Acquire a lock"), this), explanation, form });
 }
 
 void AcquireDialog::giveBack(const Result<AcquireGrant>& grant)

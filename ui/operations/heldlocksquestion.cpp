@@ -4,7 +4,6 @@
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
 #include "common/sentacts.h"
-#include "common/style/icons.h"
 #include "common/widgets/boxlayouts.h"
 #include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
@@ -57,7 +56,7 @@ void ask(const Make& make, QWidget* window, const std::function<void()>& goOn)
 HeldLocksQuestion::HeldLocksQuestion(HeldLocks* locks, QWidget* parent)
     : QDialog(parent)
     , m_locks(locks)
-    , m_release(new QPushButton(themedIcon(QStringLiteral("release")), tr("&Release and continue"), this))
+    , m_release(new QPushButton(tr("&Release and continue"), this))
     , m_keep(new QPushButton(tr("&Keep until they expire"), this))
     , m_cancel(new QPushButton(tr("&Cancel"), this))
     , m_message(new MessageStrip(this))

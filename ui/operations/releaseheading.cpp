@@ -21,9 +21,10 @@ constexpr int longestHeadingKey = 40;
 /// The heading asks until the action was sent, and then only names the lock.
 QString releaseQuestionText(const ReleaseReview& review)
 {
-    const QString key = displayText(review.at(0).seen.key, longestHeadingKey);
+    const QString locks = review.count() == 1 ? displayText(review.at(0).seen.key, longestHeadingKey)
+                                              : ReleaseHeading::tr("%Ln locks", nullptr, int(review.count()));
     const bool asks = review.act().act == LockAct::Release && !review.finished();
-    return asks ? ReleaseHeading::tr("Force-release %1?").arg(key) : key;
+    return asks ? ReleaseHeading::tr("Force-release %1?").arg(locks) : locks;
 }
 
 /// Blank until a lock has been read, so that the rows below stay in place.
@@ -59,7 +60,7 @@ QString batchSummaryText(const ReleaseReview& review, const ReleaseTally& tally)
 ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, QWidget* parent)
     : QWidget(parent)
     , m_isProduction(facts.isProduction)
-    , m_question(textLabel({}, this))
+    , m_question(dialogHeading({}, this))
     , m_warning(new MessageStrip(this))
     , m_advice(textLabel({}, this))
     , m_holders(textLabel({}, this))
@@ -72,14 +73,19 @@ ReleaseHeading::ReleaseHeading(const Facts& facts, const ReleaseReview& review, 
     m_holders->setObjectName(QStringLiteral("holderSummary"));
     m_question->setObjectName(QStringLiteral("releaseQuestion"));
 
-    makeBold(m_question);
-    scaleFont(m_question, 1.15);
     makeNote(server);
     server->setContentsMargins(0, 0, 0, 4);
     makeBold(m_advice);
     m_warning->addHeading(m_advice);
     buildExits(facts.exits, review);
-    addParts(flushLayout<QVBoxLayout>(this), { m_question, server, m_warning, m_holders, m_exits });
+
+    // The list of a batch needs the room, so its heading takes one line.
+    const bool isBatch = review.count() > 1;
+    auto* title = new QBoxLayout(isBatch ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    if (isBatch)
+        server->setAlignment(Qt::AlignTrailing | Qt::AlignBottom);
+    addParts(title, { { m_question, int(isBatch) }, { server, 2 * int(isBatch) } });
+    addParts(flushLayout<QVBoxLayout>(this), { title, m_warning, m_holders, m_exits });
 }
 
 void ReleaseHeading::buildExits(const QList<DeadlockExit>& exits, const ReleaseReview& review)
@@ -133,7 +139,6 @@ void ReleaseHeading::refresh(const ReleaseReview& review, const ReleaseTally& ta
 {
     const bool isOpen = !review.finished();
     m_question->setText(releaseQuestionText(review));
-    m_question->setVisible(review.count() == 1); // the list of a batch needs the room
     m_advice->setVisible(isOpen);
     m_exits->setVisible(isOpen && m_exits->layout()->count() > 0);
     m_holders->setVisible(isOpen && review.count() > 1);

@@ -22,14 +22,13 @@ ReleaseList::ReleaseList(const ReleaseReview& review, const NextHolders* names, 
     setAccessibleName(tr("Locks to force-release. Clear a check box to skip a lock."));
     setModel(m_model);
     setUniformRowHeights(true);
-    setAlternatingRowColors(true);
     setTextElideMode(Qt::ElideMiddle);
 
     // Widths that follow the contents would measure every row at each change.
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(Name, QHeaderView::Stretch);
-    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Token, 21), std::pair(Holder, 13),
-             std::pair(Remaining, 13), std::pair(Waiting, 10), std::pair(State, 36) })
+    for (const auto& [column, characters] : { std::pair(Database, 5), std::pair(Token, 20), std::pair(Holder, 11),
+             std::pair(Remaining, 11), std::pair(Waiting, 9), std::pair(State, 26) })
         header()->resizeSection(column, characters * characterWidth(fontMetrics()));
     setColumnHidden(Database, !review.at(0).namesDatabase);
 

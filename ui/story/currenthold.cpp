@@ -74,6 +74,7 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     , m_card(new CardView(settings, this))
     , m_live(new LiveCard(session, m_card))
     , m_period(new PeriodCard(this))
+    , m_sentenceBox(new QWidget(this))
     , m_sentence(new MessageStrip(this))
     , m_actions(new LockActionBar(this))
 {
@@ -83,7 +84,8 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     m_period->hide();
     m_sentence->setObjectName(QStringLiteral("clientSentence"));
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto* sentence = addParts(new QVBoxLayout, { m_sentence, { m_actions, 0, Qt::AlignLeading } });
+    flushLayout<QVBoxLayout>(m_sentenceBox)->addWidget(m_sentence);
+    auto* sentence = addParts(new QVBoxLayout, { m_sentenceBox, { m_actions, 0, Qt::AlignLeading } });
     sentence->setSpacing(controlSpacing);
     sentence->setContentsMargins(widePaneMargin, 0, widePaneMargin, 0);
     // The stretch takes the spare height only while the card of the hold is hidden.
@@ -224,6 +226,8 @@ void CurrentHold::refresh()
     m_card->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
     m_actions->setVisible(hasHold);
+    if (showsPeriod || !hasHold)
+        m_sentenceBox->setHidden(m_sentence->isHidden());
     setVisible(hasHold || showsPeriod);
     if (!m_target || !isLive) {
         m_listed = {}; // the rows of the past have other IDs
@@ -247,6 +251,7 @@ void CurrentHold::refresh()
         return card;
     };
     m_live->follow({ make, m_actions->subject(), key });
+    m_sentenceBox->setHidden(m_sentence->isHidden() || advisesOnProblem()); // the advice needs the room
 }
 
 bool CurrentHold::advisesOnProblem() const

@@ -59,6 +59,7 @@ private:
     CardView* m_card;
     LiveCard* m_live;
     PeriodCard* m_period;
+    QWidget* m_sentenceBox; // hides the sentence, whose own visibility says whether there is one
     MessageStrip* m_sentence;
     LockActionBar* m_actions;
     std::function<SlowdownNote(const ChartPeriod&)> m_slowdowns;

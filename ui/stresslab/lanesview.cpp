@@ -56,21 +56,34 @@ LanesView::LanesView(QWidget* parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     viewport()->setMouseTracking(true);
     wireAxis();
+    fitLanes();
     setStretch(0, m_followed);
 }
 
 void LanesView::clear()
 {
     m_lanes = {};
-    m_axis.setLaneCount(0);
+    fitLanes();
     setFollowing(true);
     setStretch(0, m_followed);
+}
+
+/// The view is as high as its lanes. Further lanes scroll.
+void LanesView::fitLanes()
+{
+    constexpr size_t fewestLanes = 2;
+    constexpr size_t mostLanes = 8;
+    const size_t count = m_lanes.clients().size();
+    m_axis.setLaneCount(count);
+
+    const int lanes = int(std::clamp(count, fewestLanes, mostLanes)) * LaneFrame::laneHeight;
+    setFixedHeight(clientMargins.ruler + lanes + clientMargins.legend + 2 * frameWidth());
 }
 
 void LanesView::addProgress(const StressProgress& progress)
 {
     m_lanes.addProgress(progress);
-    m_axis.setLaneCount(m_lanes.clients().size());
+    fitLanes();
     if (m_isFollowing)
         fitToEnd();
     viewport()->update();
@@ -79,7 +92,7 @@ void LanesView::addProgress(const StressProgress& progress)
 void LanesView::showViolation(const Violation& violation, const LaneScene& scene)
 {
     m_lanes.mark(violation, scene);
-    m_axis.setLaneCount(m_lanes.clients().size());
+    fitLanes();
     setFollowing(false);
     const LaneStretch stretch = violationStretch(violation);
     setStretch(stretch.from, stretch.until);
@@ -89,7 +102,7 @@ void LanesView::showViolation(const Violation& violation, const LaneScene& scene
 void LanesView::follow()
 {
     m_lanes.unmark();
-    m_axis.setLaneCount(m_lanes.clients().size());
+    fitLanes();
     setFollowing(true);
     fitToEnd();
 }

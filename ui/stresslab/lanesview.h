@@ -45,6 +45,7 @@ protected:
 private:
     void setFollowing(bool following);
     void setStretch(qint64 from, qint64 until);
+    void fitLanes();
     void fitToEnd();
     void wireAxis();
     void updateDescription();

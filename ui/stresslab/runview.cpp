@@ -172,7 +172,6 @@ QWidget* RunView::buildLanes()
         top->addWidget(button);
     auto* box = new QWidget;
     addParts(flushLayout<QVBoxLayout>(box, 4), { top, { m_lanes, 1 } });
-    m_lanes->setMinimumHeight(160);
     return box;
 }
 

@@ -85,6 +85,9 @@ void OperationControl::release(const LockSubject& subject)
         locks.append(lock.hold ? *lock.hold : recordWithoutHold(lock.key, lock.database));
     const LockFilter filter = LockFilter::parse(subject.filter);
 
+    const LockSubject selected = m_table.selection();
+    m_alternatives = selected.mostReleased == 1 ? m_table.selectedLocks() : QList<LockRecord>();
+
     const QString refusal = m_forceRelease->refusal();
     if (refusal.isEmpty())
         return m_forceRelease->open(locks, filter);
@@ -125,6 +128,19 @@ void OperationControl::noteForced(const QList<ForceReleaseResult>& results, qsiz
         QTimer::singleShot(1, this, [this, results, first] { noteForced(results, first + slice); });
 }
 
+/// One release breaks a deadlock. Its other locks must not be the target of the next key press.
+void OperationControl::deselectAlternatives(const QList<ForceReleaseResult>& results)
+{
+    if (results.size() != 1 || results.constFirst().outcome != ReleaseOutcome::Released)
+        return;
+
+    for (const QList<LockRecord> locks = std::exchange(m_alternatives, {}); const LockRecord& lock : locks) {
+        const int row = m_table.model()->rowOf(lock.id);
+        if (row >= 0 && lock.key != results.constFirst().target.key)
+            m_table.view()->deselectRow(row);
+    }
+}
+
 void OperationControl::wireUndo()
 {
     auto* offer = new UndoOffer(m_context.session, m_context.window, this);
@@ -136,6 +152,7 @@ void OperationControl::wireUndo()
     connect(m_forceRelease, &ForceReleaseController::finished, this,
         [this, offer](const QList<ForceReleaseResult>& results, quint64 selection) {
             noteForced(results, 0);
+            deselectAlternatives(results);
             m_message->startRelease();
             offer->offer(results, selection);
             if (auto* audit = m_context.window->findChild<AuditWindow*>())

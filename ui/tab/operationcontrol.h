@@ -43,6 +43,7 @@ private:
     void undo(UndoOffer& offer);
     void openRestore(qint64 auditId);
     void noteForced(const QList<ForceReleaseResult>& results, qsizetype first);
+    void deselectAlternatives(const QList<ForceReleaseResult>& results);
     [[nodiscard]] QWidget* makeAcquireDialog();
 
     const WindowContext m_context;
@@ -53,6 +54,7 @@ private:
     OwnLockControl* m_ownLocks;
     MessageStrip* m_undo;
     ReleaseMessage* m_message = nullptr;
+    QList<LockRecord> m_alternatives; ///< the selected locks, if the current release takes only one of them
     QMetaObject::Connection m_afterArming;
     std::optional<LockSubject> m_toAcquire; ///< during acquire(); otherwise the dialog starts from m_subject
 };

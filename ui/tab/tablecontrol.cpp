@@ -91,9 +91,11 @@ void TableControl::buildOffers()
     }
     row->addStretch();
     auto* layout = new QVBoxLayout(m_view->viewport());
-    layout->addStretch(3);
+    constexpr int linesOfEmptyText = 8; // which the view centers by the same proportions
+    layout->addStretch(2);
+    layout->addSpacing(linesOfEmptyText * m_view->fontMetrics().height());
     layout->addLayout(row);
-    layout->addStretch(1);
+    layout->addStretch(3);
 }
 
 void TableControl::wireFilter()

@@ -3,6 +3,7 @@
 
 #include "common/style/buttonroles.h"
 #include "common/widgets/boxlayouts.h"
+#include "common/widgets/labels.h"
 #include "common/widgets/messagestrip.h"
 #include "deployment/traceflow.h"
 #include "reports/tracetext.h"
@@ -25,6 +26,7 @@ TraceConsent::TraceConsent(TraceFlow& flow, QWidget* parent)
     , m_force(new QCheckBox(this))
     , m_durationLabel(new QLabel(tr("Duration:"), this))
     , m_duration(new QSpinBox(this))
+    , m_elapsed(mutedLabel({}, this))
     , m_progress(new QProgressBar(this))
     , m_start(new QPushButton(this))
     , m_cancel(new QPushButton(tr("Cancel trace"), this))
@@ -58,11 +60,12 @@ QLayout* TraceConsent::buildControls()
     m_duration->setAccessibleName(tr("Duration of the trace"));
     m_duration->setKeyboardTracking(false);
     m_durationLabel->setBuddy(m_duration);
+    m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the trace"));
     for (QPushButton* button : { m_start, m_cancel })
         button->setAutoDefault(true);
-    return addParts(
-        new QHBoxLayout, { m_durationLabel, m_duration, { m_progress, 1 }, boxStretch(), m_start, m_cancel });
+    return addParts(new QHBoxLayout,
+        { m_durationLabel, m_duration, m_elapsed, { m_progress, 1 }, boxStretch(), m_start, m_cancel });
 }
 
 void TraceConsent::focusStartWhenReady() { m_focusFrom = window()->focusWidget(); }
@@ -129,6 +132,7 @@ void TraceConsent::refresh()
     m_start->setEnabled(canStart);
     m_start->setText(m_isStartPending ? tr("Checking the load…") : tr("Start trace"));
     m_cancel->setVisible(step != Step::Idle);
+    m_elapsed->setVisible(step == Step::Running);
     m_progress->setVisible(step == Step::Running);
     refreshProgress();
     setVisible(step != Step::Idle || m_flow.error());
@@ -146,7 +150,7 @@ void TraceConsent::refreshProgress()
     const qint64 doneMs = m_flow.report() ? std::min(m_flow.report()->durationMs, totalMs) : 0;
     m_progress->setRange(0, int(totalMs));
     m_progress->setValue(int(doneMs));
-    m_progress->setFormat(tr("Tracing: %1 of %2 s").arg(doneMs / 1000).arg(totalMs / 1000));
+    m_elapsed->setText(tr("Tracing, %1 of %2 s").arg(doneMs / 1000).arg(totalMs / 1000));
 }
 
 } // namespace lockscope

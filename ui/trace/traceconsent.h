@@ -42,6 +42,7 @@ private:
     QCheckBox* m_force;
     QLabel* m_durationLabel;
     QSpinBox* m_duration;
+    QLabel* m_elapsed;
     QProgressBar* m_progress;
     QPushButton* m_start;
     QPushButton* m_cancel;

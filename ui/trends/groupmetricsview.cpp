@@ -27,7 +27,7 @@ std::array<int, metricColumnCount> metricColumnWidths(int room, int digit, int n
     using enum MetricColumn;
     constexpr int narrowestChart = 2 * activityBarCount + 2 * metricCellMargin;
     const int group = std::max(std::min(names, room * 2 / 5), 12 * digit);
-    std::array<int, metricColumnCount> widths { group, (hasNotes ? 35 : 8) * digit, 9 * digit, narrowestChart,
+    std::array<int, metricColumnCount> widths { group, (hasNotes ? 35 : 8) * digit, 11 * digit, narrowestChart,
         10 * digit, narrowestChart, 14 * digit, 8 * digit };
     const auto spare = [&] { return room - std::accumulate(widths.begin(), widths.end(), 0); };
 

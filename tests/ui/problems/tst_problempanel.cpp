@@ -686,7 +686,7 @@ void ProblemPanelTest::theDemoDiagnosesItself()
         return spokenText(problemRowOf(host.window, ProblemKind::Deadlock)).contains(text);
     };
     QTRY_VERIFY_WITH_TIMEOUT(says(u"transfer-a") && says(u"transfer-b"), incidentPatience);
-    QVERIFY(allText(*host.window.statusBar()).contains(u"This is a demo"));
+    QVERIFY(allText(*host.window.statusBar()).contains(u"This demo has"));
     // Besides the job that runs twice, everything else is healthy.
     const ProblemReport& report = host.window.findChild<ProblemWatch*>()->diagnosis();
     const auto isOfJob = [](const Problem& problem) { return problem.keys.contains("lock:cron:monthlyReport"); };
@@ -720,8 +720,23 @@ void ProblemPanelTest::theDemoDiagnosesItself()
     QVERIFY(client.run({ "INFO", "server" }).text.contains("tcp_port:0\r"));
 
     // The release of one lock resolves the demo's deadlock. Its holder cannot renew it.
-    client.run({ "DEL", "lock:account:alice" });
-    QTRY_VERIFY_WITH_TIMEOUT(client.run({ "EXISTS", "lock:account:bob" }).number == 0, incidentPatience);
+    host.window.pages().open(ActionId::FocusTable);
+    problemsOf(host.window)->showLine(problemsOf(host.window)->row(problemRowOf(host.window, ProblemKind::Deadlock)));
+    QCOMPARE(host.window.view()->selectedLocks().size(), 2);
+    host.shell.findChild<QToolButton*>(u"forceReleaseTool"_s)->click();
+    ForceReleaseDialog* release = host.window.forceRelease()->dialog();
+    QVERIFY(release);
+    const QByteArray released = release->review().at(0).seen.key;
+    release->findChild<QLineEdit*>()->setText(u"break the deadlock"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(buttonIn(*release, u"Force-release"_s)->isEnabled(), incidentPatience);
+    buttonIn(*release, u"Force-release"_s)->click();
+    QTRY_VERIFY_WITH_TIMEOUT(release->review().finished(), incidentPatience);
+
+    // The other side must not be the target of the next release.
+    for (const LockRecord& lock : host.window.view()->selectedLocks())
+        QCOMPARE(lock.key, released);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        client.run({ "EXISTS", "lock:account:alice", "lock:account:bob" }).number, 0, incidentPatience);
     m_fixture->shell->show();
 }
 

@@ -20,7 +20,7 @@ namespace lockscope {
 namespace {
 
 constexpr int pushButtonPadding = 12;
-constexpr int flatButtonPadding = 4;
+constexpr int flatButtonPadding = 6;
 constexpr int narrowestPushButton = 60;
 constexpr int iconTextGap = 6;
 constexpr int menuArrowSpace = 14; // beside the text, for the arrow and the gap before it

@@ -81,6 +81,10 @@ void paintPanelFrame(const QStyleOption& frame, QPainter& painter, const QWidget
     const bool isEditable = isEditor && !widget->property("readOnly").toBool();
     const bool isPopup = widget && widget->isWindow();
 
+    // A list has no frame. One line shows where it ends.
+    if (widget && widget->inherits("QAbstractItemView") && !isPopup)
+        return painter.fillRect(frame.rect.left(), frame.rect.bottom(), frame.rect.width(), 1, colors.border);
+
     // The viewport of a scroll area covers the inside of round corners.
     BoxLook look { .outline = colors.border };
     if (qobject_cast<const QAbstractScrollArea*>(widget))

@@ -3,6 +3,7 @@
 
 #include "common/style/buttonpaint.h"
 #include "common/style/fieldpaint.h"
+#include "common/style/icons.h"
 #include "common/style/menupaint.h"
 #include "common/style/shapepaint.h"
 #include "common/style/stylemetrics.h"
@@ -70,6 +71,8 @@ std::optional<int> flatPixelMetric(QStyle::PixelMetric metric)
     case QStyle::PM_ExclusiveIndicatorHeight:
     case QStyle::PM_MenuButtonIndicator:
         return 16;
+    case QStyle::PM_MessageBoxIconSize:
+        return 24;
     case QStyle::PM_HeaderMargin:
         return cellTextPadding;
     default:
@@ -304,6 +307,20 @@ int ThemeStyle::styleHint(
             && QProxyStyle::styleHint(hint, option, widget, result) != 0);
     default:
         return QProxyStyle::styleHint(hint, option, widget, result);
+    }
+}
+
+QIcon ThemeStyle::standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const
+{
+    switch (icon) {
+    case SP_MessageBoxWarning:
+    case SP_MessageBoxCritical:
+        return themedIcon(QStringLiteral("warning"));
+    case SP_MessageBoxInformation:
+    case SP_MessageBoxQuestion:
+        return themedIcon(QStringLiteral("info"));
+    default:
+        return QProxyStyle::standardIcon(icon, option, widget);
     }
 }
 

@@ -32,6 +32,14 @@ QLabel* headingLabel(const QString& text, QWidget* parent)
     return label;
 }
 
+QLabel* dialogHeading(const QString& text, QWidget* parent)
+{
+    QLabel* label = textLabel(text, parent);
+    makeBold(label);
+    scaleFont(label, 1.15);
+    return label;
+}
+
 void makeBold(QWidget* widget)
 {
     QFont font = widget->font();

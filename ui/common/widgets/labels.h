@@ -15,6 +15,8 @@ namespace lockscope {
 [[nodiscard]] QLabel* mutedLabel(const QString& text, QWidget* parent = nullptr);
 /// Above the section that it names.
 [[nodiscard]] QLabel* headingLabel(const QString& text, QWidget* parent = nullptr);
+/// The first line of a dialog. As in textLabel(), the text may contain a key.
+[[nodiscard]] QLabel* dialogHeading(const QString& text, QWidget* parent = nullptr);
 void makeBold(QWidget* widget);
 /// Multiplies the size of the widget's font.
 void scaleFont(QWidget* widget, double factor);
