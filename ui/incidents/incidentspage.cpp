@@ -241,8 +241,8 @@ QWidget* IncidentsPage::buildListPane()
     auto* row = new WrapLayout(buttons, { controlSpacing, controlSpacing });
     for (QWidget* part : std::initializer_list<QWidget*> { m_actions, visit, save })
         row->addWidget(part);
-    // The buttons are above the timeline, because messages cover the bottom of the page.
-    addParts(flushLayout<QVBoxLayout>(pane), { { m_list, 3 }, buttons, { m_timeline, 2 } });
+    // The buttons are at the top, because messages cover the bottom of the page.
+    addParts(flushLayout<QVBoxLayout>(pane), { buttons, { m_list, 3 }, { m_timeline, 2 } });
     return pane;
 }
 

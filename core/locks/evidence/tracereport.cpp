@@ -301,9 +301,4 @@ QString clientNameText(const TracedClient& client, ClientDetail detail)
     return isProcess ? placedProcessName(name, displayText(client.process.toUtf8(), widest)) : name;
 }
 
-QString placedName(const QString& place, const QString& name)
-{
-    return place.isEmpty() || name.isEmpty() ? QString(place + name) : QString(place + u" \u00b7 " + name);
-}
-
 } // namespace lockscope

@@ -335,7 +335,5 @@ enum class ClientDetail : quint8 {
 };
 /// The name of a client in every view. Control characters are escaped.
 [[nodiscard]] QString clientNameText(const TracedClient& client, ClientDetail detail = ClientDetail::Connection);
-/// Joins where a client is with what its tokens say about it. Either may be empty.
-[[nodiscard]] QString placedName(const QString& place, const QString& name);
 
 } // namespace lockscope
