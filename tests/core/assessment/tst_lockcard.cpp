@@ -179,7 +179,7 @@ void LockCardTest::refusedClientsAreNoWaitersInTheList()
 
     const SharedLock lock = locks.shown("lock:a");
     QCOMPARE(lockCard(lock, cardContextOf(locks)).fact(CardFact::Waiters).text, u"none seen");
-    QCOMPARE(lockCell(*lock, LockColumn::Waiters, { .namesRefusals = true }, locks.clock.now(), {}), u"refused");
+    QCOMPARE(lockCell(*lock, LockColumn::Waiters, { .namesRefusals = true }, locks.clock.now(), {}), u"0 seen");
 }
 
 void LockCardTest::aMixedSelectionAdvisesNoRelease()
