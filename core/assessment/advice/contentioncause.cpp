@@ -6,6 +6,7 @@
 #include "assessment/advice/slowholds.h"
 #include "assessment/problemreport.h"
 #include "families/lockrole.h"
+#include "locks/names/leadername.h"
 
 #include <QSet>
 
@@ -117,23 +118,39 @@ ContentionCause causeOfTopKey(const ContendedKey& key, const Contention& all)
         return ContentionCause::AlwaysHeld;
 
     // The lock stood free for at least a third of the time in which it was wanted.
-    if (key.retryMs > 0 && 2 * key.freeWhileWaitingMs >= key.heldMs)
+    if (key.retryMs > 0 && key.freeWhileWaitingMs > 0 && 2 * key.freeWhileWaitingMs >= key.heldMs)
         return ContentionCause::RareRetries;
     return heldPercent >= 50 ? ContentionCause::OftenHeld : ContentionCause::None;
+}
+
+/// Standbys and throttled clients are meant to wait.
+bool isUsedAsMutex(const ContentionGroup& group)
+{
+    const ContendedKey& key = group.topKey;
+    const KnownRole known = knownRoleOf(key.key, FamilyId::None);
+    const bool actsAsLeader = known.source == RoleSource::Observed && key.holds <= 1 && isLeaderName(key.key);
+    return known.role == LockRole::Mutex && !group.isThrottle && !actsAsLeader;
+}
+
+/// A few brief waits need no explanation, and clients that only read may be status pages.
+bool needsExplanation(const ContentionGroup& group, const Contention& all)
+{
+    const ContentionFigures& figures = group.figures;
+    return figures.waitedMs > std::min<qint64>(all.durationMs / 10, 1000) && figures.refusals > 0
+        && isUsedAsMutex(group);
+}
+
+/// A client gave up, or one waited on average.
+bool areWaitsSerious(const ContentionGroup& group, const Contention& all)
+{
+    return group.figures.abandonedWaits > 0 || group.figures.waitedMs >= all.durationMs;
 }
 
 FoundCause contentionCauseOf(const ContentionGroup& group, const Contention& all)
 {
     if (const std::optional<FoundCause> spinning = spinningClientOf(group))
         return *spinning;
-
-    // Standbys and throttled clients are meant to wait, and a few brief waits need no explanation.
-    const bool isMutex = !group.isThrottle && knownRoleOf(group.topKey.key, FamilyId::None).role == LockRole::Mutex;
-    if (!isMutex || group.figures.waitedMs <= std::min<qint64>(all.durationMs / 10, 1000))
-        return {};
-
-    // Clients that only read may be status pages.
-    if (group.figures.refusals == 0)
+    if (!needsExplanation(group, all))
         return {};
 
     const SlowHolds& slow = group.slowHolds;
@@ -220,9 +237,18 @@ bool isLeadingCause(const ContentionGroup& group, const Contention& all)
 {
     using enum ContentionCause;
     const ContentionCause cause = group.cause;
-    if (cause == SlowClient || cause == SlowKey || cause == SlowHolds || cause == Starved)
-        return true;
-    return cause != None && (group.figures.abandonedWaits > 0 || group.figures.waitedMs >= all.durationMs);
+
+    // A leader or a throttle may have any name. If such a lock is stuck instead, the diagnosis reports a problem.
+    if (cause == None || group.topKey.isKept)
+        return false;
+    return cause == SlowClient || cause == SlowKey || cause == SlowHolds || cause == Starved
+        || areWaitsSerious(group, all);
+}
+
+bool hasUnexplainedWaits(const ContentionGroup& group, const Contention& all)
+{
+    return group.cause == ContentionCause::None && !group.hasProblem && !group.topKey.isKept
+        && needsExplanation(group, all) && areWaitsSerious(group, all);
 }
 
 QString leadingCauseText(const Contention& explained)

@@ -19,7 +19,9 @@ struct TraceReport;
 
 /// Whether the cause of an explained group matters enough to lead a report without problems.
 [[nodiscard]] bool isLeadingCause(const ContentionGroup& group, const Contention& all);
-/// The sentence of the first such cause, with the name of its lock; empty if there is none.
+/// Whether an explained group has waits that would make a cause lead, but neither a cause nor a problem.
+[[nodiscard]] bool hasUnexplainedWaits(const ContentionGroup& group, const Contention& all);
+/// The sentence of the first leading cause, with the name of its lock; empty if there is none.
 [[nodiscard]] QString leadingCauseText(const Contention& explained);
 
 } // namespace lockscope

@@ -41,7 +41,8 @@ QString slowClientSentence(const ContentionGroup& group, const QString& culprit)
     const QString usualLength = measuredLengthText(slow.usualMs);
 
     if (slow.owner == SlowHolds::Owner::Connection) {
-        return ContentionCauseText::tr("%1 has a slow connection (port %2): %3 of its holds took %4 instead of %5.")
+        return ContentionCauseText::tr(
+            "%1 holds the lock far longer on one connection (port %2): %3 of its holds took %4 instead of %5.")
             .arg(culprit, displayText(slow.label.sliced(slow.label.lastIndexOf(':') + 1)),
                 QString::number(slow.ownCount), slowLength, usualLength);
     }
@@ -132,11 +133,19 @@ QString heldKeySentence(const ContentionGroup& group, const Contention& all)
 QString rareRetriesSentence(const ContentionGroup& group, const Contention& all)
 {
     const ContendedKey& key = group.topKey;
-    const qint64 percent = contentionPercent(key.freeWhileWaitingMs, all.durationMs);
+    const WaitBound bound = group.figures.bound;
+    const QString percent
+        = waitFigureText(WaitFigure::Percent, double(contentionPercent(key.freeWhileWaitingMs, all.durationMs)), bound);
+
+    // Between attempts that may be of different waiters, the pauses can be shorter or longer than the interval.
+    if (bound == WaitBound::AtLeast) {
+        return ContentionCauseText::tr(
+            "%1 is often free while clients wait, for %2% of the trace, because they sleep between their attempts.")
+            .arg(topKeyText(group), percent);
+    }
     return ContentionCauseText::tr("%1 is often free while clients wait, for %2% of the trace, because they retry only "
                                    "every %3.")
-        .arg(topKeyText(group), waitFigureText(WaitFigure::Percent, double(percent), group.figures.bound),
-            waitFigureText(WaitFigure::Time, double(key.retryMs), group.figures.bound));
+        .arg(topKeyText(group), percent, waitFigureText(WaitFigure::Time, double(key.retryMs), bound));
 }
 
 QString spinningSentence(const ContentionGroup& group, const Contention& all, const QString& culprit)
@@ -217,6 +226,8 @@ QString contentionHeadline(const ContentionGroup& group)
         return group.explanation;
     return ContentionCauseText::tr("On %1, %2").arg(contentionGroupName(group), group.explanation);
 }
+
+QString noSingleCauseText() { return ContentionCauseText::tr("Clients waited, but the trace shows no single cause."); }
 
 QString contentionGroupName(const ContentionGroup& group)
 {

@@ -14,6 +14,8 @@ namespace lockscope {
 [[nodiscard]] QString contentionNextStep(const ContentionGroup& group);
 /// The explanation of an explained group for a reader who does not see its table, so it always names the lock.
 [[nodiscard]] QString contentionHeadline(const ContentionGroup& group);
+/// For waits without a cause.
+[[nodiscard]] QString noSingleCauseText();
 
 /// The group's only key, or else its pattern.
 [[nodiscard]] QString contentionGroupName(const ContentionGroup& group);

@@ -37,6 +37,7 @@ struct HoldDivision {
     HoldLengths slow {};
     bool isDistinct = false; ///< the slow holds are worth mentioning without an owner
     double variance = 0; ///< between the two parts
+    qint64 slowWaitedUs = 0; ///< the slow holds' share of the time waited
 };
 
 /// The owners of one kind that have the slow holds.
@@ -92,6 +93,7 @@ std::optional<HoldDivision> bestHoldDivision(const HoldsByOwner& group)
                 && (!best || std::pair(division->isDistinct, variance) > std::pair(best->isDistinct, best->variance))) {
                 best = division;
                 best->variance = variance;
+                best->slowWaitedUs = slowWaitedUs;
             }
         }
 
@@ -117,8 +119,7 @@ bool hasSlowHoldsBeyondChance(
     return isBeyondChance(chanceOfDrawing(ownSlow, owner.lengths.count(), division.slow.count(), all), candidates);
 }
 
-std::optional<SlowOwners> slowOwnersOf(
-    const HoldOwners& owners, SlowHolds::Owner kind, const HoldDivision& division, qint64 allWaitedUs)
+std::optional<SlowOwners> slowOwnersOf(const HoldOwners& owners, SlowHolds::Owner kind, const HoldDivision& division)
 {
     const HoldOwner* worst = nullptr;
     HoldOwner together;
@@ -133,8 +134,8 @@ std::optional<SlowOwners> slowOwnersOf(
         worst = !worst || owner.waitedUs > worst->waitedUs ? &owner : worst;
     }
 
-    // Their long holds may be on keys that nobody else wants.
-    if (!worst || 4 * together.waitedUs < allWaitedUs)
+    // Their long holds may be on keys that nobody else wants, while clients wait for the slow holds of others.
+    if (!worst || 10 * together.waitedUs < 7 * division.slowWaitedUs)
         return {};
 
     // In a long trace, even a slight difference is beyond chance.
@@ -167,7 +168,7 @@ SlowHolds slowHoldsOf(const HoldsByOwner& group)
     std::optional<SlowOwners> best;
     for (const auto& [kind, owners] :
         { std::pair(Client, &group.clients), std::pair(Key, &group.keys), std::pair(Connection, &group.connections) }) {
-        const std::optional<SlowOwners> found = slowOwnersOf(*owners, kind, *division, group.waitedUs);
+        const std::optional<SlowOwners> found = slowOwnersOf(*owners, kind, *division);
         if (found && (!best || 2 * (found->misfits + 1) < best->misfits))
             best = found;
     }

@@ -60,6 +60,7 @@ struct ContendedKey {
     qint64 freeWhileWaitingMs = 0; ///< for how long the lock was free although clients waited
     qint64 retryMs = 0; ///< the mean pause between attempts; 0 if most waiters sleep until a notification
     bool isExclusive = true; ///< false: it can have several holders at once
+    bool isKept = false; ///< it was renewed or left to expire, but never released, as by a leader or a throttle
     qint64 holds = 0;
     qint64 waits = 0;
     qint64 abandonedWaits = 0;

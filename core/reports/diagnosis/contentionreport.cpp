@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "reports/diagnosis/contentionreport.h"
 
+#include "assessment/advice/contentioncause.h"
 #include "assessment/advice/contentiontext.h"
 #include "base/measuredtext.h"
 #include "base/text/bytetext.h"
@@ -95,7 +96,7 @@ QString contentionHeading(const ContentionGroup& group)
         .arg(contentionGroupName(group), total, waitFigureText(WaitFigure::Time, double(all.waitMaxMs), all.bound));
 }
 
-ContentionTable contentionTableOf(const ContentionGroup& group, qsizetype mostClients)
+ContentionTable contentionTableOf(const ContentionGroup& group, const Contention& contention, qsizetype mostClients)
 {
     ContentionTable table;
     table.heading = contentionHeading(group);
@@ -120,6 +121,8 @@ ContentionTable contentionTableOf(const ContentionGroup& group, qsizetype mostCl
 
     if (group.cause != ContentionCause::None)
         table.notes += group.explanation + u' ' + group.nextStep;
+    else if (hasUnexplainedWaits(group, contention))
+        table.notes += noSingleCauseText();
     return table;
 }
 
@@ -146,7 +149,7 @@ QList<ContentionTable> contentionTables(const Contention& contention, bool isFul
             continue;
 
         if (tables.size() < mostGroups)
-            tables.append(contentionTableOf(group, mostClients));
+            tables.append(contentionTableOf(group, contention, mostClients));
         else
             ++omitted;
     }

@@ -39,8 +39,10 @@ QString waitTimeCell(qint64 ms, const ContentionFigures& figures)
     return figures.waits > 0 ? waitFigureText(WaitFigure::Time, double(ms), figures.bound) : noClientFigure.toString();
 }
 
-ClientList tracedClientList(const ContentionGroup& group, const Contention& all, qsizetype mostRows, ClientNamer& namer)
+ClientList tracedClientList(
+    const ContentionGroup& group, const Contention& all, const LockSelection& locks, ClientNamer& namer)
 {
+    const qsizetype mostRows = locks.isEverything() ? 5 : 20;
     ClientList list;
     for (const QList<ContentionClient> shown = group.clients.mid(0, mostRows); const ContentionClient& client : shown) {
         const ContentionFigures& own = client.figures;
@@ -60,10 +62,12 @@ ClientList tracedClientList(const ContentionGroup& group, const Contention& all,
         list.explanation = contentionExplanation(group, all, culprit) + u' ' + group.nextStep;
     }
 
-    const QString locks = contentionGroupName(group);
-    list.notes += group.keyCount == 1
-        ? LockClientsText::tr("Clients of %1.").arg(locks)
-        : LockClientsText::tr("Clients of %1 keys in %2.").arg(QLocale().toString(group.keyCount), locks);
+    // The page of a key has its name as the title.
+    const QString name = contentionGroupName(group);
+    if (group.keyCount != 1)
+        list.notes += LockClientsText::tr("Clients of %1 keys in %2.").arg(QLocale().toString(group.keyCount), name);
+    else if (locks.key != group.topKey.key && locks.matches != QList { group.topKey.key })
+        list.notes += LockClientsText::tr("Clients of %1.").arg(name);
     if (group.hasMoreHosts || group.clients.size() > mostRows)
         list.notes += LockClientsText::tr("More clients are not shown.");
     return list;
@@ -74,7 +78,7 @@ QString unexplainedWaitsSentence(const ContentionGroup& group)
     if (group.hasProblem)
         return {};
     if (group.figures.waitedMs > 0)
-        return LockClientsText::tr("Clients waited, but the trace shows no single cause.");
+        return noSingleCauseText();
     return group.figures.refusals > 0
         ? LockClientsText::tr("The trace saw refused attempts, but no client that waited.")
         : LockClientsText::tr("The trace saw no client wait.");
@@ -187,7 +191,7 @@ LockClients tracedLockClients(
     const Contention contention = explainedContention(trace, problems);
     const QList<ContentionGroup> groups = contentionGroupsOf(contention, locks);
     for (const ContentionGroup& group : groups)
-        clients.lists += tracedClientList(group, contention, locks.isEverything() ? 5 : 20, namer);
+        clients.lists += tracedClientList(group, contention, locks, namer);
     if (locks.isEverything())
         return clients;
 

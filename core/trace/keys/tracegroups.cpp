@@ -50,7 +50,8 @@ TracedGroup& TraceGroups::addPast(qint32 database, const QByteArray& key, const 
     const QByteArray pattern = groupPatternOf(key);
     const PeriodSum waits = tally.waits();
     const bool isThrottle = waits.count > 0 && trace.usage().isThrottle(trace) && !hasLockLikeName(key);
-    m_contention.add({ database, key, pattern, !trace.mayBeShared(), isThrottle }, tally);
+    const bool isKept = trace.counts().releases == 0 && trace.counts().renewals + trace.counts().expiries > 0;
+    m_contention.add({ database, key, pattern, !trace.mayBeShared(), isThrottle, isKept }, tally);
 
     TracedGroup& group = groupOf(database, pattern);
     group.add(pastTotalsOf(trace, waits));

@@ -44,6 +44,7 @@ ContendedKey contendedKeyOf(
         .freeWhileWaitingMs = tally.freeWhileWaitingUs() / traceMillisecond,
         .retryMs = tally.retryPauseUs() / traceMillisecond,
         .isExclusive = traits.isExclusive,
+        .isKept = traits.isKept,
         .holds = sums.holds.count(),
         .waits = sums.waits.count,
         .abandonedWaits = sums.abandonedWaits,

@@ -23,6 +23,7 @@ public:
         QByteArray pattern; ///< of its group
         bool isExclusive = true;
         bool isThrottle = false;
+        bool isKept = false; ///< see ContendedKey
     };
 
     /// `tally` is settled.

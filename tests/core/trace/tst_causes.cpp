@@ -165,6 +165,7 @@ private Q_SLOTS:
     void aWideSpreadIsNoSecondKindOfHold();
     void aSingleLongHoldIsFoundForEveryClient();
     void slowHoldsNeedWaitersOnTheirKey();
+    void holdsThatNobodyWaitsForBlameNoClient();
     void equalHoldsRarelyBlameAnybody();
     void aLongTraceIsJudgedOnAllOfItsTime();
     void aLateSlowKeyIsFoundAmongThousands();
@@ -179,6 +180,13 @@ private Q_SLOTS:
     void theFirstLineTellsTheTruth_data();
     void theFirstLineTellsTheTruth();
     void aProblemAndAGapStayInTheFirstLine();
+    void standbysDoNotLeadAShortTrace_data();
+    void standbysDoNotLeadAShortTrace();
+    void aThrottleWithALocksNameDoesNotLead();
+    void aLockThatWasNeverFreeHasNoRareRetries();
+    void anUnknownRetryIntervalIsOmitted();
+    void seriousWaitsAlwaysGetASentence();
+    void aCaptionDoesNotRepeatTheTitle();
 };
 
 void CausesTest::chancesAreThoseOfTheTextbook()
@@ -237,12 +245,14 @@ void CausesTest::slowHoldsGoToTheirOwner_data()
             return Turn { 1 + i % 2, ms(i % 8 == 0), 1 + i };
         });
     row("a worker of the only host", "slow_client",
-        "10.0.0.1 has a slow connection (port 3): 30 of its holds took 300 ms instead of 10 ms", [&](int i) {
+        "10.0.0.1 holds the lock far longer on one connection (port 3): 30 of its holds took 300 ms instead of 10 ms",
+        [&](int i) {
             return Turn { 1, ms(i % 4 == 2), 1 + i % 4 };
         });
-    row("a worker of one host", "slow_client", "10.0.0.2 has a slow connection (port 2)", [&](int i) {
-        return Turn { 1 + i % 2, ms(i % 6 == 1), 1 + i % 6 };
-    });
+    row("a worker of one host", "slow_client", "10.0.0.2 holds the lock far longer on one connection (port 2)",
+        [&](int i) {
+            return Turn { 1 + i % 2, ms(i % 6 == 1), 1 + i % 6 };
+        });
     row("a tenant", "slow_key", "lock:tenant:103 is held far longer than the other keys of its group: 24 of its holds",
         [&](int i) {
             return Turn { 1 + i % 3, ms(i / 2 % 5 == 3), 1, tenantKey(i / 2 % 5) };
@@ -303,6 +313,16 @@ void CausesTest::slowHoldsNeedWaitersOnTheirKey()
     QCOMPARE(stage.causeName(), u"hot_key");
 }
 
+void CausesTest::holdsThatNobodyWaitsForBlameNoClient()
+{
+    // Both hosts are sometimes slow on the contended key. Host 2 also runs long jobs under keys of their own.
+    TurnStage stage;
+    stage.play(200, [](int i) { return Turn { 1 + i % 2, i % 11 == 0 ? 500.0 : 10.0, 1, tenantKey(0) }; });
+    stage.play(100, [](int i) { return Turn { 2, 500, 1, tenantKey(1 + i) }; });
+    QCOMPARE(stage.group().culprit, -1);
+    QCOMPARE(stage.causeName(), u"hot_key");
+}
+
 void CausesTest::equalHoldsRarelyBlameAnybody()
 {
     using enum ContentionCause;
@@ -335,8 +355,9 @@ void CausesTest::aLongTraceIsJudgedOnAllOfItsTime()
     stage.play(4000, [](int i) { return i % 20 == 0 ? Turn { 1, 500, 7 } : Turn { 1, 2, 1000 + earlyHolds + i }; });
     const ContentionGroup group = stage.group();
     QVERIFY(!group.timeline.isComplete);
-    QCOMPARE(
-        group.explanation, u"10.0.0.1 has a slow connection (port 7): 200 of its holds took 500 ms instead of 2 ms.");
+    QCOMPARE(group.explanation,
+        u"10.0.0.1 holds the lock far longer on one connection (port 7): 200 of its holds took 500 ms instead of 2 "
+        u"ms.");
     QCOMPARE_LE(bytesOfKey(), earlyBytes + earlyBytes / 20);
 
     const KeyTally& tally = stage.capture.node().keys().all().begin()->second.trace.waits().tally();
@@ -545,6 +566,11 @@ void CausesTest::theFirstLineTellsTheTruth_data()
         one.figures.waitedMs = 30'000;
         one.topKey.key = "scheduler:leader";
     });
+    row("a mutex with a leader's name", "scheduler:leader is often held", [](ContentionGroup& one) {
+        one.figures.waitedMs = 30'000;
+        one.topKey.key = "scheduler:leader";
+        one.topKey.holds = 10;
+    });
 }
 
 void CausesTest::theFirstLineTellsTheTruth()
@@ -589,6 +615,95 @@ void CausesTest::aProblemAndAGapStayInTheFirstLine()
         QCOMPARE(text.count(incident.slowdowns.constFirst()), 1);
         QCOMPARE(text.startsWith(incident.slowdowns.constFirst()), contention.groups.isEmpty());
     }
+}
+
+void CausesTest::standbysDoNotLeadAShortTrace_data()
+{
+    QTest::addColumn<QByteArray>("key");
+    QTest::addColumn<bool>("renews");
+    QTest::addColumn<QString>("cause");
+    QTest::newRow("a leader") << "scheduler:leader"_ba << true << QString();
+    QTest::newRow("before its first renewal") << "scheduler:leader"_ba << false << QString();
+    QTest::newRow("a leader with any name") << "lock:cron"_ba << true << u"always_held"_s;
+}
+
+void CausesTest::standbysDoNotLeadAShortTrace()
+{
+    QFETCH(const QByteArray, key);
+    QFETCH(const bool, renews);
+    QFETCH(const QString, cause);
+    TracedCapture capture(u"node"_s);
+    capture.read(key, TracedCapture::token(1), 8000);
+    for (int round = 1; round <= 40; ++round, capture.wait(100)) {
+        for (const int host : { 2, 3 })
+            capture.setNx(TracedCapture::client(host), key, TracedCapture::token(host), 30'000);
+        if (renews && round % 10 == 0)
+            capture.extend(TracedCapture::client(1), key, TracedCapture::token(1));
+    }
+
+    const TraceReport report = capture.report();
+    QCOMPARE(contentionCauseName(explainedContention(report, {}).groups.constFirst().cause), cause);
+    const QString headline = traceHeadlineText(report, {});
+    QVERIFY2(headline.startsWith(u"Traced for"), qPrintable(headline));
+}
+
+void CausesTest::aThrottleWithALocksNameDoesNotLead()
+{
+    TracedCapture capture(u"node"_s);
+    capture.read("lock:api", {});
+    for (int hold = 0; hold < 16; ++hold, capture.wait(100)) {
+        for (int attempt = 0; attempt < 27; ++attempt, capture.wait(17))
+            capture.setNx(TracedCapture::client(1 + (hold + attempt) % 3), "lock:api", "1", 500);
+    }
+
+    const Contention contention = explainedContention(capture.report(), {});
+    QCOMPARE_NE(contention.groups.constFirst().cause, ContentionCause::None);
+    QCOMPARE_GE(contention.groups.constFirst().figures.waitedMs, contention.durationMs);
+    QCOMPARE(leadingCauseText(contention), QString());
+}
+
+void CausesTest::aLockThatWasNeverFreeHasNoRareRetries()
+{
+    // A capture without a release shows neither a hold nor a free period.
+    Contention contention = polledContention();
+    contention.groups.first().topKey.heldMs = contention.groups.first().topKey.freeWhileWaitingMs = 0;
+    QCOMPARE(explainedGroupOf(contention).cause, ContentionCause::None);
+}
+
+void CausesTest::anUnknownRetryIntervalIsOmitted()
+{
+    Contention contention = polledContention();
+    contention.groups.first().topKey.heldMs = 1000;
+    QVERIFY(explainedGroupOf(contention).explanation.endsWith(u"every 100 ms."));
+
+    contention.groups.first().figures.bound = WaitBound::AtLeast;
+    const QString sentence = explainedGroupOf(contention).explanation;
+    QVERIFY2(sentence.contains(u"\u2265 15%") && !sentence.contains(u"100 ms"), qPrintable(sentence));
+}
+
+void CausesTest::seriousWaitsAlwaysGetASentence()
+{
+    // Waiters that are notified arrive in bursts.
+    Contention contention = polledContention();
+    ContentionGroup& group = contention.groups.first();
+    group.topKey.heldMs = 3000;
+    group.topKey.retryMs = 0;
+    QVERIFY(traceToText(traceWith(contention), 0).contains(u"no single cause"));
+
+    group.figures.waitedMs = 2000;
+    QVERIFY(!traceToText(traceWith(contention), 0).contains(u"no single cause"));
+}
+
+void CausesTest::aCaptionDoesNotRepeatTheTitle()
+{
+    const TraceReport trace = traceWith(polledContention());
+    const auto notesOf = [&trace](const LockSelection& locks) {
+        return tracedLockClients(trace, {}, locks, {}).lists.constFirst().notes;
+    };
+    QCOMPARE(notesOf({ "lock:stock"_ba, {}, {}, {} }), QStringList());
+    QCOMPARE(notesOf({ {}, { "lock:stock"_ba }, {}, {} }), QStringList());
+    QCOMPARE(notesOf({ {}, { "lock:*"_ba }, {}, {} }), QStringList(u"Clients of lock:stock."_s));
+    QCOMPARE(notesOf({}), QStringList(u"Clients of lock:stock."_s));
 }
 
 QTEST_GUILESS_MAIN(CausesTest)

@@ -251,7 +251,7 @@ void TracePanelTest::oneButtonFindsTheClients()
     QTRY_VERIFY_WITH_TIMEOUT(clients().contains(u"<b>billing</b>"), tracePatience);
     QVERIFY(ui.cancel(ui.page()));
     QVERIFY2(!clients().contains(u"shipping"), qPrintable(clients()));
-    QVERIFY(visibleText(ui.page()).contains(u"Clients of lock:invoices"));
+    QVERIFY(!visibleText(ui.page()).contains(u"Clients of lock:invoices"));
     QVERIFY(ui.button(ui.page(), "findClients").text().contains(u"again"));
 
     Presentation::instance().setOn(true);
