@@ -83,7 +83,8 @@ void HoldStepView::showSteps(const HoldStepTable& table)
         showStepCell(line.time, row.time, CardTone::Muted);
         showStepCell(line.client, row.client, CardTone::Plain);
         showStepCell(line.command, row.command, CardTone::Plain);
-        showStepCell(line.outcome, row.outcome, row.tone);
+        showStepCell(line.outcome, row.briefOutcome, row.tone);
+        line.outcome->setToolTip(row.outcome == row.briefOutcome ? QString() : row.outcome);
         clientWidth = std::max(clientWidth, line.client->fontMetrics().horizontalAdvance(row.client) + 2);
     }
 

@@ -82,7 +82,7 @@ private:
     /// The facts, the evidence and the steps of the hold. `problem` is null for a lead.
     [[nodiscard]] QList<CardLine> bodyOf(LockCard card, const std::optional<LockPlace>& place, const Problem* problem);
     [[nodiscard]] QList<CardLine> stepsOf(LockCard card) const;
-    void joinEntry(IncidentSection& section, const LockCard& card) const;
+    void joinEntry(IncidentSection& section, const LockCard& card, const FactSheet* sheet) const;
     [[nodiscard]] QString titleOf(const Problem& problem, const LockCard& card) const;
     void addNumbered(
         const QString& title, TraceSeverity severity, QList<CardLine> lines, const QList<QByteArray>& keys);
@@ -183,7 +183,7 @@ QList<CardLine> DiagnosisEntryWriter::bodyOf(
 }
 
 /// Adds a further problem of the same lock to its entry.
-void DiagnosisEntryWriter::joinEntry(IncidentSection& section, const LockCard& card) const
+void DiagnosisEntryWriter::joinEntry(IncidentSection& section, const LockCard& card, const FactSheet* sheet) const
 {
     QList<CardLine>& lines = section.lines;
     QList<CardLine> facts = cardFactLines(card);
@@ -195,6 +195,14 @@ void DiagnosisEntryWriter::joinEntry(IncidentSection& section, const LockCard& c
 
     const QString also = card.reason.isEmpty() ? card.verdict : EntryText::tr("%1: %2").arg(card.verdict, card.reason);
     lines.append({ EntryText::tr("Also"), also });
+
+    // The entry's steps may be those of another hold, and then they do not prove this problem.
+    for (const CardEvidence& line : card.evidence) {
+        if (line.topic == EvidenceTopic::Sentence && line.isDecisive
+            && !m_shownHolds.contains({ sheet, int(card.shownHold) }))
+            lines.append({ {}, line.text });
+    }
+
     QList<CardLine> steps = stepsOf(card);
     if (!steps.isEmpty() && std::ranges::count(std::as_const(lines), steps.constFirst().text, &CardLine::text) == 0) {
         steps.first().label.clear();
@@ -271,7 +279,8 @@ void DiagnosisEntryWriter::addProblem(const Problem& problem)
     if (isShort() && problem.keys.size() == 1 && !problem.remembered) {
         const LockPlace place(problem.database, problem.keys.first());
         if (const qsizetype section = m_sectionOfLock.value(place, -1); section >= 0)
-            return joinEntry(m_entries.sections[section], card);
+            return joinEntry(
+                m_entries.sections[section], card, findFactSheet(m_incident.facts, place.first, place.second));
         m_sectionOfLock.insert(place, m_entries.sections.size());
     }
 

@@ -82,18 +82,39 @@ QString stepCommandText(const HoldStep& step)
     return step.token == 0 ? step.command : QString(step.command + u' ' + QLatin1Char(step.token));
 }
 
-QString stepOutcomeText(const HoldStep& step)
+/// Whether the step replaces the TTL that its token has set before with a different one.
+bool changesTtl(const HoldStep& step, const HoldExcerpt& excerpt)
+{
+    qint64 earlierMs = 0;
+    for (const HoldStep* earlier = excerpt.steps.constData(); earlier != &step; ++earlier) {
+        if (earlier->ttlMs > 0 && (earlier->token == step.token || step.token == 0))
+            earlierMs = earlier->ttlMs;
+    }
+    const bool isRenewal = step.outcome == StepOutcome::Renewed || step.outcome == StepOutcome::SetTtl;
+    return isRenewal && earlierMs > 0 && measuredLengthText(earlierMs) != measuredLengthText(step.ttlMs);
+}
+
+QString stepOutcomeText(const HoldStep& step, bool showsTtl, bool showsEnd)
 {
     QString text = HoldStepWords::tr(stepOutcomeRows[size_t(step.outcome)].text);
     if (!step.isCertain)
         text = HoldStepWords::tr("probably %1").arg(text);
     if (step.count > 1)
         text = HoldStepWords::tr("%1 %2 times").arg(text, QString::number(step.count));
-    if (step.ttlMs > 0)
+    if (showsTtl && step.ttlMs > 0)
         text = HoldStepWords::tr("%1, TTL %2").arg(text, measuredLengthText(step.ttlMs));
-    if (step.count > 1 && stepTimeText(step.untilMs) != stepTimeText(step.atMs))
+    if (showsEnd && step.count > 1 && stepTimeText(step.untilMs) != stepTimeText(step.atMs))
         text = HoldStepWords::tr("%1, until %2").arg(text, stepTimeText(step.untilMs));
     return text;
+}
+
+/// Whether a step shows who held the lock before the trace.
+bool showsEarlierHolder(const HoldExcerpt& excerpt)
+{
+    const auto first = std::ranges::find_if(excerpt.steps, [](const HoldStep& step) {
+        return step.outcome == StepOutcome::Renewed || step.outcome >= StepOutcome::Acquired;
+    });
+    return first != excerpt.steps.end() && first->outcome == StepOutcome::Renewed;
 }
 
 QString alreadyHeldText(const HoldExcerpt& excerpt)
@@ -115,7 +136,7 @@ HoldStepRow holdStepRow(const HoldStep& step, const HoldExcerpt& excerpt)
         return { .time = HoldStepWords::tr("before"), .outcome = alreadyHeldText(excerpt), .isBeforeTrace = true };
 
     HoldStepRow row { stepTimeText(step.atMs), stepClientText(step, excerpt), stepCommandText(step),
-        stepOutcomeText(step) };
+        stepOutcomeText(step, true, true), stepOutcomeText(step, changesTtl(step, excerpt), false) };
     if (step.hasOtherClients)
         row.client += QStringLiteral(", \u2026");
     if (step.hasSeveralTokens)
@@ -154,8 +175,10 @@ HoldStepTable holdStepTable(const FactSheet* sheet, ShownHold shown)
     for (const HoldStep& step : excerpt->steps)
         table.rows += holdStepRow(step, *excerpt);
 
-    // Beside a holder that is known to be connected, the number of connections decides nothing.
-    if (isFound && sheet->holder && sheet->holder->isConnected.value_or(false) && !sheet->holder->isConnectionProbable)
+    // Beside a known holder, the number of connections decides nothing.
+    const bool isConnected
+        = sheet->holder && sheet->holder->isConnected.value_or(false) && !sheet->holder->isConnectionProbable;
+    if (isFound && (isConnected || showsEarlierHolder(*excerpt)))
         table.rows.first().outcome = alreadyHeldText({});
     if (excerpt->omittedCommands > 0)
         table.notes += HoldStepWords::tr("Commands not shown: %1.").arg(excerpt->omittedCommands);

@@ -15,6 +15,7 @@ struct HoldStepRow {
     QString client {}; ///< empty for a step without a command, like `command`
     QString command {};
     QString outcome {};
+    QString briefOutcome {}; ///< for a narrow column: without the end, and with the TTL only if a renewal changes it
     CardTone tone = CardTone::Plain;
     bool isBeforeTrace = false; ///< `outcome` is a sentence, which takes the place of all other cells but the time
 

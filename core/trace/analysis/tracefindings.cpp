@@ -93,8 +93,13 @@ QString successorEvidence(const QString& client, const QString& victim, const Pe
     return victim.isEmpty() ? victim : QString(u' ' + sentence);
 }
 
-QString acquireEvidence(const QString& client, const QString& key, const QString& victim)
+QString acquireEvidence(TraceSeverity severity, const QString& client, const QString& key, const QString& victim)
 {
+    if (severity == TraceSeverity::Info) {
+        return TraceFindingText::tr("%1 acquired %2 without a TTL and set the TTL with a second command. The token is "
+                                    "the lock's deadline, so other clients can probably take over after a crash.")
+            .arg(client, key);
+    }
     if (!victim.isEmpty()) {
         return TraceFindingText::tr("%1 found %2 free and then wrote it without NX. %3 acquired the lock between "
                                     "the two commands, so both clients held it.")
@@ -154,7 +159,7 @@ QString incidentEvidence(const TraceFinding& finding, const LockMistake& first)
                                     "expires between the two commands, the DEL removes the next holder's lock.")
             .arg(client, key, tracedSpanText(measureUs));
     case FindingKind::NonAtomicAcquire:
-        return acquireEvidence(client, key, victim);
+        return acquireEvidence(finding.severity, client, key, victim);
     case FindingKind::BusyRetry:
         return TraceFindingText::tr("%1 tried to acquire %2 about %3 times per second.")
             .arg(client, key, QString::number(traceSecond / std::max<qint64>(measureUs, 1)));

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/commands/activitysnapshot.h"
 
+#include "trace/commands/holdexcerpts.h"
+
 #include <algorithm>
 #include <numeric>
-
-#include "trace/commands/holdexcerpts.h"
 
 namespace lockscope {
 
@@ -42,8 +42,6 @@ public:
 
 private:
     [[nodiscard]] qint64 reportedMs(qint64 timeUs) const { return timeUs / traceMillisecond + m_node.clockOffsetMs; }
-    [[nodiscard]] const ListedClient* listed(const QByteArray& address) const { return m_node.listed(address); }
-    [[nodiscard]] TracedClient client(const QByteArray& address) const { return m_node.client(address, m_names); }
     [[nodiscard]] std::optional<bool> isConnected(const CountedAccess& row) const;
     [[nodiscard]] KeyAccess access(const CountedAccess& row) const;
     [[nodiscard]] QList<KeyAccess> accesses(const AccessCounts& counts) const;
@@ -56,7 +54,7 @@ std::optional<bool> NodeActivityReader::isConnected(const CountedAccess& row) co
 {
     if (!m_node.clients || row.isSeveralConnections || row.address.startsWith("unix:") || row.address == "0.0.0.0:0")
         return {};
-    if (listed(row.address))
+    if (m_node.listed(row.address))
         return true;
     return row.lastUs > m_node.clientsListedUs ? std::nullopt : std::optional(false);
 }
@@ -64,13 +62,13 @@ std::optional<bool> NodeActivityReader::isConnected(const CountedAccess& row) co
 bool NodeActivityReader::isConnectedSince(const QByteArray& address, qint64 sinceMs) const
 {
     // A younger connection has reused the port. The server counts ages in whole seconds.
-    const ListedClient* known = listed(address);
+    const ListedClient* known = m_node.listed(address);
     return known && reportedMs(m_node.clientsListedUs) - (qint64(known->ageSeconds) + 2) * 1000 <= sinceMs;
 }
 
 KeyAccess NodeActivityReader::access(const CountedAccess& row) const
 {
-    KeyAccess access { .client = client(row.address),
+    KeyAccess access { .client = m_node.client(row.address, m_names),
         .isSeveralConnections = row.isSeveralConnections,
         .command = QString::fromUtf8(row.command),
         .count = commandsOfAccess(row),
@@ -81,7 +79,7 @@ KeyAccess NodeActivityReader::access(const CountedAccess& row) const
 
     if (row.isSeveralConnections && !row.address.isEmpty())
         access.client.host = m_names.nameOf(row.address + ":0");
-    if (const ListedClient* known = listed(row.address); known && known->ageSeconds >= 0)
+    if (const ListedClient* known = m_node.listed(row.address); known && known->ageSeconds >= 0)
         access.connectionAgeMs = known->ageSeconds * 1000 + (m_node.nowUs - m_node.clientsListedUs) / traceMillisecond;
     return access;
 }
@@ -112,7 +110,7 @@ KeyCommand NodeActivityReader::command(const LoggedCommand& entry, const QByteAr
         .untilMs = reportedMs(entry.untilUs),
         .count = entry.count,
         .database = entry.database,
-        .client = client(entry.address),
+        .client = m_node.client(entry.address, m_names),
         .text = shownCommandText(entry.text, key),
         .outcome = entry.outcome,
         .isAnomaly = entry.isAnomaly,
@@ -202,9 +200,9 @@ std::shared_ptr<const HoldExcerpts> ActivitySnapshot::holdsOf(
     const TraceReport& report, qint32 database, const QByteArray& key) const
 {
     const auto [node, commands] = commandsOf(database, key);
-    if (!node)
-        return nullptr;
-    return std::make_shared<const HoldExcerpts>(holdExcerptsOf({ report, *node, m_names, database, key, commands }));
+    return node
+        ? std::make_shared<const HoldExcerpts>(holdExcerptsOf({ report, *node, m_names, database, key, commands }))
+        : nullptr;
 }
 
 QList<KeyCommand> ActivitySnapshot::followedAfter(Position& position) const

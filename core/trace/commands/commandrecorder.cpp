@@ -204,28 +204,6 @@ QByteArray CommandRecorder::interned(std::string_view text)
     return entry->second;
 }
 
-/// The name and the options of the command that `m_text` has read, without those that only introduce a duration.
-const QByteArray& CommandRecorder::stepCommand(const MonitorLine& line)
-{
-    if (m_stepCommands.size() > mostInternedNames)
-        m_stepCommands.clear();
-    const auto [entry, isNew] = m_stepCommands.try_emplace(m_text.signature().shape);
-    if (!isNew)
-        return entry->second;
-
-    constexpr size_t mostWords = 8;
-    std::string text = m_name;
-    readWordRoles(line, m_roles);
-    for (size_t i = 0; i < std::min(m_roles.size(), mostWords); ++i) {
-        if (m_roles[i] == WordRole::Option && (i + 1 == m_roles.size() || m_roles[i + 1] != WordRole::Duration)) {
-            text += ' ';
-            appendCommandName(text, line.words[i]);
-        }
-    }
-    entry->second = traceBytes(text).toByteArray();
-    return entry->second;
-}
-
 void CommandRecorder::addTo(CommandLog& log, const LoggedCommand& command)
 {
     if (log.repeat(command))
@@ -263,7 +241,7 @@ void CommandRecorder::recordOn(const Target& target, std::span<const MonitorLine
     commands.holds.take({ .atUs = nowUs,
                             .untilUs = nowUs,
                             .address = m_peer->address,
-                            .command = stepCommand(lines.front()),
+                            .command = m_stepCommands.textOf(lines.front(), m_text.signature().shape),
                             .shape = m_text.signature().shape },
         verdict.step);
 

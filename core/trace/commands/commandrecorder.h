@@ -59,7 +59,6 @@ private:
     void recordOn(const Target& target, std::span<const MonitorLine> lines);
     [[nodiscard]] Slot& writableSlot(const Target& target, qint64 nowUs);
     [[nodiscard]] QByteArray interned(std::string_view text);
-    [[nodiscard]] const QByteArray& stepCommand(const MonitorLine& line);
     void addTo(CommandLog& log, const LoggedCommand& command);
     void closeSlice();
     [[nodiscard]] int importanceOf(quint64 id, const Slot& slot) const;
@@ -84,7 +83,7 @@ private:
     std::string m_name;
     CommandText m_text;
     std::unordered_map<quint64, QByteArray> m_interned;
-    std::unordered_map<quint32, QByteArray> m_stepCommands; // by CommandSignature::shape
+    StepCommands m_stepCommands;
 
     // The commands on TraceScope::key.
     CommandLog m_slice; // of the current second

@@ -132,68 +132,6 @@ bool CommandJudge::hasSetTtl(CommandOutcome outcome) const
     return std::ranges::any_of(m_key.trace.holds(), hasThatExpiry);
 }
 
-/// Unlike outcome(), this also names what has only probably happened.
-StepOutcome CommandJudge::stepOutcome(const KeyChange& change) const
-{
-    using enum StepOutcome;
-    using Kind = LockEffect::Kind;
-    const Kind kind = m_effect.kind;
-    const std::vector<TracedHold>& holds = m_key.trace.holds();
-    const bool isNewHold = !holds.empty() && holds.back().sinceUs == m_effect.timeUs;
-    if (change.hasFailed || m_effect.isRead())
-        return change.hasFailed ? Failed : Read;
-    if (change.ending == TracedEnding::Deleted || change.ending == TracedEnding::Overwritten)
-        return change.ending == TracedEnding::Deleted ? Deleted : Overwrote;
-    if (change.isRelease() || kind == Kind::Release)
-        return Released;
-    if (change.has(TracedEvent::Kind::Renewed) || kind == Kind::Renew)
-        return Renewed;
-    if (change.has(TracedEvent::Kind::Acquired) && isNewHold && kind != Kind::Check)
-        return Acquired;
-
-    // A retraction reports the refusal of an earlier attempt.
-    const bool asks = kind == Kind::Attempt || m_effect.asksToAcquire || !change.has(TracedEvent::Kind::Retracted);
-    if (change.has(TracedEvent::Kind::Refused) && asks)
-        return Refused;
-    if (kind == Kind::Check || kind == Kind::ReleaseIf || kind == Kind::RenewIf || change.isStrayRelease)
-        return NoEffect;
-    if (kind == Kind::Expire)
-        return m_key.trace.state() == TracedLock::State::Free ? NoEffect : SetTtl;
-    if (kind == Kind::Delete)
-        return Released;
-    return kind == Kind::Overwrite ? Written : Unknown;
-}
-
-StepVerdict CommandJudge::step(const KeyChange& change, const CommandVerdict& verdict) const
-{
-    using enum StepOutcome;
-    const KeyTrace& trace = m_key.trace;
-    StepVerdict step { .tokenId = m_effect.hasNoToken ? 0 : (m_holderId != 0 ? m_holderId : m_tokenId),
-        .ttlUs = verdict.grantedUs,
-        .outcome = stepOutcome(change),
-        .isStep = m_key.member.isEmpty() && !m_effect.servesOtherWork
-            && (m_effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
-        .isShared = trace.isShared(),
-        .isMistake = verdict.mistake != 0,
-        .endsHold = change.has(TracedEvent::Kind::Ended),
-        .retractsHold = change.has(TracedEvent::Kind::Retracted) };
-    if (!trace.holds().empty()) {
-        const TracedHold& hold = trace.holds().front();
-        step.held = { hold.token.id, hold.sinceUs, hold.expiresUs, true, hold.isExact, hold.isCertain };
-    }
-
-    if (step.outcome == Acquired)
-        step.ttlUs = m_effect.leaseUs();
-    if (step.outcome == Acquired || step.outcome == Refused) {
-        const bool isAmbiguous = m_effect.kind == LockEffect::Kind::Check && !m_effect.asksToAcquire;
-        step.isCertain = !isAmbiguous && (step.held.isCertain || verdict.outcome == CommandOutcome::Refused);
-    } else if (step.outcome != Read && step.outcome != Written && step.outcome != Unknown) {
-        // The steps of a script prove its outcome, whatever is known about the key.
-        step.isCertain = m_wasKnown || verdict.outcome != CommandOutcome::Unknown;
-    }
-    return step;
-}
-
 CommandVerdict CommandJudge::verdict(const KeyChange& change) const
 {
     using enum LockEffect::Kind;
@@ -229,7 +167,8 @@ CommandVerdict CommandJudge::verdict(const KeyChange& change) const
     const bool isPlainChange = kind == Delete || kind == Overwrite || kind == Replace || kind >= Doubt;
     verdict.isTurn = change.has(TracedEvent::Kind::Acquired) || change.isRelease()
         || (isPlainChange && verdict.outcome == CommandOutcome::Unknown);
-    verdict.step = step(change, verdict);
+    verdict.step
+        = stepVerdictOf({ m_key, m_effect, change, m_holderId != 0 ? m_holderId : m_tokenId, m_wasKnown }, verdict);
     return verdict;
 }
 

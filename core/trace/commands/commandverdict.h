@@ -1,35 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "locks/evidence/holdsteps.h"
 #include "locks/evidence/keyactivity.h"
-#include "trace/keys/tracedkeys.h"
+#include "trace/commands/holdverdict.h"
 
 namespace lockscope {
-
-/// Who holds a key that has at most one holder. See TracedHold.
-struct HeldState {
-    quint64 tokenId = 0;
-    qint64 sinceUs = 0;
-    qint64 expiresUs = traceNever;
-    bool isHeld = false;
-    bool isExact = false;
-    bool isCertain = false;
-};
-
-/// What one command means for the hold of its key.
-struct StepVerdict {
-    HeldState held {}; ///< after the command
-    quint64 tokenId = 0; ///< that the command passed; else 0
-    qint64 ttlUs = 0; ///< that it set; else 0
-    StepOutcome outcome = StepOutcome::Unknown;
-    bool isCertain = true;
-    bool isStep = false; ///< false for an inspection, and for a lock that is only one member of its key
-    bool isShared = false; ///< the key has had several holders at once
-    bool isMistake = false;
-    bool endsHold = false;
-    bool retractsHold = false;
-};
 
 /// What the analysis has learned about one command on one key.
 struct CommandVerdict {
@@ -59,8 +34,6 @@ public:
 private:
     [[nodiscard]] CommandOutcome outcome(const KeyChange& change, bool isLock) const;
     [[nodiscard]] CommandOutcome outcomeOfWrite(const KeyChange& change) const;
-    [[nodiscard]] StepOutcome stepOutcome(const KeyChange& change) const;
-    [[nodiscard]] StepVerdict step(const KeyChange& change, const CommandVerdict& verdict) const;
     [[nodiscard]] bool isToken(std::string_view value, bool isLock) const;
     [[nodiscard]] bool hasSetTtl(CommandOutcome outcome) const;
 

@@ -2,6 +2,7 @@
 #include "trace/commands/holdcourse.h"
 
 #include <algorithm>
+#include <span>
 #include <tuple>
 
 namespace lockscope {
@@ -27,6 +28,14 @@ bool mayBeLateStep(const CourseStep& step)
 
 /// A TTL that comes from a deadline differs a little each time.
 bool isSimilarTtl(qint64 oneUs, qint64 otherUs) { return std::abs(oneUs - otherUs) <= oneUs / 10; }
+
+/// The first step has certainly acquired the lock, so that the later attempts were certainly refused.
+void confirmAttempts(std::span<CourseStep> steps)
+{
+    steps.front().isCertain = true;
+    for (CourseStep& step : steps)
+        step.isCertain = step.isCertain || step.outcome == StepOutcome::Refused;
+}
 
 } // namespace
 
@@ -106,12 +115,8 @@ void HoldCourse::settleAssumption(bool hasSucceeded)
     if (m_beginning != Beginning::Acquired || m_steps.empty())
         return;
 
-    if (hasSucceeded) {
-        for (CourseStep& step : m_steps)
-            step.isCertain
-                = step.isCertain || step.outcome == StepOutcome::Acquired || step.outcome == StepOutcome::Refused;
-        return;
-    }
+    if (hasSucceeded)
+        return confirmAttempts(m_steps);
 
     // The commands have no relation to the hold that is found instead.
     m_beginning = Beginning::Found;
@@ -123,6 +128,26 @@ void HoldCourse::settleAssumption(bool hasSucceeded)
     for (CourseStep& step : m_steps) {
         step.isOfAcquirer = false;
         step.token = step.tokenId == 0 ? CourseStep::Token::None : CourseStep::Token::Other;
+    }
+}
+
+void HoldCourse::settleSuccessor(qint64 atUs, bool hasSucceeded)
+{
+    const auto attempt = std::ranges::find_if(m_steps, [atUs](const CourseStep& step) {
+        return step.atUs == atUs && step.outcome == StepOutcome::Acquired && step.count == 1 && !step.isCertain;
+    });
+    if (attempt == m_steps.end())
+        return;
+    if (hasSucceeded)
+        return confirmAttempts({ attempt, m_steps.end() });
+
+    // The next acquisition becomes the successor's.
+    attempt->outcome = StepOutcome::Refused;
+    attempt->ttlUs = 0;
+    if (std::exchange(attempt->isTurn, false)) {
+        --m_phase;
+        for (CourseStep& step : std::span(attempt, m_steps.end()))
+            step.phase = m_phase;
     }
 }
 

@@ -45,6 +45,8 @@ public:
     void add(const CourseStep& step, quint64 heldId);
     /// The assumed acquisition has succeeded, or has been refused.
     void settleAssumption(bool hasSucceeded);
+    /// The same for the acquisition at that time, if it has followed this hold.
+    void settleSuccessor(qint64 atUs, bool hasSucceeded);
     /// Drops the steps that tell least. Of a lost hold whose holder has not returned, it drops all after the successor.
     void shorten(size_t most);
 

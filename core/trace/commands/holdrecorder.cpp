@@ -23,12 +23,20 @@ bool HoldRecorder::isSameHold(const HeldState& held) const
     return held.isExact ? held.sinceUs == m_held.sinceUs : m_held.isCertain;
 }
 
+void HoldRecorder::settleAssumption(bool hasSucceeded)
+{
+    m_current.settleAssumption(hasSucceeded);
+    m_odd.settleSuccessor(m_held.sinceUs, hasSucceeded);
+    for (HoldCourse& lost : m_lost)
+        lost.settleSuccessor(m_held.sinceUs, hasSucceeded);
+}
+
 /// The hold is gone, but no command has ended it.
 void HoldRecorder::endSilently(qint64 nowUs, bool isRetracted)
 {
     const bool hasExpired = m_held.expiresUs - stepExpirySlackUs <= nowUs;
     if (isRetracted || (!m_held.isCertain && !hasExpired)) {
-        m_current.settleAssumption(false);
+        settleAssumption(false);
     } else {
         const qint64 atUs = std::min(m_held.expiresUs, nowUs);
         const StepOutcome outcome = hasExpired ? StepOutcome::Expired : StepOutcome::Disappeared;
@@ -106,7 +114,7 @@ void HoldRecorder::take(CourseStep step, const StepVerdict& verdict)
     if (m_held.isHeld && !continues && (verdict.retractsHold || (!verdict.endsHold && !endsPlainWrite)))
         endSilently(step.atUs, verdict.retractsHold);
     else if (m_held.isHeld && !m_held.isCertain && isProven)
-        m_current.settleAssumption(true);
+        settleAssumption(true);
 
     // One write ends a hold and begins the next.
     const bool replaces = !continues && verdict.held.isHeld
@@ -180,7 +188,7 @@ void HoldRecorder::finish(const TracedLock* lock, qint64 nowUs)
     if (m_held.isHeld && (!isHeld || (isAssumed && lock && !lock->isHeldExact)))
         endSilently(nowUs, isHeld);
     else if (isAssumed && lock && lock->holders.value(0).lastActiveMs != 0)
-        m_current.settleAssumption(true);
+        settleAssumption(true);
 
     for (HoldCourse& lost : m_lost)
         offer(lost);

@@ -34,6 +34,7 @@ public:
 
 private:
     [[nodiscard]] bool isSameHold(const HeldState& held) const;
+    void settleAssumption(bool hasSucceeded);
     void endSilently(qint64 nowUs, bool isRetracted);
     void beginCourse(const CourseStep& step, const HeldState& held);
     void addToAll(const CourseStep& step, quint64 heldId);

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "trace/keys/keymistakes.h"
 
-#include <algorithm>
-
 #include "assessment/thresholds.h"
+#include "families/model/tokenshape.h"
+
+#include <algorithm>
 
 namespace lockscope {
 
@@ -23,6 +24,8 @@ constexpr qint64 expiryDoubtUs = 5 * traceMillisecond;
 constexpr qint64 leastExtenderChanges = 6;
 /// The clocks and timers of hosts that start one scheduled job agree to about this much.
 constexpr qint64 longestBurstGapUs = 2 * traceSecond;
+/// A deadline in a token is rounded, may have a margin, and comes from the client's clock.
+constexpr qint64 sameDeadlineUs = 5 * traceSecond;
 
 TraceCertainty certaintyIf(bool isObserved) { return isObserved ? TraceCertainty::Observed : TraceCertainty::Probable; }
 
@@ -108,6 +111,27 @@ TracedBurst KeyMistakes::isolatedBurst(qint64 nowUs) const
 {
     const qint64 quietUs = longestBurstGapUs + 2 * (m_burst.untilUs - m_burst.sinceUs);
     return m_burst.hosts > 1 && nowUs - m_burst.untilUs > quietUs ? m_burst : m_isolatedBurst;
+}
+
+void KeyMistakes::noteAttempt(const LockEffect& effect)
+{
+    if (effect.expiresUs != traceNever || effect.isAtomic || effect.isCounter)
+        return;
+    m_attemptWithoutTtlUs = effect.timeUs;
+    m_offeredTimeUs = unixTimeMs(traceBytes(effect.token)).value_or(0) * traceMillisecond;
+}
+
+void KeyMistakes::judgeFirstTtl(const LockEffect& effect)
+{
+    if (effect.isAtomic || effect.timeUs - m_attemptWithoutTtlUs >= 2 * traceSecond)
+        return;
+
+    // Other clients can take the lock over after its deadline, even without a TTL. The time of the acquisition, which
+    // is close to the end of a short TTL, is no deadline.
+    const bool isDeadline = std::abs(m_offeredTimeUs - effect.expiresUs)
+        < std::min(sameDeadlineUs, std::abs(m_offeredTimeUs - effect.timeUs));
+    report(TraceFinding::Kind::NonAtomicAcquire, isDeadline ? TraceSeverity::Info : TraceSeverity::Warning,
+        TraceCertainty::Observed, effect.peer());
 }
 
 void KeyMistakes::judgeExtension(TracedHold& hold, const PeerRef& peer)

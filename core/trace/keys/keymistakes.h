@@ -2,48 +2,13 @@
 #pragma once
 
 #include "locks/evidence/tracereport.h"
-#include "trace/effects/lockeffect.h"
-#include "trace/effects/tokenfacts.h"
+#include "trace/keys/tracedhold.h"
 #include "trace/waits/keywaits.h"
 
 #include <array>
 #include <functional>
 
 namespace lockscope {
-
-/// One token's possession of a key.
-struct TracedHold {
-    TokenFacts token {};
-    PeerSet peers {}; ///< empty if the holder is unknown
-    std::optional<quint64> clientId {}; ///< in the key's tally, if the trace saw the hold begin
-    qint64 sinceUs = 0; ///< held at least since then
-    qint64 expiresUs = traceNever;
-    qint64 leaseUs = 0; ///< the last TTL that the holder set; 0 if unknown
-    qint64 firstLeaseUs = 0; ///< the TTL of its acquisition, once a renewal has replaced it; 0 if unknown
-    qint64 lastActiveUs = 0;
-    qint64 lastRenewedUs = 0;
-    qint64 renewalIntervalUs = 0; ///< the longest time between two writes of the TTL; 0 if unknown
-    qint64 retryIntervalUs = 0; ///< of the holder's attempts before it acquired the key; 0 if it did not wait
-    qint64 failedReleaseUs = 0; ///< when the holder probably tried to release it with another token or key; else 0
-    PeerRef lastExtender {}; ///< the latest client that set the TTL without a token check, and had not been refused
-    qint64 extenderChanges = 0; ///< how often that client's host has changed
-    qint64 talliedUs = 0; ///< when it seemed to end, so that the tally has it up to then; else 0
-    qint64 beats = 0; ///< consecutive renewals that checked the token and extended the lease
-    bool isExact = false; ///< the acquisition was observed at `sinceUs`
-    /// False: the hold is an assumption about an attempt on a key whose state was unknown.
-    bool isCertain = true;
-    bool isPeerCertain = true;
-    bool isAtExpiry = false; ///< uncertain because the attempt came very close to the previous hold's expiry
-    bool hasRefusedHolder = false; ///< the holder's connection tried to acquire the key again
-    /// A plain write stored the value, and no client has used it as a token. It keeps others out, but is not counted.
-    bool isPlainWrite = false;
-    bool wasChecked = false; ///< a script of its holder has changed nothing, and the holder has not renewed since
-    bool hadWaiter = false; ///< when it expired
-    bool mayBeLost = false; ///< its latest script call looked like a refused renewal
-
-    /// An attempt that may have been refused does not show that the lock stayed held.
-    [[nodiscard]] bool hasFailedRelease() const { return failedReleaseUs != 0 && isCertain; }
-};
 
 /// How a holder lost its lock.
 enum class LockLoss : quint8 {
@@ -114,6 +79,7 @@ public:
     };
 
     // What happened to the key.
+    void noteAttempt(const LockEffect& effect);
     void noteAcquisition(const PeerRef& peer, const TokenFacts& token);
     void noteFailure(const PeerRef& peer, const TokenFacts& token);
     void noteRead(const PeerRef& peer, qint64 timeUs); ///< GET outside a script
@@ -137,6 +103,8 @@ public:
     void judgeOverwrite(const PeerRef& peer, const TokenFacts& token);
     /// Judges a write without a condition to a held key. `foundFreeUs`: see KeyWaits::foundFreeUs().
     void judgeCheckedWrite(const LockEffect& effect, const TracedHold& hold, qint64 foundFreeUs);
+    /// Judges the EXPIRE with which a client gives the key its first TTL.
+    void judgeFirstTtl(const LockEffect& effect);
     /// A client that had not been refused has set the TTL of the key's only hold without a token check.
     void judgeExtension(TracedHold& hold, const PeerRef& peer);
     /// The token's hold has ended in a known way, so further renewals of it show no other mistake.
@@ -237,6 +205,8 @@ private:
     std::vector<Renewer> m_renewers;
     std::array<quint64, 4> m_endedTokens {}; // the latest first
     MistakeSet m_reported;
+    qint64 m_attemptWithoutTtlUs = 0;
+    qint64 m_offeredTimeUs = 0; // the token of that attempt, if it is a Unix time
     qint64 m_refusedRenewals = 0;
     qint64 m_lateReads = 0;
     bool m_isComplete = true;

@@ -9,9 +9,6 @@ namespace lockscope {
 
 class KeyTrace;
 
-/// The scripts of an acquisition in several steps follow each other within this.
-inline constexpr qint64 longestAcquisitionUs = traceSecond;
-
 /// Decides from the commands whether clients use one key as a lock, a throttle or data, and counts the commands that
 /// cannot have worked. It never affects who holds the key. `trace` is always its owner. No I/O. Not thread-safe.
 class KeyUsage {

@@ -264,7 +264,7 @@ void TracedKeys::evict(quint64 id, qint64 nowUs)
         const FamilyId family = key.isRecognised ? key.family : key.guess.id;
         const QString name = m_scope.families.isEmpty() ? QString() : tracedFamilyName(m_registry, family, key.type);
         if (isInTraceScope(m_scope, key.database, key.key, name) && !m_registry.isAuxiliary(key.key, key.type))
-            m_evictedGroups.addEvicted(key.database, key.key, key.trace, nowUs);
+            m_evictedGroups.addPast(key.database, key.key, key.trace, key.trace.takeTally(nowUs));
     }
     m_keys.erase(found);
 }

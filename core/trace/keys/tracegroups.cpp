@@ -68,11 +68,6 @@ void TraceGroups::add(
     addPast(database, key, trace, tally).add(current);
 }
 
-void TraceGroups::addEvicted(qint32 database, const QByteArray& key, KeyTrace& trace, qint64 nowUs)
-{
-    addPast(database, key, trace, trace.takeTally(nowUs));
-}
-
 void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks, qint64 clockOffsetMs)
 {
     for (const TracedGroup& group : other.m_groups)

@@ -15,8 +15,8 @@ class TraceGroups {
 public:
     /// `tally`: from KeyTrace::tally(). `isListed`: a scan recognizes the key as a lock.
     void add(qint32 database, const QByteArray& key, const KeyTrace& trace, const KeyTally& tally, bool isListed);
-    /// For a key that is no longer followed from that time on, so that its current holds end in an unknown way.
-    void addEvicted(qint32 database, const QByteArray& key, KeyTrace& trace, qint64 nowUs);
+    /// The same for a key that is no longer followed, so that its current holds end in an unknown way.
+    TracedGroup& addPast(qint32 database, const QByteArray& key, const KeyTrace& trace, const KeyTally& tally);
     /// Adds the totals of another server. `hasSameLocks`: both servers see each operation, as Redlock masters do.
     void merge(const TraceGroups& other, bool hasSameLocks, qint64 clockOffsetMs);
     /// The busiest groups first. Beyond 1,000 groups, the last entry has an empty pattern and contains the rest.
@@ -24,8 +24,6 @@ public:
     [[nodiscard]] const ContentionSums& contention() const { return m_contention; }
 
 private:
-    /// Returns the group of the key.
-    TracedGroup& addPast(qint32 database, const QByteArray& key, const KeyTrace& trace, const KeyTally& tally);
     [[nodiscard]] TracedGroup& groupOf(qint32 database, const QByteArray& pattern);
 
     QHash<std::pair<qint32, QByteArray>, TracedGroup> m_groups;

@@ -111,6 +111,8 @@ private Q_SLOTS:
     void aHolderIsFollowedThroughLaterHolds();
     void aShortenedLeaseIsNoRepetition();
     void aDoubtfulOutcomeSaysSo();
+    void aSuccessorAtTheExpiryIsSettled();
+    void aForceReleaseIsNoUsualHold();
     void similarKeysSupplyTheUsualHold();
     void anEarlierHoldSaysWhatTheConnectionsProve();
     void randomCommandsStayWithinTheLimits();
@@ -118,6 +120,7 @@ private Q_SLOTS:
     void onlyProblemsAndLeadsHaveSteps();
     void aTerminalOmitsWhatTheStepsTell();
     void aLockHasOneEntryOnATerminal();
+    void aFurtherProblemKeepsItsEvidence();
     void theTreeOmitsLocksThatBlockNobody();
 };
 
@@ -187,6 +190,12 @@ void HoldStepsTest::aShortenedLeaseIsNoRepetition()
     QCOMPARE(oddStepsOf(capture).mid(1),
         QStringList(
             { u"a EVALSHA A renewed 3 times, TTL 8.0 s"_s, u"a EVALSHA A renewed, TTL 2.0 s"_s, u"expired"_s }));
+
+    QStringList brief;
+    for (const HoldStepTable table = stepTableOf(storyReportOf(capture), ShownHold::Odd);
+         const HoldStepRow& row : table.rows)
+        brief += row.briefOutcome;
+    QCOMPARE(brief.join(u';'), u"acquired;renewed 3 times;renewed, TTL 2.0 s;expired");
 }
 
 void HoldStepsTest::aDoubtfulOutcomeSaysSo()
@@ -213,6 +222,42 @@ void HoldStepsTest::aDoubtfulOutcomeSaysSo()
     QVERIFY2(outcomes(capture).startsWith(u"already held;probably refused"), qPrintable(outcomes(capture)));
 }
 
+void HoldStepsTest::aSuccessorAtTheExpiryIsSettled()
+{
+    // The attempt is so close to the expiry that only the next command shows its outcome.
+    MonitorCapture confirmed = namedWorkers();
+    confirmed.setNx(firstWorker, storyKey, storyToken(1));
+    confirmed.wait(8001);
+    confirmed.setNx(secondWorker, storyKey, storyToken(2));
+    confirmed.wait(5);
+
+    MonitorCapture retracted = confirmed;
+    retracted.setNx(secondWorker, storyKey, storyToken(2));
+    for (MonitorCapture* capture : { &confirmed, &retracted }) {
+        capture->wait(1000);
+        capture->extend(secondWorker, storyKey, storyToken(2));
+        capture->release(firstWorker, storyKey, storyToken(1), false);
+    }
+
+    QCOMPARE(oddStepsOf(confirmed).value(2), u"b SET NX B acquired, TTL 8.0 s");
+    QCOMPARE(oddStepsOf(retracted).mid(2, 2),
+        QStringList({ u"b SET NX B probably refused"_s, u"b SET NX B acquired, TTL 8.0 s"_s }));
+}
+
+void HoldStepsTest::aForceReleaseIsNoUsualHold()
+{
+    MonitorCapture capture = namedWorkers();
+    capture.command("10.0.0.9:1", { "CLIENT", "SETNAME", "lockscope-cli" });
+    for (int hold = 1; hold <= 3; ++hold) {
+        capture.setNx(firstWorker, storyKey, storyToken(hold));
+        capture.wait(hold == 1 ? 200 : 5000);
+        capture.release(hold == 1 ? firstWorker : "10.0.0.9:1", storyKey, storyToken(hold));
+    }
+
+    const QString usual = stepTableOf(storyReportOf(capture), ShownHold::Odd).usual;
+    QVERIFY2(usual.contains(u"after 200 ms (1 of "), qPrintable(usual));
+}
+
 void HoldStepsTest::similarKeysSupplyTheUsualHold()
 {
     TracedCapture capture;
@@ -228,11 +273,13 @@ void HoldStepsTest::similarKeysSupplyTheUsualHold()
 
 void HoldStepsTest::anEarlierHoldSaysWhatTheConnectionsProve()
 {
-    const auto firstRowWith = [](const std::optional<std::vector<ListedClient>>& clients) {
+    const auto firstRowWith = [](const std::optional<std::vector<ListedClient>>& clients, bool renews = false) {
         TracedCapture capture(u"node"_s);
         capture.read(storyKey, storyToken(1), 600'000);
         for (int attempt = 0; attempt < 100; ++attempt, capture.wait(200))
             capture.setNx(secondWorker, storyKey, storyToken(2));
+        if (renews)
+            capture.extend(firstWorker, storyKey, storyToken(1));
         if (clients)
             capture.node().setClients(*clients);
         return stepTableOf(capture.report(), ShownHold::Current).rows.value(0).outcome;
@@ -252,6 +299,7 @@ void HoldStepsTest::anEarlierHoldSaysWhatTheConnectionsProve()
     QVERIFY(
         firstRowWith({ { young, waiter } }).startsWith(u"already held; apart from its waiters, no open connection"));
     QVERIFY(firstRowWith({ { old, waiter } }).endsWith(u"can have acquired it: 2"));
+    QCOMPARE(firstRowWith({ { old, waiter } }, true), u"already held");
 }
 
 void HoldStepsTest::randomCommandsStayWithinTheLimits()
@@ -319,17 +367,17 @@ void HoldStepsTest::onlyProblemsAndLeadsHaveSteps()
         for (const auto& problem : problems) {
             const QJsonArray steps = problem[u"hold_steps"].toArray();
             QVERIFY2(faultOfJsonSteps(steps).isEmpty(),
-                scenario.name + ": " + QJsonDocument(steps).toJson(QJsonDocument::Compact));
+                QByteArray(scenario.name + ": " + QJsonDocument(steps).toJson(QJsonDocument::Compact)).constData());
             problemsWithSteps += steps.isEmpty() ? 0 : 1;
         }
         for (const QJsonArray groups = jsonListOf(incident, u"groups"); const auto& group : groups) {
             const QJsonArray steps = group[u"hold_steps"].toArray();
             const bool isLead = group[u"result"].toString() == u"unverified";
-            QVERIFY2(faultOfJsonSteps(steps).isEmpty() && (isLead || steps.isEmpty()), scenario.name);
+            QVERIFY2(faultOfJsonSteps(steps).isEmpty() && (isLead || steps.isEmpty()), scenario.name.constData());
             leadsWithSteps += steps.isEmpty() ? 0 : 1;
             hasFinding = hasFinding || isLead;
         }
-        QVERIFY2(hasFinding || !incidentToText(incident, true).contains(u"\n   Hold  "), scenario.name);
+        QVERIFY2(hasFinding || !incidentToText(incident, true).contains(u"\n   Hold  "), scenario.name.constData());
     }
     QCOMPARE_GE(problemsWithSteps, 50);
     QCOMPARE_GE(leadsWithSteps, 5);
@@ -370,6 +418,21 @@ void HoldStepsTest::aLockHasOneEntryOnATerminal()
     QVERIFY2(!terminal.contains(u"\n2. ") && terminal.contains(u"Also      Blocking"), qPrintable(terminal));
     QVERIFY2(terminal.contains(u"Holder    cart-1"), qPrintable(terminal));
     QVERIFY(incidentToText(incident, false).contains(u"\n2. "));
+}
+
+void HoldStepsTest::aFurtherProblemKeepsItsEvidence()
+{
+    // The first problem shows the current hold, which is not the one that expired.
+    Incident incident = incidentWithSteps(overrunScenario + "worker key=lock:invoice:42 ttl=10m start=15s\n"_ba);
+    const auto overrun = std::ranges::find(incident.diagnosis.problems, Rule::WorkOutlastsTtl, &Problem::rule);
+    QVERIFY(overrun != incident.diagnosis.problems.end());
+    Problem blocking = incidentWithSteps("worker key=lock:invoice:42 acquire=setnx start=-200m dies=-195m\n")
+                           .diagnosis.problems.at(0);
+    incident.diagnosis.problems = { blocking, *overrun };
+
+    const QString terminal = shortReportOf(incident).simplified();
+    QVERIFY2(
+        terminal.contains(u"Also Lease too short") && terminal.contains(u"after its expiry"), qPrintable(terminal));
 }
 
 void HoldStepsTest::theTreeOmitsLocksThatBlockNobody()

@@ -11,6 +11,7 @@ class TracedEndingsTest : public QObject {
 private Q_SLOTS:
     void everyEndingCountsButOnlyAReleaseTeaches_data();
     void everyEndingCountsButOnlyAReleaseTeaches();
+    void aDeadlineInTheTokenEndsAHoldWithoutTtl();
     void aHoldThatAWorkerWillReleaseIsNotSilent();
 };
 
@@ -55,6 +56,26 @@ void TracedEndingsTest::everyEndingCountsButOnlyAReleaseTeaches()
     QCOMPARE(qRound(double(lock.longestReleasedHoldMs) / 100), teaches ? 50 : 0);
     for (const auto& [id, traced] : capture.node().settledKeys())
         QCOMPARE(traced.trace.counts().openHolds, 0);
+}
+
+void TracedEndingsTest::aDeadlineInTheTokenEndsAHoldWithoutTtl()
+{
+    const auto severityOf = [](qint64 tokenSeconds, int ttlSeconds) {
+        TracedCapture capture;
+        const QByteArray key = "resque:lock:add:default:[1,2]";
+        const QByteArray client = TracedCapture::client(1);
+        capture.command(client, { "SETNX", key, QByteArray::number(capture.nowMs() / 1000 + tokenSeconds) });
+        capture.command(client, { "EXPIRE", key, QByteArray::number(ttlSeconds) });
+        const TraceFinding finding = capture.report().findings.value(0);
+        return finding.kind == TraceFinding::Kind::NonAtomicAcquire ? std::optional(finding.severity) : std::nullopt;
+    };
+
+    // The QueueLock of node-resque adds one second.
+    QCOMPARE(severityOf(3601, 3600), TraceSeverity::Info);
+    QCOMPARE(severityOf(3, 2), TraceSeverity::Info);
+    QCOMPARE(severityOf(0, 3600), TraceSeverity::Warning);
+    QCOMPARE(severityOf(0, 2), TraceSeverity::Warning);
+    QCOMPARE(severityOf(7200, 3600), TraceSeverity::Warning);
 }
 
 void TracedEndingsTest::aHoldThatAWorkerWillReleaseIsNotSilent()

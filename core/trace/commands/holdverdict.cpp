@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/commands/holdverdict.h"
+
+#include "trace/commands/commandtext.h"
+#include "trace/commands/commandverdict.h"
+#include "trace/commands/wordroles.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// Unlike a CommandOutcome, this also names what has only probably happened.
+StepOutcome stepOutcomeOf(const TracedKey& key, const LockEffect& effect, const KeyChange& change)
+{
+    using enum StepOutcome;
+    using Kind = LockEffect::Kind;
+    const Kind kind = effect.kind;
+    const std::vector<TracedHold>& holds = key.trace.holds();
+    const bool isNewHold = !holds.empty() && holds.back().sinceUs == effect.timeUs;
+    if (change.hasFailed || effect.isRead())
+        return change.hasFailed ? Failed : Read;
+    if (change.ending == TracedEnding::Deleted || change.ending == TracedEnding::Overwritten)
+        return change.ending == TracedEnding::Deleted ? Deleted : Overwrote;
+    if (change.isRelease() || kind == Kind::Release)
+        return Released;
+    if (change.has(TracedEvent::Kind::Renewed) || kind == Kind::Renew)
+        return Renewed;
+    if (change.has(TracedEvent::Kind::Acquired) && isNewHold && kind != Kind::Check)
+        return Acquired;
+
+    // A retraction reports the refusal of an earlier attempt.
+    const bool asks = kind == Kind::Attempt || effect.asksToAcquire || !change.has(TracedEvent::Kind::Retracted);
+    if (change.has(TracedEvent::Kind::Refused) && asks)
+        return Refused;
+    if (kind == Kind::Check || kind == Kind::ReleaseIf || kind == Kind::RenewIf || change.isStrayRelease)
+        return NoEffect;
+    if (kind == Kind::Expire)
+        return key.trace.state() == TracedLock::State::Free ? NoEffect : SetTtl;
+    if (kind == Kind::Delete)
+        return Released;
+    return kind == Kind::Overwrite ? Written : Unknown;
+}
+
+} // namespace
+
+StepVerdict stepVerdictOf(const AppliedEffect& applied, const CommandVerdict& verdict)
+{
+    using enum StepOutcome;
+    const auto& [key, effect, change, tokenId, wasKnown] = applied;
+    const KeyTrace& trace = key.trace;
+    StepVerdict step { .tokenId = effect.hasNoToken ? 0 : tokenId,
+        .ttlUs = verdict.grantedUs,
+        .outcome = stepOutcomeOf(key, effect, change),
+        .isStep = key.member.isEmpty() && !effect.servesOtherWork
+            && (effect.kind != LockEffect::Kind::Inspect || change.has(TracedEvent::Kind::Refused)),
+        .isShared = trace.isShared(),
+        .isMistake = verdict.mistake != 0,
+        .endsHold = change.has(TracedEvent::Kind::Ended),
+        .retractsHold = change.has(TracedEvent::Kind::Retracted) };
+    if (!trace.holds().empty()) {
+        const TracedHold& hold = trace.holds().front();
+        step.held = { hold.token.id, hold.sinceUs, hold.expiresUs, true, hold.isExact, hold.isCertain };
+    }
+
+    if (step.outcome == Acquired)
+        step.ttlUs = effect.leaseUs();
+    if (step.outcome == Acquired || step.outcome == Refused) {
+        const bool isAmbiguous = effect.kind == LockEffect::Kind::Check && !effect.asksToAcquire;
+        step.isCertain = !isAmbiguous && (step.held.isCertain || verdict.outcome == CommandOutcome::Refused);
+    } else if (step.outcome != Read && step.outcome != Written && step.outcome != Unknown) {
+        // The steps of a script prove its outcome, whatever is known about the key.
+        step.isCertain = wasKnown || verdict.outcome != CommandOutcome::Unknown;
+    }
+    return step;
+}
+
+QByteArray StepCommands::textOf(const MonitorLine& line, quint32 shape)
+{
+    constexpr size_t mostTexts = 1000;
+    constexpr size_t mostWords = 8;
+    if (m_texts.size() > mostTexts)
+        m_texts.clear();
+    const auto [entry, isNew] = m_texts.try_emplace(shape);
+    if (!isNew)
+        return entry->second;
+
+    std::string text;
+    std::vector<WordRole> roles;
+    appendCommandName(text, line.name);
+    readWordRoles(line, roles);
+    for (size_t i = 0; i < std::min(roles.size(), mostWords); ++i) {
+        if (roles[i] == WordRole::Option && (i + 1 == roles.size() || roles[i + 1] != WordRole::Duration)) {
+            text += ' ';
+            appendCommandName(text, line.words[i]);
+        }
+    }
+    entry->second = traceBytes(text).toByteArray();
+    return entry->second;
+}
+
+} // namespace lockscope
