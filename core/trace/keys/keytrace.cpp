@@ -307,11 +307,14 @@ void KeyTrace::revokeAssumption()
     endAllHolds(TracedEnding::Unseen, changedUs());
     m_isKnown = m_mayAssume = false;
     m_mistakes.revokeSuccessor(hold.peers.latest());
+
     LockEffect attempt;
     attempt.timeUs = hold.sinceUs;
     attempt.expiresUs = hold.expiresUs;
     attempt.client = &hold.peers.latest();
-    noteRefusal(attempt, noteFailure(attempt, hold.token));
+    const KeyWaits::Failure failure = noteFailure(attempt, hold.token);
+    attempt.kind = LockEffect::Kind::Attempt;
+    noteRefusal(attempt, failure);
 }
 
 bool KeyTrace::onAttempt(const LockEffect& effect, const TokenFacts& token)
