@@ -7,13 +7,6 @@
 
 namespace lockscope {
 
-namespace {
-
-/// The rest of the TTL is left for the release, which the lab recognizes only while the key exists.
-Milliseconds timeForRenewal(Milliseconds ttl) { return ttl * 9 / 10; }
-
-} // namespace
-
 KeyDaemonRun::KeyDaemonRun(ProgramContext& context, const ProgramHold& hold, ProgramChecks& checks)
     : m_context(context)
     , m_hold(hold)
@@ -28,16 +21,32 @@ Task<> KeyDaemonRun::observe()
     if (!isCutShort || !isProgramsOwnKey(m_context.config, m_key))
         co_return;
 
-    const MissableSchedule schedule = [this](bool) { return tryRun(); };
-    if (!m_context.daemonRuns.contains(m_key))
-        co_await repeatMissedRuns(m_checks, ProgramCheck::LateRelease, true, schedule);
+    if (!m_context.daemonRuns.contains(m_key)) {
+        co_await record(*m_hold.ttl());
 
+        // The lab recognizes a release only while the key exists, so a lock that has run out needs an earlier signal.
+        m_hasWatchedWholeTtl = isRenewalUnseen() && *hold().signaledAt >= hold().acquisition.sentAt() + *m_hold.ttl();
+        if (m_hasWatchedWholeTtl)
+            co_await record(*m_hold.ttl() / 2);
+    }
+    adoptRecordedRun();
+}
+
+Task<> KeyDaemonRun::record(Milliseconds renewalTime)
+{
+    const MissableSchedule schedule = [this, renewalTime](bool) { return tryRun(renewalTime); };
+    co_await repeatMissedRuns(m_checks, ProgramCheck::LateRelease, true, schedule);
+    adoptRecordedRun();
+}
+
+void KeyDaemonRun::adoptRecordedRun()
+{
     const auto trace = m_context.daemonRuns.constFind(m_key);
     if (trace != m_context.daemonRuns.cend())
         m_longerHold = ProgramHold::of(*trace, m_key);
 }
 
-Task<QString> KeyDaemonRun::tryRun()
+Task<QString> KeyDaemonRun::tryRun(Milliseconds renewalTime)
 {
     co_await resetProgramServer(m_context);
     ProgramRun run(m_context, m_context.plan);
@@ -64,7 +73,7 @@ Task<QString> KeyDaemonRun::tryRun()
         if (!isFirstAcquisition && step.stateBefore(m_key)->ttlMs >= 0)
             --awaitedRenewals;
         if (awaitedRenewals > 0) {
-            awaitRenewal(run, *m_hold.ttl());
+            awaitRenewal(run, renewalTime);
         } else {
             run.continueUntil(SteadyTime::min());
             run.endBy(SteadyTime::max());
@@ -79,10 +88,11 @@ Task<QString> KeyDaemonRun::tryRun()
     co_return QString();
 }
 
-void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds ttl) const
+void KeyDaemonRun::awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const
 {
-    const SteadyTime leaseEnd = run.step().sentAt() + timeForRenewal(ttl);
-    run.endBy(leaseEnd);
+    run.endBy(run.step().sentAt() + renewalTime);
+    if (m_hasWatchedWholeTtl)
+        return;
 
     // With a trigger, the duration begins no earlier than the hold.
     if (const std::optional<Milliseconds> duration = m_context.config.duration) {
@@ -103,13 +113,10 @@ bool KeyDaemonRun::isRenewalUnseen() const
 
 std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const
 {
-    if (!isRenewalUnseen())
+    if (!isRenewalUnseen() || m_hasWatchedWholeTtl)
         return std::nullopt;
 
     const SteadyTime acquiredAt = hold().acquisition.sentAt();
-    if (*hold().signaledAt >= acquiredAt + timeForRenewal(*m_hold.ttl()))
-        return std::nullopt;
-
     const SteadyTime start = m_context.plan.hasTrigger ? acquiredAt : *m_context.daemonRuns.value(m_key).connectedAt;
     return std::chrono::ceil<std::chrono::seconds>(*m_hold.ttl())
         + std::chrono::floor<std::chrono::seconds>(acquiredAt - start);

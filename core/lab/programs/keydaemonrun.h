@@ -25,15 +25,19 @@ public:
     [[nodiscard]] std::optional<std::chrono::seconds> neededDuration() const;
 
 private:
+    /// The run gets its signal at the latest if it has not renewed the lock for `renewalTime`.
+    Task<> record(Milliseconds renewalTime);
+    void adoptRecordedRun();
     /// Returns what repeatMissedRuns() expects.
-    Task<QString> tryRun();
-    void awaitRenewal(ProgramRun& run, Milliseconds ttl) const;
+    Task<QString> tryRun(Milliseconds renewalTime);
+    void awaitRenewal(ProgramRun& run, Milliseconds renewalTime) const;
 
     ProgramContext& m_context;
     const ProgramHold& m_hold;
     const ProgramKey m_key;
     ProgramChecks& m_checks;
     std::optional<ProgramHold> m_longerHold;
+    bool m_hasWatchedWholeTtl = false; ///< and has seen no renewal
 };
 
 } // namespace lockscope

@@ -102,7 +102,7 @@ Task<> KeyExamination::checkLateWrites(QByteArrayList suspects)
             co_await late.examine(write);
     }
 
-    if (m_daemonRun.neededDuration())
+    if (m_daemonRun.isRenewalUnseen())
         m_checks.skip(ProgramCheck::LateRenewal, StressText::tr("The program was not seen to renew the lock."));
     if (!hold.isReleased())
         m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
@@ -235,40 +235,77 @@ Task<QString> KeyExamination::crashBeforeTtl()
         co_return QString();
     }
 
-    bool mayBeReplaced = !successor.trace().hasFinished();
-    if (!mayBeReplaced && mayHoldTime(left.keys.first()))
-        mayBeReplaced = co_await mayBeDeadline(left.keys.first());
-    if (mayBeReplaced) {
-        m_checks.remark(check,
-            StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
-                           "can replace."),
-            explainMistake(Mistake::TtlSetSeparately, QString()).fix);
-    } else {
-        m_checks.noteAcquisition(programA, crashed.step());
-        m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
-        m_checks.noteRefusal(programB, *attempt);
-        m_checks.convict(check, Mistake::TtlSetSeparately);
-    }
+    // A lock that gets its first TTL at the release has no lease that a waiter could outlast.
+    const bool isWaiting = !successor.trace().hasFinished();
+    Takeover takeover = Takeover::Never;
+    if (isWaiting && !m_hold.ttl())
+        takeover = Takeover::Possible;
+    else if (isWaiting || mayHoldTime(left.keys.first()))
+        takeover = co_await provokeTakeover(left.keys.first(), isWaiting);
+
+    if (takeover == Takeover::Missed)
+        co_return StressText::tr("The last run did not reach the lock.");
+    judgeTakeover(takeover, crashed.step(), *attempt);
     co_return QString();
 }
 
-// Many tokens contain a time only to be unique.
-Task<bool> KeyExamination::mayBeDeadline(SnapshotKey left)
+// Many tokens contain a time only to be unique, and most waiters only repeat their attempt.
+Task<KeyExamination::Takeover> KeyExamination::provokeTakeover(SnapshotKey left, bool isPatient)
 {
     const QByteArray aged = withPastTimes(left.parts.value(0));
     const bool canBeAged = left.type == "string" && aged != left.parts.value(0);
-    if (!canBeAged)
-        co_return true;
+    if (mayHoldTime(left) && !canBeAged)
+        co_return Takeover::Possible;
 
     co_await m_context.sandbox.skipTime();
-    co_await m_context.sandbox.overwrite(m_key, aged);
-    ProgramRun successor(m_context, m_plan);
-    co_await successor.finish();
+    if (canBeAged)
+        co_await m_context.sandbox.overwrite(m_key, aged);
 
-    const ProgramSteps& steps = successor.trace().steps;
-    const bool hasTried = std::ranges::any_of(steps, [this](const ProgramStep& step) { return step.names(m_key); });
-    const bool hasChanged = std::ranges::any_of(steps, [this](const ProgramStep& step) { return step.changes(m_key); });
-    co_return hasChanged || !hasTried || !successor.trace().hasFinished();
+    const Milliseconds ttl = m_hold.ttl().value_or(Milliseconds(0));
+    ProgramRun successor(m_context, m_plan);
+    std::optional<SteadyTime> triedAt;
+    for (;;) {
+        const bool hasStep = co_await successor.next();
+        if (!hasStep)
+            break;
+        co_await successor.pass();
+        if (successor.step().changes(m_key)) {
+            successor.kill();
+            co_return Takeover::Possible;
+        }
+
+        if (triedAt || !successor.step().names(m_key))
+            continue;
+        triedAt = successor.step().sentAt();
+        if (isPatient)
+            successor.continueUntil(*triedAt + std::min(timeToProveSkipping(ttl), m_context.budget.takeover));
+    }
+
+    if (!triedAt)
+        co_return Takeover::Missed;
+    const bool hasHadTime = successor.trace().hasFinished() || successor.trace().endedAt > *triedAt + ttl;
+    co_return hasHadTime ? Takeover::Never : Takeover::StillWaiting;
+}
+
+void KeyExamination::judgeTakeover(Takeover takeover, const ProgramStep& acquisition, const ProgramStep& refusal)
+{
+    constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
+    if (takeover == Takeover::Possible)
+        return m_checks.remark(check,
+            StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
+                           "can replace."),
+            explainMistake(Mistake::TtlSetSeparately, QString()).fix);
+    if (takeover == Takeover::StillWaiting)
+        return m_checks.block(check,
+            StressText::tr("A crash left %1 without a TTL, and the next run was still waiting for it when the lab "
+                           "ended that run. Set the key and its TTL in one command. If the program replaces such a "
+                           "lock later, test it with a shorter TTL.")
+                .arg(m_checks.keyText()));
+
+    m_checks.noteAcquisition(programA, acquisition);
+    m_checks.noteFault(programA, StressText::tr("%1 is killed, and several TTLs have passed."));
+    m_checks.noteRefusal(programB, refusal);
+    m_checks.convict(check, Mistake::TtlSetSeparately);
 }
 
 // Clients report the two kinds of failure in different ways, and a program may handle only one.

@@ -28,6 +28,9 @@ public:
     [[nodiscard]] const QString& obstacle() const { return m_checks.obstacle(); }
 
 private:
+    /// Whether the program replaces a lock that a crash has left without a TTL.
+    enum class Takeover : quint8 { Possible, Never, StillWaiting, Missed };
+
     [[nodiscard]] ProgramPlan planRuns() const;
 
     void noteRejections();
@@ -38,8 +41,9 @@ private:
     // The schedules return what repeatMissedRuns() expects.
     Task<> checkCrash();
     Task<QString> crashBeforeTtl();
-    /// Whether a run may replace `left` once the time in its value has passed.
-    Task<bool> mayBeDeadline(SnapshotKey left);
+    /// Moves any time in the value of `left` into the past. With `isPatient`, the run may wait for a whole TTL.
+    Task<Takeover> provokeTakeover(SnapshotKey left, bool isPatient);
+    void judgeTakeover(Takeover takeover, const ProgramStep& acquisition, const ProgramStep& refusal);
 
     Task<> checkOutages();
     Task<QString> checkOutage(StepProxy::Failure failure, bool& hasWorked);

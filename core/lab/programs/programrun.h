@@ -23,6 +23,7 @@ struct ProgramBudget {
     Milliseconds firstRun = programlimits::firstRun;
     Milliseconds test = programlimits::test;
     Milliseconds overtime = programlimits::overtime;
+    Milliseconds takeover = std::chrono::minutes(2); ///< for a run that waits for a crashed run's lock
 };
 
 /// What the runs of one test share. The references outlive every run.

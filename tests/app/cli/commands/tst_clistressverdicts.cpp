@@ -208,6 +208,11 @@ void CliStressVerdictsTest::addExcuses()
         "[[ $reply == :1 ]] || { r GET $key; ((${reply%_*} < now)) || exit; r GETSET $key $token; };"
         "r EXPIRE $key 60; echo done; release",
         "0", "see the remarks");
+
+    addRow("a waiter that never takes over", "--duration=2s",
+        "token=$(date +%s)_$token; until r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key; sleep 0.1; done;"
+        "r EXPIRE $key 3; release",
+        "4 interrupted_acquire", "");
 }
 
 void CliStressVerdictsTest::addDoubts()
@@ -254,6 +259,12 @@ void CliStressVerdictsTest::addDaemons()
     // A start script that dies of the signal must not cut the release short.
     const QByteArray wrapped = '(' + daemon("r EXPIRE $key 60", "sleep 0.2; r DEL $key") + ") & wait";
     addRow("faulty daemon", options, wrapped.constData(), "4 late_renewal late_release", "");
+
+    // This daemon releases its lock only once a run has been left alone until the end of the TTL.
+    addRow("the whole TTL is watched", "--work=done --duration=1s",
+        "stop() { r PTTL $key; ((${reply#:} < 250)) && >$RUNS.late; [[ -e $RUNS.late ]] && r DEL $key; exit; };"
+        "trap stop TERM; r SET $key $token NX EX 5; [[ $reply == +OK ]] || exit; echo done; sleep 300 & wait",
+        "4 late_release", "");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()

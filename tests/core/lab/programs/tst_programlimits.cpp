@@ -20,6 +20,7 @@ private Q_SLOTS:
     void aRunMustConnectInTime();
     void theFirstRunIsEnded();
     void theWaitForARenewalIsLimited();
+    void theWaitForATakeoverIsLimited();
     void theWholeTestIsEnded();
     void theRunsAreCounted();
     void theRecordedCommandsAreLimited();
@@ -75,6 +76,13 @@ void ProgramLimitsTest::theWaitForARenewalIsLimited()
     QVERIFY2(headline.contains(u"No renewal of job:lock was seen; its TTL needs") && headline.contains(u"shorter TTL"),
         qPrintable(headline));
     QCOMPARE_GE(report.locks.constFirst().neededDuration.value_or(0s).count(), 3600);
+}
+
+void ProgramLimitsTest::theWaitForATakeoverIsLimited()
+{
+    const ProgramReport report = reportOf(job(u"ttl-later waits"_s), { .takeover = 100ms }, 2s);
+    QVERIFY2(report.obstacle.contains(u"still waiting"), qPrintable(programHeadline(report)));
+    QVERIFY(report.result() == CheckResult::NotTested);
 }
 
 void ProgramLimitsTest::theWholeTestIsEnded()
