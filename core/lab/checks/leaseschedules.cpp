@@ -236,6 +236,9 @@ Task<> renewal(Trial& trial)
     const KeySnapshot left = co_await trial.readKeys();
     if (!successor->isYes() && !left.keys.isEmpty() && left.hasSameTokenAs(after))
         co_await trial.convict(Mistake::ReleaseKeepsLock);
+
+    // Otherwise the expiry may have freed the lock, and not the release.
+    co_await requireWithinLease(trial, extension);
 }
 
 Task<> nonHolder(Trial& trial, LockPhase phase)
