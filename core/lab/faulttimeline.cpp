@@ -2,6 +2,7 @@
 #include "lab/faulttimeline.h"
 #include "lab/model/labtime.h"
 #include "lab/model/stresstext.h"
+#include "lab/referee/referee.h"
 
 #include <algorithm>
 
@@ -197,6 +198,11 @@ qint64 FaultTimeline::timeToTestPause(int fault) const
     return std::min<qint64>(lengthOf(fault), m_plan.ttlNs + m_plan.config.retry.most.count() * millisecond);
 }
 
+qint64 FaultTimeline::timeToTestCrash() const
+{
+    return orphanLimit(m_plan) + m_plan.config.retry.most.count() * millisecond;
+}
+
 bool FaultTimeline::isPlayingOut(std::vector<ClientHit> hits, qint64 now, qint64 limit) const
 {
     const QMap<int, qint64> hitTimes = firstHits(std::move(hits));
@@ -212,22 +218,28 @@ bool FaultTimeline::isPlayingOut(std::vector<ClientHit> hits, qint64 now, qint64
         if (findFault(spec(fault).name)->facts().onset == FaultFacts::Onset::ClientHit)
             start = hitTimes.value(fault, earliest);
 
-        // A crashed client leaves its lock behind.
-        const qint64 length = std::max(lengthOf(fault), spec(fault).name == "crash-client" ? m_plan.ttlNs : 0);
-        const qint64 needed = spec(fault).name == "pause-client" ? timeToTestPause(fault) : length;
+        qint64 length = lengthOf(fault);
+        qint64 needed = spec(fault).name == "pause-client" ? timeToTestPause(fault) : length;
+        if (spec(fault).name == "crash-client") {
+            length = std::max(length, timeToTestCrash());
+            needed = m_plan.ttlNs;
+        }
         if (start + needed < limit && now < start + length + recovery)
             return true;
     }
     return false;
 }
 
-void FaultTimeline::reportMissed(std::vector<ClientHit> hits, bool hasViolation, StressReport& report) const
+void FaultTimeline::reportMissed(std::vector<ClientHit> hits, const OracleCounts& oracle, StressReport& report) const
 {
+    const bool hasViolation = oracle.violations() > 0;
+    const bool hasOrphanEnded = oracle.orphanWorst > 0;
     const QMap<int, qint64> hitTimes = firstHits(std::move(hits));
     for (int fault = 0; fault < faultCount(); ++fault) {
         const bool isPause = spec(fault).name == "pause-client";
+        const bool isCrash = spec(fault).name == "crash-client";
         const bool isManual = fault >= m_plan.config.faults.size();
-        if (isManual && !isPause)
+        if (isManual && !isPause && !isCrash)
             continue;
 
         const FaultFacts::Onset onset = findFault(spec(fault).name)->facts().onset;
@@ -242,6 +254,10 @@ void FaultTimeline::reportMissed(std::vector<ClientHit> hits, bool hasViolation,
         else if (isPause && !hasViolation && hitTimes.value(fault) + timeToTestPause(fault) > report.elapsed)
             note = StressText::tr("The fault %1 was not tested, because the run ended during the pause, before another "
                                   "client could take the lock. Use a longer run or a shorter TTL.");
+        else if (isCrash && !hasViolation && !hasOrphanEnded
+            && hitTimes.value(fault) + timeToTestCrash() > report.elapsed)
+            note = StressText::tr("The fault %1 was not tested, because the run ended while the crashed client's lock "
+                                  "could still expire. Use a longer run or a shorter TTL.");
         else
             continue;
         report.faultsNotInjected.append(QString::fromUtf8(spec(fault).text()));

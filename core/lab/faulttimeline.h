@@ -33,9 +33,9 @@ public:
     /// Whether a one-time fault needs more time, and can show its effect before `limit`. Both times are nanoseconds
     /// since the start of the load.
     [[nodiscard]] bool isPlayingOut(std::vector<ClientHit> hits, qint64 now, qint64 limit) const;
-    /// After stop(): names each fault of the plan that never took effect, and each pause that did not play out, in
-    /// `faultsNotInjected` and in a note.
-    void reportMissed(std::vector<ClientHit> hits, bool hasViolation, StressReport& report) const;
+    /// After stop(): names each fault of the plan that never took effect, and each pause or crash that did not play
+    /// out, in `faultsNotInjected` and in a note.
+    void reportMissed(std::vector<ClientHit> hits, const OracleCounts& oracle, StressReport& report) const;
 
 private:
     struct Active {
@@ -62,6 +62,8 @@ private:
     [[nodiscard]] QMap<int, qint64> firstHits(std::vector<ClientHit> hits) const;
     /// From the hit until the pause has ended, or another client has had the chance to take the expired lock.
     [[nodiscard]] qint64 timeToTestPause(int fault) const;
+    /// From the hit until a lock that never expires has been reported as an orphan.
+    [[nodiscard]] qint64 timeToTestCrash() const;
 
     const RunPlan& m_plan;
     FaultContext& m_context;

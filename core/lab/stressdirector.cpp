@@ -483,7 +483,7 @@ void StressDirector::report()
     m_report.servers = m_servers.facts();
     m_report.lanes.assign(m_lanes.spans().begin(), m_lanes.spans().end());
     m_report.scenes = m_lanes.scenes();
-    m_timeline->reportMissed(clientHits(), m_referee->counts().violations() > 0, m_report);
+    m_timeline->reportMissed(clientHits(), m_referee->counts(), m_report);
     if (m_isExtended)
         m_report.notes.append(StressText::tr("The run was extended, so that its faults could play out."));
     if (m_timeline->wasFiredByHand())

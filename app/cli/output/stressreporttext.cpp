@@ -88,7 +88,8 @@ QString loadExplanationLines(const StressReport& report)
         return QStringLiteral("  ") + unprovoked + u'\n';
 
     const bool hasCutHolds = report.verdict() == StressVerdict::NotTested && report.counters.cutHolds > 0;
-    if (report.verdict() != StressVerdict::Violated && !hasCutHolds)
+    const bool hasUntestedFault = report.verdict() == StressVerdict::Held && !report.faultsNotInjected.isEmpty();
+    if (report.verdict() != StressVerdict::Violated && !hasCutHolds && !hasUntestedFault)
         return {};
 
     QString text = QStringLiteral("  ") + loadSentence(report) + u'\n';

@@ -6,17 +6,11 @@
 
 namespace lockscope {
 
-namespace {
-
-/// How long after the loss of its holder a lock may still be taken: its lease, and once more for slow machines. A dead
-/// waiter of a fair queue holds it up longer.
 qint64 orphanLimit(const RunPlan& plan)
 {
     const qint64 queue = plan.strategy->facts().wake == WakeStyle::Named ? 2 * plan.ttlNs + 6 * second : 0;
     return plan.ttlNs + std::max(plan.ttlNs, second) + queue;
 }
-
-} // namespace
 
 Referee::Referee(const RunPlan& plan)
     : m_plan(plan)

@@ -39,6 +39,10 @@ struct KeptSection {
     SectionMode mode = SectionMode::Exclusive;
 };
 
+/// How long after the loss of its holder a lock may still be taken, in nanoseconds: its lease, and once more for slow
+/// machines. A dead waiter of a fair queue holds it up longer.
+[[nodiscard]] qint64 orphanLimit(const RunPlan& plan);
+
 /// Watches all sections of all threads as they happen and knows what must not. A section lies between the answer that
 /// granted the lock and the sending of its release, on one monotonic clock: what overlaps here did overlap. Guards a
 /// counter for each key that every exclusive section reads at its start and writes at its end. Any thread; a lock a

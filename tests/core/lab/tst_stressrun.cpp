@@ -53,6 +53,8 @@ private Q_SLOTS:
     void anUnfinishedPauseIsNoPass();
     void aRunWaitsForItsFaults_data();
     void aRunWaitsForItsFaults();
+    void aCrashIsWatchedUntilItsLockIsAnOrphan();
+    void anUnfinishedCrashIsNoPass();
     void anUnfinishedManualPauseIsNoPass();
     void fencingBlocksTheStaleWrites();
     void redlockSurvivesTheLossOfAMinority();
@@ -241,6 +243,30 @@ void StressRunTest::aRunWaitsForItsFaults()
     QVERIFY(report);
     QCOMPARE(report->faultsNotInjected.isEmpty(), isTested);
     QCOMPARE(!report->notes.filter(QStringLiteral("was extended")).isEmpty(), isTested);
+}
+
+void StressRunTest::aCrashIsWatchedUntilItsLockIsAnOrphan()
+{
+    StressConfig config = with(baseConfig(), { "crash-client:at=0,for=10ms" });
+    config.strategy = "unsafe-no-ttl";
+    config.ttl = Milliseconds(1500);
+    config.duration = Milliseconds(100);
+    config.waitsForFaults = true;
+
+    const auto report = run(config);
+    QVERIFY(report);
+    QCOMPARE(report->oracle.stuckOrphans, 1U);
+}
+
+void StressRunTest::anUnfinishedCrashIsNoPass()
+{
+    StressConfig config = with(baseConfig(), { "crash-client:at=0" });
+    config.ttl = std::chrono::minutes(10);
+
+    const auto report = runUntil(config, [](const StressProgress& progress) { return progress.counters.crashes > 0; });
+    QVERIFY(report);
+    QCOMPARE(report->faultsNotInjected.size(), 1);
+    QVERIFY(!report->notes.filter(QStringLiteral("could still expire")).isEmpty());
 }
 
 void StressRunTest::anUnfinishedManualPauseIsNoPass()

@@ -244,10 +244,11 @@ void CliStressTest::onlyARunWithoutALimitIsExtended()
 {
     const QString command = u"stress --no-checks --clients 1 --timeout 60000 --expect held --fault "_s;
     const CliResult extended = run(command + u"pause-client:at=10500ms,for=10ms");
-    QVERIFY2(extended.status == 0 && extended.out.contains("was extended"), extended.out.constData());
+    QVERIFY2(extended.status == 0 && extended.err.contains("was extended"), extended.err.constData());
 
     const CliResult limited = run(command + u"pause-client:at=1m --duration 100ms");
-    QVERIFY2(limited.status == 1 && !limited.out.contains("was extended"), limited.out.constData());
+    QVERIFY2(limited.status == 1 && !limited.err.contains("was extended"), limited.err.constData());
+    QVERIFY2(limited.out.contains("faults were not tested"), limited.out.constData());
 }
 
 void CliStressTest::ctrlCStopsAndStillReports()
