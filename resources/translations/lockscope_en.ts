@@ -1340,6 +1340,13 @@
             <numerusform>%Ln locks have a new holder and are skipped</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln lock</numerusform>
+            <numerusform>%Ln locks</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseListModel</name>

@@ -10969,8 +10969,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>演示</translation>
     </message>
     <message>
-        <source>This is a demo with simulated clients: click Show beside the deadlock, or search for monthly-report.</source>
-        <translation>这是带有模拟客户端的演示：请点击死锁旁的“显示”，或搜索 monthly-report。</translation>
+        <source>This demo has simulated clients. Click Show beside a problem, or search for monthly-report.</source>
+        <translation>此演示使用模拟客户端。请点击问题旁的“显示”，或搜索 monthly-report。</translation>
     </message>
 </context>
 <context>
@@ -11378,10 +11378,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>其他或未知客户端的持有次数：%1。</translation>
     </message>
     <message>
-        <source>%1 has a slow connection (port %2): %3 of its holds took %4 instead of %5.</source>
-        <translation>%1 有一个较慢的连接（端口 %2）：其 %3 次持有耗时 %4，而通常为 %5。</translation>
-    </message>
-    <message>
         <source>%1 has far more slow holds than the other clients: %2 of its %3 holds took %4 instead of %5.</source>
         <translation>%1 的慢持有远多于其他客户端：其 %3 次持有中有 %2 次耗时 %4，而通常为 %5。</translation>
     </message>
@@ -11462,6 +11458,14 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Some waiters cannot be told apart, so they may have waited far longer, or given up. Of all attempts, %1% were refused.</source>
         <translation>部分等待者无法区分，因此它们可能等待了更久，或已经放弃。所有尝试中有 %1% 被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock far longer on one connection (port %2): %3 of its holds took %4 instead of %5.</source>
+        <translation>%1 在一个连接（端口 %2）上持有锁的时间长得多：其中 %3 次持有用时 %4，而不是 %5。</translation>
+    </message>
+    <message>
+        <source>%1 is often free while clients wait, for %2% of the trace, because they sleep between their attempts.</source>
+        <translation>客户端等待时 %1 经常处于空闲状态（占追踪时间的 %2%），因为客户端在两次尝试之间休眠。</translation>
     </message>
 </context>
 <context>
@@ -16618,10 +16622,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>此用户缺少所需的权限：%1（如需授予，请运行 ACL SETUSER %2 %3）</translation>
     </message>
     <message>
-        <source>The lock was acquired by %2 after %1</source>
-        <translation>该锁在 %1后被 %2 获取</translation>
-    </message>
-    <message>
         <source>The holder&apos;s thread also holds these locks, which are not selected: %1. If they are parts of the same multi-lock, select them too, or the waiters stay blocked.</source>
         <translation>持有者的线程还持有以下未被选中的锁：%1。如果它们属于同一个联锁，请一并选中，否则等待者会一直阻塞。</translation>
     </message>
@@ -16661,6 +16661,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the holder keeps the lock until the new TTL elapses</source>
         <translation>持有者继续持有锁，直到新的 TTL 到期</translation>
+    </message>
+    <message>
+        <source>The lock was acquired by %2 after %1.</source>
+        <translation>%1 后，%2 获取了该锁。</translation>
     </message>
 </context>
 <context>
@@ -17083,10 +17087,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The alert “%1” was resolved.</source>
         <translation>告警“%1”已解除。</translation>
-    </message>
-    <message>
-        <source>The alert “%1” could no longer be evaluated.</source>
-        <translation>告警“%1”已无法评估。</translation>
     </message>
     <message numerus="yes">
         <source>The alert “%1” fired for %Ln locks.</source>
@@ -18386,8 +18386,8 @@ To declare what is normal for some keys, add lines like these to
         <translation>您</translation>
     </message>
     <message>
-        <source>refused</source>
-        <translation>被拒绝</translation>
+        <source>0 seen</source>
+        <translation>未见等待者</translation>
     </message>
 </context>
 <context>
@@ -20399,6 +20399,10 @@ To declare what is normal for some keys, add lines like these to
         <comment>a lock and sentences about it</comment>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>The finding about %1 no longer applies.</source>
+        <translation>关于 %1 的发现已不再适用。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ProblemControl</name>
@@ -21540,6 +21544,12 @@ To declare what is normal for some keys, add lines like these to
         <source>Force-release %1?</source>
         <translation>要强制释放 %1 吗？</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln locks</source>
+        <translation>
+            <numerusform>%Ln 个锁</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ReleaseList</name>
@@ -22241,14 +22251,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>原因</translation>
     </message>
     <message>
-        <source>Key:</source>
-        <translation>键：</translation>
-    </message>
-    <message>
-        <source>Server:</source>
-        <translation>服务器：</translation>
-    </message>
-    <message>
         <source>&amp;Reason (required):</source>
         <translation>原因（必填）(&amp;R)：</translation>
     </message>
@@ -22259,10 +22261,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Released:</source>
-        <translation>释放于：</translation>
     </message>
     <message>
         <source>The server is not responding. Retrying…</source>
@@ -22279,10 +22277,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>for example: the worker was still running</source>
         <translation>例如：工作进程仍在运行</translation>
-    </message>
-    <message>
-        <source>Fingerprint:</source>
-        <translation>指纹：</translation>
     </message>
     <message>
         <source>Restores the lock with its previous value and remaining TTL, unless another client has acquired the lock. The original holder is not notified and may no longer be running.</source>
@@ -22303,6 +22297,22 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Restore &amp;although the lock has had another holder</source>
         <translation>即使该锁有过其他持有者也恢复(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>指纹</translation>
+    </message>
+    <message>
+        <source>Released</source>
+        <translation>已释放</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
     </message>
 </context>
 <context>
@@ -24885,6 +24895,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>expired after %1 shortened the TTL</source>
         <translation>%1 缩短 TTL 后过期</translation>
+    </message>
+    <message>
+        <source>%1, from %2 to %3.</source>
+        <translation>%1，%2 至 %3。</translation>
     </message>
 </context>
 <context>
@@ -27720,6 +27734,18 @@ To declare what is normal for some keys, add lines like these to
         <source>The run was extended, so that its faults could play out.</source>
         <translation>运行已延长，以便其故障完整生效。</translation>
     </message>
+    <message>
+        <source>The fault %1 was not tested, because the run ended while the crashed client&apos;s lock could still expire. Use a longer run or a shorter TTL.</source>
+        <translation>故障 %1 未经测试，因为运行结束时，已崩溃客户端的锁仍可能过期。请延长运行时间或缩短 TTL。</translation>
+    </message>
+    <message>
+        <source>The last run did not reach the lock.</source>
+        <translation>最后一次运行没有执行到该锁。</translation>
+    </message>
+    <message>
+        <source>A crash left %1 without a TTL, and the next run was still waiting for it when the lab ended that run. Set the key and its TTL in one command. If the program replaces such a lock later, test it with a shorter TTL.</source>
+        <translation>崩溃使 %1 没有 TTL，下一次运行在被结束时仍在等待该锁。请用一条命令同时设置键及其 TTL。如果程序稍后会替换这样的锁，请用更短的 TTL 测试。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>
@@ -29247,6 +29273,10 @@ To declare what is normal for some keys, add lines like these to
         <source>Locks that block nobody: %1. Use --verbose to show them.</source>
         <translation>未阻塞任何客户端的锁：%1。使用 --verbose 可显示这些锁。</translation>
     </message>
+    <message>
+        <source>%1 acquired %2 without a TTL and set the TTL with a second command. The token is the lock&apos;s deadline, so other clients can probably take over after a crash.</source>
+        <translation>%1 获取 %2 时没有设置 TTL，而是用第二条命令设置。令牌就是锁的截止时间，因此崩溃后其他客户端很可能可以接管。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>
@@ -29287,16 +29317,16 @@ To declare what is normal for some keys, add lines like these to
         <translation>跳过负载检查并运行 MONITOR</translation>
     </message>
     <message>
-        <source>Tracing: %1 of %2 s</source>
-        <translation>正在追踪：%1 / %2 秒</translation>
-    </message>
-    <message>
         <source>Running a trace now is risky.</source>
         <translation>现在运行追踪存在风险。</translation>
     </message>
     <message>
         <source>Checking the load…</source>
         <translation>正在检查负载…</translation>
+    </message>
+    <message>
+        <source>Tracing, %1 of %2 s</source>
+        <translation>正在追踪，%1/%2 秒</translation>
     </message>
 </context>
 <context>
