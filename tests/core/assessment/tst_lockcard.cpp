@@ -11,6 +11,7 @@
 #include "support/replay/replay.h"
 #include "table/lockcolumn.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace lockscope;
@@ -58,10 +59,12 @@ ReleaseImpact readOfIdleLock()
     return impact;
 }
 
+/// The steps of a hold are a table of commands, and have their own limit.
 qsizetype wordsBesideCommands(const QString& report)
 {
+    static const QRegularExpression command(uR"(^ *(lockscope-cli |(Hold +)?(\+\d|before  )))"_s);
     QStringList lines = report.split(u'\n');
-    lines.removeIf([](const QString& line) { return line.trimmed().startsWith(u"lockscope-cli "); });
+    lines.removeIf([](const QString& line) { return line.contains(command); });
     return lines.join(u' ').simplified().split(u' ').size();
 }
 

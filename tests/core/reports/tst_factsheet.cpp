@@ -15,6 +15,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -322,7 +323,10 @@ void FactSheetTest::aBriefReportSaysEachThingOnce()
     QFETCH(QByteArray, lines);
     QFETCH(int, mostWords);
     const QString text = sheetTerminalText(diagnosedWithFacts(lines, true));
-    const qsizetype words = QString(text).replace(standardFamilyFile(), u"FILE"_s).simplified().split(u' ').size();
+
+    // The steps of a hold are a table, and have their own limit.
+    const QString prose = QString(text).remove(QRegularExpression(uR"(\n +(Hold +)?(\+\d|before  ).*)"_s));
+    const qsizetype words = QString(prose).replace(standardFamilyFile(), u"FILE"_s).simplified().split(u' ').size();
     QVERIFY2(words <= mostWords, qPrintable(u"%1 words:\n%2"_s.arg(words).arg(text)));
 }
 
