@@ -181,7 +181,7 @@ void checkRepetitions(DiagnosedScenario& run)
             { "a sentence is stated twice", pattern(R"(\s([A-Z][a-z]* [a-z][^.\n]{20,}\.)\s.*\1)") },
         };
     }();
-    static const QRegularExpression entryStart(QStringLiteral(R"(\n(?=\d+\. ))"));
+    static const QRegularExpression entryStart(QStringLiteral(R"(\n(?=\d+\. |Waits for ))"));
 
     const Incident incident { .diagnosis = run.report, .server = {}, .target = {}, .facts = run.facts };
     for (const QStringList entries = incidentToText(incident, false, 0, TextReader::Person).split(entryStart);
