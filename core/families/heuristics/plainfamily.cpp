@@ -5,9 +5,11 @@
 #include "families/model/releasescripts.h"
 #include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
+#include "families/secretvalue.h"
 #include "locks/fencing.h"
 #include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
+#include "locks/names/resourcename.h"
 
 #include <QCoreApplication>
 
@@ -45,6 +47,12 @@ Recognition weighExplicit(const StringEvidence& seen, const Recognition& own)
     if (seen.value.kind == ValueKind::Random && nameSenseOf(seen.sample.key).ofSecret)
         return doubted(0.3F, namedByOperator, nameIsOfSecret);
     return named;
+}
+
+bool namesCacheTag(const QByteArray& key)
+{
+    return std::ranges::any_of(
+        resourceNameOf(key).words, [](const QByteArray& word) { return wordLists().cacheTags.contains(word); });
 }
 
 } // namespace
@@ -86,7 +94,11 @@ bool mayNameUsedLock(QByteArrayView key)
     const bool isDataClear = !name.ofData || (isOfWork && name.dataIsResource);
     const bool isSecretClear = !name.ofSecret || (isLastWordWork && name.dataIsResource);
     const bool isMeasureClear = !name.ofMeasure || (isOfWork && name.measureIsResource);
-    return isDataClear && isSecretClear && isMeasureClear && (isOfWork || (!name.ofOutcome && !name.ofListing));
+    if (!isDataClear || !isSecretClear || !isMeasureClear || (!isOfWork && (name.ofOutcome || name.ofListing)))
+        return false;
+
+    const QByteArray text = key.toByteArray();
+    return (isLastWordWork || !namesCredential(text)) && (isOfWork || !namesCacheTag(text));
 }
 
 bool mayBeUsedLock(const KeySample& sample)

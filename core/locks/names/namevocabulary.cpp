@@ -34,6 +34,7 @@ constexpr auto topicsByName = std::to_array<std::pair<QByteArrayView, WordTopic>
 });
 
 constexpr auto wordListsByName = std::to_array<std::pair<QByteArrayView, WordList WordLists::*>>({
+    { "cache-tags", &WordLists::cacheTags },
     { "lock-compounds", &WordLists::lockCompounds },
     { "lock-derivatives", &WordLists::lockDerivatives },
     { "lock-abbreviations", &WordLists::lockAbbreviations },

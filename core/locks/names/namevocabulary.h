@@ -66,6 +66,7 @@ private:
 };
 
 struct WordLists {
+    WordList cacheTags;
     WordList lockCompounds;
     WordList lockDerivatives;
     WordList lockAbbreviations;

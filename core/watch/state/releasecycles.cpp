@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/releasecycles.h"
 
+#include "families/model/bytetests.h"
+#include "locks/names/keypattern.h"
+#include "locks/names/namewords.h"
 #include "watch/state/similarkeys.h"
 
 #include <algorithm>
@@ -11,6 +14,19 @@ namespace lockscope {
 namespace {
 
 constexpr qsizetype mostCycledKeys = 20'000;
+
+/// Whether the key could be a login code or a one-time link, whatever the application calls it.
+bool mayBeRedeemable(QByteArrayView key, SteadyTime deadline)
+{
+    if (deadline == noDeadline)
+        return false;
+
+    const NameSense name = nameSenseOf(key);
+    return !(name.ofOperation || name.ofActivity || name.ofWork || name.ofSchedule || name.endsInLock);
+}
+
+/// `recovery:7`, `recovery:ann@example.com`
+bool endsInIdentifier(QByteArrayView key) { return jobPatternOf(key).endsWith('*') || lastPart(key).contains('@'); }
 
 } // namespace
 
@@ -46,7 +62,8 @@ void ReleaseCycles::makeRoom()
 void ReleaseCycles::noteToken(QByteArrayView key, QByteArrayView token, SteadyTime deadline)
 {
     const size_t form = SimilarKeys::formOf(key);
-    if (m_forms.value(form).isCrowded)
+    const bool isRedeemable = mayBeRedeemable(key, deadline);
+    if (m_forms.value(form).isCrowded || (isRedeemable && endsInIdentifier(key)))
         return forget(key);
     if (m_keys.size() >= mostCycledKeys)
         makeRoom();
@@ -56,6 +73,9 @@ void ReleaseCycles::noteToken(QByteArrayView key, QByteArrayView token, SteadyTi
     const int writes = std::exchange(known.writes, 0);
     known.form = form;
     known.deadline = deadline;
+    // The TTL can follow the value in a command of its own.
+    if (isRedeemable)
+        known.cyclesDueAt = std::min(known.cyclesDueAt, deadline);
     if (known.exists && known.tokens.front() == hash)
         return;
 
@@ -64,6 +84,8 @@ void ReleaseCycles::noteToken(QByteArrayView key, QByteArrayView token, SteadyTi
     const bool isRepeated = std::ranges::find(known.tokens, hash) != known.tokens.end();
     if (isOverwritten || isRepeated)
         known.cycles = 0;
+    if (known.cycles == 0)
+        known.cyclesDueAt = isRedeemable ? deadline : noDeadline;
 
     std::shift_right(known.tokens.begin(), known.tokens.end(), 1);
     known.tokens.front() = hash;
@@ -77,9 +99,10 @@ bool ReleaseCycles::noteEnd(QByteArrayView key, bool mayBeRelease, SteadyTime no
         return false;
 
     const bool isReleased = mayBeRelease && now < known->deadline;
-    known->cycles = isReleased ? known->cycles + 1 : 0;
+    known->cycles = isReleased && now < known->cyclesDueAt ? known->cycles + 1 : 0;
     setExists(*known, false);
-    if (known->cycles < leastCycles || m_forms.value(known->form).isCrowded)
+    const int needed = known->cyclesDueAt == noDeadline ? leastCycles : leastRapidCycles;
+    if (known->cycles < needed || m_forms.value(known->form).isCrowded)
         return false;
 
     known->cycles = 0;

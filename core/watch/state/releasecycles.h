@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "locks/lockrecord.h"
 #include "watch/listening/keyevent.h"
 
 #include <QByteArrayView>
@@ -13,11 +14,16 @@ namespace lockscope {
 
 /// Finds the possible locks that behave as locks do: one key is created and deleted again and again, each time with a
 /// new token. A one-time link has a new key each time, a cache entry is overwritten, expires or gets its old value
-/// back, and sessions exist in large numbers. Memory use is bounded. No I/O; one thread.
+/// back, and sessions exist in large numbers. A code that a person requests and redeems is created and deleted like a
+/// lock, but it always expires, belongs to one user, and is requested only a few times. Memory use is bounded. No I/O;
+/// one thread.
 class ReleaseCycles {
 public:
     /// Consecutive holds that were read and then deleted, after which a key counts as a lock.
     static constexpr int leastCycles = 3;
+    /// The same for a key that has a TTL and no word for work in its name. These holds must fit into the TTL of the
+    /// first: nobody redeems so many codes within the lifetime of one.
+    static constexpr int leastRapidCycles = 8;
 
     /// Records a read of a possible lock with a generated token. `deadline` is noDeadline without a TTL.
     void noteToken(QByteArrayView key, QByteArrayView token, SteadyTime deadline);
@@ -38,6 +44,7 @@ private:
         size_t form = 0;
         std::array<size_t, leastCycles> tokens {}; ///< hashes, the latest first
         SteadyTime deadline {};
+        SteadyTime cyclesDueAt = noDeadline; ///< noDeadline if leastCycles suffice, however long they take
         int cycles = 0;
         int writes = 0; ///< announced since the latest read
         bool exists = false;

@@ -100,13 +100,14 @@ void TokenContentsTest::aRecordNamesItsStart_data()
     for (const char* fields : { R"("createdAt":1700000000000)", R"("created_at":1700000000)",
              R"("ACQUIRED_AT":"1700000000")", R"("lockedat":1699999999.9999)", R"("StartTime":"2023-11-14T22:13:20Z")",
              R"("held-since":"2023-11-14 23:13:20+01:00")", R"("acquireTimeMs":1700000000000,"renewTime":1700000500)",
-             R"("startedAt":1690000000,"acquiredAt":1700000000)" })
+             R"("startedAt":1690000000,"acquiredAt":1700000000)", R"("lockTime":1700000000000)" })
         QTest::newRow(fields) << qint64(600'000);
 
     for (const char* fields : { R"("expiresAt":1700000000)", R"("locked_until":1700000000)",
              R"("renewedAt":1700000000)", R"("updated_at":1700000000)", R"("timestamp":1700000000)",
              R"("processStartedAt":1700000000)", R"("lastAcquired":1700000000)", R"("createdBy":1700000000)",
-             R"("createdAt":1700009000)", R"("createdAt":"2023-11-14T12:13:20")", R"("started":true)" })
+             R"("createdAt":1700009000)", R"("createdAt":"2023-11-14T12:13:20")", R"("started":true)",
+             R"("lockTime":30000)", R"("unlockTime":1700000000)" })
         QTest::newRow(fields) << qint64(-1);
 }
 

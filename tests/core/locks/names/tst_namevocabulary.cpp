@@ -59,11 +59,12 @@ void NameVocabularyTest::leadersAreNamedByWholeWords()
 void NameVocabularyTest::everyWordOfTheFileIsRead()
 {
     const WordLists& all = wordLists();
-    const std::array lists { &all.lockCompounds, &all.lockDerivatives, &all.lockAbbreviations, &all.otherLockEndings,
-        &all.otherLockBeginnings, &all.foreignWords, &all.foreignParts, &all.leaderParts, &all.auxiliaryPrefixes,
-        &all.auxiliaryParts, &all.auxiliarySuffixes, &all.holderFields, &all.lockFields, &all.contextFields,
-        &all.startFields, &all.startQualifiers, &all.otherFields, &all.envelopeFields, &all.offValues, &all.markValues,
-        &all.stateValues, &all.inUseValues, &all.busyValues, &all.modeValues, &all.lockClasses, &all.workerParts };
+    const std::array lists { &all.cacheTags, &all.lockCompounds, &all.lockDerivatives, &all.lockAbbreviations,
+        &all.otherLockEndings, &all.otherLockBeginnings, &all.foreignWords, &all.foreignParts, &all.leaderParts,
+        &all.auxiliaryPrefixes, &all.auxiliaryParts, &all.auxiliarySuffixes, &all.holderFields, &all.lockFields,
+        &all.contextFields, &all.startFields, &all.startQualifiers, &all.otherFields, &all.envelopeFields,
+        &all.offValues, &all.markValues, &all.stateValues, &all.inUseValues, &all.busyValues, &all.modeValues,
+        &all.lockClasses, &all.workerParts };
     qsizetype unaccounted = 0;
     for (const WordList* list : lists) {
         QVERIFY(!list->words().empty());

@@ -128,6 +128,8 @@ private Q_SLOTS:
     void namesOfDataNeverQualify();
     void cacheEntriesNeverQualify();
     void oneTimeKeysNeverQualify();
+    void aKeyOfOneUserThatExpiresNeverQualifies();
+    void anExpiringKeyNeedsMoreHoldsThanAPersonMakes();
     void manySimilarKeysAreData();
     void dataUnderTheNameEndsThePromotion();
     void aSingleScanListsTheKeyButDoesNotSelectIt();
@@ -141,7 +143,8 @@ void ReleaseCyclesTest::aKeyThatComesAndGoesIsALock()
         for (const bool showsPossible : { false, true }) {
             for (const qint64 ttlMs : { qint64(-1), hourMs }) {
                 CycleWatch watch({ .possible = showsPossible }, mode);
-                watch.cycle(invoices, ReleaseCycles::leastCycles - 1, ttlMs);
+                const int needed = ttlMs < 0 ? ReleaseCycles::leastCycles : ReleaseCycles::leastRapidCycles;
+                watch.cycle(invoices, needed - 1, ttlMs);
                 QVERIFY(!watch.listsNextHold(invoices, ttlMs));
 
                 watch.remove(invoices);
@@ -161,8 +164,9 @@ void ReleaseCyclesTest::laterHoldsAreCounted()
 void ReleaseCyclesTest::namesOfDataNeverQualify_data()
 {
     QTest::addColumn<qint64>("ttlMs");
-    for (const char* key : { "session:7", ":1:login-code:ann", "otp:4711", "magic-link:ann", "password_reset:7",
-             "cache:front", "catalog_version", "user:7", "csrf:7", "worker:7:heartbeat", "invite:team-3" }) {
+    for (const char* key :
+        { "session:7", ":1:login-code:ann", "otp:4711", "magic-link:ann", "password_reset:7", "cache:front",
+            "catalog_version", "user:7", "csrf:7", "worker:7:heartbeat", "invite:team-3", "2fa:ann", "tag:products" }) {
         QTest::addRow("%s without a TTL", key) << qint64(-1);
         QTest::addRow("%s with a TTL", key) << hourMs;
     }
@@ -216,16 +220,48 @@ void ReleaseCyclesTest::oneTimeKeysNeverQualify()
     QVERIFY(watch.listsNextHold(invoices));
 }
 
+void ReleaseCyclesTest::aKeyOfOneUserThatExpiresNeverQualifies()
+{
+    CycleWatch watch;
+    for (const char* key : { "pwreset:7", "unlock_account:7", "download_7", "recovery:ann@example.com" }) {
+        watch.cycle(key, 20, hourMs);
+        QVERIFY2(!watch.listsNextHold(key, hourMs), key);
+    }
+
+    watch.cycle(":1:send-invoices-7", ReleaseCycles::leastCycles);
+    QVERIFY(watch.listsNextHold(":1:send-invoices-7"));
+}
+
+void ReleaseCyclesTest::anExpiringKeyNeedsMoreHoldsThanAPersonMakes()
+{
+    CycleWatch watch;
+    for (int day = 0; day < 10; ++day) {
+        watch.cycle("recovery:ann", 4, hourMs);
+        watch.clock().advance(24h);
+    }
+    QVERIFY(!watch.listsNextHold("recovery:ann", hourMs));
+
+    // SET, and then EXPIRE.
+    for (int i = 0; i < 4; ++i) {
+        watch.write("recovery:bob", cycleToken(-i));
+        watch.write("recovery:bob", cycleToken(-i), hourMs);
+        watch.remove("recovery:bob");
+    }
+    QVERIFY(!watch.listsNextHold("recovery:bob", hourMs));
+}
+
 void ReleaseCyclesTest::manySimilarKeysAreData()
 {
     CycleWatch watch;
-    watch.cycle("s:1", ReleaseCycles::leastCycles, hourMs);
+    watch.cycle("s:1", ReleaseCycles::leastCycles);
+    QVERIFY(watch.listsNextHold("s:1"));
+    watch.remove("s:1");
     for (int i = 100; i < 140; ++i)
-        watch.write("s:" + QByteArray::number(i), cycleToken(-i), hourMs);
+        watch.write("s:" + QByteArray::number(i), cycleToken(-i));
 
-    watch.cycle("s:2", 10, hourMs);
-    QVERIFY(!watch.listsNextHold("s:1", hourMs));
-    QVERIFY(!watch.listsNextHold("s:2", hourMs));
+    watch.cycle("s:2", 10);
+    QVERIFY(!watch.listsNextHold("s:1"));
+    QVERIFY(!watch.listsNextHold("s:2"));
 }
 
 void ReleaseCyclesTest::dataUnderTheNameEndsThePromotion()
