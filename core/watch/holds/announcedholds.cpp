@@ -281,7 +281,7 @@ FamilyId AnnouncedHolds::familyOfName(QByteArrayView key) const { return findNam
 void AnnouncedHolds::noteSeenEnd(QByteArrayView key, SteadyTime::duration held, SteadyTime end)
 {
     SeenEnds& seen = nameOf(key).seen;
-    seen = { std::max(seen.longestHold, held), end };
+    seen = { std::min(seen.shortestHold, held), std::max(seen.longestHold, held), end };
 }
 
 } // namespace lockscope

@@ -32,6 +32,7 @@ struct HoldTiming {
 
 /// The holds of one key whose end a read has proven.
 struct SeenEnds {
+    SteadyTime::duration shortestHold = SteadyTime::duration::max();
     SteadyTime::duration longestHold {};
     SteadyTime latest = unknownTime; ///< unknown if there was none
 };

@@ -27,13 +27,16 @@ constexpr int exactExpiryFactor = 20;
 constexpr quint32 mostMistakenRenewals = 2;
 
 /// A handover is inferred only after a hold of at most this many times the longest one whose end was seen.
-constexpr int longestInferredHoldFactor = 4;
+/// The same factor separates a hold from the writes of an acquisition.
+constexpr int inferredHoldFactor = 4;
 
 /// What the timing of the writes to a key suggests.
 struct TouchTiming {
     bool areHandovers = false; ///< releases that were each followed at once by an acquisition
     bool isEarly = false; ///< the first one came too early for a watchdog, which lets a third of the lease pass
-    SteadyTime::duration longestHold {}; ///< if they are handovers
+    bool isBurst = false; ///< several writes in quick succession after a pause
+    SteadyTime::duration shortestHold = SteadyTime::duration::max(); ///< if they are handovers
+    SteadyTime::duration longestHold {};
 };
 
 /// Renewals are evenly spaced, whereas handovers come in pairs.
@@ -44,25 +47,34 @@ TouchTiming touchTimingOf(std::span<const SteadyTime> touches, SteadyTime heldSi
     };
 
     TouchTiming timing { .areHandovers = touches.size() % 2 == 0,
-        .isEarly = isBeforeRenewal(touches.front() - heldSince) };
+        .isEarly = isBeforeRenewal(touches.front() - heldSince),
+        .isBurst = 2 * (touches.back() - touches.front()) < touches.front() - heldSince };
     for (size_t i = 0; timing.areHandovers && i < touches.size(); i += 2) {
         const auto held = touches[i] - std::exchange(heldSince, touches[i + 1]);
         const auto free = touches[i + 1] - touches[i];
         timing.areHandovers = 2 * free < held && isBeforeRenewal(held);
+        timing.shortestHold = std::min(timing.shortestHold, held);
         timing.longestHold = std::max(timing.longestHold, held);
     }
     return timing;
+}
+
+/// SETNX is followed at once by the EXPIRE of the winner and those of the refused clients. Two of these writes look
+/// like a hold, but like a far shorter one than the key is known to have.
+bool mayBePartOfAcquisition(SteadyTime::duration held, const SeenEnds& seen)
+{
+    return seen.latest != unknownTime && held <= socketSkew && inferredHoldFactor * held < seen.shortestHold;
 }
 
 /// Clients that send EXPIRE after a refused SETNX also write in pairs, so the timing alone proves no handover. The key
 /// must have been seen to end similar holds, and within one lease, or such clients could hide a dead holder forever.
 bool supportsHandovers(const SeenEnds& seen, const TouchTiming& timing, const LockRecord& record, SteadyTime now)
 {
-    if (seen.latest == unknownTime)
+    if (seen.latest == unknownTime || mayBePartOfAcquisition(timing.shortestHold, seen))
         return false;
 
     const bool isRecent = !record.hasDeadline() || now - seen.latest <= Milliseconds(record.lease);
-    return isRecent && timing.longestHold <= longestInferredHoldFactor * seen.longestHold;
+    return isRecent && timing.longestHold <= inferredHoldFactor * seen.longestHold;
 }
 
 } // namespace
@@ -231,10 +243,21 @@ SameToken HoldEndings::judgeTouches(const LockStore::Slot& slot) const
         return SameToken::Handover;
 
     // Evenly spaced writes are renewals, unless the key is known to be released and a renewal was not due.
-    const bool mayBeHandover = timing.areHandovers || (!isOvertaken && timing.isEarly && seen.latest != unknownTime);
+    const bool mayBeHandover
+        = timing.areHandovers || (!isOvertaken && timing.isEarly && (timing.isBurst || seen.latest != unknownTime));
 
     // The next holder would have generated another token.
     return mayBeHandover && !valueSenseOf(record.token).isGenerated() ? SameToken::Unknown : SameToken::SameHold;
+}
+
+quint64 HoldEndings::removeUnproven(std::vector<UnreadHold>& holds, QByteArrayView key, QByteArrayView token) const
+{
+    if (holds.empty() || valueSenseOf(token).isGenerated())
+        return 0;
+
+    return std::erase_if(holds, [seen = m_announced.seenEndsOf(key)](const UnreadHold& hold) {
+        return hold.verb == KeyVerb::Ignored && mayBePartOfAcquisition(hold.until - hold.from, seen);
+    });
 }
 
 void HoldEndings::noteSeenEnd(const LockRecord& record, SteadyTime end)

@@ -40,6 +40,9 @@ public:
     /// The reading has the token of the hold in `slot`. This is the one place that decides whether the hold continues.
     [[nodiscard]] SameToken judgeSameToken(
         const LockStore::Slot& slot, const KeyReading& reading, const ChangeHints& hints) const;
+    /// Removes the unread holds that may instead be the writes around one acquisition of `token`. Returns their number.
+    [[nodiscard]] quint64 removeUnproven(
+        std::vector<UnreadHold>& holds, QByteArrayView key, QByteArrayView token) const;
     /// A read has shown that the hold ended at `end`: its key was absent, or had another value.
     void noteSeenEnd(const LockRecord& record, SteadyTime end);
     /// The known holder was read again. Returns how many earlier holds can no longer be reported.

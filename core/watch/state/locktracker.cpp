@@ -450,8 +450,10 @@ void LockTracker::insert(const LockLook& look)
 
     // The touches of a lock that may have existed before can all be renewals.
     const bool countsTouches = isNew && look.reading.sample.type == KeyType::String;
-    m_events.addUnread(m_place, look.reading.sample.key, look.match.id,
-        m_endings.announced().takeBeforeHolder(look.reading.sample.key, countsTouches));
+    const KeySample& sample = look.reading.sample;
+    std::vector<UnreadHold> unread = m_endings.announced().takeBeforeHolder(sample.key, countsTouches);
+    m_watched.events->noteMissed(2 * m_endings.removeUnproven(unread, sample.key, sample.value));
+    m_events.addUnread(m_place, sample.key, look.match.id, unread);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;

@@ -142,6 +142,8 @@ private Q_SLOTS:
     void unprovenHandoversMakeTheCountsMinimums();
     void refusedAttemptsAreNoHandovers();
     void refusedAttemptsDoNotHideAHoldForever();
+    void theWritesOfOneAcquisitionAreOneHold();
+    void aBurstOfWritesLeavesTheAgeUnproven();
     void renewalsAreNoHandovers();
     void aLongBurstKeepsItsCount();
     void pollingIsNeverExact();
@@ -271,6 +273,29 @@ void HoldTimesTest::refusedAttemptsDoNotHideAHoldForever()
     DelayedWatch watch(ListenMode::Tracking, 30);
     watch.run(writes, 20'000);
     QVERIFY(watch.provenAgeMs() >= 14'000);
+}
+
+// The winner's SETNX is followed by its own EXPIRE and that of a refused worker.
+void HoldTimesTest::theWritesOfOneAcquisitionAreOneHold()
+{
+    for (const int roundTripMs : { 2, 10 }) {
+        KeyWrites writes { { 0, "1" }, { 80, "" } };
+        for (int ms = 500; ms < 5000; ms += 500)
+            writes.insert({ { ms, "1" }, { ms + 4, "1" }, { ms + 5, "1" }, { ms + 80, "" } });
+
+        DelayedWatch watch(ListenMode::Tracking, roundTripMs);
+        watch.run(writes, 5000);
+        QCOMPARE(watch.endedHolds().count(u'+'), 10);
+    }
+}
+
+// DEL, SETNX and EXPIRE
+void HoldTimesTest::aBurstOfWritesLeavesTheAgeUnproven()
+{
+    DelayedWatch watch(ListenMode::Tracking, 30);
+    watch.run({ { 0, "1" }, { 500, "" }, { 501, "1" }, { 502, "1" } }, 1000);
+    QCOMPARE(watch.endedHolds(), QString());
+    QVERIFY(watch.areCountsMinimums());
 }
 
 // A release can depend on the age, which a mistaken handover would reset.
