@@ -3,8 +3,12 @@
 
 #include "assessment/thresholds.h"
 #include "base/async/workerpool.h"
+#include "base/errortext.h"
+#include "base/logging.h"
 #include "families/heuristics/plainfamily.h"
+#include "memory/tracedlockkeys.h"
 #include "recording/evidencefile.h"
+#include "watch/holds/usedlockkeys.h"
 #include "watch/watchengine.h"
 
 namespace lockscope {
@@ -74,6 +78,29 @@ void EvidenceKeeper::save()
     m_file->save(m_ledger.entries());
 }
 
+void EvidenceKeeper::saveLockKeysIn(const QString& file, const UsedLockKeys& promoted)
+{
+    m_lockKeysFile = file;
+    m_promoted = &promoted;
+}
+
+void EvidenceKeeper::saveLockKeys(const TraceReport& report)
+{
+    if (!m_maySave || m_lockKeysFile.isEmpty())
+        return;
+
+    QList<LockPlace> keys;
+    for (const TracedLock& lock : report.locks) {
+        // A trace recognizes every key that the watch lists, although a single scan might not.
+        const LockPlace place(lock.database, lock.key);
+        const bool needsMemory = !lock.isRecognised || m_promoted->contains(lock.key) || m_discovered.contains(place);
+        if (needsMemory && isUsedAsLockInTrace(lock))
+            keys += place;
+    }
+    if (const Status saved = keys.isEmpty() ? Status() : saveTracedLockKeys(m_lockKeysFile, keys); !saved)
+        qCWarning(logDeployment).noquote() << errorMessage(saved.error());
+}
+
 EvidenceLedger::Finder EvidenceKeeper::finder() const
 {
     return [this](const LockPlace& place) { return m_watch ? m_watch->find(place.first, place.second) : SharedLock(); };
@@ -138,6 +165,8 @@ void EvidenceKeeper::add(TraceReport& report)
     // The operator's next command may start before this process ends.
     if (report.isFinal && m_save.isActive())
         save();
+    if (report.isFinal)
+        saveLockKeys(report);
 }
 
 void EvidenceKeeper::applyNames(const HostNames& names)

@@ -13,6 +13,8 @@ namespace lockscope {
 class EvidenceFile;
 class WatchEngine;
 
+class UsedLockKeys;
+
 /// Whether the trace behind `hold` has found that this key keeps clients out. A pure function.
 [[nodiscard]] bool wasTracedAsBlocking(const LockPlace& place, const HoldEvidence& hold);
 
@@ -29,6 +31,9 @@ public:
     void setMaySave(bool maySave) { m_maySave = maySave; }
     /// Also reads these files from now on, in which other processes keep evidence about the same servers.
     void readAlso(const QStringList& files);
+    /// At the end of each trace, saves the keys that only their use shows to be locks. `promoted` are those that the
+    /// watch lists for that reason; it outlives this object.
+    void saveLockKeysIn(const QString& file, const UsedLockKeys& promoted);
     /// Also corrects the report by earlier evidence.
     void add(TraceReport& report);
     void applyNames(const HostNames& names);
@@ -59,6 +64,7 @@ private:
     [[nodiscard]] EvidenceLedger::Finder finder() const;
     void load();
     void save();
+    void saveLockKeys(const TraceReport& report);
     void onChanged();
 
     WatchEngine* const m_watch;
@@ -67,6 +73,8 @@ private:
     QMap<QString, std::shared_ptr<EvidenceFile>> m_otherFiles; // by path
     EvidenceLedger m_ledger;
     QSet<LockPlace> m_discovered;
+    QString m_lockKeysFile; // empty: none
+    const UsedLockKeys* m_promoted = nullptr; // set together with m_lockKeysFile
     QTimer m_review;
     SteppedWork m_reviewSteps;
     QTimer m_save;

@@ -29,6 +29,12 @@ struct TraceText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::Trace)
 };
 
+QString namingAdvice()
+{
+    return TraceText::tr("A lock may be unrecognized if neither its name nor its value suggests a lock. To name it, "
+                         "use trace --key KEY, or run families --mark KEY lock.");
+}
+
 constexpr int widestTracedKey = 120;
 
 QString tracedMsText(qint64 ms) { return durationText(Milliseconds(ms)); }
@@ -471,7 +477,7 @@ QString traceToText(const TraceReport& report, const ProblemReport& further, Tex
     if (report.locks.isEmpty() && !report.coverage.isComplete())
         text += u'\n' + TraceText::tr("The trace found no locks, but it may have missed some.") + u'\n';
     else if (report.locks.isEmpty() && further.problems.empty())
-        text += u'\n' + TraceText::tr("No locks were observed.") + u'\n';
+        text += u'\n' + TraceText::tr("No locks were observed.") + u'\n' + WordWrap(width).line({}, namingAdvice());
     for (const QString& note : report.notes)
         text += u'\n' + WordWrap(width).line({}, note);
     return text;

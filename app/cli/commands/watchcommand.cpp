@@ -401,8 +401,12 @@ void Watch::writeEvents(const LockDelta& delta)
         m_session.write(lines);
     if (delta.eventsDropped == 0)
         return;
+    // The output reports every loss. One lock can lose events all the time, so only a far larger loss is news.
+    const bool isNews = delta.eventsDropped > 10 * m_leftOut;
     m_leftOut += delta.eventsDropped;
     m_session.write(leftOutToJson(delta.eventsDropped, m_leftOut, SystemClock::instance()) + '\n');
+    if (!isNews)
+        return;
     m_session.note(
         Cli::tr("%1 events were dropped", nullptr, pluralCount(delta.eventsDropped)).arg(delta.eventsDropped));
 }

@@ -19,6 +19,7 @@
 #include "memory/othernames.h"
 #include "memory/presumedages.h"
 #include "memory/recordingplace.h"
+#include "memory/tracedlockkeys.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "problems/incidentproblems.h"
 #include "watch/holds/holdhistory.h"
@@ -154,6 +155,10 @@ LockMemory::LockMemory(WatchEngine* watch, const DeploymentOptions& options, con
     for (const FamilyId family : options.watch.families)
         m_places.selection.families.append(QString(FamilyRegistry::instance().name(family)).toUtf8());
     m_evidence.setMaySave(!m_hasWindow);
+    if (const QString file = tracedLockKeysFileOf(options.specs); !file.isEmpty()) {
+        loadTracedLockKeys(file, std::bind_front(&LockMemory::isWatchedDatabase, this), m_holds->lockKeys());
+        m_evidence.saveLockKeysIn(file, m_holds->lockKeys());
+    }
     m_ageSave.setSingleShot(true);
     connect(&m_ageSave, &QTimer::timeout, this, &LockMemory::saveAges);
     if (!watch)

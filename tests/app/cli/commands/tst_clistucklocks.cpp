@@ -33,7 +33,9 @@ class CliStuckLocksTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void laterCommandsKnowWhatARecorderHasSeen();
+    void laterCommandsKnowWhatATraceHasSeen();
     void aTraceRemovesTheDoubtOfARelease();
+    void repeatedLossesAreNotedOnce();
     void aNoteIsListedButNeedsPossible();
     void aRecordTellsItsAgeButAuthorizesNothing();
     void aPatternAdmitsWhatItSkips();
@@ -64,6 +66,49 @@ void CliStuckLocksTest::laterCommandsKnowWhatARecorderHasSeen()
     QCOMPARE(cli.run(stuckCommand("force-release --match :1:* --reason test --yes")).status, 1);
     QCOMPARE(cli.run(stuckCommand("force-release --filter invoices --reason test --yes")).status, 1);
     QCOMPARE(cli.ask({ "DBSIZE" }), "2");
+}
+
+void CliStuckLocksTest::laterCommandsKnowWhatATraceHasSeen()
+{
+    TraceFixture fixture(cliPath());
+    TracedApplication worker(fixture.server->port());
+    const CliResult trace = finishWhile(*fixture.startTrace(u"--force --duration 3s"_s), [&] {
+        const QByteArray token = freshToken();
+        worker.run({ "SET", "account:7", token, "NX", "EX", "3600" });
+        worker.run({ "EVAL", "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end", "1",
+            "account:7", token });
+        worker.run({ "SET", "recovery:7", token, "EX", "3600" });
+        worker.run({ "DEL", "recovery:7" });
+    });
+    QCOMPARE(trace.status, 0);
+
+    for (const char* key : { "account:7", "recovery:7" })
+        worker.run({ "SET", key, freshToken(), "EX", "3600" });
+    QVERIFY(listsKey(fixture.cli, u"account:7"_s));
+    QVERIFY(
+        !fixture.cli.run(stuckCommand("force-release account:7 --any-token --dry-run")).out.contains(doubtOfRelease));
+    QCOMPARE(fixture.cli.run(stuckCommand("force-release --match account:* --reason test --yes")).status, 1);
+}
+
+void CliStuckLocksTest::repeatedLossesAreNotedOnce()
+{
+    CliFixture cli(cliPath());
+    const auto watch = cli.startWithProgress(stuckCommand("watch --json --listen tracking"));
+    QVERIFY(CliFixture::waitUntilWatching(*watch));
+    cli.ask({ "SET", "lock:job", "1", "EX", "3600" });
+    QVERIFY(CliFixture::waitUntilWatching(*watch));
+
+    QByteArray events;
+    QVERIFY(QTest::qWaitFor(
+        [&] {
+            cli.ask({ "EXPIRE", "lock:job", "3600" });
+            cli.ask({ "EXPIRE", "lock:job", "3600" });
+            events += watch->readAllStandardOutput();
+            return events.count("left_out") >= 3;
+        },
+        30'000));
+    watch->terminate();
+    QVERIFY(CliFixture::finish(*watch).err.count("were dropped") <= 1);
 }
 
 void CliStuckLocksTest::aTraceRemovesTheDoubtOfARelease()
@@ -146,6 +191,9 @@ void CliStuckLocksTest::nothingSeenSaysHowToNameTheLock()
     QVERIFY2(report.contains("No lock activity was seen") && report.contains("unrecognized")
             && report.contains("--mark KEY lock"),
         report.constData());
+
+    const QByteArray trace = cli.run(stuckCommand("trace --yes --force --duration 1s")).out.simplified();
+    QVERIFY2(trace.contains("No locks were observed") && trace.contains("--mark KEY lock"), trace.constData());
 }
 
 QTEST_GUILESS_MAIN(CliStuckLocksTest)
