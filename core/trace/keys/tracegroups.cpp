@@ -50,7 +50,8 @@ TracedGroup& TraceGroups::addPast(qint32 database, const QByteArray& key, const 
     const QByteArray pattern = groupPatternOf(key);
     const PeriodSum waits = tally.waits();
     const bool isThrottle = waits.count > 0 && trace.usage().isThrottle(trace) && !hasLockLikeName(key);
-    m_contention.add({ database, key, pattern, !trace.mayBeShared(), isThrottle }, tally);
+    const bool isKept = trace.counts().releases == 0 && trace.counts().renewals + trace.counts().expiries > 0;
+    m_contention.add({ database, key, pattern, !trace.mayBeShared(), isThrottle, isKept }, tally);
 
     TracedGroup& group = groupOf(database, pattern);
     group.add(pastTotalsOf(trace, waits));
@@ -66,11 +67,6 @@ void TraceGroups::add(
     current.ongoing = std::ranges::count(trace.holds(), false, &TracedHold::isPlainWrite);
     current.unlistedHolds = std::max<qint64>(current.ongoing - (isListed ? 1 : 0), 0);
     addPast(database, key, trace, tally).add(current);
-}
-
-void TraceGroups::addEvicted(qint32 database, const QByteArray& key, KeyTrace& trace, qint64 nowUs)
-{
-    addPast(database, key, trace, trace.takeTally(nowUs));
 }
 
 void TraceGroups::merge(const TraceGroups& other, bool hasSameLocks, qint64 clockOffsetMs)
