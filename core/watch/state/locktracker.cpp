@@ -673,6 +673,11 @@ void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, c
     if (ending.kind == LockEventKind::Released)
         m_endings.noteSeenEnd(slot.record(), timing.until);
     remove(slot, ending, timing, source);
+
+    // An unpaired touch is no acquisition if the key was missing after it.
+    const std::optional<SteadyTime> unpaired = m_endings.announced().firstTouch(reading.sample.key);
+    if (unpaired && *unpaired <= reading.sentAt && reading.outcome == KeyReading::Outcome::Missing)
+        m_endings.announced().forget(reading.sample.key);
 }
 
 /// `verb`: the latest notification that the key is gone.

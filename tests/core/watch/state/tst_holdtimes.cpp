@@ -287,6 +287,15 @@ void HoldTimesTest::theWritesOfOneAcquisitionAreOneHold()
         watch.run(writes, 5000);
         QCOMPARE(watch.endedHolds().count(u'+'), 10);
     }
+
+    // With one EXPIRE, each hold has an odd number of messages. Its end must not pair with the next acquisition.
+    KeyWrites writes;
+    for (int ms = 0; ms < 5000; ms += 500)
+        writes.insert({ { ms, "1" }, { ms + 1, "1" }, { ms + 300, "" } });
+
+    DelayedWatch watch(ListenMode::Tracking, 10);
+    watch.run(writes, 5000);
+    QCOMPARE(watch.endedHolds().count(u'+'), 10);
 }
 
 // DEL, SETNX and EXPIRE
