@@ -349,6 +349,7 @@ QList<GroupSummary> LockAccount::groups(
         std::ignore = all.m_groups[it.key()];
     for (auto it = all.m_groups.cbegin(); it != all.m_groups.cend(); ++it) {
         GroupSummary& group = groups[it.key()] = groupOfTotals(it.key(), *it);
+        group.areCountsMinimums = m_hasMissedEvents && !trace;
         if (trace)
             addTracedGroup(group, traced.value(it.key()));
     }

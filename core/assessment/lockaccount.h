@@ -50,6 +50,7 @@ struct GroupSummary {
     qint64 longestUnprovenMs = -1; ///< the greatest unproven age among `oldestHoldMs` and `longestEndedMs`
     qint64 longestIdleMs = -1; ///< the greatest of those that is only the time since a key's last use
     WaitBound waitBound = WaitBound::Exact; ///< of `waitTotalMs` and `waitMaxMs`
+    bool areCountsMinimums = false; ///< only a watch has counted the holds, and it has missed events
 
     [[nodiscard]] qint64 endings() const { return releases + expiries + overwritten + removed + unknownEndings; }
 };
@@ -111,6 +112,8 @@ public:
 
     /// Every event, in order.
     void take(const LockEvent& event);
+    /// The watch has missed events, which may be those of any group.
+    void noteMissedEvents() { m_hasMissedEvents = true; }
     /// The totals of the group of this key; null if it has had no event. Valid until the next call of take().
     [[nodiscard]] const Totals* totalsOf(qint32 database, const QByteArray& key) const;
     [[nodiscard]] const QHash<LockPlace, Totals>& totals() const { return m_groups; }
@@ -136,6 +139,7 @@ private:
     ExpiryTally m_streaks;
     QSet<quint32> m_writtenDuringScan; // slots of current holds; see wasAcquiredDuringScan()
     qint64 m_watchedSinceMs = 0; // wall clock: the first event, or the end of the latest gap
+    bool m_hasMissedEvents = false;
 };
 
 } // namespace lockscope

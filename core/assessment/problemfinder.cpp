@@ -640,6 +640,8 @@ void ProblemFinder::take(const LockDelta& delta)
         m_leases.take(event, m_account);
         m_nested.take(event);
     }
+    if (delta.eventsDropped > 0)
+        m_account.noteMissedEvents();
     m_errors.take(delta.status);
     if (delta.reset) {
         m_candidates.clear();

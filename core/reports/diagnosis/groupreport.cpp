@@ -63,8 +63,9 @@ QStringList groupCells(const GroupSummary& group)
     QString name = group.pattern.isEmpty() ? GroupText::tr("(other)") : displayText(group.pattern, longestGroupName);
     if (group.database != 0)
         name = GroupText::tr("%1 (db %2)").arg(name, QString::number(group.database));
-    return { name, groupRoleCell(group), count(group.held), count(group.acquisitions), groupSpanCell(group.holdP50Ms),
-        longestHoldCell(group), count(group.refusals),
+    const QString bound = group.areCountsMinimums && group.acquisitions >= 0 ? QStringLiteral("\u2265 ") : QString();
+    return { name, groupRoleCell(group), count(group.held), bound + count(group.acquisitions),
+        groupSpanCell(group.holdP50Ms), longestHoldCell(group), count(group.refusals),
         group.waitTotalMs > 0 ? waitFigureText(WaitFigure::Time, double(group.waitTotalMs), group.waitBound)
                               : count(group.waitTotalMs) };
 }

@@ -36,6 +36,7 @@ private Q_SLOTS:
     void laterCommandsKnowWhatATraceHasSeen();
     void aTraceRemovesTheDoubtOfARelease();
     void repeatedLossesAreNotedOnce();
+    void aDiagnosisMarksUncertainCounts();
     void aNoteIsListedButNeedsPossible();
     void aRecordTellsItsAgeButAuthorizesNothing();
     void aPatternAdmitsWhatItSkips();
@@ -109,6 +110,18 @@ void CliStuckLocksTest::repeatedLossesAreNotedOnce()
         30'000));
     watch->terminate();
     QVERIFY(CliFixture::finish(*watch).err.count("were dropped") <= 1);
+}
+
+void CliStuckLocksTest::aDiagnosisMarksUncertainCounts()
+{
+    CliFixture cli(cliPath());
+    cli.ask({ "CONFIG", "SET", "notify-keyspace-events", "" });
+    cli.ask({ "SET", "lock:job", "1", "EX", "3600" });
+    const CliResult report = finishWhile(*cli.start(stuckCommand("diagnose --no-trace --duration 4s")), [&] {
+        cli.ask({ "EXPIRE", "lock:job", "3600" });
+        cli.ask({ "EXPIRE", "lock:job", "3600" });
+    });
+    QVERIFY2(report.out.simplified().contains("lock:job mutex 1 \u2265 "), report.out.constData());
 }
 
 void CliStuckLocksTest::aTraceRemovesTheDoubtOfARelease()
