@@ -450,8 +450,10 @@ void LockTracker::insert(const LockLook& look)
 
     // The touches of a lock that may have existed before can all be renewals.
     const bool countsTouches = isNew && look.reading.sample.type == KeyType::String;
-    m_events.addUnread(m_place, look.reading.sample.key, look.match.id,
-        m_endings.announced().takeBeforeHolder(look.reading.sample.key, countsTouches));
+    const KeySample& sample = look.reading.sample;
+    std::vector<UnreadHold> unread = m_endings.announced().takeBeforeHolder(sample.key, countsTouches);
+    m_watched.events->noteMissed(2 * m_endings.removeUnproven(unread, sample.key, sample.value));
+    m_events.addUnread(m_place, sample.key, look.match.id, unread);
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(look.reading.sample.key);
     ++m_holdersSeen;
@@ -671,6 +673,11 @@ void LockTracker::removeGone(LockStore::Slot& slot, const KeyReading& reading, c
     if (ending.kind == LockEventKind::Released)
         m_endings.noteSeenEnd(slot.record(), timing.until);
     remove(slot, ending, timing, source);
+
+    // An unpaired touch is no acquisition if the key was missing after it.
+    const std::optional<SteadyTime> unpaired = m_endings.announced().firstTouch(reading.sample.key);
+    if (unpaired && *unpaired <= reading.sentAt && reading.outcome == KeyReading::Outcome::Missing)
+        m_endings.announced().forget(reading.sample.key);
 }
 
 /// `verb`: the latest notification that the key is gone.
