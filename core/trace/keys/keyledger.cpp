@@ -31,6 +31,7 @@ TracedHold& KeyLedger::beginHold(TracedHold hold, const LockEffect* effect)
         m_hasDroppedHolds = true;
     }
 
+    hold.wasChecked = hold.token.id == m_checkedToken;
     const bool isAcquired = hold.clientId && hold.talliedUs == 0;
     report({ isAcquired ? TracedEvent::Kind::Acquired : TracedEvent::Kind::Found, hold.sinceUs, &hold, effect });
     return m_holds.emplace_back(std::move(hold));
@@ -46,6 +47,7 @@ void KeyLedger::endHold(const TracedHold& hold, TracedEnding how, qint64 atUs, c
 TracedHold KeyLedger::retractHold(const TracedHold& hold)
 {
     report({ TracedEvent::Kind::Retracted, hold.sinceUs, &hold });
+    m_checkedToken = hold.wasChecked ? hold.token.id : m_checkedToken;
     TracedHold retracted = hold;
     m_holds.erase(m_holds.begin() + (&hold - m_holds.data()));
     return retracted;
@@ -131,6 +133,7 @@ void KeyLedger::renew(TracedHold& hold, const LockEffect& effect)
 {
     hold.lastActiveUs = effect.timeUs;
     hold.mayBeLost = hold.isPlainWrite = hold.wasChecked = false;
+    m_checkedToken = 0;
     if (effect.ttlRule == LockEffect::TtlRule::Never)
         return;
 

@@ -96,6 +96,7 @@ private:
     qint64 m_changedUs;
     qint64 m_writtenUs = 0;
     qint64 m_leaseUs = 0;
+    quint64 m_checkedToken = 0; // of the last checked hold that was retracted, which a reading may find again
     qint64 m_presumedRefusals = 0; // since the last change of holder
 };
 
