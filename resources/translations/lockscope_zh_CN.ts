@@ -29277,6 +29277,10 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 acquired %2 without a TTL and set the TTL with a second command. The token is the lock&apos;s deadline, so other clients can probably take over after a crash.</source>
         <translation>%1 获取 %2 时没有设置 TTL，而是用第二条命令设置。令牌就是锁的截止时间，因此崩溃后其他客户端很可能可以接管。</translation>
     </message>
+    <message>
+        <source>A lock may be unrecognized if neither its name nor its value suggests a lock. To name it, use trace --key KEY, or run families --mark KEY lock.</source>
+        <translation>如果名称和值都不像锁，该锁可能未被识别。要指定该锁，请使用 trace --key KEY，或运行 families --mark KEY lock。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::TraceConsent</name>

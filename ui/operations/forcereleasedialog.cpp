@@ -329,6 +329,9 @@ void ForceReleaseDialog::showMore(bool isShown)
         const int added = std::max(fitToScreen(*this, wideReleaseDialog).width() - width(), 0);
         setGeometry(m_foldedGeometry.adjusted(-added / 2, 0, added - added / 2, 0));
     } else if (m_foldedGeometry.isValid()) {
+        // The opened options have raised the minimum width.
+        m_area->setMinimumWidth(0);
+        layout()->activate();
         setGeometry(m_foldedGeometry);
     }
 }

@@ -60,9 +60,9 @@ void WindowWordingTest::theSearchFindsAnOption()
 void WindowWordingTest::noTextAdvisesAnOption()
 {
     const QStringList exempt { // Only the CLI shows these.
-        u"core/connections/givenpassword.cpp"_s, u"core/trace/capturefilter.cpp"_s,
-        u"core/reports/diagnosisreport.cpp"_s, u"core/reports/diagnosis/answerreport.cpp"_s,
-        u"core/reports/diagnosis/reportentries.cpp"_s,
+        u"core/connections/givenpassword.cpp"_s, u"core/trace/node/capturefilter.cpp"_s,
+        u"core/reports/tracetext.cpp"_s, u"core/reports/diagnosisreport.cpp"_s,
+        u"core/reports/diagnosis/answerreport.cpp"_s, u"core/reports/diagnosis/reportentries.cpp"_s,
         // The next function checks these.
         u"core/base/diagnosis.cpp"_s, u"core/base/errortext.cpp"_s
     };

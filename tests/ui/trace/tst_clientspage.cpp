@@ -244,7 +244,7 @@ void ClientsPageTest::tableLanesAndSentenceNameTheSameClients()
 
     QVERIFY(startTrace() && m_server->waitUntilMonitored());
     QCOMPARE(flow().request().scope.key.has_value(), pattern.isEmpty());
-    const int enough = workers.holds() + 15;
+    const int enough = workers.holds() + 30; // five slow holds of one client could be chance
     QTRY_VERIFY_WITH_TIMEOUT(workers.holds() >= enough, clientsPatience);
     QVERIFY(finishTrace());
 
@@ -263,6 +263,11 @@ void ClientsPageTest::tableLanesAndSentenceNameTheSameClients()
     QTRY_VERIFY_WITH_TIMEOUT(m_window->visible("periodCard"), clientsPatience);
     QVERIFY(visibleText(*m_window->visible("periodCard")).contains(u"Waited"));
     keepPictures(u"clients-"_s + row); // the manual's picture
+
+    // Below a table, the totals of the whole trace are folded.
+    QVERIFY2(!tabText().contains(u"All locks: "), qPrintable(tabText()));
+    m_tab->findChild<QToolButton*>(u"traceSummaryFold"_s)->setChecked(true);
+    QVERIFY2(tabText().contains(u"All locks: "), qPrintable(tabText()));
 
     // The sentence is not about a period before the trace.
     const qint64 startedMs = flow().report()->startedMs;
@@ -361,8 +366,6 @@ void ClientsPageTest::aKeyShowsItsPeriodAndNoOtherProblem()
 
     QVERIFY(startTrace() && m_server->waitUntilMonitored() && finishTrace());
     QVERIFY(hasOtherProblem() && tabText().contains(u"lock:job and its wait chain were traced"));
-    QVERIFY2(!tabText().contains(u"All locks: "), qPrintable(tabText()));
-    m_tab->findChild<QToolButton*>(u"traceSummaryFold"_s)->setChecked(true);
     QVERIFY2(tabText().contains(u"All locks: "), qPrintable(tabText()));
     QVERIFY2(!tabText().contains(u"lock:report") && !tabText().contains(u"not shown"), qPrintable(tabText()));
 }
