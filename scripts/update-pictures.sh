@@ -15,6 +15,9 @@ for tool in Xvfb openbox xdotool import convert curl "$build/app/gui/lockscope" 
     command -v "$tool" >/dev/null || fail "$tool is missing"
 done
 
+# The example service needs this port, and its request must reach no other program.
+! (: </dev/tcp/127.0.0.1/8000) 2>/dev/null || fail "port 8000 is in use"
+
 folder=$(mktemp -d)
 processes=() frames=()
 
@@ -125,13 +128,14 @@ picture force-release
 xdotool key ctrl+Return
 wait_until is_audited released
 wait_until has_focus "– Lockscope"
+sleep 3 # the next holder finishes its transfer
 frame 5
 
 convert -loop 0 "${frames[@]}" +dither -layers Optimize "$folder/animation.gif"
 (($(wc -c <"$folder/animation.gif") < most_bytes)) || fail "the animation has more than $most_bytes bytes"
 cp "$folder/animation.gif" "$output/release.gif"
 
-click 1080 665 # closes the message
+click 1076 663 # closes the message
 xdotool key ctrl+shift+u sleep 5
 picture incidents
 
@@ -145,6 +149,8 @@ xdotool type "curl -s -X POST localhost:8000/orders/7"
 click 700 430
 xdotool type charged
 click 168 532
+wait_until has_focus "Test a program"
+xdotool key shift+Tab space
 sleep 60
 picture stress
 

@@ -39,8 +39,8 @@ LockHarm harmOfLateWrite(const ProgramStep& step, const ProgramKey& key)
 /// The token as another machine would write it.
 QByteArray withOtherHostName(const QByteArray& token)
 {
-    const QString host = QSysInfo::machineHostName().section(u'.', 0, 0);
-    const QRegularExpression word(
+    static const QString host = QSysInfo::machineHostName().section(u'.', 0, 0);
+    static const QRegularExpression word(
         QStringLiteral("(?<![[:alnum:]])%1(?![[:alnum:]])").arg(QRegularExpression::escape(host)));
     return host.isEmpty() ? token : QString::fromLatin1(token).replace(word, host + u'2').toLatin1();
 }
