@@ -23412,10 +23412,6 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 waiting</source>
         <translation>%1 个在等待</translation>
     </message>
-    <message>
-        <source>None so far.</source>
-        <translation>目前没有。</translation>
-    </message>
     <message numerus="yes">
         <source>%1 sections</source>
         <translation>
@@ -23451,10 +23447,6 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Preparing servers, connections and clients…</source>
         <translation>正在准备服务器、连接和客户端…</translation>
-    </message>
-    <message>
-        <source>None detected.</source>
-        <translation>未检测到。</translation>
     </message>
     <message>
         <source>Checking linearizability…</source>

@@ -52,7 +52,7 @@ constexpr AuditColumnWidth auditColumnWidths[] = {
     { AuditColumn::Action, 15, 4 },
     { AuditColumn::Key, 24, 26 },
     { AuditColumn::Token, 13 },
-    { AuditColumn::Outcome, 16, 8 },
+    { AuditColumn::Outcome, 21, 8 },
     { AuditColumn::Reason, 24, 24 },
     { AuditColumn::Server, 10 },
 };

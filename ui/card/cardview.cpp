@@ -109,6 +109,7 @@ CardView::CardView(Settings& settings, QWidget* parent)
     , m_holdSteps(new HoldStepView(this))
     , m_step(new StepBox(this))
     , m_ownControls(new QWidget(this))
+    , m_notes(new QVBoxLayout)
 {
     setObjectName(QStringLiteral("card"));
     setUpScrolling(this, tr("Details"));
@@ -134,7 +135,7 @@ CardView::CardView(Settings& settings, QWidget* parent)
     folds->setSpacing(2);
     addParts(
         paddedLayout<QVBoxLayout>(content, { paneMargin, controlSpacing, paneMargin, controlSpacing }, controlSpacing),
-        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_ownControls, folds,
+        { m_verdict, heading, m_facts, m_decisive, m_warnings, m_holdSteps, m_step, m_ownControls, m_notes, folds,
             boxStretch(1) });
     setWidget(content);
     orderTabs(content->layout());

@@ -45,6 +45,8 @@ public:
     void showOwnControls(bool isShown);
     /// Takes ownership of a widget that follows the fold's rows. A fold is hidden while its rows and widgets are.
     void addToFold(Fold fold, QWidget* widget);
+    /// The empty layout between the next step and the folds, for the caller's widgets.
+    [[nodiscard]] QBoxLayout* notes() const { return m_notes; }
     /// Places `button` after the token, and takes ownership.
     void addTokenButton(QWidget* button);
 
@@ -84,6 +86,7 @@ private:
     HoldStepView* m_holdSteps;
     StepBox* m_step;
     QWidget* m_ownControls;
+    QBoxLayout* m_notes;
     std::array<FoldParts, 2> m_folds {};
 };
 

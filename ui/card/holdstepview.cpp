@@ -9,6 +9,7 @@
 #include "common/widgets/labels.h"
 
 #include <QGridLayout>
+#include <utility>
 
 namespace lockscope {
 
@@ -43,11 +44,8 @@ void HoldStepView::addLine()
     const Line line { keyWrappingLabel(this), keyWrappingLabel(this), keyWrappingLabel(this), keyWrappingLabel(this) };
     line.command->setFont(fixedFont());
 
-    int column = 0;
-    for (QLabel* cell : { line.time, line.client, line.command, line.outcome }) {
+    for (QLabel* cell : { line.time, line.client, line.command, line.outcome })
         scaleFont(cell, 0.92);
-        m_grid->addWidget(cell, int(m_lines.size()), column++);
-    }
 
     // Only a long name and the outcome may take several lines.
     for (QLabel* cell : { line.time, line.command }) {
@@ -56,6 +54,21 @@ void HoldStepView::addLine()
     }
     line.time->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
     m_lines.append(line);
+    placeLine(int(m_lines.size()) - 1);
+}
+
+void HoldStepView::placeLine(int index)
+{
+    const Line& line = m_lines.at(index);
+    for (QLabel* cell : { line.time, line.client, line.command, line.outcome })
+        m_grid->removeWidget(cell);
+
+    const int row = 2 * index;
+    const int commandRow = m_isStacked ? row + 1 : row;
+    m_grid->addWidget(line.time, row, 0);
+    m_grid->addWidget(line.client, row, m_isStacked ? 2 : 1, 1, m_isStacked ? 2 : 1);
+    m_grid->addWidget(line.command, commandRow, 2);
+    m_grid->addWidget(line.outcome, commandRow, 3);
 }
 
 void HoldStepView::showSteps(const HoldStepTable& table)
@@ -88,9 +101,14 @@ void HoldStepView::showSteps(const HoldStepTable& table)
         clientWidth = std::max(clientWidth, line.client->fontMetrics().horizontalAdvance(row.client) + 2);
     }
 
-    clientWidth = std::min(clientWidth, widestClientCharacters * fontMetrics().horizontalAdvance(u'0'));
-    for (const Line& line : std::as_const(m_lines))
-        line.client->setFixedWidth(clientWidth);
+    const bool isStacked = clientWidth > widestClientCharacters * fontMetrics().horizontalAdvance(u'0');
+    const bool hasOtherLayout = std::exchange(m_isStacked, isStacked) != isStacked;
+    for (int i = 0; i < m_lines.size(); ++i) {
+        m_lines.at(i).client->setMinimumWidth(isStacked ? 1 : clientWidth);
+        m_lines.at(i).client->setMaximumWidth(isStacked ? QWIDGETSIZE_MAX : clientWidth);
+        if (hasOtherLayout)
+            placeLine(i);
+    }
 }
 
 } // namespace lockscope

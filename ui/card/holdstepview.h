@@ -28,6 +28,7 @@ private:
     };
 
     void addLine();
+    void placeLine(int index);
 
     HoldStepTable m_table;
     QGridLayout* m_grid;
@@ -35,6 +36,7 @@ private:
     QLabel* m_before; // the sentence about a hold that was already held
     QLabel* m_notes;
     QList<Line> m_lines;
+    bool m_isStacked = false; // long client names have a line of their own, above the command
 };
 
 } // namespace lockscope

@@ -11,13 +11,10 @@
 
 #include <QGridLayout>
 #include <QLabel>
-#include <QPainter>
 
 namespace lockscope {
 
 namespace {
-
-constexpr int radius = 6;
 
 void addRow(QGridLayout* grid, const Capability& capability)
 {
@@ -65,23 +62,13 @@ CapabilityCard::CapabilityCard(const NodeCapabilities& node, QWidget* parent)
     QFont font = title->font();
     font.setWeight(QFont::DemiBold);
     title->setFont(font);
-    auto* layout = addParts(paddedLayout<QVBoxLayout>(this, { 16, 12, 16, 12 }, 10), { title, grid });
+    auto* layout = addParts(paddedLayout<QVBoxLayout>(this, { 16, 4, 0, 12 }, 10), { title, grid });
     QLabel* rest
         = textLabel(tr("Allowed: %1").arg(allowed.isEmpty() ? tr("nothing") : allowed.join(QStringLiteral(", "))));
     rest->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(rest);
     setAccessibleName(tr("Permissions on %1").arg(node.node));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-}
-
-void CapabilityCard::paintEvent(QPaintEvent* /*event*/)
-{
-    const ThemeColors& colors = currentColors();
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(colors.border);
-    painter.setBrush(colors.base);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
 }
 
 } // namespace lockscope

@@ -12,9 +12,6 @@ class CapabilityCard final : public QFrame {
     Q_OBJECT
 public:
     explicit CapabilityCard(const NodeCapabilities& node, QWidget* parent = nullptr);
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
 };
 
 } // namespace lockscope

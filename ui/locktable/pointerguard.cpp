@@ -22,6 +22,8 @@ PointerGuard::PointerGuard(QTableView& view, LockTableModel& model)
     m_waiting->setObjectName(QStringLiteral("waitingRows"));
     m_waiting->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_waiting->setAutoFillBackground(true);
+    m_waiting->setBackgroundRole(QPalette::Highlight);
+    m_waiting->setForegroundRole(QPalette::HighlightedText);
     m_waiting->setFrameShape(QFrame::StyledPanel);
     m_waiting->setContentsMargins(8, 3, 8, 3);
     m_waiting->hide();
@@ -114,7 +116,8 @@ void PointerGuard::showWaiting()
     m_waiting->setText(parts.join(u" \u00b7 "));
     m_waiting->adjustSize();
     const QRect area = m_view.viewport()->geometry();
-    m_waiting->move(area.center().x() - m_waiting->width() / 2, area.bottom() - m_waiting->height() - 4);
+    // At the right, it covers no key.
+    m_waiting->move(area.right() - m_waiting->width() - 4, area.bottom() - m_waiting->height() - 4);
     if (m_waiting->geometry().intersects(pointedRowRect().translated(area.topLeft())))
         m_waiting->move(m_waiting->x(), area.top() + 4);
     m_waiting->raise();

@@ -255,7 +255,7 @@ void ForceReleaseController::showReport()
 
     m_dialog = m_report; // the report can offer to try again, so it must learn of refusals
     updateRefusal();
-    m_report->show();
+    m_report->showAsReport();
 }
 
 void ForceReleaseController::rememberTakenOver(const QList<ForceReleaseResult>& results)

@@ -110,7 +110,7 @@ ForceReleaseDialog::ForceReleaseDialog(LockRelease& release, const Options& opti
     m_act->select(options.entries.act);
     wire();
     refresh();
-    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : sizeForOneLock(options)));
+    resize(fitToScreen(*this, m_keepsSize ? wideReleaseDialog : sizeForOneLock(options.isProduction())));
 }
 
 ForceReleaseDialog::~ForceReleaseDialog() = default;
@@ -159,17 +159,27 @@ void ForceReleaseDialog::build(const Options& options)
 }
 
 /// The rows that say that the lock is being read leave room for what the reply adds, so the buttons stay in place.
-QSize ForceReleaseDialog::sizeForOneLock(const Options& options) const
+QSize ForceReleaseDialog::sizeForOneLock(bool mayAskForCode) const
 {
     const int line = fontMetrics().height();
     const int width = std::max(narrowReleaseDialogLines * line, layout()->totalMinimumSize().width());
-    const int lateLines = options.isProduction() ? 3 : 0; // the row for the typed confirmation
+    const int lateLines = mayAskForCode ? 3 : 0; // the row for the typed confirmation
 
     const QMargins margins = layout()->contentsMargins();
     const int facts = m_area->widget()->layout()->totalHeightForWidth(width - margins.left() - margins.right());
     const int others
         = layout()->totalHeightForWidth(width) - std::max(m_area->sizeHint().height(), m_area->minimumHeight());
     return { width, others + std::max(facts, m_area->minimumHeight()) + lateLines * line };
+}
+
+void ForceReleaseDialog::showAsReport()
+{
+    m_form->setHidden(review().finished());
+    m_more->setChecked(false);
+    m_area->setMinimumWidth(0);
+    layout()->activate();
+    resize(fitToScreen(*this, sizeForOneLock(false)));
+    show();
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)
@@ -402,6 +412,8 @@ void ForceReleaseDialog::refresh()
     refreshWarning();
     refreshCounters();
     m_form->follow(review(), m_tally);
+    if (!review().finished())
+        m_form->show(); // a report can lead to another attempt
     refreshOptions();
     refreshButtons();
     refreshProgress();

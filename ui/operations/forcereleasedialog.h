@@ -67,6 +67,8 @@ public:
     void setConnected(bool isConnected);
     [[nodiscard]] const ReleaseReview& review() const { return m_release.review(); }
     [[nodiscard]] Entries entries() const;
+    /// Reopens a dialog that has closed after its release, as small as its result allows.
+    void showAsReport();
 
 Q_SIGNALS:
     void releasedPlainly(); ///< at most once: the only lock was released, and the dialog has nothing more to say
@@ -82,7 +84,7 @@ private:
     void refreshOptions();
     void fillArea();
     QBoxLayout* buildButtons();
-    [[nodiscard]] QSize sizeForOneLock(const Options& options) const;
+    [[nodiscard]] QSize sizeForOneLock(bool mayAskForCode) const;
     void wire();
     void wireCard();
     void parkFocus();

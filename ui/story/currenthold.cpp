@@ -85,12 +85,12 @@ CurrentHold::CurrentHold(const Session& session, const LockTableModel& model, Se
     m_sentence->setObjectName(QStringLiteral("clientSentence"));
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     flushLayout<QVBoxLayout>(m_sentenceBox)->addWidget(m_sentence);
-    auto* sentence = addParts(new QVBoxLayout, { m_sentenceBox, { m_actions, 0, Qt::AlignLeading } });
-    sentence->setSpacing(controlSpacing);
-    sentence->setContentsMargins(widePaneMargin, 0, widePaneMargin, 0);
+    m_footer = addParts(new QVBoxLayout, { m_sentenceBox, { m_actions, 0, Qt::AlignLeading } });
+    m_footer->setSpacing(controlSpacing);
+    m_footer->setContentsMargins(widePaneMargin, 0, widePaneMargin, 0);
     // The stretch takes the spare height only while the card of the hold is hidden.
     addParts(paddedLayout<QVBoxLayout>(this, { 1, 0, 0, controlSpacing }, controlSpacing),
-        { { m_card, 1000 }, m_period, sentence, boxStretch(1) });
+        { { m_card, 1000 }, m_period, m_footer, boxStretch(1) });
 
     m_nextSearch.setSingleShot(true);
     connect(&m_tick, &QTimer::timeout, this, &CurrentHold::follow);
@@ -226,6 +226,9 @@ void CurrentHold::refresh()
     m_card->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
     m_actions->setVisible(hasHold);
+    // The card takes all spare height, so below it the sentence would be far from the facts.
+    if (QBoxLayout* place = showsPeriod ? m_footer : m_card->notes(); place->indexOf(m_sentenceBox) < 0)
+        place->insertWidget(0, m_sentenceBox);
     if (showsPeriod || !hasHold)
         m_sentenceBox->setHidden(m_sentence->isHidden());
     setVisible(hasHold || showsPeriod);

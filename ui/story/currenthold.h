@@ -10,6 +10,8 @@
 #include <functional>
 #include <optional>
 
+class QBoxLayout;
+
 namespace lockscope {
 
 class CardView;
@@ -61,6 +63,7 @@ private:
     PeriodCard* m_period;
     QWidget* m_sentenceBox; // hides the sentence, whose own visibility says whether there is one
     MessageStrip* m_sentence;
+    QBoxLayout* m_footer = nullptr;
     LockActionBar* m_actions;
     std::function<SlowdownNote(const ChartPeriod&)> m_slowdowns;
     QTimer m_tick;

@@ -108,7 +108,6 @@ RunView::RunView(QWidget* parent)
     , m_model(new ViolationModel(this))
     , m_table(new QTableView(this))
     , m_details(new ViolationDetails(this))
-    , m_noViolations(new QLabel(m_table->viewport()))
     , m_follow(makeButton(tr("Live"), tr("Follow the latest data (End)")))
     , m_zoomIn(makeButton(QStringLiteral("+"), tr("Zoom in (+)")))
     , m_zoomOut(makeButton(QStringLiteral("−"), tr("Zoom out (−)")))
@@ -122,7 +121,9 @@ RunView::RunView(QWidget* parent)
     auto* below = new QSplitter(Qt::Vertical, this);
     below->setChildrenCollapsible(false);
     below->addWidget(buildLanes());
-    below->addWidget(buildViolations());
+    m_violations = buildViolations();
+    below->addWidget(m_violations);
+    m_violations->hide();
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
 
@@ -190,8 +191,6 @@ QWidget* RunView::buildViolations()
         header->resizeSection(int(column), character * characters);
     header->setStretchLastSection(true);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    makePlaceholder(m_noViolations);
-    (new QVBoxLayout(m_table->viewport()))->addWidget(m_noViolations);
     auto* left = new QWidget;
     addParts(paddedLayout<QVBoxLayout>(left, { 0, 4, 0, 0 }, 4), { headingLabel(tr("Violations")), { m_table, 1 } });
     auto* splitter = new QSplitter;
@@ -303,8 +302,7 @@ void RunView::setViolations(const std::vector<Violation>& violations, const std:
         m_clientsFold->setChecked(true);
     m_model->setViolations(violations, scenes);
     const bool isEmpty = violations.empty();
-    m_noViolations->setVisible(isEmpty);
-    m_noViolations->setText(m_isOver ? tr("None detected.") : tr("None so far."));
+    m_violations->setHidden(isEmpty);
     for (QToolButton* button : { m_previous, m_next })
         button->setEnabled(!isEmpty);
     if (isEmpty)

@@ -85,7 +85,7 @@ private:
     ViolationModel* m_model;
     QTableView* m_table;
     ViolationDetails* m_details;
-    QLabel* m_noViolations;
+    QWidget* m_violations = nullptr; // the table and the details; hidden until there is a violation
     QToolButton* m_follow;
     QToolButton* m_zoomIn;
     QToolButton* m_zoomOut;

@@ -137,7 +137,14 @@ void ThemeStyle::drawTabLabel(const QStyleOption& option, QPainter& painter, con
     QStyleOptionTab label(*tab);
     if (tab->state.testFlag(State_Enabled) && !tab->state.testFlag(State_Selected))
         label.palette.setColor(QPalette::WindowText, currentColors().muted);
+
+    // Fusion would draw its own focus frame.
+    label.state.setFlag(State_HasFocus, false);
     QProxyStyle::drawControl(CE_TabBarTabLabel, &label, &painter, widget);
+    if (tab->state.testFlag(State_HasFocus)) {
+        label.rect.adjust(3, 3, -3, -4);
+        drawPrimitive(PE_FrameFocusRect, &label, &painter, widget);
+    }
 }
 
 void ThemeStyle::drawPrimitive(
