@@ -8,8 +8,6 @@
 
 namespace lockscope {
 
-/// Whether the key's name has a word for a credential, such as `otp` or `password`.
-[[nodiscard]] bool namesCredential(const QByteArray& key);
 /// Whether the value is guessable and the key's name indicates a secret. If the name or the family also indicates a
 /// lock, only a word for a credential counts.
 [[nodiscard]] bool isGuessableSecret(FamilyId family, const QByteArray& key, QByteArrayView value);

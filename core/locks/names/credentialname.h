@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+
+namespace lockscope {
+
+/// Whether the key's name has a word for a credential, such as `otp` or `password`. Any thread.
+[[nodiscard]] bool namesCredential(const QByteArray& key);
+
+} // namespace lockscope
