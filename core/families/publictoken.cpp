@@ -8,6 +8,7 @@
 #include "families/model/jobname.h"
 #include "families/model/ownerhints.h"
 #include "families/secretvalue.h"
+#include "locks/names/credentialname.h"
 
 #include <algorithm>
 
