@@ -176,10 +176,14 @@ void ForceReleaseDialog::showAsReport()
 {
     m_form->setHidden(review().finished());
     m_more->setChecked(false);
-    m_area->setMinimumWidth(0);
-    layout()->activate();
-    resize(fitToScreen(*this, sizeForOneLock(false)));
+    m_area->setMinimumSize(0, 2 * fontMetrics().height());
     show();
+
+    // The layouts of a hidden dialog still have the sizes of the preview.
+    layout()->activate();
+    QRect place({}, fitToScreen(*this, sizeForOneLock(false)));
+    place.moveCenter(geometry().center());
+    setGeometry(place);
 }
 
 void ForceReleaseDialog::buildLimit(const Options& options)

@@ -225,7 +225,8 @@ void CurrentHold::refresh()
     const bool showsPeriod = m_isSelected || (hasHold ? m_isBusy && !isOverdue : m_isDense || !m_sentence->isHidden());
     m_card->setVisible(!showsPeriod);
     m_period->setVisible(showsPeriod);
-    m_actions->setVisible(hasHold);
+    const bool isReleaseInCard = !showsPeriod && m_card->stepBox()->offersRelease();
+    m_actions->setVisible(hasHold && !isReleaseInCard);
     // The card takes all spare height, so below it the sentence would be far from the facts.
     if (QBoxLayout* place = showsPeriod ? m_footer : m_card->notes(); place->indexOf(m_sentenceBox) < 0)
         place->insertWidget(0, m_sentenceBox);
