@@ -169,15 +169,15 @@ QWidget* LockDetailsPanel::buildHistory()
     view->horizontalHeader()->resizeSection(
         int(ActivityColumn::Time), QFontMetrics(fixedFont()).horizontalAdvance(QStringLiteral("00:00:00.00000")));
     view->horizontalHeader()->setSectionResizeMode(int(ActivityColumn::Event), QHeaderView::Stretch);
-    view->setFixedHeight(line * historyLines);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 
     QLabel* none = textLabel(tr("No events since Lockscope started watching."));
     makeNote(none);
     auto* box = new QWidget;
     addParts(flushLayout<QVBoxLayout>(box), { mutedLabel(tr("Recent events for this lock")), none, view });
-    const auto update = [this, view, none] {
+    const auto update = [this, view, none, line] {
         const bool empty = m_history->rowCount() == 0;
+        view->setFixedHeight(line * std::min<int>(m_history->rowCount(), historyLines));
         view->setHidden(empty);
         none->setVisible(empty);
     };
