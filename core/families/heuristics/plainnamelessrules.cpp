@@ -3,7 +3,9 @@
 #include "families/heuristics/plainrules.h"
 #include "families/model/bytetests.h"
 #include "families/model/elements.h"
+#include "locks/names/credentialname.h"
 #include "locks/names/namevocabulary.h"
+#include "locks/names/resourcename.h"
 
 #include <cmath>
 
@@ -222,6 +224,14 @@ Recognition weighNumber(const StringEvidence& seen)
     return isLock ? weakLock(workAndHolder) : Recognition {};
 }
 
+/// `2fa:7`, `tag:products`: the name explains the random value, and the key outlives a typical mutex.
+bool isStoredToken(const StringEvidence& seen)
+{
+    const bool outlivesMutex = !seen.livesAtMost(longestBriefMs) && seen.livesAtMost(longestWeakTokenMs);
+    return outlivesMutex && !seen.value.isProcess
+        && (namesCredential(seen.sample.key) || namesCacheTag(seen.sample.key));
+}
+
 /// Only the value and the TTL indicate a lock.
 Recognition weighValue(const StringEvidence& seen, const NameSense& name)
 {
@@ -251,6 +261,8 @@ Recognition weighValue(const StringEvidence& seen, const NameSense& name)
         return isShort ? doubted(0.2F, rule, nameIsOfSecret) : Recognition {};
     if (seen.value.hasRandomPart && (name.ofData || name.ofAddress))
         return doubted(0.2F, rule, nameIsNeutral);
+    if (isStoredToken(seen))
+        return doubted(0.2F, rule, nameIsOfSecret);
     if (!isShort && seen.livesAtMost(longestWeakTokenMs) && isNeutral(name))
         return weakLock(rule);
     return isShort ? Recognition { 0.5F, rule, "", true } : Recognition { 0.3F, rule, livesLong, true };
@@ -296,6 +308,12 @@ Recognition weighNameAndValue(const StringEvidence& seen)
 }
 
 } // namespace
+
+bool namesCacheTag(const QByteArray& key)
+{
+    return std::ranges::any_of(
+        resourceNameOf(key).words, [](const QByteArray& word) { return wordLists().cacheTags.contains(word); });
+}
 
 Recognition weighNameless(const StringEvidence& seen)
 {

@@ -209,6 +209,13 @@ bool labelsNamePart(QByteArrayView key, qsizetype end, Word word, bool isOperand
     return word == "sha" && (rest.startsWith("256:") || rest.startsWith("512:")) && rest.size() >= 64;
 }
 
+/// `lock`, `joblock` and `locked`, but not `unlock`, `block` or `lockout`.
+bool namesLock(Word word, WordTopics topics)
+{
+    return topics.testFlag(WordTopic::Exclusion)
+        || lockWordIn({ word.data(), qsizetype(word.size()) }) != LockWord::None;
+}
+
 /// Collects the sense of a name from its words, in their order.
 class NameReader {
 public:
@@ -264,7 +271,7 @@ private:
         m_all |= counted;
         m_sense.ofMoment = m_sense.ofMoment || (isMomentWord(word) && !isInsideIdentifier(m_key, end, word));
         if ((counted || isLock) && (isLast || isBeforeIdentifiers(end)))
-            noteLastWord(counted, isLock);
+            noteLastWord(counted, isLock && namesLock(word, topics));
         m_isMeasureResource = m_isMeasureResource && (!isMeasure || (isLockable && !m_isBesideLock));
         const bool isPrefix = m_isFirst && word == "cache" && m_key.sliced(end).startsWith(':');
         if (counted.testAnyFlags(WordTopics(WordTopic::Data) | WordTopic::Secret)

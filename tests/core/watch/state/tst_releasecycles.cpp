@@ -223,7 +223,8 @@ void ReleaseCyclesTest::oneTimeKeysNeverQualify()
 void ReleaseCyclesTest::aKeyOfOneUserThatExpiresNeverQualifies()
 {
     CycleWatch watch;
-    for (const char* key : { "pwreset:7", "unlock_account:7", "download_7", "recovery:ann@example.com" }) {
+    for (const char* key : { "pwreset:7", "unlock_account:7", "account:unlock:7", "mail:unblock:7", "download_7",
+             "recovery:ann@example.com" }) {
         watch.cycle(key, 20, hourMs);
         QVERIFY2(!watch.listsNextHold(key, hourMs), key);
     }
