@@ -90,6 +90,7 @@ void appendRecordStart(QList<OwnerHint>& hints, const QJsonObject& record)
     // A field that has the name of the hint is passed on as it is written.
     QString start = textOfRecordField(record.value(hintName));
     qint64 startMs = 0;
+    bool isExplicit = false;
     for (auto field = record.begin(); field != record.end(); ++field) {
         const QString text = textOfRecordField(field.value());
         const qint64 ms = namesHoldStart(field.key().toUtf8()) ? timeOfRecordField(text) : 0;
@@ -98,8 +99,11 @@ void appendRecordStart(QList<OwnerHint>& hints, const QJsonObject& record)
 
         startMs = ms;
         start = field.key() == hintName ? text : rfc3339(QDateTime::fromMSecsSinceEpoch(ms));
+        isExplicit = field.key() == hintName && text.contains(u':');
     }
-    append(hints, "created_at", start.toUtf8(), recordTimeRule);
+
+    // Released versions rely on a date under exactly this name, so it is no guess.
+    append(hints, "created_at", start.toUtf8(), isExplicit ? jsonRule : recordTimeRule);
 }
 
 /// Whether only the position or the name of a number suggests that it is the start of the hold.
@@ -267,7 +271,11 @@ AgeEvidence ageEvidenceOf(qint64 sinceMs, const QList<OwnerHint>& hints, qint64 
     for (const OwnerHint& hint : hints) {
         if (evidence.tokenMs >= 0 || hint.name != "created_at")
             continue;
-        evidence.tokenMs = ageOf(timeOfRecordField(hint.value));
+
+        // Only a field with the name of the hint can lack a time zone. It is read as local time, and is a guess.
+        const qint64 ms = timeOfRecordField(hint.value);
+        evidence.tokenMs
+            = ageOf(ms != 0 ? ms : QDateTime::fromString(hint.value, Qt::ISODateWithMs).toMSecsSinceEpoch());
         evidence.isTokenTimeGuessed = isGuessedTime(hint);
     }
     return evidence;

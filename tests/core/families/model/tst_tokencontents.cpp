@@ -7,6 +7,7 @@
 #include "families/model/tokencontents.h"
 #include "support/testseed.h"
 
+#include <QDateTime>
 #include <QRandomGenerator>
 #include <QTest>
 
@@ -22,6 +23,7 @@ private Q_SLOTS:
     void aGuessedTimeProvesNoAge();
     void aRecordNamesItsStart_data();
     void aRecordNamesItsStart();
+    void aDateNamedCreatedAtIsReadAsBefore();
     void anyBytesCanBeDecoded();
     void eachHolderHasItsAge();
 };
@@ -118,6 +120,21 @@ void TokenContentsTest::aRecordNamesItsStart()
 
     QTEST(evidence.tokenMs, "ageMs");
     QVERIFY(evidence.tokenMs < 0 || evidence.isTokenTimeGuessed);
+}
+
+void TokenContentsTest::aDateNamedCreatedAtIsReadAsBefore()
+{
+    const auto evidenceOf = [](const QString& date) {
+        const QByteArray token = R"({"owner":"web-1","created_at":")" + date.toUtf8() + "\"}";
+        return ageEvidenceOf(0, ownerHintsByShape(token), 1'700'000'600'000, -1);
+    };
+    const QDateTime start = QDateTime::fromSecsSinceEpoch(1'700'000'000);
+
+    const AgeEvidence withZone = evidenceOf(start.toUTC().toString(Qt::ISODate));
+    QVERIFY(withZone.tokenMs == 600'000 && !withZone.isTokenTimeGuessed);
+
+    const AgeEvidence local = evidenceOf(start.toString(Qt::ISODate));
+    QVERIFY(local.tokenMs == 600'000 && local.isTokenTimeGuessed);
 }
 
 void TokenContentsTest::anyBytesCanBeDecoded()
