@@ -18,6 +18,13 @@ bool isWantedProgramCheck(const QByteArrayList& suspects, ProgramCheck check)
     return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
 }
 
+/// Whether the run reads the lock's TTL or value, as it must before it can safely replace a stale lock.
+bool examinesLock(const ProgramTrace& run, const ProgramKey& key)
+{
+    return std::ranges::any_of(run.steps,
+        [&key](const ProgramStep& step) { return step.names(key) && step.isRead() && step.name() != "EXISTS"; });
+}
+
 } // namespace
 
 KeyExamination::KeyExamination(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin)
@@ -283,8 +290,15 @@ Task<KeyExamination::Takeover> KeyExamination::provokeTakeover(SnapshotKey left,
 
     if (!triedAt)
         co_return Takeover::Missed;
-    const bool hasHadTime = successor.trace().hasFinished() || successor.trace().endedAt > *triedAt + ttl;
-    co_return hasHadTime ? Takeover::Never : Takeover::StillWaiting;
+    if (successor.trace().hasFinished())
+        co_return Takeover::Never;
+
+    const bool hasHadTime = successor.trace().endedAt > *triedAt + ttl;
+    if (canBeAged)
+        co_return hasHadTime ? Takeover::Never : Takeover::StillWaiting;
+
+    // Without a stored time, a waiter can judge only by its own wait, which the lab cannot shorten.
+    co_return hasHadTime && !examinesLock(successor.trace(), m_key) ? Takeover::Never : Takeover::Possible;
 }
 
 void KeyExamination::judgeTakeover(Takeover takeover, const ProgramStep& acquisition, const ProgramStep& refusal)

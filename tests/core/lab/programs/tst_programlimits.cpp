@@ -80,9 +80,14 @@ void ProgramLimitsTest::theWaitForARenewalIsLimited()
 
 void ProgramLimitsTest::theWaitForATakeoverIsLimited()
 {
-    const ProgramReport report = reportOf(job(u"ttl-later waits"_s), { .takeover = 100ms }, 2s);
+    const ProgramReport report = reportOf(job(u"ttl-later waits timed-token"_s), { .takeover = 100ms }, 2s);
     QVERIFY2(report.obstacle.contains(u"still waiting"), qPrintable(programHeadline(report)));
     QVERIFY(report.result() == CheckResult::NotTested);
+
+    // Without a time in the token, the lab has not shown the waiter that the lock is stale.
+    const ProgramReport untimed = reportOf(job(u"ttl-later waits"_s), { .takeover = 100ms }, 2s);
+    QVERIFY2(programHeadline(untimed).contains(u"see the remarks"), qPrintable(programHeadline(untimed)));
+    QVERIFY(untimed.result() == CheckResult::Passed);
 }
 
 void ProgramLimitsTest::theWholeTestIsEnded()
