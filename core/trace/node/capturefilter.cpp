@@ -174,8 +174,13 @@ bool CaptureFilter::beginCommand(std::string_view line)
         return false;
     const bool isQuoted = line[header->end] == '\\';
     const std::string_view prefix = line.substr(0, header->begin);
-    if (isQuoted && (!prefix.ends_with('"') || m_position == Position::Argument) && !m_isQuoted)
-        return false; // a value that contains MONITOR output
+    if (isQuoted && !m_isQuoted) {
+        const std::string_view before = trimmedCaptureText(withoutPrefix(prefix));
+        const bool followsArguments = before.size() > 1 && continuesCommand(before);
+        if (!prefix.ends_with('"') || m_position == Position::Argument || followsArguments)
+            return false; // a value that contains MONITOR output
+    }
+
     const bool isFirst = m_position == Position::NoCommand;
     endCommand();
     addOtherLine(withoutPrefix(std::exchange(m_carry, {})));

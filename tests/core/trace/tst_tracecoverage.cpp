@@ -57,9 +57,9 @@ QByteArray randomCapture(QRandomGenerator& random)
             capture.extend(client, key, token);
         else if (choice == 3)
             capture.release(client, key, token);
-        else
+        else // Without any padding, this value alone on a line is identical to a command in CSV.
             capture.command(
-                client, { "SET", "log", QByteArray(random.bounded(9000), 'x') + R"(1.5 [0 a:1] "DEL" "lock:a")" });
+                client, { "SET", "log", QByteArray(1 + random.bounded(9000), 'x') + R"(1.5 [0 a:1] "DEL" "lock:a")" });
     }
     return capture.text();
 }
@@ -124,6 +124,7 @@ class TraceCoverageTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void decoratedCapturesEqualCleanOnes();
+    void aWrappedValueIsNoCommand();
     void badLineAffectsOnlyWhatItCouldChange_data();
     void badLineAffectsOnlyWhatItCouldChange();
     void readsOtherServersFormats();
@@ -145,6 +146,16 @@ void TraceCoverageTest::decoratedCapturesEqualCleanOnes()
         const QByteArray json = traceToJson(filteredReport(decorated, random.bounded(1, 5000)));
         QVERIFY2(json == traceToJson(expected), QByteArray(json.left(400) + '\n' + decorated.left(1500)).constData());
     }
+}
+
+void TraceCoverageTest::aWrappedValueIsNoCommand()
+{
+    MonitorCapture capture = twoHeldLocks();
+    capture.command("10.0.0.3:1", { "SET", "log", R"(1.5 [0 a:1] "DEL" "lock:a")" });
+    capture.command("10.0.0.3:1", { "PING" });
+
+    const QByteArray wrapped = QByteArray(capture.text()).replace(R"( "log" )", "\n\"log\" ");
+    QCOMPARE(traceToJson(filteredReport(wrapped)), traceToJson(filteredReport(capture.text())));
 }
 
 void TraceCoverageTest::badLineAffectsOnlyWhatItCouldChange_data()
