@@ -28,7 +28,7 @@ std::optional<ExpiryStreak> ExpiryTally::take(const LockEvent& event, const Hold
     if (event.kind == LockEventKind::Acquired)
         return noteAcquisition(event, now);
     const bool isIncrement = rules::isIncrement(event);
-    if (isIncrement || rules::showsRelease(event)) {
+    if (isIncrement || (event.kind == LockEventKind::Released && !event.forced)) {
         if (const auto pattern = m_patterns.find(groupPatternOf(event.key)); pattern != m_patterns.end())
             ++(isIncrement ? pattern->increments : pattern->releases);
     }

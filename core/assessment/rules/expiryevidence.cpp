@@ -7,7 +7,6 @@
 #include "families/libraryhabits.h"
 #include "families/lockrole.h"
 #include "families/model/valuekind.h"
-#include "locks/holdend.h"
 #include "locks/names/keypattern.h"
 #include "locks/names/namewords.h"
 
@@ -37,20 +36,6 @@ bool isIncrement(const LockEvent& event)
     bool isNumber = false;
     const uint before = event.previousToken.toUInt(&isNumber);
     return isNumber && event.token.size() <= mostCounterDigits && event.token.toUInt() > before;
-}
-
-bool showsRelease(const LockEvent& event)
-{
-    const std::optional<HoldEnd> ending = holdEndOf(event);
-    if (ending != HoldEnd::HandedOver)
-        return ending == HoldEnd::Released;
-
-    // Without notifications, a release and the next acquisition look like one overwrite. Data is overwritten too, so
-    // the name and both values must be those of a lock.
-    const bool mayBeRelease = !event.certain && !event.inGap;
-    const bool hasTwoHolders
-        = event.hasToken && event.hasPreviousToken && namesHolder(event.token) && namesHolder(event.previousToken);
-    return mayBeRelease && hasTwoHolders && hasLockLikeName(event.key) && !nameSenseOf(event.key).ofOutcome;
 }
 
 bool isExpiryIntended(const LockEvent& expiry, const HoldSummary& hold)

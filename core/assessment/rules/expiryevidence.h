@@ -46,8 +46,6 @@ namespace rules {
 
 /// Whether the change of holder is only the increase of a number, as in the counter of a rate limiter.
 [[nodiscard]] bool isIncrement(const LockEvent& event);
-/// Whether the event shows that an application released its lock, even if the key was never read while it was free.
-[[nodiscard]] bool showsRelease(const LockEvent& event);
 [[nodiscard]] bool isExpiryIntended(const LockEvent& expiry, const HoldSummary& hold);
 /// `counts` includes this expiry.
 [[nodiscard]] std::optional<ExpiryEvidence> evidenceOfExpiry(

@@ -9,6 +9,7 @@
 #include "locks/names/credentialname.h"
 #include "locks/names/namevocabulary.h"
 #include "locks/names/namewords.h"
+#include "locks/names/resourcename.h"
 
 #include <QCoreApplication>
 
@@ -46,6 +47,12 @@ Recognition weighExplicit(const StringEvidence& seen, const Recognition& own)
     if (seen.value.kind == ValueKind::Random && nameSenseOf(seen.sample.key).ofSecret)
         return doubted(0.3F, namedByOperator, nameIsOfSecret);
     return named;
+}
+
+bool namesCacheTag(const QByteArray& key)
+{
+    return std::ranges::any_of(
+        resourceNameOf(key).words, [](const QByteArray& word) { return wordLists().cacheTags.contains(word); });
 }
 
 } // namespace

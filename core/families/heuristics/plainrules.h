@@ -51,9 +51,6 @@ struct StringEvidence {
     return !name.ofMeasure && !name.ofDescription && !name.ofOtherLock && !name.ofSubject;
 }
 
-/// Whether the name has a word for a cache tag, whose random version is deleted to invalidate entries.
-[[nodiscard]] bool namesCacheTag(const QByteArray& key);
-
 /// Classifies a string whose name contains `word`, which is not LockWord::None.
 [[nodiscard]] Recognition weighNamed(const StringEvidence& seen, LockWord word);
 /// Classifies a string whose name has no word for a lock.

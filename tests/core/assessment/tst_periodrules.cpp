@@ -100,8 +100,6 @@ private Q_SLOTS:
     void anExpiredLeaderIsReported();
     void aLeadersNameYieldsToItsGroup();
     void aCounterIsNoShortLease();
-    void aHandoverCountsAsARelease_data();
-    void aHandoverCountsAsARelease();
     void aBriefHeartbeatIsNotAbandoned();
     void anUnverifiedJobIsWorthChecking();
     void aSlowHolderIsNotAbandoned();
@@ -625,40 +623,6 @@ void PeriodRulesTest::aCounterIsNoShortLease()
         }
         QCOMPARE(rules::repeatedExpiry(account, nullptr, event.atMs).size(), isCounter ? 0U : 1U);
     }
-}
-
-void PeriodRulesTest::aHandoverCountsAsARelease_data()
-{
-    QTest::addColumn<QByteArray>("key");
-    QTest::addColumn<bool>("isOverwriteNotified");
-    QTest::addColumn<bool>("isReported");
-    QTest::newRow("lock") << QByteArray("lock:report") << false << true;
-    QTest::newRow("overwritten") << QByteArray("lock:report") << true << false;
-    QTest::newRow("neutral name") << QByteArray("report:7") << false << false;
-    QTest::newRow("debounce") << QByteArray("debounce_lock:7") << false << false;
-}
-
-void PeriodRulesTest::aHandoverCountsAsARelease()
-{
-    QFETCH(QByteArray, key);
-    QFETCH(bool, isOverwriteNotified);
-    QFETCH(bool, isReported);
-    LockAccount account;
-    LockEvent event;
-    event.key = key;
-    event.hasToken = event.hasPreviousToken = true;
-    event.hold = { .heldMs = 1000, .lease = 1s, .isStartKnown = true };
-
-    // Every second hold expires. The watch never reads the key between a release and the next acquisition.
-    using enum LockEventKind;
-    for (int step = 0; step < 15; ++step, event.atMs += 1000) {
-        event.kind = std::array { Acquired, HolderChanged, Expired }[step % 3];
-        event.certain = event.kind == Acquired || isOverwriteNotified;
-        if (event.kind != Expired)
-            event.previousToken = std::exchange(event.token, periodToken(step));
-        account.take(event);
-    }
-    QCOMPARE(!rules::repeatedExpiry(account, nullptr, event.atMs).empty(), isReported);
 }
 
 void PeriodRulesTest::threadsOnOneConnectionWaitForSeveralLocks()

@@ -341,7 +341,8 @@ void ClientsPageTest::aGroupShowsItsWaitChains()
 
 void ClientsPageTest::aKeyShowsItsPeriodAndNoOtherProblem()
 {
-    // Every second hold of another lock expires.
+    // Every second hold of another lock expires. The lock stays free after a release, because client tracking cannot
+    // tell an immediate handover from an overwritten value.
     const auto hasOtherProblem = [this] {
         return std::ranges::any_of(m_tab->findChild<ProblemWatch*>()->diagnosis().problems,
             [](const Problem& problem) { return problem.keys.contains("lock:report"); });
@@ -350,9 +351,9 @@ void ClientsPageTest::aKeyShowsItsPeriodAndNoOtherProblem()
     QTimer reports;
     connect(&reports, &QTimer::timeout, this, [&] {
         const QByteArray token = QUuid::createUuid().toByteArray(QUuid::Id128);
-        if (++step % 6 == 2)
+        if (++step % 7 == 2)
             m_server->client.run({ "DEL", "lock:report" });
-        if (step % 6 == 1 || step % 6 == 2)
+        if (step % 7 == 1 || step % 7 == 3)
             m_server->client.run({ "SET", "lock:report", token, "NX", "PX", "1000" });
     });
     reports.start(400);
