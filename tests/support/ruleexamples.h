@@ -39,6 +39,7 @@ inline constexpr auto ruleExamples = std::to_array<RuleExample>({
     { "2fa:8", exampleUuid, 30, Verdict::Lock },
     { "tag:products", exampleUuid, 900, Verdict::Possible },
     { "tag:9", exampleUuid, 30, Verdict::Lock },
+    { "git:tag:release", exampleUuid, 120, Verdict::Lock },
     { "pwreset:7", exampleUuid, 300, Verdict::Possible },
     { "rate_limit_lock:7", "1", 60, Verdict::Lock },
     { "usage_limit_lock:7", "1", 3600, Verdict::Possible },

@@ -5,7 +5,6 @@
 #include "families/model/elements.h"
 #include "locks/names/credentialname.h"
 #include "locks/names/namevocabulary.h"
-#include "locks/names/resourcename.h"
 
 #include <cmath>
 
@@ -228,8 +227,11 @@ Recognition weighNumber(const StringEvidence& seen)
 bool isStoredToken(const StringEvidence& seen)
 {
     const bool outlivesMutex = !seen.livesAtMost(longestBriefMs) && seen.livesAtMost(longestWeakTokenMs);
-    return outlivesMutex && !seen.value.isProcess
-        && (namesCredential(seen.sample.key) || namesCacheTag(seen.sample.key));
+    if (!outlivesMutex || seen.value.isProcess)
+        return false;
+
+    const QByteArray& key = seen.sample.key;
+    return namesCredential(key) || wordLists().cacheTags.contains(key.left(key.indexOf(':')));
 }
 
 /// Only the value and the TTL indicate a lock.
@@ -308,12 +310,6 @@ Recognition weighNameAndValue(const StringEvidence& seen)
 }
 
 } // namespace
-
-bool namesCacheTag(const QByteArray& key)
-{
-    return std::ranges::any_of(
-        resourceNameOf(key).words, [](const QByteArray& word) { return wordLists().cacheTags.contains(word); });
-}
 
 Recognition weighNameless(const StringEvidence& seen)
 {

@@ -165,11 +165,27 @@ void noteTopics(NameSense& sense, WordTopics topics)
     sense.ofSecret = topics.testFlag(WordTopic::Secret) || (topics.testFlag(WordTopic::Marker) && !isWork);
 }
 
-/// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`.
+/// Whether the text around `at` looks like base64url. About 40% of such text are capitals, and names have far fewer.
+bool isInRandomText(QByteArrayView key, qsizetype at)
+{
+    constexpr qsizetype shortestRandomText = 20;
+    const auto isOutside = [](char c) { return !isLetter(c) && !isDigit(c) && c != '-' && c != '_'; };
+    const auto first = std::find_if(std::make_reverse_iterator(key.begin() + at), key.rend(), isOutside).base();
+    const QByteArrayView text(first, std::find_if(key.begin() + at, key.end(), isOutside));
+    return text.size() >= shortestRandomText && 4 * std::ranges::count_if(text, isCapital) >= text.size();
+}
+
+/// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`, or `Gc` in the
+/// ID of a session.
 bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
 {
+    if (word.size() > 3)
+        return false;
+
     const qsizetype start = end - qsizetype(word.size());
-    return word.size() <= 3 && ((start > 0 && isDigit(key[start - 1])) || (end < key.size() && isDigit(key[end])));
+    const char before = start > 0 ? key[start - 1] : ':';
+    const char after = end < key.size() ? key[end] : ':';
+    return isDigit(before) || isDigit(after) || ((isLetter(before) || isLetter(after)) && isInRandomText(key, start));
 }
 
 /// The length of the name without the identifiers at its end, whose letters are not words: `importing:7f0c2c1e`.
@@ -267,7 +283,7 @@ private:
         const bool isLast = end == m_lastEnd;
         const bool isLockable = topics.testFlag(WordTopic::Lockable);
         // `sha256` is a word although digits follow it.
-        const WordTopics counted = isInsideIdentifier(m_key, end, word) ? topics & WordTopic::Secret : topics;
+        const WordTopics counted = topics && isInsideIdentifier(m_key, end, word) ? topics & WordTopic::Secret : topics;
         m_all |= counted;
         m_sense.ofMoment = m_sense.ofMoment || (isMomentWord(word) && !isInsideIdentifier(m_key, end, word));
         if ((counted || isLock) && (isLast || isBeforeIdentifiers(end)))

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void recognises();
     void classifiesRuleExamples_data();
     void classifiesRuleExamples();
+    void theLettersOfASessionIdAreNoWords();
     void aKeyThatStoresItsDeadlineIsALock();
     void theTtlOfAnOwnerFieldIsTheHoldersTtl();
     void aSerializedLockObjectNeedsNoTtl();
@@ -168,6 +169,20 @@ void TestPlainFamily::classifiesRuleExamples()
     const Recognition recognition = FamilyRegistry::builtIn().recognise(sample).recognition;
     QCOMPARE(int(verdictAt(recognition.confidence)), int(example.verdict));
     QCOMPARE(*recognition.doubt != '\0', example.verdict == Verdict::Possible);
+}
+
+void TestPlainFamily::theLettersOfASessionIdAreNoWords()
+{
+    const auto isLock = [](const char* key) {
+        const KeySample sample { key, exampleUuid, 240'000 };
+        return verdictAt(FamilyRegistry::builtIn().recognise(sample).recognition.confidence) == Verdict::Lock;
+    };
+    for (const char* key :
+        { "session:4IX5jd43xRKtEyp8YoY76QKBVMGcMGdhJLey7uRj7yE", "session:OICX8t8mH-LhCqzrmtaFPp_UWmu5w20GAbWDqNF5LGc",
+            "session:2QSdmSdOjzm28ljSORdprbYUs-D-VEP102rmFDd-xGc" })
+        QVERIFY2(!isLock(key), key);
+    for (const char* key : { "session:gc", "session:orphanEntriesFullHeapGc" })
+        QVERIFY2(isLock(key), key);
 }
 
 void TestPlainFamily::aKeyThatStoresItsDeadlineIsALock()
