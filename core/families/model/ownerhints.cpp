@@ -288,4 +288,15 @@ bool hasGuessedAge(const LockRecord& record)
     return std::ranges::any_of(FamilyRegistry::instance().ownerHints(record.family, record.token), isGuessedTime);
 }
 
+LockRecord withoutAgeOfJsonField(LockRecord record)
+{
+    const auto isOfField = [](const OwnerHint& hint) { return qstrcmp(hint.rule, recordTimeRule) == 0; };
+    if (hasGuessedAge(record)
+        && std::ranges::any_of(FamilyRegistry::instance().ownerHints(record.family, record.token), isOfField)) {
+        record.acquiredAt = unknownTime;
+        record.isAcquiredAtEarliest = false;
+    }
+    return record;
+}
+
 } // namespace lockscope

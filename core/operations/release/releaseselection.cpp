@@ -6,6 +6,7 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "families/model/lockholders.h"
+#include "families/model/ownerhints.h"
 #include "locks/lockage.h"
 #include "operations/release/holdcondition.h"
 #include "table/holdermatch.h"
@@ -238,7 +239,8 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
     std::optional<AgeDoubt> doubt;
     bool mayMatch = false;
     bool isPresumed = false;
-    for (const LockRecord& hold : holdsOfLock(lock)) {
+    for (const LockRecord& listed : holdsOfLock(lock)) {
+        const LockRecord hold = withoutAgeOfJsonField(listed);
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
         ProvenAges range = provenAgesOf(hold, m_now, m_isPolled);
         if (m_rules.acceptsUnprovenAges)

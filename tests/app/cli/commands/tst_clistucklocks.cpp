@@ -170,8 +170,10 @@ void CliStuckLocksTest::aRecordTellsItsAgeButAuthorizesNothing()
     QCOMPARE(lock.value(u"held_bound").toString(), u"at_most");
     QVERIFY(lock.value(u"held_ms").toInteger() >= ageMs);
 
-    for (const char* filter : { "held>10m", "held<1h" })
-        cli.run(stuckCommand("force-release --reason test --yes --filter") + stuckCommand(filter));
+    const QStringList release = stuckCommand("force-release --reason test --yes --filter");
+    QCOMPARE(cli.run(release + stuckCommand("held>10m")).status, 0);
+    QCOMPARE(cli.run(release + stuckCommand("held>10m --unproven-age")).status, 0);
+    QCOMPARE(cli.run(release + stuckCommand("held<1h")).status, 1);
     QCOMPARE(cli.ask({ "DBSIZE" }), "1");
 }
 
