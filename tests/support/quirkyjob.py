@@ -68,7 +68,7 @@ def acquire(redis: Redis, token: str) -> bool:
     if has("repairs-ttl") and redis("TTL", KEY) == "-1":
         redis("EXPIRE", KEY, 3600)
     if has("ttl-later"):
-        while has("waits") and redis("EXISTS", KEY) == "1":
+        while has("waits") and redis("GET", KEY):
             time.sleep(0.1)
         return redis("SETNX", KEY, token) == "1" and redis("EXPIRE", KEY, 3600) == "1"
     if has("always-sets-ttl"):

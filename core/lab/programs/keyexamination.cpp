@@ -18,11 +18,14 @@ bool isWantedProgramCheck(const QByteArrayList& suspects, ProgramCheck check)
     return suspects.isEmpty() || suspects.contains(ProgramChecks::nameOf(check).toLatin1());
 }
 
-/// Whether the run reads the lock's TTL or value, as it must before it can safely replace a stale lock.
-bool examinesLock(const ProgramTrace& run, const ProgramKey& key)
+/// Whether the run reads the lock's value, but never the TTL that it would need to notice a crash in another way.
+bool readsOnlyValue(const ProgramTrace& run, const ProgramKey& key)
 {
-    return std::ranges::any_of(run.steps,
-        [&key](const ProgramStep& step) { return step.names(key) && step.isRead() && step.name() != "EXISTS"; });
+    const auto sends = [&](const char* one, const char* other) {
+        return std::ranges::any_of(run.steps,
+            [&](const ProgramStep& step) { return step.names(key) && (step.name() == one || step.name() == other); });
+    };
+    return sends("GET", "MGET") && !sends("TTL", "PTTL");
 }
 
 } // namespace
@@ -293,12 +296,12 @@ Task<KeyExamination::Takeover> KeyExamination::provokeTakeover(SnapshotKey left,
     if (successor.trace().hasFinished())
         co_return Takeover::Never;
 
-    const bool hasHadTime = successor.trace().endedAt > *triedAt + ttl;
-    if (canBeAged)
-        co_return hasHadTime ? Takeover::Never : Takeover::StillWaiting;
+    // A waiter that does not rely on a stored time may judge by its own wait, which the lab cannot shorten.
+    if (!canBeAged || !readsOnlyValue(successor.trace(), m_key))
+        co_return Takeover::Possible;
 
-    // Without a stored time, a waiter can judge only by its own wait, which the lab cannot shorten.
-    co_return hasHadTime && !examinesLock(successor.trace(), m_key) ? Takeover::Never : Takeover::Possible;
+    const bool hasHadTime = successor.trace().endedAt > *triedAt + ttl;
+    co_return hasHadTime ? Takeover::Never : Takeover::StillWaiting;
 }
 
 void KeyExamination::judgeTakeover(Takeover takeover, const ProgramStep& acquisition, const ProgramStep& refusal)

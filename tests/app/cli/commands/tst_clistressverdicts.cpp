@@ -213,11 +213,12 @@ void CliStressVerdictsTest::addExcuses()
         "token=$(date +%s)_$token; until r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key; sleep 0.1; done;"
         "r EXPIRE $key 3; release",
         "4 interrupted_acquire", "");
-    addRow("a waiter that only repeats its attempt", "--duration=2s",
-        "until r SETNX $key $token; [[ $reply == :1 ]]; do sleep 0.1; done; r EXPIRE $key 3; release",
-        "4 interrupted_acquire", "");
+    addRow("a waiter that repairs the TTL when it gives up", "--duration=2s",
+        "until r SETNX $key $token; [[ $reply == :1 ]]; do ((SECONDS < 200)) || { r EXPIRE $key 3 NX; exit; };"
+        "sleep 0.1; done; r EXPIRE $key 3; release",
+        "0", "only the program can replace");
     addRow("a waiter that repairs the TTL late", "--duration=2s",
-        "until r SETNX $key $token; [[ $reply == :1 ]]; do r TTL $key;"
+        "token=$(date +%s)_$token; until r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key; r TTL $key;"
         "[[ $reply == :-1 ]] && ((SECONDS > 200)) && r EXPIRE $key 3; sleep 0.1; done; r EXPIRE $key 3; release",
         "0", "only the program can replace");
 }
