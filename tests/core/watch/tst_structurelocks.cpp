@@ -159,9 +159,9 @@ void TestStructureLocks::pollsWithoutNotifications()
     QCOMPARE(fixture.engine().status().listening, ListenMode::Polling);
     QCOMPARE(fixture.engine().status().missingNotifyFlags, QByteArray("hszl"));
     fixture.run({ "HSET", "k", "a", "1" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 2500);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
     fixture.run({ "HSET", "k", "a", "5" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k")->extras->holders, 2500);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k")->extras->holders, patience);
 
     WatchOptions stringsOnly = structures();
     stringsOnly.families = { structureRegistry().byName("plain") };

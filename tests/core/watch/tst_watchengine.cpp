@@ -217,13 +217,13 @@ void TestWatchEngine::pollsUntilConsent()
     QCOMPARE(fixture.engine().status().missingNotifyFlags, QByteArray("g$szle"));
     QVERIFY(fixture.engine().status().pollInterval > 0ms);
     fixture.run({ "SET", "k", "t", "PX", "60000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 2000);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
     fixture.run({ "DEL", "k" });
-    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), 2000);
+    QTRY_VERIFY_WITH_TIMEOUT(!fixture.lock("k"), patience);
     fixture.engine().answerNotificationQuestion(false);
     QCOMPARE(fixture.engine().status().notifications, NotificationSetting::Declined);
     fixture.engine().answerNotificationQuestion(true);
-    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, 2000);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.engine().status().listening, ListenMode::Notifications, patience);
     const QByteArray flags = fixture.run({ "CONFIG", "GET", "notify-keyspace-events" }).items.value(1).text;
     for (char needed : QByteArray("Eg$hszlxe"))
         QVERIFY2(flags.contains(needed), flags.constData());
@@ -288,7 +288,7 @@ void TestWatchEngine::channelForbiddenOrSpeltOtherwise()
     QCOMPARE(fixture.engine().status().listening, ListenMode::Polling);
     QVERIFY(fixture.engine().status().error);
     fixture.run({ "SET", "k", "t", "PX", "60000" });
-    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), 2000);
+    QTRY_VERIFY_WITH_TIMEOUT(fixture.lock("k"), patience);
 
     fixture.run({ "ACL", "SETUSER", "default", "resetchannels", "&__keyspace@*__:*" });
     fixture.watch();

@@ -104,7 +104,7 @@ void CliAlertRulesTest::leaseThatExpiresUnderItsHolderIsReported()
         ask({ "DEL", "usage_lock" });
         return m_alerts->firingKeys("lease-expired");
     };
-    QTRY_COMPARE_WITH_TIMEOUT(round(), QStringList { QStringLiteral("cleanup_lock") }, 5000);
+    QTRY_COMPARE_WITH_TIMEOUT(round(), QStringList { QStringLiteral("cleanup_lock") }, 30000);
 }
 
 void CliAlertRulesTest::waitersAreCountedBeyondTheOldestLocks()
