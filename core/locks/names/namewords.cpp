@@ -27,6 +27,23 @@ bool standsAt(QByteArrayView key, qsizetype at, QByteArrayView word)
     return true;
 }
 
+/// Whether the letters from `start` to `end` are joined to text that looks like base64url, as `Gc` can be in the ID of
+/// a session. About 40% of such text are capitals, and names have far fewer.
+bool isInRandomText(QByteArrayView key, qsizetype start, qsizetype end)
+{
+    constexpr qsizetype shortestText = 20;
+    const auto isJoining
+        = [key](qsizetype at) { return at >= 0 && at < key.size() && (isLetter(key[at]) || isDigit(key[at])); };
+    if (!isJoining(start - 1) && !isJoining(end))
+        return false;
+
+    const auto isOutside = [](char c) { return !isLetter(c) && !isDigit(c) && c != '-' && c != '_'; };
+    const auto before = std::find_if(std::make_reverse_iterator(key.begin() + start), key.rend(), isOutside);
+    const QByteArrayView text(before.base(), std::find_if(key.begin() + end, key.end(), isOutside));
+    return text.size() >= shortestText && 4 * std::ranges::count_if(text, isCapital) >= text.size()
+        && std::ranges::any_of(text, isSmall);
+}
+
 /// `locked_by`, `lockedBy`
 bool isLockedBy(QByteArrayView key, qsizetype at)
 {
@@ -92,7 +109,7 @@ LockWord lockWordAt(QByteArrayView key, qsizetype at)
     const WordLists& lists = wordLists();
     if (lists.foreignWords.contains(word))
         return LockWord::Lock;
-    return lists.lockAbbreviations.contains(word) ? LockWord::Part : LockWord::None;
+    return lists.lockAbbreviations.contains(word) && !isInRandomText(key, at, end) ? LockWord::Part : LockWord::None;
 }
 
 bool isPluralLockWord(Word word)
@@ -165,27 +182,12 @@ void noteTopics(NameSense& sense, WordTopics topics)
     sense.ofSecret = topics.testFlag(WordTopic::Secret) || (topics.testFlag(WordTopic::Marker) && !isWork);
 }
 
-/// Whether the text around `at` looks like base64url. About 40% of such text are capitals, and names have far fewer.
-bool isInRandomText(QByteArrayView key, qsizetype at)
-{
-    constexpr qsizetype shortestRandomText = 20;
-    const auto isOutside = [](char c) { return !isLetter(c) && !isDigit(c) && c != '-' && c != '_'; };
-    const auto first = std::find_if(std::make_reverse_iterator(key.begin() + at), key.rend(), isOutside).base();
-    const QByteArrayView text(first, std::find_if(key.begin() + at, key.end(), isOutside));
-    return text.size() >= shortestRandomText && 4 * std::ranges::count_if(text, isCapital) >= text.size();
-}
-
-/// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`, or `Gc` in the
-/// ID of a session.
+/// Whether the letters that end at `end` are part of a random identifier, such as `ws` in `9f3ws7k`.
 bool isInsideIdentifier(QByteArrayView key, qsizetype end, Word word)
 {
-    if (word.size() > 3)
-        return false;
-
     const qsizetype start = end - qsizetype(word.size());
-    const char before = start > 0 ? key[start - 1] : ':';
-    const char after = end < key.size() ? key[end] : ':';
-    return isDigit(before) || isDigit(after) || ((isLetter(before) || isLetter(after)) && isInRandomText(key, start));
+    const bool touchesDigit = (start > 0 && isDigit(key[start - 1])) || (end < key.size() && isDigit(key[end]));
+    return word.size() <= 3 && (touchesDigit || isInRandomText(key, start, end));
 }
 
 /// The length of the name without the identifiers at its end, whose letters are not words: `importing:7f0c2c1e`.

@@ -179,9 +179,10 @@ void TestPlainFamily::theLettersOfASessionIdAreNoWords()
     };
     for (const char* key :
         { "session:4IX5jd43xRKtEyp8YoY76QKBVMGcMGdhJLey7uRj7yE", "session:OICX8t8mH-LhCqzrmtaFPp_UWmu5w20GAbWDqNF5LGc",
-            "session:2QSdmSdOjzm28ljSORdprbYUs-D-VEP102rmFDd-xGc" })
+            "session:2QSdmSdOjzm28ljSORdprbYUs-D-VEP102rmFDd-xGc",
+            "session:txLckTG45s2YpKVMgwu-F3nIh6udj9_mUmmCFon5qKQ" })
         QVERIFY2(!isLock(key), key);
-    for (const char* key : { "session:gc", "session:orphanEntriesFullHeapGc" })
+    for (const char* key : { "session:gc", "session:orphanEntriesFullHeapGc", "session:lck_TG45s2YpKVMgwu-F3nIh6udj9" })
         QVERIFY2(isLock(key), key);
 }
 
