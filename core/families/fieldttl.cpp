@@ -20,6 +20,27 @@ bool isLockHash(const QByteArray& key, const StructureReading& hash)
     return !sample.elements.empty() && FamilyRegistry::instance().recognise(sample).id != FamilyId::None;
 }
 
+/// `ttls` has one entry for each field.
+void takeFieldTtls(StructureReading& hash, ReplyView ttls)
+{
+    constexpr qint64 missingField = -2;
+    auto field = hash.elements.begin();
+    for (const ReplyView ttl : ttls)
+        (field++)->ttlMs = ttl.toInteger(-1);
+
+    // A lock with its own TTL has been released since it was read. The reading stays valid for its time, as on servers
+    // without HPTTL. Otherwise, a hold shorter than two round trips could never be read.
+    const auto isMissing = [](const KeyElement& one) { return one.ttlMs == missingField; };
+    if (hash.ttlMs >= 0 && std::ranges::all_of(hash.elements, isMissing)) {
+        for (KeyElement& released : hash.elements)
+            released.ttlMs = -1;
+        return;
+    }
+
+    const size_t expired = std::erase_if(hash.elements, isMissing);
+    hash.size -= std::min<quint64>(hash.size, expired);
+}
+
 } // namespace
 
 void readFieldTtls(Connection& connection, const QByteArray& key, StructureReading hash, bool asking,
@@ -45,17 +66,10 @@ void readLockFieldTtls(Connection& connection, const QByteArray& key, StructureR
         sendAsking(connection);
     connection.send(
         Command(words), [hash = std::move(hash), handler = std::move(handler)](const Result<ReplyView>& reply) mutable {
-            if (reply && size_t(reply->size()) == hash.elements.size()) {
-                auto field = hash.elements.begin();
-                for (const ReplyView ttl : *reply)
-                    (field++)->ttlMs = ttl.toInteger(-1);
-                // -2: the field has expired since it was read.
-                const size_t expired
-                    = std::erase_if(hash.elements, [](const KeyElement& one) { return one.ttlMs == -2; });
-                hash.size -= std::min<quint64>(hash.size, expired);
-            } else if (!reply && isNoAnswer(reply.error())) {
+            if (reply && size_t(reply->size()) == hash.elements.size())
+                takeFieldTtls(hash, *reply);
+            else if (!reply && isNoAnswer(reply.error()))
                 hash.error = reply.error();
-            }
             handler(std::move(hash));
         });
 }

@@ -65,6 +65,7 @@ LockVerifier::LockVerifier(
     m_queue.setExplicitMatch(m_explicitMatch);
     m_queue.setPlanner(&m_routineReads);
     m_queue.setTypeLookup([this](QByteArrayView key) { return likelyTypeOf(key); });
+    m_queue.setCancelledHandler([this](const KeyReading& reading, const ChangeHints&) { learnFromEndedHold(reading); });
     m_queue.setKnownTest([this](QByteArrayView key) { return m_tracker.knows(key); });
     m_queue.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
     m_queue.setNameTest([this](QByteArrayView key) { return m_tracker.registry().isDeclaredName(key); });
@@ -168,6 +169,19 @@ void LockVerifier::learnFromReading(const KeyReading& reading, const LockStore::
         m_tracker.nameForms().noteData(key);
     else if (isLock && slot->record().type == KeyType::Hash && !isLockName(key))
         m_tracker.noteHashLock(key, slot->record().family);
+}
+
+/// With HPTTL, the read of a hash takes a second round trip, which a brief hold does not outlast.
+void LockVerifier::learnFromEndedHold(const KeyReading& reading)
+{
+    const KeySample& sample = reading.sample;
+    const bool isHash = reading.outcome == KeyReading::Outcome::Present && sample.type == KeyType::Hash;
+    if (!isHash || !m_wantsAllFamilies || isLockName(sample.key) || m_tracker.isMarked(sample.key))
+        return;
+
+    const FamilyMatch match = m_tracker.registry().recognise(sample);
+    if (verdictAt(match.recognition.confidence) == Verdict::Lock && !match.recognition.byCompany)
+        m_tracker.noteHashLock(sample.key, match.id);
 }
 
 void LockVerifier::probe(QByteArrayView key)

@@ -74,6 +74,7 @@ private:
     void handleNotification(const KeyEvent& event, KeyVerb previous);
     void learnFromChange(const KeyEvent& event);
     void learnFromReading(const KeyReading& reading, const LockStore::Slot* slot);
+    void learnFromEndedHold(const KeyReading& reading);
     void probe(QByteArrayView key);
     [[nodiscard]] KeyType likelyTypeOf(QByteArrayView key);
     void handleTouch(const KeyEvent& event, bool heardAll);

@@ -640,6 +640,8 @@ void VerifyQueue::finish(quint32 index, KeyReading::Outcome outcome)
         release(index);
     }
     schedule();
+    if (ignored && m_cancelledHandler)
+        m_cancelledHandler(reading, hints);
     if (ignored)
         return;
     m_handler(reading, hints);

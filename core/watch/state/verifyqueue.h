@@ -58,6 +58,8 @@ public:
     /// Called with the keys whose reads will be sent or answered next. The views are valid during the call.
     using Prefetch = UniqueFunction<void(std::span<const QByteArrayView>)>;
     void setPrefetch(Prefetch prefetch) { m_prefetch = std::move(prefetch); }
+    /// Gets the readings that cancel() has outdated, which the main handler does not get.
+    void setCancelledHandler(ReadingHandler handler) { m_cancelledHandler = std::move(handler); }
     /// Null: every key is read. Not owned.
     void setScreen(ReadScreen* screen) { m_screen = screen; }
     /// Null: every read includes the value. Not owned.
@@ -166,6 +168,7 @@ private:
     const Clock& m_clock;
     LoadBudget& m_budget;
     ReadingHandler m_handler;
+    ReadingHandler m_cancelledHandler;
     QTimer m_pumpTimer;
     QTimer m_budgetTimer;
     std::deque<Entry> m_entries; // a vector would move a full backlog in one turn when it grows
