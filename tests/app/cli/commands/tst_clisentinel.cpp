@@ -245,8 +245,10 @@ void CliSentinelTest::aFailoverDuringABatchLosesNoRelease()
     ::kill(pid_t(process->processId()), SIGCONT);
     QVERIFY(isPromoted);
     const CliResult result = CliFixture::finish(*process);
-    // A batch that learns of the new master before its next release has nothing to report.
-    QVERIFY2((result.status != 0) == result.out.contains("failover"), result.out.constData());
+    // A batch that learns of the new master before its next release has nothing to report. Sentinel also closes the
+    // connections of the old master, which can lose the reply to a release.
+    const bool isDoubtReported = result.out.contains("failover") || result.out.contains(R"("outcome_unknown")");
+    QVERIFY2((result.status != 0) == isDoubtReported, result.out.constData());
     awaitNewMaster();
     const QJsonArray locks = result.json()[u"results"].toArray();
     QVERIFY(locks.size() >= 2);
