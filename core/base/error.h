@@ -45,6 +45,17 @@ inline constexpr int errorKindCount = int(ErrorKind::Internal) + 1;
 /// What exactly is wrong with a server, or with what stands before it (diagnosis.h).
 enum class Trouble : quint8;
 
+/// What an error's kind does not tell, but a caller or the advice depends on. It changes no name and no exit code.
+enum class ErrorCase : quint8 {
+    General,
+    ScriptsRefused, ///< a probe proved that the server runs no script, so the failed one has changed nothing
+    LibraryNeeded, ///< NotSupported: the user has to choose the library of an own lock
+    InProduction, ///< Permission: the environment forbids it, and no ACL is involved
+    PortInUse, ///< Connect: Lockscope itself had to listen
+    WaitingRefused, ///< Taken: a request that waits for the lock would be refused
+    SavedAsReadOnly, ///< ReadOnly: the setting of Error::savedConnection is the cause
+};
+
 /// A failure as a value: a kind for programs, a detail for people. Never holds a secret.
 struct Error {
     ErrorKind kind = ErrorKind::Internal;
@@ -54,6 +65,8 @@ struct Error {
     QByteArray command {}; ///< that was refused, or at which the link ended, without arguments; empty: not known
     Trouble trouble {}; ///< where more is known than kind and words tell; read it by troubleOf()
     QString elsewhere {}; ///< the address that helps: of a replica's master, the URI of the whole cluster…
+    ErrorCase specialCase = ErrorCase::General;
+    QString savedConnection {}; ///< its name, for ErrorCase::SavedAsReadOnly
 
     friend bool operator==(const Error&, const Error&) = default;
 };

@@ -252,19 +252,18 @@ QString hintOfKind(ErrorKind kind)
 
 QString errorHint(const Error& error)
 {
-    // For a read-only refusal, `elsewhere` names the saved connection whose setting caused it.
-    if (error.kind == ErrorKind::ReadOnly && !error.elsewhere.isEmpty() && !isWindowProgram())
+    if (error.specialCase == ErrorCase::SavedAsReadOnly && !isWindowProgram())
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
                               "nothing was sent because the saved connection %1 is read-only, and --arm does not "
                               "override that setting. To allow writes, turn off Read-only in the connection dialog, or "
                               "set \"read_only\": false in %2"))
-            .arg(error.elsewhere, configFolder() + QStringLiteral("/connections.json"));
-    if (error.kind == ErrorKind::Permission && error.elsewhere == u"production") // no ACL is involved
+            .arg(error.savedConnection, configFolder() + QStringLiteral("/connections.json"));
+    if (error.specialCase == ErrorCase::InProduction)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "use a development or staging environment"));
-    if (error.kind == ErrorKind::Connect && error.elsewhere == u"free port") // Lockscope itself had to listen
+    if (error.specialCase == ErrorCase::PortInUse)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText",
             "nothing was started; stop the process that uses this port, or choose another port"));
-    if (error.kind == ErrorKind::Taken && error.elsewhere == u"no wait") // acquire --wait would be refused
+    if (error.specialCase == ErrorCase::WaitingRefused)
         return translated(QT_TRANSLATE_NOOP("lockscope::ErrorText", "contact the holder"));
     // The BUSY reply names the command that applies. SCRIPT KILL does not stop a function.
     if (error.kind == ErrorKind::Busy && error.detail.contains(QLatin1StringView("FUNCTION KILL")))

@@ -19,9 +19,6 @@ struct OwnLockText {
     Q_DECLARE_TR_FUNCTIONS(lockscope::OwnLocks)
 };
 
-/// Marks a refusal in Error::elsewhere.
-constexpr QLatin1StringView libraryWanted("library");
-
 /// Why a key is attributed to a family, from the weakest reason to the strongest.
 enum class Attribution : quint8 { None, PossibleName, FormerHold, Name, RelatedKeys, Declaration, Hold };
 
@@ -271,7 +268,7 @@ Result<OwnLockPlan> planStringInDoubt(const FamilyRegistry& registry, const Attr
                 .detail = cautions.last(),
                 .serverCode = {},
                 .endpoint = {},
-                .elsewhere = libraryWanted });
+                .specialCase = ErrorCase::LibraryNeeded });
         break;
     }
     return OwnLockPlan { {}, cautions.join(QStringLiteral("; ")) };
@@ -293,7 +290,7 @@ QByteArrayList ownLockFamilies()
 
 bool asksForLibrary(const Error& error)
 {
-    return error.kind == ErrorKind::NotSupported && error.elsewhere == libraryWanted;
+    return error.specialCase == ErrorCase::LibraryNeeded;
 }
 
 QList<QByteArrayList> relatedKeyReads(const FamilyRegistry& registry, const QByteArray& key)

@@ -7,14 +7,7 @@
 
 namespace lockscope {
 
-namespace {
-
-/// A mark in Error::elsewhere, which leaves the error's kind, exit code and advice unchanged.
-constexpr QLatin1StringView provenRefusal("no scripts");
-
-} // namespace
-
-bool isProvenScriptRefusal(const Error& error) { return error.elsewhere == provenRefusal; }
+bool isProvenScriptRefusal(const Error& error) { return error.specialCase == ErrorCase::ScriptsRefused; }
 
 bool mayRejectScripts(const Error& error)
 {
@@ -42,7 +35,7 @@ void probeScriptRefusal(
                 return;
 
             if (isRefusal)
-                error.elsewhere = provenRefusal;
+                error.specialCase = ErrorCase::ScriptsRefused;
             handler(std::move(error));
         }
     };

@@ -44,7 +44,7 @@ Error withHolder(Session& session, const AcquireRequest& request, Error error)
     if (!seen || !seen->exists)
         return error;
     if (isWaitingRefused(request, *seen, session.deployment().quorumMasters() > 1))
-        error.elsewhere = QStringLiteral("no wait");
+        error.specialCase = ErrorCase::WaitingRefused;
     if (seen->hasToken)
         error.detail
             += QStringLiteral(", ") + Cli::tr("held by %1").arg(displayText(signatureOf(withoutFence(seen->token))));

@@ -95,8 +95,10 @@ CommandTarget commandTarget(const Invocation& invocation)
 
 Error withReadOnlySource(Error error, const Invocation& invocation)
 {
-    if (error.kind == ErrorKind::ReadOnly && invocation.typed.connection && !invocation.typed.readOnly)
-        error.elsewhere = displayText(invocation.typed.connection->toUtf8());
+    if (error.kind == ErrorKind::ReadOnly && invocation.typed.connection && !invocation.typed.readOnly) {
+        error.specialCase = ErrorCase::SavedAsReadOnly;
+        error.savedConnection = displayText(invocation.typed.connection->toUtf8());
+    }
     return error;
 }
 

@@ -187,7 +187,8 @@ ReleaseRecipe PlainFamily::releaseRecipe() const
     static const QByteArray source = sharedFormReleaseScript();
     return { source,
         QT_TRANSLATE_NOOP(
-            "lockscope::Recipes", "Deletes the key if it still holds this token, and wakes any sleeping waiters.") };
+            "lockscope::Recipes", "Deletes the key if it still holds this token, and wakes any sleeping waiters."),
+        ReleaseKind::SharedForm };
 }
 
 ActRecipe PlainFamily::actRecipe(LockAct act) const

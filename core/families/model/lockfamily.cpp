@@ -61,7 +61,8 @@ QList<ScriptFingerprint> LockFamily::fingerprints() const { return {}; }
 ReleaseRecipe LockFamily::releaseRecipe() const
 {
     static const QByteArray source = compareAndDeleteScript();
-    return { source, QT_TRANSLATE_NOOP("lockscope::Recipes", "Deletes the key if it still holds this token.") };
+    return { source, QT_TRANSLATE_NOOP("lockscope::Recipes", "Deletes the key if it still holds this token."),
+        ReleaseKind::CompareAndDelete };
 }
 
 QList<QByteArray> LockFamily::releaseKeys(const QByteArray& key) const { return { key }; }
@@ -70,12 +71,15 @@ QList<QByteArray> LockFamily::releaseArguments(const QByteArray& /*key*/) const 
 
 std::optional<ReleaseTransaction> LockFamily::releaseTransaction(const QByteArray& key) const
 {
-    static const QByteArray simple = compareAndDeleteScript();
-    static const QByteArray sharedForm = sharedFormReleaseScript();
-    const QByteArray source = releaseRecipe().luaSource;
-    if (source == sharedForm)
+    switch (releaseRecipe().kind) {
+    case ReleaseKind::CompareAndDelete:
+        return ReleaseTransaction();
+    case ReleaseKind::SharedForm:
         return ReleaseTransaction { .wakeUps = sharedFormWakeUps(key), .isSharedForm = true };
-    return source == simple ? std::optional(ReleaseTransaction()) : std::nullopt;
+    case ReleaseKind::OwnProtocol:
+        break;
+    }
+    return std::nullopt;
 }
 
 HolderStorage LockFamily::holderStorage(const QByteArray& token) const { return { { token } }; }

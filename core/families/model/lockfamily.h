@@ -100,12 +100,20 @@ struct ScriptFingerprint {
     const char* version = ""; ///< library and version that it was taken from
 };
 
+/// What a release script does, where other code can do the same without it.
+enum class ReleaseKind : quint8 {
+    OwnProtocol, ///< only the script knows
+    CompareAndDelete, ///< compareAndDeleteScript() without additions
+    SharedForm, ///< sharedFormReleaseScript()
+};
+
 /// What a force-release has to do for a family: one atomic script. KEYS as releaseKeys() gives them, ARGV[1] the
 /// expected token, ARGV[2] "1" for any token, ARGV[3…] as releaseArguments() gives them. It answers a flat array:
 /// ["released", token] | ["gone"] | ["changed", token] | ["type", TYPE] | ["counts", value].
 struct ReleaseRecipe {
     QByteArray luaSource;
     const char* explanation = ""; ///< what happens, for the dialog; translatable, context lockscope::Recipes
+    ReleaseKind kind = ReleaseKind::OwnProtocol;
 };
 
 /// For the table of families in the documentation. English; Markdown in one line each.

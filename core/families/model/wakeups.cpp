@@ -7,6 +7,8 @@ namespace {
 
 constexpr qsizetype mostNamespaces = 8;
 constexpr QByteArrayView listLockPrefix = "lock:";
+constexpr QByteArrayView pythonSignalPrefix = "lock-signal:";
+constexpr QByteArrayView walrusEventPrefix = "lock.event:";
 constexpr qint64 wakeUpListTtlMs = 1000;
 
 constexpr const char* sleepersSource = R"(local function may_have_sleepers()
@@ -17,7 +19,7 @@ end
 )";
 
 // Most users lack most of these permissions, so denials stay out of the ACL log where the server can predict them
-// (Redis 7). A key of another type rejects the push, and must not get the TTL.
+// (Redis 7).
 constexpr const char* wakeUpSource = R"(local function wake_up(packed, with_lists)
     local at = 1
     while at <= #packed do
@@ -27,8 +29,7 @@ constexpr const char* wakeUpSource = R"(local function wake_up(packed, with_list
         at = from + name_size + message_size + 2
         if with_lists or command ~= 'LPUSH' then
             local known, allowed = pcall(redis.acl_check_cmd, command, name, message)
-            if allowed or not known then
-                if command == 'LPUSH' and redis.pcall('TYPE', name).ok == 'list' then redis.pcall('DEL', name) end
+            if (allowed or not known) and (command ~= 'LPUSH' or redis.pcall('TYPE', name).ok == 'none') then
                 local reply = redis.pcall(command, name, message)
                 if ttl ~= '0' and type(reply) == 'number' then redis.pcall('PEXPIRE', name, ttl) end
             end
@@ -46,16 +47,16 @@ QByteArrayList namespacesOf(const QByteArray& key)
     return prefixes;
 }
 
-WakeUp listWakeUp(QByteArrayView prefix, const QByteArray& key)
+WakeUp listWakeUp(WakeUp::Kind kind, QByteArrayView prefix, const QByteArray& key)
 {
-    return { WakeUp::Kind::Push, prefix.toByteArray() + key.mid(listLockPrefix.size()), "1", wakeUpListTtlMs };
+    return { kind, prefix.toByteArray() + key.mid(listLockPrefix.size()), "1", wakeUpListTtlMs };
 }
 
 } // namespace
 
 const char* WakeUp::command() const
 {
-    return kind == Kind::Push ? "LPUSH" : kind == Kind::ShardPublish ? "SPUBLISH" : "PUBLISH";
+    return isPush() ? "LPUSH" : kind == Kind::ShardPublish ? "SPUBLISH" : "PUBLISH";
 }
 
 WakeUps springWakeUps(const QByteArray& key)
@@ -81,13 +82,15 @@ WakeUps prefixWakeUps(const QByteArray& key, const QByteArray& suffix)
     return wakeUps;
 }
 
-WakeUp pythonWakeUp(const QByteArray& key) { return listWakeUp("lock-signal:", key); }
+WakeUp pythonWakeUp(const QByteArray& key) { return listWakeUp(WakeUp::Kind::Push, pythonSignalPrefix, key); }
 
 WakeUps sharedFormWakeUps(const QByteArray& key)
 {
     WakeUps lists;
-    if (key.startsWith(listLockPrefix))
-        lists = { pythonWakeUp(key), listWakeUp("lock.event:", key) };
+    if (key.startsWith(listLockPrefix)) {
+        for (const QByteArrayView prefix : { pythonSignalPrefix, walrusEventPrefix })
+            lists += listWakeUp(WakeUp::Kind::GuessedPush, prefix, key);
+    }
     return lists + springWakeUps(key) + prefixWakeUps(key, "-release");
 }
 

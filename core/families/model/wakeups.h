@@ -14,6 +14,8 @@ struct WakeUp {
         Publish,
         ShardPublish,
         Push, ///< replaces the content of a list, which wakes one blocked client; a key of another type is left alone
+        /// Pushes only if the key does not exist. An existing key may be an application's, and has no blocked client.
+        GuessedPush,
     };
 
     Kind kind = Kind::Publish;
@@ -21,6 +23,7 @@ struct WakeUp {
     QByteArray message {};
     qint64 ttlMs = 0; ///< of the list; 0: none
 
+    [[nodiscard]] bool isPush() const { return kind == Kind::Push || kind == Kind::GuessedPush; }
     /// `PUBLISH`, `SPUBLISH` or `LPUSH`, which takes the name and the message.
     [[nodiscard]] const char* command() const;
 };
@@ -34,14 +37,15 @@ using WakeUps = QList<WakeUp>;
 /// The signal list of python-redis-lock, for a key that begins with `lock:`.
 [[nodiscard]] WakeUp pythonWakeUp(const QByteArray& key);
 /// For a string whose library is unknown: python-redis-lock, walrus, Spring Integration and ioredfour. The lists are
-/// only guesses, so a release skips them while the server has no blocked client.
+/// only guesses, so a release skips them if they exist, and while the server has no blocked client.
 [[nodiscard]] WakeUps sharedFormWakeUps(const QByteArray& key);
 
 /// The wake-ups as one argument for wakeUpFunction().
 [[nodiscard]] QByteArray packedWakeUps(const WakeUps& wakeUps);
 /// Lua: defines `may_have_sleepers()`, which is false if no client can be blocked on a list of sharedFormWakeUps().
 [[nodiscard]] QByteArray sleepersFunction();
-/// Lua: defines `wake_up(packed, with_lists)`, which never fails. It uses other keys only if `with_lists` is true.
+/// Lua: defines `wake_up(packed, with_lists)`, which never fails. It uses other keys only if `with_lists` is true,
+/// and treats every push as a guess.
 [[nodiscard]] QByteArray wakeUpFunction();
 
 } // namespace lockscope

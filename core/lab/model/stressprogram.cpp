@@ -12,7 +12,7 @@ Status checkProgramConfig(const ProgramConfig& config)
     if (config.production) {
         Error refusal = makeError(ErrorKind::Permission,
             StressText::tr("a program cannot be tested in production, because it would run many times"));
-        refusal.elsewhere = QStringLiteral("production");
+        refusal.specialCase = ErrorCase::InProduction;
         return fail(refusal);
     }
     if (config.command.value(0).isEmpty())

@@ -82,7 +82,7 @@ Status checkProgramPort(const ProgramConfig& config)
     Error taken = makeError(ErrorKind::Connect,
         StressText::tr("port %1 is not available for the private server: %2")
             .arg(QString::number(config.redisPort), listening.error().detail));
-    taken.elsewhere = QStringLiteral("free port");
+    taken.specialCase = ErrorCase::PortInUse;
     return fail(taken);
 }
 

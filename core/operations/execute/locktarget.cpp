@@ -2,7 +2,6 @@
 #include "operations/execute/locktarget.h"
 
 #include "base/diagnosis.h"
-#include "families/model/releasescripts.h"
 #include "families/ownlocks.h"
 #include "operations/execute/acquireflow.h"
 #include "operations/execute/actflow.h"
@@ -384,9 +383,9 @@ void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection
         return handler(fail(ErrorKind::NotSupported, seen.noLock));
 
     // The shared recipe can take a number for a counter, but `acquire --token` allows numbers.
-    const QByteArray recipe = actingFamily(*m_registry, seen.family).releaseRecipe().luaSource;
-    const bool isPlainLease = recipe == sharedFormReleaseScript() && seen.family != FamilyId::None && seen.ttlMs >= 0;
-    if (recipe == compareAndDeleteScript() || isPlainLease)
+    const ReleaseKind kind = actingFamily(*m_registry, seen.family).releaseRecipe().kind;
+    const bool isPlainLease = kind == ReleaseKind::SharedForm && seen.family != FamilyId::None && seen.ttlMs >= 0;
+    if (kind == ReleaseKind::CompareAndDelete || isPlainLease)
         return releaseOwn(request, *m_registry, std::move(handler));
     if (!seen.hasToken)
         return handler(fail(

@@ -12,6 +12,7 @@
 #include "redis/topology/topologymap.h"
 
 #include <QCoreApplication>
+#include <QHash>
 #include <QPointer>
 
 #include <deque>
@@ -40,8 +41,9 @@ struct WatchedLock {
     QByteArray type;
     qint64 length = 0;
     QByteArrayList sameValueKeys;
-    QByteArrayList wakeUpLists; ///< those that exist and are lists
+    QHash<QByteArray, QByteArray> wakeUpTypes; ///< the reply to TYPE for each key that a wake-up would push to
     WakeUps pushed;
+    WakeUps pushedInError; ///< guesses whose list was created between TYPE and the push
     bool mayBeBlocked = true;
     bool isDeleted = false;
     std::optional<Error> error; ///< the first one
@@ -73,7 +75,7 @@ private:
     void wake();
     void sendWakeUps();
     void pushToLists();
-    void expireLists();
+    void finishLists();
     void reportReleased() { finish(ReleaseOutcome::Released); }
     void send(const Command& command, const Reader& reader = {}, Errors errors = Errors::Keep);
     /// Calls `step` when every command sent since the previous step has its reply.
@@ -286,42 +288,50 @@ void TransactionQueue::wake()
 void TransactionQueue::sendWakeUps()
 {
     WakeUps& wakeUps = m_jobs.front().transaction.wakeUps;
-    const auto isPush = [](const WakeUp& wakeUp) { return wakeUp.kind == WakeUp::Kind::Push; };
     if (!m_lock.mayBeBlocked)
-        wakeUps.removeIf(isPush);
+        wakeUps.removeIf(std::mem_fn(&WakeUp::isPush));
 
     for (const WakeUp& wakeUp : std::as_const(wakeUps)) {
         const auto noteType = [name = wakeUp.name](WatchedLock& lock, ReplyView type) {
-            if (type.bytes() == "list")
-                lock.wakeUpLists.append(name);
+            lock.wakeUpTypes.insert(name, type.toByteArray());
         };
-        if (isPush(wakeUp))
+        if (wakeUp.isPush())
             send({ "TYPE", wakeUp.name }, noteType, Errors::Ignore);
         else
             send({ wakeUp.command(), wakeUp.name, wakeUp.message }, {}, Errors::Ignore);
     }
-    wakeUps.removeIf(std::not_fn(isPush));
+    wakeUps.removeIf(std::not_fn(&WakeUp::isPush));
     then(&TransactionQueue::pushToLists);
 }
 
 void TransactionQueue::pushToLists()
 {
     for (const WakeUp& wakeUp : std::as_const(m_jobs.front().transaction.wakeUps)) {
-        if (m_lock.wakeUpLists.contains(wakeUp.name))
+        const QByteArray type = m_lock.wakeUpTypes.value(wakeUp.name);
+        const bool isGuess = wakeUp.kind == WakeUp::Kind::GuessedPush;
+        if (isGuess && type != "none")
+            continue;
+
+        const auto notePush = [wakeUp, isGuess](WatchedLock& lock, ReplyView length) {
+            const bool isForeignList = isGuess && length.toInteger() > 1;
+            (isForeignList ? lock.pushedInError : lock.pushed).append(wakeUp);
+        };
+        if (type == "list")
             send({ "DEL", wakeUp.name }, {}, Errors::Ignore);
-        const auto notePush = [wakeUp](WatchedLock& lock, ReplyView /*length*/) { lock.pushed.append(wakeUp); };
         send({ wakeUp.command(), wakeUp.name, wakeUp.message }, notePush, Errors::Ignore);
     }
-    then(&TransactionQueue::expireLists);
+    then(&TransactionQueue::finishLists);
 }
 
 /// A key of another type has rejected the push, and must not get the TTL.
-void TransactionQueue::expireLists()
+void TransactionQueue::finishLists()
 {
     for (const WakeUp& wakeUp : std::as_const(m_lock.pushed)) {
         if (wakeUp.ttlMs > 0)
             send({ "PEXPIRE", wakeUp.name, QByteArray::number(wakeUp.ttlMs) }, {}, Errors::Ignore);
     }
+    for (const WakeUp& wakeUp : std::as_const(m_lock.pushedInError))
+        send({ "LREM", wakeUp.name, "1", wakeUp.message }, {}, Errors::Ignore);
     then(&TransactionQueue::reportReleased);
 }
 

@@ -99,6 +99,9 @@ void WindowWordingTest::noErrorAdvisesAnOption()
         errors += makeError(ErrorKind(kind));
         errors.last().elsewhere = u"shop"_s;
     }
+    errors += makeError(ErrorKind::ReadOnly);
+    errors.last().specialCase = ErrorCase::SavedAsReadOnly;
+    errors.last().savedConnection = u"shop"_s;
     for (const Error& error : std::as_const(errors))
         QVERIFY2(!namesOwnOption(errorNote(error)), qPrintable(errorNote(error)));
 }
