@@ -223,15 +223,29 @@ Recognition weighNumber(const StringEvidence& seen)
     return isLock ? weakLock(workAndHolder) : Recognition {};
 }
 
-/// `2fa:7`, `tag:products`: the name explains the random value, and the key outlives a typical mutex.
-bool isStoredToken(const StringEvidence& seen)
+/// Whether a credential or a cache tag is what the key stores: `2fa:bob` and `shop:2fa:7`, but not `2fa:enroll:7`.
+bool namesStoredToken(const QByteArray& key)
+{
+    const QByteArrayList segments = key.split(':');
+    const QByteArray& first = segments.first();
+    if (segments.size() == 2 && (isCredentialWord(first) || wordLists().cacheTags.contains(first)))
+        return true;
+
+    const auto isWord
+        = [](const QByteArray& segment) { return isCredentialWord(segment) || std::ranges::none_of(segment, isDigit); };
+    const auto lastWord = std::find_if(segments.rbegin(), segments.rend(), isWord);
+    return lastWord != segments.rend() && isCredentialWord(*lastWord);
+}
+
+/// `2fa:7`, `tag:products`: the name explains the random value, and the key outlives a typical mutex. A user who
+/// selects such keys by a pattern says that they are locks.
+bool isStoredToken(const StringEvidence& seen, const NameSense& name)
 {
     const bool outlivesMutex = !seen.livesAtMost(longestBriefMs) && seen.livesAtMost(longestWeakTokenMs);
-    if (!outlivesMutex || seen.value.isProcess)
+    if (!outlivesMutex || seen.value.isProcess || seen.sample.explicitMatch)
         return false;
 
-    const QByteArray& key = seen.sample.key;
-    return namesCredential(key) || wordLists().cacheTags.contains(key.left(key.indexOf(':')));
+    return !name.ofOperation && !name.ofActivity && namesStoredToken(seen.sample.key);
 }
 
 /// Only the value and the TTL indicate a lock.
@@ -263,7 +277,7 @@ Recognition weighValue(const StringEvidence& seen, const NameSense& name)
         return isShort ? doubted(0.2F, rule, nameIsOfSecret) : Recognition {};
     if (seen.value.hasRandomPart && (name.ofData || name.ofAddress))
         return doubted(0.2F, rule, nameIsNeutral);
-    if (isStoredToken(seen))
+    if (isStoredToken(seen, name))
         return doubted(0.2F, rule, nameIsOfSecret);
     if (!isShort && seen.livesAtMost(longestWeakTokenMs) && isNeutral(name))
         return weakLock(rule);

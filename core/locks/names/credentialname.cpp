@@ -84,6 +84,13 @@ bool containsSecretCompound(const QByteArray& key)
 
 } // namespace
 
+bool isCredentialWord(const QByteArray& text)
+{
+    // `sms` only says how a code is delivered, and workers lock the messages that they send.
+    const QByteArray word = text.toLower();
+    return word != "sms" && (isOneOfSecretWords(word, credentialWords) || isOneOfSecretWords(word, secretCompounds));
+}
+
 // The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.
 bool namesCredential(const QByteArray& key)
 {

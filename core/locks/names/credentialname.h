@@ -7,5 +7,7 @@ namespace lockscope {
 
 /// Whether the key's name has a word for a credential, such as `otp` or `password`. Any thread.
 [[nodiscard]] bool namesCredential(const QByteArray& key);
+/// Whether the whole text is one word for a credential, such as `2fa`. Any thread.
+[[nodiscard]] bool isCredentialWord(const QByteArray& text);
 
 } // namespace lockscope
