@@ -32,14 +32,19 @@ bool standsAt(QByteArrayView key, qsizetype at, QByteArrayView word)
 bool isInRandomText(QByteArrayView key, qsizetype start, qsizetype end)
 {
     constexpr qsizetype shortestText = 20;
+    constexpr qsizetype farthestLook = 64;
     const auto isJoining
         = [key](qsizetype at) { return at >= 0 && at < key.size() && (isLetter(key[at]) || isDigit(key[at])); };
     if (!isJoining(start - 1) && !isJoining(end))
         return false;
 
+    // This runs for each short word of a name, so it must not read all of a long one.
+    const QByteArrayView head = key.first(start).last(std::min(start, farthestLook));
+    const QByteArrayView tail = key.sliced(end, std::min(key.size() - end, farthestLook));
+
     const auto isOutside = [](char c) { return !isLetter(c) && !isDigit(c) && c != '-' && c != '_'; };
-    const auto before = std::find_if(std::make_reverse_iterator(key.begin() + start), key.rend(), isOutside);
-    const QByteArrayView text(before.base(), std::find_if(key.begin() + end, key.end(), isOutside));
+    const auto before = std::find_if(head.rbegin(), head.rend(), isOutside);
+    const QByteArrayView text(before.base(), std::find_if(tail.begin(), tail.end(), isOutside));
     return text.size() >= shortestText && 4 * std::ranges::count_if(text, isCapital) >= text.size()
         && std::ranges::any_of(text, isSmall);
 }
