@@ -290,7 +290,10 @@ bool hasGuessedAge(const LockRecord& record)
 
 LockRecord withoutAgeOfJsonField(LockRecord record)
 {
-    const auto isOfField = [](const OwnerHint& hint) { return qstrcmp(hint.rule, recordTimeRule) == 0; };
+    // Released versions count a date under the name `created_at`, which is the only kind that can lack a time zone.
+    const auto isOfField = [](const OwnerHint& hint) {
+        return qstrcmp(hint.rule, recordTimeRule) == 0 && timeOfRecordField(hint.value) != 0;
+    };
     if (hasGuessedAge(record)
         && std::ranges::any_of(FamilyRegistry::instance().ownerHints(record.family, record.token), isOfField)) {
         record.acquiredAt = unknownTime;

@@ -32,6 +32,7 @@ inline constexpr QByteArrayView processKeyPrefix = "process/";
 /// Whether the upper bound of the lock's age rests on a number that only looks like a time. No release may rely on it.
 [[nodiscard]] bool hasGuessedAge(const LockRecord& record);
 /// Removes an age that only a field of a JSON token suggests. That time may be the creation of the job or the resource.
+/// A date in the field `created_at` stays.
 [[nodiscard]] LockRecord withoutAgeOfJsonField(LockRecord record);
 
 } // namespace lockscope

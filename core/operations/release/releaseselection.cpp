@@ -243,15 +243,19 @@ void ReleaseSelection::addByAge(const LockRecord& lock, bool isPicked)
         const LockRecord hold = withoutAgeOfJsonField(listed);
         const auto matchesAt = [&](Milliseconds age) { return filter.accepts(withExactAge(hold, age, m_now), m_now); };
         ProvenAges range = provenAgesOf(hold, m_now, m_isPolled);
-        if (m_rules.acceptsUnprovenAges)
-            range.least = range.greatest = hold.heldFor(m_now);
+        if (m_rules.acceptsUnprovenAges) {
+            // An ignored age does not make the lock young.
+            range.least = hold.heldFor(m_now);
+            range.greatest = listed.heldFor(m_now);
+        }
+
         const bool isMatch = matchesAt(range.least) && matchesAt(range.greatest);
         if (isMatch && !filter.accepts(withExactAge(provenRecord(hold), range.least, m_now), m_now)) {
             isPresumed = true;
         } else if (isMatch) {
             proven.append(hold.token);
             m_usesIdleTime = m_usesIdleTime || (hold.idleSeconds() > 0 && !matchesAt(Milliseconds(0)));
-        } else if (filter.accepts(hold, m_now)) {
+        } else if (filter.accepts(hold, m_now) && filter.accepts(listed, m_now)) {
             doubt = range.doubt;
         } else {
             const auto matchesNear

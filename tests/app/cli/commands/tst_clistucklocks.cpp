@@ -39,6 +39,8 @@ private Q_SLOTS:
     void aDiagnosisMarksUncertainCounts();
     void aNoteIsListedButNeedsPossible();
     void aRecordTellsItsAgeButAuthorizesNothing();
+    void anUnprovenAgeIsTheDisplayedOneOrNone();
+    void aPatternSelectsLocksThatLookLikeStoredTokens();
     void aPatternAdmitsWhatItSkips();
     void nothingSeenSaysHowToNameTheLock();
 };
@@ -175,6 +177,43 @@ void CliStuckLocksTest::aRecordTellsItsAgeButAuthorizesNothing()
     QCOMPARE(cli.run(release + stuckCommand("held>10m --unproven-age")).status, 0);
     QCOMPARE(cli.run(release + stuckCommand("held<1h")).status, 1);
     QCOMPARE(cli.ask({ "DBSIZE" }), "1");
+}
+
+static QStringList selectedKeys(CliFixture& cli, const char* selection)
+{
+    QStringList keys;
+    const QJsonObject plan = cli.run(stuckCommand("force-release --dry-run --json") + stuckCommand(selection)).json();
+    for (const QJsonArray targets = plan.value(u"targets").toArray(); const QJsonValue& target : targets)
+        keys += target[u"key"].toString();
+    keys.sort();
+    return keys;
+}
+
+void CliStuckLocksTest::anUnprovenAgeIsTheDisplayedOneOrNone()
+{
+    CliFixture cli(cliPath());
+    const QDateTime start = QDateTime::currentDateTime().addSecs(-4 * 3600);
+    const auto plant = [&cli](const char* key, const char* field, const QString& time) {
+        cli.ask({ "SET", key, QByteArray(R"({"owner":"ann",")") + field + "\":" + time.toUtf8() + '}', "EX", "1000" });
+    };
+    plant("lock:local", "created_at", start.toString(u"\"yyyy-MM-dd HH:mm:ss\""));
+    plant("lock:utc", "created_at", u'"' + start.toUTC().toString(Qt::ISODate) + u'"');
+    plant("lock:number", "created_at", QString::number(start.toSecsSinceEpoch()));
+    plant("lock:other", "createdAt", QString::number(start.toMSecsSinceEpoch()));
+
+    QCOMPARE(selectedKeys(cli, "--unproven-age --filter held>1h"), QStringList({ u"lock:local"_s, u"lock:utc"_s }));
+    QCOMPARE(selectedKeys(cli, "--unproven-age --filter held<1h"), QStringList());
+    QCOMPARE(selectedKeys(cli, "--filter held>1h") + selectedKeys(cli, "--filter held<1h"), QStringList());
+}
+
+void CliStuckLocksTest::aPatternSelectsLocksThatLookLikeStoredTokens()
+{
+    CliFixture cli(cliPath());
+    for (const char* key : { "2fa:7", "tag:products", "sms:campaign:42", "pwreset:7", "session:7", "apikey:7" })
+        cli.ask({ "SET", key, "3f2a9c1b-5d4e-4f6a-8b7c-9d0e1f2a3b4c", "EX", "290" });
+
+    QCOMPARE(selectedKeys(cli, "--match *"), QStringList({ u"2fa:7"_s, u"sms:campaign:42"_s, u"tag:products"_s }));
+    QCOMPARE(selectedKeys(cli, "--filter !nothing"), QStringList({ u"sms:campaign:42"_s }));
 }
 
 void CliStuckLocksTest::aPatternAdmitsWhatItSkips()
