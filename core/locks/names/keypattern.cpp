@@ -225,11 +225,17 @@ QByteArray patternWithAllWords(QByteArrayView key)
 
 } // namespace
 
-QByteArray keyPatternOf(QByteArrayView key)
+QByteArray formerPatternOf(QByteArrayView key)
 {
     QByteArray pattern = patternOfSegments(key);
     if (pattern == "*" && key.size() <= longestPattern && std::ranges::any_of(key, isDigit))
-        pattern = patternAroundNumber(key);
+        return patternAroundNumber(key);
+    return pattern;
+}
+
+QByteArray keyPatternOf(QByteArrayView key)
+{
+    QByteArray pattern = formerPatternOf(key);
     if (hasWordLeft(pattern))
         return pattern;
 

@@ -13,6 +13,8 @@ namespace lockscope {
 /// A glob over the keys that have the same words around their identifiers, and so belong to the same job:
 /// `lock:export_17` is `lock:export_*`, whereas keyPatternOf() makes it `lock:*`.
 [[nodiscard]] QByteArray jobPatternOf(QByteArrayView key);
+/// The group under which versions 0.6.0 to 0.9.0 learned the key's hold times.
+[[nodiscard]] QByteArray formerPatternOf(QByteArrayView key);
 /// Whether versions up to 0.5.0 put the key in the group `*`, whereas keyPatternOf() does not.
 [[nodiscard]] bool wasInStarGroup(QByteArrayView key);
 /// Whether the key is named like the heartbeat of one client: `lock:heartbeat:7`, but not `heartbeat:7:lock`.

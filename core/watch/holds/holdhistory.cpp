@@ -166,21 +166,42 @@ Milliseconds HoldHistory::longestWithout(const Pattern& pattern, quint32 skipped
     return {};
 }
 
+HoldHistory::Pattern* HoldHistory::learnedPatternOf(QByteArrayView key)
+{
+    if (m_index.isEmpty())
+        return nullptr;
+
+    const auto find = [this](const QByteArray& name) {
+        const auto found = m_index.constFind(name);
+        return found == m_index.constEnd() ? nullptr : &m_patterns[*found];
+    };
+    Pattern* own = find(peerPatternOf(key));
+    if (own && (own->total >= fewestHolds || own->isLeftToExpire()))
+        return own;
+
+    Pattern* former = find(formerPatternOf(key));
+    if (!former || !former->isFormerGroup)
+        former = m_index.contains(formerStarGroup) && wasInStarGroup(key) ? find(formerStarGroup) : nullptr;
+    if (!former || groupPatternOf(key) != keyPatternOf(key)) // a declared group has kept its name
+        return own;
+
+    if (own)
+        own->used = true;
+    return former;
+}
+
 std::optional<HoldHistory::Usual> HoldHistory::usual(QByteArrayView key)
 {
     const std::lock_guard guard(m_mutex);
-    auto found = m_index.isEmpty() ? m_index.constEnd() : m_index.constFind(peerPatternOf(key));
-    if (found == m_index.constEnd() && m_index.contains(formerStarGroup) && wasInStarGroup(key)
-        && groupPatternOf(key) == keyPatternOf(key))
-        found = m_index.constFind(formerStarGroup);
-    if (found == m_index.constEnd())
+    Pattern* learned = learnedPatternOf(key);
+    if (!learned)
         return {};
-    Pattern& pattern = m_patterns[*found];
+
+    Pattern& pattern = *learned;
     pattern.used = true;
-    const bool isLeftToExpire = pattern.expiries >= 2 && pattern.expiries * 20 > pattern.total;
     const Milliseconds p99 = longestWithout(pattern, pattern.total / 100);
     return Usual { pattern.tailBucket > 0 ? std::max(upperEnd(pattern.tailBucket), p99) : p99,
-        longestWithout(pattern, 1), pattern.total, isLeftToExpire, pattern.name };
+        longestWithout(pattern, 1), pattern.total, pattern.isLeftToExpire(), pattern.name };
 }
 
 void HoldHistory::clear()
@@ -214,6 +235,8 @@ QByteArray HoldHistory::toJson() const
         json.field("expiries", pattern.expiries);
         if (pattern.name == "*")
             json.field("identifiers_only", true);
+        if (pattern.isFormerGroup)
+            json.field("former_group", true);
         if (pattern.tailBucket > 0)
             json.field("slow_tail", int(pattern.tailBucket));
         json.beginArray("holds"); // bucket, count, bucket, count…
@@ -245,11 +268,15 @@ bool HoldHistory::addFromJson(const QByteArray& text)
         = [](const QJsonValue& value) { return quint16(std::clamp<qint64>(value.toInteger(), 0, fadeAt)); };
     m_lockKeys.addStored(document->value(QStringLiteral("lock_keys")).toArray());
 
+    // Version 1.0.0 added this field when it began to learn by job.
+    const bool hasFormerGroups = !document->contains(u"lock_keys");
     const QJsonArray patterns = withFormerStarGroup(document->value(QStringLiteral("patterns")).toArray());
     const std::lock_guard guard(m_mutex);
     for (const QJsonValue& saved : patterns) {
         Pattern& pattern = patternFor(saved[QStringLiteral("pattern")].toString().toLatin1());
         pattern.used = true;
+        if (hasFormerGroups || saved[QStringLiteral("former_group")].toBool())
+            pattern.isFormerGroup = true;
         pattern.expiries += countIn(saved[QStringLiteral("expiries")]);
         if (const int tail = saved[QStringLiteral("slow_tail")].toInt();
             tail > pattern.tailBucket && tail < bucketCount)

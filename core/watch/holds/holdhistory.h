@@ -91,6 +91,9 @@ private:
         qint64 lastSlowMs = 0; ///< when the last slow hold ended
         std::array<quint8, 8> slowBuckets {}; ///< of the latest slow holds that are not learned yet; 0: unused
         bool used = false; ///< since the last search for room
+        bool isFormerGroup = false; ///< a version up to 0.9.0 has learned the holds of all its jobs under this name
+
+        [[nodiscard]] bool isLeftToExpire() const { return expiries >= 2 && expiries * 20 > total; }
     };
 
     [[nodiscard]] static int bucketOf(Milliseconds held);
@@ -101,6 +104,8 @@ private:
     [[nodiscard]] static bool noteSlowHold(Pattern& pattern, Milliseconds held, qint64 endedMs);
     static void fade(Pattern& pattern);
     [[nodiscard]] Pattern& patternFor(const QByteArray& name);
+    /// The key's own pattern, or that of its former group until its own has enough holds. Null if there is neither.
+    [[nodiscard]] Pattern* learnedPatternOf(QByteArrayView key);
     void makeRoom(const QByteArray& name);
 
     std::function<void(FinishedHold)> m_screen;

@@ -63,6 +63,7 @@ private Q_SLOTS:
     void earlyReleasesAmongManyHeldKeysProveNothing();
     void oneIncidentDoesNotBecomeUsual();
     void historySurvivesAsJson();
+    void formerGroupsApplyUntilAJobHasItsOwn();
     void aLargeGroupBecomesOverdueInParts();
     void theListLearnsThatALockWithoutATtlIsOld();
 };
@@ -248,6 +249,33 @@ void TestHoldReview::historySurvivesAsJson()
     QVERIFY(second.addFromJson(
         R"({"version":1,"patterns":[7,{"pattern":"x","expiries":-4,"holds":[-1,5,999,5,40,1e18,40,70000,3]}]})"));
     QVERIFY(second.usual("x").value_or(HoldHistory::Usual()).holds < 4096);
+}
+
+void TestHoldReview::formerGroupsApplyUntilAJobHasItsOwn()
+{
+    HoldHistory stored;
+    QVERIFY(stored.addFromJson(
+        R"({"version":1,"patterns":[{"pattern":"lock:*","holds":[26,120]},{"pattern":":*:*","holds":[26,120]}]})"));
+    HoldHistory history;
+    QVERIFY(history.addFromJson(stored.toJson()));
+    const auto holdsLike
+        = [&history](const char* key) { return history.usual(key).value_or(HoldHistory::Usual()).holds; };
+    QCOMPARE(holdsLike("lock:order-17"), 120U);
+    QCOMPARE(holdsLike(":1:export_17"), 120U);
+
+    history.note("lock:order-17", 2min, HoldClass::TooLong, 200'000);
+    noteHolds(history, HoldHistory::fewestHolds - 1, 1s, "lock:order-17");
+    QCOMPARE(holdsLike("lock:order-18"), 120U);
+    noteHolds(history, 1, 1s, "lock:order-17");
+    QCOMPARE(holdsLike("lock:order-18"), HoldHistory::fewestHolds);
+
+    // What is learned under the same name today belongs to another job.
+    HoldHistory today;
+    noteHolds(today, 30, 1s, "lock:17");
+    history.clear();
+    QVERIFY(history.addFromJson(today.toJson()));
+    QCOMPARE(holdsLike("lock:18"), 30U);
+    QCOMPARE(holdsLike("lock:order-17"), 0U);
 }
 
 void TestHoldReview::aLargeGroupBecomesOverdueInParts()
