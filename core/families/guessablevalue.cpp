@@ -7,6 +7,7 @@
 #include "families/model/bytetests.h"
 #include "families/model/serialisedtext.h"
 #include "families/model/tokencontents.h"
+#include "families/model/tokenshape.h"
 #include "families/model/valuekind.h"
 #include "locks/names/namevocabulary.h"
 
@@ -23,6 +24,12 @@ namespace {
 constexpr qsizetype fewestRandomCharacters = 11;
 /// The milliseconds of a time need about as many guesses as two characters.
 constexpr qsizetype charactersOfMilliseconds = 2;
+/// Most one-time codes have this length.
+constexpr qsizetype usualCodeDigits = 6;
+
+constexpr QLatin1StringView userIdPattern(
+    R"(^(?:account|cust|customer|device|id|member|order|phone|session|tenant|u|uid|user|usr))"
+    R"((?:[-_.]?\d+|[-_.][a-z]*\d[a-z\d]*))");
 
 /// For each letter, the letters that often follow it in English words and in pinyin.
 constexpr auto usualSuccessors = std::to_array<QByteArrayView>({ "bcdgiklmnoprstuvy", "aeiloruy", "aehiklortu",
@@ -113,6 +120,18 @@ UntimedValue untimedValueOf(QByteArrayView text)
     return value;
 }
 
+/// Finds a mail address that is followed by a further part. `deploy@web-3` and `deploy@web.internal` are no addresses,
+/// and neither is a numbered machine of a domain before a short number: `deploy@web-3.example.com:4211`.
+const QRegularExpression& addressBeforePart()
+{
+    static const QRegularExpression expression(
+        QStringLiteral(R"((?<![\w.+'-])[\w.+'-]++@(?![a-z-]+-\d+(?:\.[a-z-]+){2,}[\W_]\d{1,5}(?!\w)))"
+                       R"((?:[^\s@:|;,/#.]+\.)+(?!(?:local|localdomain|internal)\b)(?:xn--[a-z\d]+|[a-z]{2,}))"
+                       R"((?=[.-]\d{3}|[^a-z\d.-]+[a-z\d]))"),
+        QRegularExpression::CaseInsensitiveOption);
+    return expression;
+}
+
 bool hasGeneratedPart(const UntimedValue& value)
 {
     // Beside a time, programs write a random fraction or a random integer of 64 bits.
@@ -120,7 +139,14 @@ bool hasGeneratedPart(const UntimedValue& value)
     if (value.hadMilliseconds && QString::fromLatin1(value.rest).contains(randomNumber))
         return true;
 
-    QByteArray parts = value.rest;
+    // An address or a user's ID is known, however random it looks.
+    static const QRegularExpression userBeforeCode(
+        userIdPattern + QStringLiteral(R"((?=[\W_]\d{3}))"), QRegularExpression::CaseInsensitiveOption);
+    QString unknown = QString::fromLatin1(value.rest).remove(userBeforeCode);
+    if (unknown.contains(u'@'))
+        unknown.remove(addressBeforePart());
+
+    QByteArray parts = unknown.toLatin1();
     std::ranges::replace_if(
         parts, [](char c) { return !isLetter(c) && !isDigit(c) && !QByteArrayView("-_+/").contains(c); }, ' ');
     const qsizetype fewest = fewestRandomCharacters - (value.hadMilliseconds ? charactersOfMilliseconds : 0);
@@ -134,14 +160,15 @@ bool hasWorkerWord(const QByteArray& value)
     return wordLists().workerParts.any([&text](QByteArrayView part) { return text.contains(part); });
 }
 
-/// `bob@example.com:730415` and `user-42:730415` have the forms of `USER@HOST:PID` and `HOST:PID`.
-bool beginsWithRecipient(const QByteArray& value)
+bool hasAddressBeforePart(QByteArrayView value)
 {
-    static const QRegularExpression recipient(
-        QStringLiteral(R"(^(?:[^@:]+@\w+\.(?!local|internal)[a-z]+(?:\.[a-z]{2})?)"
-                       R"(|(?:account|customer|device|id|member|order|phone|session|tenant|u|uid|user)[-_.]?\d+):)"),
-        QRegularExpression::CaseInsensitiveOption);
-    return QString::fromLatin1(value).contains(recipient);
+    return value.contains('@') && QString::fromLatin1(value).contains(addressBeforePart());
+}
+
+bool isIdOfUser(const QByteArray& name)
+{
+    static const QRegularExpression id(userIdPattern + u'$', QRegularExpression::CaseInsensitiveOption);
+    return QString::fromLatin1(name).contains(id);
 }
 
 /// A record can have a field for a code beside the one for its holder.
@@ -160,10 +187,39 @@ QByteArrayView unwrappedValue(QByteArrayView value)
     return inside.isEmpty() ? value : inside;
 }
 
-bool isNameOfProcess(const QByteArray& text)
+/// The host and the process ID of a value. Beside a time, any sign can separate them.
+HostAndPid processIn(QByteArrayView text, const UntimedValue& value)
 {
-    const ValueSense sense = valueSenseOf(text);
-    return (sense.isProcess && !beginsWithRecipient(text)) || (sense.kind == ValueKind::Holder && hasWorkerWord(text));
+    // Java's `PID@HOST` can have a prefix.
+    const QByteArray& rest = value.rest;
+    const qsizetype at = rest.indexOf('@');
+    const qsizetype prefix = at < 0 ? 0 : rest.first(at).lastIndexOf(':') + 1;
+    if (const std::optional<HostAndPid> process = decodeHostAndPid(rest.sliced(prefix)))
+        return *process;
+    if (!value.hadTime)
+        return {};
+    if (HostAndPid process = decodeToken(text).process; !process.host.isEmpty())
+        return process;
+
+    static const QRegularExpression lastSeparator(QStringLiteral(R"([\W_]{1,3}(?=\d{3,}$))"));
+    const QByteArray joined = QString::fromLatin1(rest).replace(lastSeparator, QStringLiteral(":")).toLatin1();
+    return decodeHostAndPid(joined).value_or(HostAndPid {});
+}
+
+bool isNameOfProcess(QByteArrayView text)
+{
+    const UntimedValue untimed = untimedValueOf(text);
+    const HostAndPid process = processIn(text, untimed);
+    if (doubtAboutProcess(text, process.host, process.pid) != ProcessDoubt::None)
+        return false;
+
+    // `web-3:8080` alone is the address of a service, but no program stores one with a time.
+    const bool hasSeveralParts = !isAlphanumeric(process.host) || (process.host.size() == 12 && isHex(process.host));
+    if (untimed.hadTime && !process.host.isEmpty() && hasSeveralParts)
+        return true;
+
+    const ValueSense sense = valueSenseOf(untimed.rest);
+    return sense.isProcess || (sense.kind == ValueKind::Holder && hasWorkerWord(untimed.rest));
 }
 
 bool isFlagValue(QByteArrayView text, const ValueSense& sense)
@@ -184,10 +240,21 @@ bool isWholeRandomId(QByteArrayView text, const ValueSense& sense)
 
 } // namespace
 
+ProcessDoubt doubtAboutProcess(QByteArrayView value, const QByteArray& host, const QByteArray& pid)
+{
+    if (hasAddressBeforePart(value) || isIdOfUser(host))
+        return ProcessDoubt::Recipient;
+
+    const bool mayBePerson = std::ranges::none_of(host, isDigit) && !hasWorkerWord(host);
+    return mayBePerson && pid.size() >= usualCodeDigits && !value.startsWith(QByteArray(pid + '@'))
+        ? ProcessDoubt::Number
+        : ProcessDoubt::None;
+}
+
 bool isNameOfHolder(QByteArrayView value)
 {
     const QByteArrayView text = unwrappedValue(value);
-    return valueSenseOf(value).namesHolder ? isRecordOfHolder(text) : isNameOfProcess(untimedValueOf(text).rest);
+    return valueSenseOf(value).namesHolder ? isRecordOfHolder(text) : isNameOfProcess(text);
 }
 
 bool isGuessableData(QByteArrayView value)

@@ -14,4 +14,13 @@ namespace lockscope {
 /// Whether the value, apart from any time, is the name of a worker or of a process, or a record that names its holder.
 [[nodiscard]] bool isNameOfHolder(QByteArrayView value);
 
+/// What the parts of a value with the form `USER@HOST:PID` may be instead.
+enum class ProcessDoubt : quint8 {
+    None,
+    Number, ///< the host may be a user's name, and the process ID a code: `ann.lee:730415`
+    Recipient, ///< the host is a mail domain or a user's ID: `bob@example.com:730415`, `user-42:730415`
+};
+/// `host` and `pid` were decoded from `value`.
+[[nodiscard]] ProcessDoubt doubtAboutProcess(QByteArrayView value, const QByteArray& host, const QByteArray& pid);
+
 } // namespace lockscope

@@ -63,10 +63,20 @@ QList<OwnerHint> PublicToken::allowed(QList<OwnerHint> hints) const
         return hints;
 
     // A random part protects the fingerprint, but not a code beside it, or the text inside a serialized value.
-    const bool hasHost = std::ranges::find(hints, QByteArray("host"), &OwnerHint::name) != hints.end();
-    const bool keepsPid = hasHost || isNameOfHolder(m_bytes);
-    hints.removeIf(
-        [keepsPid](const OwnerHint& hint) { return hint.name == "text" || (hint.name == "pid" && !keepsPid); });
+    const auto valueOf = [&hints](const char* name) {
+        const auto found = std::ranges::find(hints, QByteArray(name), &OwnerHint::name);
+        return found == hints.end() ? QByteArray() : found->value.toUtf8();
+    };
+    const QByteArray host = valueOf("host");
+    const bool isHolder = isNameOfHolder(m_bytes);
+    const ProcessDoubt doubt = isHolder ? ProcessDoubt::None : doubtAboutProcess(m_bytes, host, valueOf("pid"));
+    const bool keepsPid = isHolder || (!host.isEmpty() && doubt == ProcessDoubt::None);
+
+    hints.removeIf([keepsPid, doubt](const OwnerHint& hint) {
+        const bool isOfRecipient = hint.name == "user" || hint.name == "host" || hint.name == "thread";
+        return hint.name == "text" || (hint.name == "pid" && !keepsPid)
+            || (isOfRecipient && doubt == ProcessDoubt::Recipient);
+    });
     return hints;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/familyregistry.h"
+#include "families/model/ownerhints.h"
 #include "families/publictoken.h"
 #include "support/testseed.h"
 
@@ -30,6 +31,8 @@ class PublicTokenTest final : public QObject {
 private Q_SLOTS:
     void aValueUnderACredentialsName_data();
     void aValueUnderACredentialsName();
+    void aProcessKeepsItsHolderWithAnySeparator();
+    void aRecipientIsNoHostWithAnySeparator();
     void randomTokensAreKeptAndShorterCodesAreNot();
     void aRandomPartProtectsNoOtherPart();
 };
@@ -70,6 +73,41 @@ void PublicTokenTest::aValueUnderACredentialsName()
     QCOMPARE(token.fingerprint().isEmpty(), !isPublic);
     QVERIFY(isPublic || token.ownerHints().isEmpty());
     QVERIFY(plainTokenOf("lock:export", value));
+}
+
+void PublicTokenTest::aProcessKeepsItsHolderWithAnySeparator()
+{
+    for (const char separator : QByteArrayView(":-_|#@./,;")) {
+        for (const char* host : { "web-3", "ip-10-0-0-7", "api-7d9c5b6f4-x2kqp", "3f2a9c1b5d4e", "deploy@web-3" }) {
+            for (const char* pid : { "4211", "8123", "730415" }) {
+                const QByteArray value = QByteArrayList { host, pid, "1767225600000" }.join(separator);
+                const PublicToken token = plainTokenOf("lock:sms:15550100", value);
+                QVERIFY2(token, value.constData());
+                QCOMPARE(ownerText(token.ownerHints()), ownerText(plainTokenOf("lock:export", value).ownerHints()));
+            }
+        }
+    }
+    QCOMPARE(ownerText(plainTokenOf("lock:otp:bob", "deploy@web-3:4211").ownerHints()), u"deploy@web-3 · pid 4211");
+}
+
+void PublicTokenTest::aRecipientIsNoHostWithAnySeparator()
+{
+    const QByteArrayList recipients { "bob@example.com", "ann@my-company.com", "eve@mail.example.com",
+        "eve@mx-1.example.co.uk", "worker@nodemail.com", "k3j9x0qz7m2@example.com", "a.b+shop@163.com",
+        "bob@corp.local", "user-42", "u42", "usr_8f3a", "ann.lee" };
+    for (const char separator : QByteArrayView(":-_|#./,; ")) {
+        for (const QByteArray& recipient : recipients) {
+            const QByteArrayList parts { recipient, "730415", "1767225600000", "0b9a1c5e7d3f4e0a9c115a2b6d7e8f90" };
+            for (const qsizetype count : { 2, 3 }) {
+                const QByteArray value = parts.first(count).join(separator);
+                QVERIFY2(!plainTokenOf("lock:otp:bob", value), value.constData());
+            }
+
+            const QString holder = ownerText(plainTokenOf("lock:otp:bob", parts.join(separator)).ownerHints());
+            QVERIFY2(!holder.contains(u"730415"), qPrintable(holder));
+        }
+    }
+    QVERIFY(!plainTokenOf("lock:otp:bob", "ann@my-company.com:4821"));
 }
 
 /// Some random texts read like words by chance, and lose their fingerprint.
