@@ -540,6 +540,7 @@ void OperationService::release(const ReleaseRequest& request, Completion<Release
         // The release of a string needs fewer permissions than an inspection.
         const bool isUnreadable = !hold && hold.error().kind == ErrorKind::Permission;
         request.asItsLibrary = !isUnreadable;
+        request.mayEndForeignHold = hold && hold->has_value();
         if (hold || isUnreadable)
             releaseHold(request, hold.value_or(std::nullopt), std::move(completion));
         else

@@ -7,6 +7,7 @@
 #include "operations/execute/actflow.h"
 #include "operations/execute/quorumverdict.h"
 #include "operations/execute/sidekeyscript.h"
+#include "operations/inspect/holderselection.h"
 #include "operations/inspect/holdersnapshot.h"
 #include "operations/inspect/impactreader.h"
 #include "operations/inspect/lockinspector.h"
@@ -64,6 +65,34 @@ Status heldStatus(const ForceReleaseResult& result)
     if (result.outcome == ReleaseOutcome::HolderChanged)
         return fail(notHeld(NodeVote::Taken));
     return fail(result.error.value_or(makeError(ErrorKind::OutcomeUnknown)));
+}
+
+bool sparesForeignHold(const ReleaseRequest& request)
+{
+    return request.asItsLibrary && !request.mayEndForeignHold && !isTokenOfLockscope(request.token);
+}
+
+/// A release is sent only for a hold that was seen, because another client can acquire the lock with this token before
+/// the script arrives. Errors: those of a release that finds no hold.
+Status checkUnauditedRelease(const LockInspection& seen, const QByteArray& token)
+{
+    if (isForeignHold(seen, token))
+        return fail(ErrorKind::NotHeld,
+            OperationText::tr("another client acquired the lock while it was being read; nothing was released"));
+    if (seen.nodes.isEmpty())
+        return seen.hasToken && !mayBeHeldWith(seen, token) ? Status(fail(notHeld(NodeVote::Taken))) : Status();
+
+    QStringList names;
+    std::vector<RoundAnswer> answers;
+    for (const NodeLook& node : seen.nodes) {
+        if (node.exists && node.token == token)
+            return {};
+
+        names += node.node;
+        answers.emplace_back().vote = node.error ? NodeVote::Failed : node.exists ? NodeVote::Taken : NodeVote::Missing;
+        answers.back().error = node.error;
+    }
+    return fail(holdRefusal(names, answers));
 }
 
 } // namespace
@@ -316,6 +345,8 @@ void LockTarget::release(const ReleaseRequest& request, Handler<void> handler)
         self->confirmGone([released = std::move(released), handler = std::move(handler)](
                               const Status& gone) mutable { handler(gone ? released : gone); });
     };
+    if (sparesForeignHold(request))
+        return inspectAndRelease(request, std::move(judged));
     if (isQuorum() || !request.asItsLibrary)
         return releaseOwn(request, *m_registry, std::move(judged));
     if (ownLockFamily(*m_registry, request.key, request.token) == FamilyId::None)
@@ -343,7 +374,10 @@ void LockTarget::inspectAndRelease(const ReleaseRequest& request, Handler<void> 
                   return handler(fail(seen.error()));
               self->releaseSeen(request, *seen, std::move(handler));
           };
-    inspectLock(*m_masters.first(), m_clock, request.key, std::move(looked), *m_registry);
+    if (isQuorum())
+        inspect(request.key, std::move(looked), { request.token });
+    else
+        inspectLock(*m_masters.first(), m_clock, request.key, std::move(looked), *m_registry, { request.token });
 }
 
 void LockTarget::releaseOwn(const ReleaseRequest& request, const FamilyRegistry& registry, Handler<void> handler)
@@ -377,10 +411,17 @@ void LockTarget::releaseOwn(const ReleaseRequest& request, const FamilyRegistry&
 
 void LockTarget::releaseSeen(const ReleaseRequest& request, const LockInspection& seen, Handler<void> handler)
 {
-    if (!seen.exists)
+    if (!isQuorum() && !seen.exists)
         return handler(fail(notHeld(NodeVote::Missing)));
-    if (!seen.noLock.isEmpty())
+    if (!isQuorum() && !seen.noLock.isEmpty())
         return handler(fail(ErrorKind::NotSupported, seen.noLock));
+
+    if (sparesForeignHold(request)) {
+        if (const Status allowed = checkUnauditedRelease(seen, request.token); !allowed)
+            return handler(allowed);
+        if (isQuorum() || ownLockFamily(*m_registry, request.key, request.token) != FamilyId::None)
+            return releaseOwn(request, *m_registry, std::move(handler));
+    }
 
     // The shared recipe can take a number for a counter, but `acquire --token` allows numbers.
     const ReleaseKind kind = actingFamily(*m_registry, seen.family).releaseRecipe().kind;

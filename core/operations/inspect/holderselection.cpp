@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/inspect/holderselection.h"
 
+#include "base/randomtoken.h"
 #include "families/familyregistry.h"
+#include "families/model/operatortoken.h"
 #include "families/publictoken.h"
+#include "locks/fencing.h"
 #include "operations/inspect/holderevidence.h"
 #include "operations/model/actanswer.h"
 
@@ -38,6 +41,20 @@ bool needsNamedHolders(const LockInspection& lock)
 bool mayBeHeldWith(const LockInspection& lock, const QByteArray& token)
 {
     return (!lock.holders.empty() && lock.holderCount > lock.holders.size()) || isHeldWith(lock, token);
+}
+
+bool isTokenOfLockscope(const QByteArray& token)
+{
+    // Libraries also write 40 hexadecimal digits, but without a signature.
+    const QByteArrayView unfenced = withoutFence(token);
+    return isOperatorToken(token) || (isSignedToken(unfenced) && !isRandomToken(unfenced));
+}
+
+bool isForeignHold(const LockInspection& lock, const QByteArray& token)
+{
+    // `acquire --token` can store any string, but always with a TTL.
+    const bool hasTtl = lock.keyDeadline ? *lock.keyDeadline != noDeadline : lock.ttlMs >= 0;
+    return lock.exists && mayBeHeldWith(lock, token) && (lock.type != "string" || !hasTtl);
 }
 
 LockInspection describeHolder(LockInspection lock, const QByteArray& token)

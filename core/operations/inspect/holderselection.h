@@ -16,6 +16,11 @@ namespace lockscope {
 /// Whether the token holds the lock, or may be among the holders that were too many to read.
 [[nodiscard]] bool mayBeHeldWith(const LockInspection& lock, const QByteArray& token);
 
+/// Whether Lockscope has generated the token.
+[[nodiscard]] bool isTokenOfLockscope(const QByteArray& token);
+/// Whether the token holds the lock, or may hold it, in a way that `acquire --token` cannot have stored.
+[[nodiscard]] bool isForeignHold(const LockInspection& lock, const QByteArray& token);
+
 /// The inspection with the token, owner, mode and TTL of this holder instead of those of the first one. It is unchanged
 /// if the token is not one of several holders.
 [[nodiscard]] LockInspection describeHolder(LockInspection lock, const QByteArray& token);

@@ -101,6 +101,8 @@ struct ReleaseRequest {
     /// The token may be an application's: read the lock, and release it as its library does, except on a quorum. A
     /// hold that Lockscope cannot have acquired is audited with its value, even without `audit`.
     bool asItsLibrary = false;
+    /// With `asItsLibrary`: the caller audits the release of such a hold. Otherwise, that hold is left alone.
+    bool mayEndForeignHold = false;
     /// Set to clean up a lock that this process has acquired: the release is retried until then. If the lock may
     /// remain, the error has a note with its token (leftovernote.h).
     std::optional<SteadyTime> leaseEnd {};

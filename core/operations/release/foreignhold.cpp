@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operations/release/foreignhold.h"
 
-#include "base/randomtoken.h"
-#include "families/model/operatortoken.h"
-#include "locks/fencing.h"
 #include "operations/inspect/holderselection.h"
 #include "operations/inspect/oldvaluereader.h"
 #include "operations/model/serveridentity.h"
@@ -15,20 +12,6 @@ namespace lockscope {
 namespace {
 
 using ForeignHoldHandler = LockRouter::Handler<std::optional<ForeignHold>>;
-
-bool isTokenOfLockscope(const QByteArray& token)
-{
-    // Libraries also write 40 hexadecimal digits, but without a signature.
-    const QByteArrayView unfenced = withoutFence(token);
-    return isOperatorToken(token) || (isSignedToken(unfenced) && !isRandomToken(unfenced));
-}
-
-/// `acquire --token` can store any string, but always with a TTL.
-bool isBeyondAcquire(const LockInspection& seen)
-{
-    const bool hasTtl = seen.keyDeadline ? *seen.keyDeadline != noDeadline : seen.ttlMs >= 0;
-    return seen.type != "string" || !hasTtl;
-}
 
 /// A value that the server refuses prevents the undo, but not the release.
 void saveForeignHold(LockTarget& target, const ForceReleaseTarget& lock, ForeignHoldHandler done)
@@ -62,7 +45,7 @@ void readForeignHold(LockRouter& router, const ReleaseRequest& request, ForeignH
                              const Result<LockInspection>& seen) mutable {
             if (!seen || !target)
                 return replied(fail(seen ? makeError(ErrorKind::Cancelled) : seen.error()));
-            if (!seen->exists || !mayBeHeldWith(*seen, request.token) || !isBeyondAcquire(*seen))
+            if (!isForeignHold(*seen, request.token))
                 return replied(std::optional<ForeignHold>());
             saveForeignHold(*target, { request.key, seen->family, request.token }, std::move(replied));
         };

@@ -505,7 +505,12 @@ void RestoreTask::rollBack(qsizetype node)
                 = self && seen ? tokenWithFingerprint(*seen, self->m_result.tokenFingerprint) : std::nullopt;
             if (token)
                 writeRelease(self->m_writer,
-                    { .key = seen->key, .token = *token, .place = place, .asItsLibrary = true }, released);
+                    { .key = seen->key,
+                        .token = *token,
+                        .place = place,
+                        .asItsLibrary = true,
+                        .mayEndForeignHold = true },
+                    released);
             else
                 released(seen ? Status() : fail(seen.error()));
         });

@@ -179,6 +179,10 @@ private Q_SLOTS:
     void aRedlockUndoSparesOtherMasters();
     void everyReleaseWakesTheSameWaiters_data();
     void everyReleaseWakesTheSameWaiters();
+    void aGuessedWakeUpChangesNoKey_data() { everyReleaseWakesTheSameWaiters_data(); }
+    void aGuessedWakeUpChangesNoKey();
+    void aLateForeignHoldNeverEndsUnaudited_data();
+    void aLateForeignHoldNeverEndsUnaudited();
     void aForceReleaseWakesIoredfour();
     void onlyARejectedScriptIsReplaced_data();
     void onlyARejectedScriptIsReplaced();
@@ -493,6 +497,88 @@ void WriteFaultsTest::everyReleaseWakesTheSameWaiters()
         QCOMPARE(message.items.value(3).text, "lock:a b");
     }
     QCOMPARE((StoredLock { servers, 0, "lock.event:a b" }.state()), "data forever");
+}
+
+void WriteFaultsTest::aGuessedWakeUpChangesNoKey()
+{
+    QFETCH(const bool, isForced);
+    QFETCH(const bool, hasScripts);
+    GroupFixture servers(1);
+    if (!hasScripts)
+        servers.run(0, { "ACL", "SETUSER", "default", "-@scripting" });
+    open(servers.server(0).spec());
+
+    // Lists are guessed only while some client is blocked.
+    BlockingClient blocked(servers.server(0).socketPath());
+    blocked.queue({ "BLPOP", "jobs", "0" });
+    blocked.flush();
+    QTRY_VERIFY_WITH_TIMEOUT(servers.run(0, { "INFO", "clients" }).text.contains("blocked_clients:1"), patienceMs);
+
+    for (const QByteArray& name : QByteArrayList { "lock-signal:a", "lock.event:a" }) {
+        for (const QByteArray& plant : QByteArrayList { "RPUSH @ 1", "RPUSH @ a b c", "SET @ 1", "HSET @ a 1" }) {
+            servers.run(0, { "FLUSHALL" });
+            servers.run(0, { "SET", "lock:a", "web-1:11" });
+            servers.run(0, QByteArray(plant).replace('@', name).split(' '));
+            const QByteArray before = servers.run(0, { "DUMP", name }).text;
+
+            if (isForced)
+                QVERIFY(removeForeign("force-release", "lock:a", "web-1:11") > 0);
+            else
+                VERIFY_RESULT(await(m_deployment->release({ "lock:a", "web-1:11" })));
+
+            QCOMPARE(servers.run(0, { "DUMP", name }).text, before);
+            QCOMPARE(servers.run(0, { "TTL", name }).number, -1);
+        }
+    }
+}
+
+void WriteFaultsTest::aLateForeignHoldNeverEndsUnaudited_data()
+{
+    QTest::addColumn<int>("masters");
+    QTest::addColumn<QByteArray>("before");
+    QTest::addColumn<QByteArray>("acquisition");
+    const QByteArray thread = redissonThread;
+    QTest::newRow("free") << 1 << QByteArray("PING") << QByteArray("HSET lock:a " + thread + " 1");
+    QTest::newRow("another thread") << 1 << QByteArray("HSET lock:a " + thread + "7 1")
+                                    << QByteArray("HSET lock:a " + thread + " 1");
+    QTest::newRow("string") << 1 << QByteArray("SET lock:a web-2:22") << QByteArray("SET lock:a " + thread);
+    QTest::newRow("Redlock") << 3 << QByteArray("PING") << QByteArray("SET lock:a " + thread);
+}
+
+/// Another client acquires the lock after the first read of `release`, and after each later one.
+void WriteFaultsTest::aLateForeignHoldNeverEndsUnaudited()
+{
+    QFETCH(const int, masters);
+    QFETCH(const QByteArray, before);
+    QFETCH(const QByteArray, acquisition);
+    GroupFixture servers(masters);
+    std::vector<std::unique_ptr<TcpProxy>> links;
+    DeploymentOptions options;
+    options.watchLocks = false;
+    for (int master = 0; master < masters; ++master) {
+        links.push_back(std::make_unique<TcpProxy>(servers.server(master).socketPath()));
+        links.back()->setDelay(30ms);
+        options.specs += links.back()->spec();
+    }
+    m_deployment = start(options);
+
+    const auto typeCalls = [&servers] {
+        const QByteArray stats = servers.run(0, { "INFO", "commandstats" }).text;
+        const qsizetype at = stats.indexOf("cmdstat_type:calls=");
+        return at < 0 ? 0 : stats.sliced(stats.indexOf('=', at) + 1).split(',').first().toInt();
+    };
+    for (int reads = 1; reads <= 4; ++reads) {
+        servers.runAll({ "FLUSHALL" });
+        servers.runAll(before.split(' '));
+        servers.runAll({ "CONFIG", "RESETSTAT" });
+        const auto release = m_deployment->release({ .key = "lock:a", .token = redissonThread, .asItsLibrary = true });
+        QVERIFY(QTest::qWaitFor([&] { return typeCalls() >= reads || release.isFinished(); }, patienceMs));
+        servers.runAll(acquisition.split(' '));
+        const QByteArray acquired = servers.run(0, { "DUMP", "lock:a" }).text;
+
+        const Result<ReleaseReceipt> receipt = await(release);
+        QVERIFY(receipt ? receipt->auditId > 0 : servers.run(0, { "DUMP", "lock:a" }).text == acquired);
+    }
 }
 
 void WriteFaultsTest::aForceReleaseWakesIoredfour()
