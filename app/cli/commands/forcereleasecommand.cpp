@@ -9,6 +9,7 @@
 #include "cli/options/rawargument.h"
 #include "cli/options/tablechoice.h"
 #include "cli/options/unitoptions.h"
+#include "cli/output/linebreaks.h"
 #include "cli/output/releaseplan.h"
 #include "cli/session/namehint.h"
 #include "cli/session/replicanote.h"
@@ -213,18 +214,71 @@ void useListedLocks(Session& session, ReleaseReview& review, const LockSnapshot&
     }
 }
 
-/// Each caution wants a yes of its own, before the one for the act. True: go on.
+/// Each caution wants a yes of its own, before the one for the act.
+QList<Confirmation> questionsOf(const Session& session, const ReleaseReview& review)
+{
+    QList<Confirmation> questions;
+    for (const QString& line : cautionLines(review))
+        questions.append({ line + QLatin1Char(' ') + Cli::tr("Release it anyway? Type yes: "), "yes" });
+    questions += confirmationOf(review, session.invocation().deployment.environment, PlanDetail::Whole);
+
+    for (Confirmation& one : questions)
+        one.question.prepend(session.environmentPrefix());
+    return questions;
+}
+
+/// Whether the first line of the preview is gone from the screen at the last question.
+bool outgrowsTerminal(const ReleaseReview& review, PlanDetail detail, const QStringList& notes,
+    const QList<Confirmation>& questions, TerminalStyle style)
+{
+    if (style.width == 0 || style.height == 0)
+        return false;
+
+    style.hasColor = false; // its codes take no cells
+    int rows = terminalRowsOf(QString::fromUtf8(planText(review, detail, style)).trimmed(), style.width);
+    for (const QString& note : notes)
+        rows += terminalRowsOf(QStringLiteral("lockscope-cli: ") + note, style.width);
+    for (const Confirmation& one : questions)
+        rows += terminalRowsOf(one.question + QString::fromLatin1(one.expected), style.width);
+    return rows > style.height;
+}
+
+/// Shows the preview and asks the questions. True: go on.
 bool isConfirmed(Session& session, LockRelease& release)
 {
-    TerminalPrompt prompt;
+    const CounterNote counters = awaitCounters(session, release); // the recommendation depends on them
     const ReleaseReview& review = release.review();
-    for (const QString& line : cautionLines(review)) {
-        const QString question = line + QLatin1Char(' ') + Cli::tr("Release it anyway? Type yes: ");
-        if (prompt.ask(session, session.environmentPrefix() + question, TerminalPrompt::Echo::On) != QByteArray("yes"))
-            return false;
-    }
-    const Confirmation last = confirmationOf(review, session.invocation().deployment.environment, PlanDetail::Whole);
-    return prompt.ask(session, session.environmentPrefix() + last.question, TerminalPrompt::Echo::On) == last.expected;
+    const TerminalStyle style = TerminalStyle::of(session.streams().err);
+    const PlanDetail detail = session.invocation().verbose ? PlanDetail::Commands : PlanDetail::Whole;
+    QStringList notes = warningLines(review, PlanDetail::Whole);
+    if (!counters.text.isEmpty())
+        notes += counters.text;
+    const QList<Confirmation> questions = questionsOf(session, review);
+
+    session.writePlan(planText(review, detail, style));
+    if (outgrowsTerminal(review, detail, notes, questions, style))
+        session.writePlan(planSummaryText(review, style));
+    for (const QString& note : std::as_const(notes))
+        session.complain(note);
+
+    TerminalPrompt prompt;
+    return std::ranges::all_of(questions, [&](const Confirmation& one) {
+        return prompt.ask(session, one.question, TerminalPrompt::Echo::On) == one.expected;
+    });
+}
+
+/// --yes covers all that would have been asked; it is said all the same, also with --quiet.
+void showUnaskedPlan(Session& session, const ReleaseReview& review)
+{
+    const Invocation& typed = session.invocation();
+    if (!typed.json && !typed.quiet)
+        session.writePlan(planText(review, typed.verbose ? PlanDetail::Commands : PlanDetail::Brief,
+            TerminalStyle::of(session.streams().err)));
+    if (review.targetCount() == 0)
+        return;
+
+    for (const QString& line : warningLines(review, PlanDetail::Brief) + cautionLines(review))
+        session.complain(line);
 }
 
 /// The review selects no member of a marked set by itself. This says how to select one on the command line.
@@ -644,27 +698,14 @@ Result<int> ForceReleaseCommand::run(Session& session)
         return fail(count.error());
     // Nobody is asked about what was not shown, nor about nothing.
     const bool isAsked = asks() && release.review().targetCount() > 0;
-    if (isAsked) // the recommendation depends on them
-        awaitCounters(session, release);
-    if (isAsked || (!invocation().json && !invocation().quiet))
-        session.writePlan(planText(release.review(),
-            invocation().verbose ? PlanDetail::Commands
-                : isAsked        ? PlanDetail::Whole
-                                 : PlanDetail::Brief,
-            TerminalStyle::of(session.streams().err)));
+    if (!isAsked)
+        showUnaskedPlan(session, release.review());
     if (release.review().targetCount() == 0)
         return conclude(session, *selection);
-    for (const QString& line : warningLines(release.review(), isAsked ? PlanDetail::Whole : PlanDetail::Brief))
-        session.complain(line);
-    if (isAsked)
-        noteCounters(session, release);
     if (isAsked && !isConfirmed(session, release)) {
         session.note(Cli::tr("nothing was done, because your input did not match the confirmation text"));
         return session.exitStatus(1);
     }
-    // --yes covers all that would have been asked; it is said all the same, also with --quiet.
-    for (const QString& line : isAsked ? QStringList() : cautionLines(release.review()))
-        session.complain(line);
     acceptAll(release);
     send(session, release);
     if (release.failure())

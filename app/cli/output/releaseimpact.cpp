@@ -81,8 +81,8 @@ QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described
     return text;
 }
 
-QString terminalImpactText(
-    const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style)
+QString terminalImpactText(const ReleaseReview& review, qsizetype index, const ImpactCard& described,
+    const TerminalStyle& style, CardDetail detail)
 {
     // Without a token on the card, the lock's first line names the selected holder and that holder's TTL.
     LockCard card = described.card;
@@ -98,6 +98,12 @@ QString terminalImpactText(
          const ImpactLine& effect : effects) {
         lines.append({ effect.subject, effect.text, false, effect.worrying ? CardTone::Warning : CardTone::Plain });
         isWarned = isWarned || effect.worrying;
+    }
+
+    if (detail == CardDetail::Brief) {
+        const auto isDetail
+            = [](const CardLine& line) { return line.tone == CardTone::Plain && line.fact != CardFact::Holder; };
+        lines.erase(std::remove_if(lines.begin() + 1, lines.end(), isDetail), lines.end()); // the verdict stays
     }
 
     QString text = cardBlockText(lines, style);

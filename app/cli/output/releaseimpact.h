@@ -4,6 +4,7 @@
 #include "base/text/jsonwriter.h"
 #include "cli/output/terminalstyle.h"
 #include "operations/release/releasereview.h"
+#include "reports/cardlines.h"
 #include "reports/impactcard.h"
 
 namespace lockscope::cli {
@@ -17,8 +18,9 @@ enum class PlanDetail : quint8 {
 /// What is known of the lock and what its release would do, under the labels that scripts may rely on.
 [[nodiscard]] QString pipedImpactText(const ReleaseImpact& impact, const ImpactCard& described, LockAct act);
 /// The same for a terminal, with each fact once. The lock at `index` has an impact, from which `described` was made.
-[[nodiscard]] QString terminalImpactText(
-    const ReleaseReview& review, qsizetype index, const ImpactCard& described, const TerminalStyle& style);
+/// CardDetail::Brief keeps only the verdict, the holder, the warnings and the recommendation.
+[[nodiscard]] QString terminalImpactText(const ReleaseReview& review, qsizetype index, const ImpactCard& described,
+    const TerminalStyle& style, CardDetail detail = CardDetail::Full);
 /// The member `impact` of a plan: `{"alive":…,"connections":…,"clients":[{id, address, name, why}…],"waiters":…,
 /// "fence":…,"afterwards":…,"danger":…,"gentler":ACT,"missing_rights":[…] or null,"other_slots":[…],"command":…}`.
 void writeImpactJson(JsonWriter& json, const ReleaseImpact& impact, const ForceReleaseTarget& target);

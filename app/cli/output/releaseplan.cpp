@@ -399,6 +399,23 @@ QByteArray planText(const ReleaseReview& review, PlanDetail detail, const Termin
     return text.toUtf8();
 }
 
+QByteArray planSummaryText(const ReleaseReview& review, const TerminalStyle& style)
+{
+    if (review.count() != 1)
+        return {};
+
+    const ReleaseCandidate& candidate = review.at(0);
+    const ForceReleaseResult expected = review.expectedOutcomesAt(0).constFirst();
+    if (!candidate.found.exists || !candidate.impact)
+        return '\n' + lockLine(candidate, expected).toUtf8();
+
+    const ImpactCard described = impactCard(*candidate.impact, { .disclosure = Disclosure::Tokens });
+    const QString text = u'\n' + plannedLockText(candidate, described, expected, style)
+        + terminalImpactText(review, 0, described, style, CardDetail::Brief)
+        + plannedActText(*candidate.impact, expected.target, PlanDetail::Brief, style.width);
+    return text.toUtf8();
+}
+
 QByteArray batchPlanText(const ReleaseReview& review)
 {
     constexpr int longestToken = 20;
@@ -481,7 +498,7 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
         : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
     // The full preview has already said what happens to the holder.
     if (shown != PlanDetail::Brief && review.count() == 1 && review.at(0).impact && review.targetCount() == 1)
-        question = Cli::tr("%1: 1 lock.").arg(act);
+        question = Cli::tr("%1: 1 lock (%2).").arg(act, displayText(review.at(0).seen.key));
     const QList<ForceReleaseTarget> targets = review.targets();
     if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());

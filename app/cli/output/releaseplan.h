@@ -14,6 +14,9 @@ namespace lockscope::cli {
 /// What is going to happen to each lock, and what is known of it: a line a lock, and more where there are few.
 /// `style` is that of the stream which receives the text.
 [[nodiscard]] QByteArray planText(const ReleaseReview& review, PlanDetail detail, const TerminalStyle& style);
+/// The key, the verdict, the holder and the warnings of the only lock, for a terminal on which the beginning of
+/// planText() has scrolled away. Empty for several locks.
+[[nodiscard]] QByteArray planSummaryText(const ReleaseReview& review, const TerminalStyle& style);
 /// A line for each lock, with its holders and any sign that one is alive, for a screen that cannot hold planText().
 [[nodiscard]] QByteArray batchPlanText(const ReleaseReview& review);
 /// `{"dry_run":true,"targets":[…],"possible":…}`

@@ -13,6 +13,7 @@ struct TerminalStyle {
     int width = 0; ///< in cells; 0: the stream is not a terminal, or its size is unknown
     bool hasColor = false; ///< false with `NO_COLOR` or `TERM=dumb`
     bool canRewriteLine = false; ///< false with `TERM=dumb`, and for a background job
+    int height = 0; ///< in rows; 0: as for `width`
 
     [[nodiscard]] static TerminalStyle of(const QIODevice* stream);
     /// The text between the escape sequences of its tone, if the terminal has color.

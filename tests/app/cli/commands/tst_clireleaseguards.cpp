@@ -18,6 +18,7 @@ private Q_SLOTS:
     void initTestCase() { m_cli = std::make_unique<CliFixture>(cliPath()); }
     void init();
     void aYesIsForTheHolderThatWasNamed();
+    void theQuestionStandsBesideItsLock();
     void aYesIsForTheReadersThatWereNamed();
     void aYesIsForTheHoldersOfManyLocks();
     void aPatternTakesLocksAndNoData();
@@ -74,6 +75,24 @@ void CliReleaseGuardsTest::aYesIsForTheHolderThatWasNamed()
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("another"));
     QCOMPARE(answerYes(options, [] {}), 0);
     QCOMPARE(m_cli->ask({ "EXISTS", "lock:a" }), QByteArray("0"));
+}
+
+void CliReleaseGuardsTest::theQuestionStandsBesideItsLock()
+{
+    m_cli->ask({ "SET", "lock:a", "1" }); // a shared token, which gets a warning
+    for (const int rows : { 14, 24, 100 }) {
+        PseudoTerminal terminal(rows == 24 ? 40 : 80, rows);
+        const QStringList words { QStringLiteral("force-release"), QStringLiteral("lock:a"),
+            QStringLiteral("--any-token") };
+        const auto process = terminal.start(cliPath(), words + because, m_cli->environment());
+        QVERIFY(terminal.waitFor("Type yes"));
+
+        for (const char* text : { "lock:a: to be released", "Verdict", "Holder", "Warning" })
+            QVERIFY2(terminal.waitForScreen(QString::fromLatin1(text)), terminal.output().constData());
+        QCOMPARE(terminal.output().count("Verdict"), rows == 100 ? 1 : 2);
+        terminal.type("no\n");
+        QCOMPARE(CliFixture::finish(*process).status, 1);
+    }
 }
 
 void CliReleaseGuardsTest::aYesIsForTheReadersThatWereNamed()
