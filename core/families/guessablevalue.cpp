@@ -28,7 +28,7 @@ constexpr qsizetype charactersOfMilliseconds = 2;
 constexpr qsizetype usualCodeDigits = 6;
 
 constexpr QLatin1StringView userIdPattern(
-    R"(^(?:account|cust|customer|device|id|member|order|phone|session|tenant|u|uid|user|usr))"
+    R"(^(?:account|acct|cust|customer|device|id|member|order|phone|session|tenant|u|uid|user|usr))"
     R"((?:[-_.]?\d+|[-_.][a-z]*\d[a-z\d]*))");
 
 /// For each letter, the letters that often follow it in English words and in pinyin.
@@ -120,14 +120,13 @@ UntimedValue untimedValueOf(QByteArrayView text)
     return value;
 }
 
-/// Finds a mail address that is followed by a further part. `deploy@web-3` and `deploy@web.internal` are no addresses,
-/// and neither is a numbered machine of a domain before a short number: `deploy@web-3.example.com:4211`.
+/// Finds a mail address that is joined with a further part. `deploy@web-3` and `deploy@web.internal` are no addresses.
 const QRegularExpression& addressBeforePart()
 {
     static const QRegularExpression expression(
-        QStringLiteral(R"((?<![\w.+'-])[\w.+'-]++@(?![a-z-]+-\d+(?:\.[a-z-]+){2,}[\W_]\d{1,5}(?!\w)))"
-                       R"((?:[^\s@:|;,/#.]+\.)+(?!(?:local|localdomain|internal)\b)(?:xn--[a-z\d]+|[a-z]{2,}))"
-                       R"((?=[.-]\d{3}|[^a-z\d.-]+[a-z\d]))"),
+        QStringLiteral(R"((?<![\w.+'-])[\w.+'-]++@(?:[^\s@:|;,/#."]+\.)+)"
+                       R"((?!(?:local|localdomain|internal)\b)(?:xn--[a-z\d]+|[a-z]{2,}))"
+                       R"((?=[.-]\d{3}|[^a-z\d."-]+[a-z\d]))"),
         QRegularExpression::CaseInsensitiveOption);
     return expression;
 }
@@ -177,6 +176,9 @@ bool isRecordOfHolder(QByteArrayView text)
     static const QRegularExpression secretField(
         QStringLiteral(R"re((code|otp|pin|pass\w*|pwd|secret|token|value)"\s*:|(owner|holder)"\s*:\s*"?\d+["},])re"),
         QRegularExpression::CaseInsensitiveOption);
+    if (hasAddressBeforePart(text))
+        return false;
+
     // PHP's list of a process ID and a host has the same form as one of a code and a time.
     return text.startsWith('{') ? !QString::fromLatin1(text).contains(secretField) : !timeInToken(text);
 }
@@ -245,7 +247,10 @@ ProcessDoubt doubtAboutProcess(QByteArrayView value, const QByteArray& host, con
     if (hasAddressBeforePart(value) || isIdOfUser(host))
         return ProcessDoubt::Recipient;
 
-    const bool mayBePerson = std::ranges::none_of(host, isDigit) && !hasWorkerWord(host);
+    // `ann.lee` and `bob42`, but not `web-3` or `api-7d9c5`.
+    static const QRegularExpression personalName(QStringLiteral(R"(^\D*[a-zA-Z]\d{0,4}$)"));
+    const bool mayBePerson
+        = host == "localhost" || (QString::fromLatin1(host).contains(personalName) && !hasWorkerWord(host));
     return mayBePerson && pid.size() >= usualCodeDigits && !value.startsWith(QByteArray(pid + '@'))
         ? ProcessDoubt::Number
         : ProcessDoubt::None;

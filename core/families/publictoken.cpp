@@ -73,9 +73,8 @@ QList<OwnerHint> PublicToken::allowed(QList<OwnerHint> hints) const
     const bool keepsPid = isHolder || (!host.isEmpty() && doubt == ProcessDoubt::None);
 
     hints.removeIf([keepsPid, doubt](const OwnerHint& hint) {
-        const bool isOfRecipient = hint.name == "user" || hint.name == "host" || hint.name == "thread";
-        return hint.name == "text" || (hint.name == "pid" && !keepsPid)
-            || (isOfRecipient && doubt == ProcessDoubt::Recipient);
+        const bool isOfRecipient = doubt == ProcessDoubt::Recipient && hint.name != "created_at";
+        return hint.name == "text" || (hint.name == "pid" && !keepsPid) || isOfRecipient;
     });
     return hints;
 }

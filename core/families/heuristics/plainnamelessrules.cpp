@@ -237,15 +237,18 @@ bool namesStoredToken(const QByteArray& key)
     return lastWord != segments.rend() && isCredentialWord(*lastWord);
 }
 
-/// `2fa:7`, `tag:products`: the name explains the random value, and the key outlives a typical mutex. A user who
-/// selects such keys by a pattern says that they are locks.
+/// `2fa:7`, `tag:products`: the name explains the random value, and the key outlives a typical mutex.
 bool isStoredToken(const StringEvidence& seen, const NameSense& name)
 {
     const bool outlivesMutex = !seen.livesAtMost(longestBriefMs) && seen.livesAtMost(longestWeakTokenMs);
-    if (!outlivesMutex || seen.value.isProcess || seen.sample.explicitMatch)
+    if (!outlivesMutex || seen.value.isProcess)
         return false;
+    if (containsSecretCompound(seen.sample.key))
+        return true;
 
-    return !name.ofOperation && !name.ofActivity && namesStoredToken(seen.sample.key);
+    // The other names are ambiguous, so a user's pattern or a word for work decides for a lock.
+    const bool isMeantAsLock = seen.sample.explicitMatch || name.ofOperation || name.ofActivity;
+    return !isMeantAsLock && namesStoredToken(seen.sample.key);
 }
 
 /// Only the value and the TTL indicate a lock.

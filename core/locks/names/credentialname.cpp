@@ -75,6 +75,8 @@ QByteArrayList possibleSecretWordsOf(const QByteArray& key)
     return resourceNameOf(key).words + parts.split(' ') + letters.simplified().split(' ');
 }
 
+} // namespace
+
 bool containsSecretCompound(const QByteArray& key)
 {
     QByteArray letters = key.toLower();
@@ -82,13 +84,11 @@ bool containsSecretCompound(const QByteArray& key)
     return std::ranges::any_of(secretCompounds, [&letters](QByteArrayView word) { return letters.contains(word); });
 }
 
-} // namespace
-
 bool isCredentialWord(const QByteArray& text)
 {
     // `sms` only says how a code is delivered, and workers lock the messages that they send.
     const QByteArray word = text.toLower();
-    return word != "sms" && (isOneOfSecretWords(word, credentialWords) || isOneOfSecretWords(word, secretCompounds));
+    return word != "sms" && isOneOfSecretWords(word, credentialWords);
 }
 
 // The vocabulary that recognizes locks is too broad here: it also has words such as `id` and `session`.

@@ -51,8 +51,8 @@ void PublicTokenTest::aValueUnderACredentialsName_data()
             "V1StGXR8_Z5jdHi6B-myT", "0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90", "web:0b9a1c5e-7d3f-4e0a-9c11-5a2b6d7e8f90",
             "01ARZ3NDEKTSV4RRFFQ69G5FAV", "1767225600000-k3j9x0qz7", "1767225600000-0.5432198765432109", "1", "locked",
             "1767225600000", "2026-12-23T14:38:05Z", "0.58211800 1766110321", "locked:1767225600", "worker-3",
-            "web-3:4211", "web-3:4211:1767225600000", "deploy@web-3.example.com:4211",
-            R"({"host":"web","pid":4211})" });
+            "web-3:4211", "web-3:4211:1767225600000", "deploy@web-3.internal:4211",
+            R"({"owner":"bob@example.com","pid":4211})", R"({"host":"web","pid":4211})" });
     rows(false,
         { "730415", "\"730415\"", "s:6:\"730415\";", "i:730415;", "K7Q2-9XPA", "k3j9x0qz7m", "73041598217364",
             "4111111111111111", "sunshine2024", "CorrectHorseBatteryStaple", "correct1horse2battery3", "Summer2026Rain",
@@ -94,7 +94,7 @@ void PublicTokenTest::aRecipientIsNoHostWithAnySeparator()
 {
     const QByteArrayList recipients { "bob@example.com", "ann@my-company.com", "eve@mail.example.com",
         "eve@mx-1.example.co.uk", "worker@nodemail.com", "k3j9x0qz7m2@example.com", "a.b+shop@163.com",
-        "bob@corp.local", "user-42", "u42", "usr_8f3a", "ann.lee" };
+        "bob@corp.local", "user-42", "u42", "usr_8f3a", "ann.lee", "john.doe2", "bob42", "acct-77" };
     for (const char separator : QByteArrayView(":-_|#./,; ")) {
         for (const QByteArray& recipient : recipients) {
             const QByteArrayList parts { recipient, "730415", "1767225600000", "0b9a1c5e7d3f4e0a9c115a2b6d7e8f90" };
@@ -107,7 +107,9 @@ void PublicTokenTest::aRecipientIsNoHostWithAnySeparator()
             QVERIFY2(!holder.contains(u"730415"), qPrintable(holder));
         }
     }
-    QVERIFY(!plainTokenOf("lock:otp:bob", "ann@my-company.com:4821"));
+    for (const char* value : { "ann@my-company.com:4821", "bob@localhost:736306", "bob2@mail-1.co.uk:7758",
+             R"({"owner":"bob@example.com:769872"})" })
+        QVERIFY2(!plainTokenOf("lock:otp:bob", value), value);
 }
 
 /// Some random texts read like words by chance, and lose their fingerprint.

@@ -209,7 +209,8 @@ void CliStuckLocksTest::anUnprovenAgeIsTheDisplayedOneOrNone()
 void CliStuckLocksTest::aPatternSelectsLocksThatLookLikeStoredTokens()
 {
     CliFixture cli(cliPath());
-    for (const char* key : { "2fa:7", "tag:products", "sms:campaign:42", "pwreset:7", "session:7", "apikey:7" })
+    for (const char* key : { "2fa:7", "tag:products", "sms:campaign:42", "pwreset:7", "session:7", "apikey:7",
+             "api_key:7", "accessToken:7" })
         cli.ask({ "SET", key, "3f2a9c1b-5d4e-4f6a-8b7c-9d0e1f2a3b4c", "EX", "290" });
 
     QCOMPARE(selectedKeys(cli, "--match *"), QStringList({ u"2fa:7"_s, u"sms:campaign:42"_s, u"tag:products"_s }));

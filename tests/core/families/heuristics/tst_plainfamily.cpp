@@ -184,6 +184,10 @@ void TestPlainFamily::theLettersOfASessionIdAreNoWords()
         QVERIFY2(!isLock(key), key);
     for (const char* key : { "session:gc", "session:orphanEntriesFullHeapGc", "session:lck_TG45s2YpKVMgwu-F3nIh6udj9" })
         QVERIFY2(isLock(key), key);
+
+    // Distant capitals are not read, so the time for a name grows no faster than its length.
+    const QByteArray longName = "session:" + QByteArray(200, 'X') + '-' + QByteArray(70, 'x') + "Gc";
+    QVERIFY(isLock(longName.constData()));
 }
 
 void TestPlainFamily::aKeyThatStoresItsDeadlineIsALock()
