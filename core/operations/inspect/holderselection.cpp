@@ -54,7 +54,10 @@ bool isForeignHold(const LockInspection& lock, const QByteArray& token)
 {
     // `acquire --token` can store any string, but always with a TTL.
     const bool hasTtl = lock.keyDeadline ? *lock.keyDeadline != noDeadline : lock.ttlMs >= 0;
-    return lock.exists && mayBeHeldWith(lock, token) && (lock.type != "string" || !hasTtl);
+    const auto lacksTtl
+        = [&token](const NodeLook& node) { return node.exists && node.token == token && node.ttlMs < 0; };
+    const bool isBeyondAcquire = lock.type != "string" || !hasTtl || std::ranges::any_of(lock.nodes, lacksTtl);
+    return lock.exists && mayBeHeldWith(lock, token) && isBeyondAcquire;
 }
 
 LockInspection describeHolder(LockInspection lock, const QByteArray& token)

@@ -183,6 +183,7 @@ private Q_SLOTS:
     void aGuessedWakeUpChangesNoKey();
     void aLateForeignHoldNeverEndsUnaudited_data();
     void aLateForeignHoldNeverEndsUnaudited();
+    void aRedlockCopyWithoutATtlIsForeign();
     void aForceReleaseWakesIoredfour();
     void onlyARejectedScriptIsReplaced_data();
     void onlyARejectedScriptIsReplaced();
@@ -579,6 +580,19 @@ void WriteFaultsTest::aLateForeignHoldNeverEndsUnaudited()
         const Result<ReleaseReceipt> receipt = await(release);
         QVERIFY(receipt ? receipt->auditId > 0 : servers.run(0, { "DUMP", "lock:a" }).text == acquired);
     }
+}
+
+void WriteFaultsTest::aRedlockCopyWithoutATtlIsForeign()
+{
+    GroupFixture servers(3);
+    DeploymentOptions options;
+    options.specs = { servers.server(0).spec(), servers.server(1).spec(), servers.server(2).spec() };
+    options.watchLocks = false;
+    m_deployment = start(options);
+    servers.runAll({ "SET", "lock:a", "web-1:11" });
+    servers.run(0, { "EXPIRE", "lock:a", "600" });
+
+    QVERIFY(removeForeign("release", "lock:a", "web-1:11") > 0);
 }
 
 void WriteFaultsTest::aForceReleaseWakesIoredfour()
