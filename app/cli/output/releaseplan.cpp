@@ -496,9 +496,13 @@ Confirmation confirmationOf(const ReleaseReview& review, Environment environment
     QString question = review.targetCount() == 1
         ? Cli::tr("%1: 1 lock. The holder is not notified and keeps running.").arg(act)
         : Cli::tr("%1: %2 locks. The holders are not notified and keep running.").arg(act).arg(review.targetCount());
-    // The full preview has already said what happens to the holder.
-    if (shown != PlanDetail::Brief && review.count() == 1 && review.at(0).impact && review.targetCount() == 1)
-        question = Cli::tr("%1: 1 lock (%2).").arg(act, displayText(review.at(0).seen.key));
+    if (review.count() == 1 && review.targetCount() == 1) {
+        // The full preview has already said what happens to the holder.
+        const QString key = displayText(review.at(0).seen.key);
+        question = shown != PlanDetail::Brief && review.at(0).impact
+            ? Cli::tr("%1: 1 lock (%2).").arg(act, key)
+            : Cli::tr("%1: 1 lock (%2). The holder is not notified and keeps running.").arg(act, key);
+    }
     const QList<ForceReleaseTarget> targets = review.targets();
     if (std::any_of(targets.begin(), targets.end(), [](const ForceReleaseTarget& one) { return one.isOneOfSeveral; }))
         question += QLatin1Char(' ') + Cli::tr("Selected holders: %1.").arg(targets.size());
