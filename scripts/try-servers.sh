@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# try-servers.sh [--fetch] [--tests REGEX] [SERVER…] [-- options of ctest] : runs the tests that talk to a server against each of the servers that Debian has, from the build
+# try-servers.sh [--fetch] [--no-skips] [--tests REGEX] [SERVER…] [-- options of ctest] : runs the tests that talk to a server against each of the servers that Debian has, from the build
 # in build/release, and prints a table for docs/reference/servers.md. SERVER is SUITE/PACKAGE; without any: all four below. Newer and older ones come from conda-forge, by micromamba:
-# conda-forge/redis-server, conda-forge/valkey-server, conda-forge/redis-server=7.4. --fetch only gets them; --tests takes others than all. Nothing is installed: packages and the libraries that they need are unpacked in $LOCKSCOPE_SERVERS (/var/tmp/lockscope-servers), from the mirror of this
+# conda-forge/redis-server, conda-forge/valkey-server, conda-forge/redis-server=7.4. --fetch only gets them; --no-skips fails if a test skips; --tests takes others than all. Nothing is installed: packages and the libraries that they need are unpacked in $LOCKSCOPE_SERVERS (/var/tmp/lockscope-servers), from the mirror of this
 # machine's own apt, and started with their own libraries. The tests find the server by PATH.
 set -euo pipefail
 cd "$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")"
@@ -10,11 +10,13 @@ store=${LOCKSCOPE_SERVERS:-/var/tmp/lockscope-servers}
 build=${LOCKSCOPE_BUILD:-build/release}
 
 fetch_only=no
+may_skip=yes
 regex=
 servers=()
 while (($#)); do
     case $1 in
     --fetch) fetch_only=yes ;;
+    --no-skips) may_skip=no ;;
     --tests) regex=${2:?--tests needs a regular expression} && shift ;;
     --) shift && break ;;
     -*) echo "try-servers.sh: unknown option $1" >&2 && exit 2 ;;
@@ -104,7 +106,13 @@ for server in "${servers[@]}"; do
     echo "try-servers.sh: $server is $version" >&2
     [[ $fetch_only == no ]] || continue
     log=$store/$suite-$package-tests.log
-    PATH=$folder/path:$PATH ctest --test-dir "$build" -R "${regex:-^($(server_tests))\$}" --output-on-failure "$@" >"$log" 2>&1 || status=1
+    PATH=$folder/path:$PATH ctest --test-dir "$build" -R "${regex:-^($(server_tests))\$}" --output-on-failure "$@" >"$log" 2>&1 ||
+        { status=1 && cat "$log" >&2; }
+    # Only this log has the output of tests that have passed. A row of test data that makes no sense says so.
+    if [[ $may_skip == no ]] && grep -a '^SKIP *:' "$build/Testing/Temporary/LastTest.log" | grep -v 'not applicable:' >&2; then
+        echo "try-servers.sh: $version: these tests were skipped" >&2
+        status=1
+    fi
     read -r bad all < <(sed -nE 's/^[0-9]+% tests passed, ([0-9]+) tests failed out of ([0-9]+).*/\1 \2/p' "$log") || bad=0 all=0
     failed=$(sed -nE 's/^[[:space:]]+[0-9]+ - (tst_[a-z]+).*/\1/p' "$log" | sort -u | paste -sd ' ')
     echo "try-servers.sh: $version: $((all - bad)) of $all tests passed" >&2

@@ -46,6 +46,10 @@ jobs:
           persist-credentials: false
       - name: Trust the checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - if: matrix.command == '.ci/run' # for the current servers
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Build and test
         run: ${{ matrix.command }}
 

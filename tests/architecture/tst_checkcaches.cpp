@@ -218,7 +218,7 @@ void CheckCachesTest::aDamagedCacheOnlyCostsTime()
 void CheckCachesTest::everyStepIsTimedAndCanFailTheRun_data()
 {
     QTest::addColumn<QByteArray>("failing");
-    for (const char* step : { "none", "linters", "tests", "libraries", "sanitizers" })
+    for (const char* step : { "none", "linters", "tests", "servers", "libraries", "sanitizers" })
         QTest::newRow(step) << QByteArray(step);
 }
 
@@ -234,6 +234,7 @@ void CheckCachesTest::everyStepIsTimedAndCanFailTheRun()
         say() { echo "$*"; }; complain() { echo "$*"; }
         missing_toolchains() { :; }; ensure_packages() { :; }; build_preset() { :; })");
     checkouts.write("first/tests/libraries/run.sh", "#!/bin/sh\n");
+    checkouts.write("first/scripts/try-servers.sh", "#!/bin/sh\n[ $FAILING != servers ]\n");
     checkouts.write("first/scripts/lint.sh", "#!/bin/sh\n[ $FAILING != linters ]\n");
     checkouts.write(
         "bin/ctest", "#!/bin/sh\necho '1/1 Test #4: tst_slow ...***Failed  100.20 sec'; [ $FAILING != sanitizers ]");
@@ -247,7 +248,7 @@ void CheckCachesTest::everyStepIsTimedAndCanFailTheRun()
     QCOMPARE(run.status, failing == "none" ? 0 : 1);
     QVERIFY2(summary.contains("tests: 100 s tst_slow (sanitizers) 12 s tst_n12 (tests)"), summary.constData());
     QCOMPARE(summary.count("tst_"), 10);
-    for (const QByteArray& step : { "linters"_ba, "tests"_ba, "libraries"_ba, "sanitizers"_ba }) {
+    for (const QByteArray& step : { "linters"_ba, "tests"_ba, "servers"_ba, "libraries"_ba, "sanitizers"_ba }) {
         const QByteArray line = " s " + step + (step == failing ? " FAILED" : " passed");
         QVERIFY2(summary.contains(line), summary.constData());
     }
