@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # test.sh [--no-install] [--conda] [--release] [options of ctest]: installs what is missing, builds everything, and runs every test offscreen.
 # With -R NAME, it builds only what those tests need, in the dev preset unless --release is specified.
-# test.sh --libraries [PATTERN…] tests the CLI against real lock libraries instead, which needs Java, Go and Node.js.
+# test.sh --libraries [--newest] [PATTERN…] tests the CLI against real lock libraries instead, which needs Java, Go and Node.js.
 set -euo pipefail
 script=${BASH_SOURCE[0]}
 while [[ -L $script ]]; do

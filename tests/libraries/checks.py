@@ -6,6 +6,9 @@ import threading
 from harness import expect, result_of, wait_until
 from locktypes import NAME
 
+# No word in this name suggests a lock, a job or data.
+PLAIN_NAME = 'northwind'
+DEFAULT_LEASE = -1
 ACTION = ('--yes', '--reason', 'test')
 # More diagnoses at once would delay each other's replies on a small machine, which ends their traces.
 DIAGNOSES = threading.Semaphore(20)
@@ -54,6 +57,29 @@ def recognition(stage):
         expect(shown['waiters'] == int(kind.subscribes), f'show counted {shown["waiters"]} waiters')
         expect(shown['waiters_bound'] == 'at_least', 'a count of subscribers is only a lower bound')
     expect(holder.unlock(), 'the holder lost its lock, although Lockscope only read it')
+
+
+def defaults(stage):
+    """With the library's default settings and a plain name, a held lock is listed, and can be released."""
+    kind = stage.type
+    options = {'name': PLAIN_NAME} if kind.needs_lease else {'name': PLAIN_NAME, 'lease_ms': DEFAULT_LEASE}
+    keys = [key.replace(NAME, PLAIN_NAME) for key in kind.keys]
+    expect(stage.holder(**options).unlock(), 'the holder could not unlock')
+
+    # A default lease can be as short as 5 s, so a list counts only if the hold has outlasted it.
+    found = []
+
+    def has_listed_a_hold():
+        stage.holder(**options)
+        locks = stage.cli.run('list', '--json').json['locks']
+        found[:] = sorted((lock.get('parts', [lock])[0]['key'], lock['family']) for lock in locks)
+        return stage.servers.masters[0].redis.exists(*keys) == len(keys)
+    wait_until(has_listed_a_hold, 'a hold outlasts the list')
+    expect(found == [(key, kind.family) for key in keys], f'list found {found}')
+
+    results = stage.cli.run('force-release', *keys, '--any-token', '--json', *ACTION, status=None).json['results']
+    expect({result['outcome'] for result in results} <= {'released', 'already_gone'}, 'the lock was not released')
+    expect(stage.rival(**options).lock(), 'the lock cannot be acquired again')
 
 
 def release(stage):

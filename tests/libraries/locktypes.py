@@ -25,6 +25,8 @@ class LockType:
     # The least that a diagnosis must give for a killed holder: a `lead`, a `problem`, or a `command` that releases.
     # It is a lead where Redis shows no waiter, or where refusals can be intended.
     killed: str = 'command'
+    needs_lease: bool = False  # the library has no default for it
+    only_defaults: bool = False  # no other check applies
 
     def __str__(self):
         return f'{self.library}/{self.name}'
@@ -48,14 +50,16 @@ def redisson_types(library):
         replace(read_write, name='write', mode='write'),
         replace(semaphore, listed=False, no_undo='cannot be taken back', no_acquire='already held', killed='problem'),
         replace(semaphore, name='permits', family='redisson-permits', keys=(f'{{{NAME}}}:timeout',), no_undo='permit',
-                no_acquire='sorted set of this name'),
+                needs_lease=True, no_acquire='sorted set of this name'),
     ]
 
 
 SPRING = LockType('spring', 'spin', 'spring-integration', (f'billing:{NAME}',), renews=True,
                   no_waiters='cannot be counted', undo_caution='stops renewing')
 SHEDLOCK = LockType('shedlock', 'shedlock', 'shedlock', (f'job-lock:default:{NAME}',), worker='spring',
-                    no_waiters='There are no waiters', killed='lead')
+                    no_waiters='There are no waiters', killed='lead', needs_lease=True)
+# Only its default lock, which has no TTL, can be told from data under a plain name.
+REDIS_PY = LockType('redis-py', 'lock', 'redis-py', worker='python', only_defaults=True)
 
 LOCK_TYPES = [
     *redisson_types('redisson3'),
@@ -71,4 +75,9 @@ LOCK_TYPES = [
              no_waiters='Jobs wait in their queue', no_acquire='Pause the queue', killed='lead'),
     LockType('huey', 'task', 'huey', ('huey.results.billing',), worker='python', no_waiters='waiter',
              no_acquire='hash of this name', killed='lead'),
+    REDIS_PY,
+    replace(REDIS_PY, library='redis-py8.1', worker='python-older'),
+    replace(REDIS_PY, library='dogpile', name='mutex', family='dogpile', keys=(f'_lock{NAME}',)),
+    replace(REDIS_PY, library='redbeat', name='leader', family='redbeat', keys=('redbeat::lock',)),
+    replace(REDIS_PY, library='celery-once', name='queued', family='celery-once', keys=(f'qo_{NAME}',)),
 ]

@@ -43,6 +43,10 @@ class Check:
 def all_checks():
     functions = (checks.recognition, checks.release, checks.undo, checks.acquire, checks.healthy, checks.killed)
     for kind in LOCK_TYPES:
+        if kind.listed:
+            yield Check(checks.defaults, kind)
+        if kind.only_defaults:
+            continue
         yield from (Check(function, kind) for function in functions)
         if kind.library == 'redisson4' and kind.name in ('reentrant', 'fair', 'read', 'write', 'faster-multi'):
             yield Check(checks.acquire_after_wait, kind)
@@ -59,8 +63,8 @@ def worker_command(installed, name):
         return [folder / 'worker']
     if name == 'node':
         return ['node', folder / 'worker.js']
-    if name == 'python':
-        return [sys.executable, folder / 'worker.py']
+    if name.startswith('python'):
+        return [folder / 'venv/bin/python', folder / 'worker.py']
     return ['java', '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData',
             '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn', '-cp', f'{folder}/classes:{folder}/jars/*',
             'SpringWorker' if name == 'spring' else 'RedissonWorker']

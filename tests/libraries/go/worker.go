@@ -86,11 +86,15 @@ func open(ctx context.Context, r request) (mutex, error) {
 		client := redis.NewClient(&redis.Options{Addr: address, DialTimeout: timeout, ReadTimeout: timeout})
 		context.AfterFunc(ctx, func() { client.Close() })
 		locks := redsync.New(goredis.NewPool(client))
+		if lease < 0 {
+			return &redsyncMutex{ctx, locks.NewMutex(r.name)}, nil
+		}
 		return &redsyncMutex{ctx, locks.NewMutex(r.name, redsync.WithExpiry(lease), redsync.WithTries(math.MaxInt32))}, nil
 	}
 	if lease == 0 {
 		lease = 30 * time.Second // a busy machine could miss a renewal of the default 5 s
 	}
+	lease = max(lease, 0) // 0 selects the default
 	locker, err := rueidislock.NewLocker(rueidislock.LockerOption{
 		ClientOption: rueidis.ClientOption{InitAddress: []string{address}, Dialer: net.Dialer{Timeout: timeout}},
 		KeyValidity:  lease,

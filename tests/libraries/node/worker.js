@@ -10,7 +10,7 @@ class JobLock {
   constructor(uri, name, leaseMs) {
     const { hostname, port } = new URL(uri);
     this.connection = { host: hostname, port: Number(port), connectTimeout: 120_000 };
-    this.lockDuration = leaseMs || 30_000;
+    this.lockDuration = leaseMs > 0 ? leaseMs : 30_000;
     this.queue = new Queue(name, { connection: this.connection });
     this.queue.on('error', console.error);
   }
