@@ -28,10 +28,13 @@ void takeFieldTtls(StructureReading& hash, ReplyView ttls)
     for (const ReplyView ttl : ttls)
         (field++)->ttlMs = ttl.toInteger(-1);
 
-    // A lock with its own TTL has been released since it was read. The reading stays valid for its time, as on servers
-    // without HPTTL. Otherwise, a hold shorter than two round trips could never be read.
+    // The holder is kept, because a hold shorter than two round trips could otherwise never be read. But its field may
+    // have had a TTL of its own, so the TTL of the key says nothing about it.
     const auto isMissing = [](const KeyElement& one) { return one.ttlMs == missingField; };
-    if (hash.ttlMs >= 0 && std::ranges::all_of(hash.elements, isMissing)) {
+    const bool isWholeHash = hash.size <= hash.elements.size();
+    if (hash.ttlMs >= 0 && isWholeHash && std::ranges::all_of(hash.elements, isMissing)) {
+        hash.hasEnded = true;
+        hash.ttlMs = 0;
         for (KeyElement& released : hash.elements)
             released.ttlMs = -1;
         return;

@@ -38,6 +38,7 @@ struct StructureReading {
     std::vector<KeyElement> elements; ///< some; none where they are larger than a lock's
     qint64 ttlMs = -2; ///< PTTL: -1 none, -2 missing
     std::optional<Error> error; ///< the first one
+    bool hasEnded = false; ///< all fields vanished before their TTLs could be read; `ttlMs` is 0
 };
 /// Its size, at most maximumSampleElements of its elements (of a sorted set those with the highest scores), and PTTL,
 /// in one write; of larger keys, by KeyKind::bytes, in two or three. Not atomic; the order makes a key that came or

@@ -44,6 +44,7 @@ struct KeyReading {
     Outcome outcome = Outcome::Missing;
     bool hasValue = true; ///< false where GETRANGE alone is denied
     bool isUnchanged = false; ///< only the TTL of a known lock was read, and it was as expected
+    bool hasEnded = false; ///< StructureReading::hasEnded
     bool isRepeat = false; ///< ReadPlan::isRepeat
     qint32 idleSeconds = -1; ///< OBJECT IDLETIME before this read; -1: not asked for, refused or meaningless
     qint32 probedIdleSeconds = -1; ///< the same for a known lock, where it is no evidence of the age

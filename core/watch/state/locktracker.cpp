@@ -88,6 +88,18 @@ void noteEarlierWrite(LockRecord& record, SteadyTime writtenAt, bool hasTtl)
     record.extras.set(&LockExtras::rhythm, rhythmRestartedAt({}, writtenAt));
 }
 
+/// `handedOver`: the tokens of `reading` that have another owner than in `record`.
+HolderChange holderChangeOf(const LockRecord& record, const LockReading& reading, const QByteArrayList& handedOver)
+{
+    const auto compare = hasSeparateLocks(record) ? compareSeparateLocks : compareHolders;
+    if (handedOver.isEmpty())
+        return compare(record, reading);
+
+    const LockReading others = withoutHolders(reading, handedOver);
+    const bool isNobodyLeft = others.holders.empty() && reading.holderCount == 0;
+    return isNobodyLeft ? HolderChange::Replaced : std::max(compare(record, others), HolderChange::Others);
+}
+
 void takeMatch(LockRecord& record, const FamilyMatch& match)
 {
     record.family = match.id;
@@ -256,6 +268,36 @@ bool LockTracker::confirmSeen(QByteArrayView key, SteadyTime since)
 
 bool LockTracker::apply(const KeyReading& reading, const ChangeHints& hints)
 {
+    // A single scan lists the holder that it has read, because the key may have a successor by now.
+    if (!reading.hasEnded || !m_options.keepDeadlines)
+        return applyReading(reading, hints);
+
+    applyEndedHold(reading, hints);
+    return false;
+}
+
+/// The reading names a holder, but has no deadline that could tell a release from an expiry.
+void LockTracker::applyEndedHold(const KeyReading& reading, const ChangeHints& hints)
+{
+    if (LockStore::Slot* known = find(reading.sample.key)) {
+        const bool isKnownHolder = std::ranges::any_of(reading.sample.elements, [known](const KeyElement& field) {
+            return field.name == known->record().token || field.value == known->record().token;
+        });
+
+        KeyReading missing = reading;
+        missing.outcome = KeyReading::Outcome::Missing;
+        applyReading(missing, hints);
+        if (isKnownHolder || knows(reading.sample.key))
+            return;
+    }
+
+    applyReading(reading, hints);
+    if (LockStore::Slot* added = find(reading.sample.key))
+        remove(*added, { LockEventKind::Released, false }, { reading.receivedAt, true }, eventSourceOf(hints));
+}
+
+bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hints)
+{
     LockStore::Slot* slot = m_store.find(m_place.database, reading.sample.key);
     if (reading.isUnchanged) {
         if (slot && owns(*slot))
@@ -372,6 +414,7 @@ void LockTracker::reexamine(LockStore::Slot& slot, LockLook& look)
     record.lease = std::max<Milliseconds>(record.lease, leaseOf(look.reading, look.deadline.at));
     slot.verifiedAt = record.verifiedAt = look.reading.receivedAt;
     m_deadlines.set(slot, look.deadline);
+    noteOwners(slot, look);
 }
 
 /// Of the keys that store copies of one lock, the first by name represents the lock, and displaces a later one from the
@@ -475,6 +518,7 @@ void LockTracker::insert(const LockLook& look)
     slot.pass = m_passes.current();
     slot.families = m_families;
     m_deadlines.set(slot, look.deadline);
+    noteOwners(slot, look);
     if (isNew)
         m_reviewer.reviewAcquisition(slot);
     m_events.add(slot.record(), isNew ? LockEventKind::Acquired : LockEventKind::Found, eventSourceOf(look.hints));
@@ -487,19 +531,12 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     const KeyReading& reading = look.reading;
     // Of a string that says the same nothing was looked at.
     const bool wasExamined = look.match.id != FamilyId::None;
-    const bool areSeparate = hasSeparateLocks(slot.record());
-    const HolderChange change = !wasExamined ? HolderChange::None
-        : areSeparate                        ? compareSeparateLocks(slot.record(), look.lock)
-                                             : compareHolders(slot.record(), look.lock);
-    if (change == HolderChange::Replaced) {
-        const LockRecord before = areSeparate ? slot.record() : LockRecord();
-        changeHolder(slot, look);
-        if (LockStore::Slot* next = areSeparate ? find(before.key) : nullptr)
-            keepAgesOfFields(m_store.edit(*next), before);
-        return;
-    }
+    const QByteArrayList handedOver = wasExamined ? noteOwners(slot, look) : QByteArrayList();
+    const HolderChange change = wasExamined ? holderChangeOf(slot.record(), look.lock, handedOver) : HolderChange::None;
+    if (change == HolderChange::Replaced)
+        return replaceHolders(slot, look, handedOver);
     if (wasExamined)
-        setOtherHolders(slot, look);
+        setOtherHolders(slot, look, handedOver);
     if (change == HolderChange::None) {
         // Without a TTL there is nothing to renew, so a write that leaves the token unchanged may be a new hold.
         if (const LockRecord& known = slot.record(); look.hints.byEvent && !known.hasDeadline()
@@ -527,6 +564,42 @@ void LockTracker::update(LockStore::Slot& slot, const LockLook& look)
     noteVerified(slot, reading.receivedAt);
 }
 
+QByteArrayList LockTracker::noteOwners(const LockStore::Slot& slot, const LockLook& look)
+{
+    const KeySample& sample = look.reading.sample;
+    if (sample.type != KeyType::Hash)
+        return {};
+
+    QByteArrayList tokens = m_watched.owners->exchange(slot.record().id, registry().family(look.match.id), sample);
+    tokens.removeIf([&look](const QByteArray& token) {
+        return std::ranges::count(look.lock.holders, token, &LockHolder::token) == 0;
+    });
+    return tokens;
+}
+
+void LockTracker::replaceHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver)
+{
+    if (!hasSeparateLocks(slot.record()))
+        return changeHolder(slot, look, handedOver);
+
+    LockRecord before = slot.record();
+    setHolders(before, withoutHolders({ before.mode, listedHolders(before) }, handedOver), 0ms);
+    changeHolder(slot, look, handedOver);
+    if (LockStore::Slot* next = find(before.key))
+        keepAgesOfFields(m_store.edit(*next), before);
+}
+
+/// The list of holders cannot show that a field has changed hands, so each such field gets an event of its own.
+void LockTracker::reportHandovers(
+    const LockRecord& before, const LockRecord& after, const LockLook& look, const QByteArrayList& tokens)
+{
+    for (const QByteArray& token : tokens) {
+        const LockRecord previous = recordOfHolder(before, token);
+        m_events.addEnding(recordOfHolder(after, token), { LockEventKind::HolderChanged, false },
+            { look.reading.receivedAt, true }, eventSourceOf(look.hints), &previous);
+    }
+}
+
 void LockTracker::noteHashLock(QByteArrayView key, FamilyId family)
 {
     m_watched.events->noteMissed(2 * quint64(nameForms().noteHashLock(key, family)));
@@ -542,9 +615,10 @@ void LockTracker::noteVerified(LockStore::Slot& slot, SteadyTime at)
         m_store.touch(slot);
 }
 
-void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
+void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver)
 {
     LockRecord& record = m_store.edit(slot);
+    const std::optional<LockRecord> before = handedOver.isEmpty() ? std::nullopt : std::optional(record);
     const QByteArray tokenBefore = record.token;
     const FamilyId familyBefore = record.family;
     takeMatch(record, look.match);
@@ -552,16 +626,23 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look)
     record.type = look.reading.sample.type;
     const auto elapsed = duration_cast<Milliseconds>(look.reading.receivedAt - slot.verifiedAt);
     const HolderReadTime time { look.reading.receivedAt, look.reading.sample.serverMs };
+    // The previous owners leave first, so that the new ones do not inherit their age.
+    if (before)
+        setHolders(record, withoutHolders({ record.mode, listedHolders(record) }, handedOver), elapsed);
     const bool changed = hasSeparateLocks(record)
         ? setHolders(record, oldestFieldFirst(record, look.lock), elapsed, time)
         : setHolders(record, look.lock, elapsed, time);
     if (record.token != tokenBefore)
         record.extras.set(&LockExtras::owner, ownerOf(record));
+    if (before) {
+        dateByOldestHolder(record);
+        reportHandovers(*before, record, look, handedOver);
+    }
     if (changed || typeChanged || familyBefore != record.family)
         m_store.touch(slot);
 }
 
-void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
+void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver)
 {
     const EndEvidence evidence = m_endings.evidenceOf(slot, look.reading, look.hints, &look.deadline);
     const HoldEnding ending = decideEnding(evidence);
@@ -595,6 +676,10 @@ void LockTracker::changeHolder(LockStore::Slot& slot, const LockLook& look)
     if (look.hints.isOvertaken)
         m_endings.announced().noteOvertakenRead(slot.record().key);
     m_events.addEnding(slot.record(), ending, timing, eventSourceOf(look.hints), &previous);
+
+    QByteArrayList unreported = handedOver;
+    unreported.removeOne(previous.token);
+    reportHandovers(previous, slot.record(), look, unreported);
 }
 
 void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
@@ -734,6 +819,7 @@ LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb
 void LockTracker::drop(LockStore::Slot& slot)
 {
     m_deadlines.forget(slot);
+    m_watched.owners->forget(slot.record().id);
     m_store.remove(slot);
 }
 

@@ -166,6 +166,8 @@ public:
 
 private:
     void examineAllAnew();
+    bool applyReading(const KeyReading& reading, const ChangeHints& hints);
+    void applyEndedHold(const KeyReading& reading, const ChangeHints& hints);
     /// Whether a key that is not in the table yet has become a lock just now.
     [[nodiscard]] bool isAcquired(const LockLook& look) const;
     [[nodiscard]] bool isListedByOtherPart(const LockLook& look);
@@ -174,8 +176,13 @@ private:
     void update(LockStore::Slot& slot, const LockLook& look);
     void confirmByTtl(LockStore::Slot& slot, const KeyReading& reading);
     void noteVerified(LockStore::Slot& slot, SteadyTime at);
-    void changeHolder(LockStore::Slot& slot, const LockLook& look);
-    void setOtherHolders(LockStore::Slot& slot, const LockLook& look);
+    /// Returns the tokens that are still present, but have another owner now.
+    QByteArrayList noteOwners(const LockStore::Slot& slot, const LockLook& look);
+    void replaceHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
+    void changeHolder(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
+    void setOtherHolders(LockStore::Slot& slot, const LockLook& look, const QByteArrayList& handedOver);
+    void reportHandovers(
+        const LockRecord& before, const LockRecord& after, const LockLook& look, const QByteArrayList& tokens);
     void reconsider(LockStore::Slot& slot, const KeyReading& reading);
     /// `earlier`: what was seen of the hold before its key was listed.
     void setHolder(LockRecord& record, const LockLook& look, const std::optional<UnlistedHolds::Hold>& earlier = {});

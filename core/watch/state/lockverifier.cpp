@@ -201,16 +201,37 @@ bool LockVerifier::isExpiredByCommand(QByteArrayView key) const
     return slot->deadline > latest;
 }
 
+/// Whether the key is a hash whose fields have all reached deadlines of their own.
+bool LockVerifier::areFieldsDue(QByteArrayView key) const
+{
+    const LockStore::Slot* slot = m_tracker.find(key);
+    if (!slot || slot->record().type != KeyType::Hash || slot->record().state == LockState::Stale)
+        return false;
+
+    const std::vector<LockHolder> holders = listedHolders(slot->record());
+    const auto expires = [](const LockHolder& holder) { return holder.ttlMs >= 0; };
+    const bool hasFieldTtls = !holders.empty() && std::ranges::all_of(holders, expires);
+    const bool isDue = slot->deadline <= m_clock.now() + std::chrono::microseconds(slot->uncertaintyUs);
+    return hasFieldTtls && isDue && !m_queue.hasUnreadChange(key);
+}
+
+/// What the notification means for a hold. `previous`: as in handleNotification().
+KeyVerb LockVerifier::meaningOf(const KeyEvent& event, KeyVerb previous) const
+{
+    // The server deletes a hash whose last field has expired. If a command finds that field, Redis 8.8 announces only
+    // the deletion. A release has an `hdel`, which is then an unread change.
+    if (event.verb == KeyVerb::Deleted && (previous == KeyVerb::FieldExpired || areFieldsDue(event.key)))
+        return KeyVerb::Expired;
+    if (event.verb == KeyVerb::Expired && m_isValkey && isExpiredByCommand(event.key))
+        return KeyVerb::Deleted;
+    return event.verb;
+}
+
 void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
 {
-    KeyEvent change = event;
     const KeyVerb previous
         = event.verb == KeyVerb::Touched ? KeyVerb::Ignored : m_verbPairs.exchange(event, m_clock.now(), socketSkew);
-    // The server deletes a hash whose last field has expired.
-    if (event.verb == KeyVerb::Deleted && previous == KeyVerb::FieldExpired)
-        change.verb = KeyVerb::Expired;
-    if (event.verb == KeyVerb::Expired && m_isValkey && isExpiredByCommand(event.key))
-        change.verb = KeyVerb::Deleted;
+    const KeyEvent change { event.database, event.key, meaningOf(event, previous) };
 
     const bool hasLockName = isLockName(change.key);
     if (!hasLockName)

@@ -71,6 +71,8 @@ private:
     [[nodiscard]] bool isLockName(QByteArrayView key) const;
     [[nodiscard]] bool isWorthReading(const KeyEvent& event);
     [[nodiscard]] bool isExpiredByCommand(QByteArrayView key) const;
+    [[nodiscard]] bool areFieldsDue(QByteArrayView key) const;
+    [[nodiscard]] KeyVerb meaningOf(const KeyEvent& event, KeyVerb previous) const;
     void handleNotification(const KeyEvent& event, KeyVerb previous);
     void learnFromChange(const KeyEvent& event);
     void learnFromReading(const KeyReading& reading, const LockStore::Slot* slot);

@@ -559,6 +559,7 @@ void VerifyQueue::receiveStructure(quint32 index, KeyType type, StructureReading
     m_idleRefused = m_idleRefused || entry.idleFailed;
     entry.reading.error.clear();
     entry.reading.hasValue = true;
+    entry.reading.hasEnded = structure.hasEnded;
     sample.type = type;
     sample.value.clear();
     sample.size = structure.size;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "watch/state/fieldowners.h"
 #include "watch/state/lockstore.h"
 
 #include <deque>
@@ -33,6 +34,7 @@ private:
 struct WatchedLocks {
     std::shared_ptr<LockStore> store = std::make_shared<LockStore>();
     std::shared_ptr<LockEventLog> events = std::make_shared<LockEventLog>();
+    std::shared_ptr<FieldOwners> owners = std::make_shared<FieldOwners>();
     std::shared_ptr<quint32> histories = std::make_shared<quint32>(0); ///< locks of the table whose beats are kept
 };
 
