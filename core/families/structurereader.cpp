@@ -76,8 +76,8 @@ std::vector<KeyElement> elementsOf(KeyType type, ReplyView list)
     return result;
 }
 
-/// One look, in one round as a rule. A large key is asked for its size first, and a large hash once more for what may
-/// not have been among the elements that came.
+/// One look, in one round as a rule. A key with many bytes is asked for its size first. One with many elements is asked
+/// for its size afterwards, and a hash also for what may not have been among the elements that came.
 class StructureLook : public std::enable_shared_from_this<StructureLook> {
 public:
     StructureLook(Connection& connection, const QByteArray& key, KeyType type, bool asking,
@@ -91,11 +91,7 @@ public:
     {
     }
 
-    void readAll()
-    {
-        send(m_commands.size, [](StructureLook& look, ReplyView reply) { look.takeSize(reply); });
-        askElements();
-    }
+    void readAll() { askElements(); }
     void readWithoutElements()
     {
         send(m_commands.size, [](StructureLook& look, ReplyView reply) { look.takeSize(reply); });
@@ -125,37 +121,61 @@ private:
             reader(*look, reply ? *reply : ReplyView());
         });
     }
-    void takeSize(ReplyView reply) { m_reading.size = quint64(std::max<qint64>(reply.toInteger(), 0)); }
+    void takeSize(ReplyView reply)
+    {
+        m_reading.size = quint64(std::max<qint64>(reply.toInteger(), 0));
+        m_isSizeKnown = true;
+    }
     void askElements()
     {
-        send(m_commands.elements, [](StructureLook& look, ReplyView reply) {
-            const bool scanned = look.m_type == KeyType::Hash || look.m_type == KeyType::Set;
-            const ReplyView items = scanned ? reply.at(1) : reply;
-            look.m_reading.elements = elementsOf(look.m_type, items);
-            // HLEN counts an expired field until the server reclaims it, but a complete HSCAN does not return it.
-            if (look.m_type == KeyType::Hash && reply.at(0).bytes() == "0")
-                look.m_reading.size = std::min(look.m_reading.size, quint64(items.size() / 2));
-        });
+        send(m_commands.elements, [](StructureLook& look, ReplyView reply) { look.takeElements(reply); });
         askTtl();
+    }
+    void takeElements(ReplyView reply)
+    {
+        const bool isScan = m_type == KeyType::Hash || m_type == KeyType::Set;
+        const bool hasPairs = m_type == KeyType::Hash || m_type == KeyType::SortedSet;
+        const ReplyView items = isScan ? reply.at(1) : reply;
+        m_reading.elements = elementsOf(m_type, items);
+
+        // HLEN counts an expired field until the server reclaims it, but a complete HSCAN does not return it.
+        const qsizetype count = items.size() / (hasPairs ? 2 : 1);
+        const bool isComplete = isScan ? reply.at(0).bytes() == "0" : count < maximumSampleElements;
+        if (isComplete) {
+            m_reading.size = quint64(count);
+            m_isSizeKnown = true;
+        }
     }
     void askTtl()
     {
         send({ "PTTL", m_key }, [](StructureLook& look, ReplyView reply) {
-            const StructureReading& reading = look.m_reading;
             look.m_reading.ttlMs = reply.toInteger(-2);
-            const bool isPart = !reading.elements.empty() && reading.size > reading.elements.size();
-            if (look.m_type == KeyType::Hash && isPart && !reading.error)
-                look.askTellingFields();
-            else
-                look.finish();
+            look.askRest();
         });
     }
-    void askTellingFields()
+    void askRest()
     {
-        send(tellingFieldsOf(m_key), [](StructureLook& look, ReplyView reply) {
-            look.addTellingFields(reply);
-            look.finish();
-        });
+        if (m_reading.error)
+            return finish();
+
+        const bool isPart = !m_isSizeKnown || m_reading.size > m_reading.elements.size();
+        const bool lacksFields = m_type == KeyType::Hash && isPart && !m_reading.elements.empty();
+        if (m_isSizeKnown && !lacksFields)
+            return finish();
+
+        if (!m_isSizeKnown) {
+            send(m_commands.size, [isLast = !lacksFields](StructureLook& look, ReplyView reply) {
+                look.takeSize(reply);
+                if (isLast)
+                    look.finish();
+            });
+        }
+        if (lacksFields) {
+            send(tellingFieldsOf(m_key), [](StructureLook& look, ReplyView reply) {
+                look.addTellingFields(reply);
+                look.finish();
+            });
+        }
     }
     void addTellingFields(ReplyView reply)
     {
@@ -184,6 +204,7 @@ private:
     const StructureCommands m_commands;
     UniqueFunction<void(StructureReading)> m_handler;
     StructureReading m_reading;
+    bool m_isSizeKnown = false;
 };
 
 } // namespace

@@ -41,8 +41,8 @@ struct StructureReading {
     bool hasEnded = false; ///< all fields vanished before their TTLs could be read; `ttlMs` is 0
 };
 /// Its size, at most maximumSampleElements of its elements (of a sorted set those with the highest scores), and PTTL,
-/// in one write; of larger keys, by KeyKind::bytes, in two or three. Not atomic; the order makes a key that came or
-/// went in between show as missing, or as one without elements. `type` is neither String nor Other.
+/// in one write; of keys with more elements or many KeyKind::bytes, in two or three. Not atomic; the order makes a key
+/// that came or went in between show as missing, or as one without elements. `type` is neither String nor Other.
 void readStructure(Connection& connection, const QByteArray& key, KeyType type,
     UniqueFunction<void(StructureReading)> handler, bool asking = false, qint64 bytes = -1);
 

@@ -17,5 +17,9 @@ struct WaiterReading {
 /// channel the subscribers are counted: programs, not their threads.
 void readWaiters(
     Connection& connection, const WaiterSource& source, int names, UniqueFunction<void(WaiterReading)> handler);
+/// Counts the waiters of several locks in one write, with one command for all channels where the server allows that.
+/// The handler is called exactly once, with a reading for each source; at once if no source has to be read.
+void countWaiters(Connection& connection, const std::vector<WaiterSource>& sources,
+    UniqueFunction<void(std::vector<WaiterReading>)> handler);
 
 } // namespace lockscope

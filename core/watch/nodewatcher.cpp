@@ -141,7 +141,7 @@ NodeWatcher::NodeWatcher(const ConnectionSpec& spec, const std::shared_ptr<const
         timer->setTimerType(Qt::PreciseTimer);
     }
     connect(&m_probeTimer, &QTimer::timeout, this, &NodeWatcher::probe);
-    connect(&m_passTimer, &QTimer::timeout, this, [this] { startPass(!m_gap.isWhole()); });
+    connect(&m_passTimer, &QTimer::timeout, this, &NodeWatcher::startOrPostponePass);
     connect(&m_subscribeTimer, &QTimer::timeout, this, [this] { startPass(true); });
     connect(&m_flushTimer, &QTimer::timeout, this, &NodeWatcher::lookForFlush);
     connect(&m_pulseTimer, &QTimer::timeout, this, &NodeWatcher::pulse);
@@ -498,6 +498,22 @@ void NodeWatcher::startPass(bool thorough)
     Q_EMIT statusChanged();
 }
 
+void NodeWatcher::startOrPostponePass()
+{
+    const SteadyTime scannedAt = m_passes.progress().completedAt.value_or(SteadyTime());
+    const auto sinceScan = std::chrono::duration_cast<Milliseconds>(m_clock.now() - scannedAt);
+    const Milliseconds postponement = scanPostponement(m_verifier.triage().takeLeftToScan(), m_keyCount, sinceScan);
+    const bool isUpToDate = m_gap.isWhole() && hearsEverything() && !m_readError;
+    if (!isUpToDate || postponement == 0ms)
+        return startPass(!m_gap.isWhole());
+
+    schedulePass(std::min(passInterval(), postponement));
+    m_passes.checkSilentChanges([this](bool mayHaveChanged) {
+        if (mayHaveChanged && m_connection.isReady() && m_gap.isWhole() && !m_passes.isRunning())
+            startPass(false);
+    });
+}
+
 void NodeWatcher::schedulePass(Milliseconds wait)
 {
     // Whoever asks again and again must not push it back for ever.
@@ -539,7 +555,7 @@ void NodeWatcher::handlePassCompleted()
         m_tracker.reviewAllHolds();
     }
     m_isDeepWanted = false;
-    const quint64 deferred = m_verifier.deferred();
+    const quint64 deferred = m_verifier.triage().dropped();
     if (m_options.follow)
         m_passes.backfill(std::exchange(m_deferredBefore, deferred) != deferred || !hearsEverything());
     m_roleCheck.notePass();
@@ -641,7 +657,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     }
     status.eventsTotal = m_eventsTotal;
     status.eventsMerged = m_verifier.queue().merged();
-    status.eventsDeferred = m_verifier.deferred();
+    status.eventsDeferred = m_verifier.triage().dropped();
     status.pollInterval
         = status.listening == ListenMode::Polling ? passInterval() + m_passes.lastDuration() : Milliseconds(0);
 }

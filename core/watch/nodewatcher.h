@@ -87,6 +87,7 @@ private:
     [[nodiscard]] bool hearsEverything() const { return m_feed.mode() != ListenMode::Polling; }
     /// `thorough`: as PassRunner says.
     void startPass(bool thorough);
+    void startOrPostponePass();
     void updateReadEffect();
     void searchFirst();
     void schedulePass(Milliseconds wait);
@@ -140,7 +141,7 @@ private:
     bool m_passAgain = false;
     bool m_isDeepWanted = false; ///< until a deep pass has completed
     bool m_isNoTouchOn = false; ///< CLIENT NO-TOUCH, on this connection
-    quint64 m_deferredBefore = 0; ///< LockVerifier::deferred() after the last pass
+    quint64 m_deferredBefore = 0; ///< ChangeTriage::dropped() after the last pass
     int m_quietPasses = 0; ///< completed since the last event or gap
     bool m_awaitsLossCheck = false; ///< a pass has ended, and some of its readings are deferred
     SteadyTime m_flushPassAt {}; ///< when a flush last made us look

@@ -68,10 +68,10 @@ void WaiterWatch::setLocks(std::vector<LockId> ids)
 void WaiterWatch::ask()
 {
     if (m_connection.isReady()) {
-        for (int allowed = m_budget.available(); m_next < m_ids.size() && allowed > 0; ++m_next) {
-            if (askFor(m_ids[m_next]))
-                --allowed;
-        }
+        Batch batch;
+        for (const auto allowed = size_t(m_budget.available()); m_next < m_ids.size() && batch.ids.size() < allowed;)
+            add(batch, m_ids[m_next++]);
+        send(std::move(batch));
     }
     const bool isThrough = m_next >= m_ids.size();
     if (isThrough)
@@ -84,39 +84,48 @@ void WaiterWatch::rotate()
     const LockStore& store = m_tracker.store();
     // Half of the budget stays available for changed keys and for locks on screen.
     const bool mayAsk = m_connection.isReady() && m_unanswered < mostUnansweredCounts;
-    int allowed = mayAsk ? std::min(rotatedPerTurn, (m_budget.available() + 1) / 2) : 0;
+    const int allowed = mayAsk ? (std::min(2 * rotatedPerTurn, m_budget.available()) + 1) / 2 : 0;
+    Batch batch;
     const quint32 end = std::min(store.slotCount(), m_nextSlot + slotsPerRotationTurn);
-    for (; m_nextSlot < end && allowed > 0; ++m_nextSlot) {
+    for (; m_nextSlot < end && int(batch.ids.size()) < allowed; ++m_nextSlot) {
         store.prefetch(m_nextSlot + LockStore::prefetchDistance);
         const LockStore::Slot& slot = store.slot(m_nextSlot);
-        if (m_tracker.owns(slot) && askFor(slot.record().id))
-            --allowed;
+        if (m_tracker.owns(slot))
+            add(batch, slot.record().id);
     }
+    send(std::move(batch));
+
     if (m_nextSlot < store.slotCount())
         return m_rotation.start(pauseTime);
     m_nextSlot = 0;
     m_rotation.start(std::exchange(m_wasRefused, false) ? pauseAfterRefusal : rotationPause);
 }
 
-bool WaiterWatch::askFor(LockId id)
+void WaiterWatch::add(Batch& batch, LockId id)
 {
     const LockStore::Slot* slot = m_tracker.store().find(id);
     if (!slot || !m_tracker.owns(*slot))
-        return false;
+        return;
     const LockRecord& lock = slot->record();
-    const WaiterSource source = m_tracker.registry().family(lock.family).waiters(lock.key);
+    WaiterSource source = m_tracker.registry().family(lock.family).waiters(lock.key);
     if (source.kind == WaiterSource::Kind::None)
-        return false;
+        return;
 
-    m_budget.charge(1);
-    ++m_unanswered;
-    readWaiters(m_connection, source, 0,
-        [self = QPointer(this), id, count = WaiterCount { lock.database, lock.key, lock.family }](
-            const WaiterReading& reading) {
-            if (self)
-                self->take(id, count, reading);
+    batch.ids.push_back(id);
+    batch.counts.push_back({ lock.database, lock.key, lock.family });
+    batch.sources.push_back(std::move(source));
+}
+
+void WaiterWatch::send(Batch batch)
+{
+    m_budget.charge(int(batch.ids.size()));
+    m_unanswered += int(batch.ids.size());
+    countWaiters(m_connection, batch.sources,
+        [self = QPointer(this), ids = std::move(batch.ids), counts = std::move(batch.counts)](
+            const std::vector<WaiterReading>& readings) {
+            for (size_t i = 0; i < ids.size() && self; ++i)
+                self->take(ids[i], counts[i], readings[i]);
         });
-    return true;
 }
 
 void WaiterWatch::take(LockId id, WaiterCount count, const WaiterReading& reading)

@@ -28,9 +28,18 @@ Q_SIGNALS:
     void changed(); ///< the tracker has new counts
 
 private:
+    /// The locks whose waiters are counted in one write.
+    struct Batch {
+        std::vector<LockId> ids;
+        std::vector<WaiterCount> counts;
+        std::vector<WaiterSource> sources;
+    };
+
     void ask();
     void rotate();
-    [[nodiscard]] bool askFor(LockId id);
+    /// Ignores a lock whose library stores no waiters.
+    void add(Batch& batch, LockId id);
+    void send(Batch batch);
     void take(LockId id, WaiterCount count, const WaiterReading& reading);
 
     Connection& m_connection;

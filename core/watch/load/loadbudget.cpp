@@ -125,13 +125,19 @@ int LoadBudget::available()
     return m_bytes > 0 && m_keys > 0 ? int(m_keys + 1e-6) : 0;
 }
 
-Milliseconds LoadBudget::waitTime()
+Milliseconds LoadBudget::waitTime(int keys)
 {
-    if (available() > 0)
+    if (available() >= keys)
         return 0ms;
-    const double forKeys = (1 - m_keys) / keysPerSecond();
+    const double forKeys = (keys - m_keys) / keysPerSecond();
     const double forBytes = -m_bytes / bytesPerSecond();
     return Milliseconds(qint64(std::ceil(std::max({ forKeys, forBytes, 0.001 }) * 1000)));
+}
+
+int LoadBudget::fullBatch() const
+{
+    // With half a bucket, a timer that fires late loses nothing of the budget.
+    return std::clamp(int(keysPerSecond() * burstSeconds / 2), 1, keysAtOnce());
 }
 
 int LoadBudget::keysAtOnce() const { return m_limits.keysPerSecond > 0 ? politeKeysAtOnce : unlimitedKeysAtOnce; }

@@ -38,8 +38,10 @@ public:
 
     /// How many keys may be read now.
     [[nodiscard]] int available();
-    /// When there will be something again, at the earliest; zero if there is.
-    [[nodiscard]] Milliseconds waitTime();
+    /// When so many keys will be available, at the earliest; zero if they are. `keys`: at most fullBatch().
+    [[nodiscard]] Milliseconds waitTime(int keys = 1);
+    /// How many keys a long queue should wait for. Each write wakes the server, which costs more than its commands.
+    [[nodiscard]] int fullBatch() const;
     /// Most keys that may leave in one write: a server runs them in one go, and all others wait for that.
     [[nodiscard]] int keysAtOnce() const;
     /// Most keys that may be under way: what the present rate has on a calm way to the server and back, and what leaves

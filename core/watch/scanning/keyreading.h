@@ -50,7 +50,7 @@ struct KeyReading {
     qint32 probedIdleSeconds = -1; ///< the same for a known lock, where it is no evidence of the age
     QString job; ///< LockExtras::job
     qint64 jobStartedMs = 0; ///< StoredJob::startedMs
-    KeySample sample; ///< beside the key meaningful only where it is Present
+    KeySample sample; ///< unless Present, only the key and, if the key has just vanished, its type
     SteadyTime sentAt {}; ///< the round that brought the TTL
     SteadyTime receivedAt {};
     quint32 serverClockErrorUs = 0; ///< ± of KeySample::serverMs
@@ -64,6 +64,9 @@ enum class Routine : quint8 {
     Announced, ///< the server would have announced a change
 };
 
+/// What a notification says about the type of its key. Client tracking says nothing.
+enum class WrittenType : quint8 { Unknown, String, Structure };
+
 /// What is known of the changes that led to a reading.
 struct ChangeHints {
     KeyVerb finalVerb = KeyVerb::Ignored; ///< the key was gone at some instant since it was last read
@@ -76,6 +79,7 @@ struct ChangeHints {
     bool touched = false; ///< client tracking named the key: whatever happened to it, nobody said what
     bool verbsHeard = false; ///< notifications tell each end of a lock with its verb, now or within moments
     bool isOvertaken = false; ///< a notification that the key is gone arrived while this read was in flight
+    WrittenType writtenType = WrittenType::Unknown;
     Routine routine = Routine::No;
     quint8 hops = 0; ///< how often one node has sent us to another one for it
     SteadyTime writtenAt {}; ///< when `written` arrived
@@ -84,6 +88,8 @@ struct ChangeHints {
     {
         if (later.finalVerb != KeyVerb::Ignored)
             finalVerb = later.finalVerb;
+        if (later.writtenType != WrittenType::Unknown)
+            writtenType = later.writtenType;
         unnamed = (later.unnamed && !byEvent) || (unnamed && !later.byEvent);
         byEvent = byEvent || later.byEvent;
         routine = std::min(routine, later.routine);

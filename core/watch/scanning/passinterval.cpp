@@ -6,7 +6,8 @@
 // Scans are 1.5 s apart, or 5 s after ten scans without an event. Above 10,000 keys, the pause is ten times the
 // previous scan, up to two minutes. With 32 or more databases, each is scanned less often. SWAPDB, REPLICAOF and ACL
 // SETUSER generate no events, so each scan looks for them in INFO commandstats and then rereads the keys. Otherwise, a
-// lock's value is read every ten minutes, or if its TTL is unexpected.
+// lock's value is read every ten minutes, or if its TTL is unexpected. A postponed scan still looks for these commands
+// whenever it would have been due.
 
 namespace lockscope {
 
@@ -26,6 +27,12 @@ Milliseconds restAfterPass(Milliseconds pass, qint64 keys, int rarity)
     if (keys >= 0 && keys <= quickStartKeys)
         return std::min(shortestRest * rarity, longestRest);
     return std::min(std::max(pass * restPerPass, shortestRest) * rarity, longestRest);
+}
+
+Milliseconds scanPostponement(LeftToScan left, qint64 keys, Milliseconds sinceScan)
+{
+    const bool mayWait = left == LeftToScan::CacheTraffic && keys > quickStartKeys;
+    return mayWait ? std::max(longestRest - sinceScan, 0ms) : 0ms;
 }
 
 Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses)

@@ -14,6 +14,17 @@ inline constexpr qint64 quickStartKeys = 10'000;
 /// negative while it is not known. `rarity`: so many times longer, for one of many databases.
 [[nodiscard]] Milliseconds restAfterPass(Milliseconds pass, qint64 keys, int rarity = 1);
 
+/// The changes that were announced but not read, in ascending order of their need for a scan.
+enum class LeftToScan : quint8 {
+    Nothing,
+    CacheTraffic, ///< only keys whose form of name is written often, and was found to store data
+    PossibleLocks,
+};
+
+/// How much longer a scan that is due may wait; zero if it may not. A busy cache leaves more changes to a scan than the
+/// scan reads, so frequent scans would only add load. `sinceScan`: since the previous scan ended.
+[[nodiscard]] Milliseconds scanPostponement(LeftToScan left, qint64 keys, Milliseconds sinceScan);
+
 /// Lengthens `rest` once `quietPasses` consecutive passes have completed without any event.
 [[nodiscard]] Milliseconds restWhenQuiet(Milliseconds rest, int quietPasses);
 

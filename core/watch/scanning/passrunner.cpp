@@ -216,6 +216,13 @@ void PassRunner::askForSilentChanges()
     });
 }
 
+void PassRunner::checkSilentChanges(UniqueFunction<void(bool)> handler)
+{
+    m_connection.send({ "INFO", "commandstats" },
+        [before = m_silentChanges, handler = std::move(handler)](
+            const Result<ReplyView>& reply) mutable { handler(!before || silentChanges(reply) != before); });
+}
+
 void PassRunner::choose()
 {
     m_phase = Phase::Choosing;

@@ -36,6 +36,9 @@ public:
     /// before, nor the keys that rest in KnownNonLocks.
     /// `deep`: large groups are not sampled.
     void start(Pace pace, bool thorough, bool deep = false);
+    /// Asks whether a command such as SWAPDB may have changed keys without an announcement since the last pass began.
+    /// The answer is also true if the server does not tell. `handler` is called exactly once.
+    void checkSilentChanges(UniqueFunction<void(bool)> handler);
     /// The master's kind of cursor; see Scanner::allowSplit(). Opaque also prevents a split on a replica.
     void allowSplit(ScanCursor kind) { m_masterCursor = kind; }
     /// Stops the backfill, too.

@@ -27,8 +27,6 @@ constexpr int unlimitedRate = 2000;
 constexpr quint32 reviewedPerTurn = 1024;
 constexpr auto visibleRound = 1000ms;
 constexpr auto readAgainDelay = 500ms;
-/// Keys without a lock's name may take this part of the backlog.
-constexpr size_t unlikelyShare = 5;
 /// With more keys waiting, imprecise deadlines are left to the round of known locks.
 constexpr size_t calmBacklog = 2000;
 /// So many waiting keys are a batch already.
@@ -54,6 +52,7 @@ LockVerifier::LockVerifier(
     , m_budget(clock, LoadBudget::limitsAt(options.pace, options.verifyRate))
     , m_queue(connection, clock, m_budget,
           [this](const KeyReading& reading, const ChangeHints& hints) { handleReading(reading, hints); })
+    , m_triage(clock, m_queue, m_budget, m_backlogLimit)
     , m_nonLocks(clock)
     , m_waiters(connection, tracker, m_budget)
     , m_holders(connection, clock, tracker, m_budget)
@@ -64,8 +63,9 @@ LockVerifier::LockVerifier(
 {
     m_queue.setExplicitMatch(m_explicitMatch);
     m_queue.setPlanner(&m_routineReads);
-    m_queue.setTypeLookup([this](QByteArrayView key) { return likelyTypeOf(key); });
-    m_queue.setCancelledHandler([this](const KeyReading& reading, const ChangeHints&) { learnFromEndedHold(reading); });
+    m_queue.setTypeLookup([this](QByteArrayView key, const ChangeHints& hints) { return likelyTypeOf(key, hints); });
+    m_queue.setCancelledHandler(
+        [this](const KeyReading& reading, const ChangeHints& hints) { learnFromEndedHold(reading, hints); });
     m_queue.setKnownTest([this](QByteArrayView key) { return m_tracker.knows(key); });
     m_queue.setPrefetch([this](std::span<const QByteArrayView> keys) { m_tracker.prefetch(keys); });
     m_queue.setNameTest([this](QByteArrayView key) { return m_tracker.registry().isDeclaredName(key); });
@@ -122,10 +122,15 @@ void LockVerifier::setHearing(ListenMode mode)
     m_polls.setRoutine(isAnnounced ? Routine::Announced : Routine::Polled);
 }
 
+/// Whether the operator has asked for this key, by a pattern, a mark or a declaration.
+bool LockVerifier::isWanted(QByteArrayView key) const
+{
+    return m_explicitMatch || m_tracker.isMarked(key) || m_tracker.registry().isDeclaredName(key);
+}
+
 bool LockVerifier::isLockName(QByteArrayView key) const
 {
-    return m_explicitMatch || hasLockLikeName(key) || m_tracker.isMarked(key)
-        || m_tracker.registry().isDeclaredName(key);
+    return m_explicitMatch || hasLockLikeName(key) || isWanted(key);
 }
 
 void LockVerifier::learnBatching(const KeyEvent& event)
@@ -140,14 +145,24 @@ void LockVerifier::learnBatching(const KeyEvent& event)
         m_batching.noteChange(event.key, slot->record().surelyHeldFor(m_clock.now()));
 }
 
-KeyType LockVerifier::likelyTypeOf(QByteArrayView key)
+KeyType LockVerifier::likelyTypeOf(QByteArrayView key, const ChangeHints& hints)
 {
     const KeyType known = m_tracker.typeOf(key);
-    if (known != KeyType::String)
+    if (known != KeyType::String || m_tracker.knows(key))
         return known;
 
-    const KeyType likely = m_tracker.nameForms().likelyTypeOf(key);
-    return likely == known || m_tracker.knows(key) ? known : likely;
+    const KeyType probed = m_tracker.nameForms().likelyTypeOf(key);
+    if (probed != KeyType::String && hints.writtenType != WrittenType::String)
+        return probed;
+
+    // After a wrong guess, the key is read anew, without the idle time that only a scan asks for.
+    return hints.byEvent ? m_triage.expectedTypeOf(key, hints.writtenType) : KeyType::String;
+}
+
+/// What the notification for a write to a key of this type would say.
+WrittenType LockVerifier::announcedTypeOf(KeyType type) const
+{
+    return m_hearsVerbs && type != KeyType::String ? WrittenType::Structure : WrittenType::Unknown;
 }
 
 /// For a key with an ordinary name, before the change is queued.
@@ -159,28 +174,53 @@ void LockVerifier::learnFromChange(const KeyEvent& event)
         m_tracker.nameForms().noteOutrun(event.key);
 }
 
-void LockVerifier::learnFromReading(const KeyReading& reading, const LockStore::Slot* slot)
+void LockVerifier::learnFromLatch(QByteArrayView lock)
+{
+    m_triage.noteRead(lock, announcedTypeOf(KeyType::Hash), KeyType::Hash, ChangeTriage::Content::Lock);
+    if (m_wantsAllFamilies && !isLockName(lock))
+        m_tracker.noteHashLock(lock, m_tracker.registry().byName("redisson"));
+}
+
+/// For the first read of a key, or of a hold.
+void LockVerifier::teachTriage(const KeyReading& reading, const ChangeHints& hints, bool isLock)
+{
+    const KeySample& sample = reading.sample;
+    const bool isStructure = sample.type != KeyType::String;
+    // The names of keys that never change would only take the room of those that do.
+    if (!hints.byEvent && !(isLock && isStructure))
+        return;
+
+    // Over a slow link, a brief hold can end between the read of its type and that of its holder.
+    const bool isPresent = reading.outcome == KeyReading::Outcome::Present;
+    const bool isMissedLock = !isPresent && isStructure && isLockName(sample.key);
+    m_triage.noteRead(sample.key, hints.byEvent ? hints.writtenType : announcedTypeOf(sample.type),
+        isPresent || isMissedLock ? sample.type : KeyType::Other,
+        isLock || isMissedLock ? ChangeTriage::Content::Lock : ChangeTriage::Content::NoLock);
+}
+
+void LockVerifier::learnFromReading(const KeyReading& reading, const ChangeHints& hints, const LockStore::Slot* slot)
 {
     const QByteArray& key = reading.sample.key;
     const bool isLock = slot && verdictAt(slot->record().confidence) == Verdict::Lock;
+    const bool mayAwaitTtl = hints.writtenType == WrittenType::Structure && reading.sample.ttlMs < 0;
     if (reading.outcome == KeyReading::Outcome::Missing)
         probe(key);
-    else if (!isLock && !m_tracker.mayProveLock(key))
+    else if (!isLock && !mayAwaitTtl && !m_tracker.mayProveLock(key))
         m_tracker.nameForms().noteData(key);
     else if (isLock && slot->record().type == KeyType::Hash && !isLockName(key))
         m_tracker.noteHashLock(key, slot->record().family);
 }
 
 /// With HPTTL, the read of a hash takes a second round trip, which a brief hold does not outlast.
-void LockVerifier::learnFromEndedHold(const KeyReading& reading)
+void LockVerifier::learnFromEndedHold(const KeyReading& reading, const ChangeHints& hints)
 {
     const KeySample& sample = reading.sample;
-    const bool isHash = reading.outcome == KeyReading::Outcome::Present && sample.type == KeyType::Hash;
-    if (!isHash || !m_wantsAllFamilies || isLockName(sample.key) || m_tracker.isMarked(sample.key))
-        return;
+    const bool isPresent = reading.outcome == KeyReading::Outcome::Present;
+    const FamilyMatch match = isPresent ? m_tracker.registry().recognise(sample) : FamilyMatch();
+    const bool isLock = verdictAt(match.recognition.confidence) == Verdict::Lock && !match.recognition.byCompany;
+    teachTriage(reading, hints, isLock);
 
-    const FamilyMatch match = m_tracker.registry().recognise(sample);
-    if (verdictAt(match.recognition.confidence) == Verdict::Lock && !match.recognition.byCompany)
+    if (isLock && sample.type == KeyType::Hash && m_wantsAllFamilies && !isLockName(sample.key))
         m_tracker.noteHashLock(sample.key, match.id);
 }
 
@@ -233,13 +273,15 @@ void LockVerifier::handleEvent(const KeyEvent& event, bool heardAll)
         = event.verb == KeyVerb::Touched ? KeyVerb::Ignored : m_verbPairs.exchange(event, m_clock.now(), socketSkew);
     const KeyEvent change { event.database, event.key, meaningOf(event, previous) };
 
+    if (const QByteArrayView lock = lockOfUnlockLatch(change.key); !lock.isEmpty()) {
+        learnFromLatch(lock);
+        if (!isWanted(change.key))
+            return;
+    }
+
     const bool hasLockName = isLockName(change.key);
     if (!hasLockName)
         learnFromChange(change);
-    if (const QByteArrayView lock = lockOfUnlockLatch(change.key);
-        !lock.isEmpty() && m_wantsAllFamilies && !isLockName(lock))
-        m_tracker.noteHashLock(lock, m_tracker.registry().byName("redisson"));
-
     learnBatching(change);
     m_tracker.noteAnnouncement(change.key, change.verb, hasLockName);
     m_lossCheck.release(change.key);
@@ -269,12 +311,16 @@ void LockVerifier::handleNotification(const KeyEvent& event, KeyVerb previous)
     }
     if (!isWorthReading(event))
         return;
-    // A structure with an ordinary name is read only when it gets its TTL, which then stands for the write too.
+    // A structure among data is read only when it gets its TTL, which then stands for the write too.
     const bool completesWrite = event.verb == KeyVerb::ExpireSet && previous == KeyVerb::ElementSet;
     hints.written = completesWrite || event.verb == KeyVerb::Set || event.verb == KeyVerb::Arrived
         || event.verb == KeyVerb::ElementSet;
     hints.writtenAt = hints.written ? now : SteadyTime();
     hints.extended = event.verb == KeyVerb::ExpireSet;
+    if (completesWrite || event.verb == KeyVerb::ElementSet)
+        hints.writtenType = WrittenType::Structure;
+    else if (event.verb == KeyVerb::Set)
+        hints.writtenType = WrittenType::String;
     readChanged(event.key, hints);
 }
 
@@ -290,22 +336,15 @@ void LockVerifier::handleTouch(const KeyEvent& event, bool heardAll)
 
 void LockVerifier::readChanged(QByteArrayView key, const ChangeHints& hints)
 {
-    // Of a busy cache everything that is written would be read: what is hardly a lock is read within the budget, and
-    // what that cannot do within a second is left to the next pass.
-    const bool isLikely
-        = isLockName(key) || m_tracker.knows(key) || m_tracker.nameForms().familyOf(key) != FamilyId::None;
-    const VerifyQueue::Priority priority = isLikely ? VerifyQueue::Priority::Normal : VerifyQueue::Priority::Changed;
-    const size_t unlikelyLimit = m_budget.isLimited()
-        ? std::min(size_t(m_budget.keysPerSecond()) + 1, m_backlogLimit / unlikelyShare)
-        : m_backlogLimit / unlikelyShare;
-    const bool hasRoom = isLikely ? m_queue.backlog() < m_backlogLimit : m_queue.waiting(priority) < unlikelyLimit;
+    const bool isKnown = m_tracker.knows(key);
+    const bool isLikely = isKnown || isLockName(key) || m_tracker.nameForms().familyOf(key) != FamilyId::None;
+    const std::optional<VerifyQueue::Priority> priority
+        = isKnown ? VerifyQueue::Priority::Normal : m_triage.admit(key, hints.writtenType, isLikely);
     const Milliseconds delay = isLikely && m_queue.backlog() < fullReadBatch ? m_batching.delayOf(key) : 0ms;
-    if (hasRoom || m_queue.contains(key) || m_tracker.knows(key))
-        m_queue.request(key, priority, hints, false, delay);
+    if (priority)
+        m_queue.request(key, *priority, hints, false, delay);
     else if (isLikely)
         Q_EMIT overloaded();
-    else
-        ++m_deferred;
 }
 
 bool LockVerifier::isWorthReading(const KeyEvent& event)
@@ -315,8 +354,9 @@ bool LockVerifier::isWorthReading(const KeyEvent& event)
         return true;
     if (m_tracker.knows(event.key) || m_queue.contains(event.key))
         return true;
-    // Most structures are no locks. One under a name that says nothing is read when it gets its TTL.
-    return event.verb == KeyVerb::ElementSet && isLockName(event.key);
+    // Most structures are no locks. Once that is known of a form, its keys are read only when they get a TTL.
+    return event.verb == KeyVerb::ElementSet
+        && (isLockName(event.key) || !m_triage.storesData(event.key, WrittenType::Structure));
 }
 
 void LockVerifier::verifyKeys(const QList<QByteArray>& keys)
@@ -380,10 +420,18 @@ void LockVerifier::handleReading(const KeyReading& reading, const ChangeHints& h
 
 void LockVerifier::applyReading(const KeyReading& reading, const ChangeHints& hints)
 {
+    const bool learns = m_follow && m_nonLocks.isHeard();
+    const bool isFirstRead = learns && !m_tracker.knows(reading.sample.key);
     const bool imprecise = m_tracker.apply(reading, hints);
     const LockStore::Slot* slot = m_tracker.find(reading.sample.key);
-    if (m_follow && m_nonLocks.isHeard())
-        learnFromReading(reading, slot);
+    if (learns && reading.hasEnded) {
+        learnFromEndedHold(reading, hints);
+    } else if (learns) {
+        learnFromReading(reading, hints, slot);
+        if (isFirstRead)
+            teachTriage(reading, hints, slot && verdictAt(slot->record().confidence) == Verdict::Lock);
+    }
+
     if (slot) {
         m_nonLocks.remove(reading.sample.key);
         if (reading.outcome == KeyReading::Outcome::Present)
@@ -402,7 +450,9 @@ void LockVerifier::noteNonLock(const KeyReading& reading)
 {
     const KeySample& sample = reading.sample;
     // What another key tells of may change without an event of its own.
-    if (reading.outcome == KeyReading::Outcome::Missing || sample.hasTellingKey)
+    if (sample.hasTellingKey)
+        m_triage.requireScan();
+    if (reading.outcome == KeyReading::Outcome::Missing || reading.hasEnded || sample.hasTellingKey)
         return m_nonLocks.remove(sample.key);
     if (m_nonLocks.isHeard())
         return m_nonLocks.add(sample.key);
@@ -464,6 +514,17 @@ void LockVerifier::pokeDueLocks()
     Q_EMIT changed();
 }
 
+/// The reads that wait, other than those of a scan and of unlikely locks, which a busy cache would never let end.
+size_t LockVerifier::waitingLocks() const
+{
+    using Priority = VerifyQueue::Priority;
+    size_t keys = 0;
+    for (const Priority priority :
+        { Priority::Urgent, Priority::Normal, Priority::Visible, Priority::Unknown, Priority::Background })
+        keys += m_queue.waiting(priority);
+    return keys - std::min(keys, m_queue.passBacklog());
+}
+
 void LockVerifier::verifyInTurn()
 {
     const SteadyTime now = m_clock.now();
@@ -477,8 +538,8 @@ void LockVerifier::verifyInTurn()
         Q_EMIT changed();
     const double rate = m_budget.isLimited() ? m_budget.keysPerSecond() : unlimitedRate;
     const int keysPerTurn = std::max(1, int(rate / turnsPerSecond));
-    if (m_queue.backlog() - m_queue.passBacklog() > size_t(keysPerTurn))
-        return; // changes come first
+    if (waitingLocks() > size_t(keysPerTurn))
+        return; // their changes come first
     const int enough = std::min(keysPerTurn, int(store.size() / 20) + 1);
     // A cluster that is down answers SCAN, refuses to have keys read, and tells nobody: one is read however quiet it
     // is.

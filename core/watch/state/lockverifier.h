@@ -5,6 +5,7 @@
 #include "watch/listening/verbpairs.h"
 #include "watch/load/readbatching.h"
 #include "watch/pollwatch.h"
+#include "watch/state/changetriage.h"
 #include "watch/state/imprecisedeadlines.h"
 #include "watch/state/knownnonlocks.h"
 #include "watch/state/locktracker.h"
@@ -27,6 +28,8 @@ public:
     [[nodiscard]] const LoadBudget& budget() const { return m_budget; }
     [[nodiscard]] VerifyQueue& queue() { return m_queue; }
     [[nodiscard]] const VerifyQueue& queue() const { return m_queue; }
+    [[nodiscard]] ChangeTriage& triage() { return m_triage; }
+    [[nodiscard]] const ChangeTriage& triage() const { return m_triage; }
     [[nodiscard]] LossCheck& lossCheck() { return m_lossCheck; }
     [[nodiscard]] PollWatch& polls() { return m_polls; }
     [[nodiscard]] KnownNonLocks& settled() { return m_nonLocks; }
@@ -40,8 +43,6 @@ public:
     /// How changes are heard from now on.
     void setHearing(ListenMode mode);
     void setValkey(bool isValkey) { m_isValkey = isValkey; }
-    /// How many changes of keys that are hardly locks were left to the next pass.
-    [[nodiscard]] quint64 deferred() const { return m_deferred; }
     void verifyKeys(const QList<QByteArray>& keys);
     /// Reads a key that Lockscope has just created. Its hold starts now, whether or not the notification arrives first.
     void verifyCreated(const QByteArray& key);
@@ -75,10 +76,14 @@ private:
     [[nodiscard]] KeyVerb meaningOf(const KeyEvent& event, KeyVerb previous) const;
     void handleNotification(const KeyEvent& event, KeyVerb previous);
     void learnFromChange(const KeyEvent& event);
-    void learnFromReading(const KeyReading& reading, const LockStore::Slot* slot);
-    void learnFromEndedHold(const KeyReading& reading);
+    void learnFromLatch(QByteArrayView lock);
+    void learnFromReading(const KeyReading& reading, const ChangeHints& hints, const LockStore::Slot* slot);
+    void learnFromEndedHold(const KeyReading& reading, const ChangeHints& hints);
+    void teachTriage(const KeyReading& reading, const ChangeHints& hints, bool isLock);
+    [[nodiscard]] WrittenType announcedTypeOf(KeyType type) const;
+    [[nodiscard]] bool isWanted(QByteArrayView key) const;
     void probe(QByteArrayView key);
-    [[nodiscard]] KeyType likelyTypeOf(QByteArrayView key);
+    [[nodiscard]] KeyType likelyTypeOf(QByteArrayView key, const ChangeHints& hints);
     void handleTouch(const KeyEvent& event, bool heardAll);
     void learnBatching(const KeyEvent& event);
     void readChanged(QByteArrayView key, const ChangeHints& hints);
@@ -87,6 +92,7 @@ private:
     void pokeDueLocks();
     [[nodiscard]] ChangeHints routineHints() const;
     void verifyInTurn();
+    [[nodiscard]] size_t waitingLocks() const;
     void verifyVisible(SteadyTime now);
     [[nodiscard]] bool isDue(const LockStore::Slot& slot, Milliseconds round, SteadyTime now) const;
 
@@ -100,6 +106,7 @@ private:
     const size_t m_backlogLimit;
     LoadBudget m_budget;
     VerifyQueue m_queue;
+    ChangeTriage m_triage;
     KnownNonLocks m_nonLocks;
     WaiterWatch m_waiters;
     HolderWatch m_holders;
@@ -116,7 +123,6 @@ private:
     bool m_isValkey = false;
     SteadyTime m_lookedAt {}; ///< when some key was read last, or asked for in turn
     quint32 m_nextSlot = 0; ///< where the round of re-reading known locks stands
-    quint64 m_deferred = 0;
     struct MovedKey {
         ChangeHints hints;
         bool asking = false;

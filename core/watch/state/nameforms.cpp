@@ -46,17 +46,31 @@ quint32 NameForms::noteHashLock(QByteArrayView key, FamilyId family)
     return std::exchange(form.outruns, 0);
 }
 
+/// The many forms of a cache must not displace those of locks.
+bool NameForms::hasRoomFor(QByteArrayView key) const
+{
+    if (m_forms.empty())
+        return true;
+
+    const size_t hash = SimilarKeys::formOf(key);
+    const Form& form = m_forms[hash % nameFormCount];
+    return form.hash == hash || form.family == FamilyId::None;
+}
+
 void NameForms::noteData(QByteArrayView key)
 {
-    m_forms.resize(nameFormCount);
-    const size_t hash = SimilarKeys::formOf(key);
-    // The many forms of a cache must not displace those of locks.
-    if (Form& form = m_forms[hash % nameFormCount]; form.hash == hash || form.family == FamilyId::None)
-        form = { .hash = hash, .isData = true };
+    if (!hasRoomFor(key))
+        return;
+
+    Form& form = formOf(key);
+    form = { .hash = form.hash, .isData = true };
 }
 
 void NameForms::noteOutrun(QByteArrayView key)
 {
+    if (!hasRoomFor(key))
+        return;
+
     Form& form = formOf(key);
     if (form.isData || form.family != FamilyId::None || form.outruns > mostProbedOutruns)
         return;

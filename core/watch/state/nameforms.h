@@ -36,6 +36,7 @@ private:
     };
 
     [[nodiscard]] const Form* find(QByteArrayView key) const;
+    [[nodiscard]] bool hasRoomFor(QByteArrayView key) const;
     [[nodiscard]] Form& formOf(QByteArrayView key);
 
     std::vector<Form> m_forms; // direct-mapped by hash

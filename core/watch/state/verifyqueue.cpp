@@ -265,6 +265,23 @@ int VerifyQueue::shareOf(int allowed, int turns) const
     return allowed >= shareDivisor ? allowed / shareDivisor : isItsTurn ? allowed : 0;
 }
 
+/// What has just changed matters more than what was there, and what is not known yet more than what is; but neither
+/// must starve the rest.
+void VerifyQueue::sendWithinBudget(int allowed)
+{
+    ++m_turn;
+    const bool areChangesWaiting = isWaiting(Priority::Changed) || isWaiting(Priority::Flood);
+    const bool isRestWaiting = isWaiting(Priority::Unknown) || isWaiting(Priority::Background);
+    const int forRest = isRestWaiting ? shareOf(allowed, shareDivisor) : 0;
+    allowed -= sendFrom(Priority::Changed, allowed - forRest);
+    allowed -= sendFrom(Priority::Flood, allowed - forRest);
+
+    const int turns = areChangesWaiting ? shareDivisor * shareDivisor : shareDivisor;
+    const int forKnown = isWaiting(Priority::Background) ? shareOf(allowed, turns) : 0;
+    allowed -= sendFrom(Priority::Unknown, allowed - forKnown);
+    sendFrom(Priority::Background, allowed);
+}
+
 void VerifyQueue::pumpWithinBudget()
 {
     if (m_budget.isLimited()) {
@@ -274,17 +291,15 @@ void VerifyQueue::pumpWithinBudget()
     const int window = m_budget.window();
     int allowed = std::min({ m_budget.keysAtOnce(), m_budget.available(), std::max(window - m_optionalInFlight, 0) });
     allowed -= sendFrom(Priority::Visible, allowed);
-    // What has just changed matters more than what was there, and what is not known yet more than what is; but neither
-    // must starve the rest.
-    ++m_turn;
-    const int turns = isWaiting(Priority::Changed) ? shareDivisor * shareDivisor : shareDivisor;
-    const bool isRestWaiting = isWaiting(Priority::Unknown) || isWaiting(Priority::Background);
-    allowed -= sendFrom(Priority::Changed, allowed - (isRestWaiting ? shareOf(allowed, shareDivisor) : 0));
-    const int share = isWaiting(Priority::Background) ? shareOf(allowed, turns) : 0;
-    allowed -= sendFrom(Priority::Unknown, allowed - share);
-    sendFrom(Priority::Background, allowed);
-    const bool waiting = isWaiting(Priority::Visible) || isWaiting(Priority::Changed) || isWaiting(Priority::Unknown)
-        || isWaiting(Priority::Background);
+
+    // A long queue would otherwise send each key by itself, as soon as the budget allows one.
+    const bool isQueueLong = waiting(Priority::Changed) + waiting(Priority::Flood) >= size_t(m_budget.fullBatch());
+    const int leastBatch = isQueueLong ? m_budget.fullBatch() : 1;
+    if (m_budget.available() >= leastBatch)
+        sendWithinBudget(allowed);
+
+    const bool waiting = std::any_of(m_queues.begin() + int(Priority::Visible), m_queues.end(),
+        [](const std::deque<Place>& places) { return !places.empty(); });
     const bool isNeededWaiting = isWaiting(Priority::Urgent) || isWaiting(Priority::Normal);
     if (isNeededWaiting && m_neededInFlight < mostNeededInFlight) {
         schedule();
@@ -292,7 +307,7 @@ void VerifyQueue::pumpWithinBudget()
     }
     if (!waiting || m_optionalInFlight >= window)
         return; // the next answer, or the next request, goes on
-    const Milliseconds wait = m_budget.waitTime();
+    const Milliseconds wait = m_budget.waitTime(leastBatch);
     if (wait.count() == 0)
         schedule();
     else if (!m_budgetTimer.isActive())
@@ -316,7 +331,7 @@ void VerifyQueue::send(quint32 index)
     } else if (m_screen && !entry.asking && m_screen->screens(key, entry.hints)) {
         sendScreening(index);
     } else {
-        sendRead(index, m_knownType ? m_knownType(key) : KeyType::String);
+        sendRead(index, m_knownType ? m_knownType(key, entry.hints) : KeyType::String);
     }
 }
 
@@ -359,8 +374,10 @@ void VerifyQueue::sendRead(quint32 index, KeyType type, qint64 bytes)
         sendIdleRead(index, &KeyReading::idleSeconds);
     if (m_planner && !entry.hints.byEvent && !entry.asking)
         m_planner->prepareValueRead(entry.reading.sample.key, entry.hints, entry.plan);
-    if (type == KeyType::String || type == KeyType::Other)
+    if (type == KeyType::String)
         sendStringRead(index);
+    else if (type == KeyType::Other)
+        sendKindRead(index);
     else
         sendStructureRead(index, type, bytes);
 }
@@ -423,12 +440,13 @@ void VerifyQueue::receiveTtlCheck(quint32 index)
     entry.plan.checksTtlFirst = false;
     reading.probedIdleSeconds = -1;
     m_budget.charge(1);
-    sendRead(index, m_knownType ? m_knownType(reading.sample.key) : KeyType::String);
+    sendRead(index, m_knownType ? m_knownType(reading.sample.key, entry.hints) : KeyType::String);
 }
 
 void VerifyQueue::sendKindRead(quint32 index)
 {
-    const Entry& entry = m_entries[index];
+    Entry& entry = m_entries[index];
+    entry.reading.sentAt = m_clock.now();
     m_budget.charge(1);
     readKeyKind(
         m_connection, entry.reading.sample.key, !m_memoryRefused,

@@ -34,6 +34,7 @@ public:
         Normal, ///< a notification named it
         Visible, ///< on screen; from here on within the budget
         Changed, ///< a notification named it, and nothing speaks for a lock
+        Flood, ///< the same, among many changes of similar names
         Unknown, ///< found by a pass
         Background, ///< known, and to be read again: a fair share of the budget
     };
@@ -47,8 +48,9 @@ public:
     /// Only keys that the operator named may have long tokens; of others so much is read that a token can be told from
     /// text.
     void setExplicitMatch(bool explicitMatch) { m_explicitMatch = explicitMatch; }
-    /// The type of a key that is known already; String for all others.
-    using TypeLookup = UniqueFunction<KeyType(QByteArrayView)>;
+    /// The type to ask for first. Other: ask for the type and the size. Without a lookup, every key is tried as a
+    /// string.
+    using TypeLookup = UniqueFunction<KeyType(QByteArrayView, const ChangeHints&)>;
     void setTypeLookup(TypeLookup lookup) { m_knownType = std::move(lookup); }
     using NameTest = UniqueFunction<bool(QByteArrayView)>;
     /// Whether a key is a known lock. Other keys are asked for their idle time before they are read; none without it.
@@ -138,6 +140,7 @@ private:
     /// Sends at most `most` keys of this priority; returns how many.
     int sendFrom(Priority priority, int most);
     [[nodiscard]] int shareOf(int allowed, int turns) const;
+    void sendWithinBudget(int allowed);
     void pumpWithinBudget();
     [[nodiscard]] bool isWaiting(Priority priority) const { return waiting(priority) > 0; }
     void prefetchFirstOf(const std::deque<Place>& places);
@@ -174,7 +177,7 @@ private:
     std::deque<Entry> m_entries; // a vector would move a full backlog in one turn when it grows
     std::vector<quint32> m_free;
     QHash<HashedKey, quint32> m_index;
-    std::array<std::deque<Place>, 6> m_queues;
+    std::array<std::deque<Place>, size_t(Priority::Background) + 1> m_queues;
     quint32 m_lastTicket = 0;
     std::deque<Place> m_sent; // in the order of sending, which is nearly that of the replies
     size_t m_prefetchedReplies = 0;

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "watch/state/changetriage.h"
+
+#include <algorithm>
+
+namespace lockscope {
+
+namespace {
+
+/// So many reads without a lock show that a form stores data.
+constexpr int readsToLearnData = 4;
+/// One lock outweighs so many reads without one. A form that has a lock more often than that is no cache.
+constexpr int weightOfLock = 16;
+/// High enough that a single lock in a cache does not make the whole cache pass for locks.
+constexpr int highestDataScore = 2 * weightOfLock;
+constexpr quint8 structuresAfterString = 16;
+/// Of the budget, for the forms that store data, and again for the other forms. Scans and the flood need the rest.
+constexpr double budgetShareAhead = 1.0 / 3;
+/// Each priority of unlikely locks may take this part of the backlog.
+constexpr size_t backlogShareDivisor = 10;
+
+} // namespace
+
+void ChangeTriage::RecentCount::add(qint64 now)
+{
+    if (now != second)
+        *this = { .second = now, .previous = now == second + 1 ? current : 0 };
+    ++current;
+}
+
+bool ChangeTriage::Form::storesData() const { return dataScore >= readsToLearnData; }
+
+ChangeTriage::ChangeTriage(const Clock& clock, const VerifyQueue& queue, const LoadBudget& budget, size_t backlogLimit)
+    : m_clock(clock)
+    , m_queue(queue)
+    , m_budget(budget)
+    , m_backlogLimit(backlogLimit)
+{
+}
+
+/// A lock that is stored in a hash stands out among strings of the same form, if the server announces the command.
+ChangeTriage::Form& ChangeTriage::formOf(QByteArrayView key, WrittenType written)
+{
+    // A few reads teach each form again, whereas a full table could never learn new traffic.
+    if (m_forms.size() >= mostForms) {
+        m_forms.clear();
+        m_shapes.clear();
+    }
+    return m_forms[qHashMulti(0, m_shapes.shapeOf(key), written == WrittenType::Structure)];
+}
+
+bool ChangeTriage::takeShare(Form& form)
+{
+    const qint64 second = std::chrono::floor<std::chrono::seconds>(m_clock.now().time_since_epoch()).count();
+    RecentCount& rivals = form.storesData() ? m_writtenDataForms : m_writtenOtherForms;
+    form.writes.add(second);
+    if (form.writes.current == 1 || rivals.second != second)
+        rivals.add(second);
+
+    const double keysPerSecond = m_budget.isLimited() ? m_budget.keysPerSecond() : usualVerifyRate;
+    const double share = keysPerSecond * budgetShareAhead / std::max(rivals.highest(), 1U);
+    if (form.storesData())
+        return form.writes.highest() <= share;
+    return form.writes.current <= std::max<double>(share, readsToLearnData);
+}
+
+bool ChangeTriage::hasRoom(VerifyQueue::Priority priority) const
+{
+    const size_t ofBacklog = m_backlogLimit / backlogShareDivisor;
+    const size_t ofOneSecond = m_budget.isLimited() ? size_t(m_budget.keysPerSecond()) + 1 : ofBacklog;
+    return m_queue.waiting(priority) < std::min(ofBacklog, ofOneSecond);
+}
+
+std::optional<VerifyQueue::Priority> ChangeTriage::admit(QByteArrayView key, WrittenType written, bool isLikelyLock)
+{
+    using Priority = VerifyQueue::Priority;
+    const bool isQueued = m_queue.contains(key);
+    if (isLikelyLock)
+        return isQueued || m_queue.backlog() < m_backlogLimit ? std::optional(Priority::Normal) : std::nullopt;
+
+    Form& form = formOf(key, written);
+    const Priority priority = takeShare(form) ? Priority::Changed : Priority::Flood;
+    if (isQueued || hasRoom(priority))
+        return priority;
+
+    ++m_dropped;
+    const bool isCacheTraffic = priority == Priority::Flood && form.storesData();
+    m_leftToScan = std::max(m_leftToScan, isCacheTraffic ? LeftToScan::CacheTraffic : LeftToScan::PossibleLocks);
+    return {};
+}
+
+void ChangeTriage::noteRead(QByteArrayView key, WrittenType written, KeyType type, Content content)
+{
+    Form& form = formOf(key, written);
+    const int weight = content == Content::Lock ? -weightOfLock : 1;
+    form.dataScore = quint8(std::clamp(form.dataScore + weight, 0, highestDataScore));
+
+    if (type == KeyType::String) {
+        form.stringReads = structuresAfterString;
+    } else if (type != KeyType::Other) {
+        form.stringReads -= form.stringReads > 0 ? 1 : 0;
+        // Data can have any size, so it is never read without asking for its size.
+        form.type = content == Content::Lock ? type : KeyType::Other;
+    }
+}
+
+bool ChangeTriage::storesData(QByteArrayView key, WrittenType written) { return formOf(key, written).storesData(); }
+
+KeyType ChangeTriage::expectedTypeOf(QByteArrayView key, WrittenType written)
+{
+    if (written == WrittenType::String)
+        return KeyType::String;
+
+    const Form& form = formOf(key, written);
+    if (written == WrittenType::Structure)
+        return form.type == KeyType::String ? KeyType::Other : form.type;
+
+    // In a mixed group, a wrong guess would cost the strings a round trip, which a brief hold may not outlast.
+    return form.stringReads > 0 ? KeyType::String : form.type;
+}
+
+} // namespace lockscope
