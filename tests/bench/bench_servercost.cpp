@@ -3,7 +3,7 @@
 // locks) with nobody watching, with an ear for keyspace notifications, and with one for client tracking. The price of
 // notifications themselves, nobody listening, is told apart. Rounds in turn on one server, medians.
 // The second workload is a busy cache with few locks. There, a default watch and a watch with a pattern are compared
-// with a bare subscriber to all keys.
+// with a bare subscriber to all keys, and the default watch has to see the locks that have ordinary names.
 #include "bench/benchreport.h"
 #include "bench/busycache.h"
 #include "redis/sandboxserver.h"
@@ -148,7 +148,12 @@ double costOfCacheWithSubscriber(
     return messages > 0 ? cost : bench::notMeasured;
 }
 
-double costOfCacheWithWatch(
+struct WatchedCache {
+    double cost = bench::notMeasured;
+    double shareSeen = 0; ///< of the holds with ordinary names
+};
+
+WatchedCache runCacheWithWatch(
     BlockingClient& client, bench::BusyCache& cache, const SandboxServer& server, const QStringList& options)
 {
     constexpr auto warmUp = 10s; // for the first scan, and for learning the names of cache keys
@@ -165,8 +170,10 @@ double costOfCacheWithWatch(
     program.terminate();
     program.waitForFinished();
 
-    const bool hasSeenHolds = events.open(QIODevice::ReadOnly) && events.readAll().contains("acquired");
-    return hasSeenHolds ? cost : bench::notMeasured;
+    const QByteArray output = events.open(QIODevice::ReadOnly) ? events.readAll() : QByteArray();
+    const QByteArrayList& held = cache.ordinaryLocks();
+    const auto seen = std::ranges::count_if(held, [&output](const QByteArray& key) { return output.contains(key); });
+    return { output.contains("acquired") ? cost : bench::notMeasured, double(seen) / double(held.size()) };
 }
 
 void reportBusyCache(BlockingClient& client, const SandboxServer& server, bool hasNotifications)
@@ -180,18 +187,24 @@ void reportBusyCache(BlockingClient& client, const SandboxServer& server, bool h
     std::vector<double> subscribed;
     std::vector<double> watched;
     std::vector<double> matched;
+    double shareSeen = 0;
     for (int round = 0; round < rounds; ++round) {
         const double alone = costOfCache(client, cache);
         subscribed.push_back(costOfCacheWithSubscriber(client, cache, server, hasNotifications) / alone);
-        watched.push_back(costOfCacheWithWatch(client, cache, server, {}) / alone);
-        matched.push_back(costOfCacheWithWatch(client, cache, server, pattern) / alone);
+        const WatchedCache byDefault = runCacheWithWatch(client, cache, server, {});
+        watched.push_back(byDefault.cost / alone);
+        shareSeen += byDefault.shareSeen / rounds;
+        matched.push_back(runCacheWithWatch(client, cache, server, pattern).cost / alone);
     }
 
     bench::report(
         hasNotifications ? "server CPU, busy cache with notifications" : "server CPU, busy cache with tracking",
         { { QStringLiteral("ratio_bare_subscriber"), bench::median(subscribed) },
             { QStringLiteral("ratio_default_watch"), bench::median(watched) },
-            { QStringLiteral("ratio_watch_with_pattern"), bench::median(matched) } });
+            { QStringLiteral("ratio_watch_with_pattern"), bench::median(matched) } },
+        { { "server CPU time, relative to a bare subscriber", bench::median(watched) / bench::median(subscribed),
+              1.35 },
+            { "share of the ordinarily named holds that were seen", shareSeen, 0.95, bench::Goal::Kind::AtLeast } });
 }
 
 } // namespace

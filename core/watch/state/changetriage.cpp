@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "watch/state/changetriage.h"
 
+#include "base/text/letters.h"
+
 #include <algorithm>
 
 namespace lockscope {
@@ -46,7 +48,11 @@ ChangeTriage::Form& ChangeTriage::formOf(QByteArrayView key, WrittenType written
         m_forms.clear();
         m_shapes.clear();
     }
-    return m_forms[qHashMulti(0, m_shapes.shapeOf(key), written == WrittenType::Structure)];
+
+    // Among very many first words, the shape takes a name such as `billing-eu` for a single identifier.
+    const auto separators
+        = std::ranges::count_if(key, [](char c) { return uchar(c) < 0x80 && !isLetter(c) && !isDigit(c); });
+    return m_forms[qHashMulti(0, m_shapes.shapeOf(key), separators, written == WrittenType::Structure)];
 }
 
 bool ChangeTriage::takeShare(Form& form)

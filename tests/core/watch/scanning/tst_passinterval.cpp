@@ -13,6 +13,7 @@ class PassRestTest final : public QObject {
 private Q_SLOTS:
     void restsTenTimesThePass_data();
     void restsTenTimesThePass();
+    void onlyCacheTrafficPostponesAScan();
 };
 
 void PassRestTest::restsTenTimesThePass_data()
@@ -42,6 +43,18 @@ void PassRestTest::restsTenTimesThePass()
     QCOMPARE(restAfterPass(Milliseconds(pass), keys, 3).count(), std::min(3 * rest, 120'000));
     QCOMPARE(restWhenQuiet(Milliseconds(rest), 9).count(), rest);
     QCOMPARE(restWhenQuiet(Milliseconds(rest), 10).count(), std::max(rest, 5000));
+}
+
+void PassRestTest::onlyCacheTrafficPostponesAScan()
+{
+    using namespace std::chrono_literals;
+    QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, 10'001, 20s), 100s);
+    QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, 10'001, 120s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, 10'001, 1h), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, 10'000, 20s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::CacheTraffic, -1, 20s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::PossibleLocks, 1'000'000, 20s), 0s);
+    QCOMPARE(scanPostponement(LeftToScan::Nothing, 1'000'000, 20s), 0s);
 }
 
 } // namespace lockscope

@@ -33,7 +33,7 @@ struct WatchedHash {
     {
         KeyReading read;
         read.outcome = KeyReading::Outcome::Present;
-        read.sample = { .key = key, .ttlMs = ttlMs, .type = KeyType::Hash, .elements = fields, .size = fields.size() };
+        read.sample = { key, {}, ttlMs, false, KeyType::Hash, fields, fields.size() };
         read.sample.serverMs = clock.wallNow().toMSecsSinceEpoch();
         read.sentAt = clock.now() - 2ms;
         read.receivedAt = clock.now();

@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "families/waiterreader.h"
+#include "support/commandcalls.h"
+#include "support/connectionsupport.h"
+#include "support/scriptedserver.h"
+#include "support/steppedclock.h"
+#include "support/testsupport.h"
+#include "support/watchfixture.h"
+#include "watch/state/lockverifier.h"
+
+using namespace lockscope;
+using namespace std::chrono_literals;
+
+namespace {
+
+using Priority = VerifyQueue::Priority;
+
+constexpr int patience = 120'000;
+constexpr const char* holder = "7d0c3e5a-5b8f-4c83-9f0e-2f6d1f1b7a10:57";
+constexpr const char* token = "7f9c2ba4e88f827d616045507605853e";
+
+QByteArray numbered(const QByteArray& prefix, int number) { return prefix + QByteArray::number(number); }
+
+/// A verifier that reads from a real server. Its clock, and so its budget, moves only when the test says so, and the
+/// test announces the changes.
+class ReadRig {
+public:
+    explicit ReadRig(ListenMode mode, const WatchOptions& options = {})
+        : m_mode(mode)
+        , verifier(connection, clock, tracker, options)
+    {
+        connection.open();
+        if (!QTest::qWaitFor([this] { return connection.isReady(); }, patience))
+            qFatal("no connection");
+        verifier.setHearing(mode);
+        verifier.start();
+    }
+    ~ReadRig() { connection.close(); }
+    Q_DISABLE_COPY_MOVE(ReadRig)
+
+    void announce(const QByteArray& key, const QList<KeyVerb>& verbs)
+    {
+        for (const KeyVerb verb : m_mode == ListenMode::Tracking ? QList { KeyVerb::Touched } : verbs)
+            verifier.handleEvent({ 0, key, verb }, true);
+    }
+    void writeString(const QByteArray& key, const QByteArray& value)
+    {
+        server.run({ "SET", key, value, "EX", "3600" });
+        announce(key, { KeyVerb::Set, KeyVerb::ExpireSet });
+    }
+    void writeHash(const QByteArray& key, const QByteArray& field, const QByteArray& value)
+    {
+        server.run({ "HSET", key, field, value });
+        server.run({ "EXPIRE", key, "3600" });
+        announce(key, { KeyVerb::ElementSet, KeyVerb::ExpireSet });
+    }
+    void remove(const QByteArray& key)
+    {
+        clock.advance(2s);
+        server.run({ "DEL", key });
+        announce(key, { KeyVerb::Deleted });
+    }
+    /// Announces changes of keys that do not exist.
+    void flood(int changes, const QList<KeyVerb>& verbs = { KeyVerb::Set })
+    {
+        for (int change = 0; change < changes; ++change)
+            announce(numbered("product:", ++m_floodedKeys), verbs);
+    }
+
+    [[nodiscard]] bool drain()
+    {
+        const auto isDrained = [this] {
+            clock.advance(1ms);
+            return verifier.queue().backlog() == 0 && !verifier.lossCheck().isDeferring();
+        };
+        return QTest::qWaitFor(isDrained, patience);
+    }
+    [[nodiscard]] int calls(const QByteArray& command)
+    {
+        return commandCallsIn(server.run({ "INFO", "commandstats" }).text, command);
+    }
+    void resetCalls() { server.run({ "CONFIG", "RESETSTAT" }); }
+
+private:
+    const ListenMode m_mode;
+    int m_floodedKeys = 1000;
+
+public:
+    WatchFixture server;
+    SteppedClock clock;
+    Connection connection { server.server().spec(), openGate(true) };
+    LockTracker tracker { clock, {} };
+    LockVerifier verifier;
+};
+
+void addModes()
+{
+    QTest::addColumn<ListenMode>("mode");
+    QTest::newRow("notifications") << ListenMode::Notifications;
+    QTest::newRow("tracking") << ListenMode::Tracking;
+}
+
+} // namespace
+
+/// What a watch reads, in which order and with how many commands, while many keys change.
+class BusyCacheTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void ordinaryLocksAreReadAheadOfTheFlood_data() { addModes(); }
+    void ordinaryLocksAreReadAheadOfTheFlood();
+    void aLongQueueWaitsForAFullBatch();
+    void knownLocksAreVerifiedDuringAFlood();
+    void aRedissonHoldIsReadWithoutDetours_data() { addModes(); }
+    void aRedissonHoldIsReadWithoutDetours();
+    void aMatchedLatchIsRead();
+    void aMixedGroupLosesNoLock_data() { addModes(); }
+    void aMixedGroupLosesNoLock();
+    void cachedHashesAreMeasuredBeforeTheyAreRead_data() { addModes(); }
+    void cachedHashesAreMeasuredBeforeTheyAreRead();
+    void aStructureWithoutTtlNeedsNoScan();
+    void onlyLargeStructuresAreAskedForTheirSize();
+    void channelsAreCountedTogether();
+    void shardedChannelsOfSeveralSlotsAreCountedApart();
+    void aFloodPostponesScansButNotTheirChecks();
+};
+
+void BusyCacheTest::ordinaryLocksAreReadAheadOfTheFlood()
+{
+    QFETCH(const ListenMode, mode);
+    ReadRig rig(mode);
+    for (int key = 0; key < 10; ++key)
+        rig.writeString(numbered("product:", key), "some cached text");
+    QVERIFY(rig.drain());
+
+    rig.flood(5000);
+    rig.clock.advance(1s);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.verifier.budget().available() < 50, patience);
+    rig.flood(5000);
+    rig.writeHash("settlement-eu", holder, "1");
+    rig.writeString("billing-run", "7d0c3e5a-5b8f-4c83-9f0e-2f6d1f1b7a10");
+    rig.server.run({ "EXPIRE", "billing-run", "30" });
+
+    // This allows about half as many reads as there are keys in the flood.
+    for (int batch = 0; batch < 10; ++batch) {
+        rig.clock.advance(50ms);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.verifier.budget().available() < 50, patience);
+    }
+    QTRY_VERIFY_WITH_TIMEOUT(rig.tracker.knows("settlement-eu") && rig.tracker.knows("billing-run"), patience);
+    QCOMPARE_GT(rig.verifier.queue().waiting(Priority::Flood), 1000U);
+    QCOMPARE_GT(rig.verifier.triage().dropped(), 0U);
+}
+
+void BusyCacheTest::aLongQueueWaitsForAFullBatch()
+{
+    ReadRig rig(ListenMode::Tracking);
+    rig.flood(1000);
+    QTRY_COMPARE_WITH_TIMEOUT(rig.verifier.queue().backlog(), 900U, patience);
+
+    // The urgent read shows that the queue has had its turn.
+    rig.clock.advance(20ms);
+    rig.server.run({ "SET", "lock:a", token, "EX", "3600" });
+    rig.verifier.verifyKeys({ "lock:a" });
+    QTRY_VERIFY_WITH_TIMEOUT(rig.tracker.knows("lock:a"), patience);
+    QCOMPARE(rig.calls("getrange"), 101);
+
+    rig.clock.advance(20ms);
+    QTRY_COMPARE_WITH_TIMEOUT(rig.verifier.queue().backlog(), 850U, patience);
+    QCOMPARE(rig.calls("getrange"), 151);
+}
+
+void BusyCacheTest::knownLocksAreVerifiedDuringAFlood()
+{
+    ReadRig rig(ListenMode::Tracking);
+    rig.writeString("lock:a", token);
+    QVERIFY(rig.drain() && rig.tracker.knows("lock:a"));
+
+    rig.server.run({ "DEL", "lock:a" });
+    rig.flood(5000);
+    rig.clock.advance(2min);
+    const auto isGone = [&rig] {
+        rig.flood(100);
+        rig.clock.advance(25ms);
+        return !rig.tracker.knows("lock:a");
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(isGone(), patience);
+}
+
+void BusyCacheTest::aRedissonHoldIsReadWithoutDetours()
+{
+    QFETCH(const ListenMode, mode);
+    ReadRig rig(mode);
+    rig.writeHash("lock:order:1", holder, "1");
+    QVERIFY(rig.drain());
+    rig.remove("lock:order:1");
+    QVERIFY(rig.drain());
+
+    rig.resetCalls();
+    rig.writeHash("lock:order:2", holder, "1");
+    QVERIFY(rig.drain() && rig.tracker.knows("lock:order:2"));
+    rig.remove("lock:order:2");
+    rig.writeString("redisson_unlock_latch:{lock:order:2}:4be1c0de", "1");
+    QVERIFY(rig.drain() && !rig.tracker.knows("lock:order:2"));
+
+    QCOMPARE(rig.calls("hscan"), mode == ListenMode::Tracking ? 2 : 1);
+    for (const char* command : { "getrange", "type", "memory|usage", "hlen" })
+        QVERIFY2(rig.calls(command) == 0, command);
+}
+
+void BusyCacheTest::aMatchedLatchIsRead()
+{
+    ReadRig rig(ListenMode::Notifications, WatchFixture::allKeys());
+    rig.writeString("redisson_unlock_latch:{lock:order:2}:4be1c0de", "1");
+    QVERIFY(rig.drain());
+    QCOMPARE(rig.calls("getrange"), 1);
+}
+
+void BusyCacheTest::aMixedGroupLosesNoLock()
+{
+    QFETCH(const ListenMode, mode);
+    ReadRig rig(mode);
+    for (int number = 0; number < 10; ++number) {
+        const QByteArray key = numbered("lock:order:", number);
+        const bool isString = number % 2 != 0;
+        rig.resetCalls();
+        if (isString)
+            rig.writeString(key, token);
+        else
+            rig.writeHash(key, holder, "1");
+        QVERIFY(rig.drain() && rig.tracker.knows(key));
+
+        // Only the first string can be taken for a hash.
+        if (isString && number > 1)
+            QCOMPARE(rig.calls("hscan") + rig.calls("type"), 0);
+    }
+}
+
+void BusyCacheTest::cachedHashesAreMeasuredBeforeTheyAreRead()
+{
+    QFETCH(const ListenMode, mode);
+    ReadRig rig(mode);
+    rig.writeHash("user:1", "name", "Alice Example");
+    QVERIFY(rig.drain());
+
+    rig.resetCalls();
+    rig.writeHash("user:2", "picture", QByteArray(2 * maximumLockBytes, 'x'));
+    QVERIFY(rig.drain());
+    QCOMPARE(rig.calls("type"), 1);
+    QCOMPARE(rig.calls("getrange") + rig.calls("hscan"), 0);
+}
+
+void BusyCacheTest::aStructureWithoutTtlNeedsNoScan()
+{
+    ReadRig rig(ListenMode::Notifications);
+    for (int user = 0; user < 20; ++user) {
+        rig.server.run({ "HSET", numbered("user:", user), "name", "Alice Example" });
+        rig.announce(numbered("user:", user), { KeyVerb::ElementSet });
+        QVERIFY(rig.drain());
+    }
+    QCOMPARE_LT(rig.calls("hscan"), 10);
+
+    rig.server.run({ "HSET", "settlement-eu", holder, "1" });
+    rig.announce("settlement-eu", { KeyVerb::ElementSet });
+    QVERIFY(rig.drain() && rig.tracker.knows("settlement-eu"));
+}
+
+void BusyCacheTest::onlyLargeStructuresAreAskedForTheirSize()
+{
+    struct Structure {
+        KeyType type;
+        const char* add;
+        const char* sizeCommand;
+    };
+    ReadRig rig(ListenMode::Polling);
+    for (const auto& [type, add, sizeCommand] : { Structure { KeyType::Hash, "'HSET', 'k', 'e' .. i, 1", "hlen" },
+             Structure { KeyType::Set, "'SADD', 'k', 'e' .. i", "scard" },
+             Structure { KeyType::SortedSet, "'ZADD', 'k', i, 'e' .. i", "zcard" },
+             Structure { KeyType::List, "'RPUSH', 'k', 'e' .. i", "llen" } }) {
+        for (const int size : { 1, 100, 5000 }) {
+            const QByteArray fill = "for i = 1, ARGV[1] do redis.call(" + QByteArray(add) + ") end";
+            rig.server.run({ "DEL", "k" });
+            rig.server.run({ "EVAL", fill, "0", QByteArray::number(size) });
+            rig.resetCalls();
+
+            std::optional<StructureReading> read;
+            readStructure(rig.connection, "k", type, [&read](StructureReading reading) { read = std::move(reading); });
+            QTRY_VERIFY_WITH_TIMEOUT(read, patience);
+            QCOMPARE(read->size, quint64(size));
+            QCOMPARE(read->ttlMs, -1);
+            QCOMPARE(rig.calls(sizeCommand), size > maximumSampleElements ? 1 : 0);
+        }
+    }
+}
+
+void BusyCacheTest::channelsAreCountedTogether()
+{
+    ReadRig rig(ListenMode::Notifications);
+    BlockingClient waiter(rig.server.server().socketPath());
+    waiter.run({ "SUBSCRIBE", "redisson_lock__channel:{lock:order:3}" });
+    rig.server.run({ "RPUSH", "redisson_lock_queue:{lock:order:5}", "a", "b" });
+    constexpr int locks = 8;
+    for (int number = 0; number < locks; ++number)
+        rig.writeHash(numbered("lock:order:", number), holder, "1");
+    QVERIFY(rig.drain());
+
+    const auto waitersOf = [&rig](int number) {
+        rig.clock.advance(10ms);
+        return rig.tracker.find(numbered("lock:order:", number))->record().extras->waiters;
+    };
+    for (int number = 0; number < locks; ++number)
+        QTRY_COMPARE_WITH_TIMEOUT(waitersOf(number), number == 3 ? 1 : number == 5 ? 2 : 0, patience);
+    const QByteArray statistics = rig.server.run({ "INFO", "commandstats" }).text;
+    for (const char* command : { "pubsub|numsub", "pubsub|shardnumsub" })
+        QCOMPARE_LT(commandCallsIn(statistics, command), commandCallsIn(statistics, "llen"));
+}
+
+void BusyCacheTest::shardedChannelsOfSeveralSlotsAreCountedApart()
+{
+    ScriptedServer::Script script = ScriptedServer::handshake();
+    script.expect("PUBSUB NUMSUB").send("*4\r\n$1\r\na\r\n:1\r\n$1\r\nb\r\n:2\r\n");
+    script.expect("PUBSUB SHARDNUMSUB").send("-CROSSSLOT Keys in request don't hash to the same slot\r\n");
+    script.expect("PUBSUB SHARDNUMSUB").send("*2\r\n$1\r\na\r\n:10\r\n");
+    script.expect("PUBSUB SHARDNUMSUB").send("*2\r\n$1\r\nb\r\n:20\r\n");
+    ScriptedServer server;
+    server.addConnection(script);
+    Connection connection(server.spec(), openGate(true));
+    connection.open();
+    QTRY_VERIFY(connection.isReady());
+
+    QList<qint64> counts;
+    countWaiters(connection, { { WaiterSource::Kind::Channel, "a" }, { WaiterSource::Kind::Channel, "b" } },
+        [&counts](const std::vector<WaiterReading>& readings) {
+            for (const WaiterReading& reading : readings)
+                counts += reading.count;
+        });
+    QTRY_COMPARE(counts, QList<qint64>({ 11, 22 }));
+}
+
+void BusyCacheTest::aFloodPostponesScansButNotTheirChecks()
+{
+    WatchFixture fixture;
+    fixture.run({ "EVAL", "for i = 1, 21000 do redis.call('SET', 'page:' .. i, 'some text') end", "0" });
+    fixture.run({ "CONFIG", "SET", "slowlog-max-len", "100000" });
+    fixture.run({ "CONFIG", "SET", "slowlog-log-slower-than", "0" });
+    // A clock that stands still makes every scan seem short. The server's clock would then seem to jump.
+    fixture.run({ "ACL", "SETUSER", "default", "-time" });
+    SteppedClock clock;
+    WatchOptions options;
+    options.listen = ListenChoice::Tracking;
+    options.pace = Pace::Full;
+    options.backlogLimit = 500;
+    WatchEngine engine(fixture.server().spec(), openGate(true), options, clock);
+    engine.start();
+    QTRY_VERIFY_WITH_TIMEOUT(engine.status().completeness.complete, patience);
+
+    // Each scan begins with this INFO, so any surplus is a check in place of a scan.
+    QList<QByteArray> burst { "MSET" };
+    for (int page = 1; page <= 1000; ++page)
+        burst += { numbered("page:", page), "some text" };
+    qint64 checks = 0;
+    QTimer traffic;
+    connect(&traffic, &QTimer::timeout, this, [&] {
+        const char* takeLog = "MULTI,SLOWLOG GET 100000,SLOWLOG RESET";
+        for (const QByteArray& command : QByteArray(takeLog).split(','))
+            fixture.run(command.split(' '));
+        for (const BlockingClient::Answer& entry : fixture.run({ "EXEC" }).items.at(0).items)
+            checks += entry.items.at(3).items.value(1).text == "commandstats" ? 1 : 0;
+        fixture.run(burst);
+    });
+    traffic.start(250);
+    const auto scans = [&engine] { return qint64(engine.status().completeness.pass); };
+    QTRY_VERIFY_WITH_TIMEOUT(checks >= scans() + 2, patience);
+    QVERIFY(engine.status().eventsDeferred > 0);
+
+    const qint64 scansBeforeSwap = scans();
+    fixture.run({ "SWAPDB", "1", "2" });
+    QTRY_VERIFY_WITH_TIMEOUT(scans() > scansBeforeSwap && !engine.status().completeness.passRunning, patience);
+
+    const qint64 scansBeforePause = scans();
+    clock.advance(2min);
+    QTRY_VERIFY_WITH_TIMEOUT(scans() > scansBeforePause, patience);
+}
+
+QTEST_GUILESS_MAIN(BusyCacheTest)
+#include "tst_busycache.moc"
