@@ -190,6 +190,10 @@ void LockVerifier::teachTriage(const KeyReading& reading, const ChangeHints& hin
     if (!hints.byEvent && !(isLock && isStructure))
         return;
 
+    // Only a scan compares the token of a possible lock with those of the locks.
+    if (m_tracker.possible().contains(sample.key) && !m_triage.storesData(sample.key, hints.writtenType))
+        m_triage.requireScan();
+
     // Over a slow link, a brief hold can end between the read of its type and that of its holder.
     const bool isPresent = reading.outcome == KeyReading::Outcome::Present;
     const bool isMissedLock = !isPresent && isStructure && isLockName(sample.key);

@@ -339,8 +339,7 @@ void BusyCacheTest::aFloodPostponesScansButNotTheirChecks()
 {
     WatchFixture fixture;
     fixture.run({ "EVAL", "for i = 1, 21000 do redis.call('SET', 'page:' .. i, 'some text') end", "0" });
-    fixture.run({ "CONFIG", "SET", "slowlog-max-len", "100000" });
-    fixture.run({ "CONFIG", "SET", "slowlog-log-slower-than", "0" });
+
     // A clock that stands still makes every scan seem short. The server's clock would then seem to jump.
     fixture.run({ "ACL", "SETUSER", "default", "-time" });
     SteppedClock clock;
@@ -352,23 +351,25 @@ void BusyCacheTest::aFloodPostponesScansButNotTheirChecks()
     engine.start();
     QTRY_VERIFY_WITH_TIMEOUT(engine.status().completeness.complete, patience);
 
-    // Each scan begins with this INFO, so any surplus is a check in place of a scan.
     QList<QByteArray> burst { "MSET" };
-    for (int page = 1; page <= 1000; ++page)
+    for (int page = 1; page <= 300; ++page)
         burst += { numbered("page:", page), "some text" };
-    qint64 checks = 0;
     QTimer traffic;
-    connect(&traffic, &QTimer::timeout, this, [&] {
-        const char* takeLog = "MULTI,SLOWLOG GET 100000,SLOWLOG RESET";
-        for (const QByteArray& command : QByteArray(takeLog).split(','))
-            fixture.run(command.split(' '));
-        for (const BlockingClient::Answer& entry : fixture.run({ "EXEC" }).items.at(0).items)
-            checks += entry.items.at(3).items.value(1).text == "commandstats" ? 1 : 0;
-        fixture.run(burst);
-    });
+    connect(&traffic, &QTimer::timeout, this, [&] { fixture.run(burst); });
     traffic.start(250);
+
+    // Each check is an INFO. Between two scans that are not postponed, the watch sends at most three for other reasons.
     const auto scans = [&engine] { return qint64(engine.status().completeness.pass); };
-    QTRY_VERIFY_WITH_TIMEOUT(checks >= scans() + 2, patience);
+    qint64 latestScan = 0;
+    int ownCalls = 0;
+    int callsAtScan = 0;
+    const auto callsSinceScan = [&] {
+        const int calls = commandCallsIn(fixture.run({ "INFO", "commandstats" }).text, "info") - ownCalls++;
+        if (std::exchange(latestScan, scans()) != scans() || engine.status().completeness.passRunning)
+            callsAtScan = calls;
+        return calls - callsAtScan;
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(callsSinceScan() >= 6, patience);
     QVERIFY(engine.status().eventsDeferred > 0);
 
     const qint64 scansBeforeSwap = scans();
