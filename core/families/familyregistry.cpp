@@ -10,10 +10,12 @@
 #include "families/model/elements.h"
 #include "families/model/families.h"
 #include "families/model/ownerhints.h"
+#include "families/model/redispy.h"
 #include "families/model/redissonnames.h"
 #include "families/model/serialisedtext.h"
 #include "families/model/stringfamily.h"
 #include "families/model/tokenshape.h"
+#include "locks/verdict.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -34,6 +36,8 @@ constexpr const char* declaredGroupRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the families file declares a lock group with this name");
 constexpr const char* markedCollectionRule
     = QT_TRANSLATE_NOOP("lockscope::Rules", "the key is marked as a lock, so its members are its holders");
+constexpr const char* cachedScriptRule = QT_TRANSLATE_NOOP(
+    "lockscope::Rules", "the value has the form of a redis-py token, and the server has cached its release script");
 constexpr float likely = 0.5F;
 constexpr size_t mostFamilies = FamilySet().size() - 1;
 
@@ -285,6 +289,24 @@ FamilyMatch FamilyRegistry::recogniseWithLostTtl(const KeySample& sample, const 
     return { match.id, { lostTtlConfidence, lostTtlRule, lacksOnlyTtl }, Verdict::Possible };
 }
 
+std::optional<FamilyMatch> FamilyRegistry::recogniseByScript(const KeySample& sample, const FamilySet& served) const
+{
+    if (!served.test(redisPyReleaseBit) || !hasRandomRedisPyToken(sample) || !mayNameUsedLock(sample.key))
+        return {};
+    if (isDeclaredAsData(sample.key) || isAuxiliary(sample.key, sample.type))
+        return {};
+
+    KeySample unnamed = sample;
+    unnamed.explicitMatch = false;
+    const Verdict byItself = recognise(unnamed, served).own;
+    const bool hasTtl = sample.ttlMs >= 0;
+    if (byItself == Verdict::Lock || (hasTtl && byItself == Verdict::Possible))
+        return {};
+
+    const float confidence = hasTtl ? leastLockConfidence / 2 : leastLockConfidence;
+    return FamilyMatch { byName(redisPyFamily), { confidence, cachedScriptRule, onlyScriptDoubt }, Verdict::Possible };
+}
+
 FamilyMatch FamilyRegistry::recognise(const KeySample& sample, const FamilySet& served) const
 {
     if (const GroupDeclaration* group = groupOf(sample.key).group) {
@@ -305,6 +327,11 @@ FamilyMatch FamilyRegistry::recognise(const KeySample& sample, const FamilySet& 
         match.recognition.own = bestMatch(unnamed, served).recognition.ownConfidence();
     }
     match.own = verdictAt(match.recognition.ownConfidence());
+
+    // The name has made the key a lock, so the script only has to say whose it is.
+    const bool isPlainLock = match.id == FamilyId(1) && match.own == Verdict::Lock;
+    if (isPlainLock && served.test(redisPyReleaseBit) && hasRandomRedisPyToken(sample) && hasLockLikeName(sample.key))
+        match.id = byName(redisPyFamily);
     return match;
 }
 
@@ -367,6 +394,7 @@ FamilyMatch FamilyRegistry::recogniseDeclared(const KeySample& sample, const Fam
 FamilyMatch FamilyRegistry::recogniseBuiltIn(const KeySample& sample, const FamilySet& served) const
 {
     FamilyMatch best;
+    FamilyMatch builtOnRedisPy;
     const std::vector<quint8>& candidates = sample.type == KeyType::String
         ? m_bySize[std::min(size_t(sample.value.size()), m_bySize.size() - 1)]
         : m_byType[size_t(sample.type)];
@@ -377,7 +405,13 @@ FamilyMatch FamilyRegistry::recogniseBuiltIn(const KeySample& sample, const Fami
         const Recognition recognition = believed(m_families[i]->recognise(sample), served.test(size_t(i) + 1));
         if (recognition.confidence > best.recognition.confidence)
             best = { FamilyId(i + 1), recognition };
+        if (recognition.confidence > builtOnRedisPy.recognition.confidence && isBuiltOnRedisPy(m_families[i]->name()))
+            builtOnRedisPy = { FamilyId(i + 1), recognition };
     }
+
+    // These libraries send redis-py's scripts too, so the scripts are no evidence against them.
+    if (builtOnRedisPy.recognition.confidence >= likely && name(best.id) == QLatin1StringView(redisPyFamily))
+        return builtOnRedisPy;
     if (best.recognition.confidence >= likely)
         return best;
     if (countedBy(sample))

@@ -19,11 +19,14 @@ class DeclaredFamily;
 
 /// Families by id.
 using FamilySet = NameIndex::Owners;
+/// In a set of served families, the bit of FamilyId::None says that the server has cached redis-py's release script.
+inline constexpr size_t redisPyReleaseBit = size_t(FamilyId::None);
 
 struct FamilyMatch {
     FamilyId id = FamilyId::None; ///< None: no lock, or nobody knows
     Recognition recognition;
     Verdict own = Verdict::None; ///< without what the operator said of the key's name; None without a match
+    bool isMarked = false; ///< the operator has marked the key as a lock
 };
 
 struct GroupMatch {
@@ -74,6 +77,10 @@ public:
     /// For a key that recognise() rejects: a possible lock if it would be a lock with a TTL. A client that crashes
     /// between SETNX and EXPIRE leaves such a key.
     [[nodiscard]] FamilyMatch recogniseWithLostTtl(const KeySample& sample, const FamilySet& served = {}) const;
+    /// For a key that is no lock by itself: a match if it has redis-py's random token under a name that does not
+    /// suggest data, and the server has cached the release script. Without a TTL, the key is listed, with
+    /// `onlyScriptDoubt`. The caller has to check that few similar keys exist.
+    [[nodiscard]] std::optional<FamilyMatch> recogniseByScript(const KeySample& sample, const FamilySet& served) const;
     /// What a key that was recognised as this family's says, with the number of all holders where only some were read.
     [[nodiscard]] LockReading read(FamilyId id, const KeySample& sample) const;
     /// The queue that may be left of a lock which is gone; empty: of none such a thing is left.

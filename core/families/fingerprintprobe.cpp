@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "families/fingerprintprobe.h"
 
+#include "families/model/redispy.h"
+
 namespace lockscope {
 
 namespace {
@@ -16,6 +18,8 @@ ServedLibraries servedBy(const QList<FamilyFingerprint>& known, ReplyView found)
         if (exists.toInteger() != 1)
             continue;
         served.families.set(size_t(candidate.family));
+        if (QByteArrayView(candidate.fingerprint.sha1) == redisPyReleaseScript)
+            served.families.set(redisPyReleaseBit);
         served.fingerprints.append({ candidate.family, candidate.fingerprint.script, candidate.fingerprint.version });
     }
     return served;

@@ -21,7 +21,8 @@ namespace {
 
 bool isAnyUuid(QByteArrayView token) { return isDashedUuid(token); }
 bool isTimeUuid(QByteArrayView token) { return decodeTimeUuid(token).has_value(); }
-bool isRandomUuid(QByteArrayView token) { return isUuidV4(token) || isUuidHex(token, '4'); }
+bool isRandomHexUuid(QByteArrayView token) { return isUuidHex(token, '4'); }
+bool isRandomUuid(QByteArrayView token) { return isUuidV4(token) || isRandomHexUuid(token); }
 bool isHex32(QByteArrayView token) { return token.size() == 32 && isLowerHex(token); }
 bool isHex40(QByteArrayView token) { return token.size() == 40 && isLowerHex(token); }
 bool isHex64(QByteArrayView token) { return token.size() == 64 && isLowerHex(token); }
@@ -44,6 +45,7 @@ constexpr TokenWord tokenWords[] = {
     { "uuid", isAnyUuid, { 36, 36 } },
     { "uuid1", isTimeUuid, { 32, 36 } },
     { "uuid4", isRandomUuid, { 32, 36 } },
+    { "uuid4hex", isRandomHexUuid, { 32, 32 } },
     { "hex", isLowerHex },
     { "hex32", isHex32, { 32, 32 } },
     { "hex40", isHex40, { 40, 40 } },

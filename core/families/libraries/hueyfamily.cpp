@@ -2,7 +2,9 @@
 #include "base/text/bytetext.h"
 #include "families/model/elements.h"
 #include "families/model/families.h"
+#include "families/model/ownerfield.h"
 #include "families/model/ownlockrule.h"
+#include "families/model/tokenshape.h"
 
 #include <QCoreApplication>
 
@@ -52,7 +54,7 @@ public:
     {
         return { "Huey `lock_task` (Python)",
             "`huey.results.NAME`: hash, a field `NAME.lock.LOCK` for each lock, next to the task results",
-            "none: the field is named after the lock, and its value is a serialized 1",
+            "none: the field is named after the lock, and its value is a serialized 1, or a UUID since Huey 3.6",
             "none: a killed worker's lock remains forever",
             "the holder keeps running; its release deletes the lock regardless of the current holder" };
     }
@@ -85,6 +87,18 @@ public:
     }
 
     [[nodiscard]] bool isSharedToken(QByteArrayView /*token*/) const override { return true; }
+
+    [[nodiscard]] bool hasOwnerFields() const override { return true; }
+
+    [[nodiscard]] OwnerFieldsByToken ownerFields(const KeySample& sample) const override
+    {
+        OwnerFieldsByToken owners;
+        for (const KeyElement& field : sample.elements) {
+            if (isLock(field) && containsDashedUuid(field.value))
+                owners[field.name].append(exactOwnerField(field));
+        }
+        return owners;
+    }
 
     [[nodiscard]] EventMeaning meaningOf(QByteArrayView event) const override { return elementEventMeaning(event); }
 

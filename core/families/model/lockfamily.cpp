@@ -4,6 +4,7 @@
 #include "base/randomtoken.h"
 #include "families/model/ownerhints.h"
 #include "families/model/ownlockrule.h"
+#include "families/model/redispy.h"
 #include "families/model/releasescripts.h"
 #include "families/model/valuekind.h"
 
@@ -40,8 +41,11 @@ bool LockFamily::isSharedToken(QByteArrayView token) const
         || value.kind == ValueKind::State || ((value.saysLocked || value.saysBusy) && value.kind == ValueKind::Word);
 }
 
-// redis-py is a declared family, and acquires with a plain SET NX.
-bool LockFamily::createsFreshKey() const { return name() == QLatin1StringView("redis-py"); }
+// These are declared families, which acquire with a plain SET NX.
+bool LockFamily::createsFreshKey() const
+{
+    return name() == QLatin1StringView(redisPyFamily) || isBuiltOnRedisPy(name());
+}
 
 QByteArray LockFamily::excludingKey(const QByteArray& /*key*/) const { return {}; }
 

@@ -116,6 +116,16 @@ bool isDashedUuid(QByteArrayView bytes)
         && isHex(bytes.sliced(19, 4)) && isHex(bytes.sliced(24));
 }
 
+bool containsDashedUuid(QByteArrayView bytes)
+{
+    constexpr qsizetype uuidSize = 36;
+    for (qsizetype at = 0; at + uuidSize <= std::min(bytes.size(), maximumShapeBytes); ++at) {
+        if (isDashedUuid(bytes.sliced(at, uuidSize)))
+            return true;
+    }
+    return false;
+}
+
 std::optional<TimeUuid> decodeTimeUuid(QByteArrayView token)
 {
     // The version digit first: nearly all tokens are random, and a million of them come along here.

@@ -26,6 +26,8 @@ inline constexpr qsizetype maximumShapeBytes = 256;
 
 /// `8-4-4-4-12` hexadecimal digits.
 [[nodiscard]] bool isDashedUuid(QByteArrayView bytes);
+/// Whether such a UUID occurs in the first `maximumShapeBytes` of a value, such as a serialized string.
+[[nodiscard]] bool containsDashedUuid(QByteArrayView bytes);
 
 /// What a UUID of version 1 holds.
 struct TimeUuid {

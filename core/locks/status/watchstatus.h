@@ -164,6 +164,7 @@ struct WatchStatus : ServerStatus {
     bool readOnly = false;
     quint64 locks = 0;
     quint64 possible = 0; ///< keys that may be locks, whether they are shown or not
+    quint64 nonLocks = 0; ///< keys that match an explicit pattern, and are neither locks nor possible locks
     QList<PossibleLock> possibleSample; ///< a few of each group
     QList<StalledJob> stalledJobs; ///< a few of each job queue, as of its latest reading
     JobQueueCount unreadQueues; ///< that a scan has found, and that await their first reading or could not be read

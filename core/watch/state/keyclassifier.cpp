@@ -4,6 +4,7 @@
 #include "families/heuristics/plainfamily.h"
 #include "families/model/bytetests.h"
 #include "locks/evidence/tracereport.h"
+#include "locks/verdict.h"
 #include "watch/holds/holdhistory.h"
 
 #include <QCoreApplication>
@@ -104,6 +105,12 @@ void KeyClassifier::setRegistry(const FamilyRegistry& registry)
     m_examiner.setRegistry(registry);
 }
 
+void KeyClassifier::setServed(const FamilySet& families)
+{
+    m_served = families;
+    m_examiner.setServed(families);
+}
+
 bool KeyClassifier::isMarked(QByteArrayView key) const
 {
     if ((!key.isEmpty() && key == QByteArrayView(m_options.namedKey)) || m_holds->lockKeys().contains(key))
@@ -121,11 +128,19 @@ bool KeyClassifier::isMarkedAsData(QByteArrayView key) const
 
 void KeyClassifier::countPossible(const QByteArray& key, Verdict verdict)
 {
+    m_nonLocks.forget(key);
     if (verdict == Verdict::Possible)
         return m_possible.note(key);
     if (m_possible.contains(key))
         m_possibleSample.forget(key);
     m_possible.forget(key);
+}
+
+void KeyClassifier::countNonLock(const QByteArray& key)
+{
+    // With a choice of families, the key may be a lock of another one.
+    if (m_options.explicitMatch && wantsAllFamilies())
+        m_nonLocks.note(key);
 }
 
 QList<PossibleLock> KeyClassifier::possibleSample() const
@@ -138,12 +153,15 @@ QList<PossibleLock> KeyClassifier::possibleSample() const
 std::vector<QByteArray> KeyClassifier::takePostponed()
 {
     m_isCompanyKnown = true;
-    return m_similar.takePostponed();
+    std::vector<QByteArray> keys = m_similar.takePostponed();
+    std::ranges::copy_if(m_fewByScript.takeOutnumbered(), std::back_inserter(keys), m_isKnown);
+    return keys;
 }
 
 void KeyClassifier::beginScan()
 {
     m_possible.beginPass();
+    m_nonLocks.beginPass();
     m_tokenWalk = {};
     m_registrySearch.reset();
 }
@@ -154,6 +172,7 @@ void KeyClassifier::endScan(LockStore& store, const SlotTest& isOwn)
     while (!findRegistries(store, isOwn)) { }
     m_registrySearch.reset();
     m_possible.endPass();
+    m_nonLocks.endPass();
     m_possibleSample.retain([this](const QByteArray& key) { return m_possible.contains(key); });
 }
 
@@ -161,6 +180,10 @@ bool KeyClassifier::observeRenewal(const KeyReading& reading, const LockRecord* 
 {
     const KeySample& sample = reading.sample;
     m_isNewlyEvident = false;
+    // Some clients set the TTL with a second command, and other rules apply from then on.
+    if (known && restsOnlyOnScript(*known) && !known->hasDeadline() && sample.ttlMs >= 0)
+        return true;
+
     if (!m_options.observesRenewals || sample.ttlMs < 0 || !isTokenKnown(reading) || (known && !isPossible(*known))
         || !mayBeRenewedLock(sample))
         return false;
@@ -271,6 +294,36 @@ std::vector<QByteArray> KeyClassifier::takeKeysWithSharedTokens(LockStore& store
     return std::exchange(m_keysWithSharedTokens, {});
 }
 
+/// Recognizes a key by FamilyRegistry::recogniseByScript(), unless too many similar keys exist. Returns whether it did.
+bool KeyClassifier::weighScript(LockLook& look)
+{
+    // The operator's pattern has already made a lock of such a key.
+    if (m_options.explicitMatch || !isTokenKnown(look.reading))
+        return false;
+
+    const KeySample& sample = look.reading.sample;
+    const std::optional<FamilyMatch> match = registry().recogniseByScript(sample, m_served);
+    if (!match || !m_examiner.wants(match->id))
+        return false;
+
+    // Postponed keys are neither in the store nor counted yet.
+    const auto exists
+        = [this](const QByteArray& key) { return !m_isCompanyKnown || m_isKnown(key) || m_possible.contains(key); };
+    if (!m_fewByScript.admit(sample.key, exists))
+        return false;
+
+    look.match = *match;
+    look.lock = registry().read(match->id, sample);
+    look.deadline = leaseEndOf(look.reading, { sample.ttlMs, sample.ttlMs });
+    return true;
+}
+
+/// A key that has just changed does not wait for the scan, even if the scan asked for the same read.
+bool KeyClassifier::waitsForScan(const LockLook& look) const
+{
+    return !m_isCompanyKnown && look.hints.byPass && !look.hints.byEvent;
+}
+
 /// True: the others of its form have a say, and were not all seen yet.
 bool KeyClassifier::askCompany(LockLook& look)
 {
@@ -293,8 +346,7 @@ bool KeyClassifier::askCompany(LockLook& look)
         look.match.own = Verdict::Possible;
         return false;
     }
-    // A key that has just changed does not wait for the scan, even if the scan asked for the same read.
-    return !m_isCompanyKnown && look.hints.byPass && !look.hints.byEvent;
+    return waitsForScan(look);
 }
 
 /// Other libraries leave such a UUID as well, but a new one for each lock.
@@ -341,35 +393,55 @@ void KeyClassifier::nameRegistry(LockLook& look) const
         look.match.id = m_options.registry->byName("spring-integration");
 }
 
+/// What the operator, a declaration or a trace has said of the key.
+std::optional<KeyMark> KeyClassifier::markOf(const KeySample& sample) const
+{
+    const KeyMarks& marks = m_options.marks;
+    if (const auto mark = marks.isEmpty() ? std::nullopt : marks.markOf(m_database, sample.key, sample.value))
+        return mark;
+    if (registry().isDeclaredAsData(sample.key))
+        return KeyMark::None;
+
+    // The registry recognizes every declared string, but no structure that it cannot read.
+    const bool isLock = wantsAllFamilies()
+        && (sample.type == KeyType::String ? hasBlockingValue(marks, m_database, sample)
+                                           : registry().isDeclaredAsLock(sample.key, sample.type));
+    return isLock ? std::optional(KeyMark::Lock) : std::nullopt;
+}
+
 bool KeyClassifier::classify(LockLook& look, const LockRecord* known)
 {
     const QByteArray& key = look.reading.sample.key;
-    const KeyType type = look.reading.sample.type;
-    std::optional<KeyMark> mark
-        = m_options.marks.isEmpty() ? std::nullopt : m_options.marks.markOf(m_database, key, look.reading.sample.value);
-    if (!mark && registry().isDeclaredAsData(key))
-        mark = KeyMark::None;
-    // The registry recognizes every declared string, but no structure that it cannot read.
-    else if (!mark && wantsAllFamilies()
-        && (type == KeyType::String ? hasBlockingValue(m_options.marks, m_database, look.reading.sample)
-                                    : registry().isDeclaredAsLock(key, type)))
-        mark = KeyMark::Lock;
-    const bool hasMarkedMembers = mark == KeyMark::Lock && m_options.marks.entryOf(m_database, key).isMarkedAsLock()
-        && m_examiner.examineMembers(look);
-    bool isLock = hasMarkedMembers || (mark != KeyMark::None && m_examiner.examine(look, known));
+    const std::optional<KeyMark> mark = markOf(look.reading.sample);
+    const bool isMarkedLock = mark == KeyMark::Lock && m_options.marks.entryOf(m_database, key).isMarkedAsLock();
+
+    bool isLock = (isMarkedLock && m_examiner.examineMembers(look))
+        || (mark != KeyMark::None && m_examiner.examine(look, known));
     const Recognition& found = look.match.recognition;
     if (mark == KeyMark::Lock && (!isLock || verdictAt(found.confidence) != Verdict::Lock || *found.doubt)) {
         m_examiner.examineMarked(look);
         isLock = look.lock.held;
     }
-    if (isLock && askCompany(look)) {
+
+    // The script makes only a possible lock of a key with a TTL, and any other match says at least as much.
+    const bool isSettled = mark == KeyMark::None || (isLock && look.reading.sample.ttlMs >= 0);
+    const bool isByScript = !isSettled && weighScript(look);
+    isLock = isLock || isByScript;
+    // A blocking value is not enough, because clients also poll ordinary data.
+    if (isByScript && mark && m_options.marks.markOf(m_database, key, look.reading.sample.value))
+        look.match = { look.match.id, { confidenceByBehaviour, found.rule }, Verdict::Lock };
+
+    if (isByScript ? !mark && waitsForScan(look) : isLock && askCompany(look)) {
         m_similar.postpone(key);
         return false;
     }
     if (mark == KeyMark::None || !weighBehaviour(look, weighUse(look, isLock))) {
         countPossible(key, Verdict::None);
+        countNonLock(key);
         return false;
     }
+
+    look.match.isMarked = isMarkedLock;
     nameRegistry(look);
     Recognition& recognition = look.match.recognition;
     const Verdict verdict = verdictAt(recognition.confidence);

@@ -6,6 +6,7 @@
 #include "watch/scanning/keycounter.h"
 #include "watch/scanning/possiblesample.h"
 #include "watch/state/behaviourevidence.h"
+#include "watch/state/fewkeys.h"
 #include "watch/state/lockstore.h"
 #include "watch/state/releasecycles.h"
 #include "watch/state/similarkeys.h"
@@ -42,7 +43,7 @@ public:
 
     void setDatabase(qint32 database) { m_database = database; }
     void setRegistry(const FamilyRegistry& registry);
-    void setServed(const FamilySet& families) { m_examiner.setServed(families); }
+    void setServed(const FamilySet& families);
     void setMarks(const KeyMarks& marks) { m_options.marks = marks; }
     /// True if that changes the setting.
     bool showPossible(bool show) { return std::exchange(m_options.possible, show) != show; }
@@ -54,8 +55,8 @@ public:
     [[nodiscard]] bool isMarked(QByteArrayView key) const;
     [[nodiscard]] bool isMarkedAsData(QByteArrayView key) const;
 
-    /// Call for every reading of a value, before classify(). `known` may be null. True if the key's renewals have just
-    /// become evidence, so that a known key has to be classified again.
+    /// Call for every reading of a value, before classify(). `known` may be null. True if the key's renewals or its TTL
+    /// have just become evidence, so that a known key has to be classified again.
     bool observeRenewal(const KeyReading& reading, const LockRecord* known);
     /// Call for every notification or invalidation.
     void observeChange(QByteArrayView key, KeyVerb verb, SteadyTime now);
@@ -72,8 +73,12 @@ public:
     [[nodiscard]] const KeyCounter& possible() const { return m_possible; }
     void countPossible(const QByteArray& key, Verdict verdict);
     [[nodiscard]] QList<PossibleLock> possibleSample() const;
+    /// The keys that match an explicit pattern, and are neither locks nor possible locks.
+    [[nodiscard]] KeyCounter& nonLocks() { return m_nonLocks; }
+    [[nodiscard]] const KeyCounter& nonLocks() const { return m_nonLocks; }
+    void countNonLock(const QByteArray& key);
 
-    /// Keys whose verdict depends on similar keys. Read them again once a scan has seen all keys.
+    /// Keys whose verdict depends on similar keys. Classify them again once a scan has seen all keys.
     [[nodiscard]] std::vector<QByteArray> takePostponed();
 
     /// Restarts both of the following searches.
@@ -91,6 +96,9 @@ public:
 private:
     class RegistrySearch;
 
+    [[nodiscard]] std::optional<KeyMark> markOf(const KeySample& sample) const;
+    [[nodiscard]] bool weighScript(LockLook& look);
+    [[nodiscard]] bool waitsForScan(const LockLook& look) const;
     [[nodiscard]] bool askCompany(LockLook& look);
     [[nodiscard]] bool weighUse(LockLook& look, bool isRecognised);
     [[nodiscard]] bool weighBehaviour(LockLook& look, bool isRecognised);
@@ -100,8 +108,10 @@ private:
     const KnownTest m_isKnown;
     LockExaminer m_examiner;
     const std::shared_ptr<HoldHistory> m_holds;
+    FamilySet m_served;
     qint32 m_database = 0;
     SimilarKeys m_similar;
+    FewKeys m_fewByScript;
     BehaviourEvidence m_behaviour;
     ReleaseCycles m_cycles;
     StoreWalk m_tokenWalk;
@@ -109,6 +119,7 @@ private:
     QSet<size_t> m_registries; // of Spring Integration
     std::unique_ptr<RegistrySearch> m_registrySearch; // null unless it has begun in this scan
     KeyCounter m_possible;
+    KeyCounter m_nonLocks;
     PossibleSample m_possibleSample;
     bool m_isCompanyKnown = false; // a scan has seen all keys
     bool m_isNewlyEvident = false;

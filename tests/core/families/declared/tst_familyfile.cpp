@@ -159,7 +159,8 @@ void TestFamilyFile::faults_data()
         "f:3: 'several-keys' ... only with type = string, without auxiliary, channel and wake-list");
     row("wake ttl", good + "wake-list = w:<n>\nwake-ttl = 0\n", "f:4: 'wake-ttl' ... 1 ... 86400000 ...");
     row("token", good + "token = uid\n",
-        "f:3: 'token' ... regular expression ... any, uuid, uuid1, uuid4, hex, hex32, hex40, hex64, base64, digits, "
+        "f:3: 'token' ... regular expression ... any, uuid, uuid1, uuid4, uuid4hex, hex, hex32, hex40, hex64, base64, "
+        "digits, "
         "letters, alphanumeric, json");
     row("expression", good + "token = /a(/\n", "f:3: ... missing closing parenthesis ... 3");
     row("owner without groups", good + "owner = ^a:\\d+$\n", "f:3: ... named group ... ^(?<host>[^:]+):(?<pid>\\d+)$");

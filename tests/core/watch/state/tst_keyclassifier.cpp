@@ -34,11 +34,56 @@ bool belongsInTable(KeyClassifier& classifier, const KeyReading& reading)
 class KeyClassifierTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aLaterTtlEndsTheDoubtOfAScript();
+    void aCachedScriptListsOnlyAFewKeys();
     void aLockWithoutItsTtlIsCountedAndCanBeShown();
     void marksOverrideTheRules();
     void renewalsMakeAShortTokenALock();
     void anEndingIsExplainedByTheDeadline();
 };
+
+void KeyClassifierTest::aLaterTtlEndsTheDoubtOfAScript()
+{
+    KeyClassifier classifier({}, [](const QByteArray&) { return true; });
+    LockRecord known;
+    known.confidence = leastLockConfidence;
+    const KeyReading reading = stringReadingOf("order:7", "f47ac10b58cc4372a5670e02b2c3d479", 30'000);
+    QVERIFY(!classifier.observeRenewal(reading, &known));
+
+    known.extras.set(&LockExtras::doubt, onlyScriptDoubt);
+    QVERIFY(classifier.observeRenewal(reading, &known));
+}
+
+void KeyClassifierTest::aCachedScriptListsOnlyAFewKeys()
+{
+    QSet<QByteArray> listed;
+    KeyClassifier classifier({}, [&listed](const QByteArray& key) { return listed.contains(key); });
+    const auto isListed = [&classifier](const QByteArray& key, qint64 ttlMs = -1) {
+        return belongsInTable(classifier, stringReadingOf(key, "f47ac10b58cc4372a5670e02b2c3d479", ttlMs));
+    };
+    QVERIFY(classifier.takePostponed().empty()); // the first scan has ended
+
+    // The scripts that renew a lock are not enough.
+    FamilySet served;
+    classifier.setServed(served.set(size_t(classifier.registry().byName("redis-py"))));
+    QVERIFY(!isListed("checkout"));
+
+    classifier.setServed(served.set(redisPyReleaseBit));
+    QVERIFY(!isListed("checkout", 86'400'000));
+    for (int i = 0; i < 15; ++i) {
+        QVERIFY(isListed("shop:" + QByteArray::number(i)));
+        listed += "shop:" + QByteArray::number(i);
+    }
+
+    // A key that has gone does not count.
+    listed.remove("shop:0");
+    QVERIFY(isListed("shop:15"));
+    listed += "shop:15";
+
+    QVERIFY(!isListed("shop:16"));
+    QCOMPARE(classifier.takePostponed().size(), size_t(15));
+    QVERIFY(!isListed("shop:1") && isListed("checkout"));
+}
 
 void KeyClassifierTest::aLockWithoutItsTtlIsCountedAndCanBeShown()
 {
