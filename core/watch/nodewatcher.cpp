@@ -637,6 +637,7 @@ void NodeWatcher::fillStatus(WatchStatus& status) const
     status.pollingObstacle = m_verifier.pollingObstacle();
     status.verifyBacklog = m_verifier.queue().backlog();
     status.possible = m_tracker.possible().count();
+    status.nonLocks = m_tracker.nonLocks().count();
     status.possibleSample = m_tracker.possibleSample();
     if (m_options.holds)
         addEarlierAges(status.possibleSample, m_options.holds->earlier());
@@ -784,6 +785,7 @@ void NodeWatcher::pulse()
     if (isCheck) {
         m_feed.recheck();
         readClock();
+        lookForReleaseScript();
     } else if (!m_verifier.queue().serverClock().isPrecise()) {
         readClock();
     }
@@ -791,7 +793,26 @@ void NodeWatcher::pulse()
 
 void NodeWatcher::readFingerprints()
 {
+    m_probedScripts = 0;
     probeFingerprints(m_connection, m_tracker.registry(), [this](const ServedLibraries& served) {
+        m_served = served;
+        m_tracker.setServed(served.families);
+    });
+}
+
+/// redis-py loads its script with the first release, which comes after the reconnection if the server has restarted.
+void NodeWatcher::lookForReleaseScript()
+{
+    const ServerFacts& facts = m_roleCheck.facts();
+    const qint64 scripts = facts.scripts + facts.evictedScripts;
+    const bool isSettled = m_served.refused || m_served.families.test(redisPyReleaseBit);
+    if (isSettled || std::exchange(m_probedScripts, scripts) == scripts || scripts <= 0)
+        return;
+
+    probeFingerprints(m_connection, m_tracker.registry(), [this](const ServedLibraries& served) {
+        if (!served.families.test(redisPyReleaseBit))
+            return;
+
         m_served = served;
         m_tracker.setServed(served.families);
     });

@@ -102,6 +102,7 @@ private:
     void noteSilence();
     void readClock();
     void readFingerprints();
+    void lookForReleaseScript();
     void handleKeyCount(qint64 keys);
     void giveUp(const Error& error);
 
@@ -136,6 +137,7 @@ private:
     bool m_isConfirmed = false; ///< he was asked again who he is
     bool m_isLookRepeated = false;
     ServedLibraries m_served;
+    qint64 m_probedScripts = 0; ///< the server's count of scripts at the latest lookForReleaseScript()
     bool m_probed = false; ///< on this link
     bool m_isSilent = false; ///< it was told that the server owes an answer
     bool m_passAgain = false;

@@ -533,7 +533,7 @@ void WatchedDatabases::fillStatus(WatchStatus& status) const
         [&status](const DatabaseKeys& found) { return status.databases.contains(found.database); });
     if (isQuorumGroup()) {
         // They hold the same keys.
-        status.possible = status.unreadable = status.sampledOut = 0;
+        status.possible = status.nonLocks = status.unreadable = status.sampledOut = 0;
         const auto answering = std::count_if(all.begin(), all.end(),
             [](const WatchStatus& part) { return part.link == LinkState::Ready && !part.silentSince; });
         if (answering >= quorum())
@@ -543,6 +543,7 @@ void WatchedDatabases::fillStatus(WatchStatus& status) const
                 status.possible = part.possible;
                 status.possibleSample = part.possibleSample;
             }
+            status.nonLocks = std::max(status.nonLocks, part.nonLocks);
             status.sampledOut = std::max(status.sampledOut, part.sampledOut);
             if (part.unreadable > status.unreadable) {
                 status.unreadable = part.unreadable;

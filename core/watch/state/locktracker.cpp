@@ -106,6 +106,7 @@ void takeMatch(LockRecord& record, const FamilyMatch& match)
     record.confidence = match.recognition.confidence;
     record.ownVerdict = match.own;
     record.extras.set(&LockExtras::doubt, *match.recognition.doubt ? match.recognition.doubt : nullptr);
+    record.extras.set(&LockExtras::isMarked, match.isMarked);
 }
 
 } // namespace
@@ -200,8 +201,8 @@ void LockTracker::completePass()
 std::vector<QByteArray> LockTracker::takePostponed()
 {
     std::vector<QByteArray> keys = m_classifier.takePostponed();
-    for (const QByteArray& key : m_classifier.takeKeysWithSharedTokens(m_store)) {
-        keys.push_back(key);
+    std::ranges::move(m_classifier.takeKeysWithSharedTokens(m_store), std::back_inserter(keys));
+    for (const QByteArray& key : keys) {
         if (LockStore::Slot* slot = find(key))
             --slot->families; // examined again when it is read
     }
@@ -250,6 +251,7 @@ void LockTracker::examineAllAnew()
 void LockTracker::confirmCounted(QByteArrayView key)
 {
     m_classifier.possible().confirm(key);
+    m_classifier.nonLocks().confirm(key);
     m_unreadable.keys().confirm(key);
 }
 
@@ -309,6 +311,8 @@ bool LockTracker::applyReading(const KeyReading& reading, const ChangeHints& hin
     m_unreadable.note(reading, hints);
     if (reading.outcome != KeyReading::Outcome::Present) {
         m_classifier.countPossible(reading.sample.key, Verdict::None);
+        if (reading.outcome == KeyReading::Outcome::OtherType)
+            m_classifier.countNonLock(reading.sample.key);
         m_unlisted.forget(reading.sample.key);
         if (reading.outcome == KeyReading::Outcome::Missing)
             m_classifier.observeMissing(reading);
@@ -686,7 +690,8 @@ void LockTracker::reconsider(LockStore::Slot& slot, const KeyReading& reading)
 {
     // Some libraries are told by their habit to renew, and some by the length of their lease.
     LockRecord& record = m_store.edit(slot);
-    const FamilyMatch match = m_classifier.examiner().recognise(reading, &record);
+    FamilyMatch match = m_classifier.examiner().recognise(reading, &record);
+    match.isMarked = record.extras->isMarked;
     if (match.id == FamilyId::None || match.id == record.family || match.recognition.confidence <= record.confidence)
         return;
     takeMatch(record, match);
@@ -800,6 +805,7 @@ LockTracker::Removal LockTracker::removeByEvent(QByteArrayView key, KeyVerb verb
 {
     LockStore::Slot* slot = find(key);
     m_classifier.possible().forget(key);
+    m_classifier.nonLocks().forget(key);
     m_unreadable.keys().forget(key);
     if (!slot)
         return Removal::NotKnown;

@@ -91,6 +91,7 @@ public:
     /// What is known of single keys has changed for this one: it has to be read.
     void useMarks(const KeyMarks& marks, const QByteArray& key);
     [[nodiscard]] const KeyCounter& possible() const { return m_classifier.possible(); }
+    [[nodiscard]] const KeyCounter& nonLocks() const { return m_classifier.nonLocks(); }
     [[nodiscard]] QList<PossibleLock> possibleSample() const { return m_classifier.possibleSample(); }
     [[nodiscard]] const KeyCounter& unreadable() const { return m_unreadable.keys(); }
     /// Why the first of them was not, in the server's words to the last pass that met one.

@@ -110,6 +110,7 @@ void addDatabases(QList<DatabaseKeys>& total, const QList<DatabaseKeys>& part)
 void addCounts(WatchStatus& total, const WatchStatus& part)
 {
     total.possible += part.possible;
+    total.nonLocks += part.nonLocks;
     total.possibleSample += part.possibleSample;
     total.stalledJobs += part.stalledJobs;
     total.unreadQueues.add(part.unreadQueues);
