@@ -6,6 +6,7 @@
 #include "base/errortext.h"
 #include "base/logging.h"
 #include "families/heuristics/plainfamily.h"
+#include "locks/verdict.h"
 #include "memory/tracedlockkeys.h"
 #include "recording/evidencefile.h"
 #include "watch/holds/usedlockkeys.h"
@@ -84,6 +85,19 @@ void EvidenceKeeper::saveLockKeysIn(const QString& file, const UsedLockKeys& pro
     m_promoted = &promoted;
 }
 
+void EvidenceKeeper::noteDoubtedKey(const LockRecord& lock)
+{
+    if (restsOnlyOnScript(lock) && m_listedByScript.size() < UsedLockKeys::mostKeys)
+        m_listedByScript.insert({ lock.database, lock.key });
+}
+
+/// One release is enough for a key that a cached script already suggests as a lock.
+bool EvidenceKeeper::showsUseAsLock(const TracedLock& lock) const
+{
+    const bool wasReleased = lock.acquisitions > 0 && lock.releases > 0 && !lock.holdsData;
+    return isUsedAsLockInTrace(lock) || (wasReleased && m_listedByScript.contains({ lock.database, lock.key }));
+}
+
 void EvidenceKeeper::saveLockKeys(const TraceReport& report)
 {
     if (!m_maySave || m_lockKeysFile.isEmpty())
@@ -94,7 +108,7 @@ void EvidenceKeeper::saveLockKeys(const TraceReport& report)
         // A trace recognizes every key that the watch lists, although a single scan might not.
         const LockPlace place(lock.database, lock.key);
         const bool needsMemory = !lock.isRecognised || m_promoted->contains(lock.key) || m_discovered.contains(place);
-        if (needsMemory && isUsedAsLockInTrace(lock))
+        if (needsMemory && showsUseAsLock(lock))
             keys += place;
     }
     if (const Status saved = keys.isEmpty() ? Status() : saveTracedLockKeys(m_lockKeysFile, keys); !saved)
@@ -145,7 +159,7 @@ void EvidenceKeeper::add(TraceReport& report)
     m_ledger.add(report);
     m_ledger.correct(report);
     for (const TracedLock& lock : std::as_const(report.locks)) {
-        if (!lock.isRecognised && isUsedAsLockInTrace(lock))
+        if (!lock.isRecognised && showsUseAsLock(lock))
             Q_EMIT lockUseSeen(lock.key);
 
         const LockPlace place(lock.database, lock.key);
@@ -156,7 +170,9 @@ void EvidenceKeeper::add(TraceReport& report)
         // Clients also poll ordinary data, so reads alone count only once they have caused a warning.
         if (lock.onlyChecked && !wasTracedAsBlocking(place, tracedEvidence(lock, EvidenceMoment::of(m_clock))))
             continue;
-        if (const SharedLock listed = finder()(place); !listed || isPossible(*listed)) {
+
+        const SharedLock listed = finder()(place);
+        if (!listed || isPossible(*listed) || (restsOnlyOnScript(*listed) && lock.refusalsOnHold > 0)) {
             m_discovered.insert(place);
             Q_EMIT lockDiscovered(lock.database, lock.key);
         }
@@ -193,6 +209,8 @@ void EvidenceKeeper::dropFixedMistakes(const ProblemReport& report)
 void EvidenceKeeper::apply(LockDelta& delta)
 {
     load();
+    for (const SharedLock& lock : delta.changed)
+        noteDoubtedKey(lock);
     m_ledger.apply(delta, finder());
     onChanged();
 }

@@ -84,6 +84,9 @@ bool appliesToPresent(const SourceIncident& source, ServerOrigin origin, const P
 bool wasSeenUsedAsLock(const LockRecord& lock, const UsedLockKeys& keys)
 {
     const HoldEvidence& evidence = evidenceIn(lock);
+    if (restsOnlyOnScript(lock))
+        return !isUnprovenLock(lock) || keys.contains(lock.key);
+
     // Clients also poll ordinary data.
     if (wasTracedAsBlocking({ lock.database, lock.key }, evidence))
         return evidence.refusals > 0 || !mayHoldApplicationData(lock);
@@ -95,6 +98,13 @@ bool wasSeenUsedAsLock(const LockRecord& lock, const UsedLockKeys& keys)
 /// One read sees neither the age that an earlier read has erased, nor that clients use a doubtful key as a lock.
 SharedLock withEarlierVerdict(const SharedLock& read, bool isUsedAsLock, SteadyTime heldSince, SteadyTime now)
 {
+    if (isUsedAsLock && restsOnlyOnScript(*read)) {
+        LockRecord proven = *read;
+        proven.confidence = leastLockConfidence;
+        proven.extras.set(&LockExtras::doubt, nullptr);
+        return withEarlierVerdict(proven, true, heldSince, now);
+    }
+
     if (verdictAt(read->confidence) == Verdict::Lock)
         return assess(*read, now).isWarning() ? read : withPresumedAge(read, heldSince, now);
     if (read->family == FamilyId::None

@@ -252,10 +252,15 @@ void Inspection::recognise()
     if (!isReadable)
         return m_handler(std::move(m_seen));
     FamilyMatch match = m_registry.recognise(m_sample, m_served);
-    if (m_registry.marks().entryOf(m_seen.database, m_seen.key).isMarkedAsLock()) {
+    m_seen.isMarked = m_registry.marks().entryOf(m_seen.database, m_seen.key).isMarkedAsLock();
+    if (m_seen.isMarked) {
         const std::optional<FamilyMatch> marked = m_registry.recogniseMarked(m_sample, match);
         m_seen.isMarkedCollection = m_sample.isMarked = marked.has_value();
         match = marked.value_or(match);
+    } else if (const std::optional<FamilyMatch> byScript = m_registry.recogniseByScript(m_sample, m_served);
+               byScript && m_sample.ttlMs < 0) {
+        m_seen.restsOnlyOnScript = true;
+        match = *byScript;
     }
     if (match.id == FamilyId::None) {
         // Somebody asked for this very key: that is evidence, too, but the weakest.

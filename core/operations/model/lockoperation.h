@@ -249,6 +249,8 @@ struct LockInspection {
     qint64 atMs = 0; ///< wall clock
     QList<NodeLook> nodes {}; ///< Redlock: every master, in the order of the URIs
     OwnerFieldsByToken ownerFields {}; ///< LockFamily::ownerFields()
+    bool isMarked = false; ///< the operator has marked the key as a lock
+    bool restsOnlyOnScript = false; ///< `doubt` is onlyScriptDoubt
     bool isMarkedCollection = false; ///< a marked set or sorted set: only named or selected members are released
 };
 

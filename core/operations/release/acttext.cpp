@@ -7,6 +7,7 @@
 #include "base/text/bytetext.h"
 #include "families/familyregistry.h"
 #include "families/model/serialisedtext.h"
+#include "families/model/tokenshape.h"
 #include "operations/execute/transactionrelease.h"
 #include "operations/model/actanswer.h"
 
@@ -146,9 +147,10 @@ QList<ImpactLine> ImpactLines::all() const
     return lines;
 }
 
-QString sharedTokenText(FamilyId family, const QByteArray& token)
+QString sharedTokenText(FamilyId family, const QByteArray& token, const OwnerFieldsByToken& owners)
 {
-    if (!familyOf(family).isSharedToken(token))
+    const auto identifiesHold = [](const OwnerField& field) { return containsDashedUuid(field.value); };
+    if (!familyOf(family).isSharedToken(token) || std::ranges::any_of(owners.value(token), identifiesHold))
         return {};
     return ImpactText::tr("Make sure that no other client has acquired the lock. Every holder of this lock writes the "
                           "same token, so the token check cannot distinguish a dead holder from a new one.");
@@ -167,7 +169,8 @@ ImpactLines impactLines(const ReleaseImpact& impact, LockAct act)
     if (act == LockAct::AddTtl || act == LockAct::Shorten)
         lines.afterwards.text = ImpactText::tr("the holder keeps the lock until the new TTL elapses");
     if (seen.hasToken)
-        lines.sharedToken = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token), true };
+        lines.sharedToken
+            = { ImpactText::tr("Warning"), sharedTokenText(seen.family, seen.token, seen.ownerFields), true };
     if (const QString danger = dangerText(seen.family); !danger.isEmpty() && act != gentlerAct(seen.family))
         lines.danger = { ImpactText::tr("Danger"),
             ImpactText::tr("%1. Safer alternative: %2").arg(danger, actTitle(*gentlerAct(seen.family))), true };

@@ -45,7 +45,7 @@ struct ImpactLines {
 /// All lines are empty if the lock does not exist.
 [[nodiscard]] ImpactLines impactLines(const ReleaseImpact& impact, LockAct act = LockAct::Release);
 /// The warning for a token that every holder writes; empty for other tokens.
-[[nodiscard]] QString sharedTokenText(FamilyId family, const QByteArray& token);
+[[nodiscard]] QString sharedTokenText(FamilyId family, const QByteArray& token, const OwnerFieldsByToken& owners);
 /// `NODE: TOKEN, 4.2 s`, `NODE: nothing`, or why it could not be asked.
 [[nodiscard]] QString nodeLookText(const NodeLook& look);
 /// `NODE: TOKEN, 4.2 s: released`, what an act would come to there.

@@ -339,7 +339,7 @@ QStringList ReleaseReview::warningsAt(qsizetype index) const
     if (candidate.family() != FamilyId::None && !candidate.hasSharedToken())
         return {};
 
-    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token);
+    const QString shared = sharedTokenText(candidate.family(), candidate.seen.token, candidate.found.ownerFields);
     return shared.isEmpty() || !candidate.seen.hasToken || !m_planner.forecast(candidate).isSent()
         ? QStringList()
         : QStringList { shared };
