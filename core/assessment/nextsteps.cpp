@@ -18,6 +18,7 @@
 #include "base/text/plural.h"
 #include "base/text/programtext.h"
 #include "families/familyfilewatcher.h"
+#include "families/familyregistry.h"
 #include "families/heuristics/plainfamily.h"
 #include "families/libraryhabits.h"
 #include "families/model/valuekind.h"
@@ -50,7 +51,7 @@ constexpr size_t mostSuggestedBatches = 10;
 bool isReleasable(const SharedLock& lock)
 {
     return PublicToken(*lock) && lock->state != LockState::Stale && !rules::isTakenOver(*lock)
-        && !holdsApplicationData(*lock)
+        && !holdsApplicationData(*lock) && !isUnprovenLock(*lock)
         && (!lock->extras->holders || lock->extras->holders->size() <= 1 || hasSeparateLocks(*lock));
 }
 
@@ -65,6 +66,10 @@ QString dataAdvice(const LockRecord& lock)
 {
     if (holdsApplicationData(lock))
         return dataCollisionFix();
+    if (isUnprovenLock(lock)) {
+        return StepText::tr("Check whether the application uses this key as a lock, because its value may be an ID. If "
+                            "it is a lock, mark it as one.");
+    }
     return mayHoldApplicationData(lock) ? possibleDataAdvice() : QString();
 }
 
@@ -79,6 +84,14 @@ bool expiresWithoutWatchdog(const LockRecord& lock, const Assessment& verdict)
     return verdict.wasRenewed || (defaults && Milliseconds(lock.lease) <= defaults->ttl);
 }
 
+/// A claim can store a library's kind of token too, so the library decides only while the group does not grow.
+bool isKnownLock(const SharedLock& lock)
+{
+    const FamilyRegistry& registry = FamilyRegistry::instance();
+    const bool isOfLibrary = lock->family != FamilyId::None && lock->family != registry.byName("plain");
+    return lock->extras->isMarked || (isOfLibrary && !evidenceIn(*lock).isGroupGrowing);
+}
+
 /// SETNX without a TTL also reserves a unique name for good. Such keys accumulate, and nobody waits for them.
 bool mayBePermanentClaims(const Problem& problem)
 {
@@ -88,6 +101,9 @@ bool mayBePermanentClaims(const Problem& problem)
             && !nameSenseOf(lock.key).ofOperation;
     };
     const auto mayBeClaim = [&](const SharedLock& lock) {
+        if (isKnownLock(lock))
+            return false;
+
         const HoldEvidence& evidence = evidenceIn(*lock);
         return !lock->hasDeadline() && lock->type == KeyType::String && !hasLockLikeName(lock->key)
             && !nameSuggestsWork(lock->key) && !valueSenseOf(lock->token).isProcess && evidence.lease.count() == 0
@@ -191,39 +207,23 @@ bool mayAdviseTrace(const Problem& problem, const CommandTarget& target)
     return !evidenceIn(*problem.locks.front()).isTraced() && !target.isTraceRefused && !wasTried;
 }
 
-QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
+NextStep stepForClaims(const Problem& problem, const CommandTarget& target)
 {
-    for (const SharedLock& lock : problem.locks) {
-        if (const QString advice = dataAdvice(*lock); !advice.isEmpty())
-            return { { advice, commandForValue(lock->key, problem, target) } };
-    }
-    if (problem.verdict.isPresumed && !wasJustProven(problem))
-        return { stepForPresumedHold(problem, target) };
-    // The holders of a deadlock are alive, but they can never finish.
-    const auto isSpared
-        = [&problem](const SharedLock& lock) { return !adviceInsteadOfRelease(*lock, problem.verdict).isEmpty(); };
-    if (problem.kind != ProblemKind::Deadlock && !problem.locks.empty() && std::ranges::all_of(problem.locks, isSpared))
-        return { { adviceInsteadOfRelease(*problem.locks.front(), problem.verdict), {} } };
-    if (mayBePermanentClaims(problem)) {
-        return { { StepText::tr("No similar key was seen to be released, so this may be a permanent claim, such as a "
-                                "unique name. If it is a lock, declare its group as a mutex."),
-            commandForFirstKey("show", problem, target) } };
-    }
-    std::vector<SharedLock> locks;
-    std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
-    // A trace that lags behind a busy key may have seen neither its value nor its renewals.
-    const auto isOnlyTraced = [](const SharedLock& lock) { return !lock->id.isValid(); };
-    if (locks.empty() && problem.kind == ProblemKind::Blocking && problem.verdict.liveness == Liveness::Unknown
-        && std::ranges::all_of(problem.locks, isOnlyTraced)) {
-        return { { StepText::tr("The trace has not shown whether the holder is working. Inspect the key's value and "
-                                "TTL, and check whether the holder is still running."),
-            commandForFirstKey("show", problem, target) } };
-    }
-    if (locks.empty())
-        return { { text, commandForFirstKey("show", problem, target) } };
-    // Releasing one lock is enough to break a cycle.
-    if (problem.kind == ProblemKind::Deadlock)
-        locks.resize(1);
+    Problem claims = problem;
+    std::erase_if(claims.locks, isKnownLock);
+
+    const QString text = claims.locks.size() < problem.locks.size()
+        ? StepText::tr("The other keys may be permanent claims, such as unique names. If they are locks, declare their "
+                       "group as a mutex.")
+        : StepText::tr("No similar key was seen to be released, so this may be a permanent claim, such as a "
+                       "unique name. If it is a lock, declare its group as a mutex.");
+    return { text, commandForFirstKey("show", claims, target) };
+}
+
+/// One step for each batch of `locks`.
+QList<NextStep> releaseCommandSteps(const std::vector<SharedLock>& locks, const Problem& problem, const QString& text,
+    const CommandTarget& target, size_t batchSize)
+{
     const QLatin1StringView kind = problemKindName(problem.kind);
     const Clock& clock = SystemClock::instance();
     QList<NextStep> steps;
@@ -243,6 +243,43 @@ QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const 
     if (batches > mostSuggestedBatches)
         steps.append({ StepText::tr("Run diagnose again for the remaining locks."), {} });
     return steps;
+}
+
+QList<NextStep> releaseSteps(const Problem& problem, const QString& text, const CommandTarget& target, size_t batchSize)
+{
+    for (const SharedLock& lock : problem.locks) {
+        if (const QString advice = dataAdvice(*lock); !advice.isEmpty())
+            return { { advice, commandForValue(lock->key, problem, target) } };
+    }
+    if (problem.verdict.isPresumed && !wasJustProven(problem))
+        return { stepForPresumedHold(problem, target) };
+    // The holders of a deadlock are alive, but they can never finish.
+    const auto isSpared
+        = [&problem](const SharedLock& lock) { return !adviceInsteadOfRelease(*lock, problem.verdict).isEmpty(); };
+    if (problem.kind != ProblemKind::Deadlock && !problem.locks.empty() && std::ranges::all_of(problem.locks, isSpared))
+        return { { adviceInsteadOfRelease(*problem.locks.front(), problem.verdict), {} } };
+
+    std::vector<SharedLock> locks;
+    std::ranges::copy_if(problem.locks, std::back_inserter(locks), isReleasable);
+    if (mayBePermanentClaims(problem)) {
+        std::erase_if(locks, std::not_fn(isKnownLock));
+        return releaseCommandSteps(locks, problem, text, target, batchSize) << stepForClaims(problem, target);
+    }
+
+    // A trace that lags behind a busy key may have seen neither its value nor its renewals.
+    const auto isOnlyTraced = [](const SharedLock& lock) { return !lock->id.isValid(); };
+    if (locks.empty() && problem.kind == ProblemKind::Blocking && problem.verdict.liveness == Liveness::Unknown
+        && std::ranges::all_of(problem.locks, isOnlyTraced)) {
+        return { { StepText::tr("The trace has not shown whether the holder is working. Inspect the key's value and "
+                                "TTL, and check whether the holder is still running."),
+            commandForFirstKey("show", problem, target) } };
+    }
+    if (locks.empty())
+        return { { text, commandForFirstKey("show", problem, target) } };
+    // Releasing one lock is enough to break a cycle.
+    if (problem.kind == ProblemKind::Deadlock)
+        locks.resize(1);
+    return releaseCommandSteps(locks, problem, text, target, batchSize);
 }
 
 /// The evidence is too weak for a ready release command. After a diagnosis of that key, the step names the remedy.

@@ -54,6 +54,10 @@ QString adviceSentence(const LockRecord& hold, const Assessment& verdict, bool i
         return isBatch ? ReleaseAdviceText::tr("Recommendation: uncheck the keys that contain data.")
                        : ReleaseAdviceText::tr("Recommendation: keep this data, and rename the lock.");
     }
+    if (isUnprovenLock(hold)) {
+        return isBatch ? ReleaseAdviceText::tr("Recommendation: first check that these keys are locks.")
+                       : ReleaseAdviceText::tr("Recommendation: first check that this key is a lock.");
+    }
     // The process that takes a lock over exits at once, so a stopped holder is no reason to release it.
     if (rules::isTakenOver(hold)) {
         return isBatch ? ReleaseAdviceText::tr("Recommendation: ask the operator who took one of these locks over.")
@@ -81,7 +85,8 @@ QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch, bool 
 {
     const AdvisedHold& riskiest = *std::ranges::max_element(holds, {}, [](const AdvisedHold& one) {
         const Assessment& verdict = one.verdict;
-        return std::tuple(verdict.holdsData, rules::isTakenOver(*one.hold), verdict.liveness == Liveness::Alive,
+        return std::tuple(verdict.holdsData, isUnprovenLock(*one.hold), rules::isTakenOver(*one.hold),
+            verdict.liveness == Liveness::Alive,
             verdict.liveness != Liveness::Gone || !verdict.isWarning() || verdict.isPresumed);
     });
     return adviceSentence(*riskiest.hold, riskiest.verdict, isBatch, isWarned);
@@ -90,7 +95,9 @@ QString releaseAdvice(const std::vector<AdvisedHold>& holds, bool isBatch, bool 
 QString newTtlAdvice(const std::vector<AdvisedHold>& holds, bool isBatch)
 {
     // An expiry deletes data, and ends a takeover, just as a release does.
-    const auto mustStay = [](const AdvisedHold& one) { return one.verdict.holdsData || rules::isTakenOver(*one.hold); };
+    const auto mustStay = [](const AdvisedHold& one) {
+        return one.verdict.holdsData || isUnprovenLock(*one.hold) || rules::isTakenOver(*one.hold);
+    };
     if (std::ranges::any_of(holds, mustStay))
         return releaseAdvice(holds, isBatch, true);
     return ReleaseAdviceText::tr("Recommendation: choose a TTL that lets a running holder finish.");

@@ -49,9 +49,11 @@ bool isKeyWithoutHolder(const LockRecord& lock)
 
 bool mayHoldApplicationData(const LockRecord& lock)
 {
-    if (!lock.hasToken || lock.type != KeyType::String || hasLockLikeName(lock.key)
-        || knownRoleOf(lock.key, lock.family).source != RoleSource::Observed)
+    if (!lock.hasToken || lock.type != KeyType::String || hasLockLikeName(lock.key))
         return false;
+    if (lock.extras->isMarked || knownRoleOf(lock.key, lock.family).source != RoleSource::Observed)
+        return false;
+
     const ValueSense sense = valueSenseOf(lock.token);
     const bool mayBeSetting = !lock.hasDeadline() && (sense.kind == ValueKind::Word || sense.kind == ValueKind::Text);
     // After a refusal, DataCollision has compared the number with what the clients offer, such as their process IDs.

@@ -96,7 +96,8 @@ TraceSeverity handoverSeverity(const Hold& hold)
         && (hold.record.hasDeadline() ? facts.mayStillRenew() : facts.liveness == Liveness::Alive)
         && hold.length() != HoldLength::LongerThanPeers && isLeaderName(hold.record.key);
     const bool haveClientsMovedOn = hold.evidence().isGroupGrowing && hold.evidence().waiterCount == 0;
-    const bool mayBePermanent = hold.evidence().lease.count() == 0 && !hasLockLikeName(hold.record.key);
+    const bool mayBePermanent
+        = hold.evidence().lease.count() == 0 && !hasLockLikeName(hold.record.key) && !hold.record.extras->isMarked;
     // Without a trace, refused attempts look like polling.
     const bool mayDeduplicate = hold.role.source == RoleSource::Observed && (facts.isOnlyRefused() || facts.waiters < 0)
         && facts.lastSign == unknownTime && (hold.record.hasDeadline() || mayBePermanent)

@@ -106,6 +106,7 @@ class AdviceTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase() { m_scenarios = readScenarios(sourceDir("/tests/scenarios")); }
+    void aKnownLockIsNoPermanentClaim();
     void noAdviceDoesHarm_data();
     void noAdviceDoesHarm();
     void dataIsNeverReleased_data();
@@ -136,6 +137,43 @@ private:
 
     QList<Scenario> m_scenarios;
 };
+
+void AdviceTest::aKnownLockIsNoPermanentClaim()
+{
+    const auto hold = [](const char* key, const char* family, bool isGrowing, bool isMarked) {
+        LockRecord lock;
+        lock.key = key;
+        lock.token = "c232ab00941411ecb3c89e6bdeced846";
+        lock.family = FamilyRegistry::instance().byName(family);
+        HoldEvidence evidence;
+        evidence.isGroupGrowing = isGrowing;
+        lock.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+        lock.extras.set(&LockExtras::isMarked, isMarked);
+        return lock;
+    };
+    const auto advice = [](const std::vector<SharedLock>& locks) {
+        ProblemReport report;
+        Problem& problem
+            = report.problems.emplace_back(Problem::of(Rule::NoTtl, TraceSeverity::Warning, TraceCertainty::Probable));
+        problem.keys = { locks.front()->key };
+        problem.locks = locks;
+        return adviceFor(report);
+    };
+
+    QVERIFY(advice({ hold("name:7", "redis-py", false, false) }).contains(u"force-release name:7"));
+    QVERIFY(advice({ hold("name:7", "plain", true, true) }).contains(u"force-release name:7"));
+    QVERIFY(!advisesRelease(advice({ hold("name:7", "redis-py", true, false) })));
+    QVERIFY(!advisesRelease(advice({ hold("name:7", "plain", false, false) })));
+
+    // A mark says nothing about the other keys of the group.
+    const QString mixed = advice({ hold("name:7", "plain", true, false), hold("name:8", "plain", true, true) });
+    QVERIFY2(mixed.contains(u"force-release name:8 --") && mixed.contains(u"permanent claims"), qPrintable(mixed));
+
+    LockRecord unproven = hold("name:7", "redis-py", false, false);
+    unproven.extras.set(&LockExtras::doubt, onlyScriptDoubt);
+    QVERIFY(!advisesRelease(advice({ unproven })));
+    QVERIFY(releaseAdvice({ { &unproven, {} } }).contains(u"check that this key is a lock"));
+}
 
 void AdviceTest::noAdviceDoesHarm_data()
 {

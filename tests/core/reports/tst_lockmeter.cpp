@@ -13,6 +13,7 @@ class LockMeterTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void locksAreCountedByFamilyAndState();
+    void otherDatabasesChangeNoMetric();
     void alertMetricsRespectRoles();
     void eventsAreCounted_data();
     void eventsAreCounted();
@@ -86,12 +87,28 @@ void LockMeterTest::locksAreCountedByFamilyAndState()
     QVERIFY(text.contains("\nlockscope_oldest_hold_seconds{family=\"plain\"} 0\n"));
 }
 
+void LockMeterTest::otherDatabasesChangeNoMetric()
+{
+    LockDelta delta;
+    LockMeter meter(m_clock);
+    meter.take(delta);
+    const QByteArray before = textOf(meter);
+
+    delta.status.elsewhere = { { 3, 10 } };
+    delta.status.nonLocks = 5;
+    meter.take(delta);
+    QCOMPARE(textOf(meter), before);
+}
+
 void LockMeterTest::alertMetricsRespectRoles()
 {
     LockDelta delta;
     LockRecord leader = lock(1, "redbeat");
     leader.deadline = m_clock.now() + 1500s;
     delta.changed = { leader, lock(2, "sidekiq-unique-jobs", LockState::NoTtl), lock(3, "plain", LockState::NoTtl) };
+    LockRecord unproven = lock(4, "redis-py", LockState::NoTtl);
+    unproven.extras.set(&LockExtras::doubt, onlyScriptDoubt);
+    delta.changed.emplace_back(unproven);
     for (const char* family : { "shedlock", "plain" }) {
         LockEvent& event = delta.events.emplace_back();
         event.kind = LockEventKind::Expired;
@@ -105,6 +122,7 @@ void LockMeterTest::alertMetricsRespectRoles()
         { R"(oldest_hold_seconds{family="redbeat"} 90)", R"(oldest_unexpected_hold_seconds{family="redbeat"} 0)",
             R"(oldest_unexpected_hold_seconds{family="plain"} 90)",
             R"(unexpected_no_ttl_locks{family="sidekiq-unique-jobs"} 0)",
+            R"(unexpected_no_ttl_locks{family="redis-py"} 0)", R"(oldest_unexpected_hold_seconds{family="redis-py"} 0)",
             R"(unexpected_no_ttl_locks{family="plain"} 1)", R"(expiries_total{family="shedlock"} 1)",
             R"(unexpected_expiries_total{family="shedlock"} 0)", R"(unexpected_expiries_total{family="plain"} 1)" })
         QVERIFY2(text.contains(QByteArray("\nlockscope_" + QByteArray(sample) + '\n')), sample);
