@@ -11,6 +11,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -264,6 +265,13 @@ Result<QStringList> chosenUris(const QCommandLineParser& parser, const QByteArra
                                                   : QString::fromUtf8(environmentUri) };
 }
 
+/// A parsed URI cannot tell `/0` from no database.
+bool hasTypedDatabase(const QCommandLineParser& parser, const QByteArray& environmentUri)
+{
+    static const QRegularExpression database(QStringLiteral(R"([^/]/\d+(\?|$)|[?&](db|database)=)"));
+    return givenUris(parser).value(0, QString::fromUtf8(environmentUri)).contains(database);
+}
+
 Result<QList<ConnectionSpec>> chosenSpecs(const QCommandLineParser& parser, const QByteArray& environmentUri)
 {
     const Result<QStringList> uris = chosenUris(parser, environmentUri);
@@ -458,6 +466,7 @@ Result<GuiOptions> parseGuiOptions(
         return fail(status.error());
     if (const Status status = readEnvironment(options, parser); !status)
         return fail(status.error());
+    options.choice.namesDatabase = !options.saved && hasTypedDatabase(parser, environmentUri);
     if (options.saved) {
         options.saved->readOnly = options.saved->readOnly || options.choice.readOnly;
         if (!options.environmentGiven)

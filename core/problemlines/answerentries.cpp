@@ -5,6 +5,7 @@
 #include "assessment/advice/contentiontext.h"
 #include "assessment/results/leadtext.h"
 #include "base/durationtext.h"
+#include "base/errortext.h"
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "trends/activitytext.h"
@@ -153,8 +154,11 @@ std::optional<AnswerEntry> statusAnswer(const AnswerReading& reading, bool isOut
 
     const QString title
         = tally.all.past() > 0 ? AnswerWords::tr("No current problems") : AnswerWords::tr("No problems found");
+    QString sentence = resultCountsText(tally.groups);
+    if (reading.mayBeWrongDatabase)
+        sentence = QString(sentence + u' ' + AnswerWords::tr("Only the default database was checked.")).trimmed();
     return statusEntry(
-        AnswerRank::Status, { .title = title, .sentence = resultCountsText(tally.groups), .isAllClear = true });
+        AnswerRank::Status, { .title = title, .sentence = sentence, .isAllClear = !reading.mayBeWrongDatabase });
 }
 
 } // namespace
@@ -181,6 +185,11 @@ QList<AnswerEntry> answerEntries(const AnswerReading& reading)
             entries, [](const AnswerEntry& entry) { return entry.rank > AnswerRank::WarningHint; });
         if (const std::optional<AnswerEntry> status = statusAnswer(reading, isOutranked))
             entries += *status;
+    }
+
+    for (qsizetype i = 0; i < reading.leftOut.size(); ++i) {
+        entries.append({ AnswerRank::LeftOut, { .id = "left out " + QByteArray::number(i) },
+            { AnswerWords::tr("Not listed"), capitalized(reading.leftOut.at(i)) + u'.' } });
     }
 
     std::ranges::stable_sort(entries, std::ranges::greater(), &AnswerEntry::rank);

@@ -9,6 +9,7 @@ namespace lockscope {
 
 /// How much an entry matters, in ascending order.
 enum class AnswerRank : quint8 {
+    LeftOut, ///< what the user has not asked for
     Past, ///< a problem that is over
     Hint,
     Status, ///< how far the assessment has come
@@ -52,6 +53,8 @@ struct AnswerReading {
     ProblemTally tally {};
     Coverage listCoverage = Coverage::complete();
     QList<AnswerEntry> hints {};
+    QStringList leftOut {}; ///< omissionRemarks()
+    bool mayBeWrongDatabase = false; ///< other databases have keys, and the user has not chosen the watched one
     bool isTracing = false;
     bool hidesNames = false; ///< of clients and servers
 };

@@ -223,6 +223,7 @@ QByteArray incidentToJson(const Incident& incident)
     writeProblemCount(json, "lock_count", qint64(diagnosis.lockCount));
     writeProblemCount(json, "possibly_stuck", qint64(diagnosis.otherSuspects));
     writeProblemCount(json, "possible_locks", qint64(diagnosis.possibleLocks));
+    writeProblemCount(json, "non_locks", qint64(incident.nonLocks));
     writeMemory(json, diagnosis.memory.get());
     json.beginArray("problems");
     for (const ProblemReport counted = answer ? countedProblems(diagnosis, *answer) : diagnosis;

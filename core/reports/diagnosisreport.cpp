@@ -12,6 +12,7 @@
 #include "base/text/plural.h"
 #include "families/lockrole.h"
 #include "families/model/ownerhints.h"
+#include "locks/status/omissiontext.h"
 #include "recording/historytext.h"
 #include "reports/auditwords.h"
 #include "reports/cardlines.h"
@@ -151,8 +152,34 @@ QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentS
     return lines;
 }
 
-QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull, bool statesTotals)
+QStringList unseenLines(const ProblemReport& diagnosis, bool isFull, bool statesTotals)
 {
+    // Other databases get a line of their own, because the summary would only count them among the gaps.
+    Coverage abridged = Coverage::complete();
+    QStringList texts;
+    for (const QList<BlindSpot> spots = diagnosis.coverage.blindSpots(); const BlindSpot& spot : spots) {
+        if (isFull || isOtherDatabasesSpot(spot))
+            texts += spot.message;
+        else
+            abridged.add(spot);
+    }
+
+    // Nearly every large server has skipped keys, and they matter only if the report would otherwise pass the server.
+    const auto isSample = [](const BlindSpot& spot) { return spot.kind == BlindSpot::Kind::SampledKeys; };
+    const QList<BlindSpot> gaps = abridged.blindSpots();
+    const bool hasFinding = diagnosis.counts().current > 0 || countResults(diagnosis).unverified > 0;
+    const bool isRoutine = !statesTotals && hasFinding && std::ranges::all_of(gaps, isSample);
+    if (!gaps.isEmpty() && !isRoutine)
+        texts.prepend(abridged.summary());
+
+    for (QString& text : texts)
+        text = IncidentText::tr("Not seen: %1").arg(text);
+    return texts;
+}
+
+QStringList incidentClosingLines(const Incident& incident, bool isFull, bool statesTotals)
+{
+    const ProblemReport& diagnosis = incident.diagnosis;
     QStringList lines;
     for (size_t i = 0; i < diagnosis.settled.size() && (isFull || i < size_t(mostBriefProblems)); ++i) {
         const Problem& problem = diagnosis.settled[i];
@@ -164,16 +191,9 @@ QStringList incidentClosingLines(const ProblemReport& diagnosis, bool isFull, bo
     if (answerOf(diagnosis) == Answer::NothingSeen && diagnosis.problems.empty())
         lines << nothingSeenAdvice(diagnosis) << unrecognizedLockAdvice();
 
-    // Nearly every large server has skipped keys, and they matter only if the report would otherwise pass the server.
-    const auto isSample = [](const BlindSpot& spot) { return spot.kind == BlindSpot::Kind::SampledKeys; };
-    const QList<BlindSpot> spots = diagnosis.coverage.blindSpots();
-    const bool hasFinding = diagnosis.counts().current > 0 || countResults(diagnosis).unverified > 0;
-    const bool isRoutine = !statesTotals && hasFinding && std::ranges::all_of(spots, isSample);
-    if (!isFull && !spots.isEmpty() && !isRoutine)
-        lines += IncidentText::tr("Not seen: %1").arg(diagnosis.coverage.summary());
-    for (const BlindSpot& spot : isFull ? spots : QList<BlindSpot>())
-        lines += IncidentText::tr("Not seen: %1").arg(spot.message);
-    return lines;
+    if (incident.nonLocks > 0)
+        lines += nonLocksText(incident.nonLocks) + u'.';
+    return lines + unseenLines(diagnosis, isFull, statesTotals);
 }
 
 QString heldLocksText(const ProblemReport& diagnosis)
@@ -281,7 +301,7 @@ QList<IncidentSection> incidentSections(const Incident& incident)
     if (incident.target.environment == Environment::Production)
         summary.lines.append({ IncidentText::tr("Environment"), IncidentText::tr("Production") });
     for (const QString& line : QStringList(incidentHeadline(incident, true)) + furtherSlowdownLines(incident, true)
-            + youngLockLines(diagnosis, {}, true) + incidentClosingLines(diagnosis, true, true))
+            + youngLockLines(diagnosis, {}, true) + incidentClosingLines(incident, true, true))
         summary.lines.append({ {}, line });
     QList<IncidentSection> sections { summary };
     sections += incidentEntries(incident, true, TextReader::Person).sections;
@@ -372,6 +392,16 @@ QString sectionToText(const IncidentSection& section, int cells)
 
 } // namespace
 
+void addOmissions(Incident& incident, const WatchStatus& status)
+{
+    if (const std::optional<BlindSpot> others = otherDatabasesSpot(status))
+        incident.diagnosis.coverage.add(*others);
+
+    // The report of one key describes that key anyway.
+    const bool isOfOneKey = incident.answer && incident.answer->query.kind() == LockQuery::Kind::Key;
+    incident.nonLocks = isOfOneKey ? 0 : status.nonLocks;
+}
+
 QString incidentToText(const Incident& incident, bool isFull, int cells, TextReader reader)
 {
     const ProblemReport& diagnosis = incident.diagnosis;
@@ -394,7 +424,7 @@ QString incidentToText(const Incident& incident, bool isFull, int cells, TextRea
         closing += IncidentText::tr("%n more unverified groups are not shown. Use --verbose to show all.", nullptr,
             pluralCount(findings.omittedLeads));
     }
-    closing += furtherSlowdownLines(incident, isFull) + incidentClosingLines(diagnosis, isFull, statesTotals);
+    closing += furtherSlowdownLines(incident, isFull) + incidentClosingLines(incident, isFull, statesTotals);
     text += findings.sections.isEmpty() || closing.isEmpty() ? u"" : u"\n";
     for (const QString& line : std::as_const(closing))
         text += wrap.line({}, line);

@@ -28,7 +28,12 @@ struct Incident {
     QString traceRefusal {}; ///< why the requested trace could not run; translated
     QList<FactSheet> facts {}; ///< from factSheetsOf()
     QStringList slowdowns {}; ///< from recordedSlowdownSentences(); they are no problems
+    quint64 nonLocks = 0; ///< see WatchStatus
 };
+
+/// Adds what the watch has left out on purpose: other databases, and matching keys that are not locks. Only reports say
+/// this, so that stored diagnoses do not depend on it.
+void addOmissions(Incident& incident, const WatchStatus& status);
 
 /// Without `isFull`, it shows only as much of the worst problems as fits on a typical screen.
 /// Lines longer than `cells` are broken between words, but never inside a key or a command; 0 breaks no line.

@@ -461,6 +461,7 @@ void writeSnapshotJson(
     JsonWriter json;
     json.beginObject();
     writeLocks(json, snapshot, nullptr, sink);
+    json.field("non_locks", snapshot.status.nonLocks);
     writeCoverage(json, coverage ? *coverage : coverageOf(snapshot.status));
     json.endObject();
     json.handTo(sink);

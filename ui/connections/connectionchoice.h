@@ -27,6 +27,12 @@ struct ConnectionChoice {
     DatabaseChoice databases {}; ///< none: the one of the URI
     QString savedName {}; ///< `NAME` or `GROUP/NAME` of the saved connection; empty: not saved
     QString recorder {}; ///< the address of a shared recorder; empty: none
+    bool namesDatabase = false; ///< the user typed the database, which `spec` cannot tell for database 0
+
+    [[nodiscard]] bool hasChosenDatabase() const
+    {
+        return namesDatabase || spec.database != 0 || databases != DatabaseChoice();
+    }
 
     /// All of them, `spec` first.
     [[nodiscard]] QList<ConnectionSpec> masters() const { return QList<ConnectionSpec> { spec } + furtherMasters; }

@@ -76,9 +76,10 @@ EmptyText emptyText(const WatchStatus& status, EmptyReason reason, bool sandbox,
         detail += QLatin1Char('\n')
             + QCoreApplication::translate(
                 "lockscope::EmptyText", "Some keys may be locks. To show them, click the button next to the filter.");
-    if (const QString elsewhere = elsewhereText(status); !elsewhere.isEmpty())
+    if (otherDatabasesSpot(status))
         detail += QLatin1Char('\n')
-            + QCoreApplication::translate("lockscope::EmptyText", "This database has no locks, but %1.").arg(elsewhere);
+            + QCoreApplication::translate(
+                "lockscope::EmptyText", "Other databases contain keys. The line above the list has the details.");
     if (status.listening == ListenMode::Polling)
         detail += QLatin1Char('\n')
             + QCoreApplication::translate("lockscope::EmptyText",

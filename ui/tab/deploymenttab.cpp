@@ -209,7 +209,7 @@ void DeploymentTab::openGoTo(JumpScope scope)
 
 void DeploymentTab::buildLocksPage(const WindowContext& context)
 {
-    m_monitor = new MonitorControl(context, *m_table);
+    m_monitor = new MonitorControl(context, *m_table, connector().choice());
     m_problems = new ProblemControl(context, connector(), *m_table);
     ProblemList* problems = m_monitor->problems();
     auto* rows = new RowControl(context,

@@ -6,6 +6,8 @@
 #include "common/sessiontrace.h"
 #include "common/traceadvice.h"
 #include "common/widgets/messagestrip.h"
+#include "connections/connectionchoice.h"
+#include "locks/status/omissiontext.h"
 #include "locktable/locktablemodel.h"
 #include "locktable/locktableview.h"
 #include "locktable/trendsampler.h"
@@ -19,10 +21,11 @@
 
 namespace lockscope {
 
-MonitorControl::MonitorControl(const WindowContext& context, TableControl& table)
+MonitorControl::MonitorControl(const WindowContext& context, TableControl& table, const ConnectionChoice& choice)
     : QObject(context.window)
     , m_context(context)
     , m_table(table)
+    , m_choice(choice)
     , m_sampler(new TrendSampler(context.session, *table.model(), this))
     , m_strip(new TrendStrip(m_sampler->trends(), context.window))
     , m_problems(new ProblemList(context.session.trace().problems().diagnosis(), m_sampler->trends(), context.window))
@@ -113,6 +116,8 @@ void MonitorControl::refreshAnswer()
         .tally = trace.tally(),
         .listCoverage = coverageOf(session.status()),
         .hints = hints(),
+        .leftOut = omissionRemarks(session.status()),
+        .mayBeWrongDatabase = otherDatabasesSpot(session.status()) && !m_choice.hasChosenDatabase(),
         .isTracing = trace.flow().step() == TraceFlow::Step::Running,
         .hidesNames = Presentation::isOn() }));
 }

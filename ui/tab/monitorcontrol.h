@@ -15,13 +15,14 @@ class ProblemList;
 class TableControl;
 class TrendSampler;
 class TrendStrip;
+struct ConnectionChoice;
 
 /// Connects the trend strip, the answer line and the group rows to the session. GUI thread.
 class MonitorControl final : public QObject {
     Q_OBJECT
 public:
-    /// `table` outlives it.
-    MonitorControl(const WindowContext& context, TableControl& table);
+    /// `table` outlives it, as does `choice`, which is always that of the current connection.
+    MonitorControl(const WindowContext& context, TableControl& table, const ConnectionChoice& choice);
 
     // Widgets for the tab to place.
     [[nodiscard]] TrendStrip* strip() const { return m_strip; }
@@ -43,6 +44,7 @@ private:
 
     const WindowContext m_context;
     TableControl& m_table;
+    const ConnectionChoice& m_choice;
     TrendSampler* m_sampler;
     TrendStrip* m_strip;
     ProblemList* m_problems;

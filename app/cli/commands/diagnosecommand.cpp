@@ -269,6 +269,7 @@ Result<int> DiagnoseCommand::present(
     incident.target.isTraceRefused = m_isTraceRefused;
     incident.traceRefusal = m_traceRefusal;
     incident.answer = answer;
+    addOmissions(incident, run.period().locks().status());
     incident.timeline = run.timeline(diagnosis.takenAtMs);
     briefing.addTo(incident);
     incident.facts = readFacts(session, run, incident);

@@ -20,6 +20,7 @@
 #include "recording/recordedcoverage.h"
 #include "reports/lockjson.h"
 #include "table/filterremarks.h"
+#include "table/lockorder.h"
 #include "table/unknownage.h"
 
 #include <algorithm>
@@ -45,14 +46,34 @@ QStringList nothingFoundTexts(const LockSnapshot& snapshot, const Invocation& in
                      .arg(displayText(pattern));
     if (snapshot.status.possible > 0 && !invocation.deployment.watch.possible)
         texts += Cli::tr("use --possible to show possible locks and why each one is uncertain");
-    if (const QString elsewhere = elsewhereText(snapshot.status); !elsewhere.isEmpty())
-        texts += elsewhere + QStringLiteral(" (--db all)");
     if (snapshot.status.completeness.keysScanned > 0)
         texts += Cli::tr("to catch short-lived locks, use the watch command. To inspect a specific key, run 'show "
                          "NAME'. To always list that key as a lock, run 'families --mark NAME lock'");
-    else if (texts.isEmpty())
+    else if (texts.isEmpty() && snapshot.status.elsewhere.isEmpty())
         texts += Cli::tr("there were no keys to scan");
     return texts;
+}
+
+/// A lock with its sort keys, which are too costly to compute for each comparison. Unused keys stay empty.
+struct RankedLock {
+    SharedLock lock;
+    int score = 0; ///< the highest comes first
+    qint64 ageSeconds = 0; ///< likewise
+    quint64 rank = 0; ///< of the sort column
+    QByteArray text {}; ///< instead of `rank`, for a text column
+};
+
+bool isListedBefore(const RankedLock& one, const RankedLock& other, bool isAscending)
+{
+    if (one.score != other.score)
+        return one.score > other.score;
+    if (one.ageSeconds != other.ageSeconds)
+        return one.ageSeconds > other.ageSeconds;
+    if (one.rank != other.rank)
+        return (one.rank < other.rank) == isAscending;
+    if (one.text != other.text)
+        return (one.text < other.text) == isAscending;
+    return one.lock->key < other.lock->key;
 }
 
 class ListCommand final : public Command {
@@ -136,23 +157,35 @@ Coverage ListCommand::ageCoverage(const LockSnapshot& snapshot) const
 /// What was asked for, in its order.
 void ListCommand::arrange(LockSnapshot& snapshot, bool isOnTerminal) const
 {
-    std::erase_if(snapshot.locks, [&](const LockRecord& lock) {
-        return !m_choice.accepts(lock, snapshot.takenAt) || (m_stuck && stuckScore(lock) == 0);
-    });
+    std::erase_if(snapshot.locks, [&](const LockRecord& lock) { return !m_choice.accepts(lock, snapshot.takenAt); });
     if (invocation().json && !m_stuck && !m_choice.sort)
         return;
+
     const bool hasProblemsFirst = !m_choice.sort && (m_stuck || isOnTerminal);
-    std::sort(snapshot.locks.begin(), snapshot.locks.end(), [&](const LockRecord& one, const LockRecord& other) {
-        const int difference = hasProblemsFirst ? stuckScore(one) - stuckScore(other) : 0;
-        if (difference != 0)
-            return difference > 0;
-        if (!m_stuck || m_choice.sort)
-            return m_choice.isBefore(one, other);
-        // Whole seconds, so that the order in which keys were read does not decide.
-        const auto age
-            = [&snapshot](const LockRecord& lock) { return holdAgeOf(lock, snapshot.takenAt).length.count() / 1000; };
-        return age(one) != age(other) ? age(one) > age(other) : one.key < other.key;
+    const LockOrder order(m_choice.sort.value_or(LockSort {}));
+    std::vector<RankedLock> ranked;
+    ranked.reserve(snapshot.locks.size());
+    for (const SharedLock& lock : snapshot.locks) {
+        const int score = m_stuck || hasProblemsFirst ? stuckScore(lock) : 0;
+        if (m_stuck && score == 0)
+            continue;
+
+        RankedLock& entry = ranked.emplace_back(RankedLock { lock, hasProblemsFirst ? score : 0 });
+        if (m_stuck && !m_choice.sort) // whole seconds, so that the order in which keys were read does not decide
+            entry.ageSeconds = holdAgeOf(lock, snapshot.takenAt).length.count() / 1000;
+        else if (order.isText())
+            entry.text = order.text(lock);
+        else
+            entry.rank = order.rank(lock);
+    }
+
+    const bool isAscending = order.sort().order == Qt::AscendingOrder;
+    std::ranges::sort(ranked, [isAscending](const RankedLock& one, const RankedLock& other) {
+        return isListedBefore(one, other, isAscending);
     });
+
+    snapshot.locks.clear();
+    std::ranges::transform(ranked, std::back_inserter(snapshot.locks), &RankedLock::lock);
 }
 
 void ListCommand::writeLocks(Session& session, const LockSnapshot& snapshot) const
@@ -206,6 +239,8 @@ void ListCommand::tell(Session& session, const LockSnapshot& snapshot, qsizetype
         session.note(omission);
     if (isSampled && snapshot.locks.empty())
         session.note(Cli::tr("%1 (use --deep to read these keys)").arg(sampledOutText(snapshot.status)));
+    for (const QString& remark : omissionRemarks(snapshot.status))
+        session.note(remark);
     for (const QString& text : locks == 0 ? nothingFoundTexts(snapshot, invocation()) : QStringList())
         session.note(text);
     if (locks == 0 && !invocation().key().contains('*'))
@@ -269,6 +304,8 @@ Result<int> ListCommand::run(Session& session)
     session.noteCoverage(invocation().quiet ? coverage : ages);
     arrange(*snapshot, session.streams().outIsTerminal);
     if (invocation().json) {
+        if (const std::optional<BlindSpot> others = otherDatabasesSpot(snapshot->status))
+            coverage.add(*others);
         writeSnapshotJson(
             *snapshot, [&session](const QByteArray& piece) { session.write(piece); }, coverage);
         session.write("\n");

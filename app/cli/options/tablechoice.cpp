@@ -40,12 +40,6 @@ Status readColumns(const QString& typed, std::vector<LockColumn>& columns)
 
 } // namespace
 
-bool TableChoice::isBefore(const LockRecord& one, const LockRecord& other) const
-{
-    const auto order = LockOrder(sort.value_or(LockSort {})).compareColumn(one, other);
-    return std::is_neq(order) ? std::is_lt(order) : one.key < other.key;
-}
-
 Option filterOption(std::optional<LockFilter>& filter, QString& typedFilter)
 {
     const auto read = [&filter, &typedFilter](const QString& typed) -> Status {

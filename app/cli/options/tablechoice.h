@@ -21,8 +21,6 @@ struct TableChoice {
     {
         return !filter || filter->accepts(lock, now);
     }
-    /// By `sort`, else what ends soonest first; equals by key.
-    [[nodiscard]] bool isBefore(const LockRecord& one, const LockRecord& other) const;
 };
 
 /// `--filter TEXT`; an empty one is refused, for it would mean all.

@@ -543,6 +543,12 @@ void LockBoard::drawTable()
     m_problemLines = int(problems.size());
     for (int i = 0; i < m_problemLines; ++i)
         m_terminal.write(statusLines + i, 0, size.width(), problems.at(i).text, problems.at(i).style);
+
+    const QStringList remarks = m_player ? QStringList() : omissionRemarks(m_status).mid(0, room);
+    m_remarkLines = int(remarks.size());
+    for (int i = 0; i < m_remarkLines; ++i)
+        m_terminal.write(statusLines + m_problemLines + i, 0, size.width(), remarks.at(i));
+
     const std::vector<BoardColumn> columns = shownColumns();
     const RowRun rows = m_table.visibleRows(std::max(1, size.height() - topLines() - 1));
     drawTop(size.width());
@@ -592,7 +598,7 @@ void LockBoard::drawRow(int line, qsizetype row, const std::vector<BoardColumn>&
             line, gutter(), columns.front().width, boardCell(lock, LockColumn::State, m_status, now()), rowStyle(lock));
 }
 
-int LockBoard::topLines() const { return statusLines + m_problemLines + 1; }
+int LockBoard::topLines() const { return statusLines + m_problemLines + m_remarkLines + 1; }
 
 int LockBoard::gutter() const { return m_selection.count() > 0 ? 2 : 0; }
 

@@ -113,6 +113,7 @@ private:
     std::vector<Problem> m_menuProblems; // as the menu shows them
     bool m_wasDiagnosed = false; // the operator has asked for an answer
     int m_problemLines = 0; // as last drawn
+    int m_remarkLines = 0; // below the problems
     std::optional<TraceScreen> m_traceScreen; // covers the table and the page
     QByteArray m_results; // of pages that are closed
     CommandTarget m_commandTarget;

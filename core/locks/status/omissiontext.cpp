@@ -2,8 +2,8 @@
 #include "locks/status/omissiontext.h"
 
 #include "base/text/bytetext.h"
+#include "base/text/plural.h"
 #include "base/text/programtext.h"
-#include "locks/status/coverage.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -111,18 +111,45 @@ QString sampledOutText(const WatchStatus& status)
     return status.sampledOut == 0 ? QString() : sampledKeysSpot(status.sampledOut).message;
 }
 
-QString elsewhereText(const WatchStatus& status)
+std::optional<BlindSpot> otherDatabasesSpot(const WatchStatus& status)
 {
-    if (status.elsewhere.isEmpty())
+    // coverageOf() names the databases that were wanted.
+    QList<DatabaseKeys> others = status.elsewhere;
+    others.removeIf([&status](const DatabaseKeys& found) { return status.databasesLeftOut.contains(found.database); });
+    if (others.isEmpty())
         return {};
-    QStringList texts;
-    for (const DatabaseKeys& found : status.elsewhere.mid(0, mostNumbersShown))
-        texts += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions", "%1 (%n keys)"), int(found.keys))
+
+    QStringList names;
+    for (const DatabaseKeys& found : others.mid(0, mostNumbersShown))
+        names += omissionText(QT_TRANSLATE_N_NOOP("lockscope::Omissions", "%1 (%n keys)"), int(found.keys))
                      .arg(found.database);
-    if (status.elsewhere.size() > mostNumbersShown)
-        texts += QStringLiteral("\u2026");
-    return QCoreApplication::translate("lockscope::Omissions", "other databases contain keys: %1")
-        .arg(texts.join(QStringLiteral(", ")));
+    if (others.size() > mostNumbersShown)
+        names += QStringLiteral("\u2026");
+
+    const QString text = textForProgram(QCoreApplication::translate("lockscope::Omissions",
+                                            "other databases contain keys: %1. To include them, add --db all"),
+        QCoreApplication::translate("lockscope::Omissions",
+            "other databases contain keys: %1. To include them, edit the connection and set “Databases to watch” to "
+            "all"));
+    return BlindSpot { BlindSpot::Kind::DatabasesLeftOut, text.arg(names.join(QStringLiteral(", "))), false };
+}
+
+QString nonLocksText(quint64 keys)
+{
+    if (keys == 0)
+        return {};
+    return QCoreApplication::translate(
+        "lockscope::Omissions", "%n matching keys are not locks", nullptr, pluralCount(keys));
+}
+
+QStringList omissionRemarks(const WatchStatus& status)
+{
+    QStringList remarks;
+    if (status.nonLocks > 0)
+        remarks += nonLocksText(status.nonLocks);
+    if (const std::optional<BlindSpot> others = otherDatabasesSpot(status))
+        remarks += others->message;
+    return remarks;
 }
 
 } // namespace lockscope

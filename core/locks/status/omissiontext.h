@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "locks/status/coverage.h"
 #include "locks/status/watchstatus.h"
 
 #include <QStringList>
@@ -17,8 +18,18 @@ namespace lockscope {
 /// How many keys sampling has skipped; empty for none.
 [[nodiscard]] QString sampledOutText(const WatchStatus& status);
 
-/// Which databases have keys and are not watched; empty for none.
-[[nodiscard]] QString elsewhereText(const WatchStatus& status);
+/// Which databases have keys although nobody asked for them, and how to include them. It cannot change an answer, and
+/// is no part of coverageOf(), which metrics, recordings and alerts use.
+[[nodiscard]] std::optional<BlindSpot> otherDatabasesSpot(const WatchStatus& status);
+[[nodiscard]] inline bool isOtherDatabasesSpot(const BlindSpot& spot)
+{
+    return spot.kind == BlindSpot::Kind::DatabasesLeftOut && !spot.couldChangeAnswer;
+}
+
+/// `37 matching keys are not locks`; empty for none.
+[[nodiscard]] QString nonLocksText(quint64 keys);
+/// That text and the message of otherDatabasesSpot(), as far as they apply.
+[[nodiscard]] QStringList omissionRemarks(const WatchStatus& status);
 
 /// The rule that an administrator gives to ACL SETUSER, so that what was refused is allowed: `+getrange`, `%R~lock:*`.
 [[nodiscard]] QString rightToRead(const WatchStatus& status);

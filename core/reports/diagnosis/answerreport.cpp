@@ -7,6 +7,7 @@
 #include "assessment/storytext.h"
 #include "base/durationtext.h"
 #include "base/text/bytetext.h"
+#include "locks/status/omissiontext.h"
 #include "reports/diagnosis/matchreport.h"
 
 #include <QCoreApplication>
@@ -69,7 +70,8 @@ QStringList searchLines(const QueryAnswer& answer, const ProblemReport& report, 
 
     const auto elsewhere = std::ranges::find_if(
         answer.matches, [&report](const LockMatch& match) { return !report.databases.contains(match.database); });
-    if (elsewhere != answer.matches.end() && !report.databases.isEmpty())
+    const bool areOthersNamed = std::ranges::any_of(report.coverage.blindSpots(), isOtherDatabasesSpot);
+    if (elsewhere != answer.matches.end() && !report.databases.isEmpty() && !areOthersNamed)
         lines
             += AnswerWords::tr("Database %1 was not diagnosed. To include it, add --db all.").arg(elsewhere->database);
     if (report.groups.isEmpty() && answer.matches.value(0).exists && !answer.matches.value(0).isLock

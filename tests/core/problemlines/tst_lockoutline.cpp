@@ -83,6 +83,7 @@ QByteArrayList outlinedKeys(const OutlineRow& row)
 class LockOutlineTest final : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void otherDatabasesAreTheLeastImportantEntry();
     void problemsComeFirstAndAppearOnce();
     void onlyCountedProblemsHaveAColor();
     void aLeaderIsAGroup();
@@ -95,6 +96,25 @@ private Q_SLOTS:
     void aBlockedGroupIsNotAlsoQuiet();
     void anOldCountIsMarkedAndTheRowsMatchTheTotal();
 };
+
+void LockOutlineTest::otherDatabasesAreTheLeastImportantEntry()
+{
+    OutlinedWatch watch;
+    const ActivityTable activity;
+    AnswerReading reading { watch.outline, watch.report, activity, { .state = ProblemTally::State::Complete } };
+    reading.tally.groups.working = 1;
+    reading.hints = { { AnswerRank::Past } };
+    reading.leftOut = { u"other databases contain keys"_s };
+
+    const QList<AnswerEntry> chosen = answerEntries(reading);
+    QVERIFY(chosen.first().note.isAllClear);
+    QCOMPARE(chosen.last().note.sentence, u"Other databases contain keys."_s);
+
+    reading.mayBeWrongDatabase = true;
+    const AnswerNote unchosen = answerEntries(reading).constFirst().note;
+    QVERIFY(!unchosen.isAllClear);
+    QCOMPARE(unchosen.title, chosen.first().note.title);
+}
 
 void LockOutlineTest::problemsComeFirstAndAppearOnce()
 {

@@ -133,6 +133,7 @@ class AnswerLineTest final : public QObject {
 
 private Q_SLOTS:
     void initTestCase() { applyTheme(ThemeMode::Light); }
+    void otherDatabasesAreAnEntry();
     void theListStaysWithinTheTopQuarter();
     void aLockIsReleasedAndRestoredByKeyboard();
     void theMessageFollowsTheLock_data();
@@ -146,6 +147,25 @@ private Q_SLOTS:
     void theSearchFieldHasTheGroupingAndTheViews();
     void activityFitsItsRowsAndNames();
 };
+
+void AnswerLineTest::otherDatabasesAreAnEntry()
+{
+    LiveWindow live(cliPath());
+    DeploymentTab& tab = *live.window;
+    live.hold("lock:export", "7f9c2ba4e88f827d616045507605853e");
+    QVERIFY(live.settle());
+    QVERIFY(!spokenProblems(tab).contains(u"Other databases"));
+
+    live.cli.ask({ "SELECT", "3" });
+    live.cli.ask({ "SET", "page", "text" });
+    QTRY_VERIFY_WITH_TIMEOUT(spokenProblems(tab).contains(u"Other databases contain keys: 3 ("), answerPatience);
+    QVERIFY(!answerOf(tab)->accessibleName().contains(u"Other databases"));
+
+    ConnectionChoice choice;
+    QVERIFY(!choice.hasChosenDatabase());
+    choice.databases.numbers = { 0 };
+    QVERIFY(choice.hasChosenDatabase());
+}
 
 void AnswerLineTest::theListStaysWithinTheTopQuarter()
 {

@@ -17,6 +17,7 @@ class WatchBoardTest : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void init();
+    void whatIsLeftOutIsNamed();
     void whatIsWrongStandsOnTop();
     void severalDatabasesAreToldApart();
     void itIsFilteredWhileOneTypes();
@@ -118,6 +119,25 @@ QString WatchBoardTest::onlyEntry()
 {
     const QList<QJsonObject> entries = m_cli->run({ QStringLiteral("audit"), QStringLiteral("--json") }).lines();
     return entries.isEmpty() ? QString() : entries.first().value(QLatin1StringView("reason")).toString();
+}
+
+void WatchBoardTest::whatIsLeftOutIsNamed()
+{
+    m_cli->ask({ "SET", "row:lock", "web-1:4711", "EX", "600" });
+    m_cli->ask({ "HSET", "row:1", "status", "1" });
+    m_cli->ask({ "HSET", "row:2", "status", "1" });
+    m_cli->ask({ "SELECT", "3" });
+    m_cli->ask({ "SET", "page", "text" });
+    m_cli->ask({ "SELECT", "0" });
+
+    const auto board = open({ QStringLiteral("--match"), QStringLiteral("row:*") });
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("3 (1 key). To include them, add --db all")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("2 matching keys are not locks")));
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("row:lock")));
+
+    m_cli->ask({ "DEL", "row:2" });
+    QVERIFY(board->terminal.waitForScreen(QStringLiteral("1 matching key")));
+    leave(*board);
 }
 
 void WatchBoardTest::whatIsWrongStandsOnTop()
