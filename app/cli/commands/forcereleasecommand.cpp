@@ -20,6 +20,7 @@
 #include "deployment/followedaddress.h"
 #include "deployment/lockrelease.h"
 #include "deployment/restorebatch.h"
+#include "locks/status/omissiontext.h"
 #include "memory/markfile.h"
 #include "operations/inspect/inspectionrecord.h"
 #include "operations/release/acttext.h"
@@ -559,6 +560,9 @@ Result<Selection> ForceReleaseCommand::selectMany(Session& session)
     const Result<LockSnapshot> snapshot = session.listOnce();
     if (!snapshot)
         return fail(snapshot.error());
+    if (snapshot->status.nonLocks > 0 && !invocation().json)
+        session.note(nonLocksText(snapshot->status.nonLocks));
+
     const Result<QList<LockRecord>> locks = locksWithAllHolders(session, *snapshot);
     if (!locks)
         return fail(locks.error());
