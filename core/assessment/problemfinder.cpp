@@ -636,11 +636,6 @@ void ProblemFinder::take(const LockDelta& delta)
 {
     m_remembered.take(delta);
     for (const LockEvent& event : delta.events) {
-        // A server that drops data has not lost a lock.
-        const auto lost = isLoss(event) ? m_candidates.constFind(event.id.slot) : m_candidates.cend();
-        if (lost != m_candidates.cend() && lost->lock->id == event.id && isUnprovenLock(*lost->lock))
-            continue;
-
         m_account.take(event);
         m_leases.take(event, m_account);
         m_nested.take(event);
@@ -666,6 +661,12 @@ void ProblemFinder::take(const LockDelta& delta)
             m_hasOmitted = true;
     }
     m_status = delta.status;
+}
+
+bool ProblemFinder::isUnproven(LockId id) const
+{
+    const auto found = m_candidates.constFind(id.slot);
+    return found != m_candidates.cend() && found->lock->id == id && isUnprovenLock(*found->lock);
 }
 
 bool ProblemFinder::isUndecided(bool isTraced) const

@@ -137,7 +137,7 @@ void CliLeftOutTest::suchKeysAreNeverReleased()
     addRows();
     QVERIFY(!run(u"force-release --match row:* --dry-run --json"_s).err.contains("not locks"));
 
-    const CliResult released = run(u"force-release --match row:* --possible --yes"_s);
+    const CliResult released = run(u"force-release --match row:* --possible --yes --reason test"_s);
     QVERIFY2(released.status == 0 && released.err.contains("3 matching keys are not locks"), released.err.constData());
     QCOMPARE(m_cli->ask({ "EXISTS", "row:lock" }), "0");
     QCOMPARE(m_cli->ask({ "DBSIZE" }), "4");

@@ -185,8 +185,8 @@ void CliRandomTokensTest::aReleaseNeedsPossible()
         }
     }
 
-    const CliResult released = server.run(u"force-release --filter job --possible --yes"_s);
-    QVERIFY2(server.cli.ask({ "DBSIZE" }) == "0", (released.out + released.err).constData());
+    const CliResult released = server.run(u"force-release --filter job --possible --yes --reason test"_s);
+    QVERIFY2(server.cli.ask({ "DBSIZE" }) == "0", released.err.constData());
 }
 
 void CliRandomTokensTest::aTraceProvesTheLock_data()
@@ -207,16 +207,15 @@ void CliRandomTokensTest::aTraceProvesTheLock()
     const QByteArray token = randomUuidHex();
     server.abandon("checkout", token);
 
-    TracedApplication client(server.cli.server().port());
     bool wasReleased = false;
     const CliResult traced = server.traceWhile([&] {
         if (use == u"read") {
-            client.run({ "GET", "checkout" });
+            server.cli.ask({ "GET", "checkout" });
         } else if (use == u"refusal") {
-            client.run({ "SET", "checkout", randomUuidHex(), "NX" });
+            server.cli.ask({ "SET", "checkout", randomUuidHex(), "NX" });
         } else if (!wasReleased && server.cli.ask({ "CLIENT", "LIST" }).contains("cmd=monitor")) {
-            client.run({ "EVAL", releaseScript, "1", "checkout", token });
-            client.run({ "SET", "checkout", randomUuidHex(), "NX" });
+            server.cli.ask({ "EVAL", releaseScript, "1", "checkout", token });
+            server.cli.ask({ "SET", "checkout", randomUuidHex(), "NX" });
             wasReleased = true;
         }
     });
@@ -277,7 +276,7 @@ void CliRandomTokensTest::theUuidOfHueyIsNotShared()
 
         const CliResult preview = server.run(release + u" --dry-run"_s);
         QCOMPARE(QByteArray(preview.out + preview.err).contains("same token"), value == "1");
-        QCOMPARE(server.run(release + u" --yes"_s).status, 0);
+        QCOMPARE(server.run(release + u" --yes --reason test"_s).status, 0);
         QCOMPARE(server.cli.ask({ "HKEYS", "huey.results.shop" }), "result");
     }
 }
