@@ -59,7 +59,7 @@ struct RedisPyServer {
     }
     CliResult traceWhile(const std::function<void()>& step)
     {
-        const auto process = cli.startWithProgress(u"diagnose --yes --force --json --duration 6s"_s.split(u' '));
+        const auto process = cli.startWithProgress(u"diagnose --yes --force --json --duration 12s"_s.split(u' '));
         return CliFixture::waitUntilWatching(*process) ? finishWhile(*process, step) : CliResult();
     }
 
@@ -205,17 +205,27 @@ void CliRandomTokensTest::aTraceProvesTheLock()
     RedisPyServer server;
     server.cacheScript();
     const QByteArray token = randomUuidHex();
-    server.abandon("checkout", token);
+    // The release of an old hold would make the next old hold a usual one.
+    if (use == u"release")
+        server.cli.ask({ "SET", "checkout", token });
+    else
+        server.abandon("checkout", token);
 
     bool wasReleased = false;
     const CliResult traced = server.traceWhile([&] {
+        // An earlier access would reset the idle time, which is the only evidence of the age.
+        if (!server.cli.ask({ "CLIENT", "LIST" }).contains("cmd=monitor"))
+            return;
+
         if (use == u"read") {
             server.cli.ask({ "GET", "checkout" });
         } else if (use == u"refusal") {
             server.cli.ask({ "SET", "checkout", randomUuidHex(), "NX" });
-        } else if (!wasReleased && server.cli.ask({ "CLIENT", "LIST" }).contains("cmd=monitor")) {
+        } else if (!wasReleased) {
+            const QByteArray next = randomUuidHex();
             server.cli.ask({ "EVAL", releaseScript, "1", "checkout", token });
-            server.cli.ask({ "SET", "checkout", randomUuidHex(), "NX" });
+            server.cli.ask({ "SET", "checkout", next, "NX" });
+            server.cli.ask({ "EVAL", releaseScript, "1", "checkout", next });
             wasReleased = true;
         }
     });
