@@ -91,11 +91,14 @@ void EvidenceKeeper::noteDoubtedKey(const LockRecord& lock)
         m_listedByScript.insert({ lock.database, lock.key });
 }
 
-/// One release is enough for a key that a cached script already suggests as a lock.
+/// One release or refusal is enough for a key that a cached script already suggests as a lock.
 bool EvidenceKeeper::showsUseAsLock(const TracedLock& lock) const
 {
-    const bool wasReleased = lock.acquisitions > 0 && lock.releases > 0 && !lock.holdsData;
-    return isUsedAsLockInTrace(lock) || (wasReleased && m_listedByScript.contains({ lock.database, lock.key }));
+    if (!m_listedByScript.contains({ lock.database, lock.key }))
+        return isUsedAsLockInTrace(lock);
+
+    const bool wasReleased = lock.acquisitions > 0 && lock.releases > 0;
+    return (wasReleased || lock.refusalsOnHold > 0) && !lock.holdsData;
 }
 
 void EvidenceKeeper::saveLockKeys(const TraceReport& report)
@@ -104,7 +107,7 @@ void EvidenceKeeper::saveLockKeys(const TraceReport& report)
         return;
 
     QList<LockPlace> keys;
-    for (const TracedLock& lock : report.locks) {
+    for (const QList<TracedLock> traced = report.locks + report.stalledKeys; const TracedLock& lock : traced) {
         // A trace recognizes every key that the watch lists, although a single scan might not.
         const LockPlace place(lock.database, lock.key);
         const bool needsMemory = !lock.isRecognised || m_promoted->contains(lock.key) || m_discovered.contains(place);
@@ -158,6 +161,12 @@ void EvidenceKeeper::add(TraceReport& report)
     load();
     m_ledger.add(report);
     m_ledger.correct(report);
+    // A trace does not count a key among its locks if clients only try it once each.
+    for (const TracedLock& key : std::as_const(report.stalledKeys)) {
+        if (m_listedByScript.contains({ key.database, key.key }) && showsUseAsLock(key))
+            Q_EMIT lockUseSeen(key.key);
+    }
+
     for (const TracedLock& lock : std::as_const(report.locks)) {
         if (!lock.isRecognised && showsUseAsLock(lock))
             Q_EMIT lockUseSeen(lock.key);

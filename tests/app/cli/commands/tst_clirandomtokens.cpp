@@ -234,7 +234,7 @@ void CliRandomTokensTest::aTraceProvesTheLock()
     if (use == u"release")
         server.abandon("checkout");
     const QByteArray report = use == u"release" ? server.diagnosis() : traced.out;
-    QVERIFY2(report.contains("force-release checkout") == isProof, report.constData());
+    QVERIFY2(report.contains("lockscope-cli force-release") == isProof, report.constData());
 }
 
 void CliRandomTokensTest::aWatchFindsALaterScript()
