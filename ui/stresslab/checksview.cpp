@@ -72,7 +72,7 @@ QString ChecksView::titleOf(const LockCheck& check) const
 {
     const bool isOnlyKey = std::ranges::count(m_checks, check.key, &LockCheck::key) == m_checks.size();
     const bool isNamedByHeading = isOnlyKey && countChecks(m_checks, CheckResult::NotTested) < m_checks.size();
-    return isNamedByHeading ? check.title : checkTitleText(check);
+    return isNamedByHeading ? checkHeading(check) : checkTitleText(check);
 }
 
 QWidget* ChecksView::makeFinding(const LockCheck& check) const
@@ -81,8 +81,7 @@ QWidget* ChecksView::makeFinding(const LockCheck& check) const
     makeBold(cause);
     scaleFont(cause, 1.15);
     const bool isFailure = check.result == CheckResult::Failed;
-    QLabel* property
-        = textLabel((isFailure ? tr("Failed check: %1") : tr("Remark on the check: %1")).arg(titleOf(check)));
+    QLabel* property = textLabel((isFailure ? tr("Failed check: %1") : tr("Remark: %1")).arg(titleOf(check)));
     makeNote(property);
 
     QWidget* card = labparts::card();

@@ -6,7 +6,6 @@
 #include <QCoreApplication>
 #include <QLocale>
 
-#include <algorithm>
 #include <array>
 
 namespace lockscope {
@@ -112,27 +111,6 @@ QString countText(double value)
     if (value >= 1e5)
         return LabText::tr("%1 k").arg(locale.toString(value / 1e3, 'f', 0));
     return locale.toString(value, 'f', value < 10 && value > 0 && value != double(qint64(value)) ? 1 : 0);
-}
-
-QString oracleText(const OracleCounts& counts)
-{
-    const auto text = [](const char* one, quint64 count) {
-        return QCoreApplication::translate(
-            "lockscope::StressLab", one, nullptr, int(std::min<quint64>(count, 1U << 30)));
-    };
-    QStringList parts;
-    const auto add = [&](const char* one, quint64 count) {
-        if (count > 0)
-            parts.append(text(one, count));
-    };
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln overlaps"), counts.overlaps);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln lost updates"), counts.lostUpdates);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln stale writes"), counts.staleWritesLanded);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln deletions of another client's lock"), counts.foreignDeletes);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln renewals of another client's lock"), counts.foreignRenewals);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln fencing token regressions"), counts.fenceRegressions);
-    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln orphans"), counts.stuckOrphans);
-    return parts.join(QStringLiteral(", "));
 }
 
 } // namespace lockscope

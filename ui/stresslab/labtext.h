@@ -34,7 +34,5 @@ struct RunScale {
 [[nodiscard]] QString lengthText(qint64 ns);
 /// A count that stays short: `9 512`, `1.2 M`.
 [[nodiscard]] QString countText(double value);
-/// `5 overlaps, 2 lost updates`: what the oracles have counted; empty without any.
-[[nodiscard]] QString oracleText(const OracleCounts& counts);
 
 } // namespace lockscope

@@ -475,8 +475,8 @@ QString RunView::detailsOf(const StressReport& report)
     else if (verdict == StressVerdict::Held)
         details.prepend(
             tr("This is not proof of safety. The result applies only to this load, these faults and this seed."));
-    if (report.oracle.violations() > 0)
-        details.prepend(tr("Safety violation: %1 detected in %2.").arg(oracleText(report.oracle), sections));
+    if (verdict == StressVerdict::Violated)
+        details.prepend(tr("Safety violation: %1, detected in %2.").arg(violationsText(report), sections));
     if (isBugUnprovoked(report))
         details.prepend(tr("This strategy is unsafe, but this load did not provoke its bug. Click Load example."));
     else if (testResultOf(StressOutcome::of(report)) == TestResult::Passed && !report.checks.isEmpty())

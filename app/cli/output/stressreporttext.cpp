@@ -64,21 +64,12 @@ QString loadLabelLine(const StressReport& report)
         return Cli::tr("STALLED: %1\n").arg(report.stallText());
     if (report.verdict() == StressVerdict::NotTested)
         return Cli::tr("NOT TESTED: no critical section was checked\n");
-    if (report.violationCount() == 0)
-        return Cli::tr("no violation\n");
-    const OracleCounts& oracle = report.oracle;
-    const quint64 named = oracle.overlaps + oracle.lostUpdates + oracle.foreignDeletes + oracle.stuckOrphans;
-    // The lab does not count the deletions of an adapter.
-    const QString deletions = report.config.usesAdapter()
-        ? QString()
-        : Cli::tr("%1 deletions of another client's lock, ").arg(oracle.foreignDeletes);
-    return Cli::tr("VIOLATED: %1 overlaps, %2 lost updates, %3%4 orphans, %5 other violations (%6 in total)\n")
-        .arg(oracle.overlaps)
-        .arg(oracle.lostUpdates)
-        .arg(deletions)
-        .arg(oracle.stuckOrphans)
-        .arg(report.violationCount() - named)
-        .arg(report.violationCount());
+    if (report.verdict() == StressVerdict::Violated)
+        return Cli::tr("VIOLATED: %1 (%2 in total)\n")
+            .arg(violationsText(report), QString::number(report.violationCount()));
+    if (!report.faultsNotInjected.isEmpty())
+        return Cli::tr("NOT TESTED: %1").arg(loadSentence(report)) + u'\n';
+    return Cli::tr("no violation\n");
 }
 
 /// What the label of the load leaves unsaid.
@@ -88,8 +79,7 @@ QString loadExplanationLines(const StressReport& report)
         return QStringLiteral("  ") + unprovoked + u'\n';
 
     const bool hasCutHolds = report.verdict() == StressVerdict::NotTested && report.counters.cutHolds > 0;
-    const bool hasUntestedFault = report.verdict() == StressVerdict::Held && !report.faultsNotInjected.isEmpty();
-    if (report.verdict() != StressVerdict::Violated && !hasCutHolds && !hasUntestedFault)
+    if (report.verdict() != StressVerdict::Violated && !hasCutHolds)
         return {};
 
     QString text = QStringLiteral("  ") + loadSentence(report) + u'\n';

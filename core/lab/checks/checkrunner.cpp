@@ -42,6 +42,7 @@ void describeOutcome(LockCheck& check, const TrialOutcome& outcome)
 
     const MistakeText text = explainMistake(outcome.mistake, outcome.text);
     check.result = onlyDelays(outcome.mistake) ? CheckResult::Remark : CheckResult::Failed;
+    check.finding = findingOf(outcome.mistake);
     check.cause = text.cause;
     check.fix = text.fix;
     check.steps = outcome.steps;

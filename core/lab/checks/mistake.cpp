@@ -290,11 +290,24 @@ MistakeText explainMistake(Mistake mistake, const QString& detail)
     return { cause.contains(u"%1") ? cause.arg(detail) : cause, StressText::tr(entry.fix) };
 }
 
-bool onlyDelays(Mistake mistake)
+bool onlyDelays(Mistake mistake) { return !findingOf(mistake).isEmpty(); }
+
+QString findingOf(Mistake mistake)
 {
-    return mistake == Mistake::ReleaseMisreports || mistake == Mistake::ReleaseHidesError
-        || mistake == Mistake::ReleaseNotRepeatable || mistake == Mistake::CrashBlocksLonger
-        || mistake == Mistake::WaiterKeepsTrying;
+    switch (mistake) {
+    case Mistake::ReleaseMisreports:
+        return StressText::tr("A successful release is reported as failed");
+    case Mistake::ReleaseHidesError:
+        return StressText::tr("A failed release is not reported");
+    case Mistake::ReleaseNotRepeatable:
+        return StressText::tr("A failed release cannot be repeated");
+    case Mistake::CrashBlocksLonger:
+        return StressText::tr("A crash blocks the lock beyond its TTL");
+    case Mistake::WaiterKeepsTrying:
+        return StressText::tr("A waiter keeps trying after it has given up");
+    default:
+        return {};
+    }
 }
 
 bool overlapsWithoutFault(Mistake mistake)

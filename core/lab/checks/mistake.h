@@ -78,6 +78,8 @@ struct MistakeText {
 [[nodiscard]] MistakeText explainMistake(Mistake mistake, const QString& detail);
 /// Whether the mistake only delays other clients, and so is a remark rather than a failure.
 [[nodiscard]] bool onlyDelays(Mistake mistake);
+/// The translated heading of that remark; empty for any other mistake.
+[[nodiscard]] QString findingOf(Mistake mistake);
 /// Whether the mistake gives a lock to too many clients without any fault, pause or expiry.
 [[nodiscard]] bool overlapsWithoutFault(Mistake mistake);
 

@@ -52,6 +52,7 @@ struct LockCheck {
     bool overlapsWithoutFault = false; ///< Failed: too many clients held the lock at once, without any fault
     qint64 elapsedMs = 0;
     QByteArray key {}; ///< the lock, if a program was tested
+    QString finding {}; ///< Remark: what was found, without a final period; the heading in place of `title`
 };
 
 [[nodiscard]] int countChecks(const QList<LockCheck>& checks, CheckResult result);

@@ -61,6 +61,8 @@ QString verdict(const StressReport& report)
     const bool isPass = report.verdict() == StressVerdict::Held && report.faultsNotInjected.isEmpty()
         && countChecks(report.checks, CheckResult::Failed) == 0 && !report.missingCheck();
     QString html = htmlVerdictBox(stressHeadline(report), isPass);
+    if (report.verdict() == StressVerdict::Violated)
+        html += htmlParagraph(StressText::tr("Violations: %1.").arg(violationsText(report)));
 
     const QStringList like = likeResultLines(report);
     for (const QString& line : like)

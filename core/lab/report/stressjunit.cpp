@@ -54,7 +54,7 @@ QList<JUnitCase> junitCasesOf(const QList<LockCheck>& checks, const StressExpect
     QList<JUnitCase> cases;
     for (const LockCheck& check : checks) {
         JUnitCase one { QString::fromLatin1(check.name), JUnitCase::Result::Passed, check.cause,
-            QStringList(check.title) + checkDetailLines(check), check.elapsedMs };
+            QStringList(checkHeading(check)) + checkDetailLines(check), check.elapsedMs };
         if (!check.key.isEmpty())
             one.name += QStringLiteral("[%1]").arg(displayText(check.key));
         if (check.result == CheckResult::Failed)

@@ -104,7 +104,9 @@ QString untestedLoadSentence(const StressReport& report)
 QString heldLoadSentence(const StressReport& report)
 {
     if (!report.faultsNotInjected.isEmpty())
-        return StressText::tr("No violations occurred, but some of the requested faults were not tested.");
+        return StressText::tr(
+            "Some of the requested faults were not tested: %1. The rest of the run caused no violations.")
+            .arg(report.faultsNotInjected.join(QStringLiteral("; ")));
 
     const quint64 checked = report.counters.sections - report.oracle.lateGrants;
     if (report.like || report.missingCheck() || countChecks(report.checks, CheckResult::Failed) > 0)
@@ -158,6 +160,44 @@ QString unprovokedMistakeSentence(const StressReport& report)
     return StressText::tr("The load did not provoke the mistake that the checks found. The lock is still unsafe.");
 }
 
+QString oracleText(const OracleCounts& counts)
+{
+    QStringList parts;
+    const auto add = [&parts](const char* text, quint64 count) {
+        if (count > 0)
+            parts.append(QCoreApplication::translate("lockscope::StressLab", text, nullptr, pluralCount(count)));
+    };
+
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln overlaps"), counts.overlaps);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln lost updates"), counts.lostUpdates);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln stale writes"), counts.staleWritesLanded);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln deletions of another client's lock"), counts.foreignDeletes);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln renewals of another client's lock"), counts.foreignRenewals);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln fencing token regressions"), counts.fenceRegressions);
+    add(QT_TRANSLATE_N_NOOP("lockscope::StressLab", "%Ln orphans"), counts.stuckOrphans);
+    return parts.join(QStringLiteral(", "));
+}
+
+QString violationsText(const StressReport& report)
+{
+    QStringList kinds { oracleText(report.oracle) };
+    if (report.linearizability.kind == LinearizabilityVerdict::Kind::Violated)
+        kinds += StressText::tr("1 linearizability violation");
+    kinds.removeAll(QString());
+
+    QStringList faults;
+    for (const FaultMark& fault : report.faults) {
+        if (!report.faultsNotInjected.contains(QString::fromUtf8(fault.text)))
+            faults += QString::fromLatin1(fault.name);
+    }
+    faults.removeDuplicates();
+
+    const QString separator = QStringLiteral(", ");
+    if (faults.isEmpty())
+        return kinds.join(separator);
+    return StressText::tr("%1 under %2").arg(kinds.join(separator), faults.join(separator));
+}
+
 QString violationSentence(ViolationKind kind) { return StressText::tr(violationSentences.at(size_t(kind))); }
 
 QString failedChecksSentence(const QList<LockCheck>& checks)
@@ -181,11 +221,17 @@ QString checkCountsText(const QList<LockCheck>& checks)
     return parts.join(QStringLiteral(", "));
 }
 
+QString checkHeading(const LockCheck& check)
+{
+    const bool hasFinding = check.result == CheckResult::Remark && !check.finding.isEmpty();
+    return hasFinding ? check.finding : check.title;
+}
+
 QString checkTitleText(const LockCheck& check)
 {
     constexpr int longestKey = 80;
-    return check.key.isEmpty() ? check.title
-                               : QStringLiteral("%1: %2").arg(displayText(check.key, longestKey), check.title);
+    const QString heading = checkHeading(check);
+    return check.key.isEmpty() ? heading : QStringLiteral("%1: %2").arg(displayText(check.key, longestKey), heading);
 }
 
 QString checkResultText(CheckResult result)

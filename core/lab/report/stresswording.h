@@ -13,6 +13,10 @@ namespace lockscope {
 [[nodiscard]] QString loadSentence(const StressReport& report);
 /// Explains a load without violations after a failed check; otherwise empty.
 [[nodiscard]] QString unprovokedMistakeSentence(const StressReport& report);
+/// Such as `5 overlaps, 2 lost updates`; empty without any violation.
+[[nodiscard]] QString oracleText(const OracleCounts& counts);
+/// The same for a finished run, including a failed linearizability check, and followed by the faults that took effect.
+[[nodiscard]] QString violationsText(const StressReport& report);
 /// What happened, in one sentence.
 [[nodiscard]] QString violationSentence(ViolationKind kind);
 
@@ -20,7 +24,9 @@ namespace lockscope {
 [[nodiscard]] QString failedChecksSentence(const QList<LockCheck>& checks);
 /// The number of checks with each result, such as `1 failed, 12 passed`.
 [[nodiscard]] QString checkCountsText(const QList<LockCheck>& checks);
-/// The title, after the lock's key if the check has one.
+/// The title, or what a remark has found, since the title states the property that the lock lacks.
+[[nodiscard]] QString checkHeading(const LockCheck& check);
+/// The heading, after the lock's key if the check has one.
 [[nodiscard]] QString checkTitleText(const LockCheck& check);
 /// `passed`, `FAILED`, `remark` or `not tested`.
 [[nodiscard]] QString checkResultText(CheckResult result);

@@ -35,6 +35,7 @@ private Q_SLOTS:
     void aFaultThatWasNotInjectedIsNamed();
     void injectedFaultsPassTheExpectation();
     void onlyARunWithoutALimitIsExtended();
+    void aViolatedRunNamesItsFault();
     void ctrlCStopsAndStillReports();
     void ctrlCOnATerminalLeavesNothingBehind();
     void whatCannotRunIsRefused_data();
@@ -248,7 +249,18 @@ void CliStressTest::onlyARunWithoutALimitIsExtended()
 
     const CliResult limited = run(command + u"pause-client:at=1m --duration 100ms");
     QVERIFY2(limited.status == 1 && !limited.err.contains("was extended"), limited.err.constData());
-    QVERIFY2(limited.out.contains("faults were not tested"), limited.out.constData());
+    QVERIFY2(limited.out.startsWith("NOT TESTED: Some of the requested faults were not tested: pause-client"),
+        limited.out.constData());
+}
+
+void CliStressTest::aViolatedRunNamesItsFault()
+{
+    const CliResult result = run(u"stress --no-checks --strategy unsafe-ignore-reply --clients 4 --keys 1 --hold 20 "
+                                 "--sections 20 --timeout 60000 --fault latency:at=0,add=1ms"_s);
+    const QByteArray headline = result.out.split('\n').constFirst();
+    QVERIFY2(headline.startsWith("VIOLATED: ") && headline.contains(" overlap") && headline.contains(" under latency"),
+        result.out.constData());
+    QVERIFY2(!headline.contains(" 0 ") && !headline.contains("other violations"), headline.constData());
 }
 
 void CliStressTest::ctrlCStopsAndStillReports()

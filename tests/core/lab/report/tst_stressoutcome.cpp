@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "lab/checks/mistake.h"
 #include "lab/report/stresshtml.h"
 #include "lab/report/stressjson.h"
 #include "lab/report/stressjunit.h"
@@ -21,6 +22,9 @@ private Q_SLOTS:
     void aComparisonRunsTheChecksOnceAndCountsThem();
     void aFailedCheckIsTheHeadline();
     void holdsThatWereCutShortAreNoPass();
+    void aViolatedRunNamesItsFaultsAndOmitsZeros();
+    void anUntestedFaultComesFirst();
+    void everyRemarkHasItsOwnHeading();
     void jsonListsTheChecks();
     void htmlShowsTheChecksFirstAsText();
     void junitIsWellFormedAndKeepsText();
@@ -172,6 +176,36 @@ void StressOutcomeTest::holdsThatWereCutShortAreNoPass()
 
     --report.counters.cutHolds;
     QCOMPARE(report.verdict(), StressVerdict::Held);
+}
+
+void StressOutcomeTest::aViolatedRunNamesItsFaultsAndOmitsZeros()
+{
+    StressReport report = reportWith({});
+    report.oracle.overlaps = 2;
+    QCOMPARE(violationsText(report), u"2 overlaps");
+
+    report.oracle.fenceRegressions = 3;
+    report.linearizability.kind = LinearizabilityVerdict::Kind::Violated;
+    report.faults
+        = { { "failover", "failover" }, { "failover", "failover" }, { "pause-client", "pause-client:at=9s" } };
+    report.faultsNotInjected = { u"pause-client:at=9s"_s };
+    QCOMPARE(
+        violationsText(report), u"2 overlaps, 3 fencing token regressions, 1 linearizability violation under failover");
+}
+
+void StressOutcomeTest::anUntestedFaultComesFirst()
+{
+    StressReport report = reportWith({ "passed" });
+    report.faultsNotInjected = { u"pause-client:at=9s"_s };
+    QVERIFY(stressHeadline(report).startsWith(u"Some of the requested faults were not tested: pause-client:at=9s."));
+}
+
+void StressOutcomeTest::everyRemarkHasItsOwnHeading()
+{
+    StressReport report = reportWith({ "remark" });
+    report.checks.first().finding = findingOf(Mistake::ReleaseHidesError);
+    QCOMPARE(checkTitleText(report.checks.first()), u"A failed release is not reported");
+    QVERIFY(stressReportToJson(report, false).contains("Title of remark"));
 }
 
 void StressOutcomeTest::jsonListsTheChecks()
