@@ -7,6 +7,21 @@
 
 namespace lockscope {
 
+namespace {
+
+bool hasRenewal(const ProgramHold& hold)
+{
+    return std::ranges::any_of(hold.ownWrites(), [&hold](qsizetype write) { return !hold.isRelease(write); });
+}
+
+bool isSignaledBeforeRenewal(const ProgramHold& hold)
+{
+    const bool isReleasedUnasked = hold.isReleased() && !hold.followsSignal(hold.steps.size() - 1);
+    return hold.signaledAt && !isReleasedUnasked && !hasRenewal(hold);
+}
+
+} // namespace
+
 KeyDaemonRun::KeyDaemonRun(ProgramContext& context, const ProgramHold& hold, ProgramChecks& checks)
     : m_context(context)
     , m_hold(hold)
@@ -24,8 +39,9 @@ Task<> KeyDaemonRun::observe()
     if (!m_context.daemonRuns.contains(m_key)) {
         co_await record(*m_hold.ttl());
 
-        // The lab recognizes a release only while the key exists, so a lock that has run out needs an earlier signal.
-        m_hasWatchedWholeTtl = isRenewalUnseen() && *hold().signaledAt >= hold().acquisition.sentAt() + *m_hold.ttl();
+        // A program may skip its release once the key is gone, so a lock that has expired needs an earlier signal.
+        m_hasWatchedWholeTtl
+            = isSignaledBeforeRenewal(hold()) && *hold().signaledAt >= hold().acquisition.sentAt() + *m_hold.ttl();
         if (m_hasWatchedWholeTtl)
             co_await record(*m_hold.ttl() / 2);
     }
@@ -105,10 +121,8 @@ bool KeyDaemonRun::isReleaseUnseen() const { return !hold().isReleased() && (hol
 
 bool KeyDaemonRun::isRenewalUnseen() const
 {
-    const ProgramHold& seen = hold();
-    const bool isReleasedUnasked = seen.isReleased() && !seen.followsSignal(seen.steps.size() - 1);
-    const auto isRenewal = [&seen](qsizetype write) { return !seen.isRelease(write); };
-    return seen.signaledAt && !isReleasedUnasked && std::ranges::none_of(seen.ownWrites(), isRenewal);
+    const bool renewsAfterExpiry = m_hold.hasOutlivedTtl && hasRenewal(m_hold);
+    return isSignaledBeforeRenewal(hold()) && !renewsAfterExpiry;
 }
 
 std::optional<std::chrono::seconds> KeyDaemonRun::neededDuration() const

@@ -5,6 +5,7 @@
 #include "lab/programs/keylatewrites.h"
 #include "lab/programs/missedruns.h"
 #include "lab/programs/otherlocks.h"
+#include "lab/programs/programadvice.h"
 #include "lab/programs/programrejection.h"
 
 #include <algorithm>
@@ -67,6 +68,7 @@ ProgramPlan KeyExamination::planRuns() const
 Task<> KeyExamination::run(QByteArrayList suspects)
 {
     co_await m_exclusion.checkExclusion();
+    noteSharedOwner();
 
     // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
     const bool isKnownLock = !suspects.isEmpty() && m_context.otherServers.areSeen() && m_exclusion.refusal();
@@ -104,21 +106,35 @@ Task<> KeyExamination::run(QByteArrayList suspects)
 Task<> KeyExamination::checkLateWrites(QByteArrayList suspects)
 {
     const ProgramHold& hold = m_daemonRun.hold();
-    KeyLateWrites late(m_context, hold, m_twin, m_plan, m_exclusion, m_checks);
-    const QList<qsizetype> writes = late.writes();
-    const bool isOwned = m_hasOwner || hasOwner(hold, m_twin);
-    for (const qsizetype write : writes) {
-        if (isOwned && isWantedProgramCheck(suspects, late.checkOf(write)))
-            co_await late.examine(write);
+    QSet<QByteArray> testedShapes;
+    if (m_hasOwner || hasOwner(hold, m_twin)) {
+        co_await examineWrites(hold, suspects, testedShapes);
+
+        // A daemon's run gets its signal by the end of the TTL, so it may lack a renewal that comes later.
+        if (&hold != &m_hold && m_hold.hasOutlivedTtl)
+            co_await examineWrites(m_hold, suspects, testedShapes);
     }
 
+    const QList<qsizetype> writes = hold.ownWrites();
     if (m_daemonRun.isRenewalUnseen())
         m_checks.skip(ProgramCheck::LateRenewal, StressText::tr("The program was not seen to renew the lock."));
     if (!hold.isReleased())
         m_checks.skip(ProgramCheck::LateRelease, StressText::tr("The program was not seen to release the lock."));
     else if (writes.isEmpty())
-        m_checks.skip(
-            ProgramCheck::LateRelease, StressText::tr("The lock has no TTL, so the lab cannot make it expire."));
+        m_checks.skip(ProgramCheck::LateRelease, KeyLateWrites::noSuccessorText());
+}
+
+Task<> KeyExamination::examineWrites(const ProgramHold& hold, QByteArrayList suspects, QSet<QByteArray>& testedShapes)
+{
+    KeyLateWrites late(m_context, hold, m_twin, m_plan, m_exclusion, m_checks);
+    const QSet<QByteArray> earlier = testedShapes;
+    const QList<qsizetype> writes = hold.ownWrites();
+    for (const qsizetype write : writes) {
+        const QByteArray shape = hold.steps[write].shape;
+        testedShapes.insert(shape);
+        if (!earlier.contains(shape) && isWantedProgramCheck(suspects, late.checkOf(write)))
+            co_await late.examine(write);
+    }
 }
 
 bool KeyExamination::isData() const
@@ -154,6 +170,16 @@ std::optional<ProgramLock> KeyExamination::lock() const
     found.isRenewalUnseen = m_daemonRun.isRenewalUnseen();
     found.neededDuration = m_daemonRun.neededDuration();
     return found;
+}
+
+void KeyExamination::noteSharedOwner()
+{
+    if (!m_exclusion.mayShareOwner() || !isProgramsOwnKey(m_context.config, m_key))
+        return;
+
+    const QString advice = sharedOwnerText(m_key, m_context.config);
+    if (m_checks.adviseIfUndecided(ProgramCheck::Exclusion, advice))
+        m_ownerAdvice = advice;
 }
 
 void KeyExamination::noteRejections()
@@ -197,14 +223,14 @@ Task<> KeyExamination::checkCrash()
     const QString fix = explainMistake(Mistake::TtlSetSeparately, QString()).fix;
     const bool getsTtlAtRelease = m_hold.isReleasedByNewExpiry && m_hold.steps.last().stateAfter(m_key)->ttlMs >= 0;
     if (!m_hold.ttl() && !getsTtlAtRelease) {
-        m_checks.remark(ProgramCheck::Ttl,
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The lock has no TTL"),
             StressText::tr(
                 "Redis never expires this key. After a crash, it blocks other runs unless the program replaces it."),
             fix);
         co_return;
     }
     if (m_hold.hasOutlivedTtl && m_twin.hasOutlivedTtl)
-        m_checks.remark(ProgramCheck::Ttl,
+        m_checks.remark(ProgramCheck::Ttl, StressText::tr("The work takes longer than the TTL"),
             StressText::tr("The lock expired before the program released or renewed it."),
             StressText::tr("Raise the TTL, or renew the lock."));
     if (m_hold.token().ttlMs >= 0) {
@@ -262,7 +288,7 @@ Task<QString> KeyExamination::crashBeforeTtl()
 // Many tokens contain a time only to be unique, and most waiters only repeat their attempt.
 Task<KeyExamination::Takeover> KeyExamination::provokeTakeover(SnapshotKey left, bool isPatient)
 {
-    const QByteArray aged = withPastTimes(left.parts.value(0));
+    const QByteArray aged = withMovedTimes(left.parts.value(0), TimeShift::Past);
     const bool canBeAged = left.type == "string" && aged != left.parts.value(0);
     if (mayHoldTime(left) && !canBeAged)
         co_return Takeover::Possible;
@@ -308,7 +334,7 @@ void KeyExamination::judgeTakeover(Takeover takeover, const ProgramStep& acquisi
 {
     constexpr ProgramCheck check = ProgramCheck::InterruptedAcquire;
     if (takeover == Takeover::Possible)
-        return m_checks.remark(check,
+        return m_checks.remark(check, StressText::tr("A crash during the acquisition leaves the lock without a TTL"),
             StressText::tr("The TTL is set by a second command. A crash before it leaves a lock that only the program "
                            "can replace."),
             explainMistake(Mistake::TtlSetSeparately, QString()).fix);
@@ -431,7 +457,8 @@ void KeyExamination::convictOfOutage(
     if (m_hasOwner || !m_exclusion.refusal()->harm)
         m_checks.convict(ProgramCheck::AcquireError, Mistake::ErrorTakenForLock);
     else
-        m_checks.remark(ProgramCheck::AcquireError, text.cause, text.fix);
+        m_checks.remark(
+            ProgramCheck::AcquireError, StressText::tr("The program continues after an error"), text.cause, text.fix);
 }
 
 } // namespace lockscope

@@ -19,6 +19,8 @@ public:
     [[nodiscard]] const QList<LockCheck>& checks() const { return m_checks.results(); }
     /// Whether a pattern of the work, or a better one, could decide exclusion.
     [[nodiscard]] bool needsWork() const { return m_exclusion.needsWork(); }
+    /// How to decide exclusion, if an owner that all runs share may have prevented that; otherwise empty.
+    [[nodiscard]] const QString& ownerAdvice() const { return m_ownerAdvice; }
     /// Whether the key is known not to be a lock.
     [[nodiscard]] bool isData() const;
     [[nodiscard]] const ProgramLines& linesOfRefusedRun() const { return m_exclusion.rival().lines; }
@@ -33,10 +35,13 @@ private:
 
     [[nodiscard]] ProgramPlan planRuns() const;
 
+    void noteSharedOwner();
     void noteRejections();
     void judgeRefusedAttempt();
     /// `suspects` as for run().
     Task<> checkLateWrites(QByteArrayList suspects);
+    /// Leaves out the writes that have one of `testedShapes`, and adds the shapes of the others.
+    Task<> examineWrites(const ProgramHold& hold, QByteArrayList suspects, QSet<QByteArray>& testedShapes);
 
     // The schedules return what repeatMissedRuns() expects.
     Task<> checkCrash();
@@ -62,6 +67,7 @@ private:
     ProgramChecks m_checks;
     KeyExclusion m_exclusion;
     KeyDaemonRun m_daemonRun;
+    QString m_ownerAdvice;
 };
 
 } // namespace lockscope

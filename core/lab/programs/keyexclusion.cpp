@@ -12,9 +12,8 @@ namespace lockscope {
 
 SnapshotKey withLastingTtl(SnapshotKey key)
 {
-    constexpr Milliseconds lastingTtl = std::chrono::minutes(10);
     if (key.ttlMs >= 0)
-        key.ttlMs = std::max<qint64>(key.ttlMs, lastingTtl.count());
+        key.ttlMs = std::max<qint64>(key.ttlMs, Milliseconds(lastingLease).count());
     return key;
 }
 
@@ -35,6 +34,12 @@ bool KeyExclusion::isRequired() const
 {
     return isProgramsOwnKey(m_context.config, m_key)
         && (m_isLock || (m_hold.mayBeLock() && m_hold.attemptShape() == m_twin.attemptShape()));
+}
+
+// A refused run has to meet a deadline that does not pass while the run waits.
+bool KeyExclusion::mayHaveDeadline() const
+{
+    return !m_hold.ttl() && !m_hold.ownWrites().isEmpty() && hasOwner(m_hold, m_twin);
 }
 
 Task<ProgramTrace> KeyExclusion::runAgainst(Placements placements)
@@ -61,6 +66,8 @@ Task<QString> KeyExclusion::tryAgainst(Placements placements, ProgramTrace& trac
             isPlaced = isPlaced || held.name == m_key.name;
             hasMetLock = hasMetLock || isPlaced || !isBrokerMutex(ProgramKey { held.database, held.name });
             co_await m_context.sandbox.restore(held);
+            if (held.name == m_key.name && mayHaveDeadline())
+                co_await m_context.sandbox.moveTimes(m_key, TimeShift::Future);
             co_await m_context.trial.sleep(lateWriteDelay);
         }
 
@@ -140,6 +147,18 @@ Task<> KeyExclusion::checkExclusion()
     } else {
         judgeExclusionByWrites();
     }
+}
+
+bool KeyExclusion::mayShareOwner() const
+{
+    const auto readsValue = [this](const ProgramStep& step) {
+        const bool reads = step.mayCompare || step.shape.contains("GET") || step.name() == "HEXISTS";
+        return reads && step.stateBefore(m_key);
+    };
+    const bool isData = m_refusal && m_refusal->isData;
+    const bool namesOwner = !m_hold.hasMarkerValue() && (m_hold.isReleased() || m_hold.ttl() || hasLockName(m_key));
+    return !isData && namesOwner && hasSameOwnerName(m_hold.token(), m_twin.token())
+        && std::ranges::any_of(m_rival.steps, readsValue);
 }
 
 // If the work has merely run out, any key would seem to stop it, and a cache would then be judged as a lock.
@@ -353,7 +372,7 @@ void KeyExclusion::judgeExclusionByWrites()
     m_needsWork = m_context.config.work.isEmpty() && !isBrokerMutex(m_key);
     const bool isReleasedLikeLock = m_isLock || (m_hold.isReleased() && m_hold.steps.last().mayCompare);
     if (isReleasedLikeLock && m_refusal->repeatsWrites)
-        m_checks.remark(check,
+        m_checks.remark(check, StressText::tr("A refusal does not stop the program's writes"),
             StressText::tr("A refused run makes the same writes as the holder. The program ignores the refusal, or the "
                            "lock protects something outside Redis."),
             StressText::tr("Make sure that the program checks the result of the acquisition."));

@@ -38,6 +38,9 @@ public:
     /// Work without an excuse blocks the check, so that the test cannot pass.
     void skipUnprovenWork(ProgramCheck check, const WorkSighting& sighting);
 
+    /// Whether the rival looked at a value that may name an owner, and that all runs write.
+    [[nodiscard]] bool mayShareOwner() const;
+
     [[nodiscard]] bool isLock() const { return m_isLock; }
     /// Not empty if the key is a lock.
     [[nodiscard]] const std::optional<ProgramRefusal>& refusal() const { return m_refusal; }
@@ -53,6 +56,7 @@ private:
 
     /// Whether a run that misses the key is repeated, and finally prevents a pass.
     [[nodiscard]] bool isRequired() const;
+    [[nodiscard]] bool mayHaveDeadline() const;
     Task<ProgramTrace> runAgainst(Placements placements);
     // These two return what repeatMissedRuns() expects.
     Task<QString> tryAgainst(Placements placements, ProgramTrace& trace);

@@ -26,14 +26,22 @@ bool returnsLockValue(const ProgramStep& step, const ProgramKey& key)
     return step.names(key) && hasText && !step.hasNilReply() && !step.changes(key);
 }
 
-/// A snapshot takes a string without a TTL for a counter, but this key is known to be a lock.
+/// A snapshot ignores the numbers in a key without a TTL, which may count something. In a lock, they are its deadline.
 LockHarm harmOfLateWrite(const ProgramStep& step, const ProgramKey& key)
 {
     const LockHarm harm = step.harmTo(key);
     const SnapshotKey* const held = step.stateBefore(key);
-    if (harm != LockHarm::None || held->type != "string" || held->ttlMs >= 0 || !step.changes(key))
+    if (harm != LockHarm::None || held->ttlMs >= 0 || !step.changes(key))
         return harm;
-    return held->dump == step.stateAfter(key)->dump ? LockHarm::TtlChanged : LockHarm::Overwritten;
+
+    const SnapshotKey& written = *step.stateAfter(key);
+    if (held->type == "string")
+        return held->dump == written.dump ? LockHarm::TtlChanged : LockHarm::Overwritten;
+
+    const auto isLostTime = [&written](const QByteArray& number) {
+        return withMovedTimes(number, TimeShift::Past) != number && !written.numbers.contains(number);
+    };
+    return std::ranges::any_of(held->numbers.split(' '), isLostTime) ? LockHarm::TtlChanged : LockHarm::None;
 }
 
 /// The token as another machine would write it.
@@ -59,20 +67,6 @@ KeyLateWrites::KeyLateWrites(ProgramContext& context, const ProgramHold& hold, c
 {
 }
 
-// Without a TTL, a lease ends only if it has a time in its value, and rivals look at that value.
-QList<qsizetype> KeyLateWrites::writes() const
-{
-    QList<qsizetype> found = m_hold.ownWrites();
-    const auto examinesValue = [this](const ProgramStep& step) {
-        return step.names(m_key) && (step.mayCompare || returnsLockValue(step, m_key));
-    };
-    const bool hasDeadline
-        = mayHoldTime(m_hold.token()) && std::ranges::any_of(m_exclusion.rival().steps, examinesValue);
-    if (m_hold.isReleasedByNewExpiry && !m_hold.ttl() && hasDeadline)
-        found.append(m_hold.steps.size() - 1);
-    return found;
-}
-
 ProgramCheck KeyLateWrites::checkOf(qsizetype write) const
 {
     return m_hold.isRelease(write) ? ProgramCheck::LateRelease : ProgramCheck::LateRenewal;
@@ -81,6 +75,19 @@ ProgramCheck KeyLateWrites::checkOf(qsizetype write) const
 Task<> KeyLateWrites::examine(qsizetype write)
 {
     const bool isRequired = isProgramsOwnKey(m_context.config, m_key);
+    const SnapshotKey* const held = m_hold.steps[write].stateBefore(m_key);
+    const bool needsTakeover = held && held->ttlMs < 0;
+    if (needsTakeover && !m_hasDeadline.has_value()) {
+        const MissableSchedule takeover = [this, held](bool) { return passDeadline(*held); };
+        const bool isDecided = co_await repeatMissedRuns(m_checks, checkOf(write), isRequired, takeover);
+        if (!isDecided)
+            co_return;
+    }
+    if (needsTakeover && !*m_hasDeadline) {
+        m_checks.skip(checkOf(write), noSuccessorText());
+        co_return;
+    }
+
     m_successor.reset();
     const MissableSchedule lateWrite = [this, write](bool isRepeat) { return delayWrite(write, isRepeat); };
     co_await repeatMissedRuns(m_checks, checkOf(write), isRequired, lateWrite);
@@ -91,6 +98,68 @@ Task<> KeyLateWrites::examine(qsizetype write)
         if (m_successor)
             co_await repeatMissedRuns(m_checks, checkOf(write), isRequired, lateRead);
     }
+}
+
+QString KeyLateWrites::noSuccessorText()
+{
+    return StressText::tr("The lock has no TTL, and no run was seen to take it over because of a time in its value.");
+}
+
+QString KeyLateWrites::leaseEndText() const
+{
+    return m_hold.ttl() ? StressText::tr("The TTL elapses.")
+                        : StressText::tr("The deadline in the lock's value passes.");
+}
+
+// An attempt that swaps the value changes the lock even if it is refused.
+KeyLateWrites::Claim KeyLateWrites::claimOf(const ProgramTrace& run) const
+{
+    Claim claim = Claim::None;
+    for (const ProgramStep& step : run.steps) {
+        if (step.isSwap && step.shape == m_hold.acquisition.shape)
+            continue;
+
+        const SnapshotKey* const written = step.stateAfter(m_key);
+        const bool replaces = step.changes(m_key) && written && written->parts != step.stateBefore(m_key)->parts;
+        if (replaces || step.acquires(m_key))
+            return Claim::Acquired;
+        if (step.changes(m_key))
+            claim = Claim::Changed;
+    }
+    return claim;
+}
+
+// Many tokens contain a time only to be unique. A program may also replace the lock of a holder that it finds dead,
+// which sends no late command. So only what the run does beyond the refused run is due to the time.
+Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
+{
+    co_await resetProgramServer(m_context);
+    co_await m_context.sandbox.restore(held);
+    const bool isAged = co_await m_context.sandbox.moveTimes(m_key, TimeShift::Past);
+    if (!isAged) {
+        m_hasDeadline = false;
+        co_return QString();
+    }
+
+    ProgramRun successor(m_context, m_plan);
+    bool hasMetLock = false;
+    for (;;) {
+        const bool hasStep = co_await successor.next();
+        if (!hasStep)
+            break;
+        co_await successor.pass();
+
+        hasMetLock = hasMetLock || successor.step().names(m_key);
+        if (successor.step().names(m_key) && claimOf(successor.trace()) == Claim::Acquired) {
+            successor.kill();
+            break;
+        }
+    }
+
+    if (!hasMetLock)
+        co_return missedRunText(successor.trace(), m_context.secrets);
+    m_hasDeadline = claimOf(successor.trace()) > claimOf(m_exclusion.rival());
+    co_return QString();
 }
 
 // A transaction may also write a key whose name differs in each run.
@@ -188,7 +257,10 @@ Task<QString> KeyLateWrites::delayWrite(qsizetype write, bool isRepeat)
     if (!isHeld)
         co_return missOfRival(rival, check);
 
+    // A real successor has a later deadline, but two runs of the lab may fall into one second.
     co_await moveRivalToOtherHost(former, rival);
+    if (m_hasDeadline.value_or(false))
+        co_await m_context.sandbox.moveTimes(m_key, TimeShift::Future);
     co_await m_context.trial.sleep(lateWriteDelay);
     const bool hasReadClock = co_await former.passAndWatchClock();
     const ProgramStep& late = former.step();
@@ -224,7 +296,8 @@ Task<> KeyLateWrites::moveRivalToOtherHost(const ProgramRun& former, const Progr
 {
     const SnapshotKey held = *rival.step().stateAfter(m_key);
     const QByteArray foreign = withOtherHostName(held.parts.value(0));
-    const bool sharesToken = held.dump == ProgramHold::of(former.trace(), m_key).token().dump;
+    const SnapshotKey token = ProgramHold::of(former.trace(), m_key).token();
+    const bool sharesToken = m_hasDeadline.value_or(false) ? hasSameOwnerName(held, token) : held.dump == token.dump;
     m_isRivalOnOtherHost = sharesToken && held.type == "string" && foreign != held.parts.value(0);
     if (m_isRivalOnOtherHost)
         co_await m_context.sandbox.overwrite(m_key, foreign);
@@ -237,8 +310,9 @@ void KeyLateWrites::judgeDelayedWrite(
     if (const std::optional<ProgramRejection> rejection = ProgramRejection::ofRival(former.trace(), m_key))
         return m_checks.block(check, rejection->text(former.trace(), m_context.sandbox.version(), m_context.secrets));
     const LockHarm harm = harmOfLateWrite(late, m_key);
-    if (harm == LockHarm::None && m_isRivalOnOtherHost)
-        return m_checks.remark(check,
+    const bool hasLaterDeadline = m_hasDeadline.value_or(false);
+    if (harm == LockHarm::None && m_isRivalOnOtherHost && !hasLaterDeadline)
+        return m_checks.remark(check, StressText::tr("Holders on one host share a token"),
             StressText::tr("Only the host name tells holders apart, so two instances on one host can change each "
                            "other's lock."),
             StressText::tr("Add a random part to the token for each acquisition."));
@@ -249,7 +323,7 @@ void KeyLateWrites::judgeDelayedWrite(
 
     const ProgramHold first = ProgramHold::of(former.trace(), m_key);
     const ProgramHold second = ProgramHold::of(rival.trace(), m_key);
-    const bool sharesToken = !late.blindlyWritten.contains(m_key.name) && !m_isRivalOnOtherHost
+    const bool sharesToken = !late.blindlyWritten.contains(m_key.name) && !m_isRivalOnOtherHost && !hasLaterDeadline
         && first.token().dump == second.token().dump;
     const bool isConstant = first.token().dump == m_hold.token().dump && first.token().dump == m_twin.token().dump
         && !second.hasDerivedToken();
@@ -266,8 +340,7 @@ void KeyLateWrites::judgeDelayedWrite(
     if (hasCompared)
         m_checks.noteCommands(programA, StressText::tr("%1 reads the token."), { *previous });
     m_checks.noteFault(programA, StressText::tr("%1's next command on the lock is delayed."));
-    m_checks.noteWait(
-        m_hold.ttl() ? StressText::tr("The TTL elapses.") : StressText::tr("The deadline in the lock's value passes."));
+    m_checks.noteWait(leaseEndText());
     m_checks.noteAcquisition(programB, second.acquisition);
     m_checks.noteCommands(programA, StressText::tr("%1's command arrives."), { late },
         isRelease ? CheckStep::Hold::Ends : CheckStep::Hold::Unchanged);
@@ -308,10 +381,13 @@ Task<QString> KeyLateWrites::delayRead(qsizetype read, qsizetype write)
         co_return missedRunText(former.trace(), m_context.secrets);
 
     const SnapshotKey placed = withLastingTtl(*m_successor->stateAfter(m_key));
-    if (placed.dump == ProgramHold::of(former.trace(), m_key).token().dump)
+    const bool hasDeadline = m_hasDeadline.value_or(false);
+    if (!hasDeadline && placed.dump == ProgramHold::of(former.trace(), m_key).token().dump)
         co_return QString();
     co_await endLease();
     co_await m_context.sandbox.restore(placed);
+    if (hasDeadline)
+        co_await m_context.sandbox.moveTimes(m_key, TimeShift::Future);
     co_await former.pass();
 
     const ProgramStep reading = former.step();
@@ -337,7 +413,8 @@ Task<QString> KeyLateWrites::delayRead(qsizetype read, qsizetype write)
         if (harm == LockHarm::None || harm == LockHarm::Unknown)
             continue;
 
-        const bool looksExpired = mayHoldTime(placed) && placed.expiresAtMs < QDateTime::currentMSecsSinceEpoch();
+        const bool looksExpired
+            = !hasDeadline && mayHoldTime(placed) && placed.expiresAtMs < QDateTime::currentMSecsSinceEpoch();
         if (mayDependOnTime(hasReadClock) || looksExpired)
             m_checks.skip(checkOf(write), StressText::tr("The result may depend on the time that the lab skipped."));
         else
@@ -352,7 +429,7 @@ void KeyLateWrites::convictAfterRead(ProgramCheck check, const ProgramRun& forme
     const bool isRelease = check == ProgramCheck::LateRelease;
     m_checks.noteAcquisition(programA, ProgramHold::of(former.trace(), m_key).acquisition);
     m_checks.noteFault(programA, StressText::tr("%1's next command on the lock is delayed."));
-    m_checks.noteWait(StressText::tr("The TTL elapses."));
+    m_checks.noteWait(leaseEndText());
     m_checks.noteAcquisition(programB, *m_successor);
     m_checks.noteCommands(programA, StressText::tr("%1's command arrives."), { read });
     m_checks.noteCommands(programA, StressText::tr("%1 sends further commands."), { former.step() },

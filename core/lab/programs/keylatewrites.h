@@ -12,13 +12,21 @@ public:
     KeyLateWrites(ProgramContext& context, const ProgramHold& hold, const ProgramHold& twin, const ProgramPlan& plan,
         const KeyExclusion& exclusion, ProgramChecks& checks);
 
-    /// The indexes of the hold's steps that can be tested.
-    [[nodiscard]] QList<qsizetype> writes() const;
     [[nodiscard]] ProgramCheck checkOf(qsizetype write) const;
-    /// `write` is one of writes().
+    /// `write` is one of ProgramHold::ownWrites(). The check is skipped if the lock cannot pass to another holder.
     Task<> examine(qsizetype write);
+    /// Why that is so for a lock without a TTL.
+    [[nodiscard]] static QString noSuccessorText();
 
 private:
+    /// What a run did to the lock that it met, in ascending order.
+    enum class Claim : quint8 { None, Changed, Acquired };
+
+    [[nodiscard]] Claim claimOf(const ProgramTrace& run) const;
+    /// Returns what repeatMissedRuns() expects.
+    Task<QString> passDeadline(SnapshotKey held);
+    [[nodiscard]] QString leaseEndText() const;
+
     [[nodiscard]] bool isAlike(const ProgramStep& step, qsizetype index) const;
     Task<bool> runUpTo(ProgramRun& run, qsizetype index);
     /// From the acquisition, with a margin.
@@ -44,6 +52,7 @@ private:
     const ProgramPlan& m_plan;
     const KeyExclusion& m_exclusion;
     ProgramChecks& m_checks;
+    std::optional<bool> m_hasDeadline; ///< whether runs take the lock over after a time in its value; empty: not tried
     bool m_isRivalOnOtherHost = false; ///< the lab has changed the host name in the latest rival's token
     std::optional<ProgramStep> m_successor; ///< gave a rival the lock, which the delayed write then left alone
 };

@@ -2,6 +2,7 @@
 #include "lab/programs/otherlocks.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace lockscope {
 
@@ -35,6 +36,40 @@ bool isGivenBackAfter(const ProgramTrace& trace, SteadyTime time, const ProgramK
 {
     return std::ranges::any_of(
         trace.steps, [&](const ProgramStep& later) { return later.sentAt() > time && givesKeyBack(later, key); });
+}
+
+std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
+{
+    QSet<ProgramKey> incremented;
+    for (const ProgramStep& step : trace.steps) {
+        for (const auto& command : step.commands) {
+            const QByteArray& name = command->words.constFirst();
+            ProgramKey key { step.database, command->words.value(1) };
+            const bool undoes = name.startsWith("DECR") || name == "DEL" || name == "UNLINK";
+            if (undoes && incremented.contains(key))
+                return key;
+            if (name.startsWith("INCR"))
+                incremented.insert(key);
+        }
+    }
+    return std::nullopt;
+}
+
+/// Whether the run deletes the key after `write`, or prints its work while the key has a TTL.
+bool isUsedLikeLock(const ProgramTrace& trace, const ProgramStep& write, const ProgramKey& key)
+{
+    const auto deletes = [&](const ProgramStep& step) {
+        return step.sentAt() > write.sentAt() && step.names(key) && step.mayDelete.contains(key.name);
+    };
+    const auto isLaterWork = [&write](const ProgramLine& line) { return line.matchesWork && line.at > write.sentAt(); };
+    const auto setsTtl = [](const QByteArray& word) {
+        const QByteArray option = word.toUpper();
+        return option == "EX" || option == "PX" || option.endsWith("SETEX");
+    };
+
+    const bool coversWork
+        = std::ranges::any_of(write.words(), setsTtl) && std::ranges::any_of(trace.lines, isLaterWork);
+    return coversWork || std::ranges::any_of(trace.steps, deletes);
 }
 
 } // namespace
@@ -79,21 +114,37 @@ bool acquiresNewLock(const ProgramTrace& trace, const QList<ProgramKey>& usual)
     });
 }
 
-std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace)
+std::optional<UnseenLock> findUnseenLock(const ProgramTrace& trace)
 {
-    QSet<ProgramKey> incremented;
+    if (const std::optional<ProgramKey> counter = findCountingLock(trace))
+        return UnseenLock { UnseenLock::Kind::Counter, *counter };
+
+    const QList<ProgramKey> visible = trace.createdKeys() + trace.readThenSetKeys();
+    QSet<ProgramKey> known(visible.begin(), visible.end());
+    QSet<ProgramKey> read;
+    QList<UnseenLock> found;
     for (const ProgramStep& step : trace.steps) {
         for (const auto& command : step.commands) {
             const QByteArray& name = command->words.constFirst();
-            ProgramKey key { step.database, command->words.value(1) };
-            const bool undoes = name.startsWith("DECR") || name == "DEL" || name == "UNLINK";
-            if (undoes && incremented.contains(key))
-                return key;
-            if (name.startsWith("INCR"))
-                incremented.insert(key);
+            const ProgramKey key { step.database, possibleKeys(command->words).value(0) };
+            const bool isHash = (name == "HSET" || name == "HMSET") && read.contains(key);
+            const bool isSet = (name == "SET" || name.endsWith("SETEX")) && !step.isConditional && !step.mayCompare;
+            if (!step.hasWritten())
+                read.insert(key);
+            if ((!isHash && !isSet) || known.contains(key) || found.size() == mostComparedKeys)
+                continue;
+
+            known.insert(key);
+            const bool isLikely = hasLockName(key) || isUsedLikeLock(trace, step, key);
+            if (isLikely || step.sentAt() > trace.triggeredAt)
+                found.append({ isHash ? UnseenLock::Kind::Hash : UnseenLock::Kind::PlainSet, key, isLikely });
         }
     }
-    return std::nullopt;
+
+    // Any program sets keys, so a plain SET says least.
+    const auto rankOf
+        = [](const UnseenLock& lock) { return std::tuple(!lock.isLikely, !hasLockName(lock.key), lock.kind); };
+    return found.isEmpty() ? std::nullopt : std::optional(std::ranges::min(found, {}, rankOf));
 }
 
 } // namespace lockscope

@@ -15,7 +15,19 @@ namespace lockscope {
 [[nodiscard]] bool isAcquiredLikeLock(const ProgramTrace& trace, const ProgramStep& step, const ProgramKey& key);
 /// Whether the run acquired a key like a lock that is none of the `usual` ones.
 [[nodiscard]] bool acquiresNewLock(const ProgramTrace& trace, const QList<ProgramKey>& usual);
-/// The first key that the run incremented and later decremented or deleted, as a lock that is a counter would be.
-[[nodiscard]] std::optional<ProgramKey> findCountingLock(const ProgramTrace& trace);
+
+/// A key that a run may use as its lock, in a way that the lab cannot test. A value.
+struct UnseenLock {
+    enum class Kind : quint8 {
+        Counter, ///< incremented, and later decremented or deleted
+        Hash, ///< read, and then written by a separate command
+        PlainSet, ///< set with neither NX nor a prior read
+    };
+    Kind kind = Kind::Counter;
+    ProgramKey key {};
+    bool isLikely = true; ///< the key is named or released like a lock, or has a TTL during the printed work
+};
+/// The likeliest such key of the run.
+[[nodiscard]] std::optional<UnseenLock> findUnseenLock(const ProgramTrace& trace);
 
 } // namespace lockscope

@@ -4,7 +4,6 @@
 #include "base/text/bytetext.h"
 #include "base/text/programtext.h"
 #include "lab/model/stresstext.h"
-#include "lab/programs/otherlocks.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -62,8 +61,29 @@ QString adapterAdviceText()
         StressText::tr("To test the lock's code by itself, write an adapter."));
 }
 
-} // namespace
+QString sameJobAdviceText()
+{
+    return StressText::tr("The lab cannot test a key that differs in each run, such as one lock for each job or tick. "
+                          "Give every run the same job, for example with a fixed ID in the command or the request.")
+        + u' ' + adapterAdviceText();
+}
 
+/// Null if there is none. A script may only look at a key that a later command writes.
+const ProgramStep* findVainAttempt(const ProgramTrace& trace)
+{
+    QSet<ProgramKey> written;
+    for (const ProgramStep& step : trace.steps) {
+        if (!step.isConditional && step.hasWritten() && !step.mayRenew.isEmpty())
+            written.insert({ step.database, step.mayRenew.first() });
+    }
+
+    const auto attempt = std::ranges::find_if(trace.steps, [&written](const ProgramStep& step) {
+        return isVainAttempt(step) && !written.contains({ step.database, step.keys.first() });
+    });
+    return attempt == trace.steps.end() ? nullptr : &*attempt;
+}
+
+/// The source of a script that the run has loaded, or else `word` itself.
 QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word)
 {
     for (const ProgramStep& step : trace.steps) {
@@ -75,6 +95,8 @@ QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word)
     }
     return word;
 }
+
+} // namespace
 
 QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, const ProgramSecrets& secrets)
 {
@@ -102,15 +124,18 @@ QString stepWithReplyText(const ProgramStep& step, const ProgramTrace& trace, co
     return commands.join(QStringLiteral("; ")) + QStringLiteral(" → ") + secrets.shown(stepReplyText(step));
 }
 
-bool triesLockInVain(const ProgramTrace& trace) { return std::ranges::any_of(trace.steps, isVainAttempt); }
+bool triesLockInVain(const ProgramTrace& trace) { return findVainAttempt(trace) != nullptr; }
 
 QString missingLockText(const ProgramTrace& trace)
 {
-    const auto attempt = std::ranges::find_if(trace.steps, isVainAttempt);
-    if (attempt == trace.steps.end() && hasCrashedBeforeLock(trace))
+    const ProgramStep* const attempt = findVainAttempt(trace);
+    if (!attempt && hasCrashedBeforeLock(trace))
         return StressText::tr("The program failed before it acquired a lock, so it was not run again. Fix the error "
                               "that its last output shows.");
-    if (attempt == trace.steps.end() && trace.triggeredAt && !trace.exitCode)
+    if (const std::optional<UnseenLock> unseen = findUnseenLock(trace); unseen && !attempt)
+        return StressText::tr("The lab saw no lock that it can test, so the program was not run again.") + u' '
+            + unseenLockText(*unseen);
+    if (!attempt && trace.triggeredAt && !trace.exitCode)
         return StressText::tr(
                    "The program acquired no lock after the trigger. Make sure that the trigger fails until the "
                    "service is ready, as curl --fail does, and that its request leads to a lock.")
@@ -123,7 +148,7 @@ QString missingLockText(const ProgramTrace& trace)
                 StressText::tr("It may be using its real server, so it was not run again. Make it read REDIS_URL, or "
                                "REDIS_HOST and REDIS_PORT, put {url} in its arguments, or set “Redis port”."));
 
-    if (attempt != trace.steps.end())
+    if (attempt)
         return StressText::tr(
             "The program never acquires %1, even on an empty server. Check its command and the reply.")
             .arg(displayText(attempt->keys.first(), advisedKeyCharacters));
@@ -131,21 +156,30 @@ QString missingLockText(const ProgramTrace& trace)
         "The private server received commands, but the program acquired no lock there, so it was not run again.");
 }
 
-QString countingLockText(const ProgramTrace& trace)
+QString unseenLockText(const UnseenLock& lock)
 {
-    const std::optional<ProgramKey> counter = findCountingLock(trace);
-    if (!counter)
-        return {};
-    return StressText::tr("The program may use the counter %1 as its lock, and the lab cannot see who holds a counter. "
-                          "Acquire the lock with SET NX and a unique token instead.")
-               .arg(displayText(counter->name, advisedKeyCharacters))
-        + u' ' + adapterAdviceText();
+    const QString key = displayText(lock.key.name, advisedKeyCharacters);
+    if (lock.kind == UnseenLock::Kind::PlainSet)
+        return StressText::tr(
+            "The program writes %1 with a plain SET, which never refuses a second run. If this key is "
+            "the lock, acquire it with SET NX and a unique token, and check the reply.")
+            .arg(key);
+
+    const QString limit = lock.kind == UnseenLock::Kind::Hash
+        ? StressText::tr(
+            "The program reads the hash %1 and then writes it, and the lab cannot test such a lock. If this "
+            "key is the lock, two runs can both find it free, so acquire it in one script or with SET NX.")
+        : StressText::tr("The program may use the counter %1 as its lock, and the lab cannot see who holds a counter. "
+                         "Acquire the lock with SET NX and a unique token instead.");
+    return limit.arg(key) + u' ' + adapterAdviceText();
 }
 
 QString invisibleLockText()
 {
-    return StressText::tr("The program printed its work, but the lab saw no lock. The lab cannot see a lock that is a "
-                          "counter, a plain SET, a field of a shared hash, or a script without declared keys.")
+    return StressText::tr(
+               "The program printed its work, but the lab saw no lock that it can test. The lab cannot see a "
+               "lock that is a counter, a hash that is read and then written, a field of a shared hash, or a "
+               "script without declared keys. If the lock is a plain SET, add NX and check the reply.")
         + u' ' + adapterAdviceText();
 }
 
@@ -154,11 +188,29 @@ QString unsharedKeysText(const ProgramTrace& second)
     QString text = StressText::tr("No two runs acquired the same key, so the runs never compete for a lock.");
     if (second.createdKeys().isEmpty() && second.readThenSetKeys().isEmpty())
         return text;
-    return text + u' '
-        + StressText::tr(
-            "The lab cannot test a key that differs in each run, such as one lock for each job. Give every "
-            "run the same job, for example with a fixed ID in the command or the request.")
-        + u' ' + adapterAdviceText();
+    return text + u' ' + sameJobAdviceText();
+}
+
+QString unsharedKeyText(const ProgramKey& key)
+{
+    return StressText::tr("Only one run acquired %1, so the runs never compete for it.")
+               .arg(displayText(key.name, advisedKeyCharacters))
+        + u' ' + sameJobAdviceText();
+}
+
+QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config)
+{
+    const QString advice = config.trigger.isEmpty()
+        ? StressText::tr(
+            "If the value names the lock's owner, vary it: start the program with a script that gives each "
+            "run its own owner.")
+        : textForProgram(StressText::tr("If the value names the lock's owner, vary it: send a different owner in each "
+                                        "run, for example with $$ in the trigger."),
+            StressText::tr("If the value names the lock's owner, vary it: send a different owner in each run, for "
+                           "example with $$ in “Request”."));
+    return StressText::tr("Every run writes the same value to %1, so a second run may count as the same holder.")
+               .arg(displayText(key.name, advisedKeyCharacters))
+        + u' ' + advice;
 }
 
 QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets)

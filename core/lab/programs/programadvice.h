@@ -1,29 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "lab/programs/programevidence.h"
+#include "lab/programs/otherlocks.h"
 #include "lab/programs/programsecrets.h"
 
 namespace lockscope {
 
 // Why the undisturbed runs of a program allow no verdict, and what to try next. No I/O; texts are translated.
 
-/// The source of a script that the run has loaded, or else `word` itself.
-[[nodiscard]] QByteArray scriptSourceIn(const ProgramTrace& trace, const QByteArray& word);
 /// The commands of a step and its reply. Values are left out.
 [[nodiscard]] QString stepWithReplyText(
     const ProgramStep& step, const ProgramTrace& trace, const ProgramSecrets& secrets);
 
-/// Whether a conditional write of the run left its absent key absent.
+/// Whether a conditional write of the run left a key absent that no other command of the run wrote.
 [[nodiscard]] bool triesLockInVain(const ProgramTrace& trace);
 /// For a run that created no possible lock.
 [[nodiscard]] QString missingLockText(const ProgramTrace& trace);
-/// What the lab cannot see, and what to do instead. Empty unless the run used a counter like a lock.
-[[nodiscard]] QString countingLockText(const ProgramTrace& trace);
-/// The same for a run that printed its work without any possible lock.
+/// What the lab cannot see, and what to do instead.
+[[nodiscard]] QString unseenLockText(const UnseenLock& lock);
+/// The same for a run that printed its work without any possible or likely lock.
 [[nodiscard]] QString invisibleLockText();
 /// For two runs that share no possible lock.
 [[nodiscard]] QString unsharedKeysText(const ProgramTrace& second);
+/// For a possible lock of the first run, in place of which the second run acquired another key.
+[[nodiscard]] QString unsharedKeyText(const ProgramKey& key);
+/// For a key that a second run may take for its own, because all runs write the same value.
+[[nodiscard]] QString sharedOwnerText(const ProgramKey& key, const ProgramConfig& config);
 /// The last distinct commands of a run with their replies, preferring attempts to acquire. Values are left out.
 [[nodiscard]] QStringList lastCommandTexts(const ProgramTrace& trace, const ProgramSecrets& secrets);
 /// Names the crash or the data limit that ended the first hold of `key` early; empty if there was none. Unless

@@ -96,6 +96,16 @@ void ProgramChecks::block(ProgramCheck check, const QString& reason)
         m_obstacle = reason;
 }
 
+bool ProgramChecks::adviseIfUndecided(ProgramCheck check, const QString& advice)
+{
+    const auto found = std::ranges::find(m_results, nameOf(check).toLatin1(), &LockCheck::name);
+    if (found == m_results.end() || found->result == CheckResult::Passed || found->result == CheckResult::Failed)
+        return false;
+
+    found->cause += u' ' + advice;
+    return true;
+}
+
 QString ProgramChecks::keyText() const
 {
     constexpr int keyCharacters = 80;
@@ -107,12 +117,13 @@ QString ProgramChecks::nameOf(ProgramCheck check)
     return QString::fromLatin1(programCheckNames.at(size_t(check)).name);
 }
 
-void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeText& text)
+void ProgramChecks::add(ProgramCheck check, CheckResult result, const MistakeText& text, const QString& finding)
 {
     const ProgramCheckName& known = programCheckNames.at(size_t(check));
     LockCheck added { known.name, StressText::tr(known.title), result, text.cause, text.fix,
         std::exchange(m_steps, {}) };
     added.key = m_key;
+    added.finding = finding;
 
     const auto earlier = std::ranges::find(m_results, added.name, &LockCheck::name);
     if (earlier == m_results.end())

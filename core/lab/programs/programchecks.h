@@ -33,10 +33,13 @@ public:
     void skip(ProgramCheck check, const QString& reason) { add(check, CheckResult::NotTested, { reason, {} }); }
     /// Skips a check that should have run, so that the test must not pass. `reason` names the key.
     void block(ProgramCheck check, const QString& reason);
-    void remark(ProgramCheck check, const QString& cause, const QString& fix)
+    /// `finding` as in LockCheck.
+    void remark(ProgramCheck check, const QString& finding, const QString& cause, const QString& fix)
     {
-        add(check, CheckResult::Remark, { cause, fix });
+        add(check, CheckResult::Remark, { cause, fix }, finding);
     }
+    /// Appends a sentence to the cause, and returns true, if the check has neither passed nor failed.
+    bool adviseIfUndecided(ProgramCheck check, const QString& advice);
     /// The last step shows the mistake. With `needsUniqueToken`, the fix also asks for one.
     void convict(ProgramCheck check, Mistake mistake, bool needsUniqueToken = false);
     /// For a mistake that only programs make.
@@ -60,7 +63,7 @@ public:
     [[nodiscard]] static QString nameOf(ProgramCheck check);
 
 private:
-    void add(ProgramCheck check, CheckResult result, const MistakeText& text);
+    void add(ProgramCheck check, CheckResult result, const MistakeText& text, const QString& finding = {});
     void addFailure(ProgramCheck check, MistakeText text, const QString& exception);
 
     const QByteArray m_key;

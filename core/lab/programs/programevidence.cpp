@@ -62,7 +62,7 @@ bool hasSameArguments(const QByteArrayList& words, const QByteArrayList& first, 
 bool isWriteOfLockHolder(const ProgramStep& step, const ProgramKey& key)
 {
     const bool needsOwnKey = step.words().contains("XX") || step.words().contains("xx");
-    return step.releases(key) || (step.shortens(key) && needsOwnKey)
+    return step.releases(key) || step.releasesInVain(key) || (step.shortens(key) && needsOwnKey)
         || (step.changes(key) && step.mayCompare && step.stateBefore(key)->ttlMs >= 0);
 }
 
@@ -259,11 +259,26 @@ bool followsWorkOfHold(const ProgramTrace& trace, const ProgramHold& hold, const
     return std::ranges::any_of(trace.lines, isResponse) || std::ranges::any_of(hold.steps, isWork);
 }
 
-bool lowersDeadlineInValue(const SnapshotKey& before, const SnapshotKey& after)
+const QRegularExpression& unixTimePattern()
+{
+    static const QRegularExpression time(QStringLiteral(R"((?<![[:alnum:]])[12]\d{9,}(?:\.\d+)?)"));
+    return time;
+}
+
+/// The value as a number. In a key without a TTL, a Unix time may also be part of a token.
+std::optional<double> deadlineInValue(const SnapshotKey& key)
 {
     bool isNumber = false;
-    const double deadline = after.parts.value(0).toDouble(&isNumber);
-    return isNumber && before.type == "string" && mayHoldTime(before) && deadline < before.parts.value(0).toDouble();
+    double deadline = key.parts.value(0).toDouble(&isNumber);
+    if (!isNumber && key.ttlMs < 0)
+        deadline = unixTimePattern().match(lockValueText(key)).captured().toDouble(&isNumber);
+    return isNumber && key.type == "string" ? std::optional(deadline) : std::nullopt;
+}
+
+bool lowersDeadlineInValue(const SnapshotKey& before, const SnapshotKey& after)
+{
+    const std::optional<double> deadline = deadlineInValue(after);
+    return deadline && mayHoldTime(before) && deadline < deadlineInValue(before);
 }
 
 /// Cuts the hold after a write that shortens its lease, unless a later write prolongs the lease again.
@@ -294,6 +309,55 @@ void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
     }
 }
 
+/// Whether a step that has had no visible effect is spelled like a renewal.
+bool isSpelledAsRenewal(const ProgramStep& step, const ProgramHold& hold)
+{
+    const QByteArray& name = hold.key.name;
+    return step.names(hold.key) && step.mayRenew.contains(name) && !step.mayDelete.contains(name)
+        && step.shape != hold.acquisition.shape;
+}
+
+/// Extends a hold whose key has expired to its last release or renewal among the `later` steps. A run that has not
+/// released the lock may acquire it again on the way.
+void appendLateWrites(ProgramHold& hold, const ProgramTrace& trace, const ProgramSteps& later)
+{
+    ProgramHold shortened = hold;
+    findShorteningRelease(shortened, trace);
+
+    bool isReleased = shortened.isReleased();
+    qsizetype length = hold.steps.size();
+    for (const ProgramStep& step : later) {
+        if (isReleased && step.acquires(hold.key))
+            break;
+        hold.steps.append(step);
+        if (step.releases(hold.key))
+            return;
+
+        const bool isRelease = step.releasesInVain(hold.key);
+        const bool isLate = step.misses(hold.key);
+        const bool hasTtl = step.changes(hold.key) && step.stateBefore(hold.key)->ttlMs >= 0;
+        const bool isRenewal = !isReleased && (hasTtl || (isLate && isSpelledAsRenewal(step, hold)));
+        if (isRelease || isRenewal) {
+            length = hold.steps.size();
+            hold.hasOutlivedTtl = hold.hasOutlivedTtl || isLate;
+        }
+        isReleased = isReleased || isRelease;
+    }
+    hold.steps.resize(length);
+}
+
+/// Whether the step writes a value that no longer names the holder, such as the result of the work.
+bool replacesToken(const ProgramStep& step, const ProgramHold& hold)
+{
+    const SnapshotKey* const written = step.stateAfter(hold.key);
+    if (!written)
+        return step.name() == "SET" && !step.words().contains(hold.token().parts.value(0));
+
+    // Without a TTL, only a new deadline can renew the lock.
+    const bool hasNoTtl = written->ttlMs < 0 && hold.token().ttlMs < 0;
+    return hasNoTtl ? !hasSameOwnerName(*written, hold.token()) : written->parts != hold.token().parts;
+}
+
 } // namespace
 
 QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
@@ -310,10 +374,14 @@ QHash<ProgramKey, SteadyTime> ProgramTrace::firstReleases() const
 {
     QHash<ProgramKey, SteadyTime> deletions;
     QHash<ProgramKey, SteadyTime> releases;
+    QSet<ProgramKey> acquired;
     for (const ProgramStep& step : steps) {
         for (const QByteArray& name : step.keys) {
             const ProgramKey key { step.database, name };
-            if (step.releases(key) && !deletions.contains(key))
+            const bool deletes = step.releases(key) || (acquired.contains(key) && step.releasesInVain(key));
+            if (step.acquires(key))
+                acquired.insert(key);
+            else if (deletes && !deletions.contains(key))
                 deletions.insert(key, step.sentAt());
             else if (step.shortens(key) && !releases.contains(key))
                 releases.insert(key, step.sentAt());
@@ -336,30 +404,43 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
         hold.shapesOfRun.insert(step.shape);
 
     for (auto step = first + 1; step != trace.steps.end(); ++step) {
-        const bool hasExpired = step->names(key) && !step->isBlocking() && !step->stateBefore(key);
-        if (hasExpired) {
+        if (step->misses(key)) {
             hold.hasOutlivedTtl = step->shape != first->shape && (step->hasWriteCommand || step->mayCompare);
+            appendLateWrites(hold, trace, ProgramSteps(step, trace.steps.end()));
             break;
         }
         hold.steps.append(*step);
         if (step->releases(key))
-            return hold;
+            break;
     }
 
-    findShorteningRelease(hold, trace);
+    const bool isDeleted
+        = !hold.steps.isEmpty() && (hold.steps.constLast().releases(key) || hold.steps.constLast().releasesInVain(key));
+    if (!isDeleted)
+        findShorteningRelease(hold, trace);
     return hold;
 }
 
 bool ProgramHold::isReleased() const
 {
-    return !steps.isEmpty() && (isReleasedByNewExpiry || steps.last().releases(key) || steps.last().shortens(key));
+    if (steps.isEmpty())
+        return false;
+
+    const ProgramStep& last = steps.last();
+    return isReleasedByNewExpiry || last.releases(key) || last.releasesInVain(key) || last.shortens(key);
 }
 
 bool ProgramHold::isRelease(qsizetype step) const
 {
-    const SnapshotKey* const state = steps[step].stateAfter(key);
-    const bool removesTtl = state && state->ttlMs < 0 && steps[step].changes(key);
-    return (isReleased() && step + 1 == steps.size()) || (isReleasedByNewExpiry && removesTtl);
+    const ProgramStep& write = steps[step];
+    if ((isReleased() && step + 1 == steps.size()) || write.releasesInVain(key))
+        return true;
+    if (!isReleasedByNewExpiry || !write.changes(key))
+        return false;
+
+    const SnapshotKey& written = *write.stateAfter(key);
+    const bool raisesDeadline = lowersDeadlineInValue(written, *write.stateBefore(key));
+    return written.ttlMs < 0 && (token().ttlMs >= 0 || !raisesDeadline);
 }
 
 bool ProgramHold::mayBeLock() const
@@ -449,14 +530,29 @@ std::optional<Milliseconds> ProgramHold::ttl() const
     return left;
 }
 
+bool ProgramHold::isOwnWrite(const ProgramStep& step) const
+{
+    if (step.misses(key))
+        return step.releasesInVain(key) || isSpelledAsRenewal(step, *this);
+
+    const SnapshotKey* const held = step.stateBefore(key);
+    if (!held || held->ttlMs >= 0)
+        return step.changes(key);
+
+    // A renewal may write the deadline that the key already has, if that is in whole seconds. The first TTL of a key
+    // completes its acquisition.
+    const bool writes = step.changes(key) || isSpelledAsRenewal(step, *this);
+    return writes && mayHoldTime(*held) && !ttl();
+}
+
 QList<qsizetype> ProgramHold::ownWrites() const
 {
     QList<qsizetype> found;
     QSet<QByteArray> shapes;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const ProgramStep& step = steps[i];
-        const bool isNew = isRelease(i) || !shapes.contains(step.shape);
-        if (isNew && step.changes(key) && step.stateBefore(key)->ttlMs >= 0) {
+        const bool isNew = !shapes.contains(step.shape) || (isRelease(i) && !step.misses(key));
+        if (isNew && isOwnWrite(step)) {
             shapes.insert(step.shape);
             found.append(i);
         }
@@ -546,22 +642,29 @@ bool mayHoldTime(const SnapshotKey& key)
     });
 }
 
-QByteArray withPastTimes(const QByteArray& value)
+QByteArray withMovedTimes(const QByteArray& value, TimeShift shift)
 {
     constexpr qint64 yearSeconds = qint64(366) * 24 * 3600;
     static const QRegularExpression time(QStringLiteral(R"((?<!\d)(?:(20\d\d)[-/]?[01]\d[-/]?[0-3]\d|(\d{10})))"));
+
+    const int years = shift == TimeShift::Past ? -4 : 4; // keeps leap days
+    const qint64 offset = shift == TimeShift::Past ? -2 * yearSeconds : lastingLease.count();
 
     QByteArray moved = value;
     for (auto found = time.globalMatch(QString::fromLatin1(value)); found.hasNext();) {
         const QRegularExpressionMatch match = found.next();
         const qint64 seconds = match.captured(2).toLongLong();
         if (match.hasCaptured(1))
-            moved.replace(
-                match.capturedStart(), 4, QByteArray::number(match.captured(1).toInt() - 4)); // keeps leap days
+            moved.replace(match.capturedStart(), 4, QByteArray::number(match.captured(1).toInt() + years));
         else if (qAbs(seconds - QDateTime::currentSecsSinceEpoch()) < yearSeconds)
-            moved.replace(match.capturedStart(), match.capturedLength(), QByteArray::number(seconds - 2 * yearSeconds));
+            moved.replace(match.capturedStart(), match.capturedLength(), QByteArray::number(seconds + offset));
     }
     return moved;
+}
+
+bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other)
+{
+    return lockValueText(one).remove(unixTimePattern()) == lockValueText(other).remove(unixTimePattern());
 }
 
 bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now)
@@ -588,13 +691,20 @@ bool hasOwner(const ProgramHold& hold, const ProgramHold& twin)
 
     int renewals = 0;
     for (const ProgramStep& step : hold.steps) {
-        if (step.changes(hold.key) && step.stateAfter(hold.key)->parts != hold.token().parts)
+        const SnapshotKey* const held = step.stateBefore(hold.key);
+        const bool hasOnlyDeadline = held && held->ttlMs < 0 && mayHoldTime(*held);
+        const bool isUnseen = (step.misses(hold.key) || hasOnlyDeadline) && isSpelledAsRenewal(step, hold);
+        if (!step.changes(hold.key) && !isUnseen)
+            continue;
+        if (replacesToken(step, hold))
             return false;
-        renewals += step.changes(hold.key) ? 1 : 0;
+        ++renewals;
     }
 
     // A timestamp differs between runs too, but it may only say when a cooldown began.
-    return hold.token().dump != twin.token().dump && (renewals > 1 || !mayHoldTime(hold.token()));
+    const bool renewsNamedDeadline = renewals > 0 && !hold.ttl() && !hasSameOwnerName(hold.token(), twin.token());
+    return hold.token().dump != twin.token().dump
+        && (renewals > 1 || renewsNamedDeadline || !mayHoldTime(hold.token()));
 }
 
 std::optional<ProgramRefusal> ProgramRefusal::of(

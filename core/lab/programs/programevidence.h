@@ -14,6 +14,9 @@ namespace lockscope {
 
 using ProgramSteps = QList<ProgramStep>;
 
+/// A lease that outlasts every run that waits for it.
+inline constexpr std::chrono::seconds lastingLease = std::chrono::minutes(10);
+
 /// One run of a program.
 struct ProgramTrace {
     ProgramSteps steps {}; ///< those that reached the server
@@ -35,7 +38,7 @@ struct ProgramTrace {
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
     /// The other keys that were read, and then created by a plain SET, in order.
     [[nodiscard]] QList<ProgramKey> readThenSetKeys() const;
-    /// When each key was first deleted, or had its TTL shortened.
+    /// When each key was first deleted, or had its TTL shortened. A deletion after the expiry counts too.
     [[nodiscard]] QHash<ProgramKey, SteadyTime> firstReleases() const;
     [[nodiscard]] bool hasFinished() const { return exitCode || isAnswered; }
 };
@@ -45,7 +48,9 @@ struct ProgramHold {
     ProgramKey key {};
     ProgramSteps earlier {}; ///< before the acquisition
     ProgramStep acquisition {};
-    ProgramSteps steps {}; ///< after the acquisition, up to the release, the expiry or the end of the run
+    /// After the acquisition, up to the release or the end of the run. An expiry ends the hold only if the run sends no
+    /// further release or renewal.
+    ProgramSteps steps {};
     bool hasExited = false; ///< the run ended by itself
     bool hasOutlivedTtl = false; ///< the run tried to release or renew the key after it had expired
     QSet<QByteArray> shapesOfRun {};
@@ -82,7 +87,10 @@ struct ProgramHold {
     [[nodiscard]] SteadyTime::duration activeTime(const ProgramHold& twin) const;
     /// The TTL that was last set, rounded; empty if there was none.
     [[nodiscard]] std::optional<Milliseconds> ttl() const;
-    /// The steps that changed the key while it had a TTL: the first renewal of each shape, and the release.
+    /// Whether the step is a release or a renewal that may reach the next holder: the key had a TTL, had expired, or
+    /// had only a time in its value. In the last case, a next holder exists only if runs take the lock over.
+    [[nodiscard]] bool isOwnWrite(const ProgramStep& step) const;
+    /// The indexes of those steps: the first renewal of each shape, and the release.
     [[nodiscard]] QList<qsizetype> ownWrites() const;
     /// Whether the token may contain a time or a counter, so that it can repeat in the lab but not in real use.
     [[nodiscard]] bool hasDerivedToken() const;
@@ -101,8 +109,14 @@ struct ProgramHold {
 [[nodiscard]] bool hasLockName(const ProgramKey& key);
 /// Whether a value may contain a time, which would differ if the skipped time had really passed.
 [[nodiscard]] bool mayHoldTime(const SnapshotKey& key);
-/// The value with each Unix time and date in it moved at least a year into the past, in the same number of digits.
-[[nodiscard]] QByteArray withPastTimes(const QByteArray& value);
+enum class TimeShift : quint8 {
+    Past, ///< by more than a year
+    Future, ///< by as much as a run may wait; a date moves by years
+};
+/// The value with each Unix time and date in it moved, in the same number of digits.
+[[nodiscard]] QByteArray withMovedTimes(const QByteArray& value, TimeShift shift);
+/// Whether two holders wrote the same value, apart from its Unix times.
+[[nodiscard]] bool hasSameOwnerName(const SnapshotKey& one, const SnapshotKey& other);
 /// Whether a key is named after the current minute, hour or day, so that nobody uses it once `ttl` has elapsed.
 [[nodiscard]] bool isNamedAfterPeriod(const QByteArray& name, Milliseconds ttl, const QDateTime& now);
 /// Whether the key belongs to one holder. A cooldown or an idempotency key does not, so anybody may change it.

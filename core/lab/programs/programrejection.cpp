@@ -38,20 +38,13 @@ bool isRejectedStep(const ProgramStep& step)
 }
 
 /// The command has had no effect, so only its spelling is left.
-RejectedPurpose purposeOfRejected(const ProgramStep& step, const ProgramKey& key, const ProgramTrace& trace)
+RejectedPurpose purposeOfRejected(const ProgramStep& step, const ProgramKey& key)
 {
     if (!step.stateBefore(key))
         return RejectedPurpose::Acquisition;
 
-    QByteArray spelling;
-    for (const auto& command : step.commands) {
-        const QByteArrayList& words = command->words;
-        if (words.contains(key.name))
-            spelling += (isScriptCall(words.first()) ? scriptSourceIn(trace, words.value(1)) : words.first()).toUpper();
-    }
-
-    const bool deletes = spelling.contains("DEL") || spelling.contains("UNLINK");
-    const bool renews = spelling.contains("EXPIRE") || spelling.contains("SET");
+    const bool deletes = step.mayDelete.contains(key.name);
+    const bool renews = step.mayRenew.contains(key.name);
     if (deletes == renews)
         return RejectedPurpose::Unknown;
     return deletes ? RejectedPurpose::Release : RejectedPurpose::Renewal;
@@ -114,7 +107,7 @@ QList<ProgramRejection> ProgramRejection::allOf(const ProgramTrace& trace)
                 continue;
 
             shapes.insert(step.shape);
-            const ProgramRejection rejection { key, step, purposeOfRejected(step, key, trace) };
+            const ProgramRejection rejection { key, step, purposeOfRejected(step, key) };
             if (!hasFallback(rejection, trace.steps, i))
                 found.append(rejection);
         }

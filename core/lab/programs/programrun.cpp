@@ -68,7 +68,7 @@ Task<> resetProgramServer(ProgramContext& context)
 ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     : m_context(context)
     , m_proxy(context.sandbox.specs(), [&trial = context.trial] { trial.wake(); })
-    , m_reader(context.sandbox.writeCommands())
+    , m_reader(context.sandbox.writeCommands(), context.scripts)
     , m_workPattern(context.config.work)
     , m_pace(withTriggerDelay(std::move(plan), context.plan.triggerDelay), steadyNow())
     , m_watched(context.createdKeys.cbegin(), context.createdKeys.cend())
@@ -332,7 +332,7 @@ void ProgramRun::record()
                 m_pace.noteAcquisition(key, m_step.sentAt());
         } else if (m_step.shortens(key)) {
             m_pace.noteShortenedTtl(key, m_step.sentAt());
-        } else if (m_step.releases(key)) {
+        } else if (m_step.releases(key) || m_step.releasesInVain(key)) {
             m_pace.noteRelease(key, m_step.sentAt());
         }
     }

@@ -42,6 +42,7 @@ struct ProgramContext {
     bool startsEmpty = false; ///< the program takes its locks only on an empty server
     bool hasEarlyQuorum = false; ///< other servers let the work start before the private server has replied
     QHash<ProgramKey, ProgramTrace> daemonRuns {}; ///< see KeyDaemonRun
+    std::shared_ptr<ProgramScripts> scripts = std::make_shared<ProgramScripts>();
     int runs = 0;
 };
 

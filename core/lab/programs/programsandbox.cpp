@@ -59,10 +59,11 @@ Task<QByteArrayList> ProgramSandbox::ask(QByteArrayList words)
     co_return *result;
 }
 
-Task<> ProgramSandbox::askIn(int database, QByteArrayList words)
+Task<QByteArrayList> ProgramSandbox::askIn(int database, QByteArrayList words)
 {
     const QByteArrayList call = sandboxWords("EVAL", inDatabaseScript, "0", QByteArray::number(database)) + words;
-    co_await ask(call);
+    const QByteArrayList reply = co_await ask(call);
+    co_return reply;
 }
 
 Task<> ProgramSandbox::prepare(int memoryMiB)
@@ -120,6 +121,33 @@ Task<> ProgramSandbox::overwrite(ProgramKey key, QByteArray value)
     co_await askIn(key.database, words);
 }
 
+Task<bool> ProgramSandbox::moveTimes(ProgramKey key, TimeShift shift)
+{
+    const QByteArrayList names(1, key.name);
+    const KeySnapshot snapshot = co_await read(key.database, names);
+    const SnapshotKey held = snapshot.keys.value(0);
+
+    QByteArrayList write;
+    if (held.type == "string") {
+        const QByteArray moved = withMovedTimes(held.parts.value(0), shift);
+        if (moved != held.parts.value(0))
+            write = sandboxWords("SET", key.name, moved, "KEEPTTL");
+    } else if (held.type == "hash") {
+        const QByteArrayList question = sandboxWords("HGETALL", key.name);
+        const QByteArrayList fields = co_await askIn(key.database, question);
+        QByteArrayList moved = fields;
+        for (qsizetype value = 1; value < moved.size(); value += 2)
+            moved[value] = withMovedTimes(fields[value], shift);
+        if (moved != fields)
+            write = sandboxWords("HSET", key.name) + moved;
+    }
+
+    if (write.isEmpty())
+        co_return false;
+    co_await askIn(key.database, write);
+    co_return true;
+}
+
 Task<> ProgramSandbox::remove(QList<ProgramKey> keys)
 {
     for (const ProgramKey& key : std::as_const(keys)) {
@@ -128,7 +156,11 @@ Task<> ProgramSandbox::remove(QList<ProgramKey> keys)
     }
 }
 
-Task<> ProgramSandbox::removeAll() { return askIn(0, { "FLUSHALL" }); }
+Task<> ProgramSandbox::removeAll()
+{
+    const QByteArrayList words = sandboxWords("FLUSHALL");
+    co_await askIn(0, words);
+}
 
 Task<> ProgramSandbox::skipTime()
 {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "lab/checks/trial.h"
-#include "lab/programs/programstep.h"
+#include "lab/programs/programevidence.h"
 
 namespace lockscope {
 
@@ -28,6 +28,8 @@ public:
     Task<> restore(SnapshotKey key);
     /// Replaces the value of an existing string key, and removes its TTL.
     Task<> overwrite(ProgramKey key, QByteArray value);
+    /// Moves the times in the value of a string or a hash, and keeps its TTL. Returns whether it has found any.
+    Task<bool> moveTimes(ProgramKey key, TimeShift shift);
     Task<> remove(QList<ProgramKey> keys);
     Task<> removeAll();
     /// Removes every key that has a TTL, as if all TTLs had elapsed.
@@ -38,7 +40,7 @@ public:
 private:
     /// The text of the reply, or of its elements.
     Task<QByteArrayList> ask(QByteArrayList words);
-    Task<> askIn(int database, QByteArrayList words);
+    Task<QByteArrayList> askIn(int database, QByteArrayList words);
     Trial::End abandon(const Error& error);
 
     Trial& m_trial;

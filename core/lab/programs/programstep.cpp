@@ -2,6 +2,7 @@
 #include "lab/programs/programstep.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -52,6 +53,24 @@ QByteArrayList keysOfStep(const QByteArrayList& words)
     return namesOnlyKeys ? words.mid(1) : possibleKeys(words);
 }
 
+SpelledWrites writesOfScript(const QByteArray& source)
+{
+    static const QRegularExpression deletion(
+        QStringLiteral(R"(['"](?:(?:h|get)?del|delex|unlink|[sz]rem)['"])"), QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression renewal(
+        QStringLiteral(R"(['"]\w*(?:expire|expireat|set|setex)['"])"), QRegularExpression::CaseInsensitiveOption);
+
+    const QString text = QString::fromLatin1(source);
+    return { text.contains(deletion), text.contains(renewal) };
+}
+
+SpelledWrites writesOfCommand(const QByteArray& name)
+{
+    const bool deletes = name.contains("DEL") || name == "UNLINK" || name == "SREM" || name == "ZREM";
+    const bool renews = name.contains("EXPIRE") || name.contains("SET") || name == "GETEX" || name == "PERSIST";
+    return { deletes, renews };
+}
+
 const SnapshotKey* stateInSnapshot(const KeySnapshot& snapshot, const ProgramKey& key)
 {
     const auto found = std::ranges::find(snapshot.keys, key.name, &SnapshotKey::name);
@@ -77,6 +96,8 @@ void addToTransaction(ProgramStep& transaction, const ProgramStep& part)
     transaction.commands.push_back(part.commands.back());
     transaction.shape += part.shape;
     transaction.keys += part.keys;
+    transaction.mayDelete += part.mayDelete;
+    transaction.mayRenew += part.mayRenew;
     transaction.isConditional = transaction.isConditional || part.isConditional || transaction.isSwap;
     transaction.followsRead = transaction.followsRead || part.followsRead;
     transaction.mayCompare = transaction.mayCompare || part.mayCompare;
@@ -153,6 +174,18 @@ bool ProgramStep::changes(const ProgramKey& key) const
     return !later || earlier->dump != later->dump || earlier->expiresAtMs != later->expiresAtMs;
 }
 
+bool ProgramStep::misses(const ProgramKey& key) const
+{
+    if (!names(key) || isBlocking())
+        return false;
+    return !stateBefore(key) || (!stateAfter(key) && harmTo(key) == LockHarm::Unknown);
+}
+
+bool ProgramStep::releasesInVain(const ProgramKey& key) const
+{
+    return mayDelete.contains(key.name) && misses(key) && !stateAfter(key);
+}
+
 LockHarm ProgramStep::harmTo(const ProgramKey& key) const
 {
     const SnapshotKey* const held = stateBefore(key);
@@ -190,11 +223,28 @@ ProgramStep ProgramStepReader::describe(int database, const QByteArrayList& word
     step.shape
         = QByteArray::number(database) + ' ' + action + (step.isConditional ? '?' : ' ') + step.keys.value(0) + '\n';
 
+    // The source of a function is not known, so the function may do either.
+    const SpelledWrites writes = isScript ? m_scripts->value(action, { true, true }) : writesOfCommand(name);
+    if (writes.deletes)
+        step.mayDelete = step.keys;
+    if (writes.renews && !needsAbsence)
+        step.mayRenew = step.keys;
+
     QByteArrayList kept;
     for (const QByteArray& word : words)
         kept.append(word.size() > longestStepWord ? stepWordDigest(word) : word);
     step.commands.push_back(std::make_shared<ProxiedCommand>(ProxiedCommand { kept, steadyNow(), {} }));
     return step;
+}
+
+void ProgramStepReader::learnScript(const QByteArrayList& words)
+{
+    const bool isLoad = words.value(0) == "SCRIPT" && words.value(1).toUpper() == "LOAD";
+    if (!isLoad && words.value(0) != "EVAL")
+        return;
+
+    const QByteArray source = words.value(isLoad ? 2 : 1);
+    m_scripts->insert(stepWordDigest(source), writesOfScript(source));
 }
 
 void ProgramStepReader::followReads(ProgramStep& step)
@@ -216,6 +266,7 @@ ProgramStep ProgramStepReader::read(int connection, const QByteArrayList& words)
     const QByteArray name = words.value(0);
     if (const int selected = words.value(1).toInt(); name == "SELECT" && selected >= 0 && selected < sandboxDatabases)
         state.database = selected;
+    learnScript(words);
     ProgramStep step = describe(state.database, words.isEmpty() ? QByteArrayList { name } : words);
     followReads(step);
 

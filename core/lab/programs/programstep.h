@@ -7,6 +7,7 @@
 #include <QHash>
 #include <QSet>
 
+#include <memory>
 #include <vector>
 
 namespace lockscope {
@@ -29,6 +30,9 @@ struct ProgramStep {
     int database = 0;
     QByteArrayList keys {};
     QByteArrayList blindlyWritten {}; ///< those of `keys` that the step writes whatever their values are
+    // What the step would do to those of `keys` that exist, going by its commands or by the source of its script.
+    QByteArrayList mayDelete {};
+    QByteArrayList mayRenew {};
     bool isQueued = false; ///< part of a transaction, which becomes one step at its EXEC
     bool isConditional = false; ///< it can create a key only if that is absent
     bool isSwap = false; ///< it reads and overwrites a key atomically, which also counts as conditional
@@ -63,16 +67,30 @@ struct ProgramStep {
     [[nodiscard]] bool shortens(const ProgramKey& key) const;
     /// Whether the step changed the value or the TTL of the existing key, or deleted it. An expiry does not count.
     [[nodiscard]] bool changes(const ProgramKey& key) const;
+    /// Whether the step names a key that was absent, or that expired meanwhile, so that its effect cannot be seen.
+    [[nodiscard]] bool misses(const ProgramKey& key) const;
+    /// Whether the step would have deleted the key, had the key still existed.
+    [[nodiscard]] bool releasesInVain(const ProgramKey& key) const;
     /// Unknown if the key was absent, or may have expired.
     [[nodiscard]] LockHarm harmTo(const ProgramKey& key) const;
 };
 
+/// The kinds of write that a command or a script contains. A value.
+struct SpelledWrites {
+    bool deletes = false;
+    bool renews = false;
+};
+/// By the SHA-1 of each script, in lower case. A run may call a script that only an earlier run has loaded.
+using ProgramScripts = QHash<QByteArray, SpelledWrites>;
+
 /// Turns commands into steps, and follows the database and the transaction of each connection.
 class ProgramStepReader {
 public:
-    /// `writeCommands`: their names in upper case.
-    explicit ProgramStepReader(QSet<QByteArray> writeCommands)
+    /// `writeCommands`: their names in upper case. The readers of one server share `scripts`, in one thread.
+    explicit ProgramStepReader(
+        QSet<QByteArray> writeCommands, std::shared_ptr<ProgramScripts> scripts = std::make_shared<ProgramScripts>())
         : m_writeCommands(std::move(writeCommands))
+        , m_scripts(std::move(scripts))
     {
     }
 
@@ -87,9 +105,11 @@ private:
     };
 
     [[nodiscard]] ProgramStep describe(int database, const QByteArrayList& words) const;
+    void learnScript(const QByteArrayList& words);
     void followReads(ProgramStep& step);
 
     const QSet<QByteArray> m_writeCommands;
+    const std::shared_ptr<ProgramScripts> m_scripts;
     QHash<int, ConnectionState> m_connections;
     QSet<ProgramKey> m_readKeys;
     qsizetype m_setsAfterRead = 0;

@@ -135,11 +135,18 @@ void ProgramTester::finish(const QString& obstacle)
     const bool hasWithdrawn = m_otherServers.withdrawVerdicts(m_report);
     noteUntestedGroups();
 
+    if (const std::optional<ProgramKey> key = unsharedLock(); key && hasOwnLock()) {
+        ProgramChecks unshared(key->name, std::nullopt);
+        unshared.skip(ProgramCheck::Exclusion, unsharedKeyText(*key));
+        m_report.checks += unshared.results();
+    }
+
     // A program that never reached the private server has no quorum to speak of, only a wrong address.
     const bool mayHaveQuorum = !m_possibleLocks.isEmpty() && (hasWithdrawn || m_report.locks.isEmpty());
     QStringList causes { mayHaveQuorum ? m_otherServers.obstacle() : QString(), obstacleOfRejections(), obstacle,
-        m_blockedChecks.value(0), obstacleOfBroker(),
-        m_report.locks.isEmpty() ? countingLockText(m_first) : QString() };
+        m_blockedChecks.value(0), obstacleOfBroker() };
+    if (m_report.locks.isEmpty() || !obstacleOfBroker().isEmpty())
+        causes += obstaclesWithoutLock();
     causes.removeAll(QString());
     causes.removeDuplicates();
     m_report.obstacle = causes.join(u' ');
@@ -260,18 +267,24 @@ QString ProgramTester::explainMissingLock()
     const QList<ProgramKey> keys = m_first.readThenSetKeys();
     const auto flag = std::ranges::find_if(keys, [this](const ProgramKey& key) { return mayBeFlag(key); });
     if (flag == keys.end()) {
-        // Neither a trigger nor another key would help a program that has already done its work under such a lock.
-        if (QString counter = countingLockText(m_first); !counter.isEmpty() && !triesLockInVain(m_first))
-            return counter;
-        const auto precedesWork
-            = [this](const ProgramKey& key) { return ProgramWork(m_first, m_first, key).isKnown(); };
         const bool hasWorked
             = !m_first.steps.isEmpty() && std::ranges::any_of(m_first.lines, &ProgramLine::matchesWork);
+        const std::optional<UnseenLock> unseen = findUnseenLock(m_first);
+        const bool hasCounter = unseen && unseen->kind == UnseenLock::Kind::Counter && !triesLockInVain(m_first);
+
+        // A trigger would not help a program that has already done its work, or has used its lock.
+        if (!hasWorked && !hasCounter)
+            adviseTrigger(m_report, m_config, m_first);
+
+        // A hash may be the lock even if a script has left some other key absent.
+        if (unseen && unseen->isLikely && (unseen->kind == UnseenLock::Kind::Hash || !triesLockInVain(m_first)))
+            return unseenLockText(*unseen);
+
+        const auto precedesWork
+            = [this](const ProgramKey& key) { return ProgramWork(m_first, m_first, key).isKnown(); };
         if (hasWorked && !triesLockInVain(m_first) && std::ranges::none_of(keys.mid(0, mostComparedKeys), precedesWork))
             return invisibleLockText();
 
-        if (!hasWorked)
-            adviseTrigger(m_report, m_config, m_first);
         if (keys.isEmpty())
             return missingLockText(m_first);
         return missingLockText(m_first) + u' '
@@ -374,6 +387,32 @@ QString ProgramTester::obstacleOfBroker() const
         StressText::tr("Only %1 was tested, which belongs to the queue library. Make sure that a job takes the "
                        "program's own lock, or enter this key in “Match”."))
         .arg(testedKeyText(passed));
+}
+
+QStringList ProgramTester::obstaclesWithoutLock() const
+{
+    QStringList texts { m_ownerAdvice };
+    if (const std::optional<ProgramKey> key = unsharedLock())
+        texts += unsharedKeyText(*key);
+    if (const std::optional<UnseenLock> unseen = findUnseenLock(m_first); unseen && unseen->isLikely)
+        texts += unseenLockText(*unseen);
+    return texts;
+}
+
+std::optional<ProgramKey> ProgramTester::unsharedLock() const
+{
+    const QList<ProgramKey> shared = sharedKeys();
+    if (shared.isEmpty())
+        return std::nullopt;
+
+    const QList<ProgramKey> missed = missedKeys();
+    const QList<ProgramKey> keys = selectedKeys().mid(0, mostComparedKeys);
+    const auto found = std::ranges::find_if(keys, [&](const ProgramKey& key) {
+        const bool isReplaced = !shared.contains(key) && !missed.contains(key);
+        return isReplaced && isProgramsOwnKey(m_config, key)
+            && m_report.untestedGroups.contains(groupPatternOf(key.name));
+    });
+    return found == keys.end() ? std::nullopt : std::optional(*found);
 }
 
 // A key that is released, named or created like a lock may be one, even if the lab could not judge it.
@@ -515,6 +554,7 @@ Task<QList<LockCheck>> ProgramTester::confirm(
                                               "Make sure that every run has the same work to do.")
                                    .arg(QString::fromLatin1(check.name), testedKeyText(check.key));
         check.result = CheckResult::Remark;
+        check.finding = StressText::tr("The check %1 failed only once").arg(QString::fromLatin1(check.name));
         check.cause = StressText::tr("This happened in only one of three attempts: %1").arg(check.cause);
     }
     co_return checks;
@@ -550,6 +590,8 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     }
     if (examination.isData())
         m_dataKeys.insert(key);
+    if (m_ownerAdvice.isEmpty())
+        m_ownerAdvice = examination.ownerAdvice();
     if (examination.needsWork())
         m_keysNeedingWork.insert(key);
 

@@ -53,6 +53,10 @@ private:
     [[nodiscard]] QString obstacleOfHolds(const QList<ProgramKey>& keys) const;
     [[nodiscard]] QString obstacleOfRejections() const;
     [[nodiscard]] QString obstacleOfBroker() const;
+    /// The ways on for a test in which none of the program's own keys has proved to be a lock.
+    [[nodiscard]] QStringList obstaclesWithoutLock() const;
+    /// A possible lock whose name differs in each run, although the runs share other keys.
+    [[nodiscard]] std::optional<ProgramKey> unsharedLock() const;
 
     // These return why the test cannot continue, if so, and add the details and the advice to the report.
     [[nodiscard]] QString explainFirstRun();
@@ -73,6 +77,7 @@ private:
     OtherServers m_otherServers { m_config };
     QString m_serverVersion;
     QStringList m_blockedChecks; ///< why checks that should have run did not
+    QString m_ownerAdvice; ///< of the first key that has any
     const ProgramRun* m_runningFirst = nullptr; ///< owned by the trial
     QList<ProgramKey> m_possibleLocks;
     QList<ProgramKey> m_locks;

@@ -7,6 +7,7 @@
 #include "support/testsupport.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTcpServer>
 
 using namespace lockscope;
@@ -20,6 +21,9 @@ private Q_SLOTS:
     void init();
     void theExitCodeIsEarned_data();
     void theExitCodeIsEarned();
+    void aRemarkIsHeadedByItsFinding();
+    void anUndecidedTestNamesTheWayOn_data();
+    void anUndecidedTestNamesTheWayOn();
     void aQuorumIsNotAccused();
     void aQuorumMayReplyFirst();
     void anUnrelatedServerKeepsAPass();
@@ -36,6 +40,9 @@ private:
     static void addExcuses();
     static void addDoubts();
     static void addDaemons();
+    static void addDeadlines();
+    static void addTakeovers();
+    static void addLateCommands();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
 
@@ -240,6 +247,8 @@ void CliStressVerdictsTest::addDoubts()
         "4 acquire_error", "");
 
     addRow("one lock for each job", work, "key=job:$run; acquire && { echo done; release; }", "1", "the same job");
+    addRow("one lock for each tick beside another lock", work,
+        "acquire && release; key=tick:$run; acquire && { echo done; release; }", "0", "Only one run acquired tick:1");
     addRow("a counter as the lock", work,
         "r GET page; r SET page text; r INCR busy; [[ $reply == :1 ]] && echo done; r DECR busy", "1",
         "counter busy as its lock");
@@ -268,11 +277,99 @@ void CliStressVerdictsTest::addDaemons()
     const QByteArray wrapped = '(' + daemon("r EXPIRE $key 60", "sleep 0.2; r DEL $key") + ") & wait";
     addRow("faulty daemon", options, wrapped.constData(), "4 late_renewal late_release", "");
 
+    addRow("a daemon renews after the TTL", options,
+        "r SET $key $token NX PX 700; [[ $reply == +OK ]] || exit; echo done; sleep 0.9; r EXPIRE $key 60; sleep 300",
+        "4 late_renewal", "");
+
     // This daemon releases its lock only once a run has been left alone until the end of the TTL.
     addRow("the whole TTL is watched", "--work=done --duration=1s",
         "stop() { r PTTL $key; ((${reply#:} < 250)) && >$RUNS.late; [[ -e $RUNS.late ]] && r DEL $key; exit; };"
         "trap stop TERM; r SET $key $token NX EX 5; [[ $reply == +OK ]] || exit; echo done; sleep 300 & wait",
         "4 late_release", "");
+}
+
+// The clock stands still, so that all runs write the same deadline, as they do within one second.
+void CliStressVerdictsTest::addDeadlines()
+{
+    const auto row
+        = [](const char* name, const char* value, const char* holder, const char* verdict, const char* phrase) {
+              const QByteArray script = R"sh([[ -s $RUNS.now ]] || date +%s >$RUNS.now; read -r now <$RUNS.now
+            token=%1; r SETNX $key $token
+            [[ $reply == :1 ]] || { r GET $key; [[ ${reply#*:} =~ [0-9]{10} ]] && ((BASH_REMATCH < now)) || exit
+                r GETSET $key $token; }
+            echo done; %2)sh"_ba.replace("%1", value)
+                                            .replace("%2", holder);
+              addRow(name, "--work=done", script.constData(), verdict, phrase);
+          };
+    const char* const seconds = "$((now + 90))";
+    const char* const inToken = "$token:$((now + 90))";
+
+    row("deadline in seconds", seconds, "r DEL $key", "4 late_release", "The deadline in the lock's value passes");
+    row("deadline in seconds, compared", seconds, "release", "0", R"(cannot release the lock","result":"passed")");
+    row("deadline in milliseconds, deleted by a script", "$((now + 90))123",
+        "r EVAL \"redis.call('DEL', KEYS[1])\" 1 $key", "4 late_release", "");
+    row("deadline in a token, read back", inToken, "r GET $key; token=$reply; release", "4 late_release",
+        "whatever token");
+    row("deadline renewed within a second", seconds, "r SET $key $token; release", "4 late_renewal", "");
+    row("deadline renewed, never released", inToken, "r SET $key ${token%:*}:$((now + 95))", "4 late_renewal", "");
+    row("deadline renewed by token", inToken,
+        "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('SET', KEYS[1], ARGV[1] .. '.5')\" 1 "
+        "$key "
+        "$token; token+=.5; release",
+        "0", R"(cannot renew the lock","result":"passed")");
+    row("deadline cleared", inToken, "r SET $key 0", "4 late_release", "");
+}
+
+void CliStressVerdictsTest::addTakeovers()
+{
+    const char* const work = "--work=done";
+    const QByteArray claim = "now=$(date +%s); token=$((now + 90)):$token; r SETNX $key $token; [[ $reply == :1 ]] ||";
+    addRow("a time that nobody acts on", work,
+        QByteArray(claim + "{ r GET $key; exit; }; echo done; r DEL $key").constData(), "0",
+        "The lock has no TTL, and");
+    addRow("only a dead holder is replaced", work,
+        QByteArray(claim
+            + "{ r GET $key; kill -0 ${reply#*@} && exit; r GETSET $key $token; };"
+              "echo done; r EVAL \"redis.call('DEL', KEYS[1])\" 1 $key $token")
+            .replace(":$token;", ":$token@$$;")
+            .constData(),
+        "1", "The lock has no TTL, and");
+    addRow("a waiter outlasts a short deadline", "--duration=2s",
+        "until token=$(($(date +%s) + 1)); r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key;"
+        "((reply < token - 1)) && { r GETSET $key $token; break; }; sleep 0.1; done; r DEL $key",
+        "4 late_release", "");
+    addRow("deadline in a hash", work,
+        "now=$(date +%s); r EVAL \"if (redis.call('HGET', KEYS[1], 'end') or '') > ARGV[1] then return 0 end "
+        "redis.call('HSET', KEYS[1], 'end', ARGV[2], 'by', ARGV[3]) return 1\" 1 $key $now $((now + 90)) $token;"
+        "[[ $reply == :1 ]] || exit; echo done; r HSET $key end $((now + 95)); r DEL $key",
+        "4 late_renewal late_release", "");
+}
+
+// Only the two undisturbed runs outlast their TTL, which keeps the other runs short.
+void CliStressVerdictsTest::addLateCommands()
+{
+    const auto row
+        = [](const char* name, const char* options, const QByteArray& late, const char* verdict, const char* phrase) {
+              const QByteArray script
+                  = "r SET $key $token NX PX $((run > 2 ? 60000 : 700)); [[ $reply == +OK ]] || exit; echo done;"
+                    "until ((run > 2)) || { r EXISTS $key; [[ $reply == :0 ]]; }; do sleep 0.1; done;"
+                  + late;
+              addRow(name, options, script.constData(), verdict, phrase);
+          };
+    const char* const work = "--work=done";
+    const QByteArray renewal = "r EVAL \"return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', "
+                               "KEYS[1], 60)\" 1 $key $token;";
+
+    row("release after the TTL", "", "r DEL $key", "4 late_release", "expired before the program released");
+    row("renewal after the TTL", work, "r EXPIRE $key 60; release", "4 late_renewal", "");
+    row("both after the TTL, by token", work, renewal + "release", "0", R"(cannot renew the lock","result":"passed")");
+    row("script of an earlier run after the TTL", work,
+        "code=\"redis.call('PEXPIRE', KEYS[1], 60000)\"; [[ -s $RUNS.sha ]] ||"
+        "{ r SCRIPT LOAD \"$code\"; echo $reply >$RUNS.sha; }; r EVALSHA $(<$RUNS.sha) 1 $key",
+        "4 late_renewal", "");
+    row("release after a second acquisition", work, renewal + "[[ $reply == :1 ]] || acquire; r DEL $key",
+        "4 late_release", "");
+    row("result after the TTL", work, "r SET $key finished EX 600", "0", "");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
@@ -287,6 +384,9 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addExcuses();
     addDoubts();
     addDaemons();
+    addDeadlines();
+    addTakeovers();
+    addLateCommands();
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned()
@@ -297,6 +397,63 @@ void CliStressVerdictsTest::theExitCodeIsEarned()
     QFETCH(const QByteArray, phrase);
     const CliResult result = stress(options, script);
     QVERIFY2(verdictOf(result) == verdict && result.out.contains(phrase), result.out.constData());
+}
+
+void CliStressVerdictsTest::aRemarkIsHeadedByItsFinding()
+{
+    const QString json = m_cli->path(u"report.json"_s);
+    QStringList words
+        = arguments({ u"--out"_s, json }, u"r SETNX $key $token; [[ $reply == :1 ]] && { r SET log 1; release; }"_s);
+    words.removeOne(u"--json"_s);
+    const CliResult result = m_cli->run(words);
+
+    QVERIFY2(result.status == 0 && result.out.contains("  remark      export: The lock has no TTL\n"),
+        result.out.constData());
+    QVERIFY(fileContents(json).contains("The lock has a TTL that outlasts the work"));
+}
+
+void CliStressVerdictsTest::anUndecidedTestNamesTheWayOn_data()
+{
+    QTest::addColumn<QStringList>("options");
+    QTest::addColumn<QString>("script");
+    QTest::addColumn<QString>("advice");
+    QTest::addColumn<QString>("misleading");
+    const auto row = [](const char* name, const QStringList& options, const char* script, const char* advice,
+                         const char* misleading) {
+        QTest::newRow(name) << options << QString::fromLatin1(script) << QString::fromLatin1(advice)
+                            << QString::fromLatin1(misleading);
+    };
+    const QStringList work { u"--work=done"_s };
+
+    row("plain SET", work, "r SET $key $token EX 60; echo done", "export with a plain SET.*SET NX", "adapter");
+    row("plain SET without work", {}, "r SET $key $token; r DEL $key", "SET NX", "adapter");
+    row("plain SET beside a cache", {}, "r SET page 1 NX EX 60; r SET $key $token; release", "SET NX", "adapter");
+
+    const char* const hashLimit = "reads the hash export and then writes it";
+    const char* const nothing = "never acquires|acquired no lock";
+    row("hash", work, "r HGET $key by; r HSET $key by $token; echo done; r HDEL $key by", hashLimit, nothing);
+    row("hash that a script reads", {}, "r EVAL \"return redis.call('HGET', KEYS[1], 'by')\" 1 $key; r HSET $key by me",
+        hashLimit, nothing);
+
+    row("one owner", work + QStringList { u"--trigger=true"_s, u"--duration=1s"_s },
+        "r GET $key; [[ $reply == '' || $reply == alice ]] || exit; r SET $key alice EX 60; echo done; r DEL $key",
+        "vary it.*in the trigger", "None of");
+    row("one lock for each tick", work, "r SET seen 1 NX EX 60; key=tick:$run; acquire && { echo done; release; }",
+        "tick:1.*the same job", "No two runs");
+    row("a cache", {}, "r SET page text NX EX 60", "None of the program's keys", "vary|NX|the same job");
+}
+
+void CliStressVerdictsTest::anUndecidedTestNamesTheWayOn()
+{
+    QFETCH(const QStringList, options);
+    QFETCH(const QString, script);
+    QFETCH(const QString, advice);
+    QFETCH(const QString, misleading);
+    const CliResult result = stress(options, script);
+
+    const QString summary = result.json().value(u"summary").toString();
+    QVERIFY2(result.status == 1 && summary.contains(QRegularExpression(advice)), result.out.constData());
+    QVERIFY2(!summary.contains(QRegularExpression(misleading)), qPrintable(summary));
 }
 
 void CliStressVerdictsTest::aQuorumIsNotAccused()
