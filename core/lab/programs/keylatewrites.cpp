@@ -111,26 +111,8 @@ QString KeyLateWrites::leaseEndText() const
                         : StressText::tr("The deadline in the lock's value passes.");
 }
 
-// An attempt that swaps the value changes the lock even if it is refused.
-KeyLateWrites::Claim KeyLateWrites::claimOf(const ProgramTrace& run) const
-{
-    Claim claim = Claim::None;
-    for (const ProgramStep& step : run.steps) {
-        if (step.isSwap && step.shape == m_hold.acquisition.shape)
-            continue;
-
-        const SnapshotKey* const written = step.stateAfter(m_key);
-        const bool replaces = step.changes(m_key) && written && written->parts != step.stateBefore(m_key)->parts;
-        if (replaces || step.acquires(m_key))
-            return Claim::Acquired;
-        if (step.changes(m_key))
-            claim = Claim::Changed;
-    }
-    return claim;
-}
-
 // Many tokens contain a time only to be unique. A program may also replace the lock of a holder that it finds dead,
-// which sends no late command. So only what the run does beyond the refused run is due to the time.
+// and such a holder sends no late command. So only a write that the refused run did not make is due to the time.
 Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
 {
     co_await resetProgramServer(m_context);
@@ -141,16 +123,27 @@ Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
         co_return QString();
     }
 
+    QSet<QByteArray> writesOfRefusedRun;
+    for (const ProgramStep& step : m_exclusion.rival().steps) {
+        if (step.names(m_key) && step.hasWritten())
+            writesOfRefusedRun.insert(step.shape);
+    }
+
     ProgramRun successor(m_context, m_plan);
     bool hasMetLock = false;
+    bool takesOver = false;
     for (;;) {
         const bool hasStep = co_await successor.next();
         if (!hasStep)
             break;
         co_await successor.pass();
 
-        hasMetLock = hasMetLock || successor.step().names(m_key);
-        if (successor.step().names(m_key) && claimOf(successor.trace()) == Claim::Acquired) {
+        const ProgramStep& step = successor.step();
+        hasMetLock = hasMetLock || step.names(m_key);
+        takesOver = step.names(m_key) && step.hasWritten() && !writesOfRefusedRun.contains(step.shape);
+
+        // The refused run was ended at an acquisition too.
+        if (takesOver || step.acquires(m_key)) {
             successor.kill();
             break;
         }
@@ -158,7 +151,7 @@ Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
 
     if (!hasMetLock)
         co_return missedRunText(successor.trace(), m_context.secrets);
-    m_hasDeadline = claimOf(successor.trace()) > claimOf(m_exclusion.rival());
+    m_hasDeadline = takesOver;
     co_return QString();
 }
 
@@ -257,10 +250,12 @@ Task<QString> KeyLateWrites::delayWrite(qsizetype write, bool isRepeat)
     if (!isHeld)
         co_return missOfRival(rival, check);
 
-    // A real successor has a later deadline, but two runs of the lab may fall into one second.
     co_await moveRivalToOtherHost(former, rival);
+
+    // A real successor has a later deadline, but two runs of the lab may fall into one second.
     if (m_hasDeadline.value_or(false))
         co_await m_context.sandbox.moveTimes(m_key, TimeShift::Future);
+
     co_await m_context.trial.sleep(lateWriteDelay);
     const bool hasReadClock = co_await former.passAndWatchClock();
     const ProgramStep& late = former.step();

@@ -19,10 +19,6 @@ public:
     [[nodiscard]] static QString noSuccessorText();
 
 private:
-    /// What a run did to the lock that it met, in ascending order.
-    enum class Claim : quint8 { None, Changed, Acquired };
-
-    [[nodiscard]] Claim claimOf(const ProgramTrace& run) const;
     /// Returns what repeatMissedRuns() expects.
     Task<QString> passDeadline(SnapshotKey held);
     [[nodiscard]] QString leaseEndText() const;

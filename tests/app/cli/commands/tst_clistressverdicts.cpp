@@ -338,6 +338,9 @@ void CliStressVerdictsTest::addTakeovers()
         "until token=$(($(date +%s) + 1)); r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key;"
         "((reply < token - 1)) && { r GETSET $key $token; break; }; sleep 0.1; done; r DEL $key",
         "4 late_release", "");
+    addRow("a refused run swaps the deadline too", work,
+        "now=$(date +%s); r GETSET $key $((now + 90)); ((${reply:-0} < now)) || exit; echo done; r DEL $key",
+        "4 late_release", "");
     addRow("deadline in a hash", work,
         "now=$(date +%s); r EVAL \"if (redis.call('HGET', KEYS[1], 'end') or '') > ARGV[1] then return 0 end "
         "redis.call('HSET', KEYS[1], 'end', ARGV[2], 'by', ARGV[3]) return 1\" 1 $key $now $((now + 90)) $token;"
