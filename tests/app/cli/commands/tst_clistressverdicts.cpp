@@ -339,7 +339,8 @@ void CliStressVerdictsTest::addTakeovers()
         "((reply < token - 1)) && { r GETSET $key $token; break; }; sleep 0.1; done; r DEL $key",
         "4 late_release", "");
     addRow("a refused run swaps the deadline too", work,
-        "now=$(date +%s); r GETSET $key $((now + 90)); ((${reply:-0} < now)) || exit; echo done; r DEL $key",
+        "now=$(date +%s); r GETSET $key $((now + 90)); old=${reply:-0}; r PING;"
+        "[[ $reply == +PONG ]] && ((old < now)) || exit; echo done; r DEL $key",
         "4 late_release", "");
     addRow("deadline in a hash", work,
         "now=$(date +%s); r EVAL \"if (redis.call('HGET', KEYS[1], 'end') or '') > ARGV[1] then return 0 end "
@@ -419,12 +420,12 @@ void CliStressVerdictsTest::anUndecidedTestNamesTheWayOn_data()
 {
     QTest::addColumn<QStringList>("options");
     QTest::addColumn<QString>("script");
-    QTest::addColumn<QString>("advice");
-    QTest::addColumn<QString>("misleading");
+    QTest::addColumn<QRegularExpression>("advice");
+    QTest::addColumn<QRegularExpression>("misleading");
     const auto row = [](const char* name, const QStringList& options, const char* script, const char* advice,
                          const char* misleading) {
-        QTest::newRow(name) << options << QString::fromLatin1(script) << QString::fromLatin1(advice)
-                            << QString::fromLatin1(misleading);
+        QTest::newRow(name) << options << QString::fromLatin1(script) << QRegularExpression(QString::fromLatin1(advice))
+                            << QRegularExpression(QString::fromLatin1(misleading));
     };
     const QStringList work { u"--work=done"_s };
 
@@ -450,13 +451,13 @@ void CliStressVerdictsTest::anUndecidedTestNamesTheWayOn()
 {
     QFETCH(const QStringList, options);
     QFETCH(const QString, script);
-    QFETCH(const QString, advice);
-    QFETCH(const QString, misleading);
+    QFETCH(const QRegularExpression, advice);
+    QFETCH(const QRegularExpression, misleading);
     const CliResult result = stress(options, script);
 
     const QString summary = result.json().value(u"summary").toString();
-    QVERIFY2(result.status == 1 && summary.contains(QRegularExpression(advice)), result.out.constData());
-    QVERIFY2(!summary.contains(QRegularExpression(misleading)), qPrintable(summary));
+    QVERIFY2(result.status == 1 && summary.contains(advice), result.out.constData());
+    QVERIFY2(!summary.contains(misleading), qPrintable(summary));
 }
 
 void CliStressVerdictsTest::aQuorumIsNotAccused()
