@@ -227,6 +227,10 @@ foreach(name tst_overload tst_truth tst_corpus tst_historytruth tst_stresstopolo
     set_property(TEST ${name} PROPERTY PROCESSORS 4)
     set_property(TEST ${name} APPEND PROPERTY LABELS alone)
 endforeach()
+# Their results depend on the server's version, so CI runs them on current servers too.
+set_property(TEST tst_aclactions tst_busycache tst_changefeed tst_cliholders tst_clisidekeys tst_cliwholehold tst_hashfields
+    tst_holdendings tst_notouch tst_releaseinvariants tst_sampledwatch tst_scansplit tst_structurelocks
+    APPEND PROPERTY LABELS versioned)
 # The longest first, also where ctest has not yet seen how long they take.
 set_tests_properties(tst_clibetween tst_clialerts tst_connectionprobe tst_watchload tst_scanreplica tst_clisentinel tst_stressrun
     tst_outages tst_cliillserver tst_clilockedchild tst_changefeed tst_clusterwatch tst_stresstopologies tst_acl tst_labfaults

@@ -1296,6 +1296,13 @@
             <numerusform>%n non-empty databases were not scanned: %1. Select them in “Databases to watch”</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n matching keys are not locks</source>
+        <translation>
+            <numerusform>%n matching key is not a lock</numerusform>
+            <numerusform>%n matching keys are not locks</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>lockscope::PageBar</name>

@@ -2748,6 +2748,14 @@
         <source>Tracing, %1 of %2 s</source>
         <translation>正在追踪，%1/%2 秒</translation>
     </message>
+    <message>
+        <source>Only the default database was checked.</source>
+        <translation>仅检查了默认数据库。</translation>
+    </message>
+    <message>
+        <source>Not listed</source>
+        <translation>未列出</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::ArmDialog</name>
@@ -4434,6 +4442,14 @@
         <source>Also</source>
         <translation>另外</translation>
     </message>
+    <message>
+        <source>Check whether the application uses this key as a lock, because its value may be an ID. If it is a lock, mark it as one.</source>
+        <translation>此键的值可能是 ID，请检查应用是否将其用作锁。如果是锁，请将其标记为锁。</translation>
+    </message>
+    <message>
+        <source>The other keys may be permanent claims, such as unique names. If they are locks, declare their group as a mutex.</source>
+        <translation>其他键可能是永久占用，例如唯一名称。如果它们是锁，请将其分组声明为互斥锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::Audit</name>
@@ -5756,10 +5772,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>未通过的检查：%1</translation>
     </message>
     <message>
-        <source>Remark on the check: %1</source>
-        <translation>有提示的检查：%1</translation>
-    </message>
-    <message>
         <source>Fix:</source>
         <translation>修复：</translation>
     </message>
@@ -5768,6 +5780,10 @@ are recorded here before any command is sent to the server.</source>
         <translation>
             <numerusform>%Ln 项检查已通过</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Remark: %1</source>
+        <translation>提示：%1</translation>
     </message>
 </context>
 <context>
@@ -8454,10 +8470,6 @@ are recorded here before any command is sent to the server.</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>%1: 1 lock.</source>
-        <translation>%1：1 个锁。</translation>
-    </message>
-    <message>
         <source>this server is saved as the production connection &apos;%1&apos;, but production safeguards apply only with --connection or --environment production</source>
         <translation>此服务器已保存为生产连接“%1”，但只有使用 --connection 或 --environment production 时，生产环境保护措施才会生效</translation>
     </message>
@@ -9545,16 +9557,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>沙箱正在运行。按 Ctrl+C 可停止并删除其数据。请在另一个终端中运行：</translation>
     </message>
     <message>
-        <source>%1 deletions of another client&apos;s lock, </source>
-        <translation>%1 次删除其他客户端的锁，</translation>
-    </message>
-    <message>
-        <source>VIOLATED: %1 overlaps, %2 lost updates, %3%4 orphans, %5 other violations (%6 in total)
-</source>
-        <translation>出现违规：%1 次重叠，%2 次更新丢失，%3%4 个孤儿锁，%5 次其他违规，共 %6 次
-</translation>
-    </message>
-    <message>
         <source>keep a demo server running to practice on</source>
         <translation>保持演示服务器运行，以供练习</translation>
     </message>
@@ -10063,6 +10065,20 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>stop after this duration (in seconds if no unit is given; default: 10s, or up to 2m until each one-time fault has played out); with --program, end each run this long after its first Redis command, or after its trigger</source>
         <translation>在此时长后停止（未给出单位时按秒计；默认：10s，或最长 2m，直到每个一次性故障都已完整生效）；与 --program 一起使用时，每次运行在其第一条 Redis 命令或触发命令之后经过此时长结束</translation>
+    </message>
+    <message>
+        <source>%1: 1 lock (%2).</source>
+        <translation>%1：1 个锁（%2）。</translation>
+    </message>
+    <message>
+        <source>%1: 1 lock (%2). The holder is not notified and keeps running.</source>
+        <translation>%1：1 个锁（%2）。持有者不会收到通知，并会继续运行。</translation>
+    </message>
+    <message>
+        <source>VIOLATED: %1 (%2 in total)
+</source>
+        <translation>VIOLATED: %1（共 %2 次）
+</translation>
     </message>
 </context>
 <context>
@@ -13657,6 +13673,10 @@ To declare what is normal for some keys, add lines like these to
         <source>keys with similar names are too numerous or too long-lived, so they are unlikely to be locks</source>
         <translation>名称相似的键数量过多或存活过久，不像是锁</translation>
     </message>
+    <message>
+        <source>only a cached script suggests a lock, and the value may be an ID or an API key</source>
+        <translation>只有已缓存的脚本表明这是锁，其值也可能是 ID 或 API 密钥</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::DurationEdit</name>
@@ -13760,10 +13780,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>已读取的键中没有锁</translation>
     </message>
     <message>
-        <source>This database has no locks, but %1.</source>
-        <translation>此数据库中没有锁，但%1。</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <translation>未知</translation>
     </message>
@@ -13822,6 +13838,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>The scan is complete. To search for locks with unusual names, use “Discover key patterns”.</source>
         <translation>扫描已完成。使用“发现键模式”可搜索名称特殊的锁。</translation>
+    </message>
+    <message>
+        <source>Other databases contain keys. The line above the list has the details.</source>
+        <translation>其他数据库中有键。详情见列表上方的信息行。</translation>
     </message>
 </context>
 <context>
@@ -19121,6 +19141,14 @@ To declare what is normal for some keys, add lines like these to
         <source>Recommendation: choose a TTL that lets a running holder finish.</source>
         <translation>建议：选择足以让仍在运行的持有者完成工作的 TTL。</translation>
     </message>
+    <message>
+        <source>Recommendation: first check that these keys are locks.</source>
+        <translation>建议：先确认这些键是锁。</translation>
+    </message>
+    <message>
+        <source>Recommendation: first check that this key is a lock.</source>
+        <translation>建议：先确认此键是锁。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::MonitorControl</name>
@@ -19280,10 +19308,6 @@ To declare what is normal for some keys, add lines like these to
             <numerusform>有 %n 个非空数据库未被扫描：%1。请使用 --db 选择这些数据库</numerusform>
         </translation>
     </message>
-    <message>
-        <source>other databases contain keys: %1</source>
-        <translation>其他数据库中有键：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n keys were skipped based on sampling</source>
         <translation>
@@ -19294,6 +19318,20 @@ To declare what is normal for some keys, add lines like these to
         <source>%n non-empty databases were not scanned: %1. Select them in “Databases to watch”</source>
         <translation>
             <numerusform>有 %n 个非空数据库未被扫描：%1。请在“要监视的数据库”中选择它们</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>other databases contain keys: %1. To include them, add --db all</source>
+        <translation>其他数据库中有键：%1。要包含这些数据库，请添加 --db all</translation>
+    </message>
+    <message>
+        <source>other databases contain keys: %1. To include them, edit the connection and set “Databases to watch” to all</source>
+        <translation>其他数据库中有键：%1。要包含这些数据库，请编辑连接，并将“要监视的数据库”设为 all</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n matching keys are not locks</source>
+        <translation>
+            <numerusform>%n 个匹配的键不是锁</numerusform>
         </translation>
     </message>
 </context>
@@ -19641,6 +19679,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>the token cannot be checked atomically: scripts are not allowed, and the server rejects transactions because its memory is full. Free some memory, allow EVAL, or select “Force-release even if the holder changes”</source>
         <translation>无法原子地检查令牌：不允许使用脚本，且服务器因内存已满而拒绝事务。请释放一些内存、允许 EVAL，或选择“即使持有者变化也强制释放”</translation>
+    </message>
+    <message>
+        <source>another client acquired the lock while it was being read; nothing was released</source>
+        <translation>读取期间另一个客户端获取了此锁；未释放任何锁</translation>
     </message>
 </context>
 <context>
@@ -22814,18 +22856,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>Kombu 的键，值为 UUID</translation>
     </message>
     <message>
-        <source>a RedBeat key that contains a version 1 UUID</source>
-        <translation>包含版本 1 UUID 的 RedBeat 键</translation>
-    </message>
-    <message>
-        <source>a celery-once key that contains a version 1 UUID</source>
-        <translation>包含版本 1 UUID 的 celery-once 键</translation>
-    </message>
-    <message>
-        <source>a dogpile.cache key that contains a version 1 UUID</source>
-        <translation>包含版本 1 UUID 的 dogpile.cache 键</translation>
-    </message>
-    <message>
         <source>a key prefixed with &quot;gitlab:exclusive_lease:&quot; that has a TTL and contains a random UUID</source>
         <translation>前缀为“gitlab:exclusive_lease:”的键，有 TTL，值为随机 UUID</translation>
     </message>
@@ -23349,6 +23379,22 @@ To declare what is normal for some keys, add lines like these to
         <source>a key prefixed with `SEATA_LOCK_` whose JSON value contains a global transaction ID</source>
         <translation>以 `SEATA_LOCK_` 为前缀且其 JSON 值包含全局事务 ID 的键</translation>
     </message>
+    <message>
+        <source>the value has the form of a redis-py token, and the server has cached its release script</source>
+        <translation>值符合 redis-py 令牌的格式，且服务器已缓存其释放脚本</translation>
+    </message>
+    <message>
+        <source>a RedBeat key that contains a UUID</source>
+        <translation>包含 UUID 的 RedBeat 键</translation>
+    </message>
+    <message>
+        <source>a celery-once key that contains a UUID</source>
+        <translation>包含 UUID 的 celery-once 键</translation>
+    </message>
+    <message>
+        <source>a dogpile.cache key that contains a UUID</source>
+        <translation>包含 UUID 的 dogpile.cache 键</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::RunView</name>
@@ -23551,6 +23597,10 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>Clients during violation %1</source>
         <translation>违规 %1 期间的客户端</translation>
+    </message>
+    <message>
+        <source>Safety violation: %1, detected in %2.</source>
+        <translation>发现安全性违规：%2中出现 %1。</translation>
     </message>
 </context>
 <context>
@@ -27099,10 +27149,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>未观察到程序释放该锁。</translation>
     </message>
     <message>
-        <source>The lock has no TTL, so the lab cannot make it expire.</source>
-        <translation>该锁没有 TTL，因此无法使其过期。</translation>
-    </message>
-    <message>
         <source>The protected work leaves no recognizable trace in Redis.</source>
         <translation>受保护的工作没有在 Redis 中留下可识别的痕迹。</translation>
     </message>
@@ -27687,14 +27733,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>程序可能将计数器 %1 用作锁，而实验室无法得知计数器的持有者。请改用 SET NX 和唯一令牌来获取锁。</translation>
     </message>
     <message>
-        <source>The program printed its work, but the lab saw no lock. The lab cannot see a lock that is a counter, a plain SET, a field of a shared hash, or a script without declared keys.</source>
-        <translation>程序输出了其工作，但实验室未发现锁。实验室无法识别以计数器、普通 SET、共享哈希的字段或未声明键的脚本实现的锁。</translation>
-    </message>
-    <message>
-        <source>The lab cannot test a key that differs in each run, such as one lock for each job. Give every run the same job, for example with a fixed ID in the command or the request.</source>
-        <translation>实验室无法测试每次运行都不同的键，例如每个任务一个锁。请让每次运行处理同一个任务，例如在命令或请求中使用固定的 ID。</translation>
-    </message>
-    <message>
         <source>If each real instance is configured with its own token, start the program with a script that gives each run its own.</source>
         <translation>如果每个真实实例都配置了自己的令牌，请用脚本启动程序，为每次运行分配各自的令牌。</translation>
     </message>
@@ -27719,10 +27757,6 @@ To declare what is normal for some keys, add lines like these to
         <translation>程序结束时未释放 %1，因此未测试其释放。</translation>
     </message>
     <message>
-        <source>No violations occurred, but some of the requested faults were not tested.</source>
-        <translation>未发生违规，但部分指定的故障未得到测试。</translation>
-    </message>
-    <message>
         <source>The run was extended, so that its faults could play out.</source>
         <translation>运行已延长，以便其故障完整生效。</translation>
     </message>
@@ -27737,6 +27771,114 @@ To declare what is normal for some keys, add lines like these to
     <message>
         <source>A crash left %1 without a TTL, and the next run was still waiting for it when the lab ended that run. Set the key and its TTL in one command. If the program replaces such a lock later, test it with a shorter TTL.</source>
         <translation>崩溃使 %1 没有 TTL，下一次运行在被结束时仍在等待该锁。请用一条命令同时设置键及其 TTL。如果程序稍后会替换这样的锁，请用更短的 TTL 测试。</translation>
+    </message>
+    <message>
+        <source>A successful release is reported as failed</source>
+        <translation>成功的释放被报告为失败</translation>
+    </message>
+    <message>
+        <source>A failed release is not reported</source>
+        <translation>释放失败未被报告</translation>
+    </message>
+    <message>
+        <source>A failed release cannot be repeated</source>
+        <translation>失败的释放无法重试</translation>
+    </message>
+    <message>
+        <source>A crash blocks the lock beyond its TTL</source>
+        <translation>崩溃使锁的阻塞时间超过其 TTL</translation>
+    </message>
+    <message>
+        <source>A waiter keeps trying after it has given up</source>
+        <translation>等待者放弃后仍在尝试</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL</source>
+        <translation>锁没有 TTL</translation>
+    </message>
+    <message>
+        <source>The work takes longer than the TTL</source>
+        <translation>工作耗时超过 TTL</translation>
+    </message>
+    <message>
+        <source>A crash during the acquisition leaves the lock without a TTL</source>
+        <translation>获取期间崩溃会留下没有 TTL 的锁</translation>
+    </message>
+    <message>
+        <source>The program continues after an error</source>
+        <translation>程序在出错后仍继续执行</translation>
+    </message>
+    <message>
+        <source>A refusal does not stop the program&apos;s writes</source>
+        <translation>被拒绝后程序仍继续写入</translation>
+    </message>
+    <message>
+        <source>The lock has no TTL, and no run was seen to take it over because of a time in its value.</source>
+        <translation>该锁没有 TTL，也未发现任何运行因其值中的时间而接管它。</translation>
+    </message>
+    <message>
+        <source>Holders on one host share a token</source>
+        <translation>同一主机上的持有者共用一个令牌</translation>
+    </message>
+    <message>
+        <source>The lab cannot test a key that differs in each run, such as one lock for each job or tick. Give every run the same job, for example with a fixed ID in the command or the request.</source>
+        <translation>实验室无法测试每次运行都不同的键，例如每个任务或每个调度周期一个锁。请让每次运行处理同一个任务，例如在命令或请求中使用固定的 ID。</translation>
+    </message>
+    <message>
+        <source>The lab saw no lock that it can test, so the program was not run again.</source>
+        <translation>实验室未发现可以测试的锁，因此没有再次运行该程序。</translation>
+    </message>
+    <message>
+        <source>The program writes %1 with a plain SET, which never refuses a second run. If this key is the lock, acquire it with SET NX and a unique token, and check the reply.</source>
+        <translation>程序用普通 SET 写入 %1，这从不会拒绝第二次运行。如果该键就是锁，请用 SET NX 和唯一令牌获取它，并检查响应。</translation>
+    </message>
+    <message>
+        <source>The program reads the hash %1 and then writes it, and the lab cannot test such a lock. If this key is the lock, two runs can both find it free, so acquire it in one script or with SET NX.</source>
+        <translation>程序先读取哈希 %1 再写入它，实验室无法测试这样的锁。如果该键就是锁，两次运行可能都发现它空闲，因此请在一个脚本中或用 SET NX 获取它。</translation>
+    </message>
+    <message>
+        <source>The program printed its work, but the lab saw no lock that it can test. The lab cannot see a lock that is a counter, a hash that is read and then written, a field of a shared hash, or a script without declared keys. If the lock is a plain SET, add NX and check the reply.</source>
+        <translation>程序输出了其工作，但实验室未发现可以测试的锁。实验室无法识别以计数器、先读后写的哈希、共享哈希的字段或未声明键的脚本实现的锁。如果锁是普通 SET，请加上 NX 并检查响应。</translation>
+    </message>
+    <message>
+        <source>Only one run acquired %1, so the runs never compete for it.</source>
+        <translation>只有一次运行获取了 %1，因此各次运行从不争用它。</translation>
+    </message>
+    <message>
+        <source>If the value names the lock&apos;s owner, vary it: start the program with a script that gives each run its own owner.</source>
+        <translation>如果该值表示锁的持有者，请使其各不相同：用脚本启动程序，为每次运行指定各自的持有者。</translation>
+    </message>
+    <message>
+        <source>If the value names the lock&apos;s owner, vary it: send a different owner in each run, for example with $$ in the trigger.</source>
+        <translation>如果该值表示锁的持有者，请使其各不相同：每次运行发送不同的持有者，例如在触发命令中使用 $$。</translation>
+    </message>
+    <message>
+        <source>If the value names the lock&apos;s owner, vary it: send a different owner in each run, for example with $$ in “Request”.</source>
+        <translation>如果该值表示锁的持有者，请使其各不相同：每次运行发送不同的持有者，例如在“请求”中使用 $$。</translation>
+    </message>
+    <message>
+        <source>Every run writes the same value to %1, so a second run may count as the same holder.</source>
+        <translation>每次运行都向 %1 写入相同的值，因此第二次运行可能被视为同一持有者。</translation>
+    </message>
+    <message>
+        <source>The check %1 failed only once</source>
+        <translation>检查 %1 仅失败了一次</translation>
+    </message>
+    <message>
+        <source>Violations: %1.</source>
+        <translation>违规：%1。</translation>
+    </message>
+    <message>
+        <source>Some of the requested faults were not tested: %1. The rest of the run caused no violations.</source>
+        <translation>部分请求的故障未经测试：%1。运行的其余部分没有造成违规。</translation>
+    </message>
+    <message>
+        <source>1 linearizability violation</source>
+        <translation>1 次线性一致性违规</translation>
+    </message>
+    <message>
+        <source>%1 under %2</source>
+        <translation>%1（故障：%2）</translation>
     </message>
 </context>
 <context>

@@ -232,7 +232,7 @@ void HoldEndingsTest::aFailoverLosesOnlyWhatWasNotReplicated()
 void HoldEndingsTest::holdsShorterThanARoundTripAreCounted()
 {
     if (m_listen == ListenChoice::Poll)
-        QSKIP("nothing is announced");
+        QSKIP("not applicable: nothing is announced");
     constexpr int holds = 20;
     TcpProxy link(m_servers->server(0).socketPath());
     watch(link.spec());
@@ -276,7 +276,7 @@ void HoldEndingsTest::aTtlOfZeroIsARelease()
 void HoldEndingsTest::aHashLockWithAnOrdinaryNameIsTimed()
 {
     if (m_listen == ListenChoice::Poll)
-        QSKIP("nothing is announced");
+        QSKIP("not applicable: nothing is announced");
     watch(m_servers->server(0).spec());
 
     takeAsRedisson("seatmap:7");
@@ -298,7 +298,7 @@ void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted_data()
 void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted()
 {
     if (m_listen == ListenChoice::Poll)
-        QSKIP("nothing is announced");
+        QSKIP("not applicable: nothing is announced");
     QFETCH(const bool, hasLatch);
     TcpProxy link(m_servers->server(0).socketPath());
     watch(link.spec());
@@ -334,7 +334,7 @@ void HoldEndingsTest::briefHashLocksWithOrdinaryNamesAreCounted()
 void HoldEndingsTest::aHoldEndsWithItsMessageAndNotWithTheRead()
 {
     if (m_listen != ListenChoice::Tracking)
-        QSKIP("only client tracking needs a read after its message");
+        QSKIP("not applicable: only client tracking needs a read after its message");
     TcpProxy link(m_servers->server(0).socketPath());
     watch(link.spec());
     link.setDelay(100ms);
@@ -358,7 +358,7 @@ void HoldEndingsTest::aRestartLosesOnlyWhatItsSnapshotLacks()
     if (!m_servers->run(0, { "INFO", "persistence" }).text.contains("rdb_last_load_keys_loaded"))
         QSKIP("this server does not report what it has loaded");
     if (m_listen == ListenChoice::Poll)
-        QSKIP("polling does not observe the order of acquisitions");
+        QSKIP("not applicable: polling does not observe the order of acquisitions");
     take("lock:released");
     watch(m_servers->server(0).spec());
     take("lock:kept");
