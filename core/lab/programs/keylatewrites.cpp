@@ -5,6 +5,7 @@
 #include "lab/programs/missedruns.h"
 #include "lab/programs/programrejection.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QSysInfo>
 
@@ -51,6 +52,23 @@ QByteArray withOtherHostName(const QByteArray& token)
     static const QRegularExpression word(
         QStringLiteral("(?<![[:alnum:]])%1(?![[:alnum:]])").arg(QRegularExpression::escape(host)));
     return host.isEmpty() ? token : QString::fromLatin1(token).replace(word, host + u'2').toLatin1();
+}
+
+/// The value as a holder that is still running would write it. A number may be a process ID if `other`, the lock of
+/// another run, lacks it. The length stays, because a serialized value may state it.
+QByteArray withLiveProcess(const QByteArray& value, const SnapshotKey& other)
+{
+    static const QByteArray liveProcess = QByteArray::number(QCoreApplication::applicationPid());
+    static const QRegularExpression number(
+        QStringLiteral("(?<![[:alnum:]])(?<!\\d\\.)\\d{%1}(?![[:alnum:]])").arg(liveProcess.size()));
+
+    const QByteArray constants = other.parts.join(' ') + ' ' + other.numbers;
+    QByteArray changed = value;
+    for (const QRegularExpressionMatch& match : number.globalMatch(QString::fromLatin1(value))) {
+        if (!constants.contains(match.captured().toLatin1()))
+            changed.replace(match.capturedStart(), liveProcess.size(), liveProcess);
+    }
+    return changed;
 }
 
 } // namespace
@@ -112,7 +130,8 @@ QString KeyLateWrites::leaseEndText() const
 }
 
 // Many tokens contain a time only to be unique. A program may also replace the lock of a holder that it finds dead,
-// and such a holder sends no late command. So only a write that the refused run did not make is due to the time.
+// and such a holder sends no late command. So the value names a live process, and only a write that the refused run did
+// not make is due to the time.
 Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
 {
     co_await resetProgramServer(m_context);
@@ -122,6 +141,10 @@ Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
         m_hasDeadline = false;
         co_return QString();
     }
+
+    const ProgramSandbox::ValueChange revive
+        = [this](const QByteArray& value) { return withLiveProcess(value, m_twin.token()); };
+    co_await m_context.sandbox.changeValues(m_key, revive);
 
     QSet<QByteArray> writesOfRefusedRun;
     for (const ProgramStep& step : m_exclusion.rival().steps) {

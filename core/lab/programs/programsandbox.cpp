@@ -123,13 +123,18 @@ Task<> ProgramSandbox::overwrite(ProgramKey key, QByteArray value)
 
 Task<bool> ProgramSandbox::moveTimes(ProgramKey key, TimeShift shift)
 {
+    return changeValues(std::move(key), [shift](const QByteArray& value) { return withMovedTimes(value, shift); });
+}
+
+Task<bool> ProgramSandbox::changeValues(ProgramKey key, ValueChange change)
+{
     const QByteArrayList names(1, key.name);
     const KeySnapshot snapshot = co_await read(key.database, names);
     const SnapshotKey held = snapshot.keys.value(0);
 
     QByteArrayList write;
     if (held.type == "string") {
-        const QByteArray moved = withMovedTimes(held.parts.value(0), shift);
+        const QByteArray moved = change(held.parts.value(0));
         if (moved != held.parts.value(0))
             write = sandboxWords("SET", key.name, moved, "KEEPTTL");
     } else if (held.type == "hash") {
@@ -137,7 +142,7 @@ Task<bool> ProgramSandbox::moveTimes(ProgramKey key, TimeShift shift)
         const QByteArrayList fields = co_await askIn(key.database, question);
         QByteArrayList moved = fields;
         for (qsizetype value = 1; value < moved.size(); value += 2)
-            moved[value] = withMovedTimes(fields[value], shift);
+            moved[value] = change(fields[value]);
         if (moved != fields)
             write = sandboxWords("HSET", key.name) + moved;
     }

@@ -4,6 +4,8 @@
 #include "lab/checks/trial.h"
 #include "lab/programs/programevidence.h"
 
+#include <functional>
+
 namespace lockscope {
 
 /// The private server of a program's test, as a schedule uses it. Any failure of the server ends the trial. One thread.
@@ -28,7 +30,10 @@ public:
     Task<> restore(SnapshotKey key);
     /// Replaces the value of an existing string key, and removes its TTL.
     Task<> overwrite(ProgramKey key, QByteArray value);
-    /// Moves the times in the value of a string or a hash, and keeps its TTL. Returns whether it has found any.
+    using ValueChange = std::function<QByteArray(const QByteArray&)>;
+    /// Changes the value of a string, or each value of a hash, and keeps the TTL. Returns whether any value differs.
+    Task<bool> changeValues(ProgramKey key, ValueChange change);
+    /// changeValues() for the times in them.
     Task<bool> moveTimes(ProgramKey key, TimeShift shift);
     Task<> remove(QList<ProgramKey> keys);
     Task<> removeAll();

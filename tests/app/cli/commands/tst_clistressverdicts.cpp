@@ -334,6 +334,13 @@ void CliStressVerdictsTest::addTakeovers()
             .replace(":$token;", ":$token@$$;")
             .constData(),
         "1", "The lock has no TTL, and");
+    addRow("only a dead holder is replaced after its deadline", work,
+        QByteArray(claim
+            + "{ r GET $key; ((${reply%%:*} < now)) && ! kill -0 ${reply#*@} || exit; r GETSET $key $token; };"
+              "echo done; r DEL $key")
+            .replace(":$token;", ":$token@$$;")
+            .constData(),
+        "0", "The lock has no TTL, and");
     addRow("a waiter outlasts a short deadline", "--duration=2s",
         "until token=$(($(date +%s) + 1)); r SETNX $key $token; [[ $reply == :1 ]]; do r GET $key;"
         "((reply < token - 1)) && { r GETSET $key $token; break; }; sleep 0.1; done; r DEL $key",
