@@ -186,6 +186,13 @@ QByteArray TestAcl::watching(const QByteArray& user, WatchOptions options)
     m_admin->run({ "SADD", "lock:set", "holder" });
     m_admin->run({ "ZADD", "lock:zset", "9999999999999", "holder" });
     m_admin->run({ "RPUSH", "lock:list", "no lock" });
+
+    // Only a structure with more elements than one read returns is asked for its size.
+    m_admin->run({ "EVAL",
+        "for i = 1, 1000 do redis.call('HSET', KEYS[1], 'f' .. i, i) redis.call('SADD', KEYS[2], 'm' .. i) "
+        "redis.call('ZADD', KEYS[3], i, 'm' .. i) end",
+        "3", "lock:large-hash", "lock:large-set", "lock:large-zset" });
+
     DeltaMirror mirror;
     options.registry = &structureRegistry();
     WatchEngine engine(specOf(user), std::make_shared<CommandGate>(true), options);

@@ -108,7 +108,8 @@ Result<AcquireGrant> LockOperationsTest::acquire(const AcquireRequest& request)
 Status LockOperationsTest::release(const QByteArray& key, const QByteArray& token, bool asItsLibrary)
 {
     std::optional<Status> answer;
-    m_operations->release({ key, token, {}, {}, asItsLibrary }, [&](Status status) { answer = std::move(status); });
+    m_operations->release({ .key = key, .token = token, .asItsLibrary = asItsLibrary, .mayEndForeignHold = true },
+        [&](Status status) { answer = std::move(status); });
     if (!QTest::qWaitFor([&] { return answer.has_value(); }))
         return fail(ErrorKind::Internal, QStringLiteral("never answered"));
     return *answer;
