@@ -815,6 +815,7 @@ void NodeWatcher::lookForReleaseScript()
 
         m_served = served;
         m_tracker.setServed(served.families);
+        refresh(false); // keys that were read as data may be its locks
     });
 }
 

@@ -240,13 +240,13 @@ void CliRandomTokensTest::aTraceProvesTheLock()
 void CliRandomTokensTest::aWatchFindsALaterScript()
 {
     RedisPyServer server;
+    server.cli.ask({ "SET", "checkout", randomUuidHex() });
     const auto watch = server.cli.startWithProgress({ u"watch"_s, u"--json"_s });
     QVERIFY(CliFixture::waitUntilWatching(*watch));
     server.cacheScript();
 
     QByteArray events;
     const auto isListed = [&] {
-        server.cli.ask({ "SET", "checkout", randomUuidHex() });
         events += watch->readAllStandardOutput();
         return events.contains("redis-py");
     };
