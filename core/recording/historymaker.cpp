@@ -104,6 +104,16 @@ bool storesSeparateLocks(const RecordedName& name)
     return family != FamilyId::None && registry.family(family).storesOtherData();
 }
 
+/// The deadline of a holder in a hash; -1 if its field has no TTL of its own. Readers have theirs in other keys.
+qint64 fieldDeadlineOf(const RecordedLock& lock, TokenPrint token)
+{
+    if (lock.mode == LockMode::Read || !lock.extras)
+        return -1;
+
+    const auto field = std::ranges::find(lock.extras->holders, token, &RecordedShare::token);
+    return field == lock.extras->holders.end() || field->ttlMs < 0 ? -1 : lock.verifiedMs + field->ttlMs;
+}
+
 quint32 hashOfRecordedName(const RecordedName& name)
 {
     return quint32(qHashMulti(QHashSeed::globalSeed(), name.database, name.key));
@@ -223,6 +233,7 @@ void HistoryMaker::setType(quint32 lock, KeyType type)
     if (lock >= m_present.size())
         m_present.resize(size_t(lock) + 1);
     m_present[lock].isString = type == KeyType::String;
+    m_present[lock].isHash = type == KeyType::Hash;
 }
 
 void HistoryMaker::setTime(qint64 nowMs, qint64 outageSinceMs)
@@ -412,6 +423,8 @@ void HistoryMaker::takeEvent(quint32 lock, const RecordedEvent& event, bool wasS
             && m_present[lock].firstOpen == previous && m_open[previous].next == none;
         if (isUnreadable)
             close(lock, previous, HoldEnd::Unknown, false);
+        else if (previous != none && !event.forced && m_open[previous].isFieldDue(nowMs()))
+            close(lock, previous, HoldEnd::Expired, false);
         else if (previous != none)
             close(lock, previous, othersHoldOn && !event.forced ? HoldEnd::Released : end, event.certain, event.loss);
         else if (!othersHoldOn)
@@ -484,13 +497,16 @@ void HistoryMaker::noteHolders(quint32 lock, const RecordedLock& now)
     for (quint32 open = m_present[lock].firstOpen; open != none && isAll;) {
         const quint32 next = m_open[open].next;
         if (std::find(tokens.begin(), tokens.end(), m_open[open].held.holder) == tokens.end())
-            close(lock, open, HoldEnd::Released, false);
+            close(lock, open, m_open[open].isFieldDue(nowMs()) ? HoldEnd::Expired : HoldEnd::Released, false);
         open = next;
     }
+    const bool isJoiningSeen = (isShared || tokens.size() > 1) && wasWatched && isAll;
     for (const TokenPrint token : tokens) {
         const quint32 known = openOf(lock, token);
-        HeldInterval& held
-            = m_open[known == none ? open(lock, token, isShared && wasWatched && isAll, now.mode) : known].held;
+        Open& hold = m_open[known == none ? open(lock, token, isJoiningSeen, now.mode) : known];
+        hold.fieldDeadlineMs = m_present[lock].isHash ? fieldDeadlineOf(now, token) : -1;
+
+        HeldInterval& held = hold.held;
         held.mode = now.mode;
         if (tokens.size() > 1 || isShared || held.isFromKnown)
             continue;

@@ -66,6 +66,7 @@ private:
         bool awaitsState = false; // the key has been acquired, but its holders and mode are not known yet
         bool lacksTtl = false;
         bool isString = false;
+        bool isHash = false;
     };
 
     /// A hold that goes on. Apart from the intervals, which are many: these few are looked at all the time.
@@ -73,6 +74,9 @@ private:
         HeldInterval held;
         quint32 place = 0; // of LockHistory::intervals
         quint32 next = none; // of the same lock, or the next that is free
+        qint64 fieldDeadlineMs = -1; // of a hash field that has a TTL of its own
+
+        [[nodiscard]] bool isFieldDue(qint64 nowMs) const { return fieldDeadlineMs >= 0 && fieldDeadlineMs <= nowMs; }
     };
 
     /// What was so already where the first segment began.

@@ -137,12 +137,13 @@ void LiveHolds::takeState(const LockRecord& lock)
         .token = livePrintOf(lock.hasToken, lock.token).value_or(0),
         .firstSeenMs = timeOf(lock.firstSeen),
         .acquiredMs = lock.acquiredAt == unknownTime ? -1 : timeOf(lock.acquiredAt),
+        .verifiedMs = timeOf(lock.verifiedAt),
         .extras = {} };
     if (lock.extras->holders) {
         const auto extras = std::make_shared<RecordedExtras>();
         extras->holderCount = lock.extras->holderCount;
         for (const LockHolder& holder : *lock.extras->holders)
-            extras->holders.push_back({ *livePrintOf(true, holder.token) });
+            extras->holders.push_back({ *livePrintOf(true, holder.token), holder.ttlMs });
         state.extras = extras;
     }
 

@@ -638,10 +638,11 @@ void LockTracker::setOtherHolders(LockStore::Slot& slot, const LockLook& look, c
         : setHolders(record, look.lock, elapsed, time);
     if (record.token != tokenBefore)
         record.extras.set(&LockExtras::owner, ownerOf(record));
-    if (before) {
+    // Fields that overlap keep their hash alive, but none of them is as old as the hash.
+    if (before || (changed && registry().family(record.family).hasOwnerFields()))
         dateByOldestHolder(record);
+    if (before)
         reportHandovers(*before, record, look, handedOver);
-    }
     if (changed || typeChanged || familyBefore != record.family)
         m_store.touch(slot);
 }

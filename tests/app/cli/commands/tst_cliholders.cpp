@@ -42,6 +42,7 @@ private Q_SLOTS:
     void quorumReleasesOneHolder();
     void previewStatesLibraryFacts();
     void fieldTtlIsTheLockTtl();
+    void historyHasEachFieldsOwnStartAndEnd();
 
 private:
     CliResult run(const QByteArray& words)
@@ -493,6 +494,36 @@ void CliHoldersTest::fieldTtlIsTheLockTtl()
     watch->terminate();
     (void)CliFixture::finish(*watch);
     QVERIFY2(events.contains("\"expired\""), events.constData());
+}
+
+void CliHoldersTest::historyHasEachFieldsOwnStartAndEnd()
+{
+    const auto recorder = m_cli->startWithProgress({ QStringLiteral("record") });
+    QVERIFY(CliFixture::waitUntilWatching(*recorder));
+    const auto record = [&](const QByteArray& command) {
+        m_cli->ask(command.split(' '));
+        return CliFixture::waitUntilRecorded(*recorder);
+    };
+    QVERIFY(record("HSET locks order-1 7f9c2ba4e88f827d616045507605853e"));
+    const QDateTime beforeSecond = QDateTime::currentDateTime();
+    QVERIFY(record("HSET locks order-2 4e4b6916fb79b98d65062312ee52f2e6"));
+    QVERIFY(record("HDEL locks order-1"));
+
+    const bool hasFieldTtls = !m_cli->ask({ "HPTTL", "locks", "FIELDS", "1", "order-2" }).startsWith("ERR");
+    if (hasFieldTtls) {
+        QVERIFY(record("HSETEX locks PX 5000 FIELDS 1 order-3 0b9a1c5e7d3f4e0a9c115a2b6d7e8f90"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_cli->ask({ "HLEN", "locks" }), QByteArray("1"), 30'000);
+    }
+    QVERIFY(record("PING") && record("HDEL locks order-2"));
+    recorder->terminate();
+    (void)CliFixture::finish(*recorder);
+
+    const QList<QJsonObject> holds = run("history locks --json").lines();
+    QCOMPARE(holds.size(), hasFieldTtls ? 3 : 2);
+    QVERIFY(
+        QDateTime::fromString(holds.at(1).value(u"from").toString(), Qt::ISODateWithMs) >= beforeSecond.addMSecs(-50));
+    QCOMPARE(holds.first().value(u"ended").toString(), u"released");
+    QCOMPARE(holds.last().value(u"ended").toString(), hasFieldTtls ? u"expired" : u"released");
 }
 
 } // namespace lockscope

@@ -79,6 +79,7 @@ private Q_SLOTS:
     void onlyAnotherOwnerBeginsAHold_data();
     void onlyAnotherOwnerBeginsAHold();
     void eachFieldHasItsOwnHolds();
+    void overlappingFieldsDoNotAddUpTheirAges();
     void fieldsCanChangeHandsTogether();
     void aRecordHasSeveralOwnerFields();
     void aDeletionAtTheDeadlineIsAnExpiry_data();
@@ -146,6 +147,17 @@ void HashFieldsTest::eachFieldHasItsOwnHolds()
 
     hash.readAfter(3s, { { "catalog", secondOwner }, { "invoices", thirdOwner } });
     QCOMPARE(hash.takeKinds(), Kinds { LockEventKind::HolderChanged });
+    QCOMPARE(hash.age(), 3s);
+}
+
+void HashFieldsTest::overlappingFieldsDoNotAddUpTheirAges()
+{
+    WatchedHash hash;
+    hash.readAfter(0s, { { "catalog", firstOwner } });
+    hash.readAfter(20s, { { "catalog", firstOwner }, { "invoices", secondOwner } });
+    QCOMPARE(hash.age(), 20s);
+
+    hash.readAfter(3s, { { "invoices", secondOwner } });
     QCOMPARE(hash.age(), 3s);
 }
 
