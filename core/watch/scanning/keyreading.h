@@ -65,7 +65,12 @@ enum class Routine : quint8 {
 };
 
 /// What a notification says about the type of its key. Client tracking says nothing.
-enum class WrittenType : quint8 { Unknown, String, Structure };
+enum class WrittenType : quint8 {
+    Unknown,
+    String,
+    Structure, ///< it was written, and then got a TTL
+    Element, ///< a structure was written, and has got no TTL since
+};
 
 /// What is known of the changes that led to a reading.
 struct ChangeHints {

@@ -16,7 +16,7 @@ constexpr int weightOfLock = 16;
 /// High enough that a single lock in a cache does not make the whole cache pass for locks.
 constexpr int highestDataScore = 2 * weightOfLock;
 constexpr quint8 structuresAfterString = 16;
-/// Of the budget, for the forms that store data, and again for the other forms. Scans and the flood need the rest.
+/// Of the budget, for each kind of form. Scans and the flood need the rest.
 constexpr double budgetShareAhead = 1.0 / 3;
 /// Each priority of unlikely locks may take this part of the backlog.
 constexpr size_t backlogShareDivisor = 10;
@@ -40,31 +40,43 @@ ChangeTriage::ChangeTriage(const Clock& clock, const VerifyQueue& queue, const L
 {
 }
 
-/// A lock that is stored in a hash stands out among strings of the same form, if the server announces the command.
+/// If the server announces the commands, a hash with a TTL stands out among strings, and among hashes without one.
 ChangeTriage::Form& ChangeTriage::formOf(QByteArrayView key, WrittenType written)
 {
     // A few reads teach each form again, whereas a full table could never learn new traffic.
     if (m_forms.size() >= mostForms) {
-        m_forms.clear();
+        m_forms.removeIf([](QHash<size_t, Form>::iterator form) { return !form->hasLocks; });
+        if (m_forms.size() >= mostForms / 2)
+            m_forms.clear();
         m_shapes.clear();
     }
 
     // Among very many first words, the shape takes a name such as `billing-eu` for a single identifier.
     const auto separators
         = std::ranges::count_if(key, [](char c) { return uchar(c) < 0x80 && !isLetter(c) && !isDigit(c); });
-    return m_forms[qHashMulti(0, m_shapes.shapeOf(key), separators, written == WrittenType::Structure)];
+    const WrittenType kind = written == WrittenType::String ? WrittenType::Unknown : written;
+    return m_forms[qHashMulti(0, m_shapes.shapeOf(key), separators, int(kind))];
 }
 
-bool ChangeTriage::takeShare(Form& form)
+bool ChangeTriage::takeShare(Form& form, WrittenType written)
 {
     const qint64 second = std::chrono::floor<std::chrono::seconds>(m_clock.now().time_since_epoch()).count();
-    RecentCount& rivals = form.storesData() ? m_writtenDataForms : m_writtenOtherForms;
+    const double keysPerSecond = m_budget.isLimited() ? m_budget.keysPerSecond() : usualVerifyRate;
+    const double shareOfKind = keysPerSecond * budgetShareAhead;
+
+    // Few locks are structures without a TTL, so all such writes have one share, however many forms they have.
+    if (written == WrittenType::Element && !form.hasLocks) {
+        m_elementWrites.add(second);
+        return m_elementWrites.highest() <= shareOfKind;
+    }
+
+    RecentCount& others = form.storesData() ? m_writtenDataForms : m_writtenOtherForms;
+    RecentCount& rivals = form.hasLocks ? m_writtenLockForms : others;
     form.writes.add(second);
     if (form.writes.current == 1 || rivals.second != second)
         rivals.add(second);
 
-    const double keysPerSecond = m_budget.isLimited() ? m_budget.keysPerSecond() : usualVerifyRate;
-    const double share = keysPerSecond * budgetShareAhead / std::max(rivals.highest(), 1U);
+    const double share = shareOfKind / std::max(rivals.highest(), 1U);
     if (form.storesData())
         return form.writes.highest() <= share;
     return form.writes.current <= std::max<double>(share, readsToLearnData);
@@ -85,7 +97,11 @@ std::optional<VerifyQueue::Priority> ChangeTriage::admit(QByteArrayView key, Wri
         return isQueued || m_queue.backlog() < m_backlogLimit ? std::optional(Priority::Normal) : std::nullopt;
 
     Form& form = formOf(key, written);
-    const Priority priority = takeShare(form) ? Priority::Changed : Priority::Flood;
+    const bool isWithinShare = takeShare(form, written);
+    if (isWithinShare && form.hasLocks && m_queue.backlog() < m_backlogLimit)
+        return Priority::Normal;
+
+    const Priority priority = isWithinShare ? Priority::Changed : Priority::Flood;
     if (isQueued || hasRoom(priority))
         return priority;
 
@@ -100,6 +116,7 @@ void ChangeTriage::noteRead(QByteArrayView key, WrittenType written, KeyType typ
     Form& form = formOf(key, written);
     const int weight = content == Content::Lock ? -weightOfLock : 1;
     form.dataScore = quint8(std::clamp(form.dataScore + weight, 0, highestDataScore));
+    form.hasLocks = (form.hasLocks || content == Content::Lock) && !form.storesData();
 
     if (type == KeyType::String) {
         form.stringReads = structuresAfterString;
@@ -118,7 +135,7 @@ KeyType ChangeTriage::expectedTypeOf(QByteArrayView key, WrittenType written)
         return KeyType::String;
 
     const Form& form = formOf(key, written);
-    if (written == WrittenType::Structure)
+    if (written != WrittenType::Unknown)
         return form.type == KeyType::String ? KeyType::Other : form.type;
 
     // In a mixed group, a wrong guess would cost the strings a round trip, which a brief hold may not outlast.

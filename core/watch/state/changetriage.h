@@ -9,7 +9,8 @@ namespace lockscope {
 
 /// Decides which changed keys are read first, and which are left to a scan:
 ///
-/// 1. Known and likely locks are read at once, whatever else changes.
+/// 1. Known and likely locks are read at once, whatever else changes. So are the forms of name that have had locks,
+///    within their share of the read budget.
 /// 2. Other keys are read ahead of the flood while their form of name stays within its share of the read budget.
 /// 3. The rest is the flood. It gets what remains of the budget, and is dropped once it would wait for a second.
 ///
@@ -56,6 +57,7 @@ private:
         RecentCount writes;
         quint8 dataScore = 0; ///< rises with each read that finds no lock
         quint8 stringReads = 0; ///< so many structures have to be read before the form counts as free of strings
+        bool hasLocks = false; ///< a read has found a lock, and the form has not been found to store data since
         KeyType type = KeyType::String; ///< of the latest structure; Other if that was no lock
 
         [[nodiscard]] bool storesData() const;
@@ -63,7 +65,7 @@ private:
 
     [[nodiscard]] Form& formOf(QByteArrayView key, WrittenType written);
     /// Counts a write. Returns whether the form is still within its share.
-    [[nodiscard]] bool takeShare(Form& form);
+    [[nodiscard]] bool takeShare(Form& form, WrittenType written);
     [[nodiscard]] bool hasRoom(VerifyQueue::Priority priority) const;
 
     const Clock& m_clock;
@@ -73,7 +75,9 @@ private:
     NameShapes m_shapes;
     QHash<size_t, Form> m_forms;
     RecentCount m_writtenDataForms;
+    RecentCount m_writtenLockForms;
     RecentCount m_writtenOtherForms;
+    RecentCount m_elementWrites; ///< to forms that have had no lock
     LeftToScan m_leftToScan = LeftToScan::Nothing;
     quint64 m_dropped = 0;
 };

@@ -206,7 +206,7 @@ void LockVerifier::learnFromReading(const KeyReading& reading, const ChangeHints
 {
     const QByteArray& key = reading.sample.key;
     const bool isLock = slot && verdictAt(slot->record().confidence) == Verdict::Lock;
-    const bool mayAwaitTtl = hints.writtenType == WrittenType::Structure && reading.sample.ttlMs < 0;
+    const bool mayAwaitTtl = hints.writtenType == WrittenType::Element && reading.sample.ttlMs < 0;
     if (reading.outcome == KeyReading::Outcome::Missing)
         probe(key);
     else if (!isLock && !mayAwaitTtl && !m_tracker.mayProveLock(key))
@@ -321,8 +321,10 @@ void LockVerifier::handleNotification(const KeyEvent& event, KeyVerb previous)
         || event.verb == KeyVerb::ElementSet;
     hints.writtenAt = hints.written ? now : SteadyTime();
     hints.extended = event.verb == KeyVerb::ExpireSet;
-    if (completesWrite || event.verb == KeyVerb::ElementSet)
+    if (completesWrite)
         hints.writtenType = WrittenType::Structure;
+    else if (event.verb == KeyVerb::ElementSet)
+        hints.writtenType = WrittenType::Element;
     else if (event.verb == KeyVerb::Set)
         hints.writtenType = WrittenType::String;
     readChanged(event.key, hints);
@@ -360,7 +362,7 @@ bool LockVerifier::isWorthReading(const KeyEvent& event)
         return true;
     // Most structures are no locks. Once that is known of a form, its keys are read only when they get a TTL.
     return event.verb == KeyVerb::ElementSet
-        && (isLockName(event.key) || !m_triage.storesData(event.key, WrittenType::Structure));
+        && (isLockName(event.key) || !m_triage.storesData(event.key, WrittenType::Element));
 }
 
 void LockVerifier::verifyKeys(const QList<QByteArray>& keys)

@@ -32,6 +32,15 @@ QByteArray nameOf(QByteArray form, int number)
     return form.replace("#", QByteArray::number(number)).replace("@", wordOf(number));
 }
 
+/// Separators always belong to the form.
+QByteArray distinctFormOf(int number)
+{
+    QByteArray key = QByteArray::number(number, 8);
+    for (char& digit : key)
+        digit = ":;!$%&(|"[digit - '0'];
+    return key;
+}
+
 /// A triage on a virtual clock, with a queue that never sends.
 struct Triage {
     SteppedClock clock;
@@ -75,6 +84,9 @@ private Q_SLOTS:
     void otherFormsGoAheadOfACache_data();
     void otherFormsGoAheadOfACache();
     void aStructureStandsOutAmongStrings();
+    void aHashWithATtlStandsOutAmongOthers();
+    void distinctHashesLeaveRoomForOtherForms();
+    void aFormWithLocksOutlastsDistinctForms();
     void aQuietFormOfDataStaysAhead();
     void oneLockDoesNotPromoteACache();
     void aCacheThatCalmsDownIsReadAgain();
@@ -117,6 +129,36 @@ void ChangeTriageTest::aStructureStandsOutAmongStrings()
 
     QCOMPARE(cache.change("product:0", WrittenType::String), std::nullopt);
     QCOMPARE(cache.change("product:0", WrittenType::Structure), Priority::Changed);
+}
+
+void ChangeTriageTest::aHashWithATtlStandsOutAmongOthers()
+{
+    Triage cache;
+    cache.triage.noteRead("item:0", WrittenType::Structure, KeyType::Hash, Content::Lock);
+    cache.flood("item:#", WrittenType::Element);
+
+    QVERIFY(cache.triage.storesData("item:0", WrittenType::Element));
+    QCOMPARE(cache.change("item:0", WrittenType::Structure), Priority::Normal);
+}
+
+void ChangeTriageTest::distinctHashesLeaveRoomForOtherForms()
+{
+    Triage cache;
+    for (int write = 0; write < 10'000; ++write)
+        cache.change(distinctFormOf(write), WrittenType::Element);
+
+    QCOMPARE(cache.change("order:1", WrittenType::String), Priority::Changed);
+}
+
+void ChangeTriageTest::aFormWithLocksOutlastsDistinctForms()
+{
+    Triage cache;
+    cache.triage.noteRead("order:1", WrittenType::Unknown, KeyType::String, Content::Lock);
+    for (int write = 0; write < 3 * ChangeTriage::mostForms; ++write)
+        cache.change(distinctFormOf(write));
+
+    for (int hold = 0; hold < 50; ++hold)
+        QCOMPARE(cache.change(nameOf("order:#", hold)), Priority::Normal);
 }
 
 void ChangeTriageTest::aQuietFormOfDataStaysAhead()
@@ -167,11 +209,7 @@ void ChangeTriageTest::distinctFormsTakeBoundedMemoryAndLeaveRoomForLocks()
 {
     Triage cache;
     for (int write = 0; write < int(backlogLimit) + 1000; ++write) {
-        // Separators always belong to the form.
-        QByteArray key = QByteArray::number(write, 8);
-        for (char& digit : key)
-            digit = ":;!$%&(|"[digit - '0'];
-        cache.change(key);
+        cache.change(distinctFormOf(write));
         QCOMPARE_LE(cache.triage.formCount(), ChangeTriage::mostForms);
     }
 
