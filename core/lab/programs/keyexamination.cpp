@@ -69,6 +69,8 @@ Task<> KeyExamination::run(QByteArrayList suspects)
 {
     co_await m_exclusion.checkExclusion();
     noteSharedOwner();
+    if (suspects.isEmpty() && isNewMarker())
+        co_return;
 
     // Killed runs leave their locks on other servers, so a confirmation may no longer see what the key protects.
     const bool isKnownLock = !suspects.isEmpty() && m_context.otherServers.areSeen() && m_exclusion.refusal();
@@ -142,6 +144,15 @@ bool KeyExamination::isData() const
     return m_exclusion.refusal()
         && (m_exclusion.refusal()->isData
             || (!m_exclusion.isLock() && !m_exclusion.stopsWork() && m_hold.isReadAsData()));
+}
+
+// A quorum of other servers lets a refused run work, even if the key is a lock.
+bool KeyExamination::isNewMarker() const
+{
+    const bool hasLateWrite = m_hold.hasOutlivedTtl || m_twin.hasOutlivedTtl;
+    const bool mayGuardWork
+        = m_context.config.work.isEmpty() || m_exclusion.stopsWork() || m_context.otherServers.areSeveral();
+    return hasLateWrite && !mayGuardWork && !m_context.first.markers.contains(m_key);
 }
 
 std::optional<ProgramLock> KeyExamination::lock() const

@@ -23,6 +23,9 @@ public:
     [[nodiscard]] const QString& ownerAdvice() const { return m_ownerAdvice; }
     /// Whether the key is known not to be a lock.
     [[nodiscard]] bool isData() const;
+    /// Whether a run wrote the key after its expiry, but the key does not guard the printed work. run() then ends
+    /// early, and the key has to be examined again as one of ProgramTrace::markers.
+    [[nodiscard]] bool isNewMarker() const;
     [[nodiscard]] const ProgramLines& linesOfRefusedRun() const { return m_exclusion.rival().lines; }
     /// Whether further runs would be useless, because undisturbed runs no longer do the work.
     [[nodiscard]] bool hasRunOutOfWork() const { return m_exclusion.hasRunOutOfWork(); }

@@ -358,6 +358,23 @@ bool replacesToken(const ProgramStep& step, const ProgramHold& hold)
     return hasNoTtl ? !hasSameOwnerName(*written, hold.token()) : written->parts != hold.token().parts;
 }
 
+/// When the key was released or first expired; SteadyTime::max() if neither happens.
+SteadyTime endOfFirstLease(const ProgramHold& hold)
+{
+    const ProgramStep* lastWrite = &hold.acquisition;
+    for (const ProgramStep& step : hold.steps) {
+        if (step.misses(hold.key))
+            break;
+        if (step.changes(hold.key))
+            lastWrite = &step;
+    }
+
+    const SnapshotKey* const left = lastWrite->stateAfter(hold.key);
+    if (!left || left->ttlMs < 0)
+        return hold.releasedAt();
+    return std::min(hold.releasedAt(), SteadyTime(lastWrite->sentAt() + Milliseconds(left->ttlMs)));
+}
+
 } // namespace
 
 QList<ProgramKey> ProgramTrace::createdKeys() const { return keysAcquiredIn(steps, true); }
@@ -379,7 +396,7 @@ QHash<ProgramKey, SteadyTime> ProgramTrace::firstReleases() const
         for (const QByteArray& name : step.keys) {
             const ProgramKey key { step.database, name };
             const bool deletes = step.releases(key) || (acquired.contains(key) && step.releasesInVain(key));
-            if (step.acquires(key))
+            if (step.acquires(key) && !markers.contains(key))
                 acquired.insert(key);
             else if (deletes && !deletions.contains(key))
                 deletions.insert(key, step.sentAt());
@@ -406,7 +423,8 @@ ProgramHold ProgramHold::of(const ProgramTrace& trace, const ProgramKey& key)
     for (auto step = first + 1; step != trace.steps.end(); ++step) {
         if (step->misses(key)) {
             hold.hasOutlivedTtl = step->shape != first->shape && (step->hasWriteCommand || step->mayCompare);
-            appendLateWrites(hold, trace, ProgramSteps(step, trace.steps.end()));
+            if (!trace.markers.contains(key))
+                appendLateWrites(hold, trace, ProgramSteps(step, trace.steps.end()));
             break;
         }
         hold.steps.append(*step);
@@ -452,6 +470,11 @@ bool ProgramHold::mayBeLock() const
 bool ProgramHold::overlaps(const ProgramHold& other) const
 {
     return acquisition.sentAt() <= other.releasedAt() && other.acquisition.sentAt() <= releasedAt();
+}
+
+bool ProgramHold::encloses(const ProgramHold& inner) const
+{
+    return acquisition.sentAt() < inner.acquisition.sentAt() && endOfFirstLease(inner) < endOfFirstLease(*this);
 }
 
 bool ProgramHold::hasCheckedRelease() const

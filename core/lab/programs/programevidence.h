@@ -33,6 +33,9 @@ struct ProgramTrace {
     bool isAnswered = false; ///< the run was killed after it had finished the trigger's request
     ProgramTokens tokens {};
     std::optional<SteadyTime> signaledAt {}; ///< when the lab sent SIGTERM
+    /// Keys such as throttles, on which the exclusion of the work does not depend. A command that follows their expiry
+    /// is a cleanup, and neither a release nor a renewal.
+    QSet<ProgramKey> markers {};
 
     /// The keys that conditional writes have created, in order.
     [[nodiscard]] QList<ProgramKey> createdKeys() const;
@@ -77,6 +80,8 @@ struct ProgramHold {
     /// SteadyTime::max() if the key was not released.
     [[nodiscard]] SteadyTime releasedAt() const { return isReleased() ? steps.last().sentAt() : SteadyTime::max(); }
     [[nodiscard]] bool overlaps(const ProgramHold& other) const;
+    /// Whether this key exists from before the acquisition of `inner` until its release or expiry.
+    [[nodiscard]] bool encloses(const ProgramHold& inner) const;
     /// Whether the release can compare the token, or directly follows a read of it.
     [[nodiscard]] bool hasCheckedRelease() const;
     /// Whether the run reads or edits the value for another purpose than the release.

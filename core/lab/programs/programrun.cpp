@@ -73,6 +73,7 @@ ProgramRun::ProgramRun(ProgramContext& context, ProgramPlan plan)
     , m_pace(withTriggerDelay(std::move(plan), context.plan.triggerDelay), steadyNow())
     , m_watched(context.createdKeys.cbegin(), context.createdKeys.cend())
 {
+    m_trace.markers = context.first.markers;
     m_proxy.passOnlyOnRequest();
     m_proxy.acceptAnyLogin();
 }

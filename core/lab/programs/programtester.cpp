@@ -526,6 +526,23 @@ bool ProgramTester::isInsideAtomicLock(const ProgramKey& key) const
     return isInside(m_first) && isInside(m_second);
 }
 
+// A lock that is never released is examined last, so its name has to tell.
+bool ProgramTester::endsInsideOtherLock(const ProgramKey& key) const
+{
+    const ProgramHold hold = ProgramHold::of(m_first, key);
+    const auto encloses = [&](const ProgramKey& other) {
+        const bool isLock = m_locks.contains(other) || hasLockName(other);
+        return isLock && !belongsToBroker(other) && ProgramHold::of(m_first, other).encloses(hold);
+    };
+    return std::ranges::any_of(m_possibleLocks.mid(0, mostComparedKeys), encloses);
+}
+
+void ProgramTester::noteMarker(const ProgramKey& key)
+{
+    m_first.markers.insert(key);
+    m_second.markers.insert(key);
+}
+
 // A program's behavior may vary by itself, so a failure counts only if new runs repeat it. One of those runs may also
 // go wrong, so there are two chances.
 Task<QList<LockCheck>> ProgramTester::confirm(
@@ -562,6 +579,9 @@ Task<QList<LockCheck>> ProgramTester::confirm(
 
 Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
 {
+    if (endsInsideOtherLock(key))
+        noteMarker(key);
+
     ProgramHold hold = ProgramHold::of(m_second, key);
     ProgramHold twin = ProgramHold::of(m_first, key);
     const auto extentOf = [](const ProgramHold& one) { return std::pair(one.isReleased(), one.ownWrites().size()); };
@@ -577,6 +597,12 @@ Task<> ProgramTester::examine(ProgramContext& context, ProgramKey key)
     const QByteArrayList noSuspects;
     KeyExamination examination(context, hold, twin);
     co_await examination.run(noSuspects);
+    if (examination.isNewMarker()) {
+        noteMarker(key);
+        co_await examine(context, key);
+        co_return;
+    }
+
     const QList<LockCheck> checks = co_await confirm(context, hold, twin, examination.checks());
     if (!examination.obstacle().isEmpty())
         m_blockedChecks += examination.obstacle();

@@ -50,6 +50,9 @@ private:
     /// For a key that the first run read and then set, as a cache does too.
     [[nodiscard]] bool mayBeFlag(const ProgramKey& key) const;
     [[nodiscard]] bool isInsideAtomicLock(const ProgramKey& key) const;
+    /// Whether another lock is held from before the acquisition of `key` until its release or expiry.
+    [[nodiscard]] bool endsInsideOtherLock(const ProgramKey& key) const;
+    void noteMarker(const ProgramKey& key);
     [[nodiscard]] QString obstacleOfHolds(const QList<ProgramKey>& keys) const;
     [[nodiscard]] QString obstacleOfRejections() const;
     [[nodiscard]] QString obstacleOfBroker() const;

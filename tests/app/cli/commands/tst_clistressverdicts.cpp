@@ -381,6 +381,15 @@ void CliStressVerdictsTest::addLateCommands()
     row("release after a second acquisition", work, renewal + "[[ $reply == :1 ]] || acquire; r DEL $key",
         "4 late_release", "");
     row("result after the TTL", work, "r SET $key finished EX 600", "0", "");
+
+    const QByteArray mark = "r SET seen 1 NX PX $((run > 2 ? 60000 : 300)); marked=$reply;";
+    const QByteArray expiry = "until ((run > 2)) || { r EXISTS seen; [[ $reply == :0 ]]; }; do sleep 0.1; done;";
+    const QByteArray marker
+        = "acquire || exit;" + mark + "[[ $marked == +OK ]] && { echo done;" + expiry + "r DEL seen; }; release";
+    addRow("marker cleaned up inside a lock", work, marker.constData(), "0", "");
+    const QByteArray throttle = mark + "[[ $marked == +OK ]] && r RPUSH events 1; acquire || exit; echo done;" + expiry
+        + "release; r DEL seen";
+    addRow("throttle cleaned up after the TTL", work, throttle.constData(), "0", "");
 }
 
 void CliStressVerdictsTest::theExitCodeIsEarned_data()
