@@ -66,8 +66,8 @@ QString loadLabelLine(const StressReport& report)
         return Cli::tr("NOT TESTED: no critical section was checked\n");
     if (report.verdict() == StressVerdict::Violated)
         return Cli::tr("VIOLATED: %1 (%2 in total)\n")
-            .arg(violationsText(report), QString::number(report.violationCount()));
-    if (!report.faultsNotInjected.isEmpty())
+            .arg(violationsText(report), QLocale().toString(report.violationCount()));
+    if (!report.faultsNotInjected.isEmpty() || !faultsCutShort(report).isEmpty())
         return Cli::tr("NOT TESTED: %1").arg(loadSentence(report)) + u'\n';
     return Cli::tr("no violation\n");
 }

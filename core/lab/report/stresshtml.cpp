@@ -59,7 +59,8 @@ QString htmlParagraph(const QString& text) { return QStringLiteral("<p>%1</p>\n"
 QString verdict(const StressReport& report)
 {
     const bool isPass = report.verdict() == StressVerdict::Held && report.faultsNotInjected.isEmpty()
-        && countChecks(report.checks, CheckResult::Failed) == 0 && !report.missingCheck();
+        && faultsCutShort(report).isEmpty() && countChecks(report.checks, CheckResult::Failed) == 0
+        && !report.missingCheck();
     QString html = htmlVerdictBox(stressHeadline(report), isPass);
     if (report.verdict() == StressVerdict::Violated)
         html += htmlParagraph(StressText::tr("Violations: %1.").arg(violationsText(report)));

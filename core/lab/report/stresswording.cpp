@@ -4,6 +4,8 @@
 #include "base/text/bytetext.h"
 #include "base/text/plural.h"
 #include "lab/like/stressliketext.h"
+#include "lab/model/fault.h"
+#include "lab/model/labtime.h"
 #include "lab/model/stresstext.h"
 
 #include <QLocale>
@@ -108,6 +110,11 @@ QString heldLoadSentence(const StressReport& report)
             "Some of the requested faults were not tested: %1. The rest of the run caused no violations.")
             .arg(report.faultsNotInjected.join(QStringLiteral("; ")));
 
+    if (const QStringList unfinished = faultsCutShort(report); !unfinished.isEmpty())
+        return StressText::tr("The run ended before these faults did: %1. It caused no violations until then. Use a "
+                              "longer run to test the recovery.")
+            .arg(unfinished.join(QStringLiteral("; ")));
+
     const quint64 checked = report.counters.sections - report.oracle.lateGrants;
     if (report.like || report.missingCheck() || countChecks(report.checks, CheckResult::Failed) > 0)
         return StressText::tr("No violations in %1 critical sections.", nullptr, pluralCount(checked))
@@ -118,6 +125,24 @@ QString heldLoadSentence(const StressReport& report)
 }
 
 } // namespace
+
+QStringList faultsCutShort(const StressReport& report)
+{
+    // The elapsed time includes the wait for the clients to stop, when the faults have already been undone.
+    const qint64 duration = report.config.duration.count() * millisecond;
+    const qint64 end = report.config.waitsForFaults ? report.elapsed : std::min(report.elapsed, duration);
+
+    QStringList texts;
+    for (const FaultSpec& fault : report.config.faults) {
+        const FaultFacts& facts = findFault(fault.name)->facts();
+        const Milliseconds length = fault.length.count() > 0 ? fault.length : facts.usualLength;
+        const bool hasPlannedEnd = !facts.isInstant && length.count() > 0;
+        const bool hitsClient = facts.onset == FaultFacts::Onset::ClientHit;
+        if (hasPlannedEnd && !hitsClient && (fault.at + length).count() * millisecond > end)
+            texts += QString::fromUtf8(fault.text());
+    }
+    return texts;
+}
 
 QString stressHeadline(const StressReport& report)
 {

@@ -7,6 +7,10 @@
 
 namespace lockscope {
 
+/// The server, network and clock faults whose first occurrence outlasted the run, as written on the command line. They
+/// change only the text of a report. A fault that is meant to last for the rest of the run is not among them.
+[[nodiscard]] QStringList faultsCutShort(const StressReport& report);
+
 /// The result of the whole run: the first failed or missing check if there is one, and otherwise loadSentence().
 [[nodiscard]] QString stressHeadline(const StressReport& report);
 /// The result of the load. After a violation, it gives the cause with the run's own values, and then the fix.

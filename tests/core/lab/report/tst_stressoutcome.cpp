@@ -24,6 +24,7 @@ private Q_SLOTS:
     void holdsThatWereCutShortAreNoPass();
     void aViolatedRunNamesItsFaultsAndOmitsZeros();
     void anUntestedFaultComesFirst();
+    void aFaultThatWasCutShortComesFirst();
     void everyRemarkHasItsOwnHeading();
     void jsonListsTheChecks();
     void htmlShowsTheChecksFirstAsText();
@@ -198,6 +199,20 @@ void StressOutcomeTest::anUntestedFaultComesFirst()
     StressReport report = reportWith({ "passed" });
     report.faultsNotInjected = { u"pause-client:at=9s"_s };
     QVERIFY(stressHeadline(report).startsWith(u"Some of the requested faults were not tested: pause-client:at=9s."));
+}
+
+void StressOutcomeTest::aFaultThatWasCutShortComesFirst()
+{
+    StressReport report = reportWith({ "passed" });
+    report.config.duration = Milliseconds(2000);
+    report.elapsed = 4'000'000'000;
+    for (const char* const fault : { "latency:at=0", "clock-jump:at=1s", "cut:at=0,for=900ms,every=1500ms" })
+        report.config.faults += parseFault(fault).value();
+    QCOMPARE(faultsCutShort(report), QStringList());
+
+    report.config.faults += parseFault("kill-master:at=500ms,for=3s").value();
+    QVERIFY(stressHeadline(report).startsWith(u"The run ended before these faults did: kill-master:"));
+    QVERIFY(!StressOutcome::of(report).missedFaults);
 }
 
 void StressOutcomeTest::everyRemarkHasItsOwnHeading()
