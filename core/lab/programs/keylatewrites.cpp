@@ -45,6 +45,24 @@ LockHarm harmOfLateWrite(const ProgramStep& step, const ProgramKey& key)
     return std::ranges::any_of(held->numbers.split(' '), isLostTime) ? LockHarm::TtlChanged : LockHarm::None;
 }
 
+/// Whether a script is passed a number that the acquisition returned, and finds it in the next holder's lock too. A
+/// generation that is counted inside the lock repeats only because the lab has deleted the key.
+bool meetsRepeatedGeneration(const ProgramStep& late, const ProgramHold& former)
+{
+    static const QRegularExpression number(QStringLiteral("(?<![[:alnum:]$*])\\d+(?![[:alnum:]])"));
+    const auto numbersIn = [](const QByteArray& text) {
+        QSet<QString> found;
+        for (const QRegularExpressionMatch& match : number.globalMatch(QString::fromLatin1(text)))
+            found.insert(match.captured());
+        return found;
+    };
+
+    const SnapshotKey& held = *late.stateBefore(former.key);
+    const QSet<QString> arguments = numbersIn(late.words().mid(1 + late.keys.size()).join(' '));
+    const QSet<QString> stored = numbersIn(held.parts.join(' ') + ' ' + held.numbers);
+    return isScriptCall(late.name()) && stored.intersects(arguments & numbersIn(former.acquisition.reply()));
+}
+
 /// The token as another machine would write it.
 QByteArray withOtherHostName(const QByteArray& token)
 {
@@ -345,7 +363,8 @@ void KeyLateWrites::judgeDelayedWrite(
         && first.token().dump == second.token().dump;
     const bool isConstant = first.token().dump == m_hold.token().dump && first.token().dump == m_twin.token().dump
         && !second.hasDerivedToken();
-    if (mayDependOnTime(hasReadClock) || (sharesToken && !isConstant))
+    const bool sharesGeneration = hasLaterDeadline && meetsRepeatedGeneration(late, first);
+    if (mayDependOnTime(hasReadClock) || (sharesToken && !isConstant) || sharesGeneration)
         return m_checks.skip(check, StressText::tr("The result may depend on the time that the lab skipped."));
 
     const bool isRelease = check == ProgramCheck::LateRelease;

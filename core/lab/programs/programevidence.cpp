@@ -281,6 +281,34 @@ bool lowersDeadlineInValue(const SnapshotKey& before, const SnapshotKey& after)
     return deadline && mayHoldTime(before) && deadline < deadlineInValue(before);
 }
 
+bool holdsTimeAfter(const SnapshotKey& key, SteadyTime moment)
+{
+    constexpr qsizetype digitsOfSeconds = 10;
+    const auto age = std::chrono::duration_cast<Milliseconds>(steadyNow() - moment);
+    const qint64 seconds = QDateTime::currentDateTimeUtc().addMSecs(-age.count()).toSecsSinceEpoch();
+    for (const QRegularExpressionMatch& time : unixTimePattern().globalMatch(lockValueText(key))) {
+        if (time.capturedView().left(digitsOfSeconds).toLongLong() > seconds)
+            return true;
+    }
+    return false;
+}
+
+/// Whether the step, which changes the key, zeroes or removes the deadline of a key without a TTL. A write that adds
+/// words to the value may store the result of the work instead.
+bool clearsDeadlineInValue(const ProgramStep& step, const ProgramKey& key)
+{
+    static const QRegularExpression separator(QStringLiteral("[^[:alpha:]]+"));
+    const SnapshotKey& before = *step.stateBefore(key);
+    const SnapshotKey& after = *step.stateAfter(key);
+    if (before.ttlMs >= 0 || after.ttlMs >= 0 || !mayHoldTime(before))
+        return false;
+
+    const QString held = lockValueText(before);
+    const auto isOld = [&held](const QString& word) { return held.contains(word); };
+    const bool addsNoWords = std::ranges::all_of(lockValueText(after).split(separator), isOld);
+    return addsNoWords && holdsTimeAfter(before, step.sentAt()) && !holdsTimeAfter(after, step.sentAt());
+}
+
 /// Cuts the hold after a write that shortens its lease, unless a later write prolongs the lease again.
 void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
 {
@@ -294,8 +322,8 @@ void findShorteningRelease(ProgramHold& hold, const ProgramTrace& trace)
         const SnapshotKey& before = *step.stateBefore(hold.key);
         const SnapshotKey& after = *step.stateAfter(hold.key);
         const bool setsTtl = before.ttlMs < 0 && after.ttlMs >= 0;
-        const bool isSooner
-            = (setsTtl && (lease < 0 || after.expiresAtMs < lease)) || lowersDeadlineInValue(before, after);
+        const bool isSooner = (setsTtl && (lease < 0 || after.expiresAtMs < lease))
+            || lowersDeadlineInValue(before, after) || clearsDeadlineInValue(step, hold.key);
         if (step.shortens(hold.key) || (isSooner && followsWorkOfHold(trace, hold, step)))
             release = i;
         else if (before.expiresAtMs != after.expiresAtMs)

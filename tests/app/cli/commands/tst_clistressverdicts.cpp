@@ -318,6 +318,8 @@ void CliStressVerdictsTest::addDeadlines()
         "$token; token+=.5; release",
         "0", R"(cannot renew the lock","result":"passed")");
     row("deadline cleared", inToken, "r SET $key 0", "4 late_release", "");
+    row("deadline zeroed in a token", inToken, "r SET $key ${token%:*}:0", "4 late_release", "");
+    row("deadline replaced by a result", inToken, "r SET $key finished:0", "0", "");
 }
 
 void CliStressVerdictsTest::addTakeovers()
@@ -354,6 +356,21 @@ void CliStressVerdictsTest::addTakeovers()
         "redis.call('HSET', KEYS[1], 'end', ARGV[2], 'by', ARGV[3]) return 1\" 1 $key $now $((now + 90)) $token;"
         "[[ $reply == :1 ]] || exit; echo done; r HSET $key end $((now + 95)); r DEL $key",
         "4 late_renewal late_release", "");
+
+    const QByteArray generation
+        = "now=$(date +%s); r EVAL \"if (redis.call('HGET', KEYS[1], 'end') or '') > ARGV[1] then return 0 end "
+          "redis.call('HSET', KEYS[1], 'end', ARGV[2]) return redis.call('HINCRBY', KEYS[1], 'gen', 1)\" "
+          "1 $key $now $((now + 90)); [[ $reply == :[1-9]* ]] || exit; echo done;";
+    addRow("deadline zeroed in a hash", work, QByteArray(generation + "r HSET $key end 0").constData(),
+        "4 late_release", "");
+    addRow("deadline removed from a hash", work, QByteArray(generation + "r HDEL $key end").constData(),
+        "4 late_release", "");
+    addRow("deadline zeroed by generation", work,
+        QByteArray(generation
+            + "r EVAL \"return redis.call('HGET', KEYS[1], 'gen') == ARGV[1] and "
+              "redis.call('HSET', KEYS[1], 'end', 0)\" 1 $key ${reply#:}")
+            .constData(),
+        "0", "");
 }
 
 // Only the two undisturbed runs outlast their TTL, which keeps the other runs short.
