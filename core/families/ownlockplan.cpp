@@ -288,10 +288,7 @@ QByteArrayList ownLockFamilies()
     return names;
 }
 
-bool asksForLibrary(const Error& error)
-{
-    return error.specialCase == ErrorCase::LibraryNeeded;
-}
+bool asksForLibrary(const Error& error) { return error.specialCase == ErrorCase::LibraryNeeded; }
 
 QList<QByteArrayList> relatedKeyReads(const FamilyRegistry& registry, const QByteArray& key)
 {

@@ -27880,6 +27880,10 @@ To declare what is normal for some keys, add lines like these to
         <source>%1 under %2</source>
         <translation>%1（故障：%2）</translation>
     </message>
+    <message>
+        <source>The run ended before these faults did: %1. It caused no violations until then. Use a longer run to test the recovery.</source>
+        <translation>运行在以下故障结束之前就已结束：%1。在此之前没有出现违规。请延长运行时间以测试恢复过程。</translation>
+    </message>
 </context>
 <context>
     <name>lockscope::StressLab</name>

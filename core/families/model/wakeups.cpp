@@ -54,10 +54,7 @@ WakeUp listWakeUp(WakeUp::Kind kind, QByteArrayView prefix, const QByteArray& ke
 
 } // namespace
 
-const char* WakeUp::command() const
-{
-    return isPush() ? "LPUSH" : kind == Kind::ShardPublish ? "SPUBLISH" : "PUBLISH";
-}
+const char* WakeUp::command() const { return isPush() ? "LPUSH" : kind == Kind::ShardPublish ? "SPUBLISH" : "PUBLISH"; }
 
 WakeUps springWakeUps(const QByteArray& key)
 {

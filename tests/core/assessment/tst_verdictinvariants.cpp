@@ -404,9 +404,10 @@ void VerdictInvariantsTest::holdTimesOfTheFormerStarGroupStillApply()
     QCOMPARE(reloaded.usual("4711").value_or(HoldHistory::Usual()).holds, 30);
     QVERIFY(!reloaded.usual("lock:order:17"));
 
-    // The group's own holds replace the shared ones.
-    reloaded.note("QueuedTrackingLock1", 2s, HoldClass::Usual, 1000);
-    QCOMPARE(reloaded.usual("QueuedTrackingLock0").value_or(HoldHistory::Usual()).holds, 1);
+    // The group's own holds replace the shared ones, once there are enough for a comparison.
+    for (quint32 hold = 0; hold < HoldHistory::fewestHolds; ++hold)
+        reloaded.note("QueuedTrackingLock1", 2s, HoldClass::Usual, 1000);
+    QCOMPARE(reloaded.usual("QueuedTrackingLock0").value_or(HoldHistory::Usual()).holds, HoldHistory::fewestHolds);
 
     // What this version learns about bare identifiers says nothing about names.
     HoldHistory fresh;
