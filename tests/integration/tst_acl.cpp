@@ -187,11 +187,11 @@ QByteArray TestAcl::watching(const QByteArray& user, WatchOptions options)
     m_admin->run({ "ZADD", "lock:zset", "9999999999999", "holder" });
     m_admin->run({ "RPUSH", "lock:list", "no lock" });
 
-    // Only a structure with more elements than one read returns is asked for its size.
-    m_admin->run({ "EVAL",
-        "for i = 1, 1000 do redis.call('HSET', KEYS[1], 'f' .. i, i) redis.call('SADD', KEYS[2], 'm' .. i) "
-        "redis.call('ZADD', KEYS[3], i, 'm' .. i) end",
-        "3", "lock:large-hash", "lock:large-set", "lock:large-zset" });
+    // Only a structure that is too large for one read is asked for its size.
+    const QByteArray large(1'000'000, 'x');
+    m_admin->run({ "HSET", "lock:large-hash", "page", large });
+    m_admin->run({ "SADD", "lock:large-set", large });
+    m_admin->run({ "ZADD", "lock:large-zset", "1", large });
 
     DeltaMirror mirror;
     options.registry = &structureRegistry();

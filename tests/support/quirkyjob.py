@@ -61,7 +61,8 @@ def make_token(redis: Redis) -> str:
         return count
     if has("timed-token"):
         return str(int(time.time()) // 600 * 600)
-    return "taken" if has("one-token") else os.urandom(8).hex()
+    # Without these two digits, no random token can look like a date or a Unix time.
+    return "taken" if has("one-token") else os.urandom(8).hex().replace("1", "a").replace("2", "b")
 
 
 def acquire(redis: Redis, token: str) -> bool:
