@@ -114,7 +114,7 @@ Task<> KeyLateWrites::examine(qsizetype write)
     const SnapshotKey* const held = m_hold.steps[write].stateBefore(m_key);
     const bool needsTakeover = held && held->ttlMs < 0;
     if (needsTakeover && !m_hasDeadline.has_value()) {
-        const MissableSchedule takeover = [this, held](bool) { return passDeadline(*held); };
+        const MissableSchedule takeover = [this, write](bool) { return passDeadline(write); };
         const bool isDecided = co_await repeatMissedRuns(m_checks, checkOf(write), isRequired, takeover);
         if (!isDecided)
             co_return;
@@ -148,13 +148,11 @@ QString KeyLateWrites::leaseEndText() const
 }
 
 // Many tokens contain a time only to be unique. A program may also replace the lock of a holder that it finds dead,
-// and such a holder sends no late command. So the value names a live process, and only a write that the refused run did
-// not make is due to the time.
-Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
+// and such a holder sends no late command. So the lock must pass from a holder that shows every sign of life.
+Task<QString> KeyLateWrites::passDeadline(qsizetype write)
 {
-    co_await resetProgramServer(m_context);
-    co_await m_context.sandbox.restore(held);
-    const bool isAged = co_await m_context.sandbox.moveTimes(m_key, TimeShift::Past);
+    const SnapshotKey held = *m_hold.steps[write].stateBefore(m_key);
+    const bool isAged = co_await placeAged(held);
     if (!isAged) {
         m_hasDeadline = false;
         co_return QString();
@@ -164,36 +162,86 @@ Task<QString> KeyLateWrites::passDeadline(SnapshotKey held)
         = [this](const QByteArray& value) { return withLiveProcess(value, m_twin.token()); };
     co_await m_context.sandbox.changeValues(m_key, revive);
 
+    ProgramRun successor(m_context, m_plan);
+    const Takeover takeover = co_await awaitTakeover(successor);
+    if (takeover == Takeover::Missed)
+        co_return missedRunText(successor.trace(), m_context.secrets);
+
+    m_hasDeadline = takeover == Takeover::Made;
+    if (*m_hasDeadline) {
+        const bool isSpared = co_await sparesLiveHolder(write);
+        m_hasDeadline = !isSpared;
+    }
+    co_return QString();
+}
+
+Task<bool> KeyLateWrites::placeAged(SnapshotKey held)
+{
+    co_await resetProgramServer(m_context);
+    co_await m_context.sandbox.restore(held);
+    const bool isAged = co_await m_context.sandbox.moveTimes(m_key, TimeShift::Past);
+    co_return isAged;
+}
+
+// Only a write that the refused run did not make is due to the time.
+Task<KeyLateWrites::Takeover> KeyLateWrites::awaitTakeover(ProgramRun& successor)
+{
     QSet<QByteArray> writesOfRefusedRun;
     for (const ProgramStep& step : m_exclusion.rival().steps) {
         if (step.names(m_key) && step.hasWritten())
             writesOfRefusedRun.insert(step.shape);
     }
 
-    ProgramRun successor(m_context, m_plan);
-    bool hasMetLock = false;
-    bool takesOver = false;
+    Takeover takeover = Takeover::Missed;
     for (;;) {
         const bool hasStep = co_await successor.next();
         if (!hasStep)
-            break;
+            co_return takeover;
         co_await successor.pass();
 
         const ProgramStep& step = successor.step();
-        hasMetLock = hasMetLock || step.names(m_key);
-        takesOver = step.names(m_key) && step.hasWritten() && !writesOfRefusedRun.contains(step.shape);
+        if (!step.names(m_key))
+            continue;
+        const bool takesOver = step.hasWritten() && !writesOfRefusedRun.contains(step.shape);
+        takeover = takesOver ? Takeover::Made : Takeover::Refused;
 
         // The refused run was ended at an acquisition too.
         if (takesOver || step.acquires(m_key)) {
             successor.kill();
-            break;
+            co_return takeover;
         }
     }
+}
 
-    if (!hasMetLock)
-        co_return missedRunText(successor.trace(), m_context.secrets);
-    m_hasDeadline = takesOver;
-    co_return QString();
+// The holder waits for the reply to its write. If its port or a file lock can keep the successor from the lock, it is
+// killed, and only the connection of that write remains.
+Task<bool> KeyLateWrites::sparesLiveHolder(qsizetype write)
+{
+    co_await resetProgramServer(m_context);
+    ProgramRun holder(m_context, m_plan);
+    const bool isDelayed = co_await runUpTo(holder, write);
+    holder.leavePort();
+
+    const QByteArrayList names(1, m_key.name);
+    const KeySnapshot held = co_await m_context.sandbox.read(m_key.database, names);
+    if (!isDelayed || held.keys.isEmpty())
+        co_return false;
+
+    Takeover takeover = Takeover::Missed;
+    if (m_context.config.trigger.isEmpty())
+        takeover = co_await offerAged(held.keys.constFirst());
+    holder.kill();
+    if (takeover == Takeover::Missed)
+        takeover = co_await offerAged(held.keys.constFirst());
+    co_return takeover == Takeover::Refused;
+}
+
+Task<KeyLateWrites::Takeover> KeyLateWrites::offerAged(SnapshotKey held)
+{
+    co_await placeAged(held);
+    ProgramRun successor(m_context, m_plan);
+    const Takeover takeover = co_await awaitTakeover(successor);
+    co_return takeover;
 }
 
 // A transaction may also write a key whose name differs in each run.

@@ -19,8 +19,20 @@ public:
     [[nodiscard]] static QString noSuccessorText();
 
 private:
+    /// What a run did about a lock whose deadline has passed.
+    enum class Takeover : quint8 {
+        Missed, ///< the run did not reach the lock
+        Refused,
+        Made,
+    };
+
     /// Returns what repeatMissedRuns() expects.
-    Task<QString> passDeadline(SnapshotKey held);
+    Task<QString> passDeadline(qsizetype write);
+    /// Leaves only `held` on the server, with its times in the past. Returns whether it contains any.
+    Task<bool> placeAged(SnapshotKey held);
+    Task<Takeover> awaitTakeover(ProgramRun& successor);
+    Task<bool> sparesLiveHolder(qsizetype write);
+    Task<Takeover> offerAged(SnapshotKey held);
     [[nodiscard]] QString leaseEndText() const;
 
     [[nodiscard]] bool isAlike(const ProgramStep& step, qsizetype index) const;

@@ -80,6 +80,8 @@ public:
     Task<bool> killWhenHolding(ProgramKey key, bool needsTtl);
     /// Also closes the run's connections, except that of a step which has yet to be passed.
     void kill();
+    /// Accepts no further connection, so that another run can use a fixed port. The open connections stay.
+    void leavePort() { m_proxy.stopListening(); }
     /// Brings the end of the run forward.
     void endBy(SteadyTime time) { m_latestEnd = time; }
     /// Postpones the end of the run, unless endBy() forbids that. Replaces the time of an earlier call.

@@ -42,6 +42,7 @@ private:
     static void addDaemons();
     static void addDeadlines();
     static void addTakeovers();
+    static void addSignsOfLife();
     static void addLateCommands();
     static void addRow(
         const char* name, const char* options, const char* script, const char* verdict, const char* phrase);
@@ -322,6 +323,35 @@ void CliStressVerdictsTest::addDeadlines()
     row("deadline replaced by a result", inToken, "r SET $key finished:0", "0", "");
 }
 
+// Each job releases with DEL, which is sound as long as the lock never passes from a holder that is alive.
+void CliStressVerdictsTest::addSignsOfLife()
+{
+    const auto row
+        = [](const char* name, const char* options, const char* sign, const char* test, const char* verdict) {
+              const QByteArray script = R"sh(now=$(date +%s); %1; r SETNX $key $((now + 90)):$token
+            [[ $reply == :1 ]] || { r GET $key; [[ $reply == [0-9]*:t* ]] || exit
+                end=${reply%%:*} holder=${reply#*:}; %2 || exit
+                r GETSET $key $((now + 90)):$token; }
+            echo done; r DEL $key)sh"_ba.replace("%1", sign)
+                                            .replace("%2", test);
+              addRow(name, options, script.constData(), verdict, "");
+          };
+    const char* const work = "--work=done";
+    const char* const namesConnection = "r CLIENT SETNAME $token";
+    const char* const isLateAndGone = R"sh(env printf '*2\r\n$6\r\nCLIENT\r\n$4\r\nLIST\r\n' >&3
+        read -r <&3; read -r -d $'\r' clients <&3; read -r <&3
+        ((end < now)) && [[ $clients != *"name=$holder "* ]])sh";
+
+    row("a connected holder keeps its lock", work, namesConnection, isLateAndGone, "0");
+    row("a connected service keeps its lock", "--work=done --trigger=true", namesConnection, isLateAndGone, "0");
+    row("a holder with a live PID file keeps its lock", work, "echo $$ >$RUNS.$token",
+        "((end < now)) && ! kill -0 $(<$RUNS.$holder)", "0");
+    row("a heartbeat expires during a pause", work, "r SET alive:$token 1 EX 30",
+        "r EXISTS alive:$holder; ((end < now)) && [[ $reply == :0 ]]", "4 late_release");
+    row("a PID file protects only one host", work, "kill -0 $(<$RUNS.pid) && exit; echo $$ >$RUNS.pid", "((end < now))",
+        "4 late_release");
+}
+
 void CliStressVerdictsTest::addTakeovers()
 {
     const char* const work = "--work=done";
@@ -423,6 +453,7 @@ void CliStressVerdictsTest::theExitCodeIsEarned_data()
     addDaemons();
     addDeadlines();
     addTakeovers();
+    addSignsOfLife();
     addLateCommands();
 }
 
