@@ -4,6 +4,9 @@
 #include "cli/commands/commands.h"
 #include "cli/output/texttable.h"
 #include "cli/session/sharedoptions.h"
+#include "reports/diagnosis/wordwrap.h"
+
+#include <QRegularExpression>
 
 namespace lockscope::cli {
 
@@ -34,6 +37,37 @@ QString helpLine(const QString& left, const QString& text, int column)
     return hangingLines(QStringLiteral("  ") + left, text, column, helpWidth);
 }
 
+QString textLines(const QString& text) { return hangingLines({}, text, 0, helpWidth); }
+
+/// Wraps alternatives or exit codes only between the items of their list, and indents the further lines.
+QString listLines(const QString& text)
+{
+    static const QRegularExpression itemStart(QStringLiteral("(?= \\| )|(?<=[;\uff1b])"));
+    QStringList lines { QString() };
+    for (const QStringList items = text.split(itemStart); const QString& item : items) {
+        if (visibleWidth(lines.constLast() + item) <= helpWidth)
+            lines.last() += item;
+        else
+            lines += u"  " + item.trimmed();
+    }
+    return lines.join(u'\n') + u'\n';
+}
+
+/// A long command continues before an option, with a backslash, so that it can still be pasted.
+QString shellLines(const QString& command)
+{
+    const QString line = QStringLiteral("  ") + command;
+    const qsizetype option = line.size() > helpWidth ? line.lastIndexOf(u" --", helpWidth - 2) : -1;
+    return option < 0 ? QString(line + u'\n') : QString(line.first(option) + u" \\\n   " + line.sliced(option) + u'\n');
+}
+
+/// Explains TIME below a page that uses it.
+QString withTimeNote(const QString& page)
+{
+    const QString note = Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.");
+    return page.contains(u" TIME") ? QString(page + u'\n' + textLines(note)) : page;
+}
+
 QString optionLines(const std::vector<Option>& options, const QString& section = {})
 {
     QString text;
@@ -51,8 +85,12 @@ QString optionLines(const std::vector<Option>& options, const QString& section =
 QString exampleLines(const QList<Command::Example>& examples)
 {
     QString text;
-    for (const Command::Example& example : examples)
-        text += QStringLiteral("  # ") + example.purpose + QStringLiteral("\n  ") + example.line + QLatin1Char('\n');
+    for (const Command::Example& example : examples) {
+        const QString purpose = WordWrap(helpWidth - 4).line({}, example.purpose);
+        for (const QStringList lines = purpose.split(u'\n', Qt::SkipEmptyParts); const QString& line : lines)
+            text += u"  # " + line + u'\n';
+        text += shellLines(example.line);
+    }
     return text;
 }
 
@@ -115,10 +153,9 @@ QString filterHelp()
     QString lines;
     for (const auto& [term, meaning] : terms)
         lines += helpLine(QString::fromLatin1(term), meaning, 22);
-    return hangingLines({},
+    return textLines(
                Cli::tr("A filter selects locks for --filter, alert rules and silences. Separate terms with spaces; a "
-                       "lock must match all of them. Put text that contains spaces in double quotes."),
-               0, helpWidth)
+                       "lock must match all of them. Put text that contains spaces in double quotes."))
         + paragraph(Cli::tr("Terms"), lines)
         + paragraph(Cli::tr("Examples"),
             exampleLines({ { QStringLiteral("lockscope-cli list --filter 'holder:web-3 held>10m'"),
@@ -136,12 +173,21 @@ QString connectionHelp()
         + paragraph(Cli::tr("Options compatible with redis-cli and kubectl"), clientLines);
 }
 
+QString manualHelp()
+{
+    return textLines(Cli::tr("Usage: lockscope-cli manual bash|zsh|fish|man"))
+        + paragraph(Cli::tr("Examples"),
+            exampleLines({ { QStringLiteral("source <(lockscope-cli manual bash)"),
+                               Cli::tr("complete commands, options and lock keys in this shell") },
+                { QStringLiteral("lockscope-cli manual man | man -l -"), Cli::tr("read the man page") } }));
+}
+
 } // namespace
 
 QString introduction()
 {
-    return Cli::tr("lockscope-cli shows who holds each distributed lock in Redis, and safely releases stuck locks.")
-        + QLatin1Char('\n')
+    return textLines(Cli::tr(
+               "lockscope-cli shows who holds each distributed lock in Redis, and safely releases stuck locks."))
         + paragraph(Cli::tr("Quick start"),
             exampleLines({ { QStringLiteral("lockscope-cli list"), Cli::tr("list the locks on the local server") },
                 { QStringLiteral("lockscope-cli list --uri redis://HOST"),
@@ -174,11 +220,15 @@ QString generalHelp()
             + helpLine(
                 QStringLiteral("help connection"), Cli::tr("--uri, --kube, passwords and redis-cli's options"), column)
             + helpLine(QStringLiteral("help scanning"), Cli::tr("--match, --family and the load on the server"), column)
-            + helpLine(QStringLiteral("help filter"), Cli::tr("the filter syntax"), column));
-    return text + Cli::tr("TIME is a duration such as 250ms, 90s, 5m or 2h.") + QLatin1Char('\n')
-        + Cli::tr("Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed "
-                  "or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.")
-        + QLatin1Char('\n');
+            + helpLine(QStringLiteral("help filter"), Cli::tr("the filter syntax"), column)
+            + helpLine(QStringLiteral("help manual"), Cli::tr("shell completion and the man page"), column));
+    return text + listLines(exitStatusHelp());
+}
+
+QString exitStatusHelp()
+{
+    return Cli::tr("Exit status: 0 success; 1 lock not acquired, not held or lost; 2 usage error; 3 connection failed "
+                   "or request refused; 4 stress test found a violation; 5 serious finding; 130 interrupted.");
 }
 
 QString topicHelp(const QString& topic)
@@ -188,7 +238,9 @@ QString topicHelp(const QString& topic)
         return filterHelp();
     if (topic == u"scanning")
         return paragraph(Cli::tr("Scanning options"), optionLines(scanningOptions(nobody))).sliced(1);
-    return topic == u"connection" ? connectionHelp() : QString();
+    if (topic == u"manual")
+        return manualHelp();
+    return topic == u"connection" ? withTimeNote(connectionHelp()) : QString();
 }
 
 QString commandHelp(const Command& command)
@@ -196,8 +248,8 @@ QString commandHelp(const Command& command)
     const Command::Facts& facts = command.facts();
     QString text
         = Cli::tr("Usage: lockscope-cli %1 [OPTIONS] %2").arg(command.name(), QString::fromUtf8(facts.synopsis));
-    text = text.trimmed() + QStringLiteral("\n\n") + facts.summary + QLatin1Char('\n');
-    text += similarCommands(command.name()) + optionSections(command.options());
+    text = listLines(text.trimmed()) + QLatin1Char('\n') + textLines(facts.summary);
+    text += similarCommands(command.name()) + withTimeNote(optionSections(command.options()));
     text += paragraph(Cli::tr("Examples"), exampleLines(facts.examples)) + command.moreHelp();
     return text + QLatin1Char('\n') + Cli::tr("See also: lockscope-cli help, help connection and help scanning.")
         + QLatin1Char('\n');

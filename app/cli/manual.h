@@ -7,7 +7,7 @@
 
 namespace lockscope::cli {
 
-/// `manual …`, which no help shows: man pages, completions and what these ask for. No value: it is none of that.
+/// `manual …`: man pages, completions and what these ask for. No value: it is none of that.
 [[nodiscard]] std::optional<int> runManual(const QStringList& arguments, const Streams& streams);
 
 } // namespace lockscope::cli

@@ -55,8 +55,7 @@ QString manPage()
         text += manEntry(option.name, option.value, option.summary);
     text += manOfStressChoices("STRESS STRATEGIES", stressStrategies());
     text += manOfStressChoices("STRESS FAULTS", stressFaults());
-    const QString help = generalHelp().trimmed();
-    text += QStringLiteral(".SH EXIT STATUS\n") + manText(help.section(u'\n', -1)) + u'\n';
+    text += QStringLiteral(".SH EXIT STATUS\n") + manText(exitStatusHelp()) + u'\n';
     return text + QStringLiteral(".SH SEE ALSO\n\\fBlockscope\\fR(1), \\fBredis\\-cli\\fR(1)\n");
 }
 

@@ -9,6 +9,7 @@
 #include "cli/commands/stressjob.h"
 #include "cli/commands/stressprogramjob.h"
 #include "cli/options/unitoptions.h"
+#include "cli/output/texttable.h"
 #include "cli/session/session.h"
 #include "lab/like/stresslike.h"
 #include "lab/report/stressjunit.h"
@@ -341,7 +342,7 @@ QString StressCommand::moreHelp() const
 {
     QString text = QLatin1Char('\n') + Cli::tr("Strategies:") + QLatin1Char('\n');
     const auto line = [&text](const QString& name, const QString& summary) {
-        text += QStringLiteral("  ") + name.leftJustified(22) + summary + QLatin1Char('\n');
+        text += hangingLines(QStringLiteral("  ") + name, summary, 24, 80);
     };
     for (const StressChoice& choice : stressStrategies()) {
         line(QString::fromLatin1(choice.name), choice.summary);

@@ -58,6 +58,9 @@ tl::unexpected<Error> unknownCommand(const QString& typed, const QStringList& co
         return usage(Cli::tr("pass the address with --uri, before or after the command"));
     if (isOneOfWords(typed, "get"))
         return usage(Cli::tr("unknown command '%1'; use list for all locks, or show KEY for one lock").arg(typed));
+    if (isOneOfWords(typed, "completion completions man manual"))
+        return usage(Cli::tr("use 'manual bash', 'manual zsh' or 'manual fish' for a completion script, and 'manual "
+                             "man' for the man page"));
     QString near = equivalentCommand(typed);
     if (near.isEmpty())
         near = nearestWord(typed, commands + QStringList { QStringLiteral("help") });

@@ -42,7 +42,9 @@ QStringList WordWrap::words(const QString& text) const
     for (qsizetype i = 1; i < text.size(); ++i) {
         const QChar before = text[i - 1];
         const bool followsWide = cellsOf(before.unicode()) == 2 && before.category() != QChar::Punctuation_Open;
-        if (!isInside[size_t(i)] && before != u' ' && (text[i] == u' ' || (followsWide && isWideLetter(text[i])))) {
+        const bool followsListComma = before == u'\u3001'; // Chinese lists have no spaces, even between Latin words
+        const bool beginsWord = text[i] == u' ' || followsListComma || (followsWide && isWideLetter(text[i]));
+        if (!isInside[size_t(i)] && before != u' ' && beginsWord) {
             words += text.sliced(start, i - start);
             start = i;
         }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text/cellwidth.h"
 #include "cli/commands/commands.h"
 #include "cli/session/sharedoptions.h"
 #include "support/buildpaths.h"
@@ -20,6 +21,9 @@ private Q_SLOTS:
     void init();
     void allCommandsHaveALineInTheirGroup();
     void theMainHelpIsShortAndTopicsHaveTheRest();
+    void everyHelpFits80Columns_data();
+    void everyHelpFits80Columns();
+    void theHelpLeadsToShellCompletion();
     void aCommandTellsItsOwnOptions_data();
     void aCommandTellsItsOwnOptions();
     void similarCommandsAreCompared();
@@ -79,8 +83,50 @@ void CliHelpTest::allCommandsHaveALineInTheirGroup()
             = "\n  " + command->name().toUtf8().leftJustified(20) + command->facts().summary.toUtf8() + '\n';
         QVERIFY2(help.out.contains(line), line.constData());
     }
-    for (const QByteArray& line : help.out.split('\n'))
-        QVERIFY2(QString::fromUtf8(line).size() <= 80 || line.startsWith("Exit status"), line.constData());
+}
+
+void CliHelpTest::everyHelpFits80Columns_data()
+{
+    QTest::addColumn<QString>("language");
+    QTest::newRow("English") << QStringLiteral("en");
+    QTest::newRow("Chinese") << QStringLiteral("zh_CN");
+}
+
+void CliHelpTest::everyHelpFits80Columns()
+{
+    QFETCH(const QString, language);
+    CliFixture cli(cliPath());
+    cli.setEnvironment(QStringLiteral("LOCKSCOPE_LANGUAGE"), language);
+
+    QStringList topics = QStringLiteral("connection scanning filter manual").split(u' ');
+    for (const CommandPointer& command : allCommands())
+        topics += command->name();
+
+    QByteArray pages = cli.run({}).err + cli.run({ QStringLiteral("help") }).out;
+    for (const QString& topic : std::as_const(topics)) {
+        const CliResult help = cli.run({ QStringLiteral("help"), topic });
+        QVERIFY2(help.status == 0, help.err.constData());
+        pages += help.out;
+    }
+
+    QStringList wideLines = QString::fromUtf8(pages).split(u'\n');
+    // A path cannot be wrapped, so it has a line of its own.
+    wideLines.removeIf([](const QString& line) { return cellWidth(line) <= 80 || line.startsWith(u'/'); });
+    QVERIFY2(wideLines.isEmpty(), qPrintable(wideLines.join(u'\n')));
+}
+
+void CliHelpTest::theHelpLeadsToShellCompletion()
+{
+    QVERIFY(run(QStringLiteral("help")).out.contains("\n  help manual  "));
+
+    const QByteArray topic = run(QStringLiteral("help manual")).out;
+    QVERIFY2(topic.contains("source <(lockscope-cli manual bash)"), topic.constData());
+    QCOMPARE(run(QStringLiteral("manual --help")).out, topic);
+
+    for (const char* line : { "completion bash", "manual", "manual csh" }) {
+        const CliResult result = run(QString::fromLatin1(line));
+        QVERIFY2(result.status == 2 && result.err.contains("'manual bash'"), result.err.constData());
+    }
 }
 
 void CliHelpTest::aCommandTellsItsOwnOptions_data()
@@ -101,9 +147,12 @@ void CliHelpTest::aCommandTellsItsOwnOptions()
         = **std::ranges::find_if(commands, [&name](const CommandPointer& one) { return one->name() == name; });
     for (const Option& option : command.options())
         QVERIFY2(help.out.contains(QByteArray("\n  --" + QByteArray(option.name))), option.name);
+    QCOMPARE(help.out.contains("\nTIME is a duration"), help.out.contains(" TIME"));
+
+    const QByteArray joined = QByteArray(help.out).replace("\\\n    ", ""); // as a shell joins continued lines
     QVERIFY(command.facts().examples.size() >= 2);
     for (const cli::Command::Example& example : command.facts().examples)
-        QVERIFY2(help.out.contains(QByteArray("\n  " + example.line.toUtf8() + '\n')), qPrintable(example.line));
+        QVERIFY2(joined.contains(QByteArray("\n  " + example.line.toUtf8() + '\n')), qPrintable(example.line));
 }
 
 void CliHelpTest::similarCommandsAreCompared()
