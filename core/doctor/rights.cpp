@@ -65,11 +65,11 @@ QList<Words> observerCommands(const NodeAnswers& node)
 {
     const QByteArray key = keyOf(node);
     return { { "SCAN", "0" }, { "TYPE", key }, { "PTTL", key }, { "STRLEN", key }, { "GETRANGE", key, "0", "1" },
-        { "HLEN", key }, { "HSCAN", key, "0" }, { "SCARD", key }, { "SSCAN", key, "0" }, { "ZCARD", key },
-        { "ZRANGE", key, "0", "1" }, { "LLEN", key }, { "LRANGE", key, "0", "1" }, { "OBJECT", "IDLETIME", key },
-        { "MEMORY", "USAGE", key }, { "INFO" }, { "DBSIZE" }, { "TIME" }, { "CONFIG", "GET", "notify-keyspace-events" },
-        { "CLIENT", "LIST" }, { "SCRIPT", "EXISTS", QByteArray(40, '0') }, { "PUBSUB", "NUMSUB", "c" },
-        subscribeCommand(node) };
+        { "HLEN", key }, { "HSCAN", key, "0" }, { "HMGET", key, "f" }, { "SCARD", key }, { "SSCAN", key, "0" },
+        { "ZCARD", key }, { "ZRANGE", key, "0", "1" }, { "LLEN", key }, { "LRANGE", key, "0", "1" },
+        { "OBJECT", "IDLETIME", key }, { "MEMORY", "USAGE", key }, { "INFO" }, { "DBSIZE" }, { "TIME" },
+        { "CONFIG", "GET", "notify-keyspace-events" }, { "CLIENT", "LIST" },
+        { "SCRIPT", "EXISTS", QByteArray(40, '0') }, { "PUBSUB", "NUMSUB", "c" }, subscribeCommand(node) };
 }
 
 QList<Words> optionalCommands(const NodeAnswers& node)

@@ -193,6 +193,12 @@ QByteArray TestAcl::watching(const QByteArray& user, WatchOptions options)
     m_admin->run({ "SADD", "lock:large-set", large });
     m_admin->run({ "ZADD", "lock:large-zset", "1", large });
 
+    // The mode of a read-write lock is read separately if its readers do not fit into one read.
+    Words manyReaders { "HSET", "lock:many-readers", "mode", "read" };
+    for (int thread = 0; thread < 1000; ++thread)
+        manyReaders << "b983c153-7421-469a-addb-44fb92259a1b:" + QByteArray::number(thread) << "1";
+    m_admin->run(manyReaders);
+
     DeltaMirror mirror;
     options.registry = &structureRegistry();
     WatchEngine engine(specOf(user), std::make_shared<CommandGate>(true), options);
@@ -215,6 +221,8 @@ QByteArray TestAcl::watching(const QByteArray& user, WatchOptions options)
         return "no complete pass while listening";
     if (!becomes([&] { return mirror.find("lock:hash") && mirror.find("lock:set") && mirror.find("lock:zset"); }))
         return "structures were not seen";
+    if (!becomes([&] { return mirror.find("lock:many-readers") != nullptr; }))
+        return "a lock with many readers was not seen";
     engine.setVisibleLocks({ mirror.find("lock:hash")->id, mirror.find("lock:set")->id });
     if (!becomes([&] {
             return mirror.find("lock:hash")->extras->waiters == 0 && mirror.find("lock:set")->extras->waiters == 0;

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void init();
     void observerListsDiscoversAndExamines();
     void theDoctorsRightsLeaveNothingOpen();
+    void theDoctorGrantsWhatALargeHashNeeds();
     void operatorEndsLocksOfOtherLibraries();
 
 private:
@@ -143,6 +144,25 @@ void AclDoctorTest::theDoctorsRightsLeaveNothingOpen()
         for (const Capability& capability : node.capabilities)
             QVERIFY2(capability.state != CapabilityState::Unknown, capability.name.constData());
     }
+}
+
+void AclDoctorTest::theDoctorGrantsWhatALargeHashNeeds()
+{
+    createUser(aclLinesUnder(rightsPage, "Doctor").value(0) + Words { "-hmget" });
+    DeploymentOptions options;
+    options.specs = { specOf(observer) };
+    options.readOnly = true;
+    options.watchLocks = false;
+    options.watch = matching({ "lock:*" });
+    auto made = LiveDeployment::create(options);
+    VERIFY_RESULT(made);
+    (*made)->start();
+
+    QFuture<Result<DoctorReport>> doctor = (*made)->examine({});
+    QTRY_VERIFY_WITH_TIMEOUT(doctor.isFinished(), 60000);
+    const Result<DoctorReport> report = doctor.takeResult();
+    VERIFY_RESULT(report);
+    QCOMPARE(worstOf(*report, "rights").commands.join(u'\n'), u"ACL SETUSER lockscope-observer +hmget");
 }
 
 void AclDoctorTest::operatorEndsLocksOfOtherLibraries()
