@@ -9,6 +9,13 @@
 
 using namespace lockscope;
 
+namespace {
+
+/// Renewals come every 3 s, so the lease survives a stall of 6 s on a loaded machine.
+constexpr int renewedTtlMs = 9000;
+
+} // namespace
+
 /// `acquire`, `extend` and `release`, with and without a command.
 class CliAcquireTest : public QObject {
     Q_OBJECT
@@ -267,10 +274,14 @@ std::unique_ptr<QProcess> CliAcquireTest::startHolding(const QString& ttl)
 
 void CliAcquireTest::theLockIsRenewedWhileTheCommandRuns()
 {
-    const std::unique_ptr<QProcess> process = startHolding(QStringLiteral("2100"));
+    const std::unique_ptr<QProcess> process = startHolding(QString::number(renewedTtlMs));
     const QByteArray token = m_cli->ask({ "GET", "lock:a" });
-    // Three leases later it is the same holder.
-    QTest::qWait(6300);
+    const auto expiry = [this] { return m_cli->ask({ "PEXPIRETIME", "lock:a" }).toLongLong(); };
+    const qint64 firstExpiry = expiry();
+    QVERIFY(firstExpiry > 0);
+
+    // Only a renewal after the end of the first lease can set such an expiry time.
+    QTRY_VERIFY_WITH_TIMEOUT(expiry() > firstExpiry + renewedTtlMs || process->state() != QProcess::Running, 60'000);
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), token);
     QCOMPARE(process->state(), QProcess::Running);
     process->terminate();
@@ -306,7 +317,7 @@ void CliAcquireTest::withoutEvalShaTheLockIsKept()
 
 void CliAcquireTest::aLostLockEndsTheCommand()
 {
-    const std::unique_ptr<QProcess> process = startHolding(QStringLiteral("1500"));
+    const std::unique_ptr<QProcess> process = startHolding(QString::number(renewedTtlMs));
     m_cli->ask({ "DEL", "lock:a" });
     const CliResult result = CliFixture::finish(*process);
     QCOMPARE(result.status, 1);
@@ -315,7 +326,7 @@ void CliAcquireTest::aLostLockEndsTheCommand()
 
 void CliAcquireTest::aStolenLockIsLeftToItsThief()
 {
-    const std::unique_ptr<QProcess> process = startHolding(QStringLiteral("1500"));
+    const std::unique_ptr<QProcess> process = startHolding(QString::number(renewedTtlMs));
     m_cli->ask({ "SET", "lock:a", "thief", "PX", "60000" });
     QCOMPARE(CliFixture::finish(*process).status, 1);
     QCOMPARE(m_cli->ask({ "GET", "lock:a" }), QByteArray("thief"));

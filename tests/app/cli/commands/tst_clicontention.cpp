@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/buildpaths.h"
+#include "support/pseudoterminal.h"
+#include "support/testfiles.h"
 #include "support/tracefixture.h"
 #include "support/writtenrecording.h"
 
@@ -16,6 +18,8 @@ namespace {
 /// Two named processes take turns with a lock. Each call is one step; `slow` holds the lock for twelve of them.
 class AlternatingWorkers {
 public:
+    static constexpr int stepsPerRound = 13;
+
     explicit AlternatingWorkers(quint16 port)
         : m_slow(port)
         , m_quick(port)
@@ -26,18 +30,17 @@ public:
 
     void step()
     {
-        constexpr int steps = 13;
-        const int phase = m_step++ % steps;
+        const int phase = m_step++ % stepsPerRound;
         if (phase == 0) {
             m_slowToken = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
             m_quickToken = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
             m_slow.tryLock("lock:stock", m_slowToken);
         }
-        if (phase == steps - 1)
+        if (phase == stepsPerRound - 1)
             release(m_slow, m_slowToken);
 
         m_quick.tryLock("lock:stock", m_quickToken);
-        if (phase == steps - 1)
+        if (phase == stepsPerRound - 1)
             release(m_quick, m_quickToken);
     }
 
@@ -54,6 +57,27 @@ private:
     QByteArray m_quickToken;
     int m_step = 0;
 };
+
+/// Runs the CLI until it has traced 15 rounds of the workers, however long these take. Only Enter on a terminal ends a
+/// trace early without canceling it. The report goes to a file, where it is not wrapped.
+CliResult traceWorkers(TraceFixture& fixture, const QStringList& arguments)
+{
+    AlternatingWorkers workers(fixture.server->port());
+    const QString reportFile = fixture.cli.path(QStringLiteral("report.txt"));
+    const QStringList redirection { QStringLiteral("-c"), QStringLiteral(R"(exec "$@" >"$0")"), reportFile, cliPath() };
+    PseudoTerminal terminal(200, 40);
+    const auto process = terminal.start(QStringLiteral("/bin/sh"), redirection + arguments, fixture.cli.environment());
+
+    int tracedSteps = 0;
+    const CliResult ended = finishWhile(*process, [&] {
+        workers.step();
+        QVERIFY(terminal.waitFor({})); // empties the terminal's buffer
+        const bool isTraced = tracedSteps > 0 || fixture.isMonitored();
+        if (isTraced && ++tracedSteps == 15 * AlternatingWorkers::stepsPerRound)
+            terminal.type("\n");
+    });
+    return { ended.status, fileContents(reportFile), terminal.output() };
+}
 
 } // namespace
 
@@ -76,12 +100,10 @@ void CliContentionTest::traceAndDiagnoseNameTheSlowClient()
 {
     QFETCH(const QString, command);
     TraceFixture fixture(cliPath());
-    AlternatingWorkers workers(fixture.server->port());
     const QString file = fixture.cli.path(QStringLiteral("report.json"));
 
-    const auto process = fixture.cli.start(
-        QString(command + u" --yes --force --fail-on-findings --duration 5s --out").split(u' ') << file);
-    const CliResult result = finishWhile(*process, [&workers] { workers.step(); });
+    const CliResult result = traceWorkers(
+        fixture, QString(command + u" --yes --force --fail-on-findings --duration 2m --out").split(u' ') << file);
     QVERIFY2(result.status == 0, QByteArray(result.out + result.err).constData());
     QVERIFY2(result.out.contains("Waits for lock:stock") && result.out.contains("quick (127.0.0.1)")
             && result.out.contains("slow (127.0.0.1) holds the lock far longer"),
