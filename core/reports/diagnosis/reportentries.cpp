@@ -174,7 +174,8 @@ QList<CardLine> DiagnosisEntryWriter::bodyOf(
 
     QList<CardLine> lines = descriptionOf(card);
     QString label = EntryText::tr("Hold");
-    if (!card.subject.startsWith(displayText(sheet->key)))
+    const bool isOnlySubject = card.count.isEmpty() && card.subject.startsWith(displayText(sheet->key));
+    if (!isOnlySubject)
         lines.append({ std::exchange(label, {}), displayText(sheet->key), true });
     lines.append({ label, holdStepText(table, m_cells), true });
     if (!table.usual.isEmpty())

@@ -106,6 +106,7 @@ QString faultOfJsonSteps(const QJsonArray& steps)
 class HoldStepsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void theStepsOfADeadlockNameTheirLock();
     void aLateDeleteFollowsTheExpiry();
     void theExceptionKeepsItsRow();
     void aHolderIsFollowedThroughLaterHolds();
@@ -123,6 +124,21 @@ private Q_SLOTS:
     void aFurtherProblemKeepsItsEvidence();
     void theTreeOmitsLocksThatBlockNobody();
 };
+
+void HoldStepsTest::theStepsOfADeadlockNameTheirLock()
+{
+    Incident incident = incidentWithSteps(
+        QByteArray("worker library=redisson key=lock:a then=lock:b ttl=30s renew=2s retry=250ms host=10.0.3.7\n"
+                   "worker library=redisson key=lock:b then=lock:a ttl=30s renew=2s retry=250ms host=10.0.3.8\n"));
+    QVERIFY(incident.diagnosis.problems.size() == 1);
+
+    // The heading can begin with either lock.
+    for (int order = 0; order < 2; ++order) {
+        std::ranges::reverse(incident.diagnosis.problems.front().keys);
+        const QString report = shortReportOf(incident);
+        QVERIFY2(report.contains(u"\n   Hold      lock:"), qPrintable(report));
+    }
+}
 
 void HoldStepsTest::aLateDeleteFollowsTheExpiry()
 {
