@@ -67,9 +67,9 @@ foreach(label core app ui architecture docs fuzz integration sanitized)
     add_custom_target(tests_of_${label})
 endforeach()
 
-# CI runs these under ASan and UBSan too: parsers, recordings and operations.
+# CI runs these under ASan and UBSan too: parsers, recordings, operations, traces and watches.
 set(sanitized_tests
-    "/tests/(fuzz|core/(recording|problems|operations|base|families|table))/"
+    "/tests/(fuzz|core/(recording|problems|operations|base|families|table|trace|watch))/"
     "/tst_(respreader|connectionuri|connectionimport|savedconnectionsfile|alertfile|keyevent|markfile|evidenceledger|holdidentity|monitor[a-z]+|traceanalysis)\\.cpp$")
 list(JOIN sanitized_tests "|" sanitized_tests)
 
