@@ -154,11 +154,11 @@ QStringList youngLockLines(const ProblemReport& diagnosis, const QList<IncidentS
 
 QStringList unseenLines(const ProblemReport& diagnosis, bool isFull, bool statesTotals)
 {
-    // Other databases get a line of their own, because the summary would only count them among the gaps.
+    // Other databases and unread scripts get a line of their own, because the summary would only count them.
     Coverage abridged = Coverage::complete();
     QStringList texts;
     for (const QList<BlindSpot> spots = diagnosis.coverage.blindSpots(); const BlindSpot& spot : spots) {
-        if (isFull || isOtherDatabasesSpot(spot))
+        if (isFull || isOtherDatabasesSpot(spot) || spot.kind == BlindSpot::Kind::UnparsedInput)
             texts += spot.message;
         else
             abridged.add(spot);
