@@ -82,7 +82,10 @@ LeadText unservedLeadText(const Lead& lead)
                 .arg(leadSpan(lead.durationMs)),
             LeadWords::tr("The client may have been paused, or may wait for a result rather than for the lock."),
             LeadWords::tr("Search the application's log for lock timeouts, and check that Pub/Sub messages reach "
-                          "that client.") };
+                          "that client.")
+                + u' '
+                + LeadWords::tr(
+                    "Without a message, a waiter sleeps until the TTL that it read has elapsed, or longer.") };
     }
     if (lead.cause == LeadCause::RefusedWhileFree) {
         return { {},

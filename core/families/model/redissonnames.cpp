@@ -28,6 +28,20 @@ QByteArray redissonUnprefixed(QByteArrayView prefix, const QByteArray& prefixed)
     return redissonTagAdded(name) ? name.sliced(1, name.size() - 2) : name;
 }
 
+constexpr const char* redissonLockChannelStart = "redisson_lock__channel:";
+
+/// Where `:CLIENT_UUID:THREAD_ID` begins in the channel of a fair lock's waiter; -1 for other channels.
+qsizetype redissonWaiterSuffixIn(QByteArrayView channel)
+{
+    if (!channel.startsWith(redissonLockChannelStart))
+        return -1;
+
+    const qsizetype suffix = channel.lastIndexOf(':') - redissonNamesUuidLength - 1;
+    const bool isWaiter = suffix > 0 && channel[suffix] == ':' && channel.first(suffix).contains('{')
+        && isRedissonHolder(channel.sliced(suffix + 1));
+    return isWaiter ? suffix : -1;
+}
+
 } // namespace
 
 QByteArray redissonTagged(const QByteArray& name) { return name.contains('{') ? name : '{' + name + '}'; }
@@ -53,9 +67,12 @@ bool isRedissonHolder(QByteArrayView bytes)
     return isWholeNumber(thread) && isDashedUuid(bytes.first(redissonNamesUuidLength));
 }
 
+bool isRedissonFairChannel(QByteArrayView channel) { return redissonWaiterSuffixIn(channel) > 0; }
+
 QByteArray lockOfRedissonChannel(const QByteArray& channel)
 {
-    return redissonUnprefixed("redisson_lock__channel:", channel);
+    const qsizetype suffix = redissonWaiterSuffixIn(channel);
+    return redissonUnprefixed(redissonLockChannelStart, suffix > 0 ? channel.first(suffix) : channel);
 }
 
 QByteArray semaphoreOfRedissonChannel(const QByteArray& channel) { return redissonUnprefixed("redisson_sc:", channel); }

@@ -16,7 +16,9 @@ namespace lockscope {
 
 /// Whether redissonTagged() has put the braces around this name.
 [[nodiscard]] bool redissonTagAdded(QByteArrayView name);
-/// The lock of a redissonLockChannel(); empty for other channels.
+/// Whether it is the channel of one thread that waits for a fair lock: a redissonLockChannel(), `:`, and a holder.
+[[nodiscard]] bool isRedissonFairChannel(QByteArrayView channel);
+/// The lock of a redissonLockChannel() or of a fair lock's waiter; empty for other channels.
 [[nodiscard]] QByteArray lockOfRedissonChannel(const QByteArray& channel);
 [[nodiscard]] QByteArray semaphoreOfRedissonChannel(const QByteArray& channel);
 /// The lock of a fair lock's `redisson_lock_queue:{NAME}`; empty of other keys.

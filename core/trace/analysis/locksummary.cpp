@@ -66,7 +66,8 @@ void addUsage(TracedLockSummary& summary)
     const KeyWaits::Departures departures = key.trace.waits().departures(summary.node->nowUs());
     lock.departures = departures.count;
     lock.longestDepartureMs = departures.longestUs / traceMillisecond;
-    lock.sleptWhileFreeMs = key.trace.usage().misses().sleptWhileFreeUs / traceMillisecond;
+    lock.sleptWhileFreeMs = std::max(key.trace.usage().misses().sleptWhileFreeUs, key.trace.waits().waitedWhileFreeUs())
+        / traceMillisecond;
     lock.refusalsWhileFree = key.countsFreePermits ? 0 : key.trace.usage().misses().refusalsWhileFree;
     lock.strayReleases = key.trace.usage().misses().strayReleases;
     lock.burstHosts = burst.hosts;
@@ -282,7 +283,7 @@ std::vector<TracedLockSummary> NodeSummarizer::locks()
         // A hold that expired in silence stays in the report, because its holder may still return to it.
         const bool isIdleAndFree
             = key.trace.state() == TracedLock::State::Free && key.touchedUs == 0 && key.trace.counts().expiries == 0;
-        if (isIdleAndFree && !key.isPinned && key.queued <= 0)
+        if (isIdleAndFree && !key.isPinned && key.queued <= 0 && key.trace.waits().waitedWhileFreeUs() == 0)
             continue;
         const bool mayBeGuessed = (key.wasWritten || !key.trace.holds().empty()) && !key.wasReadHeld;
         const bool isLock = key.isLock() || (mayBeGuessed && guessFamily(key).own == Verdict::Lock);

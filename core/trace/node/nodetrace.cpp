@@ -4,6 +4,7 @@
 #include "base/text/globpattern.h"
 #include "base/text/plural.h"
 #include "families/libraryhabits.h"
+#include "families/model/redissonnames.h"
 #include "families/model/tokenshape.h"
 #include "locks/announcement.h"
 #include "trace/commands/commandrecorder.h"
@@ -188,6 +189,16 @@ void NodeTrace::onCommand(const MonitorLine& line, const PeerRef& peer)
     else
         m_commands->begin(line, peer);
     m_loops.take(line, peer);
+
+    m_database = line.database;
+    if (line.verb == MonitorVerb::Ttl)
+        m_isTtlInSeconds = isMonitorWord(line.name, "ttl");
+
+    using Line = SilentScripts::Line;
+    if (line.verb == MonitorVerb::Script)
+        m_silentScripts.take(isOfLockscope(*peer) ? Line::OwnCall : Line::Call);
+    else
+        m_silentScripts.take(line.client.empty() ? Line::Step : Line::Other);
 }
 
 void NodeTrace::onAnnouncement(std::string_view message)
@@ -409,6 +420,17 @@ void NodeTrace::updateName(TracePeer& peer) const
     peer.knownNameId = peer.knownName.isEmpty() ? 0 : traceHash(traceView(peer.knownName));
 }
 
+void NodeTrace::noteTtlRead(TracedKey& key, const LockEffect& effect) const
+{
+    const std::vector<TracedHold>& holds = key.trace.holds();
+    if (holds.empty() || key.trace.waits().failedAttempts() == 0 || isOfLockscope(*effect.peer()))
+        return;
+
+    const TracedHold& last = *std::ranges::max_element(holds, {}, &TracedHold::expiresUs);
+    if (last.expiresUs != traceNever)
+        key.trace.waits().noteTtlRead(effect, last.token.id, last.expiresUs, m_isTtlInSeconds);
+}
+
 /// A script that only reads a held lock looks like a query. Its calls on a free lock show whether it was refused.
 KeyChange NodeTrace::applyToTrace(TracedKey& key, const LockEffect& effect)
 {
@@ -421,7 +443,11 @@ KeyChange NodeTrace::applyToTrace(TracedKey& key, const LockEffect& effect)
     known.isOnKnownLock = known.isAcquiringScript || (effect.isRead() && key.isLock());
 
     const bool wasUnknown = key.trace.state() == TracedLock::State::Unknown;
+    const bool wasFree = key.trace.state() == TracedLock::State::Free;
+    key.trace.waits().sleepers().noteCommand(known, wasFree ? key.trace.changedUs() : traceNever);
     const KeyChange change = key.trace.apply(known);
+    if (effect.readsTtl || effect.verb == MonitorVerb::Ttl)
+        noteTtlRead(key, effect);
     if (effect.scriptId == 0 || m_acquiringScripts.size() >= mostLearnedScripts)
         return change;
 
@@ -474,6 +500,9 @@ bool NodeTrace::onPark(const PeerRef& peer, std::string_view name, std::optional
     if (isSubscription && name.ends_with('*') && !name.starts_with("__key") && !isLockscopeClientName(peer->name)
         && m_patternSubscribers.size() < mostTracedChannels)
         m_patternSubscribers.insert(peer->host);
+    if (isSubscription && isLive() && isRedissonFairChannel(traceBytes(name)))
+        addFairWaiter(m_database, traceBytes(name).toByteArray());
+
     const auto parksOn = [&](quint64 keyId) {
         TracedKey* key = m_keys.find(keyId);
         const auto isSubscribed = [&] {
@@ -521,6 +550,9 @@ void NodeTrace::noteChannel(std::string_view channel, const TracedKey& key)
 
 void NodeTrace::onUnsubscribe(const PeerRef& peer, std::string_view channel)
 {
+    if (isRedissonFairChannel(traceBytes(channel)))
+        m_fairWaiters.remove(traceBytes(channel).toByteArray());
+
     for (auto [entry, last] = m_keysOfChannel.equal_range(traceHash(channel)); entry != last; ++entry) {
         if (TracedKey* key = m_keys.find(entry->second))
             key->trace.unpark(peer, m_nowUs);
@@ -550,6 +582,16 @@ void NodeTrace::addSeed(const TraceSeed& seed)
         m_seeds[key.id] = seed;
     }
     requestReading(key);
+}
+
+void NodeTrace::addFairWaiter(qint32 database, const QByteArray& channel)
+{
+    const QByteArray lock = lockOfRedissonChannel(channel);
+    const quint64 id = traceKeyId(database, traceView(lock));
+    if (!m_fairWaiters.add(channel, id, m_nowUs))
+        m_hasLostChannels = true;
+    else if (const TracedKey* key = m_keys.find(id); !key || !key->isLock())
+        addSeed({ lock, database, KeyType::Hash, m_registry.byName("redisson") });
 }
 
 std::vector<TraceReadRequest> NodeTrace::takeReadRequests(size_t most)
@@ -752,11 +794,8 @@ Coverage NodeTrace::coverage() const
             QCoreApplication::translate("lockscope::Trace", "%n lines were skipped because they are not MONITOR output",
                 nullptr, pluralCount(m_malformedLines)) });
     }
-    if (m_reader.areScriptsOpaque()) {
-        coverage.add({ Kind::UnparsedInput,
-            QCoreApplication::translate("lockscope::Trace",
-                "the MONITOR output contains script calls, but not the commands that the scripts ran") });
-    }
+    if (const std::optional<BlindSpot> scripts = m_silentScripts.blindSpot(m_reader.areScriptsOpaque()))
+        coverage.add(*scripts);
     if (m_gaps > 0) {
         coverage.add({ Kind::Gap,
             QCoreApplication::translate(

@@ -4,6 +4,8 @@
 #include "trace/effects/effectreader.h"
 #include "trace/effects/retryloops.h"
 #include "trace/keys/tracedkeys.h"
+#include "trace/node/fairwaiters.h"
+#include "trace/node/silentscripts.h"
 
 #include <deque>
 #include <unordered_set>
@@ -74,6 +76,10 @@ public:
     /// Makes the state of the matching keys unknown, for example because they have moved to another node.
     void forgetKeys(const std::function<bool(const QByteArray&)>& matches);
     void setQueued(qint32 database, const QByteArray& key, qint64 count);
+    /// Follows the subscriber of an isRedissonFairChannel() and its lock.
+    void addFairWaiter(qint32 database, const QByteArray& channel);
+    [[nodiscard]] FairWaiters& fairWaiters() { return m_fairWaiters; }
+    void setErrorCounts(const ScriptErrorCounts& counts) { m_silentScripts.take(counts); }
     void setReached(TraceLimit limit, bool isReached = true) { m_keys.setReached(limit, isReached); }
 
     /// Brings all keys up to the current time and returns them.
@@ -137,6 +143,7 @@ private:
     bool applyToMember(TracedKey& member, const LockEffect& effect);
     bool apply(TracedKey& key, const LockEffect& effect, std::string_view value);
     [[nodiscard]] KeyChange applyToTrace(TracedKey& key, const LockEffect& effect);
+    void noteTtlRead(TracedKey& key, const LockEffect& effect) const;
     void updateName(TracePeer& peer) const;
     void requestReading(TracedKey& key);
     [[nodiscard]] KeyState stateIn(TracedKey& key, const TraceReading& reading, qint64 readUs) const;
@@ -149,6 +156,8 @@ private:
     std::function<void(std::string_view, qint64)> m_onPing;
     TracedKeys m_keys;
     RetryLoops m_loops;
+    FairWaiters m_fairWaiters { m_keys };
+    SilentScripts m_silentScripts;
     const std::unique_ptr<CommandRecorder> m_commands;
     std::unordered_map<quint64, TraceSeed> m_seeds; // until the first reading
     std::unordered_map<quint64, bool> m_acquiringScripts; // by LockEffect::scriptId; false if it has other uses too
@@ -167,6 +176,8 @@ private:
     qint64 m_malformedLines = 0;
     qint64 m_bytes = 0;
     qint64 m_gaps = 0;
+    qint32 m_database = 0; // of the latest command
+    bool m_isTtlInSeconds = false; // the latest command that read a TTL has got a rounded one
     bool m_isAtGap = false;
     bool m_hasLostChannels = false;
     bool m_hasLongKeys = false;

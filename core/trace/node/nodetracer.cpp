@@ -6,6 +6,7 @@
 #include "base/errortext.h"
 #include "base/randomtoken.h"
 #include "redis/link/linkoptions.h"
+#include "redis/link/ownerrors.h"
 #include "redis/notouch.h"
 #include "redis/serverprobe.h"
 #include "redis/topology/neighbourcheck.h"
@@ -430,6 +431,8 @@ void NodeTracer::survey(const std::function<void()>& done)
     if (m_surveys == 0 && m_isMonitoring)
         seedSubscribedLocks(m_control, m_control.spec().database, *m_trace);
     countQueuedClients(m_control, m_control.spec().database, *m_trace, m_trace->registry());
+    checkFairWaiters(m_control, m_control.spec().database, m_facts.databases.keys(), *m_trace);
+    readErrorCounts();
     const auto onList = [this, done, sentUs = m_trace->nowUs()](const Result<ReplyView>& reply) {
         noteRefusal(reply, "+client|list");
         m_canListClients = m_canListClients && (reply || !isRefusal(reply.error()));
@@ -448,6 +451,26 @@ void NodeTracer::survey(const std::function<void()>& done)
         m_nextSurveyAt = steadyNow() + (++m_surveys == 1 ? surveyInterval / 6 : surveyInterval);
         if (done && (reply || reply.error().kind != ErrorKind::Cancelled))
             done();
+    });
+}
+
+/// Servers before 7.0 accept only one section for each INFO.
+void NodeTracer::readErrorCounts()
+{
+    if (!m_canReadInfo || !m_canReadErrors || m_trace->lines() == 0)
+        return;
+
+    const auto failedCalls = std::make_shared<qint64>(0);
+    m_control.send({ "INFO", "commandstats" }, [this, failedCalls](const Result<ReplyView>& reply) {
+        m_canReadErrors = reply.has_value();
+        *failedCalls = reply ? failedScriptCallsIn(reply->bytes()) : 0;
+    });
+    m_control.send({ "INFO", "errorstats" }, [this, failedCalls](const Result<ReplyView>& reply) {
+        m_canReadErrors = m_canReadErrors && reply.has_value();
+        if (m_canReadErrors && reply) {
+            m_trace->setErrorCounts({ *failedCalls,
+                withoutOwnErrors(m_control.spec().endpoint().text(), factsIn(reply->bytes()).errorReplies) });
+        }
     });
 }
 

@@ -98,6 +98,7 @@ private:
     void completeRound();
     void inspectNext(std::function<void()> done);
     void checkRole();
+    void readErrorCounts();
     void compareSlots(QByteArrayView clusterNodes);
     void noteRefusal(const Result<ReplyView>& reply, const char* permission);
     void stop(TraceStop reason, const QString& detail);
@@ -138,6 +139,7 @@ private:
     bool m_canListById = true;
     bool m_canListClients = true;
     bool m_canReadInfo = true;
+    bool m_canReadErrors = true;
     bool m_isMonitoring = false;
 };
 

@@ -2,6 +2,9 @@
 #include "trace/node/tracekeyreader.h"
 
 #include "families/model/redissonnames.h"
+#include "families/waiterreader.h"
+
+#include <QSet>
 
 #include <algorithm>
 
@@ -174,6 +177,34 @@ std::vector<QueuedLock> queuedLocksOf(NodeTrace& node, const FamilyRegistry& reg
     return locks;
 }
 
+/// A database that stores only locks may have been empty before the trace.
+QSet<qint32> databasesInUse(const QList<qint32>& usedDatabases, const NodeTrace& node)
+{
+    QSet<qint32> databases(usedDatabases.begin(), usedDatabases.end());
+    if (const std::optional<std::vector<ListedClient>>& clients = node.clients()) {
+        for (const ListedClient& client : *clients)
+            databases += std::max(client.database, 0);
+    }
+    return databases;
+}
+
+/// Adds the channels whose lock exists in one of the databases to `held`.
+void findFairLocks(Connection& connection, qint32 home, const QSet<qint32>& databases, const QByteArrayList& channels,
+    const std::shared_ptr<QSet<QByteArray>>& held)
+{
+    TracedDatabase selection(connection, home);
+    for (const qint32 database : databases) {
+        for (const QByteArray& channel : channels) {
+            const std::shared_ptr<bool> isSelected = selection.select(database);
+            connection.send({ "TYPE", lockOfRedissonChannel(channel) },
+                [held, channel, isSelected](const Result<ReplyView>& reply) {
+                    if (reply && *isSelected && reply->bytes() == "hash")
+                        held->insert(channel);
+                });
+        }
+    }
+}
+
 } // namespace
 
 void readTracedKeys(Connection& connection, qint32 database, const std::vector<TraceReadRequest>& requests,
@@ -197,11 +228,12 @@ void seedLocksOfChannels(const QByteArrayList& channels, qint32 database, NodeTr
             // A semaphore with expiring permits has the same channel, and its holders are a lock of their own.
             if (seed.key.isEmpty() || isFollowed(redissonTagged(seed.key) + ":timeout"))
                 continue;
+        } else if (isRedissonFairChannel(channel)) {
+            node.addFairWaiter(database, channel);
+            continue;
         } else if (channel.startsWith(lockChannelStart)) {
             seed.key = lockOfRedissonChannel(channel);
-            // The channel of a fair lock's waiter has a suffix after the name.
-            if (seed.key.isEmpty() || isFollowed(seed.key)
-                || (seed.key.startsWith('{') && isRedissonHolder(seed.key.mid(seed.key.indexOf('}') + 2))))
+            if (seed.key.isEmpty() || isFollowed(seed.key))
                 continue;
         } else {
             continue;
@@ -229,14 +261,36 @@ void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& nod
     for (const char* start : { lockChannelStart, semaphoreChannelStart }) {
         const QByteArray pattern = QByteArray(start) + '*';
         connection.send({ "PUBSUB", "CHANNELS", pattern }, addSeeds);
-        // In a cluster, Redisson uses sharded subscriptions if the server has them.
-        if (connection.spec().memberOf != Topology::Cluster)
-            continue;
-        connection.send({ "PUBSUB", "SHARDCHANNELS", pattern }, [addSeeds](const Result<ReplyView>& reply) {
-            if (reply || reply.error().kind == ErrorKind::Permission)
+        // Redisson uses sharded subscriptions in a cluster, which a proxy can make look like a single server.
+        const bool isCluster = connection.spec().memberOf == Topology::Cluster;
+        connection.send({ "PUBSUB", "SHARDCHANNELS", pattern }, [addSeeds, isCluster](const Result<ReplyView>& reply) {
+            if (reply || (isCluster && reply.error().kind == ErrorKind::Permission))
                 addSeeds(reply);
         });
     }
+}
+
+void checkFairWaiters(Connection& connection, qint32 database, const QList<qint32>& usedDatabases, NodeTrace& node)
+{
+    const QByteArrayList channels = node.fairWaiters().channelsToCheck(node.nowUs());
+    if (channels.isEmpty())
+        return;
+
+    std::vector<WaiterSource> sources;
+    for (const QByteArray& channel : channels)
+        sources.push_back({ WaiterSource::Kind::Channel, channel });
+
+    const auto held = std::make_shared<QSet<QByteArray>>();
+    findFairLocks(connection, database, databasesInUse(usedDatabases, node), channels, held);
+    countWaiters(connection, sources, [&node, channels, held](const std::vector<WaiterReading>& readings) {
+        using enum FairWaiters::Reading;
+        for (qsizetype i = 0; i < channels.size(); ++i) {
+            const qint64 count = readings[size_t(i)].count;
+            const FairWaiters::Reading ofSubscriber = held->contains(channels[i]) ? HeldElsewhere : Subscribed;
+            if (count >= 0)
+                node.fairWaiters().applyReading(channels[i], count > 0 ? ofSubscriber : Unsubscribed, node.nowUs());
+        }
+    });
 }
 
 void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry)

@@ -19,6 +19,9 @@ void seedSubscribedLocks(Connection& connection, qint32 database, NodeTrace& nod
 /// Pipelines a count of the subscribers or queue entries of each lock that is held or had waiters, if its library has
 /// them. The connection must be closed before `node` is destroyed.
 void countQueuedClients(Connection& connection, qint32 database, NodeTrace& node, const FamilyRegistry& registry);
+/// Pipelines a check of the subscribers of the fair locks that are free. `usedDatabases` are those that had keys before
+/// the trace. The connection must be closed before `node` is destroyed.
+void checkFairWaiters(Connection& connection, qint32 database, const QList<qint32>& usedDatabases, NodeTrace& node);
 /// The part of seedSubscribedLocks() without I/O. `channels` have subscribers.
 void seedLocksOfChannels(const QByteArrayList& channels, qint32 database, NodeTrace& node);
 

@@ -100,6 +100,7 @@ KeyWaits::Failure KeyWaits::noteFailure(
     const qint64 nowUs = effect.timeUs;
     TokenTrail& trail = trailOf(peer, token, nowUs);
     m_room.make(m_waits, nowUs);
+    m_latestWaitId = trail.waitId;
     TracedWait& wait = m_waits[trail.waitId];
     wait.clientId = trail.clientId = tally().admit(peer);
     TalliedClient& client = tally().client(wait.clientId);
@@ -146,6 +147,24 @@ KeyWaits::Failure KeyWaits::noteFailure(
     m_refusalsOnHold += failure.isRefusal ? 1 : 0;
     failure.repeatsUniqueToken = token.isGenerated && trail.count >= 3 && !isAmbiguous;
     return failure;
+}
+
+void KeyWaits::noteTtlRead(const LockEffect& effect, quint64 holderId, qint64 expiresUs, bool isInSeconds)
+{
+    // A pool can send a separate PTTL on another connection than the attempt.
+    const qint64 patienceUs = effect.isRead() ? longestRoundTripUs : 0;
+    for (const quint64 waitId : { effect.isRead() ? traceConnectionId(effect.peer()) : 0, m_latestWaitId }) {
+        const auto found = m_waits.find(waitId);
+        if (found == m_waits.end())
+            continue;
+
+        const TracedWait& wait = found->second;
+        const bool wasJustRefused = wait.attempts > 0 && effect.timeUs - wait.lastUs <= patienceUs
+            && isSameHost(wait.peers.latest(), effect.peer());
+        if (wasJustRefused && wait.token.isDistinct && !m_hasSharedTokens)
+            return m_sleepers.noteRefusal(
+                { wait.token.id, holderId, effect.timeUs, expiresUs - effect.timeUs, isInSeconds });
+    }
 }
 
 void KeyWaits::noteWrite(const LockEffect& effect)

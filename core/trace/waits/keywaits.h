@@ -2,6 +2,7 @@
 #pragma once
 
 #include "trace/waits/keypolls.h"
+#include "trace/waits/keysleepers.h"
 
 namespace lockscope {
 
@@ -55,6 +56,18 @@ public:
     /// Returns whether a thread has thereby stopped waiting for a lock that it never acquired.
     bool unpark(const PeerRef& peer, qint64 nowUs);
 
+    /// Call this after an effect that has read the key's TTL was applied. `holderId` and `expiresUs` are those of the
+    /// current hold. It counts if the effect is a refusal, or follows one.
+    void noteTtlRead(const LockEffect& effect, quint64 holderId, qint64 expiresUs, bool isInSeconds);
+    [[nodiscard]] KeySleepers& sleepers() { return m_sleepers; }
+    /// The server has confirmed a subscription that has lasted while the key was free for this long.
+    void noteSubscriberOfFreeKey(qint64 freeUs) { m_subscribedWhileFreeUs = std::max(m_subscribedWhileFreeUs, freeUs); }
+    /// The longest time for which such a subscriber or a sleeper has waited for the free key; else 0.
+    [[nodiscard]] qint64 waitedWhileFreeUs() const
+    {
+        return std::max(m_subscribedWhileFreeUs, m_sleepers.sleptWhileFreeUs());
+    }
+
     [[nodiscard]] const TokenTrail* trail(quint64 tokenId) const;
     /// Clears and returns TokenTrail::mayHaveAcquired of the token.
     bool takePossibleAcquisition(quint64 tokenId);
@@ -95,7 +108,11 @@ public:
     /// Adds the rest of each wait to a copy of tally(). `present` are the clients that wait without making attempts.
     void addOpenWaits(KeyTally& copy, qint64 nowUs, std::span<const TracedWait* const> present) const;
     [[nodiscard]] Departures departures(qint64 nowUs) const;
-    [[nodiscard]] size_t entryCount() const { return m_trails.size() + m_waits.size() + m_polls.all().size(); }
+    [[nodiscard]] size_t entryCount() const
+    {
+        // A sleeper needs an eighth of the memory of a wait.
+        return m_trails.size() + m_waits.size() + m_polls.all().size() + (m_sleepers.size() + 7) / 8;
+    }
 
 private:
     struct Rhythm {
@@ -115,11 +132,14 @@ private:
     std::unordered_map<quint64, TokenTrail> m_trails;
     TracedWaits m_waits;
     KeyPolls m_polls;
+    KeySleepers m_sleepers;
     std::unordered_map<quint64, Rhythm> m_rhythms; // by host
     std::vector<std::pair<PeerRef, quint32>> m_subscribers; // each with its TokenFacts::instance
     WaitMeter m_meter;
     WaitRoom m_room;
     Departures m_departures; // without those that m_trails still shows
+    quint64 m_latestWaitId = 0; // of the latest refusal
+    qint64 m_subscribedWhileFreeUs = 0;
     qint64 m_failedAttempts = 0;
     qint64 m_refusalsOnHold = 0;
     bool m_hasSharedTokens = false;

@@ -156,6 +156,12 @@ void Replay::reportTrace(bool isFinal)
             source.kind != WaiterSource::Kind::None)
             m_trace->setQueued(0, key.key, m_server.waiters(source));
     }
+    FairWaiters& fair = m_trace->fairWaiters();
+    for (const QByteArrayList channels = fair.channelsToCheck(m_trace->nowUs()); const QByteArray& channel : channels) {
+        using enum FairWaiters::Reading;
+        const bool isSubscribed = m_server.waiters({ WaiterSource::Kind::Channel, channel }) > 0;
+        fair.applyReading(channel, isSubscribed ? Subscribed : Unsubscribed, m_trace->nowUs());
+    }
     TraceReport report = m_analysis->report(isFinal, m_server.nowMs());
     m_ledger.add(report);
     m_ledger.correct(report);

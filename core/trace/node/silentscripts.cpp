@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "trace/node/silentscripts.h"
+
+#include "assessment/thresholds.h"
+#include "redis/serverfacts.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+
+namespace lockscope {
+
+qint64 failedScriptCallsIn(QByteArrayView info)
+{
+    qint64 calls = 0;
+    for (const char* command : { "eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro" }) {
+        const QByteArrayList fields = infoField(info, QByteArray("cmdstat_").append(command)).split(',');
+        for (const QByteArray& field : fields)
+            calls += field.startsWith("failed_calls=") ? field.sliced(field.indexOf('=') + 1).toLongLong() : 0;
+    }
+    return calls;
+}
+
+void SilentScripts::take(Line line)
+{
+    m_silentCalls += std::exchange(m_isAfterCall, line == Line::Call) && line != Line::Step ? 1 : 0;
+    m_ownCalls += line == Line::OwnCall ? 1 : 0;
+}
+
+void SilentScripts::take(const ScriptErrorCounts& counts)
+{
+    const Sample now { counts, m_silentCalls, m_ownCalls };
+    m_rises += now.commonErrors() > m_latest.commonErrors() ? 1 : 0;
+
+    // CONFIG RESETSTAT makes the earlier samples useless.
+    if (!std::exchange(m_hasSamples, true) || counts.failedCalls < m_latest.errors.failedCalls) {
+        m_first = now;
+        m_rises = 0;
+    }
+    m_latest = now;
+}
+
+QString SilentScripts::risenErrorsText(bool areAllSilent) const
+{
+    const auto added = [this](const QByteArray& code) {
+        return m_latest.errors.byCode.value(code) - m_first.errors.byCode.value(code);
+    };
+
+    // A client sends the text of a script after NOSCRIPT, so at most every second of its calls is such a one.
+    const qint64 unknownScripts = added("NOSCRIPT");
+    const qint64 calls = m_latest.silentCalls - m_first.silentCalls;
+    if (areAllSilent && unknownScripts >= threshold::failingSamples && 4 * unknownScripts > 3 * calls)
+        return QStringLiteral("NOSCRIPT +%1").arg(unknownScripts);
+
+    // A script that catches its error does not fail, so only the number of errors links them to its calls. The probes
+    // of another Lockscope process raise that number once.
+    const qint64 silent = calls - unknownScripts;
+    const qint64 failed = m_latest.errors.failedCalls - m_first.errors.failedCalls - unknownScripts
+        - (m_latest.ownCalls - m_first.ownCalls);
+    const bool doErrorsKeepPace = std::min(m_rises, silent) >= threshold::failingSamples
+        && 2 * (m_latest.commonErrors() - m_first.commonErrors()) >= silent;
+    if (silent <= 0 || (failed <= 0 && !doErrorsKeepPace))
+        return {};
+
+    QStringList risen;
+    for (auto count = m_latest.errors.byCode.cbegin(); count != m_latest.errors.byCode.cend(); ++count) {
+        if (count.key() != "NOSCRIPT" && added(count.key()) > 0)
+            risen
+                += QStringLiteral("%1 +%2").arg(QString::fromLatin1(count.key()), QString::number(added(count.key())));
+    }
+    // A script can return an error code of its own.
+    return risen.isEmpty() ? QStringLiteral("failed_calls +%1").arg(failed) : risen.join(QStringLiteral(", "));
+}
+
+std::optional<BlindSpot> SilentScripts::blindSpot(bool areAllSilent) const
+{
+    if (const QString errors = risenErrorsText(areAllSilent); !errors.isEmpty()) {
+        return BlindSpot { BlindSpot::Kind::UnparsedInput,
+            QCoreApplication::translate("lockscope::Trace",
+                "the MONITOR output contains script calls, but not the commands that the scripts ran, and the server's "
+                "error counts rose (%1). Those scripts may fail before their first command, or an ACL may deny that "
+                "command. Check ACL LOG and the application's log")
+                .arg(errors) };
+    }
+    if (!areAllSilent)
+        return {};
+    return BlindSpot { BlindSpot::Kind::UnparsedInput,
+        QCoreApplication::translate("lockscope::Trace",
+            "the MONITOR output contains script calls, but not the commands that the scripts ran") };
+}
+
+} // namespace lockscope

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "assessment/problemfinder.h"
+#include "support/tracedcapture.h"
+
+#include <QTest>
+
+using namespace lockscope;
+
+namespace {
+
+/// What happens in each second of a trace.
+struct ScriptTraffic {
+    int silentCalls = 0;
+    int workingCalls = 0;
+    int ownCalls = 0;
+    int failedCalls = 0;
+    QByteArray code {}; ///< of one error reply
+    int errorSeconds = 10; ///< for how long the errors continue
+};
+
+/// The messages of the blind spots about scripts. Also checks that the diagnosis has no problem.
+QString scriptSpotsOf(const ScriptTraffic& traffic)
+{
+    TracedCapture capture(QStringLiteral("node"));
+    capture.command(TracedCapture::client(9), { "CLIENT", "SETNAME", "lockscope" });
+    ScriptErrorCounts counts { 500, { { "ERR", 900 } } };
+    capture.node().setErrorCounts(counts);
+    for (int second = 0; second < 10; ++second, capture.wait(1000)) {
+        for (int call = 0; call < traffic.silentCalls + traffic.ownCalls; ++call)
+            capture.script(TracedCapture::client(call < traffic.silentCalls ? 1 : 9), { "probe" }, {}, {});
+        for (int call = 0; call < traffic.workingCalls; ++call)
+            capture.script(TracedCapture::client(1), { "probe" }, {}, { { "TIME" } });
+        if (second < traffic.errorSeconds) {
+            counts.failedCalls += traffic.failedCalls;
+            counts.byCode[traffic.code] += traffic.code.isEmpty() ? 0 : 1;
+        }
+        capture.node().setErrorCounts(counts);
+    }
+
+    const TraceReport trace = capture.report();
+    const ProblemReport diagnosis = ProblemFinder().diagnose(&trace, { steadyNow(), capture.nowMs() });
+    QStringList messages(std::ssize(diagnosis.problems), QStringLiteral("problem"));
+    for (const QList<BlindSpot> spots = diagnosis.coverage.blindSpots(); const BlindSpot& spot : spots) {
+        if (spot.kind == BlindSpot::Kind::UnparsedInput)
+            messages += spot.message;
+    }
+    return messages.join(u'\n');
+}
+
+QString hiddenScriptsText()
+{
+    return QStringLiteral("the MONITOR output contains script calls, but not the commands that the scripts ran");
+}
+
+bool saysBoth(const ScriptTraffic& traffic, const char* errors)
+{
+    const QString spots = scriptSpotsOf(traffic);
+    return !spots.contains(u'\n')
+        && spots.startsWith(
+            hiddenScriptsText() + u", and the server's error counts rose (" + QString::fromLatin1(errors) + u')');
+}
+
+} // namespace
+
+class SilentScriptsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void stoppedScriptsAreOneBlindSpot();
+    void workingScriptsDoNotHideThem();
+    void hiddenScriptsAreNotSaidToFail();
+    void aScriptThatIsLoadedIsNotStopped();
+    void errorsOfLockscopeDoNotCount();
+    void readsTheFailedCalls();
+};
+
+void SilentScriptsTest::stoppedScriptsAreOneBlindSpot()
+{
+    QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1, .code = "ERR" }, "ERR +10"));
+    QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1, .code = "NOPERM", .errorSeconds = 1 }, "NOPERM +1"));
+    QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1 }, "failed_calls +10")); // a code of the script's own
+    QVERIFY(saysBoth({ .silentCalls = 1, .code = "ERR" }, "ERR +10")); // redis.pcall()
+}
+
+void SilentScriptsTest::workingScriptsDoNotHideThem()
+{
+    QVERIFY(saysBoth({ .silentCalls = 1, .workingCalls = 5, .failedCalls = 1, .code = "ERR" }, "ERR +10"));
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .workingCalls = 5 }), QString());
+    QCOMPARE(scriptSpotsOf({ .workingCalls = 5, .failedCalls = 1, .code = "ERR" }), QString());
+}
+
+void SilentScriptsTest::hiddenScriptsAreNotSaidToFail()
+{
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1 }), hiddenScriptsText());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 5, .code = "ERR" }), hiddenScriptsText());
+}
+
+void SilentScriptsTest::aScriptThatIsLoadedIsNotStopped()
+{
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .workingCalls = 1, .failedCalls = 1, .code = "NOSCRIPT" }), QString());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 2, .failedCalls = 1, .code = "NOSCRIPT" }), hiddenScriptsText());
+    QVERIFY(saysBoth({ .silentCalls = 1, .failedCalls = 1, .code = "NOSCRIPT" }, "NOSCRIPT +10"));
+}
+
+void SilentScriptsTest::errorsOfLockscopeDoNotCount()
+{
+    QCOMPARE(scriptSpotsOf({ .workingCalls = 1, .ownCalls = 1, .failedCalls = 1, .code = "ERR" }), QString());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .ownCalls = 1, .failedCalls = 1 }), hiddenScriptsText());
+    QCOMPARE(scriptSpotsOf({ .silentCalls = 1, .code = "NOPERM", .errorSeconds = 1 }), hiddenScriptsText());
+}
+
+void SilentScriptsTest::readsTheFailedCalls()
+{
+    QCOMPARE(failedScriptCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1,rejected_calls=7,failed_calls=2\r\n"
+                                 "cmdstat_get:calls=9,usec=1,usec_per_call=0.1,rejected_calls=0,failed_calls=5\r\n"
+                                 "cmdstat_fcall:calls=9,usec=1,usec_per_call=0.1,rejected_calls=0,failed_calls=1\r\n"),
+        3);
+    QCOMPARE(failedScriptCallsIn("cmdstat_eval:calls=9,usec=1,usec_per_call=0.1\r\n"), 0);
+}
+
+QTEST_GUILESS_MAIN(SilentScriptsTest)
+#include "tst_silentscripts.moc"
