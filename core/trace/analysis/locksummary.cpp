@@ -78,8 +78,9 @@ void addUsage(TracedLockSummary& summary)
 KeyTally addWaitedTime(TracedLockSummary& summary)
 {
     KeyTally tally = summary.key->trace.tally(summary.node->nowUs(), summary.presentWaits);
-    // Its readers may have waited too.
-    if (summary.lock.onlyChecked && summary.waits.empty())
+    // Its readers may have waited too, and the tally omits the waits that are only a lead.
+    const bool hasSilentWaits = summary.key->trace.waits().waitedWhileFreeUs() > 0;
+    if (hasSilentWaits || (summary.lock.onlyChecked && summary.waits.empty()))
         tally.client(0).sums.bound = WaitBound::AtLeast;
 
     const PeriodSum waited = tally.waits();

@@ -173,6 +173,7 @@ void FreeLockWaitsTest::aSleeperOfAHeldLockIsNoLead()
         lock.wait(awaitedTtlMs - heldMs);
         lock.work(2);
         QCOMPARE(lock.verdict(), heldMs == 5000 ? QStringLiteral("unserved lock:quote 4") : QString());
+        QCOMPARE(lock.report().groups.value(0).waitBound, heldMs == 5000 ? WaitBound::AtLeast : WaitBound::Exact);
     }
 }
 
