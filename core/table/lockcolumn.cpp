@@ -98,6 +98,9 @@ QByteArray ownerSortText(const LockRecord& lock)
 // Maps signed to unsigned without changing the order.
 quint64 ordered(qint64 value) { return quint64(value) ^ (quint64(1) << 63); }
 
+// Each report of a trace estimates the start of a hold again, and may rest on an idle time in whole seconds.
+constexpr quint64 heldRankTolerance = SteadyTime::duration(std::chrono::seconds(2)).count();
+
 // The longer it is held, the more.
 quint64 heldRank(const LockRecord& record) { return ~ordered(holdStartOf(record).time_since_epoch().count()); }
 
@@ -133,7 +136,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .window = { 24, 19 },
         .terminal = { 11, 0 },
         .value = stateCellValue,
-        .rank = [](const LockRecord& lock) { return (quint64(urgencyRank(lock)) << 56) | (heldRank(lock) >> 8); } },
+        .rank = [](const LockRecord& lock) { return (quint64(urgencyRank(lock)) << 56) | (heldRank(lock) >> 8); },
+        .rankTolerance = heldRankTolerance >> 8 },
     { .column = LockColumn::Key,
         .id = "key",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "KEY"),
@@ -198,7 +202,8 @@ constexpr auto lockColumnSpecs = std::to_array<LockColumnSpec>({
         .window = { 15, 14 },
         .terminal = { 15, 0 }, // idle 100 d 04 h
         .value = heldCellValue,
-        .rank = heldRank },
+        .rank = heldRank,
+        .rankTolerance = heldRankTolerance },
     { .column = LockColumn::Renewals,
         .id = "renewals",
         .header = QT_TRANSLATE_NOOP("lockscope::Cli", "RENEWALS"),

@@ -74,6 +74,7 @@ struct LockColumnSpec {
     // The ascending sort order. A column has exactly one of the two, and neither depends on the time.
     quint64 (*rank)(const LockRecord&) = nullptr;
     QByteArray (*sortText)(const LockRecord&) = nullptr;
+    quint64 rankTolerance = 0; ///< a row keeps its place while new evidence changes its rank by no more than this
 };
 [[nodiscard]] const LockColumnSpec& lockColumnSpec(LockColumn column);
 /// Accepts an id or an alias, in any case.

@@ -149,9 +149,13 @@ bool LockRowOrder::keepsPlace(const LockRecord& placed, const LockRecord& change
     if (m_grouper && m_grouper->mayChangeGroup(placed, changed)
         && m_grouper->numberOf(changed) != groupOf(placed.id.slot))
         return false;
+    if (m_order.isText())
+        return std::is_eq(m_order.compareColumn(placed, changed));
+
     // The rank of a state needs an assessment, so the stored one is used.
-    return m_order.isText() ? std::is_eq(m_order.compareColumn(placed, changed))
-                            : m_ranks[placed.id.slot] == m_order.rank(changed);
+    const auto [low, high] = std::minmax({ m_ranks[placed.id.slot], m_order.rank(changed) });
+    const bool isSameHold = placed.firstSeen == changed.firstSeen && placed.acquiredAt == changed.acquiredAt;
+    return high - low <= (isSameHold ? lockColumnSpec(m_order.sort().column).rankTolerance : 0);
 }
 
 void LockRowOrder::reserveSlots(size_t slotEnd)

@@ -69,6 +69,8 @@ public:
     } ///< of a slot with a row
     /// The slot must have a row.
     [[nodiscard]] qsizetype rowOf(quint32 slot, const RecordOf& placed) const;
+    /// The rank by which the slot's row was placed. Its record may have a slightly different one by now.
+    [[nodiscard]] quint64 placedRank(quint32 slot) const { return m_ranks[slot]; }
     /// Whether the row of `placed`, which is in the order, stays where it is after this change.
     [[nodiscard]] bool keepsPlace(const LockRecord& placed, const LockRecord& changed) const;
 

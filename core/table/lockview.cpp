@@ -586,8 +586,19 @@ qsizetype LockView::rowOf(LockId id, const LockViewPlan& plan) const
         record = &placed(id.slot);
     if (!record)
         return -1;
-    const auto place = std::partition_point(
-        plan.next.begin(), plan.next.end(), [&](quint32 slot) { return plan.order.less(placedNext(slot), *record); });
+
+    const auto rankOf = [&](quint32 slot, const LockRecord& lock) {
+        const bool stays = (m_flags[slot] & Resting) || (m_flags[slot] & (InOrder | Leaving)) == InOrder;
+        return stays && !plan.isRearrangement ? m_order.placedRank(slot) : plan.order.rank(lock);
+    };
+    const quint64 sought = rankOf(id.slot, *record);
+    const bool isDescending = plan.order.sort().order == Qt::DescendingOrder;
+    const auto place = std::partition_point(plan.next.begin(), plan.next.end(), [&](quint32 slot) {
+        if (plan.order.isText())
+            return plan.order.less(placedNext(slot), *record);
+        const quint64 rank = rankOf(slot, placedNext(slot));
+        return rank == sought ? slot < id.slot : (rank < sought) != isDescending;
+    });
     return place != plan.next.end() && *place == id.slot ? place - plan.next.begin() : -1;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "table/lockview.h"
 
+#include "locks/evidence/holdevidence.h"
 #include "support/randomlocks.h"
 #include "support/testseed.h"
 #include "support/testsupport.h"
@@ -69,6 +70,7 @@ private Q_SLOTS:
     void frozenRowsKeepTheirValues();
     void fewChangesAreExactRuns();
     void renewalIsAPermutation();
+    void anotherEstimateOfAnAgeMovesNoRow();
     void arrangementMergesWhatChangedMeanwhile();
     void arrangementPostponesAFlood();
     void laterArrangementCancelsTheFirst();
@@ -422,6 +424,35 @@ void TestLockView::renewalIsAPermutation()
     QCOMPARE(view.rowOf({ 0, 1 }, plan), 1);
     view.carryOut(std::move(plan));
     QCOMPARE(view.recordAt(1)->key, "a");
+}
+
+void TestLockView::anotherEstimateOfAnAgeMovesNoRow()
+{
+    const auto traced = [](quint32 slot, Milliseconds age) {
+        LockRecord record = lock(slot, "lock:" + QByteArray::number(slot), 1h);
+        HoldEvidence evidence;
+        evidence.heldSince = start - age;
+        evidence.observedUntil = evidence.reviewedAt = record.verifiedAt = start;
+        record.extras.set(&LockExtras::evidence, std::make_shared<const HoldEvidence>(evidence));
+        return record;
+    };
+
+    for (const LockColumn column : { LockColumn::State, LockColumn::Held }) {
+        LockView view;
+        view.absorb(deltaOf({ traced(0, 40s), traced(1, 40s), traced(2, 40s), traced(3, 40s) }), start);
+        rearrange(view, {}, { column, Qt::DescendingOrder }, start);
+        view.absorb(deltaOf({ traced(0, 39'980ms), traced(1, 40'001ms), traced(2, 40'900ms) }), start);
+        QVERIFY(view.plan(start).isEmpty());
+
+        // A hold that proves to be older does move, and a selection finds each row afterwards.
+        view.absorb(deltaOf({ traced(3, 50s) }), start);
+        LockViewPlan plan = view.plan(start);
+        const std::vector<LockId> expected { { 3, 1 }, { 0, 1 }, { 1, 1 }, { 2, 1 } };
+        for (qsizetype row = 0; row < std::ssize(expected); ++row)
+            QCOMPARE(view.rowOf(expected[size_t(row)], plan), row);
+        view.carryOut(std::move(plan));
+        QVERIFY(shownOrder(view) == expected);
+    }
 }
 
 void TestLockView::arrangementMergesWhatChangedMeanwhile()
